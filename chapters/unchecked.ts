@@ -10,7 +10,4 @@ export const unchecked: Readonly<Record<string, Readonly<Record<string, readonly
     prepare: ['wants a value', 'does not know which value is chosen'],
     choose: ['is the leader'],
   },
-  '13-database': {
-    'catch-up': ['the reply is for the latest round'],
-  },
 };

@@ -5,7 +5,7 @@
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { reaches, keeps } = underTest(3);
+const { reaches, keeps, survives } = underTest(3);
 
 // Five nodes are split into three and two. The three elect a leader, and the two do not. (§5.2)
 // Its code is in lib/trials/elections.ts.
@@ -161,4 +161,34 @@ test("Paper: A vote is refused only for a reason", async (t) => {
 // Its code is in lib/checks/message-properties.ts.
 test("Paper: A candidate of an older term gets no vote", async (t) => {
   keeps(t, 'A candidate of an older term gets no vote');
+});
+
+// It tests the rule grant-vote. Its script is listed in chapters/03-voting/teaching/attacks.ts.
+test("Attack: two candidates in one term", async (t) => {
+  survives(t, "two candidates in one term");
+});
+
+// It tests the rule adopt-newer-term. Its script is listed in chapters/03-voting/teaching/attacks.ts.
+test("Attack: an election that nobody wins", async (t) => {
+  survives(t, "an election that nobody wins");
+});
+
+// It tests the rule count-vote. Its script is listed in chapters/03-voting/teaching/attacks.ts.
+test("Attack: a voter that says no", async (t) => {
+  survives(t, "a voter that says no");
+});
+
+// It tests the rule count-vote. Its script is listed in chapters/03-voting/teaching/attacks.ts.
+test("Attack: a vote that arrives twice", async (t) => {
+  survives(t, "a vote that arrives twice");
+});
+
+// It tests the rule count-vote. Its script is listed in chapters/03-voting/teaching/attacks.ts.
+test("Attack: a vote from an earlier election", async (t) => {
+  survives(t, "a vote from an earlier election");
+});
+
+// It tests the rule become-leader. Its script is listed in chapters/03-voting/teaching/attacks.ts.
+test("Attack: a cluster that splits in half", async (t) => {
+  survives(t, "a cluster that splits in half");
 });

@@ -5,7 +5,7 @@
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { reaches, keeps } = underTest(4);
+const { reaches, keeps, survives } = underTest(4);
 
 // Nothing goes wrong. Clients send commands, one after the other, and every node applies them. (§5.3)
 // Its code is in lib/trials/logs.ts.
@@ -353,4 +353,54 @@ test("Paper: A command is applied before it is answered", async (t) => {
 // Its code is in lib/checks/apply-properties.ts.
 test("Paper: Clients are sent to a leader", async (t) => {
   keeps(t, 'Clients are sent to a leader');
+});
+
+// It tests the rule check-consistency. Its script is listed in chapters/04-replication/teaching/attacks.ts.
+test("Attack: an old leader's entry just before the new ones", async (t) => {
+  survives(t, "an old leader's entry just before the new ones");
+});
+
+// It tests the rule append-entries. Its script is listed in chapters/04-replication/teaching/attacks.ts.
+test("Attack: entries that arrive twice", async (t) => {
+  survives(t, "entries that arrive twice");
+});
+
+// It tests the rule append-entries. Its script is listed in chapters/04-replication/teaching/attacks.ts.
+test("Attack: an AppendEntries that a later one has overtaken", async (t) => {
+  survives(t, "an AppendEntries that a later one has overtaken");
+});
+
+// It tests the rule count-acknowledgment. Its script is listed in chapters/04-replication/teaching/attacks.ts.
+test("Attack: a follower that rejects the entries", async (t) => {
+  survives(t, "a follower that rejects the entries");
+});
+
+// It tests the rule count-acknowledgment. Its script is listed in chapters/04-replication/teaching/attacks.ts.
+test("Attack: acknowledgments that arrive out of order", async (t) => {
+  survives(t, "acknowledgments that arrive out of order");
+});
+
+// It tests the rule count-acknowledgment. Its script is listed in chapters/04-replication/teaching/attacks.ts.
+test("Attack: an acknowledgment from an earlier term", async (t) => {
+  survives(t, "an acknowledgment from an earlier term");
+});
+
+// It tests the rule advance-commit-index. Its script is listed in chapters/04-replication/teaching/attacks.ts.
+test("Attack: a follower that falls behind", async (t) => {
+  survives(t, "a follower that falls behind");
+});
+
+// It tests the rule learn-commit-index. Its script is listed in chapters/04-replication/teaching/attacks.ts.
+test("Attack: a commit of entries that a follower lacks", async (t) => {
+  survives(t, "a commit of entries that a follower lacks");
+});
+
+// It tests the rule grant-vote. Its script is listed in chapters/04-replication/teaching/attacks.ts.
+test("Attack: a candidate that has missed a write", async (t) => {
+  survives(t, "a candidate that has missed a write");
+});
+
+// It tests the rule grant-vote. Its script is listed in chapters/04-replication/teaching/attacks.ts.
+test("Attack: a candidate whose log ends in an older term", async (t) => {
+  survives(t, "a candidate whose log ends in an older term");
 });

@@ -5,7 +5,7 @@
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { reaches, keeps } = underTest(5);
+const { reaches, keeps, survives } = underTest(5);
 
 // A leader is cut off and appends entries that nobody else gets. Two leaders later, it comes back, and ends up with the same log as the others. (§5.3, Fig. 7)
 // Its code is in lib/trials/logs.ts.
@@ -347,4 +347,34 @@ test("Paper: A command is applied before it is answered", async (t) => {
 // Its code is in lib/checks/apply-properties.ts.
 test("Paper: Clients are sent to a leader", async (t) => {
   keeps(t, 'Clients are sent to a leader');
+});
+
+// It tests the rule truncate-conflict. Its script is listed in chapters/05-conflict-backoff/teaching/attacks.ts.
+test("Attack: an AppendEntries that arrives late", async (t) => {
+  survives(t, "an AppendEntries that arrives late");
+});
+
+// It tests the rule check-consistency. Its script is listed in chapters/05-conflict-backoff/teaching/attacks.ts.
+test("Attack: a follower that has missed many writes", async (t) => {
+  survives(t, "a follower that has missed many writes");
+});
+
+// It tests the rule check-consistency. Its script is listed in chapters/05-conflict-backoff/teaching/attacks.ts.
+test("Attack: an old leader with many uncommitted entries", async (t) => {
+  survives(t, "an old leader with many uncommitted entries");
+});
+
+// It tests the rule jump-back. Its script is listed in chapters/05-conflict-backoff/teaching/attacks.ts.
+test("Attack: a long log that takes many round trips", async (t) => {
+  survives(t, "a long log that takes many round trips");
+});
+
+// It tests the rule jump-back. Its script is listed in chapters/05-conflict-backoff/teaching/attacks.ts.
+test("Attack: logs that part in the middle of a term", async (t) => {
+  survives(t, "logs that part in the middle of a term");
+});
+
+// It tests the rule jump-back. Its script is listed in chapters/05-conflict-backoff/teaching/attacks.ts.
+test("Attack: a rejection that arrives after the repair", async (t) => {
+  survives(t, "a rejection that arrives after the repair");
 });

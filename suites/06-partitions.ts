@@ -5,7 +5,7 @@
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { reaches, keeps } = underTest(6);
+const { reaches, keeps, survives } = underTest(6);
 
 // A leader still reaches its followers, but hears back from too few voters. It steps down, and the others elect a new leader. (thesis §6.2)
 // Its code is in lib/trials/cut-off.ts.
@@ -365,4 +365,24 @@ test("Safety: A leader commits by an entry of its own term", async (t) => {
 // Its code is in lib/checks/check-quorum.ts.
 test("Paper: A leader without a majority steps down", async (t) => {
   keeps(t, 'A leader without a majority steps down');
+});
+
+// It tests the rule advance-commit-index. Its script is listed in chapters/06-partitions/teaching/attacks.ts.
+test("Attack: a rival that overwrites an entry on a majority", async (t) => {
+  survives(t, "a rival that overwrites an entry on a majority");
+});
+
+// It tests the rule become-leader. Its script is listed in chapters/06-partitions/teaching/attacks.ts.
+test("Attack: a change of leader while the clients are silent", async (t) => {
+  survives(t, "a change of leader while the clients are silent");
+});
+
+// It tests the rule step-down. Its script is listed in chapters/06-partitions/teaching/attacks.ts.
+test("Attack: a partition that leaves the leader one follower of four", async (t) => {
+  survives(t, "a partition that leaves the leader one follower of four");
+});
+
+// It tests the rule step-down. Its script is listed in chapters/06-partitions/teaching/attacks.ts.
+test("Attack: a failure that leaves a bare majority", async (t) => {
+  survives(t, "a failure that leaves a bare majority");
 });

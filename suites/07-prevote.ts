@@ -5,7 +5,7 @@
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { reaches, keeps } = underTest(7);
+const { reaches, keeps, survives } = underTest(7);
 
 // A node comes back after it was cut off for a long time. The leader stays. (thesis §9.6)
 // Its code is in lib/trials/cut-off.ts.
@@ -389,4 +389,29 @@ test("Paper: An election needs pre-votes from a majority", async (t) => {
 // Its code is in lib/checks/pre-vote-properties.ts.
 test("Paper: A node in an older term is told the newer one", async (t) => {
   keeps(t, 'A node in an older term is told the newer one');
+});
+
+// It tests the rule grant-pre-vote. Its script is listed in chapters/07-prevote/teaching/attacks.ts.
+test("Attack: a node that returns to a healthy cluster", async (t) => {
+  survives(t, "a node that returns to a healthy cluster");
+});
+
+// It tests the rule grant-pre-vote. Its script is listed in chapters/07-prevote/teaching/attacks.ts.
+test("Attack: a pre-candidate with an outdated log", async (t) => {
+  survives(t, "a pre-candidate with an outdated log");
+});
+
+// It tests the rule count-pre-vote. Its script is listed in chapters/07-prevote/teaching/attacks.ts.
+test("Attack: a pre-vote that is refused", async (t) => {
+  survives(t, "a pre-vote that is refused");
+});
+
+// It tests the rule count-pre-vote. Its script is listed in chapters/07-prevote/teaching/attacks.ts.
+test("Attack: a yes from an earlier round", async (t) => {
+  survives(t, "a yes from an earlier round");
+});
+
+// It tests the rule count-pre-vote. Its script is listed in chapters/07-prevote/teaching/attacks.ts.
+test("Attack: a yes that arrives after the leader is back", async (t) => {
+  survives(t, "a yes that arrives after the leader is back");
 });

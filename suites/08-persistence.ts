@@ -5,7 +5,7 @@
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { reaches, keeps } = underTest(8);
+const { reaches, keeps, survives } = underTest(8);
 
 // All nodes crash at once and restart. They elect a leader, and still have every command that they had applied. (§5.2, §5.4, Fig. 2 Persistent state, thesis §3.8)
 // Its code is in lib/trials/restarts.ts.
@@ -455,4 +455,29 @@ test("Safety: commitIndex is not ahead of the disk", async (t) => {
 // Its code is in lib/checks/persistence-properties.ts.
 test("Safety: The log on disk is in order", async (t) => {
   keeps(t, 'The log on disk is in order');
+});
+
+// It tests the rule grant-vote. Its script is listed in chapters/08-persistence/teaching/attacks.ts.
+test("Attack: a crash right after a vote", async (t) => {
+  survives(t, "a crash right after a vote");
+});
+
+// It tests the rule adopt-newer-term. Its script is listed in chapters/08-persistence/teaching/attacks.ts.
+test("Attack: a restart in an older term", async (t) => {
+  survives(t, "a restart in an older term");
+});
+
+// It tests the rule append-entries. Its script is listed in chapters/08-persistence/teaching/attacks.ts.
+test("Attack: a follower that crashes after it acknowledges", async (t) => {
+  survives(t, "a follower that crashes after it acknowledges");
+});
+
+// It tests the rule truncate-conflict. Its script is listed in chapters/08-persistence/teaching/attacks.ts.
+test("Attack: deleted entries that return after a crash", async (t) => {
+  survives(t, "deleted entries that return after a crash");
+});
+
+// It tests the rule append-command. Its script is listed in chapters/08-persistence/teaching/attacks.ts.
+test("Attack: a leader that crashes with its own copy in memory", async (t) => {
+  survives(t, "a leader that crashes with its own copy in memory");
 });

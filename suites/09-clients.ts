@@ -5,7 +5,7 @@
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { reaches, keeps } = underTest(9);
+const { reaches, keeps, survives } = underTest(9);
 
 // A client appends to a key, and sends the same command again. A read shows that it was executed once. (§8, thesis §6.3)
 // Its code is in lib/trials/clients.ts.
@@ -497,4 +497,44 @@ test("Safety: A majority confirms a read", async (t) => {
 // Its code is in lib/checks/client-properties.ts.
 test("Safety: A node that hears from a leader does not vote", async (t) => {
   keeps(t, 'A node that hears from a leader does not vote');
+});
+
+// It tests the rule apply-committed. Its script is listed in chapters/09-clients/teaching/attacks.ts.
+test("Attack: a command that is in the log twice", async (t) => {
+  survives(t, "a command that is in the log twice");
+});
+
+// It tests the rule apply-committed. Its script is listed in chapters/09-clients/teaching/attacks.ts.
+test("Attack: a late copy of an earlier command", async (t) => {
+  survives(t, "a late copy of an earlier command");
+});
+
+// It tests the rule read-by-index. Its script is listed in chapters/09-clients/teaching/attacks.ts.
+test("Attack: a read at a leader that has been replaced", async (t) => {
+  survives(t, "a read at a leader that has been replaced");
+});
+
+// It tests the rule read-by-index. Its script is listed in chapters/09-clients/teaching/attacks.ts.
+test("Attack: a read at a leader that was just elected", async (t) => {
+  survives(t, "a read at a leader that was just elected");
+});
+
+// It tests the rule note-round. Its script is listed in chapters/09-clients/teaching/attacks.ts.
+test("Attack: a reply to a round of an earlier term", async (t) => {
+  survives(t, "a reply to a round of an earlier term");
+});
+
+// It tests the rule read-by-lease. Its script is listed in chapters/09-clients/teaching/attacks.ts.
+test("Attack: a lease that has run out", async (t) => {
+  survives(t, "a lease that has run out");
+});
+
+// It tests the rule read-by-lease. Its script is listed in chapters/09-clients/teaching/attacks.ts.
+test("Attack: a lease at a leader that was just elected", async (t) => {
+  survives(t, "a lease at a leader that was just elected");
+});
+
+// It tests the rule grant-vote. Its script is listed in chapters/09-clients/teaching/attacks.ts.
+test("Attack: an election during a lease", async (t) => {
+  survives(t, "an election during a lease");
 });

@@ -5,7 +5,7 @@
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { reaches, keeps } = underTest(10);
+const { reaches, keeps, survives } = underTest(10);
 
 // Clients send 120 commands. By then, each node has replaced some of them with a snapshot. (§7, Fig. 12)
 // Its code is in lib/trials/falling-behind.ts.
@@ -563,4 +563,39 @@ test("Paper: A snapshot is applied", async (t) => {
 // Its code is in lib/checks/snapshot-properties.ts.
 test("Paper: A chunk is a sign of life", async (t) => {
   keeps(t, 'A chunk is a sign of life');
+});
+
+// It tests the rule compact-log. Its script is listed in chapters/10-snapshots/teaching/attacks.ts.
+test("Attack: an entry that is not applied yet", async (t) => {
+  survives(t, "an entry that is not applied yet");
+});
+
+// It tests the rule store-chunk. Its script is listed in chapters/10-snapshots/teaching/attacks.ts.
+test("Attack: a chunk that arrives twice, or too early", async (t) => {
+  survives(t, "a chunk that arrives twice, or too early");
+});
+
+// It tests the rule store-chunk. Its script is listed in chapters/10-snapshots/teaching/attacks.ts.
+test("Attack: a late chunk of another snapshot", async (t) => {
+  survives(t, "a late chunk of another snapshot");
+});
+
+// It tests the rule discard-log. Its script is listed in chapters/10-snapshots/teaching/attacks.ts.
+test("Attack: a log that conflicts with the snapshot", async (t) => {
+  survives(t, "a log that conflicts with the snapshot");
+});
+
+// It tests the rule discard-log. Its script is listed in chapters/10-snapshots/teaching/attacks.ts.
+test("Attack: a snapshot that ends before the log does", async (t) => {
+  survives(t, "a snapshot that ends before the log does");
+});
+
+// It tests the rule skip-old-snapshot. Its script is listed in chapters/10-snapshots/teaching/attacks.ts.
+test("Attack: a long log of the wrong entries", async (t) => {
+  survives(t, "a long log of the wrong entries");
+});
+
+// It tests the rule skip-old-snapshot. Its script is listed in chapters/10-snapshots/teaching/attacks.ts.
+test("Attack: a snapshot that arrives late", async (t) => {
+  survives(t, "a snapshot that arrives late");
 });

@@ -5,7 +5,7 @@
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { reaches, keeps } = underTest(11);
+const { reaches, keeps, survives } = underTest(11);
 
 // Two of five nodes are removed, one after the other, so two nodes are enough to commit. Then one is added again, and catches up. (§6, thesis §4.1)
 // Its code is in lib/trials/members.ts.
@@ -689,4 +689,34 @@ test("Paper: A successor stores the whole log", async (t) => {
 // Its code is in lib/checks/transfer-properties.ts.
 test("Paper: A successor gets votes", async (t) => {
   keeps(t, 'A successor gets votes');
+});
+
+// It tests the rule begin-change. Its script is listed in chapters/11-membership/teaching/attacks.ts.
+test("Attack: a second change before the first is committed", async (t) => {
+  survives(t, "a second change before the first is committed");
+});
+
+// It tests the rule begin-change. Its script is listed in chapters/11-membership/teaching/attacks.ts.
+test("Attack: a change that an earlier leader left behind", async (t) => {
+  survives(t, "a change that an earlier leader left behind");
+});
+
+// It tests the rule leave-joint. Its script is listed in chapters/11-membership/teaching/attacks.ts.
+test("Attack: old voters that have not heard of the change", async (t) => {
+  survives(t, "old voters that have not heard of the change");
+});
+
+// It tests the rule become-leader. Its script is listed in chapters/11-membership/teaching/attacks.ts.
+test("Attack: a majority of the wrong nodes", async (t) => {
+  survives(t, "a majority of the wrong nodes");
+});
+
+// It tests the rule resign. Its script is listed in chapters/11-membership/teaching/attacks.ts.
+test("Attack: a removal that only the leader knows of", async (t) => {
+  survives(t, "a removal that only the leader knows of");
+});
+
+// It tests the rule disregard-candidate. Its script is listed in chapters/11-membership/teaching/attacks.ts.
+test("Attack: a candidate that would depose a healthy leader", async (t) => {
+  survives(t, "a candidate that would depose a healthy leader");
 });

@@ -5,7 +5,7 @@
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { reaches, keeps } = underTest(12);
+const { reaches, keeps, survives } = underTest(12);
 
 // Messages are lost, late, and duplicated, links are cut, and nodes crash and restart. When the faults stop, every node learns which value is chosen. (Paxos Made Simple §2.1, §2.4, §2.5)
 // Its code is in chapters/12-paxos/teaching/trials.ts.
@@ -65,4 +65,64 @@ test("Paper: A term is written before it is sent", async (t) => {
 // Its code is in lib/checks/persistence-properties.ts.
 test("Paper: A node restarts as a follower", async (t) => {
   keeps(t, 'A node restarts as a follower');
+});
+
+// It tests the rule note-request. Its script is listed in chapters/12-paxos/teaching/attacks.ts.
+test("Attack: a request before anybody leads", async (t) => {
+  survives(t, "a request before anybody leads");
+});
+
+// It tests the rule prepare. Its script is listed in chapters/12-paxos/teaching/attacks.ts.
+test("Attack: two proposers at the same moment", async (t) => {
+  survives(t, "two proposers at the same moment");
+});
+
+// It tests the rule prepare. Its script is listed in chapters/12-paxos/teaching/attacks.ts.
+test("Attack: a proposer that has already accepted a value", async (t) => {
+  survives(t, "a proposer that has already accepted a value");
+});
+
+// It tests the rule adopt-newer-term. Its script is listed in chapters/12-paxos/teaching/attacks.ts.
+test("Attack: a crash after a promise", async (t) => {
+  survives(t, "a crash after a promise");
+});
+
+// It tests the rule promise. Its script is listed in chapters/12-paxos/teaching/attacks.ts.
+test("Attack: a proposer that has missed the choice", async (t) => {
+  survives(t, "a proposer that has missed the choice");
+});
+
+// It tests the rule count-promise. Its script is listed in chapters/12-paxos/teaching/attacks.ts.
+test("Attack: a promise for an earlier term", async (t) => {
+  survives(t, "a promise for an earlier term");
+});
+
+// It tests the rule propose. Its script is listed in chapters/12-paxos/teaching/attacks.ts.
+test("Attack: promises that report different values", async (t) => {
+  survives(t, "promises that report different values");
+});
+
+// It tests the rule accept. Its script is listed in chapters/12-paxos/teaching/attacks.ts.
+test("Attack: a proposal that is overtaken", async (t) => {
+  survives(t, "a proposal that is overtaken");
+});
+
+// It tests the rule accept. Its script is listed in chapters/12-paxos/teaching/attacks.ts.
+test("Attack: a crash after a value is accepted", async (t) => {
+  survives(t, "a crash after a value is accepted");
+});
+
+// It tests the rule count-acceptance. Its script is listed in chapters/12-paxos/teaching/attacks.ts.
+test("Attack: an acceptance that arrives twice", async (t) => {
+  survives(t, "an acceptance that arrives twice");
+});
+
+// It tests the rule choose. Its script is listed in chapters/12-paxos/teaching/attacks.ts.
+test("Attack: a proposal that reaches only a minority", async (t) => {
+  survives(t, "a proposal that reaches only a minority");
+});
+
+// It tests the rule learn. Its script is listed in chapters/12-paxos/teaching/attacks.ts.
+test("Attack: a node that has missed both phases", async (t) => {
+  survives(t, "a node that has missed both phases");
 });

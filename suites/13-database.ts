@@ -5,7 +5,7 @@
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { reaches, keeps } = underTest(13);
+const { reaches, keeps, survives } = underTest(13);
 
 // Clients send 60 writes, one each millisecond. The leader sends each follower at most half as many messages. (thesis §10.2.2)
 // Its code is in lib/trials/batches.ts.
@@ -695,4 +695,29 @@ test("Paper: A successor stores the whole log", async (t) => {
 // Its code is in lib/checks/transfer-properties.ts.
 test("Paper: A successor gets votes", async (t) => {
   keeps(t, 'A successor gets votes');
+});
+
+// It tests the rule append-command. Its script is listed in chapters/13-database/teaching/attacks.ts.
+test("Attack: a burst of writes", async (t) => {
+  survives(t, "a burst of writes");
+});
+
+// It tests the rule catch-up. Its script is listed in chapters/13-database/teaching/attacks.ts.
+test("Attack: a reply that crosses a heartbeat", async (t) => {
+  survives(t, "a reply that crosses a heartbeat");
+});
+
+// It tests the rule read-by-index. Its script is listed in chapters/13-database/teaching/attacks.ts.
+test("Attack: a burst of reads", async (t) => {
+  survives(t, "a burst of reads");
+});
+
+// It tests the rule read-by-index. Its script is listed in chapters/13-database/teaching/attacks.ts.
+test("Attack: a reply that is older than the read", async (t) => {
+  survives(t, "a reply that is older than the read");
+});
+
+// It tests the rule begin-read-round. Its script is listed in chapters/13-database/teaching/attacks.ts.
+test("Attack: rounds that nobody waits for", async (t) => {
+  survives(t, "rounds that nobody waits for");
 });

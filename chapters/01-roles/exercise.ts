@@ -6,16 +6,7 @@
 // To start over, delete this file and run: npm run generate -- exercises
 // You may import from lib/node/, lib/rules/, and earlier chapters, but not from roles.ts, the
 // solution.
-//
-// Besides what this file declares, you can use these (docs/api.md has more):
-//   act.broadcast({ type: 'AppendEntries' })
-//       Sends the same message to every peer.
-//   act.restartElectionTimer()
-//       Starts the election timer from the beginning.
-//   act.restartHeartbeatTimer()
-//       Starts the heartbeat timer from the beginning.
-//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
-//       What this node is right now, such as a follower or the leader.
+// The end of this file lists the fields and functions that you can use.
 
 import { todo } from '../../lib/exercise/todo.ts';
 import type { NodeState } from '../../lib/node/contract.ts';
@@ -85,3 +76,13 @@ export const roles = nodeFromRules<Roles>({
   init: (id, peers) => ({ id, peers, role: 'follower' }),
   rules: [startElection, becomeLeader, sendHeartbeats, followLeader],
 });
+
+// Besides what this file declares, you can use these (docs/api.md has more):
+//   act.broadcast({ type: 'AppendEntries' })
+//       Sends the same message to every peer.
+//   act.restartElectionTimer()
+//       Starts the election timer from the beginning.
+//   act.restartHeartbeatTimer()
+//       Starts the heartbeat timer from the beginning.
+//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
+//       What this node is right now, such as a follower or the leader.

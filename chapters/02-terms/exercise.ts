@@ -6,18 +6,7 @@
 // To start over, delete this file and run: npm run generate -- exercises
 // You may import from lib/node/, lib/rules/, and earlier chapters, but not from terms.ts, the
 // solution.
-//
-// Besides what this file declares, you can use these (docs/api.md has more):
-//   act.broadcast({ type: 'AppendEntries', term })
-//       Sends the same message to every peer.
-//   act.reply({ type: 'AppendEntriesReply', term, success })
-//       Sends a message back to the sender.
-//   act.restartElectionTimer()
-//       Starts the election timer from the beginning.
-//   act.restartHeartbeatTimer()
-//       Starts the heartbeat timer from the beginning.
-//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
-//       What this node is right now, such as a follower or the leader.
+// The end of this file lists the fields and functions that you can use.
 
 import { todo } from '../../lib/exercise/todo.ts';
 import type { NodeState } from '../../lib/node/contract.ts';
@@ -137,3 +126,15 @@ export const terms = nodeFromRules<Terms>({
     chapter1.followLeader,
   ],
 });
+
+// Besides what this file declares, you can use these (docs/api.md has more):
+//   act.broadcast({ type: 'AppendEntries', term })
+//       Sends the same message to every peer.
+//   act.reply({ type: 'AppendEntriesReply', term, success })
+//       Sends a message back to the sender.
+//   act.restartElectionTimer()
+//       Starts the election timer from the beginning.
+//   act.restartHeartbeatTimer()
+//       Starts the heartbeat timer from the beginning.
+//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
+//       What this node is right now, such as a follower or the leader.

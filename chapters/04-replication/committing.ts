@@ -1,4 +1,4 @@
-// Step 2 of chapter 4: the leader commits what a majority has stored, and every node applies it.
+// Part 2 of chapter 4: the leader commits what a majority has stored, and every node applies it.
 //
 // advanceCommitIndex is unsafe on purpose: a quorum of copies does not commit an entry from an older term (Figure 8). The safe
 // rule is in 06-partitions/partitions.ts, and its final form is in 11-membership/majorities.ts.

@@ -1,4 +1,4 @@
-// Step 3 of chapter 4: a node votes only for a candidate whose log is at least as up to date as its own.
+// Part 3 of chapter 4: a node votes only for a candidate whose log is at least as up to date as its own.
 //
 // This is the election restriction. Any two quorums share a node, so if an entry is committed, a candidate needs the vote of
 // a node that has stored it. Together with the commit rule of chapter 6, that keeps a candidate without the entry from winning.

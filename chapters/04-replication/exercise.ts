@@ -7,52 +7,7 @@
 // To start over, delete this file and run: npm run generate -- exercises
 // You may import from lib/node/, lib/rules/, and earlier chapters, but not from storing.ts,
 // committing.ts, comparing.ts, known-leader.ts, and replication.ts, the solution.
-//
-// Besides what this file declares, you can use these (docs/api.md has more):
-//   lastIndexOf(message): number
-//       The index of the last entry in a message, or prevLogIndex if it has none.
-//   majority(me): number
-//       The size of a quorum: the fewest nodes that are a majority of the cluster.
-//   me.log.append(entries: readonly Entry[]): Log
-//       A new log with these entries at its end, each of them a { term, command }.
-//   me.log.termAt(index: number): number | undefined
-//       The term of the entry at an index, or undefined if there is none, but termAt(0) is 0 until
-//       the log is compacted.
-//   me.log.upTo(index: number): Log
-//       A new log with the entries up to and including an index.
-//   append.entries: readonly Entry[]
-//       The entries to store, if any.
-//   append.leaderCommit: number
-//       The leader's commitIndex.
-//   append.prevLogIndex: number
-//       The index just before the entries.
-//   append.prevLogTerm: number
-//       The term of the leader's entry at prevLogIndex.
-//   me.commitIndex: number
-//       The index of the last entry that is known to be committed (Fig. 2).
-//   me.currentTerm: number
-//       The latest term that this node has seen.
-//   me.log.lastIndex: number
-//       The index of the last entry, or 0 if there has never been one.
-//   me.log.lastTerm: number
-//       The term of the last entry, or 0 if there has never been one.
-//   me.log: Log
-//       The entries that this node has stored.
-//   me.matchIndex: Record<NodeId, number>
-//       On a leader, for each peer: the index of the last entry that the peer is known to store.
-//   me.peers: readonly NodeId[]
-//       The nodes to which this node sends messages: all others in the cluster, in alphabetical
-//       order.
-//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
-//       What this node is right now, such as a follower or the leader.
-//   reply.from: NodeId
-//       The node that sent this message.
-//   reply.lastIndex: number
-//       The index of the last entry in that message, or its prevLogIndex if it had none.
-//   reply.success: boolean
-//       True if the follower has accepted the entries.
-//   reply.term: number
-//       The current term of the sender.
+// The end of this file lists the fields and functions that you can use.
 
 import { todo } from '../../lib/exercise/todo.ts';
 import { Log } from '../../lib/node/log.ts';
@@ -65,9 +20,6 @@ import { lastIndexOf, replyTo } from './state.ts';
 import type { Replication, ReplicationState } from './state.ts';
 
 const { rule, refine } = rulesFor<Replication>();
-
-// ===== Step 1 of 3: A write reaches the followers =====
-// A is elected and gets x=1. B and C store it, and A knows that they do.
 
 // Indexes start at 1. A heartbeat is an AppendEntries without entries.
 export const checkConsistency = rule({
@@ -113,9 +65,6 @@ export const countAcknowledgment = rule({
   },
 });
 
-// ===== Step 2 of 3: A write is committed and applied =====
-// A commits x=1 and answers the client. After its next heartbeat, B and C have applied it, too.
-
 /** On a leader: the highest index that a quorum is known to store. 0 on other nodes. */
 export function majorityIndex(me: ReplicationState): number {
   todo('advance-commit-index');
@@ -153,9 +102,6 @@ interface Candidate {
   /** The term of its last entry. */
   readonly lastLogTerm: number;
 }
-
-// ===== Step 3 of 3: A node that missed a committed write cannot lead =====
-// C misses x=1, and then A is cut off. B refuses to vote for C, and then wins with the vote of C.
 
 /** True if the log of a candidate is at least as up to date as this one (§5.4.1). */
 export const isUpToDate = (candidate: Candidate, log: Log): boolean => todo('grant-vote');
@@ -202,3 +148,49 @@ export const replication = nodeFromRules<Replication>({
 });
 
 export * from './finished.ts';
+
+// Besides what this file declares, you can use these (docs/api.md has more):
+//   lastIndexOf(message): number
+//       The index of the last entry in a message, or prevLogIndex if it has none.
+//   majority(me): number
+//       The size of a quorum: the fewest nodes that are a majority of the cluster.
+//   me.log.append(entries: readonly Entry[]): Log
+//       A new log with these entries at its end, each of them a { term, command }.
+//   me.log.termAt(index: number): number | undefined
+//       The term of the entry at an index, or undefined if there is none, but termAt(0) is 0 until
+//       the log is compacted.
+//   me.log.upTo(index: number): Log
+//       A new log with the entries up to and including an index.
+//   append.entries: readonly Entry[]
+//       The entries to store, if any.
+//   append.leaderCommit: number
+//       The leader's commitIndex.
+//   append.prevLogIndex: number
+//       The index just before the entries.
+//   append.prevLogTerm: number
+//       The term of the leader's entry at prevLogIndex.
+//   me.commitIndex: number
+//       The index of the last entry that is known to be committed (Fig. 2).
+//   me.currentTerm: number
+//       The latest term that this node has seen.
+//   me.log.lastIndex: number
+//       The index of the last entry, or 0 if there has never been one.
+//   me.log.lastTerm: number
+//       The term of the last entry, or 0 if there has never been one.
+//   me.log: Log
+//       The entries that this node has stored.
+//   me.matchIndex: Record<NodeId, number>
+//       On a leader, for each peer: the index of the last entry that the peer is known to store.
+//   me.peers: readonly NodeId[]
+//       The nodes to which this node sends messages: all others in the cluster, in alphabetical
+//       order.
+//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
+//       What this node is right now, such as a follower or the leader.
+//   reply.from: NodeId
+//       The node that sent this message.
+//   reply.lastIndex: number
+//       The index of the last entry in that message, or its prevLogIndex if it had none.
+//   reply.success: boolean
+//       True if the follower has accepted the entries.
+//   reply.term: number
+//       The current term of the sender.

@@ -1,4 +1,4 @@
-// Step 1 of chapter 4: the leader appends commands to its log, and copies them to the other nodes.
+// Part 1 of chapter 4: the leader appends commands to its log, and copies them to the other nodes.
 // A follower never truncates its log yet: chapter 5 replaces refuseConflict with truncateConflict.
 
 import { rulesFor } from '../../lib/rules/rule.ts';

@@ -7,44 +7,7 @@
 // To start over, delete this file and run: npm run generate -- exercises
 // You may import from lib/node/, lib/rules/, and earlier chapters, but not from
 // conflict-backoff.ts, the solution.
-//
-// Besides what this file declares, you can use these (docs/api.md has more):
-//   me.log.firstConflict(index: number, entries: readonly Entry[]): number | undefined
-//       The first index at which this log has another term than the given entries, the first of
-//       which belongs at `index`.
-//   me.log.firstIndexOf(term: number): number
-//       The first index with an entry of this term, or 0.
-//   me.log.lastIndexOf(term: number): number
-//       The last index of this term, or 0.
-//   me.log.termAt(index: number): number | undefined
-//       The term of the entry at an index, or undefined if there is none, but termAt(0) is 0 until
-//       the log is compacted.
-//   me.log.upTo(index: number): Log
-//       A new log with the entries up to and including an index.
-//   append.entries: readonly Entry[]
-//       The entries to store, if any.
-//   append.prevLogIndex: number
-//       The index just before the entries.
-//   me.currentTerm: number
-//       The latest term that this node has seen.
-//   me.log.lastIndex: number
-//       The index of the last entry, or 0 if there has never been one.
-//   me.log: Log
-//       The entries that this node has stored.
-//   me.matchIndex: Record<NodeId, number>
-//       On a leader, for each peer: the index of the last entry that the peer is known to store.
-//   me.nextIndex: Record<NodeId, number>
-//       On a leader, for each peer: the index of the next entry to send.
-//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
-//       What this node is right now, such as a follower or the leader.
-//   reply.from: NodeId
-//       The node that sent this message.
-//   reply.prevLogIndex: number
-//       The prevLogIndex of the message that this is a reply to.
-//   reply.success: boolean
-//       True if the follower has accepted the entries.
-//   reply.term: number
-//       The current term of the sender.
+// The end of this file lists the fields and functions that you can use.
 
 import { todo } from '../../lib/exercise/todo.ts';
 import { nodeFromRules } from '../../lib/rules/node.ts';
@@ -73,9 +36,6 @@ export interface Hint {
 
 const { rule, refine } = rulesFor<ConflictBackoff>();
 
-// ===== Step 1 of 3: A follower is repaired =====
-// B has x=2 at index 2, where the new leader, A, puts y=2. B keeps x=1, and replaces x=2 with y=2.
-
 // The message has passed checkConsistency. Only delete here: the next rule appends. A Log never
 // changes, so assign the new one to me.log.
 export const truncateConflict = rule({
@@ -90,10 +50,6 @@ export const truncateConflict = rule({
     todo('truncate-conflict');
   },
 });
-
-// ===== Step 2 of 3: A rejection says what the follower has =====
-// A's entries have the terms 1 1 1 3 3, B's only 1, and C's 1 1 2 2 2. B and C each reject A's
-// heartbeat with a hint, so that A skips a whole term for C, and sends B only what B lacks.
 
 /** The hint with which a follower rejects entries. */
 export function hintFor(
@@ -113,9 +69,6 @@ export const checkConsistency = refine(chapter4.checkConsistency, {
 type Me = Readonly<ReplicationState>;
 
 type Reply = MessageOf<ConflictBackoff, 'AppendEntriesReply'>;
-
-// ===== Step 3 of 3: The leader finds where the logs match =====
-// B, C, and D each reject one heartbeat. From then on, A sends them only entries that they lack.
 
 export const jumpBack = rule({
   name: 'jump-back',
@@ -164,3 +117,41 @@ export const conflictBackoff = nodeFromRules<ConflictBackoff>({
 });
 
 export * from './finished.ts';
+
+// Besides what this file declares, you can use these (docs/api.md has more):
+//   me.log.firstConflict(index: number, entries: readonly Entry[]): number | undefined
+//       The first index at which this log has another term than the given entries, the first of
+//       which belongs at `index`.
+//   me.log.firstIndexOf(term: number): number
+//       The first index with an entry of this term, or 0.
+//   me.log.lastIndexOf(term: number): number
+//       The last index of this term, or 0.
+//   me.log.termAt(index: number): number | undefined
+//       The term of the entry at an index, or undefined if there is none, but termAt(0) is 0 until
+//       the log is compacted.
+//   me.log.upTo(index: number): Log
+//       A new log with the entries up to and including an index.
+//   append.entries: readonly Entry[]
+//       The entries to store, if any.
+//   append.prevLogIndex: number
+//       The index just before the entries.
+//   me.currentTerm: number
+//       The latest term that this node has seen.
+//   me.log.lastIndex: number
+//       The index of the last entry, or 0 if there has never been one.
+//   me.log: Log
+//       The entries that this node has stored.
+//   me.matchIndex: Record<NodeId, number>
+//       On a leader, for each peer: the index of the last entry that the peer is known to store.
+//   me.nextIndex: Record<NodeId, number>
+//       On a leader, for each peer: the index of the next entry to send.
+//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
+//       What this node is right now, such as a follower or the leader.
+//   reply.from: NodeId
+//       The node that sent this message.
+//   reply.prevLogIndex: number
+//       The prevLogIndex of the message that this is a reply to.
+//   reply.success: boolean
+//       True if the follower has accepted the entries.
+//   reply.term: number
+//       The current term of the sender.

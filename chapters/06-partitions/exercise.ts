@@ -7,41 +7,7 @@
 // To start over, delete this file and run: npm run generate -- exercises
 // You may import from lib/node/, lib/rules/, and earlier chapters, but not from partitions.ts, the
 // solution.
-//
-// Besides what this file declares, you can use these (docs/api.md has more):
-//   act.restartElectionTimer()
-//       Starts the election timer from the beginning.
-//   act.restartHeartbeatTimer()
-//       Starts the heartbeat timer from the beginning.
-//   chapter3.majority(me): number
-//       The size of a quorum: the fewest nodes that are a majority of the cluster.
-//   majorityIndex(me): number
-//       On a leader: the highest index that a quorum is known to store. 0 on other nodes.
-//   me.log.append(entries: readonly Entry[]): Log
-//       A new log with these entries at its end, each of them a { term, command }.
-//   me.log.termAt(index: number): number | undefined
-//       The term of the entry at an index, or undefined if there is none, but termAt(0) is 0 until
-//       the log is compacted.
-//   sendEntries(me, peer: NodeId, act)
-//       Sends a peer the entries from its nextIndex on.
-//   startLeading(me)
-//       Makes the node a leader that does not know yet which entries the others have (Fig. 2, State
-//       on leaders).
-//   stopLeading(me)
-//       Forgets who leads, and the progress of the followers.
-//   me.commitIndex: number
-//       The index of the last entry that is known to be committed (Fig. 2).
-//   me.currentTerm: number
-//       The latest term that this node has seen.
-//   me.log: Log
-//       The entries that this node has stored.
-//   me.peers: readonly NodeId[]
-//       The nodes to which this node sends messages: all others in the cluster, in alphabetical
-//       order.
-//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
-//       What this node is right now, such as a follower or the leader.
-//   noOp: string
-//       A command that changes nothing.
+// The end of this file lists the fields and functions that you can use.
 
 import { todo } from '../../lib/exercise/todo.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
@@ -69,6 +35,20 @@ export interface Partitions {
 
 const { rule, refine } = rulesFor<Partitions>();
 
+export const advanceCommitIndex = rule({
+  name: 'advance-commit-index',
+  paper: '§5.3, §5.4.2, Fig. 2 Leaders 4',
+  says: 'The leader commits entries, but never one that could still be lost.',
+  replaces: chapter4.advanceCommitIndex,
+  on: 'any event',
+  when: {
+    'more can be committed': (me) => todo('advance-commit-index'),
+  },
+  then(me) {
+    todo('advance-commit-index');
+  },
+});
+
 // A leader now uses its election timer, too (see step-down), so restart it.
 // The rule already has this code:
 //   when: {
@@ -88,20 +68,6 @@ export const becomeLeader = refine(chapter4.becomeLeader, {
 
     // Above is the earlier action. Change it wherever you need to, and delete the next line.
     todo('become-leader');
-  },
-});
-
-export const advanceCommitIndex = rule({
-  name: 'advance-commit-index',
-  paper: '§5.3, §5.4.2, Fig. 2 Leaders 4',
-  says: 'The leader commits entries, but never one that could still be lost.',
-  replaces: chapter4.advanceCommitIndex,
-  on: 'any event',
-  when: {
-    'more can be committed': (me) => todo('advance-commit-index'),
-  },
-  then(me) {
-    todo('advance-commit-index');
   },
 });
 
@@ -153,3 +119,38 @@ export const partitions = nodeFromRules<Partitions>({
 });
 
 export * from './finished.ts';
+
+// Besides what this file declares, you can use these (docs/api.md has more):
+//   act.restartElectionTimer()
+//       Starts the election timer from the beginning.
+//   act.restartHeartbeatTimer()
+//       Starts the heartbeat timer from the beginning.
+//   chapter3.majority(me): number
+//       The size of a quorum: the fewest nodes that are a majority of the cluster.
+//   majorityIndex(me): number
+//       On a leader: the highest index that a quorum is known to store. 0 on other nodes.
+//   me.log.append(entries: readonly Entry[]): Log
+//       A new log with these entries at its end, each of them a { term, command }.
+//   me.log.termAt(index: number): number | undefined
+//       The term of the entry at an index, or undefined if there is none, but termAt(0) is 0 until
+//       the log is compacted.
+//   sendEntries(me, peer: NodeId, act)
+//       Sends a peer the entries from its nextIndex on.
+//   startLeading(me)
+//       Makes the node a leader that does not know yet which entries the others have (Fig. 2, State
+//       on leaders).
+//   stopLeading(me)
+//       Forgets who leads, and the progress of the followers.
+//   me.commitIndex: number
+//       The index of the last entry that is known to be committed (Fig. 2).
+//   me.currentTerm: number
+//       The latest term that this node has seen.
+//   me.log: Log
+//       The entries that this node has stored.
+//   me.peers: readonly NodeId[]
+//       The nodes to which this node sends messages: all others in the cluster, in alphabetical
+//       order.
+//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
+//       What this node is right now, such as a follower or the leader.
+//   noOp: string
+//       A command that changes nothing.

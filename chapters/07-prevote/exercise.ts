@@ -7,20 +7,7 @@
 // To start over, delete this file and run: npm run generate -- exercises
 // You may import from lib/node/, lib/rules/, and earlier chapters, but not from prevote.ts, the
 // solution.
-//
-// Besides what this file declares, you can use these (docs/api.md has more):
-//   act.reply({ type: 'PreVoteReply', term, nextTerm, voteGranted })
-//       Sends a message back to the sender.
-//   isUpToDate(candidate, log: Log): boolean
-//       True if the log of a candidate is at least as up to date as this one (§5.4.1).
-//   me.currentTerm: number
-//       The latest term that this node has seen.
-//   me.log: Log
-//       The entries that this node has stored.
-//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
-//       What this node is right now, such as a follower or the leader.
-//   reply.from: NodeId
-//       The node that sent this message.
+// The end of this file lists the fields and functions that you can use.
 
 import { todo } from '../../lib/exercise/todo.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
@@ -64,9 +51,6 @@ export interface PreVote {
 
 const { rule } = rulesFor<PreVote>();
 
-// ===== Step 1 of 2: A pre-candidate gets an answer =====
-// In a new cluster, A asks for pre-votes, and B says yes.
-
 // A node whose election timer runs out now becomes a pre-candidate, and sends PreVote. It starts an
 // election once preVotesGranted holds a majority. Those rules come finished.
 export const grantPreVote = rule({
@@ -86,9 +70,6 @@ export const grantPreVote = rule({
     act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm, voteGranted: false });
   },
 });
-
-// ===== Step 2 of 2: Pre-votes lead to one election =====
-// A and then C ask for pre-votes. A is elected in term 1, and C stays in that term.
 
 export const countPreVote = rule({
   name: 'count-pre-vote',
@@ -143,3 +124,17 @@ export const preVote = nodeFromRules<PreVote>({
 });
 
 export * from './finished.ts';
+
+// Besides what this file declares, you can use these (docs/api.md has more):
+//   act.reply({ type: 'PreVoteReply', term, nextTerm, voteGranted })
+//       Sends a message back to the sender.
+//   isUpToDate(candidate, log: Log): boolean
+//       True if the log of a candidate is at least as up to date as this one (§5.4.1).
+//   me.currentTerm: number
+//       The latest term that this node has seen.
+//   me.log: Log
+//       The entries that this node has stored.
+//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
+//       What this node is right now, such as a follower or the leader.
+//   reply.from: NodeId
+//       The node that sent this message.

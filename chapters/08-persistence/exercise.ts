@@ -7,39 +7,7 @@
 // To start over, delete this file and run: npm run generate -- exercises
 // You may import from lib/node/, lib/rules/, and earlier chapters, but not from persistence.ts, the
 // solution.
-//
-// Besides what this file declares, you can use these (docs/api.md has more):
-//   act.persist(fields)
-//       Writes { field: value } to the disk, and of the log only what changes: { log: { from,
-//       entries } } writes those entries from an index on and keeps any later ones, and { log: {
-//       upTo } } deletes what follows an index.
-//   act.reply({ type: 'RequestVoteReply', term, voteGranted })
-//       Sends a message back to the sender.
-//   act.restartElectionTimer()
-//       Starts the election timer from the beginning.
-//   me.log.append(entries: readonly Entry[]): Log
-//       A new log with these entries at its end, each of them a { term, command }.
-//   sendEntries(me, peer: NodeId, act)
-//       Sends a peer the entries from its nextIndex on.
-//   me.currentTerm: number
-//       The latest term that this node has seen.
-//   me.log.lastIndex: number
-//       The index of the last entry, or 0 if there has never been one.
-//   me.log: Log
-//       The entries that this node has stored.
-//   me.peers: readonly NodeId[]
-//       The nodes to which this node sends messages: all others in the cluster, in alphabetical
-//       order.
-//   me.votedFor: NodeId | null
-//       The candidate that has this node's vote, or null if none (Fig. 2).
-//   message.entries: readonly Entry[]
-//       The entries to store, if any.
-//   message.prevLogIndex: number
-//       The index just before the entries.
-//   request.command: string
-//       What the state machine is to do, such as `x=1`.
-//   request.from: NodeId
-//       The node that sent this message.
+// The end of this file lists the fields and functions that you can use.
 
 import { todo } from '../../lib/exercise/todo.ts';
 import { nodeFromRules } from '../../lib/rules/node.ts';
@@ -60,6 +28,28 @@ const { refine } = rulesFor<Persistence>();
  * with only what it has written to its disk. Writes are slow, so it writes only what it must.
  */
 export type Persistence = PreVote;
+
+// The rule already has this code:
+//   when: {
+//     'has not voted for another candidate this term': (me, request) =>
+//       me.votedFor === null || me.votedFor === request.from,
+//     "the candidate's log is at least as up to date": (me, request) => isUpToDate(request, me.log),
+//   },
+//   otherwise(me, request, act) {
+//     act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: false });
+//   },
+// Your `then` replaces the earlier one.
+export const grantVote = refine(chapter4.grantVote, {
+  says: 'A node gives a candidate its vote.',
+  then(me, request, act) {
+    me.votedFor = request.from;
+    act.restartElectionTimer();
+    act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true });
+
+    // Above is the earlier action. Change it wherever you need to, and delete the next line.
+    todo('grant-vote');
+  },
+});
 
 // The rule already has this code:
 //   when: {
@@ -93,42 +83,17 @@ export const adoptNewerTerm = refine(chapter7.adoptNewerTerm, {
 
 // The rule already has this code:
 //   when: {
-//     'has not voted for another candidate this term': (me, request) =>
-//       me.votedFor === null || me.votedFor === request.from,
-//     "the candidate's log is at least as up to date": (me, request) => isUpToDate(request, me.log),
+//     'there are entries beyond the end of the log': (me, append) =>
+//       lastIndexOf(append) > me.log.lastIndex,
 //   },
-//   otherwise(me, request, act) {
-//     act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: false });
+//   then(me, append) {
+//     me.log = me.log.upTo(append.prevLogIndex).append(append.entries);
 //   },
-// Your `then` replaces the earlier one.
-export const grantVote = refine(chapter4.grantVote, {
-  says: 'A node gives a candidate its vote.',
-  then(me, request, act) {
-    me.votedFor = request.from;
-    act.restartElectionTimer();
-    act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true });
-
-    // Above is the earlier action. Change it wherever you need to, and delete the next line.
-    todo('grant-vote');
-  },
-});
-
-// The rule already has this code:
-//   when: {
-//     'is the leader': (me) => me.role === 'leader',
-//   },
-//   otherwise(me, request, act) {
-//     act.answer(request.command, false, me.leaderId);
-//   },
-// Your `then` replaces the earlier one.
-export const appendCommand = refine(chapter4.appendCommand, {
-  says: "The leader appends a client's command to its log, and replicates it.",
-  then(me, request, act) {
-    me.log = me.log.append([{ term: me.currentTerm, command: request.command }]);
-    for (const peer of me.peers) sendEntries(me, peer, act);
-
-    // Above is the earlier action. Change it wherever you need to, and delete the next line.
-    todo('append-command');
+// `also` runs after that, so write only what is new, if anything.
+export const appendEntries = refine(chapter4.appendEntries, {
+  says: "A follower appends the leader's entries.",
+  also(me, { prevLogIndex, entries }, act) {
+    todo('append-entries');
   },
 });
 
@@ -151,17 +116,20 @@ export const truncateConflict = refine(chapter5.truncateConflict, {
 
 // The rule already has this code:
 //   when: {
-//     'there are entries beyond the end of the log': (me, append) =>
-//       lastIndexOf(append) > me.log.lastIndex,
+//     'is the leader': (me) => me.role === 'leader',
 //   },
-//   then(me, append) {
-//     me.log = me.log.upTo(append.prevLogIndex).append(append.entries);
+//   otherwise(me, request, act) {
+//     act.answer(request.command, false, me.leaderId);
 //   },
-// `also` runs after that, so write only what is new, if anything.
-export const appendEntries = refine(chapter4.appendEntries, {
-  says: "A follower appends the leader's entries.",
-  also(me, { prevLogIndex, entries }, act) {
-    todo('append-entries');
+// Your `then` replaces the earlier one.
+export const appendCommand = refine(chapter4.appendCommand, {
+  says: "The leader appends a client's command to its log, and replicates it.",
+  then(me, request, act) {
+    me.log = me.log.append([{ term: me.currentTerm, command: request.command }]);
+    for (const peer of me.peers) sendEntries(me, peer, act);
+
+    // Above is the earlier action. Change it wherever you need to, and delete the next line.
+    todo('append-command');
   },
 });
 
@@ -201,3 +169,36 @@ export const persistence = nodeFromRules<Persistence>({
 });
 
 export * from './finished.ts';
+
+// Besides what this file declares, you can use these (docs/api.md has more):
+//   act.persist(fields)
+//       Writes { field: value } to the disk, and of the log only what changes: { log: { from,
+//       entries } } writes those entries from an index on and keeps any later ones, and { log: {
+//       upTo } } deletes what follows an index.
+//   act.reply({ type: 'RequestVoteReply', term, voteGranted })
+//       Sends a message back to the sender.
+//   act.restartElectionTimer()
+//       Starts the election timer from the beginning.
+//   me.log.append(entries: readonly Entry[]): Log
+//       A new log with these entries at its end, each of them a { term, command }.
+//   sendEntries(me, peer: NodeId, act)
+//       Sends a peer the entries from its nextIndex on.
+//   me.currentTerm: number
+//       The latest term that this node has seen.
+//   me.log.lastIndex: number
+//       The index of the last entry, or 0 if there has never been one.
+//   me.log: Log
+//       The entries that this node has stored.
+//   me.peers: readonly NodeId[]
+//       The nodes to which this node sends messages: all others in the cluster, in alphabetical
+//       order.
+//   me.votedFor: NodeId | null
+//       The candidate that has this node's vote, or null if none (Fig. 2).
+//   message.entries: readonly Entry[]
+//       The entries to store, if any.
+//   message.prevLogIndex: number
+//       The index just before the entries.
+//   request.command: string
+//       What the state machine is to do, such as `x=1`.
+//   request.from: NodeId
+//       The node that sent this message.

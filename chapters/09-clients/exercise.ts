@@ -7,54 +7,7 @@
 // To start over, delete this file and run: npm run generate -- exercises
 // You may import from lib/node/, lib/rules/, and earlier chapters, but not from clients.ts, the
 // solution.
-//
-// Besides what this file declares, you can use these (docs/api.md has more):
-//   execute(store, command: string): { store, result }
-//       Executes a command, and returns the new store and what the client is told.
-//   me.log.termAt(index: number): number | undefined
-//       The term of the entry at an index, or undefined if there is none, but termAt(0) is 0 until
-//       the log is compacted.
-//   startRound(me, act)
-//       Starts a new round: adds 1 to me.round, and sends every peer an AppendEntries with that
-//       number.
-//   whose({ command, client?, sequence?, read? }): { client?, sequence? }
-//       The client and the sequence number of a command, for its entry in the log and for the
-//       answer.
-//   command.client: string | undefined
-//       The name of the client, if it has a session.
-//   command.command: string
-//       What the state machine is to do, such as `x=1`.
-//   command.sequence: number | undefined
-//       The client numbers its commands from 1.
-//   me.commitIndex: number
-//       The index of the last entry that is known to be committed (Fig. 2).
-//   me.currentTerm: number
-//       The latest term that this node has seen.
-//   me.hearsLeader: boolean
-//       True from a leader's message until the contact timer runs out; from chapter 9 on, also
-//       after a restart; false on a leader.
-//   me.machine: Readonly<Record<string, string>>
-//       The state machine after lastApplied.
-//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
-//       What this node is right now, such as a follower or the leader.
-//   me.round: number
-//       On a leader: the number of the latest round that it has started; each heartbeat starts one.
-//   me.roundAnswered: Readonly<Record<NodeId, number>>
-//       On a leader: the latest round that each follower has replied to.
-//   me.sessions: Readonly<Record<string, { sequence, result }>>
-//       The latest command of each client.
-//   me.waitingReads: readonly { readIndex, round, command, client?, sequence?, read? }[]
-//       On a leader: the reads that wait for an answer, oldest first.
-//   reply.from: NodeId
-//       The node that sent this message.
-//   reply.round: number
-//       The round of the message that this is a reply to.
-//   reply.term: number
-//       The current term of the sender.
-//   request.command: string
-//       What the state machine is to do, such as `x=1`.
-//   request.read: 'index' | 'lease' | undefined
-//       How a read may be answered without an entry in the log (thesis §6.4).
+// The end of this file lists the fields and functions that you can use.
 
 import { todo } from '../../lib/exercise/todo.ts';
 import type { ClientCommand, CommandResult } from '../../lib/node/contract.ts';
@@ -72,9 +25,6 @@ import { confirmedRound, noEntry, startRound, whose } from './state.ts';
 import type { Clients, ClientsState } from './state.ts';
 
 const { rule, refine } = rulesFor<Clients>();
-
-// ===== Step 1 of 3: A command that is sent again is executed once =====
-// Ann sends x+=a, and later sends it again. Both times, she hears that x is "a".
 
 /** Gives a command from the log to the state machine. Returns the answer for its client, or undefined to send none. */
 export function executeOnce(me: ClientsState, command: ClientCommand): CommandResult | undefined {
@@ -99,9 +49,6 @@ export const applyCommitted = refine(chapter4.applyCommitted, {
     } while (me.lastApplied < me.commitIndex);
   },
 });
-
-// ===== Step 2 of 3: A read needs no entry in the log =====
-// Ann sets x to 1 and reads it. A answers, and adds nothing to its log.
 
 // A round is one AppendEntries to every peer, with a number that the replies repeat. Add { command,
 // ...whose(request), readIndex, round } to the end of me.waitingReads. You choose the two numbers:
@@ -138,9 +85,6 @@ export const noteRound = rule({
     me.roundAnswered = { ...me.roundAnswered, [reply.from]: reply.round };
   },
 });
-
-// ===== Step 3 of 3: A read with a lease is answered at once =====
-// A majority has just replied to A. Ann reads x, and A answers without waiting for a message.
 
 /**
  * A confirmed round gives the leader a lease for this many heartbeat intervals. That is shorter than the shortest election
@@ -240,3 +184,51 @@ export const clients = nodeFromRules<Clients>({
 });
 
 export * from './finished.ts';
+
+// Besides what this file declares, you can use these (docs/api.md has more):
+//   execute(store, command: string): { store, result }
+//       Executes a command, and returns the new store and what the client is told.
+//   me.log.termAt(index: number): number | undefined
+//       The term of the entry at an index, or undefined if there is none, but termAt(0) is 0 until
+//       the log is compacted.
+//   startRound(me, act)
+//       Starts a new round: adds 1 to me.round, and sends every peer an AppendEntries with that
+//       number.
+//   whose({ command, client?, sequence?, read? }): { client?, sequence? }
+//       The client and the sequence number of a command, for its entry in the log and for the
+//       answer.
+//   command.client: string | undefined
+//       The name of the client, if it has a session.
+//   command.command: string
+//       What the state machine is to do, such as `x=1`.
+//   command.sequence: number | undefined
+//       The client numbers its commands from 1.
+//   me.commitIndex: number
+//       The index of the last entry that is known to be committed (Fig. 2).
+//   me.currentTerm: number
+//       The latest term that this node has seen.
+//   me.hearsLeader: boolean
+//       True from a leader's message until the contact timer runs out; from chapter 9 on, also
+//       after a restart; false on a leader.
+//   me.machine: Readonly<Record<string, string>>
+//       The state machine after lastApplied.
+//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
+//       What this node is right now, such as a follower or the leader.
+//   me.round: number
+//       On a leader: the number of the latest round that it has started; each heartbeat starts one.
+//   me.roundAnswered: Readonly<Record<NodeId, number>>
+//       On a leader: the latest round that each follower has replied to.
+//   me.sessions: Readonly<Record<string, { sequence, result }>>
+//       The latest command of each client.
+//   me.waitingReads: readonly { readIndex, round, command, client?, sequence?, read? }[]
+//       On a leader: the reads that wait for an answer, oldest first.
+//   reply.from: NodeId
+//       The node that sent this message.
+//   reply.round: number
+//       The round of the message that this is a reply to.
+//   reply.term: number
+//       The current term of the sender.
+//   request.command: string
+//       What the state machine is to do, such as `x=1`.
+//   request.read: 'index' | 'lease' | undefined
+//       How a read may be answered without an entry in the log (thesis §6.4).

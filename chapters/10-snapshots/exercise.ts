@@ -7,43 +7,7 @@
 // To start over, delete this file and run: npm run generate -- exercises
 // You may import from lib/node/, lib/rules/, and earlier chapters, but not from installing.ts,
 // sending.ts, and snapshots.ts, the solution.
-//
-// Besides what this file declares, you can use these (docs/api.md has more):
-//   act.persist(fields)
-//       Writes { field: value } to the disk, and of the log only what changes: { log: { from,
-//       entries } } writes those entries from an index on and keeps any later ones, and { log: {
-//       upTo } } deletes what follows an index.
-//   me.log.compactedTo(lastIncludedIndex: number, lastIncludedTerm: number): Log
-//       The log without the entries up to an index.
-//   me.log.termAt(index: number): number | undefined
-//       The term of the entry at an index, or undefined if there is none, but termAt(0) is 0 until
-//       the log is compacted.
-//   compactAfter: number
-//       A node compacts its log once it can discard this many entries.
-//   install.lastIncludedIndex: number
-//       The index of the last entry that the snapshot replaces.
-//   install.lastIncludedTerm: number
-//       The term of the entry at lastIncludedIndex.
-//   install.offset: number
-//       The number of pieces before the ones in `data`.
-//   install.term: number
-//       The current term of the sender.
-//   me.commitIndex: number
-//       The index of the last entry that is known to be committed (Fig. 2).
-//   me.lastApplied: number
-//       The index of the last entry that this node has applied (Fig. 2).
-//   me.log.lastIncludedIndex: number
-//       The index and the term of the last discarded entry (§7), or 0 and 0.
-//   me.log: Log
-//       The entries that this node has stored.
-//   me.machine: Readonly<Record<string, string>>
-//       The state machine after lastApplied.
-//   me.receiving: { term, lastIncludedIndex, lastIncludedTerm, data, configuration? } | null
-//       The snapshot that this node is receiving from the leader.
-//   me.sessions: Readonly<Record<string, { sequence, result }>>
-//       The latest command of each client.
-//   me.snapshot: Snapshot | null
-//       Replaces the entries that the log has discarded.
+// The end of this file lists the fields and functions that you can use.
 
 import { todo } from '../../lib/exercise/todo.ts';
 import { nodeFromRules } from '../../lib/rules/node.ts';
@@ -61,9 +25,6 @@ import type { Snapshots } from './state.ts';
 
 const { rule } = rulesFor<Snapshots>();
 
-// ===== Step 1 of 3: A snapshot replaces the log =====
-// A compacts a log of four entries. After a crash, it has x, y, and z back from its snapshot.
-
 // A Snapshot is { lastIncludedIndex, lastIncludedTerm, machine, sessions }. Save it and shorten the
 // log on disk in one write: act.persist({ snapshot, log: { lastIncludedIndex, lastIncludedTerm }
 // }).
@@ -79,10 +40,6 @@ export const compactLog = rule({
     todo('compact-log');
   },
 });
-
-// ===== Step 2 of 3: A follower catches up from a snapshot =====
-// C needs entries that A has discarded. It gets the snapshot in two chunks, and then the next
-// entry.
 
 // An earlier rule starts me.receiving over, with no data, if it is null or the chunk is from a
 // newer snapshot. Installing a snapshot sets it to null. A later rule tells the leader how much has
@@ -114,9 +71,6 @@ export const discardLog = rule({
     me.log = me.log.upTo(me.log.lastIncludedIndex);
   },
 });
-
-// ===== Step 3 of 3: A late snapshot does no harm =====
-// A snapshot for C is held up. When it arrives, C has moved on, and stays where it is.
 
 export const skipOldSnapshot = rule({
   name: 'skip-old-snapshot',
@@ -193,3 +147,40 @@ export const snapshots = nodeFromRules<Snapshots>({
 });
 
 export * from './finished.ts';
+
+// Besides what this file declares, you can use these (docs/api.md has more):
+//   act.persist(fields)
+//       Writes { field: value } to the disk, and of the log only what changes: { log: { from,
+//       entries } } writes those entries from an index on and keeps any later ones, and { log: {
+//       upTo } } deletes what follows an index.
+//   me.log.compactedTo(lastIncludedIndex: number, lastIncludedTerm: number): Log
+//       The log without the entries up to an index.
+//   me.log.termAt(index: number): number | undefined
+//       The term of the entry at an index, or undefined if there is none, but termAt(0) is 0 until
+//       the log is compacted.
+//   compactAfter: number
+//       A node compacts its log once it can discard this many entries.
+//   install.lastIncludedIndex: number
+//       The index of the last entry that the snapshot replaces.
+//   install.lastIncludedTerm: number
+//       The term of the entry at lastIncludedIndex.
+//   install.offset: number
+//       The number of pieces before the ones in `data`.
+//   install.term: number
+//       The current term of the sender.
+//   me.commitIndex: number
+//       The index of the last entry that is known to be committed (Fig. 2).
+//   me.lastApplied: number
+//       The index of the last entry that this node has applied (Fig. 2).
+//   me.log.lastIncludedIndex: number
+//       The index and the term of the last discarded entry (§7), or 0 and 0.
+//   me.log: Log
+//       The entries that this node has stored.
+//   me.machine: Readonly<Record<string, string>>
+//       The state machine after lastApplied.
+//   me.receiving: { term, lastIncludedIndex, lastIncludedTerm, data, configuration? } | null
+//       The snapshot that this node is receiving from the leader.
+//   me.sessions: Readonly<Record<string, { sequence, result }>>
+//       The latest command of each client.
+//   me.snapshot: Snapshot | null
+//       Replaces the entries that the log has discarded.

@@ -7,38 +7,7 @@
 // To start over, delete this file and run: npm run generate -- exercises
 // You may import from lib/node/, lib/rules/, and earlier chapters, but not from changes.ts,
 // elections.ts, majorities.ts, transfer.ts, and membership.ts, the solution.
-//
-// Besides what this file declares, you can use these (docs/api.md has more):
-//   isVoter(configuration: Configuration, node: NodeId): boolean
-//       True if the node is in any group of voters.
-//   latestConfiguration(me, upTo?: number): { index, configuration }
-//       The latest configuration in the log up to an index, or else the one in the snapshot, and
-//       its index.
-//   me.log.termAt(index: number): number | undefined
-//       The term of the entry at an index, or undefined if there is none, but termAt(0) is 0 until
-//       the log is compacted.
-//   me.commitIndex: number
-//       The index of the last entry that is known to be committed (Fig. 2).
-//   me.configuration: Configuration
-//       The configuration in use.
-//   me.currentTerm: number
-//       The latest term that this node has seen.
-//   me.hearsLeader: boolean
-//       True from a leader's message until the contact timer runs out; from chapter 9 on, also
-//       after a restart; false on a leader.
-//   me.id: NodeId
-//       The name of this node.
-//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
-//       What this node is right now, such as a follower or the leader.
-//   me.transfer: { target, told } | null
-//       On a leader that is handing over: the next leader, and whether it was already told to start
-//       an election.
-//   me.votesGranted: readonly NodeId[]
-//       On a candidate: the votes that it has collected, its own included, in alphabetical order.
-//   request.term: number
-//       The current term of the sender.
-//   request.transfer: boolean
-//       True if the leader asked for this election (thesis §4.2.3).
+// The end of this file lists the fields and functions that you can use.
 
 import { todo } from '../../lib/exercise/todo.ts';
 import { nodeFromRules } from '../../lib/rules/node.ts';
@@ -68,9 +37,6 @@ import type { Membership, MembershipState } from './state.ts';
 
 const { rule, refine } = rulesFor<Membership>();
 
-// ===== Step 1 of 3: A new node joins the cluster =====
-// An administrator asks A to add D. D catches up, and then all four nodes count it as a voter.
-
 // Once the new nodes have caught up, a finished rule appends the new configuration to the log.
 // Until then, a new request may replace me.change.
 export const beginChange = rule({
@@ -97,10 +63,6 @@ export const beginChange = rule({
     act.answer(commandOf([voters]), false, me.leaderId);
   },
 });
-
-// ===== Step 2 of 3: Several nodes change at once =====
-// D and E replace B and C, through a joint configuration. Then A is cut off, and the new voters
-// elect D.
 
 // A Configuration is a list of groups of voters: [['A', 'B', 'C']], or [oldVoters, newVoters] in
 // joint consensus.
@@ -139,10 +101,6 @@ export const becomeLeader = refine(chapter9.becomeLeader, {
     'has votes from a majority': (me) => todo('become-leader'),
   },
 });
-
-// ===== Step 3 of 3: A removed leader leaves quietly =====
-// A removes itself and steps down. When its election timer runs out, it asks nobody for a vote. B
-// takes over.
 
 export const resign = rule({
   name: 'resign',
@@ -257,3 +215,35 @@ export const membership = nodeFromRules<Membership>({
 });
 
 export * from './finished.ts';
+
+// Besides what this file declares, you can use these (docs/api.md has more):
+//   isVoter(configuration: Configuration, node: NodeId): boolean
+//       True if the node is in any group of voters.
+//   latestConfiguration(me, upTo?: number): { index, configuration }
+//       The latest configuration in the log up to an index, or else the one in the snapshot, and
+//       its index.
+//   me.log.termAt(index: number): number | undefined
+//       The term of the entry at an index, or undefined if there is none, but termAt(0) is 0 until
+//       the log is compacted.
+//   me.commitIndex: number
+//       The index of the last entry that is known to be committed (Fig. 2).
+//   me.configuration: Configuration
+//       The configuration in use.
+//   me.currentTerm: number
+//       The latest term that this node has seen.
+//   me.hearsLeader: boolean
+//       True from a leader's message until the contact timer runs out; from chapter 9 on, also
+//       after a restart; false on a leader.
+//   me.id: NodeId
+//       The name of this node.
+//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
+//       What this node is right now, such as a follower or the leader.
+//   me.transfer: { target, told } | null
+//       On a leader that is handing over: the next leader, and whether it was already told to start
+//       an election.
+//   me.votesGranted: readonly NodeId[]
+//       On a candidate: the votes that it has collected, its own included, in alphabetical order.
+//   request.term: number
+//       The current term of the sender.
+//   request.transfer: boolean
+//       True if the leader asked for this election (thesis §4.2.3).

@@ -7,63 +7,7 @@
 // To start over, delete this file and run: npm run generate -- exercises
 // You may import from lib/node/, lib/rules/, and earlier chapters, but not from paxos.ts, the
 // solution.
-//
-// Besides what this file declares, you can use these (docs/api.md has more):
-//   act.broadcast({ type: 'Accept', term, value })
-//       Sends the same message to every peer.
-//   act.broadcast({ type: 'Chosen', term, value })
-//       Sends the same message to every peer.
-//   act.broadcast({ type: 'Prepare', term })
-//       Sends the same message to every peer.
-//   act.persist(fields)
-//       Writes { field: value } to the disk, and of the log only what changes: { log: { from,
-//       entries } } writes those entries from an index on and keeps any later ones, and { log: {
-//       upTo } } deletes what follows an index.
-//   act.reply({ type: 'AcceptReply', term, success })
-//       Sends a message back to the sender.
-//   act.reply({ type: 'PrepareReply', term, accepted })
-//       Sends a message back to the sender.
-//   act.restartElectionTimer()
-//       Starts the election timer from the beginning.
-//   majority(me): number
-//       The size of a quorum: the fewest nodes that are a majority of the cluster.
-//   nextTerm(me): number
-//       The next term that belongs to this node.
-//   me.accepted: Entry | null
-//       The value that this node accepted last, and the term in which it did.
-//   me.acceptedBy: readonly NodeId[]
-//       On a leader: the nodes that accepted its value, itself included, in alphabetical order.
-//   me.chosen: string | null
-//       The value that this node knows to be chosen.
-//   me.currentTerm: number
-//       The latest term that this node has started or promised.
-//   me.id: NodeId
-//       The name of this node.
-//   me.promises: Readonly<Record<NodeId, Entry | null>>
-//       On a candidate: the nodes that promised its term, itself included, and what each of them
-//       had accepted.
-//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
-//       What this node is right now, such as a follower or the leader.
-//   me.wanted: string | null
-//       The value that a client of this node wants.
-//   message.term: number
-//       The current term of the sender.
-//   message.value: string
-//       The value that is chosen.
-//   reply.accepted: Entry | null
-//       What the sender accepted last, as { term, command }, or null.
-//   reply.from: NodeId
-//       The node that sent this message.
-//   reply.success: boolean
-//       True if the sender has accepted the value.
-//   reply.term: number
-//       The current term of the sender.
-//   request.command: string
-//       What the state machine is to do, such as `x=1`.
-//   request.term: number
-//       The current term of the sender.
-//   request.value: string
-//       The value that the leader proposes.
+// The end of this file lists the fields and functions that you can use.
 
 import { todo } from '../../lib/exercise/todo.ts';
 import { nodeFromRules } from '../../lib/rules/node.ts';
@@ -74,9 +18,6 @@ import { nextTerm } from './state.ts';
 import type { Paxos } from './state.ts';
 
 const { rule, refine } = rulesFor<Paxos>();
-
-// ===== Step 1 of 2: A majority promises, and a value is proposed =====
-// A wants x=1 and starts a term. With the promise of B, it proposes that value.
 
 export const noteRequest = rule({
   name: 'note-request',
@@ -164,9 +105,6 @@ export const propose = rule({
   },
 });
 
-// ===== Step 2 of 2: A value is chosen =====
-// B and C accept x=1, and all three nodes learn that it is chosen.
-
 export const accept = rule({
   name: 'accept',
   paper: 'Paxos Made Simple §2.2, phase 2b, §2.5',
@@ -247,3 +185,60 @@ export const paxos = nodeFromRules<Paxos>({
     learn,
   ],
 });
+
+// Besides what this file declares, you can use these (docs/api.md has more):
+//   act.broadcast({ type: 'Accept', term, value })
+//       Sends the same message to every peer.
+//   act.broadcast({ type: 'Chosen', term, value })
+//       Sends the same message to every peer.
+//   act.broadcast({ type: 'Prepare', term })
+//       Sends the same message to every peer.
+//   act.persist(fields)
+//       Writes { field: value } to the disk, and of the log only what changes: { log: { from,
+//       entries } } writes those entries from an index on and keeps any later ones, and { log: {
+//       upTo } } deletes what follows an index.
+//   act.reply({ type: 'AcceptReply', term, success })
+//       Sends a message back to the sender.
+//   act.reply({ type: 'PrepareReply', term, accepted })
+//       Sends a message back to the sender.
+//   act.restartElectionTimer()
+//       Starts the election timer from the beginning.
+//   majority(me): number
+//       The size of a quorum: the fewest nodes that are a majority of the cluster.
+//   nextTerm(me): number
+//       The next term that belongs to this node.
+//   me.accepted: Entry | null
+//       The value that this node accepted last, and the term in which it did.
+//   me.acceptedBy: readonly NodeId[]
+//       On a leader: the nodes that accepted its value, itself included, in alphabetical order.
+//   me.chosen: string | null
+//       The value that this node knows to be chosen.
+//   me.currentTerm: number
+//       The latest term that this node has started or promised.
+//   me.id: NodeId
+//       The name of this node.
+//   me.promises: Readonly<Record<NodeId, Entry | null>>
+//       On a candidate: the nodes that promised its term, itself included, and what each of them
+//       had accepted.
+//   me.role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
+//       What this node is right now, such as a follower or the leader.
+//   me.wanted: string | null
+//       The value that a client of this node wants.
+//   message.term: number
+//       The current term of the sender.
+//   message.value: string
+//       The value that is chosen.
+//   reply.accepted: Entry | null
+//       What the sender accepted last, as { term, command }, or null.
+//   reply.from: NodeId
+//       The node that sent this message.
+//   reply.success: boolean
+//       True if the sender has accepted the value.
+//   reply.term: number
+//       The current term of the sender.
+//   request.command: string
+//       What the state machine is to do, such as `x=1`.
+//   request.term: number
+//       The current term of the sender.
+//   request.value: string
+//       The value that the leader proposes.

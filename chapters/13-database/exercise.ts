@@ -7,45 +7,7 @@
 // To start over, delete this file and run: npm run generate -- exercises
 // You may import from lib/node/, lib/rules/, and earlier chapters, but not from database.ts, the
 // solution.
-//
-// Besides what this file declares, you can use these (docs/api.md has more):
-//   act.persist(fields)
-//       Writes { field: value } to the disk, and of the log only what changes: { log: { from,
-//       entries } } writes those entries from an index on and keeps any later ones, and { log: {
-//       upTo } } deletes what follows an index.
-//   confirmedRound(me): number
-//       The latest round of messages that a quorum has replied to, or 0.
-//   me.log.append(entries: readonly Entry[]): Log
-//       A new log with these entries at its end, each of them a { term, command }.
-//   sendNext(me, peer: NodeId, act, from?: number, limits?)
-//       Sends a peer what it needs next: entries, or a chunk of a snapshot.
-//   startRound(me, act, limits?)
-//       Begins a new round: a message to every peer.
-//   whose({ command, client?, sequence?, read? }): { client?, sequence? }
-//       The client and the sequence number of a command, for its entry in the log and for the
-//       answer.
-//   me.commitIndex: number
-//       The index of the last entry that is known to be committed (Fig. 2).
-//   me.currentTerm: number
-//       The latest term that this node has seen.
-//   me.log.lastIndex: number
-//       The index of the last entry, or 0 if there has never been one.
-//   me.log: Log
-//       The entries that this node has stored.
-//   me.nextIndex: Record<NodeId, number>
-//       On a leader, for each peer: the index of the next entry to send.
-//   me.peers: readonly NodeId[]
-//       The nodes to which this node sends: the other members, and learners that are catching up.
-//   me.round: number
-//       On a leader: the number of the latest round that it has started; each heartbeat starts one.
-//   me.waitingReads: readonly { readIndex, round, command, client?, sequence?, read? }[]
-//       On a leader: the reads that wait for an answer, oldest first.
-//   reply.from: NodeId
-//       The node that sent this message.
-//   reply.round: number
-//       The round of the message that this is a reply to.
-//   request.command: string
-//       What the state machine is to do, such as `x=1`.
+// The end of this file lists the fields and functions that you can use.
 
 import { todo } from '../../lib/exercise/todo.ts';
 import { inserting, replacing } from '../../lib/rules/node.ts';
@@ -60,9 +22,6 @@ import type { Membership } from '../11-membership/state.ts';
 import * as finished from './finished.ts';
 
 const { rule, refine } = rulesFor<Membership>();
-
-/** How much the leader sends in one message. */
-const large: Limits = { entries: 1000, pieces: 1000 };
 
 // The rule already has this code:
 //   when: {
@@ -87,6 +46,9 @@ export const appendCommand = refine(chapter11.appendCommand, {
     todo('append-command');
   },
 });
+
+/** How much the leader sends in one message. */
+const large: Limits = { entries: 1000, pieces: 1000 };
 
 // The rule already has this code:
 //   when: {
@@ -162,3 +124,42 @@ export const database = inserting(
 );
 
 export * from './finished.ts';
+
+// Besides what this file declares, you can use these (docs/api.md has more):
+//   act.persist(fields)
+//       Writes { field: value } to the disk, and of the log only what changes: { log: { from,
+//       entries } } writes those entries from an index on and keeps any later ones, and { log: {
+//       upTo } } deletes what follows an index.
+//   confirmedRound(me): number
+//       The latest round of messages that a quorum has replied to, or 0.
+//   me.log.append(entries: readonly Entry[]): Log
+//       A new log with these entries at its end, each of them a { term, command }.
+//   sendNext(me, peer: NodeId, act, from?: number, limits?)
+//       Sends a peer what it needs next: entries, or a chunk of a snapshot.
+//   startRound(me, act, limits?)
+//       Begins a new round: a message to every peer.
+//   whose({ command, client?, sequence?, read? }): { client?, sequence? }
+//       The client and the sequence number of a command, for its entry in the log and for the
+//       answer.
+//   me.commitIndex: number
+//       The index of the last entry that is known to be committed (Fig. 2).
+//   me.currentTerm: number
+//       The latest term that this node has seen.
+//   me.log.lastIndex: number
+//       The index of the last entry, or 0 if there has never been one.
+//   me.log: Log
+//       The entries that this node has stored.
+//   me.nextIndex: Record<NodeId, number>
+//       On a leader, for each peer: the index of the next entry to send.
+//   me.peers: readonly NodeId[]
+//       The nodes to which this node sends: the other members, and learners that are catching up.
+//   me.round: number
+//       On a leader: the number of the latest round that it has started; each heartbeat starts one.
+//   me.waitingReads: readonly { readIndex, round, command, client?, sequence?, read? }[]
+//       On a leader: the reads that wait for an answer, oldest first.
+//   reply.from: NodeId
+//       The node that sent this message.
+//   reply.round: number
+//       The round of the message that this is a reply to.
+//   request.command: string
+//       What the state machine is to do, such as `x=1`.

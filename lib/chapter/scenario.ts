@@ -16,7 +16,7 @@ import type { Part, RuleNode } from '../rules/node.ts';
 import { lacking } from '../rules/node.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 import type { Trial } from '../trials/trial.ts';
-import type { Decision, Hint, Task } from './task.ts';
+import type { Hint, Task } from './task.ts';
 import type { Attack } from './attack.ts';
 import type { Challenge } from './challenge.ts';
 import type { Rubric } from './rubric.ts';
@@ -53,20 +53,6 @@ export interface Scenario extends ClusterOptions {
 
 /** The hints of one chapter, for each rule that it writes. That includes those that come finished. */
 export type Hints = Readonly<Record<string, Hint>>;
-
-/** A few rules of an exercise, and a run that works once they and those of the earlier steps are written. */
-export interface ExerciseStep extends ClusterOptions {
-  /** What works then, in plain words: `A write reaches the followers`. */
-  readonly goal: string;
-  /** In the order in which to write them. */
-  readonly rules: readonly string[];
-  /** What happens in the run if it works, in a sentence or two. */
-  readonly about: string;
-  /** What its pictures have to draw, so that a student sees the values that it asks for. */
-  readonly shows?: Shows;
-  /** Plays the run, and throws at the first wrong value. It must not depend on the order in which a rule sends its messages. */
-  readonly play: (run: Run) => void;
-}
 
 export interface Chapter {
   /** The name of its folder: `03-voting`. */
@@ -105,14 +91,10 @@ export interface Chapter {
   readonly hints: Hints;
   /** By rule, the parts of the exercise that come with only their purpose. Of any other rule, it names each condition. */
   readonly tasks?: Readonly<Record<string, Task>>;
-  /** What the network tries against those rules, in the order in which a student meets it. */
+  /** What the network tries against those rules, in the order in which a student meets it, and writes the rules. */
   readonly attacks?: readonly Attack[];
-  /** What the student has to find out in those tasks. */
-  readonly decisions?: readonly Decision[];
   /** The rules that its exercise imports from `finished.ts`, and does not ask for. */
   readonly finished?: readonly RuleInfo[];
-  /** If the exercise is long, or asks for more than the grader does: all rules that it asks for, in steps. */
-  readonly steps?: readonly ExerciseStep[];
 }
 
 /** Everything that must hold at every step of a chapter: its safety properties first. */

@@ -24,12 +24,8 @@ export interface Gap {
 }
 
 /** Every rule that a chapter writes: those of its attacks in their order, and then the others in the order of the hints. */
-export function listRulesWithHints({ node, hints, attacks = [], steps = [] }: Chapter): Gap[] {
-  const names = new Set([
-    ...steps.flatMap(({ rules }) => rules),
-    ...attacks.map(({ rule }) => rule),
-    ...Object.keys(hints),
-  ]);
+export function listRulesWithHints({ node, hints, attacks = [] }: Chapter): Gap[] {
+  const names = new Set([...attacks.map(({ rule }) => rule), ...Object.keys(hints)]);
   return [...names].flatMap((name) => {
     const rule = node.rules.find((each) => each.name === name);
     const hint = hints[name];

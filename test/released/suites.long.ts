@@ -22,9 +22,9 @@ for (const release of ['0f9dca37', '957ba086', '5a701095', '710965f8']) {
       // A suite that has not changed is stored, and tested, with the release before.
       if (!existsSync(pathOf(`suites/${chapter}.ts.gz`))) continue;
       const text = stored(`suites/${chapter}.ts.gz`);
-      // test/suites.long.ts runs those that have not changed.
-      if (text === textOf(`suites/${chapter}.ts`)) {
-        t.skip(`${chapter} is the suite of today`);
+      // test/suites.long.ts runs those that have at most gained tests.
+      if (textOf(`suites/${chapter}.ts`).includes(text.slice(text.indexOf('= underTest(')))) {
+        t.skip(`${chapter} is a part of today's suite`);
         continue;
       }
       const assignment = assignmentNamed(chapter);

@@ -42,10 +42,10 @@ export class AttackTests {
       if (!attacks?.length) throw new UsageError(`${name} has no attacks.`);
       return named(given, attacks, 'attack');
     }
-    const { rule, nodes, targets = [] } = given;
+    const { rule, nodes, targets } = given;
     named(rule, ours.rules, 'rule');
     // Otherwise, only our rules would run, and everybody would survive.
-    if (targets.length === 0 || targets.some((id) => !nodes.includes(id)))
+    if (!targets?.length || targets.some((id) => !nodes.includes(id)))
       throw new UsageError(`The targets of '${given.name}' must be one or more of its nodes.`);
     const { node } = this.subject;
     const rules = submittedRulesOf(node);

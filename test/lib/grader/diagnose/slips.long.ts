@@ -8,7 +8,7 @@ import { Pulse } from '../../../../apps/grader/pulse.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
-import { electA } from '../../../../lib/exercise/step-runs.ts';
+import { electA } from '../../../../compat/exercise-steps/step-runs.ts';
 import type { Edit } from '../../../bugs/edited.ts';
 import { withEdits } from '../../../bugs/edited.ts';
 import { chapterNamed } from '../../../support.ts';
