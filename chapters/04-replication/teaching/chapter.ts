@@ -13,11 +13,11 @@ import { chapter as voting } from '../../03-voting/teaching/chapter.ts';
 import { replication } from '../replication.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './tasks.ts';
+import { attacks } from './attacks.ts';
+import { tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from '../scenarios/index.ts';
-import { steps } from './steps.ts';
 
 export const chapter: Chapter = {
   name: '04-replication',
@@ -40,8 +40,7 @@ export const chapter: Chapter = {
   testScenarios,
   challenges,
   hints,
-  steps,
   finished: Object.values(finished),
   tasks,
-  decisions,
+  attacks,
 };

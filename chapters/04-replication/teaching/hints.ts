@@ -57,7 +57,7 @@ const committing: Hints = {
     'While lastApplied is smaller than commitIndex: add one, take that entry from the log, apply its command to the machine, and call act.apply. If this node leads, the entry is from currentTerm, and the command is not noOp, then call act.answer(command, true, me.id).',
   ],
   'learn-commit-index': [
-    'The leader says how much of its log is committed. What does that tell a follower about its own log? See Fig. 2 AppendEntries 5.',
+    'The leader says how much of its log is committed. How much of that log does this one message vouch for? See Fig. 2 AppendEntries 5.',
     'There are two limits: append.leaderCommit, and lastIndexOf(append), up to which the log is known to match. Compare them with me.commitIndex.',
     'The condition is `Math.min(append.leaderCommit, lastIndexOf(append)) > me.commitIndex`. In `then`: `me.commitIndex = Math.min(append.leaderCommit, lastIndexOf(append));`.',
   ],

@@ -6,11 +6,11 @@ import { chapter as replication } from '../../04-replication/teaching/chapter.ts
 import { conflictBackoff, oneByOne } from '../conflict-backoff.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './tasks.ts';
+import { attacks } from './attacks.ts';
+import { tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from '../scenarios/index.ts';
-import { steps } from './steps.ts';
 
 export const chapter: Chapter = {
   name: '05-conflict-backoff',
@@ -30,6 +30,5 @@ export const chapter: Chapter = {
   hints,
   finished: Object.values(finished),
   tasks,
-  decisions,
-  steps,
+  attacks,
 };

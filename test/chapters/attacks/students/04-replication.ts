@@ -1,13 +1,16 @@
-// From the obvious rules of chapter 4 to its solution, one verdict at a time.
+// The obvious rules of chapter 4, and the repair that each attack teaches.
 
-import { chapter } from '../../../chapters/04-replication/teaching/chapter.ts';
-import { all, solvesByVerdicts } from './stages.ts';
+import type { Student } from '../student.ts';
+import { all } from '../student.ts';
 
-solvesByVerdicts(chapter, (knows) => {
+export const student: Student = (knows) => {
   const committed = knows('a commit of entries that a follower lacks')
     ? 'Math.min(append.leaderCommit, lastIndexOf(append))'
     : 'append.leaderCommit';
   const own = knows('a follower that falls behind') ? 'me.log.lastIndex' : '';
+  const isLongEnough = all(
+    knows('a candidate that has missed a write') && 'candidate.lastLogIndex >= log.lastIndex',
+  );
   return {
     'check-consistency': [
       knows("an old leader's entry just before the new ones")
@@ -38,8 +41,8 @@ solvesByVerdicts(chapter, (knows) => {
     'learn-commit-index': [`${committed} > me.commitIndex`, `me.commitIndex = ${committed}`],
     'grant-vote': [
       knows('a candidate whose log ends in an older term')
-        ? '(candidate.lastLogTerm - log.lastTerm || candidate.lastLogIndex - log.lastIndex) >= 0'
-        : 'candidate.lastLogIndex >= log.lastIndex',
+        ? `candidate.lastLogTerm === log.lastTerm ? ${isLongEnough} : candidate.lastLogTerm > log.lastTerm`
+        : isLongEnough,
     ],
   };
-});
+};

@@ -1,0 +1,146 @@
+// The attacks on how the leader and its followers decide what is committed.
+
+import {
+  campaign,
+  deliverNewest,
+  exchange,
+  five,
+  three,
+} from '../../../../lib/chapter/attack-moves.ts';
+import type { Attack } from '../../../../lib/chapter/attack.ts';
+import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
+import type { Run } from '../../../../lib/cluster/run.ts';
+import type { NodeId } from '../../../../lib/node/contract.ts';
+import { loseWrite } from './lost-write.ts';
+
+const commitIndexOf = (run: Run, id: NodeId): number => run.stateOf(id).commitIndex ?? 0;
+
+/** A must have committed exactly the entries that a majority has acknowledged. */
+function expectCommitted(run: Run, index: number, network: string): void {
+  const commitIndex = commitIndexOf(run, 'A');
+  if (commitIndex > index)
+    beaten({
+      network,
+      node: `Your A commits up to index ${commitIndex}.`,
+      risk: 'C, D, and E have nothing at that index, and can elect one of their own.',
+      harm: () => loseWrite(run, 'A', 'C', 'D', 'E'),
+    });
+  if (commitIndex < index)
+    failsJob({
+      network,
+      node: `Your A leaves its commitIndex at ${commitIndex}.`,
+      risk: `The rule is too strict: the client of x=${index} waits, although no election could lose that write.`,
+    });
+}
+
+export const slowFollowers: Attack = {
+  name: 'a follower that falls behind',
+  rule: 'advance-commit-index',
+  nodes: five,
+  targets: ['A'],
+  shows: { nextIndex: true },
+  play(run) {
+    run.prologue(() => campaign(run, 'A', 'B', 'C'));
+    expectCommitted(run, 0, 'A is elected, and all five logs are empty.');
+    run.request('A', 'x=1');
+    expectCommitted(run, 0, 'A gets x=1, and none of its four followers has it yet.');
+    exchange(run, 'AppendEntries', 'A', 'B');
+    expectCommitted(run, 0, 'A sends x=1 to its four followers, and only B gets it.');
+    run.request('A', 'x=2');
+    exchange(run, 'AppendEntries', 'A', 'B');
+    expectCommitted(run, 0, 'A sends x=1 and x=2 to its four followers, and only B gets them.');
+    // The first message to C is the heartbeat, and the second has only x=1.
+    run.deliver('AppendEntries', 'A', 'C', 2);
+    run.deliver('AppendEntriesReply', 'C', 'A');
+    expectCommitted(run, 1, 'B acknowledges x=1 and x=2, and C only x=1. D and E get nothing.');
+    exchange(run, 'AppendEntries', 'A', 'C');
+    expectCommitted(run, 2, 'B and C acknowledge x=1 and x=2. D and E get nothing.');
+  },
+  hints: [
+    'How many nodes store each entry, and how many does this cluster have? What does your `majorityIndex` return?',
+    'The leader commits an entry once more than half of all nodes store it (§5.3, Fig. 2 Leaders 4). The paper also requires an entry of the current term, which chapter 6 adds. The leader is one of the nodes, and matchIndex has only the others. If five nodes store entries up to 7, 5, 4, 2, and 1, then three of them store everything up to 4.',
+    "In `majorityIndex`: `if (me.role !== 'leader') return 0; const stored = [me.log.lastIndex, ...me.peers.map((peer) => me.matchIndex[peer] ?? 0)]; return stored.sort((a, b) => b - a)[majority(me) - 1] ?? 0;`",
+  ],
+};
+
+const learningCode =
+  'The new commitIndex is `Math.min(append.leaderCommit, lastIndexOf(append))`. The condition is that this is greater than `me.commitIndex`.';
+
+/** A's next heartbeat reaches C. Returns C's commitIndex. */
+function beatToC(run: Run): number {
+  run.timeout('A', 'heartbeat');
+  exchange(run, 'AppendEntries', 'A', 'C');
+  return commitIndexOf(run, 'C');
+}
+
+/** The ordinary job of learn-commit-index. C applies x=1 once A has committed it, and no sooner. */
+function learnFirstCommit(run: Run): void {
+  run.request('A', 'x=1');
+  deliverNewest(run, 'AppendEntries', 'A', 'C');
+  if (commitIndexOf(run, 'C') > 0)
+    failsJob({
+      network: 'A sends x=1 to C, and has not committed it yet.',
+      node: `Your C sets its commitIndex to ${commitIndexOf(run, 'C')}.`,
+      risk: 'A follower that gets ahead of its leader can apply a write that is never committed.',
+      hints: [
+        'Who decides that an entry is committed, and what does this message say about that?',
+        'A stored entry is not yet a committed one. Only the leader counts the copies, so a follower never goes beyond leaderCommit (Fig. 2 AppendEntries 5).',
+        learningCode,
+      ],
+    });
+  run.deliver('AppendEntriesReply', 'C', 'A');
+  if (beatToC(run) !== 1)
+    failsJob({
+      network: 'C acknowledges x=1. A commits it at index 1, and says so in a heartbeat.',
+      node: `Your C has commitIndex ${commitIndexOf(run, 'C')}.`,
+      risk:
+        commitIndexOf(run, 'C') < 1
+          ? 'The rule is too strict, and C does not apply the write.'
+          : 'That is more than A has committed.',
+    });
+}
+
+export const commitBeyondMessage: Attack = {
+  name: 'a commit of entries that a follower lacks',
+  rule: 'learn-commit-index',
+  nodes: three,
+  targets: ['C'],
+  play(run) {
+    run.prologue(() => campaign(run, 'A', 'B'));
+    learnFirstCommit(run);
+    for (const command of ['x=2', 'x=3', 'x=4', 'x=5']) {
+      run.request('A', command);
+      exchange(run, 'AppendEntries', 'A', 'B');
+    }
+    if (beatToC(run) > 4)
+      beaten({
+        network:
+          "A and B commit up to x=5 while C hears nothing. A's next message to C has room only for x=2, x=3, and x=4.",
+        node: `Your C commits up to index ${commitIndexOf(run, 'C')}, without knowing what A has there.`,
+        risk: 'It counts index 5 as applied, so it will skip x=5.',
+      });
+    const before = commitIndexOf(run, 'C');
+    run.deliver('AppendEntries', 'A', 'C');
+    if (commitIndexOf(run, 'C') < before)
+      beaten({
+        network: "A's very first heartbeat reaches C after several newer messages.",
+        node: `Your C lowers its commitIndex from ${before} to ${commitIndexOf(run, 'C')}.`,
+        risk: 'It has now applied writes that it no longer takes for committed.',
+        hints: [
+          'What did C know before this message arrived? Does the message tell it anything new?',
+          'A committed entry stays committed, so commitIndex increases monotonically (Fig. 2 State). A late message has an old leaderCommit.',
+          learningCode,
+        ],
+      });
+  },
+  hints: [
+    "How much of the leader's log does this one message vouch for?",
+    "leaderCommit is an index in the leader's log. A message shows that the logs match only up to its last entry, so a follower commits no further than that (Fig. 2 AppendEntries 5). Whatever a follower has after that entry may be from an old leader.",
+    learningCode,
+  ],
+  jobHints: [
+    'This heartbeat has no entries. What do its leaderCommit and its prevLogIndex still tell C?',
+    'Followers learn of a commit from any later AppendEntries, also a heartbeat (§5.3). An accepted heartbeat shows that the logs match up to prevLogIndex, which `lastIndexOf(append)` then returns.',
+    learningCode,
+  ],
+};

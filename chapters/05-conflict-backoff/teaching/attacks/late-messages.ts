@@ -1,0 +1,103 @@
+// The attacks in which a message from before a repair arrives after it.
+
+import {
+  campaign,
+  deliverNewest,
+  exchange,
+  logText,
+} from '../../../../lib/chapter/attack-moves.ts';
+import type { Attack } from '../../../../lib/chapter/attack.ts';
+import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
+import type { Run } from '../../../../lib/cluster/run.ts';
+import { loseWrite } from '../../../04-replication/teaching/attacks/lost-write.ts';
+import { goingBackHints } from './long-logs.ts';
+import { nextIndexOf, repair, withLogs } from './repair.ts';
+
+export const lateEntries: Attack = {
+  name: 'an AppendEntries that arrives late',
+  rule: 'truncate-conflict',
+  ...withLogs({ A: '11', B: '122', C: '1' }),
+  targets: ['B'],
+  play(run) {
+    run.prologue(() => campaign(run, 'A', 'C'));
+    // B rejects the heartbeat, and then gets x=2. A copy of each message stays in flight.
+    run.duplicate('AppendEntries', 'A', 'B');
+    exchange(run, 'AppendEntries', 'A', 'B');
+    run.duplicate('AppendEntries', 'A', 'B', 2);
+    expectSameLog(
+      run,
+      'B has [x=1, y=2, y=3] from when it led. The new leader, A, sends it x=2 for index 2.',
+    );
+    run.request('A', 'z=3');
+    expectSameLog(run, 'B has the same log as A, which sends it one more entry.');
+    for (const late of ['the message with x=2', "A's first heartbeat"]) {
+      deliverNewest(run, 'AppendEntries', 'A', 'B');
+      if (logText(run, 'B') !== logText(run, 'A'))
+        beaten({
+          network: `B has acknowledged [x=1, x=2, z=3] when a late copy of ${late} arrives.`,
+          node: `Your B ends up with ${logText(run, 'B')}.`,
+          risk: 'A still counts on all three entries.',
+          harm: () => loseWrite(run, 'A', 'B', 'C'),
+        });
+    }
+  },
+  hints: [
+    'Where did the deleted entries come from? Does anything in this message contradict them?',
+    'A follower deletes entries only from a conflict on: the same index, but different terms (Fig. 2 AppendEntries 3). A late message may end before entries that the follower has acknowledged since, and the leader counts on those.',
+    'The condition is `me.log.firstConflict(append.prevLogIndex + 1, append.entries) !== undefined`. In `then`: `const conflict = me.log.firstConflict(append.prevLogIndex + 1, append.entries); if (conflict !== undefined) me.log = me.log.upTo(conflict - 1)`.',
+  ],
+  jobHints: [
+    "At which index does the message's first entry belong? Which index does your condition look at, and which is the last that `then` keeps?",
+    'The entries of a message begin one after prevLogIndex. A follower deletes the first entry that conflicts with them, and all that follow it (Fig. 2 AppendEntries 3). `upTo` keeps the index that it is given.',
+    'The conflict is at `me.log.firstConflict(append.prevLogIndex + 1, append.entries)`. Unless that is undefined, set `me.log = me.log.upTo(conflict - 1)`.',
+  ],
+};
+
+/** The ordinary job of truncate-conflict. A's newest message leaves B with A's log. */
+function expectSameLog(run: Run, network: string): void {
+  deliverNewest(run, 'AppendEntries', 'A', 'B');
+  if (logText(run, 'B') !== logText(run, 'A'))
+    failsJob({
+      network,
+      node: `Your B ends up with ${logText(run, 'B')}, but A has ${logText(run, 'A')}.`,
+      risk: 'B acknowledges the message, so A will take its log for repaired.',
+    });
+  run.deliver('AppendEntriesReply', 'B', 'A');
+}
+
+export const lateRejection: Attack = {
+  name: 'a rejection that arrives after the repair',
+  rule: 'jump-back',
+  ...withLogs({ A: '1111', B: '', C: '1111' }),
+  targets: ['A'],
+  shows: { nextIndex: true },
+  play(run) {
+    run.prologue(() => campaign(run, 'A', 'C'));
+    // One copy would hardly hurt a leader that goes back by one index, so every rejection arrives again.
+    const copies = repair(run, 'B', { keepsCopies: true }).length;
+    for (let copy = 0; copy < copies; copy++) run.deliver('AppendEntriesReply', 'B', 'A');
+    if (nextIndexOf(run, 'B') > 4) return;
+    const story = {
+      network: `A repairs B's log, and B acknowledges all 4 entries. Then the network delivers B's ${copies === 1 ? 'rejection' : 'rejections'} again.`,
+      node: `Your A goes back to index ${nextIndexOf(run, 'B')}.`,
+      step: run.steps,
+    };
+    run.request('A', 'y=5');
+    for (let beats = 0; beats < 2; beats++) {
+      run.timeout('A', 'heartbeat');
+      run.settle('A', 'B');
+    }
+    if (logText(run, 'B') === logText(run, 'A'))
+      beaten({ ...story, risk: 'So it sends B what B already has.', isOnlySlower: true });
+    beaten({
+      ...story,
+      risk: 'It keeps sending entries that B has, and the next write, y=5, does not reach B.',
+    });
+  },
+  hints: [
+    'What has this follower acknowledged since it sent the rejection? Where does the leader keep that?',
+    'matchIndex is the highest entry that the follower is known to store (Fig. 2, State on leaders). So a rejection at or before it is out of date. If the leader goes back anyway, it can get stuck: it sends entries that are already acknowledged, and the replies tell it nothing new.',
+    'The condition is `reply.prevLogIndex > (me.matchIndex[reply.from] ?? 0)`.',
+  ],
+  jobHints: goingBackHints,
+};
