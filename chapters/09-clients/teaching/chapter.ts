@@ -7,12 +7,12 @@ import { chapter as persistence } from '../../08-persistence/teaching/chapter.ts
 import { clients } from '../clients.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './tasks.ts';
+import { attacks } from './attacks.ts';
+import { tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { readsAtOnce, readsTooEarly } from '../scenarios/mistakes.ts';
 import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from '../scenarios/index.ts';
-import { steps } from './steps.ts';
 
 export const chapter: Chapter = {
   name: '09-clients',
@@ -30,7 +30,6 @@ export const chapter: Chapter = {
   challenges,
   hints,
   tasks,
-  decisions,
-  steps,
+  attacks,
   finished: Object.values(finished),
 };

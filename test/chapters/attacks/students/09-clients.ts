@@ -1,13 +1,13 @@
-// A student gets from the obvious rules of chapter 9 to a solution, one verdict at a time.
+// The obvious rules of chapter 9, and the repair that each attack teaches.
 
-import { chapterNamed } from '../../support.ts';
-import { all, solvesByVerdicts } from './stages.ts';
+import type { Student } from '../student.ts';
+import { all } from '../student.ts';
 
 const knowsCommitted = 'me.log.termAt(me.commitIndex) === me.currentTerm';
 
 const lines = (...code: (string | false)[]) => code.filter(Boolean).join('\n  ');
 
-solvesByVerdicts(chapterNamed('09-clients'), (knows) => ({
+export const student: Student = (knows) => ({
   'apply-committed': [
     lines(
       'const { client, sequence = 0 } = command;',
@@ -36,7 +36,10 @@ solvesByVerdicts(chapterNamed('09-clients'), (knows) => ({
       : 'reply.success',
   ],
   'read-by-lease': [
-    all('holdsLease(me)', knows('a lease at a leader that was just elected') && knowsCommitted),
+    all(
+      knows('a lease that has run out') && 'holdsLease(me)',
+      knows('a lease at a leader that was just elected') && knowsCommitted,
+    ),
   ],
   'grant-vote': [all(knows('an election during a lease') && '!me.hearsLeader')],
-}));
+});

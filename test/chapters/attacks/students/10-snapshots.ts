@@ -1,17 +1,18 @@
-// The decisions of chapter 10, from the obvious rules to the solution.
+// The obvious rules of chapter 10, and the repair that each attack teaches.
 
-import { chapterNamed } from '../../support.ts';
-import { all, solvesByVerdicts } from './stages.ts';
+import type { Student } from '../student.ts';
+import { all } from '../student.ts';
 
-solvesByVerdicts(chapterNamed('10-snapshots'), (knows) => {
+export const student: Student = (knows) => {
   const end = knows('an entry that is not applied yet') ? 'me.lastApplied' : 'me.log.lastIndex';
-  const mustDiscard = knows('a log that conflicts with the snapshot')
-    ? 'me.log.termAt(install.lastIncludedIndex) !== install.lastIncludedTerm'
+  const roughly = knows('a log that conflicts with the snapshot')
+    ? 'true'
     : 'me.log.lastIndex < install.lastIncludedIndex';
-  const has = knows('a long log of the wrong entries') ? 'me.lastApplied' : 'me.log.lastIndex';
-  const isOld = knows('a snapshot that arrives late')
-    ? `<= ${has}`
-    : '=== me.log.lastIncludedIndex';
+  const exactly = 'me.log.termAt(install.lastIncludedIndex) !== install.lastIncludedTerm';
+  const stored = knows('a long log of the wrong entries')
+    ? 'me.log.lastIncludedIndex'
+    : 'me.log.lastIndex';
+  const has = knows('a snapshot that arrives late') ? 'me.lastApplied' : stored;
   return {
     'compact-log': [
       `${end} - me.log.lastIncludedIndex >= compactAfter`,
@@ -28,7 +29,7 @@ solvesByVerdicts(chapterNamed('10-snapshots'), (knows) => {
           'install.lastIncludedIndex === me.receiving?.lastIncludedIndex',
       ),
     ],
-    'discard-log': [knows('a snapshot that ends before the log does') ? mustDiscard : 'true'],
-    'skip-old-snapshot': [`install.lastIncludedIndex ${isOld}`],
+    'discard-log': [knows('a snapshot that ends before the log does') ? exactly : roughly],
+    'skip-old-snapshot': [`install.lastIncludedIndex <= ${has}`],
   };
-});
+};

@@ -1,0 +1,124 @@
+// The attack on compaction: a snapshot must hold exactly what the discarded entries did.
+
+import { campaign, deliverNewest, three } from '../../../../lib/chapter/attack-moves.ts';
+import type { Attack } from '../../../../lib/chapter/attack.ts';
+import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
+import type { Run } from '../../../../lib/cluster/run.ts';
+import type { NodeId } from '../../../../lib/node/contract.ts';
+import { logOf } from '../../../../lib/node/log.ts';
+import { valueAt } from '../../../09-clients/teaching/attacks/moves.ts';
+
+/** Clients append these to x, one in each entry after the no-op. */
+const letters = 'abcdefghijkl';
+const xAt = (index: number) => letters.slice(0, index - 1) || 'nothing';
+
+const discardedBy = (run: Run, id: NodeId) => logOf(run.stateOf(id)).lastIncludedIndex;
+
+function rebootA(run: Run): void {
+  run.crash('A');
+  run.restart('A');
+}
+
+function expectUnappliedKept(run: Run): void {
+  const { lastApplied = 0 } = run.stateOf('A');
+  const end = discardedBy(run, 'A');
+  if (end > lastApplied)
+    beaten({
+      network: "The network is slow, so A's newest entries are still waiting for a majority.",
+      node: `Your A discards its log up to index ${end}, with a state machine that is at index ${lastApplied}.`,
+      risk: 'What lies between is in neither its log nor its snapshot.',
+      harm() {
+        rebootA(run);
+        const x = valueAt(run, 'A', 'x');
+        const hasSkipped = run.stateOf('A').lastApplied === end && x !== xAt(end);
+        return (
+          hasSkipped &&
+          `After a restart, it holds ${x} for x, where those entries make ${xAt(end)}.`
+        );
+      },
+    });
+}
+
+/** What is wrong with the snapshot that stands for A's discarded entries, if anything. */
+function findFlaw(run: Run): string | undefined {
+  const { snapshot } = run.stateOf('A');
+  if (!snapshot) return 'no snapshot';
+  const { lastIncludedIndex: end, lastIncludedTerm: term, machine, sessions } = snapshot;
+  const x = machine.x ?? 'nothing';
+  if (end < discardedBy(run, 'A')) return `a snapshot that ends at index ${end}`;
+  if (x !== xAt(end)) return `a snapshot for index ${end} in which x is ${x}, not ${xAt(end)}`;
+  if (term !== 1)
+    return `a snapshot that ends in term ${term}, although all entries are from term 1`;
+  return sessions.Ann ? undefined : "a snapshot without Ann's session";
+}
+
+function expectSnapshot(run: Run, network: string, step: number): void {
+  const flaw = findFlaw(run);
+  if (flaw)
+    failsJob({
+      network,
+      node: `Your A has discarded its log up to index ${discardedBy(run, 'A')}, and has ${flaw}.`,
+      risk: 'Whoever starts from there gets the wrong state.',
+      step,
+    });
+}
+
+export const unappliedEntry: Attack = {
+  name: 'an entry that is not applied yet',
+  rule: 'compact-log',
+  nodes: three,
+  targets: ['A'],
+  shows: { stores: true, disks: true },
+  play(run) {
+    run.prologue(() => campaign(run, 'A', 'B'));
+    expectUnappliedKept(run);
+    // Each command arrives before B's reply to the one before it, so the log always ends in an uncommitted entry.
+    for (const letter of letters) {
+      deliverNewest(run, 'AppendEntries', 'A', 'B');
+      run.request('A', {
+        command: `x+=${letter}`,
+        ...(letter === 'a' && { client: 'Ann', sequence: 1 }),
+      });
+      expectUnappliedKept(run);
+      deliverNewest(run, 'AppendEntriesReply', 'B', 'A');
+      expectUnappliedKept(run);
+      if (discardedBy(run, 'A') > 1) break;
+    }
+    const step = run.steps;
+    const network = `Clients keep writing, and A applies ${run.stateOf('A').lastApplied} entries.`;
+    if (discardedBy(run, 'A') <= 1)
+      failsJob({
+        network,
+        node: 'Your A still has every write in its log.',
+        risk: 'Nothing is lost, but the log keeps growing.',
+        isOnlySlower: true,
+        hints: [
+          'Does your condition ever hold? If it does, what happens to me.log?',
+          'A node takes a snapshot once its log reaches a fixed size, and then discards the entries that the snapshot covers (§7). Our limit is compactAfter.',
+          'The condition is `me.lastApplied - me.log.lastIncludedIndex >= compactAfter`. In the action, set `me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm)`.',
+        ],
+      });
+    expectSnapshot(run, network, step);
+    rebootA(run);
+    const afterCrash = 'A compacts its log, crashes, and restarts from its disk.';
+    if (discardedBy(run, 'A') === 0)
+      failsJob({
+        network: afterCrash,
+        node: 'Your A has its whole log again.',
+        risk: 'Nothing is lost, but the disk keeps filling up.',
+        isOnlySlower: true,
+        step,
+      });
+    expectSnapshot(run, afterCrash, step);
+  },
+  hints: [
+    'Which entries have left their mark on me.machine? What becomes of the others, once the log has discarded them?',
+    'A snapshot is the state after the last entry that the state machine has applied (§7). A later entry is not in that state, and may not even be committed, so it has to stay in the log.',
+    'The condition is `me.lastApplied - me.log.lastIncludedIndex >= compactAfter`. In the action, lastIncludedIndex is `me.lastApplied`, and lastIncludedTerm is `me.log.termAt(me.lastApplied) ?? 0`.',
+  ],
+  jobHints: [
+    'What has to take the place of the discarded entries, in memory and on disk?',
+    'A snapshot has the state machine with its sessions, and the index and term of the last entry applied to it (§7, §8). It replaces those entries on disk, too.',
+    'With `me.lastApplied` and its term: `me.snapshot = { lastIncludedIndex, lastIncludedTerm, machine: me.machine, sessions: me.sessions };` Shorten me.log, and call `act.persist({ snapshot: me.snapshot, log: { lastIncludedIndex, lastIncludedTerm } })`.',
+  ],
+};

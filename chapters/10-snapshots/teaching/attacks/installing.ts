@@ -1,0 +1,208 @@
+// The attacks in which a snapshot meets a follower that already has a long log.
+
+import {
+  deliverNewest,
+  exchange,
+  leads,
+  logText,
+  three,
+  timeOut,
+} from '../../../../lib/chapter/attack-moves.ts';
+import type { Attack } from '../../../../lib/chapter/attack.ts';
+import { beaten } from '../../../../lib/chapter/attack.ts';
+import type { Hint } from '../../../../lib/chapter/task.ts';
+import type { Run } from '../../../../lib/cluster/run.ts';
+import { logOf } from '../../../../lib/node/log.ts';
+import { takeOver, valueAt } from '../../../09-clients/teaching/attacks/moves.ts';
+
+function writeX(run: Run, ...values: number[]): void {
+  for (const value of values) run.request('A', `x=${value}`);
+}
+
+/** C's log goes up to index 5, with writes that nobody else has. A has replaced it, and sends it a snapshot up to index 4. */
+function strandC(run: Run): void {
+  run.prologue(() => {
+    timeOut(run, 'C');
+    run.partition(['A', 'B'], ['C']);
+    for (const value of [1, 2, 3, 4]) run.request('C', `y=${value}`);
+    takeOver(run, 'A', 'B');
+    writeX(run, 3, 4);
+    run.settle();
+    run.heal();
+  });
+  run.timeout('A', 'heartbeat');
+}
+
+const conflictHints: Hint = [
+  'The follower kept some entries. Do they continue the history that is in the snapshot?',
+  'Only an entry with the same index and the same term shows that two logs agree up to there (§5.3). Without one, the whole log goes, however long it is (Fig. 13, step 7).',
+  'The condition is `me.log.termAt(install.lastIncludedIndex) !== install.lastIncludedTerm`.',
+];
+
+/** The ordinary job of discard-log. */
+function replaceConflictingLog(run: Run): void {
+  strandC(run);
+  run.deliver('InstallSnapshot', 'A', 'C');
+  if (logOf(run.stateOf('C')).lastIndex > 4)
+    beaten({
+      network:
+        "C is cut off as leader, and takes writes that are never committed. Then it gets A's snapshot, which ends in term 2.",
+      node: `Your C keeps ${logText(run, 'C')} from term 1 after it.`,
+      risk: 'Its log now looks older than it is, so it could vote for a node that lacks committed writes.',
+      hints: conflictHints,
+    });
+  run.settle();
+}
+
+export const conflictingLog: Attack = {
+  name: 'a log that conflicts with the snapshot',
+  rule: 'discard-log',
+  nodes: three,
+  targets: ['C'],
+  play: replaceConflictingLog,
+  hints: conflictHints,
+};
+
+export const longerLog: Attack = {
+  name: 'a snapshot that ends before the log does',
+  rule: 'discard-log',
+  nodes: three,
+  targets: ['C'],
+  shows: { stores: true },
+  play(run) {
+    run.prologue(() => {
+      replaceConflictingLog(run);
+      writeX(run, 5, 6);
+      run.settle();
+    });
+    writeX(run, 7, 8);
+    deliverNewest(run, 'AppendEntries', 'A', 'B');
+    writeX(run, 9);
+    deliverNewest(run, 'AppendEntries', 'A', 'C');
+    run.deliver('AppendEntriesReply', 'B', 'A');
+    run.timeout('A', 'heartbeat');
+    run.deliver('AppendEntriesReply', 'C', 'A');
+    run.deliver('InstallSnapshot', 'A', 'C');
+    if (logOf(run.stateOf('C')).lastIndex < 9)
+      beaten({
+        network:
+          'While a snapshot up to index 8 is on its way to C, A commits x=9 at index 9, because C has stored it.',
+        node: 'Your C throws that entry away when the snapshot arrives.',
+        risk: 'Now only A has a committed write.',
+        harm() {
+          run.crash('A');
+          run.dropAll();
+          takeOver(run, 'B', 'C');
+          run.settle();
+          return (
+            leads(run, 'B') &&
+            valueAt(run, 'B', 'x') === '8' &&
+            'Then A crashes, C elects B, and the write is lost.'
+          );
+        },
+      });
+  },
+  hints: [
+    'Does the snapshot replace every entry that the follower threw away? Who may be counting on the others?',
+    'If the log has the last entry of the snapshot, the entries after it are still valid, and must stay (§7; Fig. 13, step 6). The follower may have acknowledged them, and the leader may have committed them for that reason.',
+    'The condition is `me.log.termAt(install.lastIncludedIndex) !== install.lastIncludedTerm`.',
+  ],
+};
+
+const neededHints: Hint = [
+  'The follower tells the leader that it has everything in the snapshot. Does it? Which of its entries can it be sure of?',
+  'A log may end in uncommitted entries that conflict with the snapshot (§7), so its length proves nothing. Committed entries are the same on every node.',
+  'The condition is `install.lastIncludedIndex <= me.commitIndex`.',
+];
+
+const lateHints: Hint = [
+  'How far had the follower come before this snapshot arrived, and where is it now?',
+  'A snapshot may be retransmitted or delayed, and cover only a prefix of what the follower has (§7). Installing it would take the state machine back, and commitIndex and lastApplied only ever increase (Fig. 2).',
+  'The condition is `install.lastIncludedIndex <= me.commitIndex`.',
+];
+
+function deliverNeededSnapshot(run: Run): void {
+  run.deliver('InstallSnapshot', 'A', 'C');
+  if (valueAt(run, 'C', 'x') !== '4')
+    beaten({
+      network:
+        'C comes back from a partition with five entries, four of which nobody else has. A sends it a snapshot up to index 4.',
+      node: 'Your C skips it.',
+      risk: 'So it still lacks x=4, a committed write that A can send in no other way.',
+      hints: neededHints,
+    });
+}
+
+/** The ordinary job of skip-old-snapshot. */
+function deliverOldSnapshot(run: Run, network: string): void {
+  const before = valueAt(run, 'C', 'x');
+  run.deliver('InstallSnapshot', 'A', 'C');
+  const after = valueAt(run, 'C', 'x');
+  if (after !== before)
+    beaten({
+      network,
+      node: `Your C installs it, and x goes from ${before} back to ${after}.`,
+      risk: 'Its state machine has undone a committed write.',
+      hints: lateHints,
+    });
+}
+
+export const wrongEntries: Attack = {
+  name: 'a long log of the wrong entries',
+  rule: 'skip-old-snapshot',
+  nodes: three,
+  targets: ['C'],
+  shows: { stores: true },
+  play(run) {
+    strandC(run);
+    run.duplicate('InstallSnapshot', 'A', 'C');
+    deliverNeededSnapshot(run);
+    run.deliver('InstallSnapshotReply', 'C', 'A');
+    writeX(run, 5);
+    exchange(run, 'AppendEntries', 'A', 'C');
+    run.timeout('A', 'heartbeat');
+    exchange(run, 'AppendEntries', 'A', 'C');
+    deliverOldSnapshot(
+      run,
+      "C replaces its log with A's snapshot, and applies one more write. Then the network delivers that snapshot again.",
+    );
+  },
+  hints: neededHints,
+};
+
+export const lateSnapshot: Attack = {
+  name: 'a snapshot that arrives late',
+  rule: 'skip-old-snapshot',
+  nodes: three,
+  targets: ['C'],
+  shows: { stores: true },
+  play(run) {
+    run.prologue(() => {
+      strandC(run);
+      deliverNeededSnapshot(run);
+      run.settle();
+      writeX(run, 5, 6, 7);
+      run.settle();
+      // C learns of three commits at once, so it compacts at 10, and not again when A does, at 12.
+      writeX(run, 8, 9, 10);
+      run.settle('A', 'B');
+      exchange(run, 'AppendEntries', 'A', 'C');
+      run.dropAll();
+      writeX(run, 11);
+      run.settle();
+    });
+    writeX(run, 12);
+    run.settle('A', 'B');
+    run.timeout('A', 'heartbeat');
+    run.roundTrip('AppendEntries', 'A', 'C');
+    writeX(run, 13);
+    run.settle('A', 'B');
+    run.timeout('A', 'heartbeat');
+    deliverNewest(run, 'AppendEntries', 'A', 'C');
+    deliverOldSnapshot(
+      run,
+      "The network holds A's snapshot up to index 12 until C has applied index 13. C's own snapshot ends at 10.",
+    );
+  },
+  hints: lateHints,
+};

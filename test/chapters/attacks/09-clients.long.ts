@@ -1,0 +1,48 @@
+// The attacks of chapter 9.
+
+import { chapter } from '../../../chapters/09-clients/teaching/chapter.ts';
+import { checkAttacks } from './check-attacks.ts';
+import { student } from './students/09-clients.ts';
+
+/** A solved rule with one slip. */
+const slip = (rule: string, right: string | RegExp, wrong: string) => ({
+  [rule]: student(() => true)[rule].map((code) => (code as string).replace(right, wrong)),
+});
+
+const twice = 'a command that is in the log twice';
+const replaced = 'a read at a leader that has been replaced';
+
+checkAttacks(chapter, student, [
+  [slip('apply-committed', 'me.machine = store;', ''), twice, /holds nothing for x/],
+  [
+    slip('apply-committed', 'if (client)', "if (client && me.role === 'leader')"),
+    twice,
+    /Your B executes both/,
+  ],
+  [slip('apply-committed', '...me.sessions,', ''), twice, /returns abcb/],
+  [slip('apply-committed', ' && session.sequence > sequence', ''), twice, /should have made it ab/],
+  [
+    slip('apply-committed', />=? sequence/g, '=== sequence'),
+    'a late copy of an earlier command',
+    /from ab to aba/,
+  ],
+  [slip('read-by-index', 'me.round }', 'me.round - 1 }'), replaced, /answers 1 before/],
+  [slip('read-by-index', 'readIndex: me.commitIndex', '$& + 1'), replaced, /no result/],
+  [
+    slip('read-by-index', /me.log.termAt.*/, 'me.commitIndex > 0'),
+    'a read at a leader that was just elected',
+    /vanished/,
+  ],
+  [
+    { 'note-round': ['reply.term > me.currentTerm'] },
+    'a reply to a round of an earlier term',
+    /no result/,
+  ],
+  [
+    slip('read-by-lease', 'holdsLease(me)', "me.role === 'leader'"),
+    'a lease that has run out',
+    /overwritten/,
+  ],
+  [{ 'grant-vote': ['me.leaderId === null'] }, 'an election during a lease', /trusting its lease/],
+  [{ 'grant-vote': ['me.commitIndex === 0'] }, 'an election during a lease', /too strict/],
+]);
