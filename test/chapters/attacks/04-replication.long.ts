@@ -87,4 +87,13 @@ checkAttacks(chapter, student, [
     older,
     /A leads without x=3/,
   ],
+  [
+    {
+      'advance-commit-index': [
+        'return Object.values(me.matchIndex).filter((index) => index === me.log.lastIndex).length + 1 >= majority(me) ? me.log.lastIndex : 0',
+      ],
+    },
+    behind,
+    /until C has x=2/,
+  ],
 ]);

@@ -52,9 +52,20 @@ export const slowFollowers: Attack = {
     // The first message to C is the heartbeat, and the second has only x=1.
     run.deliver('AppendEntries', 'A', 'C', 2);
     run.deliver('AppendEntriesReply', 'C', 'A');
-    expectCommitted(run, 1, 'B acknowledges x=1 and x=2, and C only x=1. D and E get nothing.');
+    const network = 'B acknowledges x=1 and x=2, and C only x=1. D and E get nothing.';
+    const step = run.steps;
+    const waits = commitIndexOf(run, 'A') === 0;
+    if (!waits) expectCommitted(run, 1, network);
     exchange(run, 'AppendEntries', 'A', 'C');
     expectCommitted(run, 2, 'B and C acknowledge x=1 and x=2. D and E get nothing.');
+    if (waits)
+      beaten({
+        network,
+        node: 'Your A does not commit x=1 until C has x=2 as well.',
+        risk: 'So a client waits for a write that is not its own.',
+        isOnlySlower: true,
+        step,
+      });
   },
   hints: [
     'How many nodes store each entry, and how many does this cluster have? What does your `majorityIndex` return?',
