@@ -5,13 +5,13 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as snapshots } from '../../10-snapshots/teaching/chapter.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './tasks.ts';
+import { attacks } from './attacks.ts';
+import { tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { membership } from '../membership.ts';
 import { changesAtOnce, noOwnEntryFirst, preVoteAlone } from '../scenarios/mistakes.ts';
 import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from '../scenarios/index.ts';
-import { steps } from './steps.ts';
 
 export const chapter: Chapter = {
   name: '11-membership',
@@ -32,8 +32,7 @@ export const chapter: Chapter = {
   testScenarios,
   challenges,
   hints,
-  steps,
   finished: Object.values(finished),
   tasks,
-  decisions,
+  attacks,
 };

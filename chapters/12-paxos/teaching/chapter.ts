@@ -3,14 +3,14 @@
 import { electionSafety, termsNeverDecrease } from '../../../lib/checks/election-properties.ts';
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { decisions, tasks } from './tasks.ts';
+import { attacks } from './attacks.ts';
+import { tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { promiseNotWritten, withoutPromises } from '../scenarios/mistakes.ts';
 import { paxos } from '../paxos.ts';
 import { learnedIsChosen, oneValueIsChosen } from './properties.ts';
 import { rubric } from './rubric.ts';
 import { scenarios } from '../scenarios/index.ts';
-import { steps } from './steps.ts';
 
 export const chapter: Chapter = {
   name: '12-paxos',
@@ -30,6 +30,5 @@ export const chapter: Chapter = {
   scenarios,
   hints,
   tasks,
-  decisions,
-  steps,
+  attacks,
 };

@@ -5,7 +5,8 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as membership } from '../../11-membership/teaching/chapter.ts';
 import { database } from '../database.ts';
 import * as finished from '../finished.ts';
-import { decisions, tasks } from './tasks.ts';
+import { attacks } from './attacks.ts';
+import { tasks } from './tasks.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from '../scenarios/index.ts';
@@ -25,6 +26,6 @@ export const chapter: Chapter = {
   testScenarios,
   hints,
   tasks,
-  decisions,
+  attacks,
   finished: Object.values(finished),
 };

@@ -1,11 +1,11 @@
-// The decisions of chapter 11, from the obvious rules to the solution.
+// The obvious rules of chapter 11, and the repair that each attack teaches.
 
-import { chapterNamed } from '../../support.ts';
-import { all, solvesByVerdicts } from './stages.ts';
+import type { Student } from '../student.ts';
+import { all } from '../student.ts';
 
 const isCommitted = 'latestConfiguration(me).index <= me.commitIndex';
 
-solvesByVerdicts(chapterNamed('11-membership'), (knows) => ({
+export const student: Student = (knows) => ({
   'begin-change': [
     all(
       knows('a second change before the first is committed') && isCommitted,
@@ -30,4 +30,4 @@ solvesByVerdicts(chapterNamed('11-membership'), (knows) => ({
       ? "me.hearsLeader || me.role === 'leader'"
       : '!isVoter(me.configuration, request.from)',
   ],
-}));
+});

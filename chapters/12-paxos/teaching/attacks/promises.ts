@@ -1,0 +1,222 @@
+// The attacks on phase 1 of Paxos, in which a proposer finds out which value it may propose.
+
+import { five, leads, three } from '../../../../lib/chapter/attack-moves.ts';
+import type { Attack } from '../../../../lib/chapter/attack.ts';
+import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
+import type { Hint } from '../../../../lib/chapter/task.ts';
+import type { Run } from '../../../../lib/cluster/run.ts';
+import type { NodeId } from '../../../../lib/node/contract.ts';
+import {
+  ask,
+  choose,
+  chosenAt,
+  disagree,
+  expectProposal,
+  prepare,
+  proposalOf,
+  reboot,
+} from './moves.ts';
+
+const risk = 'So two different values can be chosen.';
+
+export const firstRequest: Attack = {
+  name: 'a request before anybody leads',
+  rule: 'note-request',
+  nodes: three,
+  targets: ['A'],
+  play(run) {
+    prepare(run, 'A', 'x=1', 'B');
+    expectProposal(run, 'A', 'x=1');
+  },
+};
+
+export const twoProposers: Attack = {
+  name: 'two proposers at the same moment',
+  rule: 'prepare',
+  nodes: three,
+  targets: ['A', 'C'],
+  play(run) {
+    prepare(run, 'A', 'x=1', 'B');
+    expectProposal(run, 'A', 'x=1');
+    prepare(run, 'C', 'x=2', 'B');
+    const { currentTerm } = run.stateOf('C');
+    if (currentTerm === run.stateOf('A').currentTerm)
+      beaten({
+        network: 'A and C want different values, and both ask B for a promise.',
+        node: `Your A and C both use term ${currentTerm}, so B's promise stops neither.`,
+        risk,
+        harm() {
+          ask(run, 'Accept', 'A', 'B');
+          return disagree(run, 'C', 'B');
+        },
+      });
+  },
+  hints: [
+    'Paxos has no votedFor. What else keeps two nodes from leading the same term?',
+    'Proposers take their numbers from disjoint sets (Paxos Made Simple §2.5).',
+    'Set `me.currentTerm = nextTerm(me)`.',
+  ],
+};
+
+/** A and B choose x=1. Then one of B and C wants x=2, and asks the other. Only B can tell it of x=1. */
+function proposeAfterChoice(run: Run, id: NodeId, peer: NodeId, hints: Hint): void {
+  prepare(run, 'A', 'x=1', 'B');
+  expectProposal(run, 'A', 'x=1');
+  ask(run, 'Accept', 'A', 'B');
+  run.dropAll();
+  prepare(run, id, 'x=2', peer);
+  const network = `A and B accept x=1, but only A learns that it is chosen. Then ${id} wants x=2, and can reach only ${peer}.`;
+  const proposed = proposalOf(run, id);
+  const node = `With your rule, ${id} proposes ${proposed || 'nothing'}.`;
+  if (!proposed) failsJob({ network, node, risk: 'B and C are a majority, but learn no value.' });
+  if (proposed !== 'x=1')
+    beaten({ network, node, risk, hints, harm: () => disagree(run, id, peer) });
+}
+
+export const ownAcceptance: Attack = {
+  name: 'a proposer that has already accepted a value',
+  rule: 'prepare',
+  nodes: three,
+  targets: ['B'],
+  play: (run) =>
+    proposeAfterChoice(run, 'B', 'C', [
+      'B counts itself toward the majority. What does its own promise report?',
+      "Every promise reports what its acceptor accepted last (Paxos Made Simple §2.2). That includes the proposer's own.",
+      'Start with `me.promises = { [me.id]: me.accepted }`.',
+    ]),
+};
+
+export const forgottenPromise: Attack = {
+  name: 'a crash after a promise',
+  rule: 'adopt-newer-term',
+  shows: { disks: true },
+  nodes: three,
+  targets: ['B'],
+  play(run) {
+    prepare(run, 'A', 'x=1', 'B');
+    expectProposal(run, 'A', 'x=1');
+    prepare(run, 'C', 'x=2', 'B');
+    expectProposal(run, 'C', 'x=2');
+    const step = run.steps;
+    reboot(run, 'B');
+    ask(run, 'Accept', 'A', 'B');
+    if (chosenAt(run, 'A') !== null)
+      beaten({
+        network:
+          "B promises term 3 to C, crashes, and restarts. Then A's proposal from term 1 arrives.",
+        node: 'Your B accepts it.',
+        risk,
+        harm: () => disagree(run, 'C', 'B'),
+        step,
+      });
+  },
+  hints: [
+    'What does B know about its promise after the restart?',
+    'An acceptor must remember the highest number that it has promised, even if it fails (Paxos Made Simple §2.2, §2.5).',
+    'After you set the term, call `act.persist({ currentTerm: me.currentTerm })`.',
+  ],
+};
+
+export const onlyWitness: Attack = {
+  name: 'a proposer that has missed the choice',
+  rule: 'promise',
+  nodes: three,
+  targets: ['B'],
+  play: (run) =>
+    proposeAfterChoice(run, 'C', 'B', [
+      'B is the only node in both majorities. What does C find out from it?',
+      'With its promise, an acceptor reports the proposal that it accepted last (Paxos Made Simple §2.2, phase 1b).',
+      'Reply with `accepted: me.accepted`.',
+    ]),
+};
+
+export const latePromise: Attack = {
+  name: 'a promise for an earlier term',
+  rule: 'count-promise',
+  nodes: three,
+  targets: ['A'],
+  play(run) {
+    prepare(run, 'A', 'x=1');
+    run.deliver('Prepare', 'A', 'B');
+    choose(run, 'C', 'x=2', 'B');
+    run.timeout('A');
+    run.deliver('PrepareReply', 'B', 'A');
+    const harm = () => disagree(run, 'A', 'B');
+    if (leads(run, 'A'))
+      beaten({
+        network:
+          "The network holds B's promise to A, while B and C choose x=2. It arrives after A has started over.",
+        node: `Your A proposes ${proposalOf(run, 'A')}.`,
+        risk,
+        harm,
+      });
+    ask(run, 'Prepare', 'A', 'B');
+    const network = "B promises A's current term, and reports that it has accepted x=2.";
+    const proposed = proposalOf(run, 'A');
+    const node = `Your A proposes ${proposed || 'nothing'}.`;
+    if (!proposed)
+      failsJob({ network, node, risk: 'It keeps waiting, although a majority has promised.' });
+    if (proposed !== 'x=2') failsJob({ network, node, risk, harm });
+  },
+  hints: [
+    'What exactly did the sender promise, and what may it have accepted since?',
+    'A proposer needs a majority of promises for the number that it proposes with (Paxos Made Simple §2.2, phase 2a). A node that promised an earlier term may since have accepted a value in a term between the two, and its old reply does not report that.',
+    'The condition is `reply.term === me.currentTerm`.',
+  ],
+  jobHints: [
+    'This promise is perfectly good. Does your condition hold for it, and what is in `me.promises` afterward?',
+    'A proposer keeps every promise for its term, with the proposal that it reports (Paxos Made Simple §2.2, phase 2a).',
+    'If `reply.term === me.currentTerm`, set `me.promises = { ...me.promises, [reply.from]: reply.accepted }`.',
+  ],
+};
+
+export const rivalValues: Attack = {
+  name: 'promises that report different values',
+  rule: 'propose',
+  nodes: five,
+  targets: ['A'],
+  play(run) {
+    prepare(run, 'A', 'x=1', 'D');
+    if (proposalOf(run, 'A') !== undefined)
+      failsJob({
+        network: 'A wants x=1, and has not heard from B, C, or E.',
+        node: 'Your A already sends a proposal.',
+        risk: 'For all it knows, those three have chosen another value.',
+        hints: [
+          'How many nodes have promised? Could a value be chosen without any of them?',
+          'A proposer waits for promises from a majority (Paxos Made Simple §2.2, phase 2a). Its own is already in `me.promises`.',
+          "The conditions are `me.role === 'candidate'` and `Object.keys(me.promises).length >= majority(me)`.",
+        ],
+      });
+    ask(run, 'Prepare', 'A', 'E');
+    expectProposal(run, 'A', 'x=1');
+    ask(run, 'Accept', 'A', 'E');
+    choose(run, 'B', 'x=2', 'C', 'D');
+    run.dropAll();
+    // The right value is neither the first, nor the last, nor the most common one.
+    run.timeout('A');
+    ask(run, 'Prepare', 'A', 'C', 'E');
+    const network =
+      "A's x=1 reaches only E. Then B, C, and D choose x=2. A tries again, and hears from C and E.";
+    const proposed = proposalOf(run, 'A');
+    const node = `Your A proposes ${proposed || 'nothing'}.`;
+    if (!proposed)
+      failsJob({ network, node, risk: 'It keeps waiting, although a majority has promised.' });
+    if (proposed !== 'x=2')
+      beaten({ network, node, risk, harm: () => disagree(run, 'A', 'C', 'E') });
+    const step = run.steps;
+    ask(run, 'Accept', 'A', 'C', 'E');
+    if (chosenAt(run, 'A') !== 'x=2')
+      failsJob({
+        network: "A's proposal of x=2 reaches C and E, which are a majority with A.",
+        node: 'Your A does not find x=2 chosen.',
+        risk: 'So the others do not learn that value from it.',
+        step,
+        hints: [
+          'The proposer is an acceptor, too. What does its own state say after it has proposed?',
+          'A node that proposes becomes leader, and is the first to accept its value in this term.',
+          "Set `me.role = 'leader'`, `me.accepted = { term: me.currentTerm, command: value }`, and `me.acceptedBy = [me.id]`. Persist `accepted`.",
+        ],
+      });
+  },
+};

@@ -1,0 +1,245 @@
+// The attacks on the exercise of chapter 13, in the order in which a student meets them. Most of them only waste time or messages.
+
+import {
+  campaign,
+  countInFlight,
+  electA,
+  exchange,
+  resultsIn,
+  three,
+  timeOut,
+} from '../../../lib/chapter/attack-moves.ts';
+import type { Attack } from '../../../lib/chapter/attack.ts';
+import { beaten, failsJob } from '../../../lib/chapter/attack.ts';
+import type { Run } from '../../../lib/cluster/run.ts';
+import type { NodeId } from '../../../lib/node/contract.ts';
+import { logOf } from '../../../lib/node/log.ts';
+
+const read = (run: Run, client: string) =>
+  run.request('A', { command: 'x?', client, sequence: 1, read: 'index' });
+const countToB = (run: Run) => countInFlight(run, 'AppendEntries', 'A', 'B');
+const lastIndexAt = (run: Run, id: NodeId) => logOf(run.stateOf(id)).lastIndex;
+
+function write(run: Run, count: number): void {
+  for (let value = 1; value <= count; value++) run.request('A', `x=${value}`);
+}
+
+const burstOfWrites: Attack = {
+  name: 'a burst of writes',
+  rule: 'append-command',
+  nodes: three,
+  targets: ['A'],
+  play(run) {
+    electA(run);
+    write(run, 4);
+    const sent = countToB(run);
+    const network = 'Four writes reach an idle leader before any follower can reply.';
+    const { length } = resultsIn(run, () => {
+      run.settle();
+      timeOut(run, 'A', 'heartbeat');
+    });
+    if (length !== 4)
+      failsJob({
+        network,
+        node: `Your A confirms ${length} of them, even after a heartbeat.`,
+        risk: 'Each client needs an answer to its write.',
+      });
+    if (sent === 0)
+      failsJob({
+        network,
+        node: 'Your A sends B none of them right away.',
+        risk: 'The rule is too strict, and B has to wait for a heartbeat.',
+        isOnlySlower: true,
+      });
+    if (sent >= 4)
+      beaten({
+        network,
+        node: `Your A sends B ${sent} messages without waiting for a reply.`,
+        risk: 'With many clients, the followers drown in small messages.',
+        isOnlySlower: true,
+      });
+  },
+  jobHints: [
+    'Does the entry get into the log? Once it is there, what is the nextIndex of a follower that had everything?',
+    'Batching should not delay a write when the leader is idle (thesis §10.2.2). A follower that lacks only the new entry gets it at once.',
+    'After you append the entry, call `sendNext(me, peer, act)` for each peer with `me.nextIndex[peer] === me.log.lastIndex`.',
+  ],
+};
+
+const crossingHeartbeat: Attack = {
+  name: 'a reply that crosses a heartbeat',
+  rule: 'catch-up',
+  nodes: three,
+  targets: ['A'],
+  play(run) {
+    electA(run);
+    write(run, 8);
+    run.roundTrip('AppendEntries', 'A', 'B');
+    const network = 'While B stores one write, seven more reach A. Then B replies.';
+    if (countToB(run) === 0)
+      failsJob({
+        network,
+        node: 'Your A sends it nothing.',
+        risk: 'Those writes have to wait for a heartbeat.',
+        isOnlySlower: true,
+      });
+    run.deliver('AppendEntries', 'A', 'B');
+    const missing = lastIndexAt(run, 'A') - lastIndexAt(run, 'B');
+    if (missing > 0)
+      failsJob({
+        network,
+        node: `After the next message from your A, B still lacks ${missing} of them.`,
+        risk: 'Their clients have to wait for more round trips.',
+        isOnlySlower: true,
+      });
+    run.request('A', 'y=1');
+    run.timeout('A', 'heartbeat');
+    const before = countToB(run);
+    run.deliver('AppendEntriesReply', 'B', 'A');
+    if (countToB(run) > before)
+      beaten({
+        network: 'A heartbeat is carrying y=1 to B when an earlier reply from B arrives.',
+        node: 'Your A sends B another message, although it has nothing new.',
+        risk: 'Under load, each heartbeat can add one more stream of duplicates.',
+        isOnlySlower: true,
+      });
+  },
+  jobHints: [
+    "This is the reply to A's latest message. Does your condition hold for it, and how much fits into what you send?",
+    'The entries that arrive while the leader waits for a reply go out together, as one batch (thesis §10.2.2).',
+    'If `reply.round === me.round`, call `sendNext(me, reply.from, act, undefined, large)`.',
+  ],
+};
+
+const burstOfReads: Attack = {
+  name: 'a burst of reads',
+  rule: 'read-by-index',
+  nodes: three,
+  targets: ['A'],
+  play(run) {
+    electA(run);
+    const before = lastIndexAt(run, 'A');
+    let sent = 0;
+    const { length } = resultsIn(run, () => {
+      for (const client of ['Ann', 'Bob', 'Cy', 'Dee']) read(run, client);
+      sent = countToB(run);
+      run.settle();
+      timeOut(run, 'A', 'heartbeat');
+    });
+    const network = 'Four reads reach an idle leader before any follower can reply.';
+    if (length < 4)
+      failsJob({
+        network,
+        node: `Your A answers ${length} of them, even after a heartbeat.`,
+        risk: 'Clients are left waiting in a healthy cluster.',
+        isOnlySlower: true,
+      });
+    expectNoEntryAfter(run, before);
+    if (sent >= 4)
+      beaten({
+        network,
+        node: `Your A sends B ${sent} messages without waiting for a reply.`,
+        risk: 'Every additional reader makes more work for the followers.',
+        isOnlySlower: true,
+      });
+  },
+  hints: [
+    'How many reads can one round confirm? How can the leader tell that one is under way?',
+    'One round serves all reads that arrived before it began (thesis §6.4), so reads can wait for a round together.',
+    'If `confirmedRound(me) < me.round`, start no round, and let the read wait for `me.round + 1`.',
+  ],
+};
+
+function expectNoEntryAfter(run: Run, index: number): void {
+  if (lastIndexAt(run, 'A') > index)
+    failsJob({
+      network: 'A client asks for x, and allows a read without the log.',
+      node: 'Your A appends an entry for it.',
+      risk: 'A majority has to write to disk just to look up a value.',
+      isOnlySlower: true,
+    });
+}
+
+const oldRound: Attack = {
+  name: 'a reply that is older than the read',
+  rule: 'read-by-index',
+  nodes: three,
+  targets: ['A'],
+  play(run) {
+    electA(run);
+    run.prologue(() => {
+      write(run, 1);
+      run.settle();
+    });
+    run.timeout('A', 'heartbeat');
+    run.deliver('AppendEntries', 'A', 'B');
+    for (const id of ['B', 'C']) run.timeout(id, 'contact');
+    campaign(run, 'C', 'B');
+    run.request('C', 'x=2');
+    run.settle('B', 'C');
+    const before = lastIndexAt(run, 'A');
+    const [result] = resultsIn(run, () => {
+      read(run, 'Ann');
+      run.deliver('AppendEntriesReply', 'B', 'A');
+    });
+    if (result !== undefined)
+      beaten({
+        network:
+          "The network holds B's reply to a heartbeat, while C takes over and commits x=2. Ann asks A for x, and then that reply arrives.",
+        node: `Your A tells her that x is ${result}.`,
+        risk: 'She misses a write that was confirmed before she asked.',
+      });
+    expectNoEntryAfter(run, before);
+  },
+};
+
+const idleRounds: Attack = {
+  name: 'rounds that nobody waits for',
+  rule: 'begin-read-round',
+  nodes: three,
+  targets: ['A'],
+  play(run) {
+    run.timeout('A');
+    if (countToB(run) > 0)
+      beaten({
+        network: "A's election timer runs out, and no client has asked for anything.",
+        node: 'Your A starts a round of heartbeats, although it does not lead.',
+        risk: 'The others can mistake it for their leader.',
+      });
+    for (const type of ['PreVote', 'RequestVote']) exchange(run, type, 'A', 'B');
+    for (let trips = 0; trips < 4 && countToB(run) > 0; trips++)
+      run.roundTrip('AppendEntries', 'A', 'B');
+    if (countToB(run) > 0)
+      beaten({
+        network: 'A leads a cluster without clients, and B replies to each message at once.',
+        node: 'After four round trips, your A is still sending more, although no heartbeat is due.',
+        risk: 'An idle cluster keeps its network busy.',
+        isOnlySlower: true,
+      });
+    run.timeout('A', 'heartbeat');
+    const results = resultsIn(run, () => {
+      read(run, 'Ann');
+      run.settle('A', 'B');
+    });
+    if (results.length === 0)
+      failsJob({
+        network:
+          'Ann asks for x while a round is under way. Then B replies, which completes that round.',
+        node: 'Your A leaves her waiting.',
+        risk: 'Her read is stuck until the next heartbeat.',
+        isOnlySlower: true,
+      });
+  },
+  hints: [
+    'Who needs this round? And what happens once a majority has replied to it?',
+    'An extra round is there to confirm reads, and one round serves all that have arrived before it (thesis §6.4). If no read waits for it, the heartbeats are enough. Otherwise, each round sets off the next, as fast as the network allows.',
+    'The condition is `me.waitingReads.some((read) => read.round > me.round)`.',
+  ],
+  jobHints: [
+    "Which round does Ann's read wait for, and who starts it?",
+    'A read needs a round that began after it arrived (thesis §6.4). The leader starts that round as soon as the one before is confirmed.',
+    'If `me.waitingReads.some((read) => read.round > me.round)`, call `startRound(me, act, large)`.',
+  ],
+};
+
+export const attacks = [burstOfWrites, crossingHeartbeat, burstOfReads, oldRound, idleRounds];

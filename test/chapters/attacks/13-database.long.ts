@@ -1,0 +1,36 @@
+// The attacks of chapter 13.
+
+import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
+import { checkAttacks } from './check-attacks.ts';
+import { student } from './students/13-database.ts';
+
+checkAttacks(chapter, student, [
+  [{ 'append-command': [''] }, 'a burst of writes', /4 messages/],
+  [
+    { 'catch-up': ['reply.round === me.round', 'sendNext(me, reply.from, act)'] },
+    'a reply that crosses a heartbeat',
+    /still lacks/,
+  ],
+  [
+    {
+      'read-by-index': [
+        {
+          body: 'me.waitingReads = [...me.waitingReads, { command: request.command, ...whose(request), readIndex: me.commitIndex, round: me.round }]',
+        },
+      ],
+    },
+    'a reply that is older than the read',
+    /x is 1/,
+  ],
+  [{ 'read-by-index': [''] }, 'a burst of reads', /4 messages/],
+  [
+    { 'begin-read-round': ['true', 'startRound(me, act, large)'] },
+    'rounds that nobody waits for',
+    /does not lead/,
+  ],
+  [
+    { 'begin-read-round': ['me.waitingReads.length > 1', 'startRound(me, act, large)'] },
+    'rounds that nobody waits for',
+    /leaves her waiting/,
+  ],
+]);
