@@ -3,31 +3,10 @@
 import { challengePage, chapterNumber } from '../lib/chapter/files.ts';
 import type { Chapter } from '../lib/chapter/scenario.ts';
 import { prerequisiteChapters } from '../lib/exercise/carry.ts';
-import { gapsOf } from '../lib/exercise/gaps.ts';
-import type { TriedStep } from '../lib/exercise/steps.ts';
 import { chapter as persistence } from './08-persistence/teaching/chapter.ts';
 import { gradedChapters } from './chapters.ts';
 
 export const survivedHeading = 'In our runs, your node now survives:';
-
-/**
- * The attacks on a node that passes every test. The run of a step may be the only one with an attack, and is played only on a list of
- * rules. So nothing is claimed about the rules of a step that was left out, or about a rule that an older exercise lacks.
- */
-export function attacksSurvived(
-  chapter: Chapter,
-  text: string,
-  tried: readonly TriedStep[],
-): string[] {
-  const { decisions = [], steps = [] } = chapter;
-  const unplayed = steps
-    .filter(({ goal }) => !tried.some(({ step, works }) => works && step.goal === goal))
-    .flatMap(({ rules }) => rules);
-  const played = gapsOf(chapter, text)
-    .map(({ rule }) => rule.name)
-    .filter((rule) => !unplayed.includes(rule));
-  return decisions.filter(({ rule }) => played.includes(rule)).map(({ attack }) => attack);
-}
 
 export interface Offer {
   readonly says: string;

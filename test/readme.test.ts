@@ -9,7 +9,8 @@ import { chapter as voting } from '../chapters/03-voting/teaching/chapter.ts';
 import { root, textOf } from '../lib/root.ts';
 import { solutionText } from './apps/cli/solutions.ts';
 import { emptyFolder } from './apps/database/folders.ts';
-import { screenFor } from './chapters/decisions/stages.ts';
+import { screenAfter } from './chapters/attacks/screens.ts';
+import { student } from './chapters/attacks/students/03-voting.ts';
 import { sceneNamed, screenAt } from './lib/stepper/scenes.ts';
 import { inShell, skip } from './pseudo-terminal.ts';
 import { longTest } from './tiers.ts';
@@ -209,9 +210,8 @@ longTest(
   },
 );
 
-longTest('the attack in the README is what `watch` shows, and its repair works', async (t) => {
-  const [, shown, naive, repair] =
-    /```text\n(✗[^…]*)…\n.*? => ([^`]*),\n```[^]*?You add `(.*?)`/.exec(text);
-  t.equal((await screenFor(voting, { 'count-vote': [naive] })).slice(0, shown.length), shown);
-  t.equal(await screenFor(voting, { 'count-vote': [naive + repair] }), undefined);
+longTest('the attack in the README is what `watch` shows', async (t) => {
+  const [, shown] = /```text\n(Chapter 3[^`]*)\n```/.exec(text);
+  const { screen } = await screenAfter(voting, student, 3);
+  t.equal(screen.replace(/\n{3,}/, '\n\n'), shown);
 });

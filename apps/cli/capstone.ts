@@ -168,7 +168,13 @@ function findingIn(stages: readonly Assignment[], report: Report): Finding {
   const failure = aboutFailure(test);
   // A node without a failing run or a faulty line has hardly begun this stage, so its author needs the task.
   return test.isMain || test.line !== undefined
-    ? { ...failure, hints: [task.join('\n'), ...(failure.hints ?? [])] }
+    ? {
+        ...failure,
+        hints: [
+          { heading: 'The task.', text: task.join('\n'), answer: [] },
+          ...(failure.hints ?? []),
+        ],
+      }
     : { ...failure, problem: { ...problemOf(test), background: task } };
 }
 

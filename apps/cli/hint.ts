@@ -59,22 +59,13 @@ export function listOf(chapter: Chapter, file = ''): string {
     ].join('\n');
   const left = all.filter(({ name }) => todos.has(name));
   const rules = left.length > 0 ? left : all;
-  const inSteps = chapter.steps?.flatMap((step) => step.rules);
-  const firstOther = inSteps && rules.find(({ name }) => !inSteps.includes(name));
   const width = Math.max(...rules.map(({ name }) => name.length)) + 2;
-  const headingOf = (rule: string) =>
-    (chapter.steps ?? []).flatMap((step, place) =>
-      rules.find(({ name }) => step.rules.includes(name))?.name === rule
-        ? [`Step ${place + 1}: ${step.goal}`]
-        : [],
-    );
   return [
     `Chapter ${number}, ${chapter.title}: the gaps in ${exerciseFile(chapter)}`,
     '',
-    ...rules.flatMap((rule) => [
-      ...(rule === firstOther ? ['Also in your file:'] : headingOf(rule.name)),
-      ...beside(`  ${rule.name.padEnd(width)}`, purposeOf(chapter, rule), 80),
-    ]),
+    ...rules.flatMap((rule) =>
+      beside(`  ${rule.name.padEnd(width)}`, purposeOf(chapter, rule), 80),
+    ),
     '',
     `For a hint: ${typed('hint')} ${number} ${rules[0]?.name}`,
     '',

@@ -10,8 +10,8 @@ import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { pageCommand, quoted, typed } from '../../lib/terminal/typed.ts';
 import { capstone, capstoneProgress } from './capstone.ts';
 import { inProject, ownWork } from './project.ts';
-import { stepLines } from './steps.ts';
-import { stepsIn } from '../grader/own-runs.ts';
+import { attacksIn } from './watch-attacks.ts';
+import { countSurvived, firstLost } from '../../lib/exercise/attack-progress.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
 import { grade } from '../grader/grade.ts';
 import { courseAt } from '../grader/course.ts';
@@ -20,7 +20,7 @@ import { Workers } from '../grader/workers.ts';
 
 export const command = subcommand(
   'progress',
-  'Shows how many rules of each exercise are written, how many tests pass, and what to do next.',
+  'Shows how many rules of each exercise are written, how many attacks it survives, how many tests pass, and what to do next.',
 )
   .argument('[folder]', 'the folder with your exercises')
   .action(showProgress);
@@ -35,7 +35,7 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
     );
   }
   const width = Math.max(...present.map(({ title }) => title.length));
-  process.stdout.write(`${'chapter'.padEnd(width + 3)}   written  tests pass\n`);
+  process.stdout.write(`${'chapter'.padEnd(width + 3)}   written   attacks  tests pass\n`);
   const course = await courseAt(undefined, present);
   const workers = new Workers();
   let unsolved: Chapter | undefined;
@@ -51,21 +51,23 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
       runs: { folder: inProject('graded/runs') },
       skipsSandbox: true,
     };
-    const { tests } = await grade(submission, options);
+    const report = await grade(submission, options);
+    const { tests } = report;
+    const attacks = attacksIn(report);
+    const lost = firstLost(attacks);
     const passed = tests.filter(isPassed).length;
-    const isSolved = passed === tests.length;
+    const isSolved = passed === tests.length && !lost;
     if (!isSolved) unsolved ??= chapter;
     const cells = [
       `${chapterNumber(chapter.name)}`.padStart(2),
       chapter.title.padEnd(width),
       `${rules - left} of ${rules}`.padStart(9),
-      `${passed} of ${tests.length}`.padStart(10),
+      (attacks.length > 0 ? `${countSurvived(attacks)} of ${attacks.length}` : '').padStart(9),
+      `${passed} of ${tests.length}`.padStart(11),
       isSolved ? '✓ solved' : '',
     ];
     process.stdout.write(`${cells.join(' ').trimEnd()}\n`);
-    // The steps of every blank exercise would bury the table.
-    if (!isSolved && (left < rules || unsolved === chapter))
-      process.stdout.write(stepLines(await stepsIn(submission, chapter), '     '));
+    if (lost) process.stdout.write(`   ✗ Attack ${attacks.indexOf(lost) + 1}: ${lost.name}\n`);
   }
   const own = await capstoneProgress(join(inner, '..', capstone), workers).finally(() =>
     workers.stop(),

@@ -23,7 +23,7 @@ function isOutput(file: string): boolean {
 }
 
 /** An editor does several things in one save. After this time without one, it is done. */
-const quietMs = 50;
+const quietMs = 30;
 
 /** Is called at once after a save, and returns the work itself, which begins when the work before it has ended. */
 type Check = (signal: AbortSignal) => () => Promise<unknown>;

@@ -8,18 +8,24 @@ import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.
 import type { Report, TestResult } from '../../lib/grader/report/report.ts';
 import { formatReplayCommands, writeFailure } from '../../lib/grader/report/text.ts';
 import type { Exercise } from '../../lib/stepper/exercise.ts';
-import { plainText, styled } from '../../lib/terminal/text.ts';
+import { styled } from '../../lib/terminal/text.ts';
 
 export interface Answer {
   readonly progress: string;
+  /** Follows the progress: the points, or which check is still running. */
+  readonly status?: string;
+  /** The attacks that this save has won or lost. */
+  readonly news?: readonly string[];
   /** Stands below the progress: whose rules have run. */
   readonly note?: string;
   readonly kind: 'waiting' | 'wrong' | 'task' | 'solved';
   readonly problem?: Problem;
+  /** Draws the cluster that the problem's story is about. */
+  readonly draw?: (columns: number) => string[];
   /** Whether the rule and the line at fault are for the student to find. */
   readonly isBugHunt?: boolean | undefined;
   /** Each says more than the one before. */
-  readonly hints?: readonly string[];
+  readonly hints?: readonly ShownHint[];
   /** Shows the failing run in the stepper, until the student leaves it. */
   readonly openRun?: () => Promise<void>;
   /** The list of all tests, with the points. */
@@ -38,6 +44,8 @@ export interface Answer {
 
 /** Hears what is known before a check ends. */
 export interface Listener extends Pick<Grading, 'signal' | 'onFirstLook' | 'onTypeError'> {
+  /** Hears the answer that the attacks alone give. */
+  readonly onEarlyAnswer?: (answer: Answer) => void;
   readonly onMilestone?: (title: string) => void;
 }
 
@@ -55,12 +63,6 @@ export const saying = (says: string, ...facts: string[]): Problem => ({ says, fa
 
 export const progressBar = (done: number, all: number): string =>
   `${styled('good', '●'.repeat(done))}${'○'.repeat(all - done)} ${done} of ${all}`;
-
-/** An answer quotes the values of a student's node, which must not control the terminal. */
-export function hintText({ heading, text, answer }: ShownHint): string {
-  const lines = [text, ...answer].flatMap((each) => each.split('\n'));
-  return `${styled('accent', heading)} ${lines.map(plainText).join('\n')}`;
-}
 
 /** Only what has happened. An error is no puzzle, so a problem with a marked line stays as it is. */
 export function withoutBlame(problem: Problem): Problem {
@@ -144,7 +146,7 @@ export function aboutFailure(
   return {
     kind: 'wrong',
     problem,
-    hints: chooseHints(problem).map(hintText),
+    hints: chooseHints(problem),
     inFull: writeFailure(test, true),
     commands: formatReplayCommands(test, process.stdout.isTTY),
     ...(trace !== undefined && {

@@ -1,5 +1,6 @@
 // Keeps the answer of `watch` up to date with each save, and obeys its keys.
 
+import type { ShownHint } from '../../lib/exercise/hints.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
 import { cleanLine } from '../../lib/grader/report/clean.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
@@ -28,30 +29,40 @@ export function keepWatching(watched: Watched): Promise<void> {
   process.stdout.once('error', () => process.exit());
   if (hasTerminal()) return new Session().watch(watched);
   const print = (answer: Finding) => process.stdout.write(`${textOf(answer)}\n`);
-  return answerEachSave(watched, print, print);
+  return answerEachSave(watched, print, (more) => more && print(more));
 }
 
 type Show = (answer: Answer) => void;
 
 /** Says at once that it is checking, and then the first problem that is known so far. */
 export function earlyAnswers(name: string, show: Show): Required<Omit<Listener, 'signal'>> {
-  let progress = `Checking ${cleanLine(name)}…`;
+  let head: Pick<Answer, 'progress' | 'status' | 'news'> = {
+    progress: `Checking ${cleanLine(name)}…`,
+  };
   let hasTypeError = false;
+  let ofAttacks: Answer['kind'] = 'waiting';
   const tell = (kind: Answer['kind'], problem?: Problem) => {
-    if (!hasTypeError) show({ progress, kind, ...(problem && { problem }) });
+    if (!hasTypeError) show({ ...head, kind, ...(problem && { problem }) });
   };
   tell('waiting');
   return {
+    onEarlyAnswer(answer) {
+      const { progress, news = [], kind } = answer;
+      head = { progress, news, status: 'still running the tests…' };
+      ofAttacks = kind;
+      if (!hasTypeError) show({ ...answer, ...head });
+    },
     onFirstLook({ failure }) {
-      if (failure) tell('wrong', failure);
-      else tell('waiting', saying('Nothing wrong so far, in the shortest runs.'));
+      if (failure && ofAttacks !== 'wrong') tell('wrong', failure);
+      else if (ofAttacks === 'waiting')
+        tell('waiting', saying('Nothing wrong so far, in the shortest runs.'));
     },
     onTypeError(problem) {
       tell('wrong', problem);
       hasTypeError = true;
     },
     onMilestone(title) {
-      progress += ` ✓ ${title}`;
+      head = { progress: `${head.progress} ✓ ${title}` };
       tell('waiting');
     },
   };
@@ -60,7 +71,7 @@ export function earlyAnswers(name: string, show: Show): Required<Omit<Listener, 
 const answerEachSave = (
   watched: Watched,
   show: Show,
-  add: (more: Finding) => void,
+  add: (more: Finding | undefined) => void,
   stop?: AbortSignal,
 ) =>
   checkEachSave([watched.folder, ...(watched.earlierFolders ?? [])], stop, (signal) => {
@@ -70,7 +81,7 @@ const answerEachSave = (
     const showAll = async (answer: Answer) => {
       showIfLatest(answer);
       const more = signal.aborted ? undefined : await answer.afterward?.();
-      if (more && !signal.aborted) add(more);
+      if (answer.afterward && !signal.aborted) add(more);
     };
     return () =>
       watched.check(listener).then(showAll, (error: unknown) => {
@@ -94,14 +105,11 @@ const scrollKeys: Readonly<Record<string, number>> = {
   ' ': 10,
 };
 
-/** The answer in a hint has the values of one run, and stands on lines of its own. */
-const withoutValues = (hint: string) => hint.replace(/\n.*/s, '');
-
 class Session {
   private answer: Answer = { progress: '', kind: 'waiting' };
   private view: View = { hint: 0 };
   /** The hint that was asked for stays across saves, as long as the problem is about the same thing. */
-  private lastHint = '';
+  private lastHint: ShownHint | undefined;
   private maxScroll = 0;
   /** Undefined while the stepper has the terminal. */
   private screen: FullScreen | undefined;
@@ -130,7 +138,8 @@ class Session {
 
   private open(): void {
     const linesFor = (size: Size) => {
-      const { lines, maxScroll } = screenOf(this.answer, this.view, size);
+      const running = this.answer.afterward && { status: 'checking earlier chapters…' };
+      const { lines, maxScroll } = screenOf({ ...this.answer, ...running }, this.view, size);
       this.maxScroll = maxScroll;
       return lines;
     };
@@ -139,17 +148,20 @@ class Session {
 
   private show(answer: Answer): void {
     this.answer = answer;
-    this.view = { hint: (answer.hints ?? []).map(withoutValues).indexOf(this.lastHint) + 1 };
+    const isLast = ({ heading, text }: ShownHint) =>
+      heading === this.lastHint?.heading && text === this.lastHint.text;
+    this.view = { hint: (answer.hints ?? []).findIndex(isLast) + 1 };
     this.screen?.draw();
   }
 
   /** Good news joins what is on the screen, and a failure takes its place. */
-  private add(more: Finding): void {
-    const { problem } = this.answer;
-    if (more.kind === 'solved' && problem && more.problem) {
+  private add(more: Finding | undefined): void {
+    const { afterward: _ended, ...answer } = this.answer;
+    const { problem } = answer;
+    if (more?.kind === 'solved' && problem && more.problem) {
       const background = [more.problem.says, ...more.problem.facts];
-      this.answer = { ...this.answer, problem: { ...problem, background } };
-    } else this.answer = { ...this.answer, ...more };
+      this.answer = { ...answer, problem: { ...problem, background } };
+    } else this.answer = { ...answer, ...more };
     this.screen?.draw();
   }
 
@@ -161,7 +173,7 @@ class Session {
     else if (key === 'n' && nextChapter) this.chapter.abort();
     else if (key === 'n' && nextMilestone) this.show(nextMilestone);
     else if (key === 'h' && hints.length > 0) {
-      this.lastHint = withoutValues(hints[hint] ?? '');
+      this.lastHint = hints[hint];
       this.show(this.answer);
     } else if (key === 'l' && tests && scroll === undefined) this.view = { hint, scroll: 0 };
     else if (key === 'l' || key === 'escape') this.view = { hint };

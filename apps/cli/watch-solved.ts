@@ -1,11 +1,12 @@
 // What `watch` says about a solved exercise: what the node has survived, what to try with it, and which chapter is next.
 
 import { resolve } from 'node:path';
-import { attacksSurvived, offersAfter, survivedHeading } from '../../chapters/after-solving.ts';
+import { offersAfter, survivedHeading } from '../../chapters/after-solving.ts';
 import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import type { TriedStep } from '../../lib/exercise/steps.ts';
+import type { AttackResult } from '../../lib/exercise/attack-progress.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
+import { packed } from '../../lib/terminal/text.ts';
 import { pageCommand, typed } from '../../lib/terminal/typed.ts';
 import { inProject } from './project.ts';
 import type { Finding } from './watch-answer.ts';
@@ -15,23 +16,24 @@ interface Solved {
   readonly chapter: Chapter;
   readonly next: Chapter | undefined;
   readonly isBugHunt: boolean;
-  readonly text: string;
-  readonly steps: readonly TriedStep[];
+  readonly attacks: readonly AttackResult[];
   readonly report: Report;
 }
 
-export function solved({ chapter, next, isBugHunt, text, steps, report }: Solved): Finding {
+export function solved({ chapter, next, isBugHunt, attacks, report }: Solved): Finding {
   if (isBugHunt) return { kind: 'solved', problem: saying('You fixed the bug.') };
-  const attacks = attacksSurvived(chapter, text, steps);
+  const survived = attacks.flatMap(({ name, status }) =>
+    status === 'survived' ? `• ${name}` : [],
+  );
   const notes = report.tests.flatMap((test) => test.notes ?? []);
   const isInProject = resolve(report.submission) === resolve(inProject(exerciseFile(chapter)));
   const says = [
     `Chapter ${chapterNumber(chapter.name)} is solved.`,
     ...(next ? [] : ['It has the last exercise.']),
-    ...(attacks.length > 0 ? [survivedHeading] : []),
+    ...(survived.length > 0 ? [survivedHeading] : []),
   ].join(' ');
   const facts = [
-    ...attacks.map((attack) => `• ${attack}`),
+    ...(survived.length > maxRowsOfAttacks ? packed(survived, usualColumns) : survived),
     ...notes.map((note) => `Note, at no cost in points: ${note}`),
     ...offersAfter(chapter, isInProject).map(({ says, command: [subcommand, args] }) =>
       withCommand(says, `${typed(subcommand)} ${args}`),
@@ -51,6 +53,9 @@ export function solved({ chapter, next, isBugHunt, text, steps, report }: Solved
     commands: [`The exercise: ${typed('watch')} ${number}`],
   };
 }
+
+/** More would push the next chapter off the screen. */
+const maxRowsOfAttacks = 6;
 
 /** What a fact has on a screen of 80 columns. */
 const usualColumns = 76;

@@ -7,6 +7,8 @@ import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { redactHiddenTests } from '../../lib/grader/report/report.ts';
 import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
+import type { AttackResult } from '../../lib/exercise/attack-progress.ts';
+import { fileAt } from '../../lib/grader/sandbox/submitted.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
 import { hasTerminal } from '../../lib/terminal/full-screen.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
@@ -18,10 +20,11 @@ import { describeStudentShare } from '../../lib/exercise/share.ts';
 import { earlierExercises, withEarlierWork } from '../grader/carried.ts';
 import type { Regrade } from './watch-own.ts';
 import { earlierMistake, triedOnOwn } from './watch-own.ts';
-import { openingOf, stepsIn } from '../grader/own-runs.ts';
+import { openingOf } from '../grader/own-runs.ts';
 import type { Watched } from './watch-answer.ts';
 import { withCompilerError, withFirstLook } from './watch-answer.ts';
-import { answerTo } from './watch-exercise.ts';
+import { attacksIn } from './watch-attacks.ts';
+import { answerTo, earlyAnswerTo } from './watch-exercise.ts';
 import { keepWatching, watchOnce } from './watch-session.ts';
 import { withSources } from './watch-source.ts';
 import { courseAt } from '../grader/course.ts';
@@ -92,6 +95,7 @@ async function watchedExercise(
   // A program in another language grows from chapter to chapter in the same folder.
   const nextPath = commands ? given : join(given, '../..', next?.name ?? '', basename(given));
   const isExercise = !commands && !bug;
+  let latestAttacks: readonly AttackResult[] = [];
   const check: Watched['check'] = async (listener) => {
     const finding = commands
       ? programAt(file, asked, commands, inProject('graded/.unpacked'))
@@ -118,8 +122,26 @@ async function watchedExercise(
       skipsSandbox: true,
       skipTypes: false,
     };
+    const submitted = submission.exercises.get(chapter)?.submitted;
+    const saved = {
+      chapter,
+      isBugHunt: bug ?? false,
+      file: submitted && 'files' in submitted ? fileAt(submitted, submitted.place).name : shown,
+      text: textIn(submission, chapter),
+      attacksBefore: latestAttacks,
+      exercise: isExercise
+        ? async () => (await openingOf(chapter, submission)).exercise
+        : undefined,
+    };
+    let early: readonly AttackResult[] = [];
+    const onAttacks = (attacks: readonly AttackResult[]) => {
+      if (attacks.length === 0 || listener.signal?.aborted) return;
+      latestAttacks = early = attacks;
+      listener.onEarlyAnswer?.(earlyAnswerTo({ ...saved, attacks }));
+    };
+    const following = isExercise && { onAttacks };
     const checked = await withCompilerError(listener, (told) =>
-      grade({ ...submission, title: shown }, { ...grading, ...told }).then((report) =>
+      grade({ ...submission, title: shown }, { ...grading, ...told, ...following }).then((report) =>
         withSources(redactHiddenTests(report), folder),
       ),
     );
@@ -130,20 +152,15 @@ async function watchedExercise(
         skipTypes: true,
         signal: listener.signal,
       }).then(redactHiddenTests);
-    const text = textIn(submission, chapter);
-    const steps = bug || checked.error ? [] : await stepsIn(submission, chapter);
+    const attacks = isExercise ? attacksIn(checked.report, early) : [];
+    if (attacks.length > 0) latestAttacks = attacks;
     const answer = answerTo({
-      chapter,
+      ...saved,
+      attacks,
       next,
-      isBugHunt: bug ?? false,
-      text,
       ...checked,
       // Without a terminal, an answer ends with a command that opens the graded run.
       ...(hasTerminal() && { report: withFirstLook(checked) }),
-      steps,
-      exercise: isExercise
-        ? async () => (await openingOf(chapter, submission)).exercise
-        : undefined,
       earlier:
         own && !checked.error
           ? await earlierMistake(chapter, own, checked.report, regrade)

@@ -26,6 +26,8 @@ export interface Job {
   readonly isAlone?: boolean;
   /** Whether somebody waits for it, and is told of a first look. */
   readonly looksFirst?: boolean;
+  /** Whether somebody is told of the attacks. A bug hunt isn't, so it needs the first look even if one is lost. */
+  readonly tellsAttacks?: boolean;
   /** The memory of a Pulse, if it runs on a thread. */
   readonly pulse?: SharedArrayBuffer;
   /** The tests for which the course gives no points. */

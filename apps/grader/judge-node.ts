@@ -6,7 +6,7 @@ import { assess } from '../../lib/grader/assess.ts';
 import type { Diagnosis } from '../../lib/grader/diagnose/diagnose.ts';
 import type { AttackOutcome } from '../../lib/grader/judge/attacks.ts';
 import { hasAttacks, judgeAttacks } from '../../lib/grader/judge/attacks.ts';
-import { renderAttacks } from '../../lib/grader/render/attacks.ts';
+import { reportAttacks } from '../../lib/grader/report/attack-results.ts';
 import { worstFailure } from '../../lib/grader/judge/verdict.ts';
 import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
 import { smokeTestOptions, isConclusiveVerdict } from '../../lib/grader/judge/smoke-test.ts';
@@ -20,7 +20,7 @@ import type { Source } from '../../lib/grader/describe/source.ts';
 import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
-import { parseTrace, traceText } from '../../lib/trace/format.ts';
+import { traceText } from '../../lib/trace/format.ts';
 import type { Job } from './job.ts';
 import { placeOfUse } from './place-of-use.ts';
 import type { Pulse } from './pulse.ts';
@@ -40,7 +40,7 @@ export interface Judging {
 
 interface Attacked {
   readonly outcomes: readonly AttackOutcome[];
-  /** Empty unless somebody waits for a first look. */
+  /** Empty unless somebody waits for them. */
   readonly shown: readonly AttackResult[];
   readonly wasTooSlow: boolean;
 }
@@ -53,12 +53,25 @@ export async function playAttacks({
   source,
 }: Judging): Promise<Attacked | undefined> {
   if (!hasAttacks(assignment)) return undefined;
-  return runner.use((node) => {
+  return runner.use(async (node) => {
     const outcomes = judgeAttacks(assignment, node, source?.text);
     const { wasTooSlow } = node;
-    const shown = job.looksFirst ? renderAttacks(assignment, outcomes, node, source) : [];
-    return Promise.resolve({ outcomes, shown, wasTooSlow });
+    const shown = job.tellsAttacks ? reportAttacks(assignment, outcomes, node, source) : [];
+    return { outcomes, shown: await withAttackPrints(runner, shown, outcomes), wasTooSlow };
   });
+}
+
+/** Adds what the rule prints in the step at fault of the first lost attack. */
+async function withAttackPrints(
+  runner: Runner,
+  shown: readonly AttackResult[],
+  outcomes: readonly AttackOutcome[],
+) {
+  const place = shown.findIndex(({ status }) => status === 'lost');
+  const [lost, blamed] = [shown[place], outcomes[place]?.loss?.blamed];
+  if (!lost?.problem || !blamed) return shown;
+  const printed = (await runner.printer())?.inRule(lost.rule, blamed.state, blamed.event);
+  return printed ? shown.with(place, { ...lost, problem: { ...lost.problem, printed } }) : shown;
 }
 
 interface Outcome {
@@ -112,8 +125,8 @@ async function attackWriter({
   attacked,
 }: Judging): Promise<Pick<AssessOptions, 'showAttack'>> {
   if (!runs || !attacked?.outcomes.some(({ wholeLoss }) => wholeLoss)) return {};
-  const { writeRun } = await import('./write-run.ts');
-  return { showAttack: ({ trace, step }) => writeRun(parseTrace(trace, 'the attack'), runs, step) };
+  const { writeRunText } = await import('./write-run.ts');
+  return { showAttack: ({ trace, step }) => writeRunText(trace, runs, step) };
 }
 
 /** If there is a failure to diagnose, `onPoints` hears the results before that. */
@@ -186,6 +199,7 @@ export const judgeInFull = (
     const subfolder = subfolderOf(assignment);
     const placeOfFile = 'place' in job.submitted ? job.submitted.place : undefined;
     const show = ({ shortest, cause }: Diagnosis) => {
+      pulse.throwIfCancelled();
       if (!runs) return undefined;
       const requests = runs.program === undefined ? undefined : new Requests(node);
       const trace = recordFailureTrace(

@@ -1,4 +1,4 @@
-// Plays runs with a student's own node: the scenarios of a chapter for the stepper, and the steps of an exercise.
+// Plays the scenarios of a chapter with a student's own node, for the stepper.
 
 import { readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -6,8 +6,6 @@ import { printerFor } from '../../lib/grader/diagnose/printed-output.ts';
 import { bundleSubmission } from '../../lib/grader/sandbox/program.ts';
 import { explainedOnlyIfSame } from '../../lib/grader/render/trace.ts';
 import { findTodoLines } from '../../lib/exercise/gaps.ts';
-import type { TriedStep } from '../../lib/exercise/steps.ts';
-import { triedSteps, writtenSteps } from '../../lib/exercise/steps.ts';
 import { describeStudentShare } from '../../lib/exercise/share.ts';
 import { linkSubmittedSource, withExerciseText } from '../../lib/grader/sandbox/submitted.ts';
 import type { Opening } from '../../lib/stepper/open.ts';
@@ -88,18 +86,6 @@ async function adviceOnProgram(path: string, { name }: Chapter): Promise<UsageEr
     `--exercise takes only TypeScript or JavaScript. Grade ${file} instead. If it fails, the result has a command that opens that run:\n` +
       `  ${typed('grade')} ${quoted(dirname(file))} ${flags} --chapter ${name}`,
   );
-}
-
-/** How far the steps of an exercise are. A node that is not a list of rules has none. */
-export async function stepsIn(submission: Submission, chapter: Chapter): Promise<TriedStep[]> {
-  const text = textIn(submission, chapter);
-  if (writtenSteps(chapter, text).length === 0) return triedSteps(chapter, text);
-  const loaded = await sandboxOf(chapter, submission, submission.title).catch((error: unknown) => {
-    // The grade says why it cannot be loaded.
-    if (!(error instanceof UsageError)) throw error;
-    return undefined;
-  });
-  return triedSteps(chapter, text, loaded?.sandbox);
 }
 
 async function sandboxOf(chapter: Chapter, submission: Submission, file: string) {

@@ -48,8 +48,9 @@ export class Pulse {
     if (Atomics.load(this.cells, cancelledCell) === 1) throw new Cancelled();
   };
 
-  /** Calls the code of a submission. */
+  /** Calls the code of a submission. Once the job is cancelled, each step fails, so even a long run or a diagnosis ends soon. */
   readonly during = <T>(step: () => T): T => {
+    this.throwIfCancelled();
     Atomics.add(this.cells, stepCell, 1);
     try {
       return step();

@@ -2,7 +2,8 @@
 
 import type { RaftNode } from '../../lib/node/contract.ts';
 import type { Diagnosis } from '../../lib/grader/diagnose/diagnose.ts';
-import { Printout, printsOf } from '../../lib/grader/diagnose/printed-output.ts';
+import type { Printer } from '../../lib/grader/diagnose/printed-output.ts';
+import { Printout, printerFor, printsOf } from '../../lib/grader/diagnose/printed-output.ts';
 import { DirectNode } from '../../lib/grader/sandbox/direct-node.ts';
 import { LimitError } from '../../lib/grader/sandbox/errors.ts';
 import type { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
@@ -20,6 +21,8 @@ export interface Runner {
   traced(): Promise<RaftNode | undefined>;
   /** What the node prints in the failing step, or else a sample from the latest work without the sandbox. */
   printed(diagnosis?: Diagnosis): Promise<readonly string[]>;
+  /** Undefined if the node never prints. */
+  printer(): Promise<Printer | undefined>;
 }
 
 /** Starting a program takes long, so all work shares one node, and what that has answered. */
@@ -28,6 +31,7 @@ export const processRunner = (node: JsonNode): Runner => ({
   fresh: () => Promise.resolve(node),
   traced: () => Promise.resolve(node),
   printed: () => Promise.resolve([]),
+  printer: () => Promise.resolve(undefined),
 });
 
 interface ScriptOptions {
@@ -64,13 +68,14 @@ export async function scriptRunner(
           if (direct.isPure()) return outcome;
         } catch {
           // Without JSON in between, a node can return what we cannot read. An error of our own comes again below.
-          pulse.throwIfCancelled();
         }
       }
+      pulse?.throwIfCancelled();
       return work(await fresh());
     },
     fresh,
     printed: (diagnosis) => printsOf(program, diagnosis, sample.lines, 'step'),
+    printer: () => printerFor(program),
     traced: () => loadTraced().catch(() => undefined),
   };
 }

@@ -124,6 +124,8 @@ export class Workers {
     let cancelling: NodeJS.Timeout | undefined;
     const cancel = () => {
       pulse.cancel();
+      // A check of types can't be interrupted. It writes nothing, so the next save need not wait for it.
+      if (job.kind === 'types') resolve(cancelled);
       cancelling = setTimeout(() => done(cancelled, true), maxMsToCancel);
     };
     const usedMs = stopwatchOf(pulse);
@@ -173,7 +175,8 @@ export class Workers {
     worker.postMessage({
       ...job,
       pulse: pulse.memory,
-      looksFirst: Boolean(onAttacks ?? onFirstLook),
+      looksFirst: onFirstLook !== undefined,
+      tellsAttacks: onAttacks !== undefined,
     });
   }
 }

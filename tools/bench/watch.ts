@@ -8,6 +8,8 @@ import { chapterFrom } from '../../apps/cli/choose-chapter.ts';
 import { solutionText } from '../../apps/grader/exercises.ts';
 import { root } from '../../lib/root.ts';
 import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
+import { writeExercise } from '../../test/chapters/attacks/student.ts';
+import { studentOf } from '../../test/chapters/attacks/student-of.ts';
 import { inScratchFolder, median } from './support.ts';
 
 const bin = join(root, 'bin/raft-notebook.js');
@@ -19,6 +21,7 @@ const env = Object.fromEntries(
 
 /** What `watch` prints. A failure that the shortest runs do not show comes only with the points. */
 const sign = {
+  attack: /^✗ Attack \d/m,
   failure: /^✗ /m,
   nothingWrong: /Nothing wrong so far/,
   end: /Graded with --seed/,
@@ -35,6 +38,23 @@ export async function benchWatch({ isShort = false } = {}): Promise<void> {
     const project = join(folder, 'project');
     // The project is never installed, so it needs no tarball.
     execFileSync(process.execPath, [bin, 'init', project, '--from', '0.0.0'], { env });
+    console.log(`\nFrom a save to a lost attack, warm, median of ${saves} saves:`);
+    for (const number of isShort ? [3] : [...withBugs, 12, 13]) {
+      const chapter = chapterFrom(String(number));
+      const file = exerciseFile(chapter);
+      const student = await studentOf(chapter);
+      writeFileSync(
+        join(project, file),
+        writeExercise(
+          chapter,
+          student(() => false),
+        ),
+      );
+      row(
+        chapter.name,
+        await secondsAfterSave(project, [String(number)], file, sign.attack, saves),
+      );
+    }
     console.log(`\nFrom a save to the verdict on bug.ts, warm, median of ${saves} saves:`);
     const all: number[] = [];
     for (const number of withBugs) {

@@ -2,8 +2,9 @@
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { ShownCode } from '../../exercise/problem.ts';
-import type { RaftNode } from '../../node/contract.ts';
+import type { Effect, NodeState, RaftNode, StepResult } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
+import { byRule } from '../../rules/by-rule.ts';
 import { changedFields } from '../../rules/step.ts';
 import { list, sayEffect } from '../../trace/words.ts';
 import { submittedRulesOf } from '../diagnose/diagnose.ts';
@@ -33,7 +34,8 @@ export function describeAttack(
   const { kind, story, blamed } = loss;
   const hints =
     story.hints ?? { beaten: attack.hints, job: attack.jobHints, error: undefined }[kind];
-  const event = blamed && describeEvent({ ...blamed, node: blamed.state.id });
+  const crashes = blamed && loss.steps[blamed.step - 1]?.lost && ({ crashes: true } as const);
+  const event = blamed && describeEvent({ ...blamed, ...crashes, node: blamed.state.id });
   // A rule that has thrown or run into a limit would do so again.
   const rules = kind === 'error' ? undefined : submittedRulesOf(node);
   const values = blamed && rules ? describeCall(assignment, rules, rule, blamed, code) : [];
@@ -67,34 +69,57 @@ function describeCall(
   const isAboutCondition = conditions.length > 0 || tasks?.[rule]?.when !== undefined;
   const about = { rule, fields: [], ...(isAboutCondition && { conditions }) };
   const relevant = pickRelevantFields(reference, about, state, event);
+  const fires = all.every(({ held }) => held);
+  const result = rules.stepBy(rule, state, event);
+  const forgotten = fires
+    ? changedByOurs(reference, rule, { state, event }).filter(
+        (field) => !(field in changedFields(state, result.state)),
+      )
+    : [];
   // A sandbox doesn't tell what an action or its helpers read, so each field that the code names counts.
   const named = new Set(text.replace(/\/\/.*|'.*?'/g, '').match(/\w+/g));
   const found = Object.entries(state).filter(
-    ([field]) => field !== 'id' && (named.has(field) || field in relevant),
+    ([field]) =>
+      field !== 'id' && (named.has(field) || field in relevant || forgotten.includes(field)),
   );
   const values = found.map(([field, value]) => `${field} ${abbreviateValue(value)}`);
   const refusing = conditions.find(({ held }) => !held);
   const verdicts = (refusing ? [refusing] : conditions).map(
     ({ name, held }) => `'${name}' ${held === undefined ? 'throws' : `is ${held}`}`,
   );
-  const deeds = describeDeeds(rules, rule, { state, event });
-  const idle = all.every(({ held }) => held) ? 'fires, but changes nothing' : 'does not fire';
+  const deeds = describeDeeds(state, result);
+  const idle = fires ? 'fires, but changes nothing' : 'does not fire';
   return [
     ...(values.length > 0 ? [`the rule finds ${values.join(', ')}`] : []),
     [...verdicts, `it ${deeds.length > 0 ? list(deeds) : idle}`].join('; '),
   ].map(truncateFact);
 }
 
-const maxDeeds = 3;
+function changedByOurs(reference: RaftNode, rule: string, { state, event }: RuleCall): string[] {
+  try {
+    return Object.keys(
+      changedFields(state, byRule(reference)?.stepBy(rule, state, event).state ?? state),
+    );
+  } catch {
+    // Our rule can't work with every state that a faulty one leaves.
+    return [];
+  }
+}
 
-function describeDeeds(rules: ByRule, rule: string, { state, event }: RuleCall): string[] {
-  const { state: after, effects } = rules.stepBy(rule, state, event);
+/** Several effects keep their order, which matters in a crash, but lose the contents of their messages. */
+function describeDeeds(
+  state: NodeState,
+  { state: after, effects }: StepResult<NodeState>,
+): string[] {
   const changes = Object.entries(changedFields(state, after)).map(
     ([field, value]) => `${field} to ${abbreviateValue(value)}`,
   );
-  const deeds = [
+  const say = (effect: Effect) =>
+    effect.type === 'send' && effects.length > 1
+      ? `sends ${effect.message.type}`
+      : sayEffect(effect, state.id);
+  return [
     ...(changes.length > 0 ? [`sets ${changes.join(', ')}`] : []),
-    ...effects.map((effect) => sayEffect(effect, state.id)),
+    ...new Set(effects.map(say)),
   ];
-  return deeds.length > maxDeeds ? [...deeds.slice(0, maxDeeds - 1), 'more'] : deeds;
 }

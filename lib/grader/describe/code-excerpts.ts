@@ -79,7 +79,7 @@ export function blamedCode(cause: Cause, source: Source, chapter: Chapter): Show
 }
 
 /** What the student has written for a rule's task: its actions, and then its conditions and functions. An older exercise has no task. */
-export function codeOfTask(name: string, source: Source, { node, tasks }: Chapter) {
+function codeOfTask(name: string, source: Source, { node, tasks }: Chapter) {
   const task = tasks?.[name];
   const module = isolatedModule(source);
   const rule =

@@ -25,7 +25,7 @@ import {
 import type { Source } from './source.ts';
 import { summarizeCause } from './summary.ts';
 
-type Diagnosed = Pick<Diagnosis, 'shortest' | 'cause' | 'showsHarm' | 'error'>;
+type Diagnosed = Pick<Diagnosis, 'shortest' | 'cause' | 'error'>;
 
 /** What to describe. Only a node's worst failure is diagnosed, and a breach of the contract has a cause but no run. */
 type Subject =
@@ -110,7 +110,7 @@ function describeThrow(
 
 /** What the node did, the requirement that this violates, the rule, and then the harm. */
 function describeViolation(
-  { shortest: failure, cause, showsHarm }: Diagnosed,
+  { shortest: failure, cause }: Diagnosed,
   violated: ViolatedRequirement,
   source?: Source,
 ): Wording {
@@ -124,27 +124,7 @@ function describeViolation(
     ...note('harm', 'required', harm),
     ...(failed ? describeLaterViolation(failed, violated) : describeWait(failure)),
   ];
-  if (showsHarm) return leadWithHarm({ headline, notes }, failure, violated);
   return { headline, notes: [...notes, ...note('stake', 'none', harm)] };
-}
-
-/** Opens a live screen with the end of the run, such as two leaders, and moves the mistake into the summary. */
-function leadWithHarm(
-  { headline, notes }: Wording,
-  failure: Failure,
-  violated: ViolatedRequirement,
-): Wording {
-  const { harm, violation } = failure;
-  const stake = violation && `That breaks a guarantee: ${violation.property} (${violation.paper}).`;
-  return {
-    headline,
-    liveHeadline: violation ? `${harm} ${formatFacts(factsOf(violation))}` : summarize(failure),
-    notes: [
-      ...notes,
-      ...(violated.name === violation?.property ? [] : note('summary', 'none', headline)),
-      ...note('stake', 'none', stake ?? stallOf(failure)?.says),
-    ],
-  };
 }
 
 /** A goal is missed, and the blamed step violates no requirement, but a rule acts differently from ours in it. */

@@ -250,13 +250,11 @@ function classifyMistake(
   const condition = refusing.find(({ held }) => held !== true)?.name;
   const wrong = conditions.filter(({ name }) => name === condition);
   const lacksCondition = condition !== undefined && wrong.length === 0;
-  const unmet = refusing.flatMap(({ name, held }) => (held === false ? name : []));
   return {
     ...place,
     says: isFired ? 'It fires, and must not.' : 'It does not fire, and must.',
     ...(condition !== undefined && { condition }),
     ...(lacksCondition && { lacksCondition }),
-    ...(isFired && { unmet }),
     conditions: wrong.length > 0 ? wrong : conditions,
   };
 }

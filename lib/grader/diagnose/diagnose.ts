@@ -9,12 +9,12 @@ import { byRule } from '../../rules/by-rule.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Step } from '../../cluster/step.ts';
 import { gapsOf } from '../../exercise/gaps.ts';
-import { playStep } from '../../exercise/steps.ts';
 import { actsUntilRepeat } from '../../search/shorten-miss.ts';
 import { JsonNode } from '../sandbox/json-node.ts';
 import type { Counterexample } from '../shrink/shrink.ts';
 import { failsAgain, failsInPlan, runStarterFor, shrink } from '../shrink/shrink.ts';
 import { StepBudget } from '../shrink/step-budget.ts';
+import { playAttack } from '../judge/attacks.ts';
 import { judge } from '../judge/judge.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
 import { worstFailure } from '../judge/verdict.ts';
@@ -27,8 +27,6 @@ export interface Diagnosis {
   /** The same failure after shrinking. */
   readonly shortest: Counterexample;
   readonly cause?: Cause;
-  /** Whether the verdict opens with the harm at the end of that run, and not with the mistake. */
-  readonly showsHarm?: true;
   /** Why the search for a cause broke off. */
   readonly error?: string;
 }
@@ -80,7 +78,7 @@ export function diagnose(
 }
 
 /** Adds the violated requirement to a cause found by swapping. Of two suspect rules, the one that violates it comes first. */
-export function addRequirement(
+function addRequirement(
   swapped: CauseBySwapping,
   broken: Cause | undefined,
   failure: Failure,
@@ -153,12 +151,12 @@ function swapRules(
   };
 }
 
-/** Replays that break a tie between suspect rules: the steps of the exercise, and every run that the node has failed. */
+/** Replays that break a tie between suspect rules: the attacks on the exercise, and every run that the node has failed. */
 function otherRunsOf(assignment: Assignment, { unsafe, missed, departures }: Verdict): Replay[] {
-  const { steps = [] } = assignment;
+  const { attacks = [] } = assignment;
   const failures = [...(unsafe ? [unsafe] : []), ...missed.values(), ...departures];
   return [
-    ...steps.map((step) => (node: RaftNode) => !playStep(step, node).works),
+    ...attacks.map((attack) => (node: RaftNode) => playAttack(attack, node) !== undefined),
     ...failures.map(({ plan }) => (node: RaftNode) => {
       const verdict = judge(assignment, node, plan.seed, { plans: [plan] });
       return worstFailure(verdict) !== undefined;

@@ -97,8 +97,6 @@ export interface CauseBySwapping extends BlamedStep {
   readonly condition?: string;
   /** True if the rule fires because it does not have that condition of ours at all. */
   readonly lacksCondition?: true;
-  /** If the rule fires and must not: our conditions that don't hold. */
-  readonly unmet?: readonly string[];
   /** Whether we have no such rule, so that swapping has removed it. */
   readonly isAdded?: true;
   /** The conditions of the submission's own rule in this step. */

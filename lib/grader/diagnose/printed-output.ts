@@ -27,6 +27,7 @@ type Extent = 'run' | 'step';
 
 export interface Printer {
   readonly inStep: (state: NodeState, event: NodeEvent) => string[];
+  readonly inRule: (rule: string, state: NodeState, event: NodeEvent) => string[];
   readonly inFailure: (diagnosis: Diagnosis, extent: Extent) => string[];
 }
 
@@ -50,6 +51,7 @@ export async function printerFor(program: string): Promise<Printer | undefined> 
   };
   return {
     inStep: (state, event) => during(() => node.step(state, event)),
+    inRule: (...given) => during(() => node.byRule()?.stepBy(...given)),
     inFailure({ shortest: { nodes, start, acts, violation }, cause }, extent) {
       const failing = cause?.step ?? violation?.later.step ?? acts.length;
       let run: Run | undefined;

@@ -10,15 +10,23 @@ interface Room {
 }
 
 /** The rows that each part gets before any part gets more. Those of code include its heading. */
-const firstRows = { says: 4, code: 4, facts: 7, printed: 3, background: 1 };
+const firstRows = { says: 4, code: 4, facts: 7, factsOfStory: 5, printed: 3, background: 1 };
 
 /** A part of the screen, in at most so many rows. */
 type Part = (rows: number) => string[];
 
 /** At most `rows` lines of at most `columns` each, after a mark such as ✗. Nothing in the problem can control the terminal. */
-export function layOutProblem(mark: string, problem: Problem, { columns, rows }: Room): string[] {
+export function layOutProblem(
+  mark: string,
+  problem: Problem,
+  { columns, rows }: Room,
+  cluster: readonly string[] = [],
+): string[] {
   const opening = hanging(`${mark} `, problem.says, columns);
   const says: Part = (room) => cut(opening, room);
+  const told = problem.story ? hanging('  ', problem.story.join(' '), columns) : [];
+  const story: Part = (room) => cut(told, room);
+  const drawing: Part = (room) => (cluster.length > room ? [] : cluster.map((row) => `  ${row}`));
   const facts = sentences(problem.facts, columns);
   const code = problem.code.map((each) => listing(each, columns));
   const printed = prints(problem.printed ?? [], columns);
@@ -30,8 +38,12 @@ export function layOutProblem(mark: string, problem: Problem, { columns, rows }:
     for (const part of parts) shown.set(part, part(Math.min(upTo, rowsOf(part).length + free())));
   };
   grow([says], firstRows.says);
+  grow([story]);
   grow(code.slice(0, 1), firstRows.code);
-  grow([facts], firstRows.facts);
+  grow([facts], problem.story ? firstRows.factsOfStory : firstRows.facts);
+  // Two rows hold a heading and one printed line.
+  grow([printed], 2);
+  grow([drawing]);
   grow([printed], firstRows.printed);
   grow([background], firstRows.background);
   // A whole function tells more than the starts of several. But a long first piece shares the room with the second.
@@ -41,9 +53,11 @@ export function layOutProblem(mark: string, problem: Problem, { columns, rows }:
     const room = rowsOf(part).length + free() - (at === 0 ? forSecond : 0);
     grow([part], Math.min(needed[at] ?? 0, room));
   }
+  if (problem.story) grow([facts, printed]);
   grow(code);
   grow([says, facts, printed, background]);
-  const blocks = [[says, facts], code, [printed], [background]]
+  const main = problem.story ? [[says, story], [drawing], [...code, facts]] : [[says, facts], code];
+  const blocks = [...main, [printed], [background]]
     .map((parts) => parts.flatMap(rowsOf))
     .filter((block) => block.length > 0);
   return blocks
@@ -79,7 +93,7 @@ function prints(lines: readonly string[], columns: number): Part {
 }
 
 /** A comment, closing brackets, or the signature of a function, which its heading names. */
-const filler = /^\s*(\/\/.*|\/?\*.*|[\])};,]*)$|^(export )?function .*\{$/;
+const filler = /^\s*(\/\/.*|\/?\*.*|[\])};,]*)$|^(export )?function .*[({]$|^\): .*\{$/;
 
 function rowsOfCode({ file, line, lines, label, markedLine }: ShownCode, columns: number) {
   const focus = markedLine ?? line;

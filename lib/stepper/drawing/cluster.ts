@@ -105,7 +105,7 @@ export function drawCluster(
 }
 
 /** Each column begins with its heading, and is left out if it has nothing else. */
-function sideBySide(columns: readonly (readonly string[])[]): string[] {
+export function sideBySide(columns: readonly (readonly string[])[]): string[] {
   const even = columns
     .filter((cells) => cells.slice(1).some((each) => widthOf(each) > 0))
     .map((cells) => cells.map((each) => padded(each, Math.max(...cells.map(widthOf)) + 1)));
@@ -115,7 +115,7 @@ function sideBySide(columns: readonly (readonly string[])[]): string[] {
 const hasNewRole = ({ id, role }: NodeState, { moment, since = moment.before }: Scene) =>
   !moment.world.down.has(id) && (since.down.has(id) || since.states[id]?.role !== role);
 
-function nameOf(state: NodeState, scene: Scene): string {
+export function nameOf(state: NodeState, scene: Scene): string {
   const { id, role } = state;
   if (scene.moment.world.down.has(id)) return styled('bad', `${id} ✗ crashed`);
   const name = `${id} ${hasNewRole(state, scene) ? '*' : ' '}${role === 'leader' ? 'LEADER' : role}`;

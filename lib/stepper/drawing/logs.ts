@@ -28,7 +28,7 @@ type Label = (entry: LogEntry) => string;
 
 const maxCommandWidth = 14;
 const termOnly: Label = ({ term }) => String(term);
-const withCommand: Label = ({ term, command }) =>
+export const withCommand: Label = ({ term, command }) =>
   `${term}:${fitted(shortCommand(command.slice(0, 100)), maxCommandWidth)}`;
 
 const entryAt = (row: Row, index: number) => row.entries[index - row.lastIncludedIndex - 1];

@@ -66,16 +66,15 @@ longTest('a solved exercise has no gaps, but its rules still have hints', (t) =>
   t.end();
 });
 
-longTest('a rule that is written is no gap, and the rest of its step keeps the heading', (t) => {
+longTest('a rule that is written is no gap', (t) => {
   const chapter = chapterNamed('04-replication');
-  const step = chapter.steps?.find(({ rules }) => rules.length > 1);
-  const [written, next] = step?.rules ?? [];
+  const [written, next] = new Set(chapter.attacks.map(({ rule }) => rule));
   const list = listed(
     chapter.name,
     textOf(exerciseFile(chapter)).replaceAll(`todo('${written}')`, 'true'),
   );
   t.notOk(list.includes(`\n  ${written} `), `${written} is not listed`);
-  t.ok(list.includes(`${step?.goal}\n  ${next} `), `${next} follows the heading`);
+  t.ok(list.includes(`\n  ${next} `), `${next} is listed`);
   t.end();
 });
 

@@ -15,7 +15,7 @@ function watched(chapter: string, text: string) {
     'exercise.ts',
     '--once',
   ]);
-  const [list, problem] = stdout.split(/^Chapter \d+ · .*\n\n/m);
+  const [list, problem] = stdout.split(/^Chapter \d+ {3}.*\n\n/m);
   return { status, list, problem };
 }
 
@@ -52,7 +52,7 @@ test('a safe solution that does not do its task is solved, is told so, and can b
 test('a blank exercise names one rule to write, and shows its todo', (t) => {
   const chapter = chapterNamed('04-replication');
   const { status, list, problem } = watched('4', textOf('chapters/04-replication/exercise.ts'));
-  const [first] = chapter.steps[0].rules;
+  const first = chapter.attacks[0].rule;
   t.equal(status, 1);
   t.match(problem, RegExp(`^→ Write ${first}\\.[^]*\\n> *\\d+ │ .*todo\\(`));
   t.deepEqual(
@@ -64,21 +64,14 @@ test('a blank exercise names one rule to write, and shows its todo', (t) => {
   t.end();
 });
 
-test('a step that fails where every test passes is the problem, and the help explains the exit code', (t) => {
+test('a node that is only slower is told so, and the help explains the exit code', (t) => {
   const text = solutionText(chapterNamed('05-conflict-backoff'));
   const { status, problem } = watched(
     '5',
     text.replace('lastOfTerm > 0 ? lastOfTerm + 1 : conflictIndex', 'conflictIndex'),
   );
   t.equal(status, 0);
-  t.match(
-    problem,
-    /^✗ Step \d does not work yet[^]*costs no\s+points\.\s+[^]*nextIndex for [CD][^]*:\d+ in jump-back\n/,
-  );
-  t.match(
-    problem.replace(/\s+/g, ' '),
-    /D's rejection \(conflictTerm 1, conflictIndex 1\).* A has \[t1 .*, and D has \[t1 /,
-  );
+  t.match(problem.replace(/\s+/g, ' '), /^✗ Attack \d.*only slower.*nextIndex.*:\d+ in jump-back/);
   t.match(
     typedIn('.', ['watch', '--help']).stdout.replace(/\s+/g, ' '),
     /0 if no todo is left and every test passes/,
@@ -86,16 +79,26 @@ test('a step that fails where every test passes is the problem, and the help exp
   t.end();
 });
 
-test('a late message is called late, and a rule that fires wrongly comes with its action', (t) => {
-  const chapter = chapterNamed('05-conflict-backoff');
+test('a lost attack comes with a guard in the action, its values, and its prints', (t) => {
   const { problem } = watched(
-    '5',
-    textOf(exerciseFile(chapter))
-      .replace("todo('truncate-conflict')", 'me.log.lastIndex > append.prevLogIndex')
-      .replace("todo('truncate-conflict')", 'me.log = me.log.upTo(append.prevLogIndex)'),
+    '3',
+    textOf(exerciseFile(chapterNamed('03-voting')))
+      .replace("todo('count-vote')", 'true')
+      .replace(
+        /me\.votesGranted = \[\.\.\./,
+        "console.log('got', reply.from);\nif (me.votedFor) $&",
+      ),
   );
-  t.match(problem, /it was sent in step \d+, and a later message has overtaken it/);
-  t.match(problem, /│ 'some of its entries have to go'[^]*│ +me\.log = me\.log\.upTo/);
+  t.match(problem, /^✗ Attack 3[^]*│ +if \(me\.votedFor\)[^]*finds .*votedFor A[^]*│ A: got B/);
+  t.end();
+});
+
+test('a rule that throws in an attack gets its line', (t) => {
+  const { problem } = watched(
+    '3',
+    voting.replace('me.votedFor = request.from;', "JSON.parse('');"),
+  );
+  t.match(problem, /\n> *\d+ │ +JSON\.parse/);
   t.end();
 });
 

@@ -21,7 +21,7 @@ const project = (files: Record<string, string> = {}) =>
 
 function watched(files: Record<string, string>, ...flags: string[]) {
   const { status, stdout } = typedIn(project(files), ['watch', '4', '--once', ...flags]);
-  return { status, said: stdout.slice(stdout.search(/^Chapter 4 · /m)).replace(/\s+/g, ' ') };
+  return { status, said: stdout.slice(stdout.search(/^Chapter 4 {3}/m)).replace(/\s+/g, ' ') };
 }
 
 const lineWith = (part: string, text: string) => text.split(part)[0].split('\n').length;

@@ -83,7 +83,7 @@ test('the first faulty chapter comes with its own rule, run, and hints, whatever
     const { kind, problem, openRun, hints } = finding;
     t.deepEqual([kind, chapterIn(finding), problem.rules], ['wrong', 3, ['grant-vote']]);
     t.ok(openRun, 'its run was written');
-    t.ok(hints[0].includes(gradedChapters[2].hints['grant-vote'][0]));
+    t.ok(hints[0].text.includes(gradedChapters[2].hints['grant-vote'][0]));
   }
 });
 

@@ -25,12 +25,22 @@ test('a type error replaces an early failure, and no failure replaces it', (t) =
   t.end();
 });
 
+test('a lost attack stays while the tests run, and the screen says that they do', (t) => {
+  const said = [];
+  const early = earlyAnswers('raft.ts', (answer) => said.push(answerText(answer, false)));
+  early.onEarlyAnswer({ progress: 'Chapter 3', kind: 'wrong', problem: saying('Attack 1') });
+  early.onFirstLook({ failure: saying('Two leaders.') });
+  early.onFirstLook({ failure: undefined });
+  t.deepEqual(said.slice(1), ['Chapter 3   still running the tests…\n\n✗ Attack 1\n']);
+  t.end();
+});
+
 const lines = Array.from({ length: 60 }, (_, index) => `line${index} ${'word '.repeat(20)}`);
 const answer = {
   progress: 'Chapter 3',
   kind: 'wrong',
   problem: { ...saying('Two \x1b[2Jleaders.'), code: [{ file: 'raft.ts', line: 1, lines }] },
-  hints: ['Count the votes.'],
+  hints: [{ heading: 'Hint.', text: 'Count the votes.', answer: [] }],
   tests: lines.join('\n'),
 } as const;
 
@@ -71,7 +81,7 @@ const failing = {
 function answerWith(isBugHunt: boolean, result = failing) {
   const chapter = { name: '03-voting', hints: { vote: ['Who?', 'Once.', 'Write it.'] } };
   const report = { submission: 'ada', tests: [result] };
-  return { ...answerTo({ chapter, text: '', steps: [], report, isBugHunt }), isBugHunt };
+  return { ...answerTo({ chapter, text: '', attacks: [], report, isBugHunt }), isBugHunt };
 }
 
 const shownOf = (given, view) =>

@@ -43,8 +43,8 @@ test('keys give hints, the run, the tests, and the next chapter', { skip }, asyn
   await press('s', /Step \d+ of \d+/);
   await press('w', /grant-vote/);
   save('chapters/03-voting/exercise.ts', solution);
-  await press('q', /Chapter 3 is solved.*n next chapter/);
-  await press('n', /Chapter 4 · ○+ 0 of \d+ rules written.*→ Write/);
+  await press('q', /now survives two candidates.*Chapter 3 is solved.*n next chapter/);
+  await press('n', /Chapter 4 [ ·]+0 of \d+ attacks.*→ Write/);
   await press('q', ended);
   t.equal(afterward(), 'code 0\r\nicanon\r\n');
 });
@@ -62,17 +62,21 @@ test('a bug hunt names the rule and the line only when it is asked', { skip }, a
   await press('q', ended);
 });
 
-test('the screen and the stepper show the run that goes on to the harm', { skip }, async (t) => {
+test('the screen and the stepper show the attack, and a repair is news', { skip }, async (t) => {
   const solution = solutionText(chapterNamed('03-voting'));
   const careless = solution.replace('!me.votesGranted.includes(reply.from)', 'true');
   save('chapters/03-voting/exercise.ts', careless);
   const { sent, shows, press } = watching(t, '3');
-  await shows(/s step through the run/);
-  const told = stripVTControlCharacters(sent()).matchAll(/✗ (.*?\.) .*?But in step (\d+)/g);
-  const [[, says, last] = [], ...later] = told;
-  t.equal(says, 'Two nodes can lead the same term.');
-  t.ok(later.length > 0 && later.every((each) => each[2] === last), 'the first answer stays');
-  await press('s', new RegExp(`Step \\d+ of ${last}\\b`));
+  await shows(/l list all tests/);
+  const told = stripVTControlCharacters(sent());
+  t.match(told, /✓ ✓ ✓ ✗ ✓ ✓ +5 of 6 attacks +still running the tests.*✗ Attack 4: a vote that/s);
+  t.doesNotMatch(told, /The cause is in/, 'the first answer stays');
+  await press('s', /Step 5 of \d+/);
+  await press('q', /Attack 4/);
+  save('chapters/03-voting/exercise.ts', solution);
+  await shows(
+    /now survives a vote that arrives twice.*checking earlier chapters.*30 of 30 points/s,
+  );
 });
 
 test('the capstone has the same keys, and Ctrl-C ends it', { skip }, async (t) => {

@@ -9,7 +9,7 @@ import { solved } from '../../../apps/cli/watch-solved.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { root, textOf } from '../../../lib/root.ts';
+import { root } from '../../../lib/root.ts';
 import { plainText } from '../../../lib/terminal/text.ts';
 import { chapterNamed } from '../../support.ts';
 import { port } from '../database/clusters.ts';
@@ -25,8 +25,7 @@ const findingFor = (chapter: Chapter, submission = exerciseFile(chapter)) =>
     chapter,
     next: gradedChapters[gradedChapters.indexOf(chapter) + 1],
     isBugHunt: false,
-    text: textOf(exerciseFile(chapter)),
-    steps: (chapter.steps ?? []).map((step) => ({ step, works: true })),
+    attacks: (chapter.attacks ?? []).map(({ name }) => ({ name, status: 'survived' })),
     report: { submission, tests: [] },
   });
 
@@ -45,9 +44,14 @@ test('all of it fits 80 by 24, with the news about earlier chapters', (t) => {
   const letters = (text: string) => plainText(text.replace(/\s/g, ''));
   for (const chapter of gradedChapters) {
     const { problem } = findingFor(chapter);
-    const answer = { kind: 'solved', progress: '', problem: { ...problem, background } };
+    const answer = {
+      kind: 'solved',
+      progress: '',
+      news: ['It survives.'],
+      problem: { ...problem, background },
+    };
     const screen = letters(screenOf(answer, { hint: 0 }, { columns: 80, rows: 24 }).lines.join(''));
-    const attacks = (chapter.decisions ?? []).map(({ attack }) => attack);
+    const attacks = (chapter.attacks ?? []).map(({ name }) => name);
     const all = [problem.says, ...problem.facts, ...attacks, ...background];
     t.deepEqual(
       all.filter((each) => !screen.includes(letters(each))),
@@ -68,7 +72,7 @@ test('in a project, the challenge opens, the database runs, and the capstone has
       .replaceAll("'../", "'raft-notebook/chapters/"),
   );
   const said = typedIn(project, ['watch', '8', '--once']).stdout;
-  for (const { attack } of persistence.decisions ?? [])
+  for (const { name: attack } of persistence.attacks)
     t.ok(said.replace(/\s+/g, ' ').includes(attack), attack);
   t.match(said, /Find a planted bug: .*watch.* 8 --bug/);
   const [{ title }] = persistence.challenges;

@@ -154,7 +154,6 @@ test('a missing guard comes with the values that it would read, and its name onl
   const [, ofReply, ofNode] =
     /RequestVoteReply \(term (\d+).* currentTerm (\d+)/.exec(screen) ?? [];
   t.ok(Number(ofReply) < Number(ofNode), 'both terms are there');
-  t.equal(voting.decisions.find(({ attack }) => attack === problem.decision).condition, guard);
   for (const secret of [guard, 'What must hold'])
     t.deepEqual([screen.includes(secret), problem.answer.join().includes(secret)], [false, true]);
 });

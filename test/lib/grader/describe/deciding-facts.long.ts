@@ -1,24 +1,27 @@
 // What a student is told about mistakes in chapters 9 to 11, where one fact of the run decides whether the verdict makes sense.
 
 import test from 'tape';
-import { assignmentNamed } from '../../../chapters/assignments.ts';
-import { clients, readByIndex } from '../../../chapters/09-clients/clients.ts';
-import type { Clients } from '../../../chapters/09-clients/state.ts';
-import { whose } from '../../../chapters/09-clients/state.ts';
-import { linearizability } from '../../../lib/checks/client-properties.ts';
-import { commitNeedsMajority } from '../../../lib/checks/leader-properties.ts';
-import { committedIsOnDisk } from '../../../lib/checks/persistence-properties.ts';
-import { compactLog, snapshots } from '../../../chapters/10-snapshots/snapshots.ts';
-import type { Snapshots } from '../../../chapters/10-snapshots/state.ts';
-import { elect } from '../../../chapters/08-persistence/scenarios/lead.ts';
-import { Run } from '../../../lib/cluster/run.ts';
-import { planRuns } from '../../../lib/grader/judge/plans.ts';
-import { replacing } from '../../../lib/rules/node.ts';
-import { rulesFor } from '../../../lib/rules/rule.ts';
-import { readsAfterElection } from '../../../lib/trials/re-election.ts';
-import { tryOut } from '../../../lib/trials/trial.ts';
-import { chapterNamed } from '../../support.ts';
-import { screenFor } from './stages.ts';
+import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { clients, readByIndex } from '../../../../chapters/09-clients/clients.ts';
+import type { Clients } from '../../../../chapters/09-clients/state.ts';
+import { whose } from '../../../../chapters/09-clients/state.ts';
+import { linearizability } from '../../../../lib/checks/client-properties.ts';
+import { commitNeedsMajority } from '../../../../lib/checks/leader-properties.ts';
+import { committedIsOnDisk } from '../../../../lib/checks/persistence-properties.ts';
+import { compactLog, snapshots } from '../../../../chapters/10-snapshots/snapshots.ts';
+import type { Snapshots } from '../../../../chapters/10-snapshots/state.ts';
+import { elect } from '../../../../chapters/08-persistence/scenarios/lead.ts';
+import { Run } from '../../../../lib/cluster/run.ts';
+import { planRuns } from '../../../../lib/grader/judge/plans.ts';
+import { replacing } from '../../../../lib/rules/node.ts';
+import { rulesFor } from '../../../../lib/rules/rule.ts';
+import { readsAfterElection } from '../../../../lib/trials/re-election.ts';
+import { tryOut } from '../../../../lib/trials/trial.ts';
+import { filledInExercise } from '../../../../apps/grader/exercises.ts';
+import { assess } from '../../../../lib/grader/assess.ts';
+import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
+import { loadExercise } from '../../../bugs/edited.ts';
+import { writeExercise } from '../../../chapters/attacks/student.ts';
 
 test('a new leader whose read waits only for the next heartbeat gives a stale answer', (t) => {
   const waitsForHeartbeat = rulesFor<Clients>().refine(readByIndex, {
@@ -54,8 +57,17 @@ test('a leader that discards too much is not told that a stored entry was never 
   t.end();
 });
 
-const toldAbout = async (chapter, code) =>
-  (await screenFor(chapterNamed(chapter), code)).replace(/\s+/g, ' ');
+async function toldAbout(name, code) {
+  const chapter = assignmentNamed(name);
+  const { text } = filledInExercise(chapter, writeExercise(chapter, code));
+  const node = await loadExercise(chapter, text);
+  const failureWith = (options) =>
+    assess(chapter, node, 1, options)
+      .explained()
+      .results.find(({ isMain }) => isMain);
+  const { verdict, details } = failureWith(smokeTestOptions(chapter)) ?? failureWith({});
+  return `${verdict} ${details}`;
+}
 
 test('a change that is lost to a rival change names the rival', async (t) => {
   const told = await toldAbout('11-membership', {

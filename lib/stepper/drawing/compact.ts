@@ -1,0 +1,78 @@
+// Draws the cluster in exactly one row for each node, below a heading, for a screen that needs its room for other things.
+
+import type { NodeId, NodeState } from '../../node/contract.ts';
+import { fieldOf } from '../../story/moment/happened.ts';
+import { momentsOf } from '../../story/moment/moment.ts';
+import { rowsOf } from '../../story/picture/log-contents.ts';
+import { sessionOf } from '../../story/picture/notes.ts';
+import { settingOf } from '../../story/picture/recorded.ts';
+import { talliesShown } from '../../story/picture/tallies.ts';
+import { fitted, inTermColor, styled, widthOf } from '../../terminal/text.ts';
+import { readable } from '../../trace/readable.ts';
+import type { Trace } from '../../trace/trace.ts';
+import { sayValue, sayVoters } from '../../trace/words.ts';
+import { notesBeside } from './asides.ts';
+import { nameOf, sideBySide } from './cluster.ts';
+import { drawLogs, withCommand } from './logs.ts';
+
+/** The share of a row that the logs may take. */
+const logsShare = 0.45;
+
+/** The end of a run. It points at the node that has taken the step at fault, and tells which entries were deleted since. */
+export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number): string[] {
+  const trace = readable(recorded);
+  const moments = momentsOf(trace);
+  const [last, atFault] = [moments.at(-1), moments[stepAtFault]];
+  if (!last || !atFault) return [];
+  const { world } = last;
+  const scene = { ...settingOf(trace, moments), moment: { ...last, before: world } };
+  const states = world.nodes.flatMap((id) => world.states[id] ?? []);
+  const rows = scene.topics.logs ? rowsOf(scene) : [];
+  const changes = scene.topics.logs ? rowsOf({ ...scene, since: atFault.before }) : [];
+  const tallies = talliesShown(scene);
+  const logs =
+    rows.length > 0 ? drawLogs(scene, rows, tallies, Math.floor(logsShare * width)) : undefined;
+  const pointer = (id: NodeId) => (id === atFault.happened?.node ? styled('accent', '▶') : ' ');
+  const [heading = '', ...starts] = sideBySide([
+    [
+      `  after step ${trace.steps.length}`,
+      ...states.map((state) => `${pointer(state.id)} ${nameOf(state, scene)}`),
+    ],
+    [' term', ...states.map(({ currentTerm }) => ` ${inTermColor(currentTerm, `${currentTerm}`)}`)],
+    [logs?.indexes ?? '', ...states.map(({ id }) => logs?.byNode.get(id)?.log ?? '')],
+  ]);
+  const wordsOf = (state: NodeState) => {
+    const { id, role, configuration } = state;
+    const { deleted = [] } = changes.find(({ node }) => node === id) ?? {};
+    const lost =
+      deleted.length > 2 ? `${deleted.length} entries` : deleted.map(withCommand).join(' ');
+    const isActive = role !== 'follower' && !world.down.has(id);
+    const votes = !logs && isActive && fieldOf(state, 'votesGranted');
+    const voters = scene.topics.members && isActive && configuration;
+    const topics = { ...scene.topics, ...(voters && { members: false }) };
+    // A picture has a session in two lines, of which one alone says nothing.
+    const session = sessionOf(state, scene).map(({ says }) => says);
+    return [
+      ...(session.length > 0 ? [session.join(' ')] : []),
+      ...(lost ? [styled('bad', `deleted ${lost}`)] : []),
+      ...(votes ? [`votesGranted ${sayValue(votes)}`] : []),
+      ...(voters ? [`voters ${sayVoters(voters)}`] : []),
+      ...notesBeside(
+        state,
+        rows.find(({ node }) => node === id),
+        { ...scene, topics },
+        tallies,
+      ).filter((each) => !session.includes(each)),
+    ];
+  };
+  // Words that don't fit are left out whole, because half a value misleads.
+  const fill = (start: string, words: readonly string[]) =>
+    words.reduce(
+      (line, each) => (widthOf(line + each) <= width ? `${line}${each}  ` : line),
+      start,
+    );
+  return [
+    styled('quiet', fill(heading, logs?.legend ?? []).trimEnd()),
+    ...states.map((state, place) => fill(starts[place] ?? '', wordsOf(state)).trimEnd()),
+  ].map((line) => fitted(line, width));
+}

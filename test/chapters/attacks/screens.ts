@@ -1,0 +1,26 @@
+// Draws the screen of `watch` for a student who has just made one more repair.
+
+import { earlyAnswerTo } from '../../../apps/cli/watch-exercise.ts';
+import { screenOf } from '../../../apps/cli/watch-screen.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
+import { renderAttacks } from '../../../lib/grader/render/attacks.ts';
+import { plainText } from '../../../lib/terminal/text.ts';
+import { loadExercise } from '../../bugs/edited.ts';
+import type { Student } from './student.ts';
+import { writeExercise } from './student.ts';
+
+export async function screenAfter(chapter: Chapter, student: Student, repairs: number) {
+  const known = chapter.attacks.slice(0, repairs).map(({ name }) => name);
+  const text = writeExercise(
+    chapter,
+    student((attack) => known.includes(attack)),
+  );
+  const source = { file: 'exercise.ts', text };
+  const node = await loadExercise(chapter, text);
+  const attacks = renderAttacks(chapter, judgeAttacks(chapter, node, text), node, source);
+  const attacksBefore = [{ name: known.at(-1), status: 'lost' }];
+  const answer = earlyAnswerTo({ chapter, ...source, attacks, attacksBefore });
+  const { lines } = screenOf(answer, { hint: 0 }, { columns: 80, rows: 24 });
+  return { answer, screen: lines.map((line) => plainText(line).trimEnd()).join('\n') };
+}

@@ -1,0 +1,153 @@
+// What attacks earn and cost, from an exercise to its points in every format.
+
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { grade } from '../../../../apps/api/grade.ts';
+import { solutionText } from '../../../../apps/grader/exercises.ts';
+import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { judgeJob } from '../../../../apps/grader/judge-job.ts';
+import { nodeOf } from '../../../../apps/grader/load.ts';
+import { pointsFor } from '../../../../apps/grader/points.ts';
+import { writeRunText } from '../../../../apps/grader/write-run.ts';
+import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { beaten } from '../../../../lib/chapter/attack.ts';
+import { assess } from '../../../../lib/grader/assess.ts';
+import { judgeAttacks } from '../../../../lib/grader/judge/attacks.ts';
+import { formats } from '../../../../lib/grader/report/formats.ts';
+import { assignPoints } from '../../../../lib/grader/report/manifest.ts';
+import { isPassed, scoreOf } from '../../../../lib/grader/report/report.ts';
+import { graded } from '../../../apps/cli/in-process.ts';
+import { holding } from '../../../apps/grader/handed-in.ts';
+import { loadExercise } from '../../../bugs/edited.ts';
+import { writeExercise } from '../../../chapters/attacks/student.ts';
+import { student } from '../../../chapters/attacks/students/03-voting.ts';
+
+const voting = assignmentNamed('03-voting');
+const { 'count-vote': _, ...otherRules } = student(() => true);
+const counting = (code?: string) =>
+  writeExercise(voting, { ...otherRules, ...(code && { 'count-vote': [code] }) });
+
+test('an attempt earns at least as much as a todo, and the same from the command and the API', async (t) => {
+  const folder = holding({});
+  for (const [code, points] of [
+    [undefined, 6.39],
+    ['false', 6.39],
+    ['reply.no.such', 6.39],
+    ['reply.voteGranted', 8.55],
+  ] as const) {
+    const file = join(folder, 'exercise.ts');
+    writeFileSync(file, counting(code));
+    const { text } = await graded(file, '--chapter', '3', '--skip-types', '--runs', folder);
+    t.match(text, new RegExp(`^${points} of 30 points`, 'm'), code);
+    t.equal(grade(await loadExercise(voting, counting(code)), 3).points, points);
+  }
+});
+
+test('every format says how partial points came about', (t) => {
+  const generous = voting.node.without(
+    'grant-vote',
+    'has not voted for another candidate this term',
+  );
+  const report = grade(generous, 3);
+  for (const [name, { write }] of Object.entries(formats))
+    t.match(write(report), /survives 5 of 6 attacks[^]*5\/7/, name);
+  t.end();
+});
+
+test('somebody who waits hears of the attacks first, and a story replaces the smoke test', async (t) => {
+  const submitted = submittedText(voting, counting('true'));
+  const job = {
+    kind: 'runs',
+    chapter: voting.name,
+    submitted,
+    seed: 1,
+    looksFirst: true,
+    tellsAttacks: true,
+  };
+  const told = [];
+  await judgeJob({ ...job, skipsSandbox: true, tellsAttacks: true }, (each) =>
+    told.push(...Object.keys(each)),
+  );
+  t.deepEqual(told, ['attacks', 'interim']);
+});
+
+/** The report on our own node, which is safe, if its only attack ends in this way. */
+function reportAfter(end, options = {}) {
+  const play = (run) => {
+    run.timeout('A');
+    run.deliver('RequestVote', 'A', 'B');
+    end(run);
+  };
+  const chapter = { ...voting, attacks: [{ ...voting.attacks[0], name: 'a trap', play }] };
+  const { results } = assess(chapter, voting.node, 1, options).explained();
+  return { submission: 'ours', tests: assignPoints(pointsFor([voting]), [voting.name], results) };
+}
+
+const story = { network: 'A asks.', node: 'Your B answers.', risk: 'C is left out.' };
+
+test('a safe node that comes to harm fails paper, with the story and its run', (t) => {
+  const folder = holding({});
+  const showAttack = ({ trace, step }) => writeRunText(trace, { folder }, step);
+  const report = reportAfter(() => beaten(story), { showAttack });
+  t.equal(scoreOf(report.tests).points, 28);
+  t.match(formats.text.write(report), /"a trap"[^]*C is left out\.\nSee this run: .* --step 2/);
+  t.ok(existsSync(join(folder, '03-voting/attack.trace.jsonl')));
+  t.end();
+});
+
+test('a safe node that is only slower passes, with a note and a TODO', (t) => {
+  const report = reportAfter(() => beaten({ ...story, isOnlySlower: true }));
+  t.ok(report.tests.every(isPassed));
+  t.match(formats.text.write(report), /Note: It loses the attack "a trap"[^]*30 of 30/);
+  t.match(formats.tap.write(report), /1\.\.8\n[^]*not ok 8 - Attack: a trap # TODO.*\nok 1/);
+  t.end();
+});
+
+test('a correct node keeps full marks if a script cannot go on, or a rule is renamed', (t) => {
+  t.equal(scoreOf(reportAfter((run) => run.deliver('Other', 'B', 'A')).tests).points, 30);
+  const renamed = voting.node.edited('count-vote', (rule) => ({ ...rule, name: 'tally' }));
+  const swapped = renamed.edited('refuse-stale-candidate', (rule) => ({
+    ...rule,
+    name: 'count-vote',
+  }));
+  t.ok(judgeAttacks(voting, swapped).some(({ status }) => status === 'disputed'));
+  for (const node of [renamed, swapped]) {
+    const { points, tests } = grade(node, 3);
+    t.equal(points, 30);
+    t.deepEqual(
+      tests.at(-1).attacks.map(({ status }) => status),
+      Array(6).fill('survived'),
+    );
+  }
+  t.end();
+});
+
+test('a node without our rules, and a choice of features, face no attacks', (t) => {
+  t.deepEqual(judgeAttacks(voting, { init: voting.node.init, step: voting.node.step }), []);
+  const features = assignmentNamed('figure-2');
+  t.deepEqual(judgeAttacks(features, features.node), []);
+  t.end();
+});
+
+test('a rule that loops, floods, or leaves an absurd state loses only its own attack', async (t) => {
+  const flood = "for (let i = 0; i < 900; i++) act.broadcast({ type: 'RequestVote', term: 1 })";
+  for (const [code, why] of [
+    ['for (;;);', /takes too long/],
+    [flood, /never stop sending/],
+    ['me.currentTerm = 1e12', /currentTerm cannot be/],
+    ["me.role = 'king'", /role must be/],
+  ] as const) {
+    const text = writeExercise(voting, { ...student(() => true), 'grant-vote': ['true', code] });
+    const [first, ...rest] = judgeAttacks(voting, await nodeOf(submittedText(voting, text)), text);
+    t.match(first.loss.story.node, why);
+    t.ok(rest.every(({ status }) => status === 'survived'));
+  }
+});
+
+test('our rules do not apply entries up to an absurd commitIndex', async (t) => {
+  const chapter = assignmentNamed('04-replication');
+  const text = solutionText(chapter).replaceAll('me.commitIndex = ', '$&1e12 + ');
+  const outcomes = judgeAttacks(chapter, await nodeOf(submittedText(chapter, text)));
+  t.ok(outcomes.some(({ loss }) => loss?.story.node.includes('commitIndex cannot be')));
+});
