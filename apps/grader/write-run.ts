@@ -6,7 +6,7 @@ import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { diagramOf } from '../../lib/story/diagram/diagram.ts';
 import type { TestResult } from '../../lib/grader/report/report.ts';
 import { writeWhole } from '../../lib/trace/files.ts';
-import { formatTrace, traceText } from '../../lib/trace/format.ts';
+import { formatTrace, parseTrace, traceText } from '../../lib/trace/format.ts';
 import { readable } from '../../lib/trace/readable.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
 import { quoted, typed } from '../../lib/terminal/typed.ts';
@@ -48,8 +48,7 @@ export function writeRun(
   try {
     text = formatTrace(trace, name);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    return { notes: [`The stepper cannot show this run: ${reason}`] };
+    return cannotShow(error);
   }
   // Scripts written against 0.4.0 or earlier look for every run under the chapter whose stepper shows it.
   for (const each of new Set([subfolder, chapter])) {
@@ -65,6 +64,22 @@ export function writeRun(
     command: `${typed('run')} ${quoted(path)}${at}`,
     ...(inPage.length <= maxCharactersInPage && { ...pictureOf(trace, step), trace: inPage }),
   };
+}
+
+/** The same for the text of a trace. */
+export function writeRunText(text: string, runs: Runs, step: number): ReturnType<typeof writeRun> {
+  let trace: Trace;
+  try {
+    trace = parseTrace(text, 'the run');
+  } catch (error) {
+    return cannotShow(error);
+  }
+  return writeRun(trace, runs, step);
+}
+
+function cannotShow(error: unknown) {
+  const reason = error instanceof Error ? error.message : String(error);
+  return { notes: [`The stepper cannot show this run: ${reason}`] };
 }
 
 function pictureOf(trace: Trace, step?: number): Pick<TestResult, 'picture'> {

@@ -8,8 +8,6 @@ import { correctionIn, isDamaged, placeIn } from '../../apps/website/browser/add
 import { play } from '../../apps/website/browser/live-run.ts';
 import { runIn } from '../../apps/website/browser/opened.ts';
 import { chapters } from '../../chapters/chapters.ts';
-import { textOf } from '../../lib/root.ts';
-import { exerciseFile } from '../../lib/chapter/files.ts';
 import { withRules } from '../apps/cli/solutions.ts';
 import { graded, gradedInSandbox } from '../apps/cli/in-process.ts';
 import { withCluster } from '../apps/database/clusters.ts';
@@ -23,7 +21,7 @@ const { hasStepsOf, pathOf, stored, storedJson } = filesOf('41a1adc4');
 const links = storedJson('links/links.json');
 const hashOf = (link: string) => links[link].address.split('#')[1];
 
-test('an exercise in which only rules are written that now come finished keeps its points', async (t) => {
+test('an unfinished exercise of that commit earns by its attacks, as one of today does', async (t) => {
   const chapter = chapterNamed('04-replication');
   const [blank, solved] = ['blank', 'solved'].map((kind) =>
     stored(`${kind}/chapters/${chapter.name}/exercise.ts.gz`),
@@ -43,13 +41,9 @@ test('an exercise in which only rules are written that now come finished keeps i
     'send-heartbeats',
     'start-election',
   ];
-  // This is what that commit gives.
-  t.equal(await pointsOf(imports + withRules(blank, finished, solved)), '7.71 of 45 points');
-  t.equal(
-    await pointsOf(textOf(exerciseFile(chapter))),
-    '0 of 45 points',
-    'unlike a blank one of today',
-  );
+  t.equal(await pointsOf(imports + withRules(blank, finished, solved)), '0 of 45 points');
+  const more = withRules(blank, [...finished, 'grant-vote'], solved);
+  t.equal(await pointsOf(imports + more), '3.96 of 45 points');
 });
 
 test('a trace with a lost disk opens in the notebook with all of its steps', (t) => {

@@ -56,11 +56,11 @@ test('a course grades with its seed, its points, and its own test', async (t) =>
   t.ok(text.includes(`--seed ${JSON.parse(stored('course/course.json')).seed}`), text);
 });
 
-test('an unfinished exercise keeps its share, and is not asked for a rule that it lacks', async (t) => {
+test('an unfinished exercise earns by its attacks, and is not asked for a rule that it lacks', async (t) => {
   const file = join(emptyFolder(t), 'exercise.ts');
   cpSync(pathOf('unfinished-05.ts.txt'), file);
   const { text } = await graded(file, '--chapter', '5', '--seed', '1', '--skip-types');
-  t.match(text, /^16\.65 of 40 points/m);
+  t.match(text, /^17\.12 of 40 points/m);
   t.match(text, /Still to be written: catch-up\./);
 });
 

@@ -14,6 +14,7 @@ import type { UnscoredResult } from './manifest.ts';
 import { isPassed } from './report.ts';
 import type { ResultContext } from './results.ts';
 import { waitingForTodo, withNotes } from './results.ts';
+import { tapeCodeForAttack } from './tape-code.ts';
 
 export interface AttackContext {
   readonly source?: Source | undefined;
@@ -33,7 +34,7 @@ export function withAttacks(
   { source, unwritten = listUnwritten(outcomes), showAttack }: AttackContext = {},
 ): readonly UnscoredResult[] {
   if (outcomes.length === 0) return results;
-  const render = (each: readonly AttackOutcome[]) => renderAttacks(assignment, each, node, source);
+  const render = (each: readonly AttackOutcome[]) => reportAttacks(assignment, each, node, source);
   const isSafe = results.some((each) => isOf(safetyTest, each) && isPassed(each));
   if (!isSafe || unwritten.length > 0) return withCredit(results, render(outcomes), unwritten);
 
@@ -41,13 +42,13 @@ export function withAttacks(
   const attacks = render(settled);
 
   function reportLoss(outcome: AttackOutcome): Partial<UnscoredResult> {
-    const [{ problem, run } = {}] = render([outcome]);
+    const [{ error, problem = error, run } = {}] = render([outcome]);
     const [place] = problem?.code ?? [];
     return {
       status: 'failed',
       verdict: sayLost(outcome),
       details: tellStory(outcome),
-      code: `survives(t, ${JSON.stringify(outcome.attack.name)});`,
+      code: tapeCodeForAttack(outcome.attack.name),
       ...(results.every(isPassed) && { isMain: true, ...(problem && { problem }) }),
       ...(place && { file: place.file, line: place.line }),
       ...(run && showAttack?.(run)),
@@ -62,6 +63,20 @@ export function withAttacks(
     return withNotes({ ...result, ...(charged && reportLoss(charged)) }, notes);
   });
 }
+
+/** A story asks the node again, which may have used up its limits or answer nonsense. That must not cost it its grade. */
+export const reportAttacks: typeof renderAttacks = (assignment, outcomes, node, source) => {
+  try {
+    return renderAttacks(assignment, outcomes, node, source);
+  } catch {
+    return outcomes.map(({ attack: { name, rule }, status, loss }) => ({
+      name,
+      rule,
+      status,
+      ...(loss?.story.isOnlySlower && { isOnlySlower: true }),
+    }));
+  }
+};
 
 const listUnwritten = (outcomes: readonly AttackOutcome[]): string[] => [
   ...new Set(outcomes.flatMap(({ attack, status }) => (status === 'unwritten' ? attack.rule : []))),

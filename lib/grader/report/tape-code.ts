@@ -8,5 +8,7 @@ const quoted = (text: string) => `'${text.replaceAll("'", "\\'")}'`;
 export const tapeCodeForGoal = ({ name }: Pick<Trial, 'name'>): string =>
   `reaches(t, ${quoted(name)});`;
 
+export const tapeCodeForAttack = (name: string): string => `survives(t, ${quoted(name)});`;
+
 export const tapeCodeForCheck = ({ property }: Check): string =>
   `keeps(t, ${quoted(property.name)});`;

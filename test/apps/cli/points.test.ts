@@ -37,10 +37,10 @@ const withGaps = (...rules: [name: string, rule: string][]) =>
     `import { todo } from '../../lib/exercise/todo.ts';\n${solutionText(voting)}`,
   );
 
-test('five of seven rules earn some points, and at most half', async (t) => {
+test('an unfinished exercise earns by the attacks on its written rules', async (t) => {
   const text = withGaps(['countVote', 'count-vote'], ['grantVote', 'grant-vote']);
   const result = await gradedText(text);
-  t.ok(result.points > 5 && result.points <= 15, `${result.points} points`);
+  t.equal(result.points, 4.26, '2/7 of each test but safety');
   t.match(result.text, /Still to be written: grant-vote, count-vote\./);
   t.notOk(result.ok);
 });

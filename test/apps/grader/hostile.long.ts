@@ -61,7 +61,7 @@ test('hostile submissions get no points, and change nothing for honest ones', as
   t.equal(honest.length, 8);
   const alone = async (name: string) => {
     const { text } = await graded(join(home, `${name}.ts`), '--chapter', '3', '--seed', '7');
-    return Number(/^(\d+) of \d+ points: /m.exec(text)?.[1]);
+    return Number(/^([\d.]+) of \d+ points: /m.exec(text)?.[1]);
   };
   const [right, wrong] = [await alone('honest-0'), await alone('honest-1')];
   t.ok(right === honest[0]?.maxPoints && wrong < right / 2, `${right} and ${wrong} points`);

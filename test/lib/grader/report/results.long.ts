@@ -118,7 +118,7 @@ test('the solution of an earlier chapter lacks the new idea, and gets at most ha
   t.end();
 });
 
-test('a node that votes for everyone gets the same points with every seed, and keeps those for its goals', (t) => {
+test('a node that votes for everyone gets the same points with every seed, and gets some for its other rules', (t) => {
   const shares = new Set([1, 2, 3, 4, 5].map((seed) => shareOf('03-voting', generous, seed)));
   t.equal(shares.size, 1);
   t.ok([...shares].every((share) => share > 0 && share <= 0.5));
