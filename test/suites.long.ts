@@ -80,7 +80,7 @@ test('the guide to grading shows what its commands print', (t) => {
   const { status, stdout } = ran([tape, voting], { SUBMISSION: 'ada.ts' });
   t.equal(status, 1);
   isShownIn(t, samples.tap, stdout);
-  t.match(stdout, /# skip +20\n# fail +1\n+$/, 'faucet needs the failures in the last comment');
+  t.match(stdout, /# skip +20\n# fail +2\n+$/, 'faucet needs the failures in the last comment');
   t.end();
 });
 

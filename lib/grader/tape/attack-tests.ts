@@ -11,6 +11,7 @@ import type { AttackOutcome } from '../judge/attacks.ts';
 import { judgeAttack, judgeAttacks, playAttack } from '../judge/attacks.ts';
 import { judge } from '../judge/judge.ts';
 import type { Verdict } from '../judge/verdict.ts';
+import { renderAttacks } from '../render/attacks.ts';
 import { renderFullText } from '../render/render.ts';
 import { settleForSafeNode } from '../score/attack-credit.ts';
 import { safetyFailureReason } from '../score/score.ts';
@@ -19,6 +20,8 @@ import type { TestSubject } from './test-run.ts';
 interface AttackFailure {
   readonly says: string;
   readonly isOnlySlower?: true | undefined;
+  /** The lost run, as the text of a trace. */
+  readonly trace?: string | undefined;
 }
 
 export class AttackTests {
@@ -72,6 +75,7 @@ export class AttackTests {
       return {
         says: `${said.verdict}\n${said.details}`,
         isOnlySlower: outcome.loss?.story.isOnlySlower,
+        trace: renderAttacks(this.assignment, [outcome], node, source)[0]?.run?.trace,
       };
     }
     const loss = !outcome && playAttack(attack, new ValidatingNode(node, this.assignment));

@@ -9,6 +9,7 @@ import type { Assignment } from '../../chapter/assignment.ts';
 import { chapterOf } from '../../chapter/assignment.ts';
 import { recordRun } from '../../chapter/scenario.ts';
 import { startingFrom } from '../../chapter/start.ts';
+import { parseTrace } from '../../trace/format.ts';
 import type { Trace } from '../../trace/trace.ts';
 import type { DefineTest, FailedAssertion, ExecutedTest } from './harness.ts';
 import { mimicTapeModule, runTests } from './harness.ts';
@@ -61,7 +62,8 @@ export interface SuiteResult extends UnscoredResult {
   readonly formerId: string;
 }
 
-type ShownRun = Parameters<NonNullable<SuiteSubject['show']>>[0];
+/** A run to record, or the text of a trace. */
+type ShownRun = Parameters<NonNullable<SuiteSubject['show']>>[0] | string;
 
 /** A failing run with more steps gets no trace, which would take too long to open. */
 const maxStepsInTrace = 20_000;
@@ -100,6 +102,7 @@ export async function runSuite(
     isScored,
     explains: !isScored,
     show: (run) => void (latest = run),
+    showTrace: (text) => void (latest = text),
     onSkip: () => skipped++,
   };
   const whose = describeTestedNode(
@@ -123,7 +126,12 @@ export async function runSuite(
         },
         {
           onStart: () => (latest = undefined),
-          onFailure: (test) => latest && runs.set(test, { ...latest, acts: [...latest.acts] }),
+          onFailure: (test) =>
+            latest &&
+            runs.set(
+              test,
+              typeof latest === 'string' ? latest : { ...latest, acts: [...latest.acts] },
+            ),
           onTap: onTap && ((text) => onTap(adaptTap(text))),
         },
       ),
@@ -139,9 +147,14 @@ export async function runSuite(
     const why = describeFailure(failed, file, diagnosis?.says);
     const shortest = diagnosis?.shortest && { ...diagnosis.shortest, seed };
     const run = hidden.includes(result.id) ? undefined : (shortest ?? runs.get(test));
-    const isShown = write && run && run.acts.length > 0 && run.acts.length <= maxStepsInTrace;
     // The trace format allows only ASCII in a scenario's name.
     const scenario = /^[a-z0-9-]+$/.test(name) ? name : `course-test-${place + 1}`;
+    if (typeof run === 'string') {
+      const { header, steps } = parseTrace(run, title);
+      const shown = write?.({ header: { ...header, scenario }, steps });
+      return { ...result, status: 'failed', ...why, ...shown };
+    }
+    const isShown = write && run && run.acts.length > 0 && run.acts.length <= maxStepsInTrace;
     const about = { chapter: chapterOf(assignment).name, scenario, title, about: title };
     const trace =
       isShown &&

@@ -41,6 +41,8 @@ export interface UnderTest {
 export interface SuiteSubject extends TestSubject {
   /** Whether the tests are worth points. Then an undecided check fails, or a node would gain by breaking another check sooner. */
   readonly isScored?: boolean;
+  /** Like `show`, for a lost attack. That is recorded already, because it mixes the node's rules with ours. */
+  readonly showTrace?: (text: string | undefined) => void;
 }
 
 /** Names the tested node, its assignment, and the seed, for the TAP comments `# Testing` and `# Tested`. */
@@ -163,7 +165,7 @@ export function createSuiteHelpers(assignment: Assignment, subject: () => SuiteS
     survives(t, given) {
       const attack = attackTests().resolve(given);
       const claim = `survives the attack "${attack.name}"`;
-      const { isScored, onSkip } = subject();
+      const { isScored, onSkip, showTrace } = subject();
       if (!isScored && !attackTests().faces(attack)) {
         t.skip(claim, { skip: `the node is not an exercise with the rule ${attack.rule}` });
         onSkip?.();
@@ -171,6 +173,7 @@ export function createSuiteHelpers(assignment: Assignment, subject: () => SuiteS
       }
       const failure = attackTests().failureOf(attack);
       if (!failure) return t.pass(claim);
+      showTrace?.(failure.trace);
       fail(t, claim, failure.says, failure.isOnlySlower && !isScored ? 'only slower' : undefined);
     },
   };

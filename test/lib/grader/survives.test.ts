@@ -36,6 +36,14 @@ test('a lost attack has its story in the YAML', async (t) => {
   t.match(await tapOf(countsTwice), /^not ok 1 [^]*stack: \|[^]*delivers B's yes twice/m);
 });
 
+test('the run of a lost attack is stored, unless its test is hidden', async (t) => {
+  const titles = [];
+  const write = ({ header }) => void titles.push(header.title);
+  await resultOf(countsTwice, twice, { write });
+  await resultOf(countsTwice, twice, { write, hidden: ['03-voting/attack'] });
+  t.deepEqual(titles, [`Attack 4: ${twice}`]);
+});
+
 test('a node without rules skips an attack, but has to earn its points', async (t) => {
   t.match(await tapOf(withoutRules(countsTwice)), /^ok 1 .* # SKIP .*\n\n1\.\.1$/m);
   t.match((await resultOf(withoutRules(countsTwice))).verdict, /yes twice/);
