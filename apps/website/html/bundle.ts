@@ -12,7 +12,7 @@ const withoutRuns: Plugin = {
   name: 'without-runs',
   setup(builder) {
     const filter =
-      /^(\.\.\/scenarios\/(index|challenges)|\.\/(decisions|for-tests|hints|steps))\.ts$/;
+      /^(\.\.\/scenarios\/(index|challenges)|\.\/(attacks|attacks\/index|for-tests|hints|tasks))\.ts$/;
     builder.onResolve({ filter }, ({ importer }) =>
       /\b(chapter|index)\.ts$/.test(importer)
         ? { path: 'nothing', namespace: 'left-out' }
@@ -20,7 +20,7 @@ const withoutRuns: Plugin = {
     );
     builder.onLoad({ filter: /./, namespace: 'left-out' }, () => ({
       contents:
-        'export const scenarios = [], testScenarios = [], replications = [], challenges = [], hints = {}, steps = [], tasks = {}, decisions = [];',
+        'export const scenarios = [], testScenarios = [], replications = [], challenges = [], hints = {}, tasks = {}, attacks = [];',
     }));
   },
 };

@@ -9,8 +9,8 @@ import type { CarriedExercise } from '../../../../lib/exercise/imports.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
 import { gapsOf, findTodoLines } from '../../../../lib/exercise/gaps.ts';
 import type { TextsByPath } from '../../../../lib/exercise/rule-code.ts';
-import type { TriedStep } from '../../../../lib/exercise/steps.ts';
-import { brokenIn, triedSteps } from '../../../../lib/exercise/steps.ts';
+import type { AttackResult } from '../../../../lib/exercise/attack-progress.ts';
+import { compareSaves, firstLost } from '../../../../lib/exercise/attack-progress.ts';
 import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
@@ -23,6 +23,8 @@ import { chaptersBefore, sourceOn } from './earlier-work.ts';
 import type { ExerciseData } from './exercise-data.ts';
 import type { Exercise, Judged } from './grading-worker.ts';
 import type { Linked } from './link.ts';
+import type { LostAttack } from './lost-attack.ts';
+import { replayFirstLost } from './lost-attack.ts';
 import { withShorterRun } from './shorter-run.ts';
 import type { Checked, TypeQuestion } from './types.ts';
 import { storageKey } from './work.ts';
@@ -31,10 +33,12 @@ import { storageKey } from './work.ts';
 export interface Tried extends Judged {
   readonly text: string;
   readonly node: RaftNode;
-  readonly steps: readonly TriedStep[];
+  /** It is told in place of any other failure. */
+  readonly lost: LostAttack | undefined;
+  readonly news: ReturnType<typeof compareSaves>;
   /** What they were judged against. */
   readonly assignment: Assignment;
-  /** Whether only the shortest runs were played, and the rest goes on. */
+  /** Whether only the attacks or the shortest runs were played, and the rest goes on. */
   readonly isFirstLook: boolean;
   /** The verdict of the whole grading, if the failure that is shown is another one. */
   readonly worst?: string;
@@ -90,6 +94,8 @@ export class Checker {
   private begun: Assignment | undefined;
   /** The milestone that has most recently passed every test, as have all before it. */
   private passed: Assignment | undefined;
+  /** How the attacks stood when the student last saw them. */
+  private attacksSeen: readonly AttackResult[] = [];
   private readonly types: Asked<TypeQuestion>;
   private readonly startRuns: () => Asked<Exercise>;
   private runs: Asked<Exercise>;
@@ -137,9 +143,16 @@ export class Checker {
     if (program === '') return { kind: 'unreadable', mistakes };
     const { ahead, begun } = this;
     const [assignment] = ahead;
-    if (todos > 0 && todos >= gapsOf(assignment, text).length)
+    if (todos > 0 && todos >= gapsOf(assignment, text).length) {
+      this.attacksSeen = (assignment.attacks ?? []).map(({ name, rule }) => ({
+        name,
+        rule,
+        status: 'unwritten',
+      }));
       return { kind: 'untouched', mistakes };
-    tell({ kind: 'checking', mistakes });
+    }
+    // Attacks answer so soon that the verdict would only flicker.
+    if (!assignment.attacks || mistakes.length > 0) tell({ kind: 'checking', mistakes });
     const isBegun = (stage: Assignment) =>
       stage === assignment || ahead.indexOf(stage) <= ahead.indexOf(begun ?? assignment);
     const reached: Tried[] = [];
@@ -152,7 +165,7 @@ export class Checker {
         (last.isReached || !last.failed ? stages.find(({ failed }) => failed) : undefined) ?? last;
       const offered = last.isReached ? ahead[stages.length] : undefined;
       const isSolved =
-        todos === 0 && !tried.failed && !brokenIn(tried.steps) && !last.isFirstLook && !offered;
+        todos === 0 && !tried.failed && !firstLost(tried.attacks) && !last.isFirstLook && !offered;
       return { kind: 'judged', mistakes, tried, stages, offered, isSolved };
     };
     const from = async (stage: Assignment, later: readonly Assignment[]): Promise<Verdict> => {
@@ -213,24 +226,43 @@ export class Checker {
     if (carried.length === 0)
       return { kind: 'judged', share, isCarried: false, problem: undefined };
     const exercise = { ...(await link(carried)), chapter: chapter.name, text, earlier, seed: 1 };
-    const { failed } = await this.played<Judged>({ ...exercise, isFirstLook: false }, signal);
+    const { failed } = await this.played<Judged>({ ...exercise, plays: 'all' }, signal);
     return { kind: 'judged', share, isCarried: true, problem: failed?.problem };
   }
 
   private async tried(
     assignment: Assignment,
     text: string,
-    { program, map }: Checked,
+    { program, asWritten, map, mistakes }: Checked,
     signal: AbortSignal,
     onFirstLook: (first: Tried) => void,
   ): Promise<Tried> {
-    const exercise = { chapter: assignment.name, program, map, text, seed: 1 };
-    const look = await this.played<Judged | undefined>({ ...exercise, isFirstLook: true }, signal);
+    const exercise = { chapter: assignment.name, program, asWritten, map, text, seed: 1 };
+    const attacked = await this.played<Judged>({ ...exercise, plays: 'attacks' }, signal);
+    const { attacks } = attacked;
+    const before = this.attacksSeen;
     const node = await Sandbox.load(program);
-    const own = { assignment, text, node, steps: triedSteps(assignment, text, node) };
-    if (look) onFirstLook({ ...look, ...own, isFirstLook: true });
-    const judged = await this.played<Judged>({ ...exercise, isFirstLook: false }, signal);
-    return { ...withShorterRun(judged, look), ...own, isFirstLook: false };
+    let lost = await replayFirstLost(assignment, attacks, asWritten);
+    const toTried = (judged: Judged, isFirstLook: boolean): Tried => {
+      signal.throwIfAborted();
+      if (mistakes.length === 0) this.attacksSeen = judged.attacks;
+      const news = compareSaves(before, judged.attacks);
+      return { ...judged, assignment, text, node, lost, news, isFirstLook };
+    };
+    if (attacks.length > 0) onFirstLook(toTried(attacked, true));
+    const look = lost
+      ? undefined
+      : await this.played<Judged | undefined>({ ...exercise, plays: 'first look' }, signal);
+    if (look) onFirstLook(toTried({ ...look, attacks }, true));
+    const judged = await this.played<Judged>({ ...exercise, plays: 'all' }, signal);
+    const settled = judged.attacks.length > 0 ? judged.attacks : attacks;
+    // Once safety is known, another attack may be the first that is lost. Otherwise, the student keeps their place in the run.
+    const name = firstLost(settled)?.name;
+    if (name !== firstLost(attacks)?.name) {
+      const next = attacks.filter((each) => each.name === name);
+      lost = await replayFirstLost(assignment, next, asWritten);
+    }
+    return toTried({ ...withShorterRun(judged, look), attacks: settled }, false);
   }
 
   private async played<Answer>(exercise: Exercise, signal: AbortSignal): Promise<Answer> {

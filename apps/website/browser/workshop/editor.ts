@@ -61,6 +61,21 @@ export class Editor {
       ],
     });
     this.foldNeeds();
+    this.keepCursorInView();
+  }
+
+  /** A verdict that grows takes its room from the editor. A student who has scrolled away from the cursor stays there. */
+  private keepCursorInView(): void {
+    const { view } = this;
+    let heightBefore = 0;
+    new ResizeObserver(() => {
+      const { top, height } = view.scrollDOM.getBoundingClientRect();
+      const { head } = view.state.selection.main;
+      const cursor = view.coordsAtPos(head);
+      if (cursor && cursor.bottom > top && cursor.top < top + heightBefore)
+        view.dispatch({ effects: EditorView.scrollIntoView(head, { yMargin: height / 5 }) });
+      heightBefore = height;
+    }).observe(view.scrollDOM);
   }
 
   get text(): string {

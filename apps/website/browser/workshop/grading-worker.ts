@@ -4,6 +4,9 @@ import { assignmentNamed } from '../../../../chapters/assignments.ts';
 import { isReached } from '../../../../chapters/capstone/teaching/reached.ts';
 import type { Violation } from '../../../../lib/checks/property.ts';
 import { harmPageOf } from '../../../../lib/checks/stakes.ts';
+import type { AttackResult } from '../../../../lib/exercise/attack-progress.ts';
+import { judgeAttacks } from '../../../../lib/grader/judge/attacks.ts';
+import { reportAttacks } from '../../../../lib/grader/report/attack-results.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import type { Diagnosis } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { smokeTestOptions, isConclusiveVerdict } from '../../../../lib/grader/judge/smoke-test.ts';
@@ -23,14 +26,16 @@ import { openFile, sourceOn } from './earlier-work.ts';
 export interface Exercise {
   readonly chapter: string;
   readonly program: string;
+  /** The program before our rules have filled its todos. */
+  readonly asWritten?: string;
   readonly map: SourceMap;
   /** What the student wrote. */
   readonly text: string;
   /** What the program builds on, if not on our chapters. */
   readonly earlier?: EarlierWork;
   readonly seed: number;
-  /** Whether to play only the shortest runs. Then the answer is undefined if they have nothing to tell. */
-  readonly isFirstLook: boolean;
+  /** A first look plays only the shortest runs, and its answer is undefined if they have nothing to tell. */
+  readonly plays: 'attacks' | 'first look' | 'all';
 }
 
 /** The run that shows a failure. */
@@ -58,6 +63,8 @@ export interface Failed {
 }
 
 export interface Judged {
+  /** Empty if they were not played. */
+  readonly attacks: readonly AttackResult[];
   readonly failed: Failed | undefined;
   /** Whether the next milestone is judged, too. A first look can't tell. */
   readonly isReached: boolean;
@@ -67,20 +74,33 @@ export interface Judged {
 }
 
 async function judged(exercise: Exercise): Promise<Judged | undefined> {
-  const { chapter: name, program, map, text, earlier, seed, isFirstLook } = exercise;
+  const { chapter: name, program, map, text, earlier, seed, plays, asWritten = program } = exercise;
+  const isFirstLook = plays === 'first look';
   const chapter = assignmentNamed(name);
   if (!chapter) throw new Error(`there is no chapter ${name}`);
   const source = earlier ? sourceOn(earlier, chapter, text) : { file: openFile, text };
+  const attacked = await Sandbox.load(asWritten);
+  // Only all runs of a finished exercise can change how its attacks stand.
+  const needsAttacks = plays === 'attacks' || (plays === 'all' && asWritten === program);
+  const outcomes = needsAttacks ? judgeAttacks(chapter, attacked, text) : [];
+  if (plays === 'attacks') {
+    const attacks = reportAttacks(chapter, outcomes, attacked, source);
+    return { attacks, failed: undefined, isReached: false, notes: [], printed: [] };
+  }
   const sample = new Printout();
   const node = await Sandbox.load(program, sample.print);
   const { verdict, explained } = assess(chapter, node, seed, {
     ...(isFirstLook && smokeTestOptions(chapter)),
     source,
+    attacks: outcomes,
   });
   if (isFirstLook && !isConclusiveVerdict(verdict)) return undefined;
   const traced = hasThrown(verdict) ? await Sandbox.loadTraced(program, map) : undefined;
-  const { diagnosis, results } = explained({ traced }).withHarm();
-  const failures = results.filter(({ status }) => status !== 'passed');
+  const { diagnosis, results } = explained({ traced });
+  // A todo that our rule has filled is no failure.
+  const failures = results.filter(
+    ({ status, waitsForTodo }) => status !== 'passed' && (!waitsForTodo || verdict.gap),
+  );
   const main = failures.find(({ isMain }) => isMain) ?? failures[0];
   const run = diagnosis && runOf(diagnosis);
   const check = main?.isMain ? diagnosis?.of.check : undefined;
@@ -88,6 +108,7 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
   const full =
     diagnosis && check ? renderFullText(describe(chapter, diagnosis, source), 'harm run') : main;
   return {
+    attacks: results.flatMap(({ attacks = [] }) => attacks),
     failed: main && {
       problem: main.problem ?? {
         says: main.verdict,
@@ -102,12 +123,12 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
       run,
     },
     isReached: !isFirstLook && isReached(chapter, results),
-    notes: isFirstLook ? [] : results.flatMap(({ notes = [] }) => notes),
+    notes: isFirstLook ? [] : results.flatMap(({ notes = [], attacks }) => (attacks ? [] : notes)),
     printed: await printsOf(program, diagnosis, sample.lines, 'run'),
   };
 }
 
-function runOf({ shortest, cause, showsHarm }: Diagnosis): FailingRun | undefined {
+function runOf({ shortest, cause }: Diagnosis): FailingRun | undefined {
   const { nodes, start, acts, check, violation } = shortest;
   if (acts.length === 0) return undefined;
   return {
@@ -121,14 +142,14 @@ function runOf({ shortest, cause, showsHarm }: Diagnosis): FailingRun | undefine
       violation && check && check.stake !== 'guarantee'
         ? { ...violation, property: 'A rule of the protocol' }
         : violation,
-    isTold: showsHarm || !cause?.line || cause.line.name === violation?.property,
+    isTold: !cause?.line || cause.line.name === violation?.property,
     outcome: violation
       ? ''
       : shortest.isCut
         ? 'From here on, nothing new happens.'
         : describeSymptom(shortest),
-    // The step in which a rule leaves something out looks healthy. Only the end shows what fails to happen, or the harm.
-    step: violation && cause && !showsHarm ? cause.step : acts.length,
+    // The step in which a rule leaves something out looks healthy. Only the end shows what fails to happen.
+    step: violation && cause ? cause.step : acts.length,
   };
 }
 

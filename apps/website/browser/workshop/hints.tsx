@@ -2,8 +2,8 @@
 
 import { useState } from 'preact/hooks';
 import { chooseHints } from '../../../../lib/exercise/hints.ts';
-import { brokenIn } from '../../../../lib/exercise/steps.ts';
 import type { Verdict } from './checker.ts';
+import { problemOf } from './standing.ts';
 import { withCode } from './with-code.tsx';
 
 export function Hints({ verdict }: { readonly verdict: Verdict }) {
@@ -11,12 +11,12 @@ export function Hints({ verdict }: { readonly verdict: Verdict }) {
   if (verdict.kind !== 'judged' || verdict.mistakes.length > 0) return null;
   const { tried, own } = verdict;
   const ofEarlierWork = own?.kind === 'judged' ? own.problem : undefined;
-  const problem: Parameters<typeof chooseHints>[0] = ofEarlierWork ??
-    tried.failed?.problem ?? { rules: brokenIn(tried.steps)?.step.rules ?? [] };
+  const problem = ofEarlierWork ?? problemOf(tried);
+  if (!problem) return null;
   // This chapter's hints are not about the code of an earlier one.
   const hints = chooseHints(problem, ofEarlierWork ? {} : tried.assignment);
   if (hints.length === 0) return null;
-  const topic = problem.decision ?? JSON.stringify([problem.rules, problem.answer?.[0]]);
+  const topic = JSON.stringify(problem.hints ?? [problem.rules, problem.answer?.[0]]);
   const count = asked.topic === topic ? asked.count : 0;
   const hint = hints[count - 1];
   return (

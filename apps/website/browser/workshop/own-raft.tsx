@@ -10,7 +10,7 @@ interface Props {
 }
 
 export function OwnRaftView({ own, toLine }: Props) {
-  if (own.kind === 'checking') return <p class="quiet">Checking it with your earlier chapters…</p>;
+  if (own.kind === 'checking') return null;
   if (own.kind === 'error')
     return <p class="quiet">Your earlier chapters could not be tried. {own.message}</p>;
   const { share, isCarried, problem } = own;

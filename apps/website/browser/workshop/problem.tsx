@@ -1,4 +1,4 @@
-// Shows the short form of a verdict below its first sentence: the facts, and the student's code with links into the editor.
+// Shows the short form of a verdict below its first sentence: the story or the facts, and the student's code with links into the editor.
 
 import type { ComponentChildren } from 'preact';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
@@ -12,10 +12,15 @@ interface Props {
   readonly toLine: (line: number) => void;
 }
 
-export function ProblemView({ problem: { facts, code, background }, withSteps, toLine }: Props) {
+export function ProblemView({
+  problem: { story, facts, code, background },
+  withSteps,
+  toLine,
+}: Props) {
+  const values = facts.length > 0 && <p>{withSteps(facts.join('\n'))}</p>;
   return (
     <div class="details">
-      {facts.length > 0 && <p>{withSteps(facts.join('\n'))}</p>}
+      {story ? <p class="attack-story">{story.join(' ')}</p> : values}
       {code.map(({ file, line, lines, label, markedLine }) => (
         <div key={`${file}:${line}`} class="excerpt">
           {file === openFile ? (
@@ -35,6 +40,7 @@ export function ProblemView({ problem: { facts, code, background }, withSteps, t
           </pre>
         </div>
       ))}
+      {story && values}
       {background && <p class="quiet">{withSteps(background.join('\n'))}</p>}
     </div>
   );

@@ -1,10 +1,10 @@
-// The cluster beside an exercise: the run in which the student's rules fail, or that of the step they have just written, or else those rules at work.
+// The cluster beside an exercise: the attack that the student's rules lose, or another run in which they fail, or else those rules at work.
 
 import { useMemo } from 'preact/hooks';
-import type { TriedStep } from '../../../../lib/exercise/steps.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
 import { startingFrom } from '../../../../lib/chapter/start.ts';
+import { list } from '../../../../lib/trace/words.ts';
 import { freshCluster } from '../fresh.ts';
 import { Live } from '../live.tsx';
 import type { LiveRun } from '../live-run.ts';
@@ -12,6 +12,8 @@ import { asRecorded } from '../live-run.ts';
 import { SimulationView } from '../playground/simulation-view.tsx';
 import type { Tried } from './checker.ts';
 import type { FailingRun } from './grading-worker.ts';
+import type { LostAttack } from './lost-attack.ts';
+import { problemOf } from './standing.ts';
 
 interface Props {
   readonly chapter: Chapter;
@@ -19,30 +21,32 @@ interface Props {
   readonly tried: Tried | undefined;
   /** The node that has last reached a milestone. It runs while the next one has no run to show. */
   readonly passed: Tried | undefined;
-  readonly step: TriedStep | undefined;
   /** True if the text has changed since. */
   readonly isOld: boolean;
   /** The step that the student has asked for. Each request is a new object. */
-  readonly asked: { readonly step: number } | undefined;
+  readonly asked: { readonly step: number | undefined } | undefined;
 }
 
-export function Result({ chapter, tried, passed, step, isOld, asked }: Props) {
-  const run = tried?.failed?.run;
+export function Result({ chapter, tried, passed, isOld, asked }: Props) {
+  const lost = tried?.lost;
+  const run = lost ? undefined : tried?.failed?.run;
   const original = useMemo(() => {
-    if (run) return { live: liveRunOf(run, chapter, tried.node), step: asked?.step ?? run.step };
-    if (!tried || tried.failed || !step) return undefined;
-    return { live: runOfStep(step, chapter, tried.node), step: step.acts.length };
-  }, [run, asked, tried?.failed, step]);
+    if (lost)
+      return { live: runOfAttack(lost, chapter), step: asked?.step ?? lost.loss.steps.length };
+    return (
+      tried && run && { live: liveRunOf(run, chapter, tried.node), step: asked?.step ?? run.step }
+    );
+  }, [lost, run, asked]);
   const title = !tried
     ? 'Our rules, until you write yours'
     : isOld
       ? 'Your rules, before your last change'
-      : run
-        ? 'Your rules, step by step'
-        : original
-          ? `Your rules, in the run of step ${step?.number}`
+      : lost
+        ? `Your ${lost.attack.rule} in ${list(lost.attack.targets)}, among our rules`
+        : run
+          ? 'Your rules, step by step'
           : 'Your rules, running';
-  const isStuck = tried?.failed !== undefined && !original;
+  const isStuck = tried !== undefined && problemOf(tried) !== undefined && !original;
   const running = isStuck ? passed : tried;
   if (isStuck && !passed) return <h2 class="quiet">Your rules cannot run yet.</h2>;
   return (
@@ -93,13 +97,22 @@ const liveRunOf = (run: FailingRun, chapter: Chapter, node: RaftNode): LiveRun =
   verdict: { violation: run.violation, isTold: run.isTold },
 });
 
-function runOfStep({ step, acts, wrong }: TriedStep, chapter: Chapter, node: RaftNode): LiveRun {
-  const { goal: title, about, nodes, start, shows } = step;
-  const outcome = wrong ?? about;
-  const scenario = {
-    ...scenarioOf({ title, nodes, acts, outcome }),
-    ...(start && { start }),
-    ...(shows && { shows }),
+function runOfAttack({ attack, loss }: LostAttack, chapter: Chapter): LiveRun {
+  const { steps, story, blamed, node } = loss;
+  const scenario: Scenario = {
+    ...attack,
+    name: 'attack',
+    title: 'The attack',
+    about: story.network,
+    outcome: { says: '', nodes: {} },
+    script(run) {
+      for (const { act, prologue } of steps) {
+        if (run.steps + 1 === blamed?.step) run.note(`This is where ${attack.rule} goes wrong.`);
+        if (prologue && run.steps + 1 < (blamed?.step ?? steps.length))
+          run.prologue(() => run.attempt(act));
+        else run.attempt(act);
+      }
+    },
   };
   return { ...asRecorded(chapter, scenario), own: node, verdict: { violation: undefined } };
 }

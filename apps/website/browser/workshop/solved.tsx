@@ -1,23 +1,19 @@
 // Says below a solved exercise which attacks the node has survived, and links to what to try next.
 
-import {
-  attacksSurvived,
-  offersAfter,
-  survivedHeading,
-} from '../../../../chapters/after-solving.ts';
+import { offersAfter, survivedHeading } from '../../../../chapters/after-solving.ts';
 import { inSite } from '../in-site.ts';
 import type { Tried } from './checker.ts';
 
-export function SolvedView({ tried: { assignment, text, steps } }: { readonly tried: Tried }) {
-  const attacks = attacksSurvived(assignment, text, steps);
+export function SolvedView({ tried: { assignment, attacks } }: { readonly tried: Tried }) {
+  const survived = attacks.filter(({ status }) => status === 'survived');
   return (
     <div class="solved">
-      {attacks.length > 0 && (
+      {survived.length > 0 && (
         <>
           <p>{survivedHeading}</p>
           <ul>
-            {attacks.map((attack) => (
-              <li key={attack}>{attack}</li>
+            {survived.map(({ name }) => (
+              <li key={name}>{name}</li>
             ))}
           </ul>
         </>

@@ -1,7 +1,8 @@
 // Decides what the bar below the editor may claim. It is green only if the rule that is being edited has run, and nothing has failed.
 
 import { findTodoLines } from '../../../../lib/exercise/gaps.ts';
-import { brokenIn } from '../../../../lib/exercise/steps.ts';
+import { firstLost } from '../../../../lib/exercise/attack-progress.ts';
+import type { Problem } from '../../../../lib/exercise/problem.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { Tried } from './checker.ts';
 
@@ -14,17 +15,22 @@ export interface Standing {
   readonly next?: string;
 }
 
-type Facts = Pick<Tried, 'text' | 'steps' | 'failed' | 'isFirstLook'>;
+type Facts = Pick<Tried, 'text' | 'attacks' | 'lost' | 'failed' | 'isFirstLook'>;
+
+/** The one problem to tell: the story of an attack, or else what the grader has found, or else why an attack broke off. */
+export function problemOf({ attacks, lost, failed }: Facts): Problem | undefined {
+  const told = lost ?? failed;
+  const attack = firstLost(attacks);
+  if (told || !attack) return told?.problem;
+  const says = `Your node does not survive ${attack.name}.`;
+  return attack.problem ?? attack.error ?? { says, rules: [attack.rule], facts: [], code: [] };
+}
 
 /** `rule` is the one that is being edited. The capstone has none. */
 export function standingOf(chapter: Chapter, tried: Facts, rule: string | undefined): Standing {
-  const { text, steps, failed, isFirstLook } = tried;
-  if (failed) return { mood: 'fails', says: failed.problem.says };
-  const broken = brokenIn(steps);
-  if (broken) {
-    const points = isFirstLook ? '' : ' No graded run does, so it costs no points.';
-    return { mood: 'fails', says: `The run of step ${broken.number} goes wrong.${points}` };
-  }
+  const { text, isFirstLook } = tried;
+  const problem = problemOf(tried);
+  if (problem) return { mood: 'fails', says: problem.says };
   if (isFirstLook) return { mood: 'open', says: 'Nothing wrong so far.' };
   const todos = findTodoLines(text, chapter);
   const todoLine = todos.get(rule ?? '');
@@ -39,14 +45,15 @@ export function standingOf(chapter: Chapter, tried: Facts, rule: string | undefi
   };
 }
 
-/** What the dot of a finished rule may claim. While a run fails, only a step that works vouches for a rule that isn't blamed. */
+/** What the dot of a finished rule may claim. While a run fails, only its attacks vouch for a rule that isn't blamed. */
 export function moodOfRule(tried: Facts, rule: string): Standing['mood'] {
-  const { text, steps, failed, isFirstLook } = tried;
+  const { text, attacks, isFirstLook } = tried;
   if (findTodoLines(text).has(rule)) return 'open';
-  const blamed = failed ? failed.problem.rules : brokenIn(steps)?.step.rules;
-  if (blamed?.includes(rule)) return 'fails';
+  const problem = problemOf(tried);
+  if (problem?.rules?.includes(rule)) return 'fails';
   if (isFirstLook) return 'open';
-  return !failed || steps.some(({ step, works }) => works && step.rules.includes(rule))
+  const own = attacks.filter((attack) => attack.rule === rule);
+  return !problem || (own.length > 0 && own.every(({ status }) => status === 'survived'))
     ? 'passes'
     : 'open';
 }

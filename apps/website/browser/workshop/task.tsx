@@ -3,7 +3,6 @@
 import { useState } from 'preact/hooks';
 import type { Gap } from '../../../../lib/exercise/gaps.ts';
 import { purposeOf } from '../../../../lib/exercise/gaps.ts';
-import type { TriedStep } from '../../../../lib/exercise/steps.ts';
 import { chapterNumber } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { ExerciseData, Lesson } from './exercise-data.ts';
@@ -24,34 +23,17 @@ interface Props {
   /** The rules that are still to be written. */
   readonly todos: ReadonlyMap<string, number>;
   readonly moodOf: (rule: string) => Standing['mood'];
-  readonly steps: readonly TriedStep[];
   /** Why it has more rules than the lesson says, if it does. */
   readonly whyMore: string | undefined;
   readonly choose: (rule: string) => void;
 }
 
 export function Task(props: Props) {
-  const { chapter, gaps, gap, lesson, todos, moodOf, steps, whyMore, choose } = props;
+  const { chapter, gaps, gap, lesson, todos, moodOf, whyMore, choose } = props;
   const { rule, hint } = gap;
   const [opened, setOpened] = useState<Readonly<Record<string, number>>>({});
   const names = gaps.map((each) => each.rule.name);
   const count = opened[rule.name] ?? 0;
-  const others = names.filter((name) => !steps.some(({ step }) => step.rules.includes(name)));
-  const dots = (those: readonly string[]) => (
-    <span class="dots">
-      {those.map((name) => (
-        <button
-          key={name}
-          type="button"
-          class={todos.has(name) ? '' : `written ${moodOf(name)}`}
-          title={name}
-          aria-label={todos.has(name) ? name : `${name}, ${labels[moodOf(name)]}`}
-          aria-current={name === rule.name}
-          onClick={() => choose(name)}
-        />
-      ))}
-    </span>
-  );
   return (
     <>
       <p class="quiet">
@@ -63,30 +45,18 @@ export function Task(props: Props) {
           {whyMore} To switch, choose “Download all work” below, and then “Reset the code”.
         </p>
       )}
-      <nav class="rules" aria-label="Rules">
-        {steps.map((each) => (
-          <div
-            key={each.number}
-            class={each.works ? 'works' : ''}
-            aria-current={each.step.rules.includes(rule.name) && 'step'}
-          >
-            <span>
-              {each.number}. {each.step.goal}{' '}
-              {each.works && (
-                <b role="img" aria-label="works">
-                  ✓
-                </b>
-              )}
-            </span>
-            {dots(each.step.rules)}
-          </div>
+      <nav class="dots" aria-label="Rules">
+        {names.map((name) => (
+          <button
+            key={name}
+            type="button"
+            class={todos.has(name) ? '' : `written ${moodOf(name)}`}
+            title={name}
+            aria-label={todos.has(name) ? name : `${name}, ${labels[moodOf(name)]}`}
+            aria-current={name === rule.name}
+            onClick={() => choose(name)}
+          />
         ))}
-        {others.length > 0 && (
-          <div>
-            {steps.length > 0 && <span>Other rules</span>}
-            {dots(others)}
-          </div>
-        )}
       </nav>
       <h2>{rule.name}</h2>
       <p>

@@ -21,6 +21,8 @@ export type TypeQuestion =
 /** The program has our rules in the place of those that are still to be written. It is empty after a syntax error. */
 export interface Checked extends Linked {
   readonly mistakes: readonly ExplainedCompilerError[];
+  /** The program with its todos, which is the one that faces the attacks. */
+  readonly asWritten: string;
 }
 
 const options: ts.CompilerOptions = {
@@ -68,8 +70,10 @@ function check(text: string): Checked {
   if (!program || !file) throw new Error('the exercise is not open');
   const mistakes = explainCompilerErrors(program, file);
   if (program.getSyntacticDiagnostics(file).length > 0)
-    return { mistakes, program: '', map: { mappings: '', files: [] } };
-  return { mistakes, ...link(text, { carried: [], files }) };
+    return { mistakes, program: '', asWritten: '', map: { mappings: '', files: [] } };
+  const alone = { carried: [], files };
+  const asWritten = linked(filling.file, { name: openFile, written: text, text }, alone).program;
+  return { mistakes, asWritten, ...link(text, alone) };
 }
 
 const link = (written: string, earlier: EarlierWork): Linked =>

@@ -1,20 +1,20 @@
 // Says below an exercise what is wrong or missing, what the rules have printed, and what to do next.
 
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
-import { brokenIn } from '../../../../lib/exercise/steps.ts';
 import { hasName } from '../../../../lib/exercise/tree.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { ruleNamed } from '../../../../lib/chapter/assignment.ts';
 import { chapterNumber } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import { inSite } from '../in-site.ts';
+import { AttackProgress } from './attack-progress.tsx';
 import type { Verdict } from './checker.ts';
 import { FullVerdict } from './full-verdict.tsx';
 import { Hints } from './hints.tsx';
 import { OwnRaftView } from './own-raft.tsx';
 import { ProblemView } from './problem.tsx';
 import { SolvedView } from './solved.tsx';
-import { standingOf } from './standing.ts';
+import { problemOf, standingOf } from './standing.ts';
 import { withCode } from './with-code.tsx';
 
 interface Props {
@@ -57,10 +57,8 @@ export function Says(props: Props) {
         (verdict.mistakes.length > 0 ? (
           <details>
             <summary class="quiet">
-              {verdict.tried.failed || brokenIn(verdict.tried.steps)
-                ? 'A run fails, too.'
-                : 'No run has failed.'}{' '}
-              Fix the code above first.
+              {problemOf(verdict.tried) ? 'A run fails, too.' : 'No run has failed.'} Fix the code
+              above first.
             </summary>
             <Judgment {...props} {...verdict} />
           </details>
@@ -74,8 +72,11 @@ export function Says(props: Props) {
 
 function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
   const { chapter, rule, tried, isSolved, offered, toLine, toRule, toMilestone, toCluster } = props;
-  const { assignment, text, failed, worst, notes, printed, isFirstLook } = tried;
-  const { mood, says, todoLine, next: todo } = standingOf(chapter, tried, rule);
+  const { assignment, text, lost, failed, worst, notes, isFirstLook } = tried;
+  const { printed } = lost ?? tried;
+  const problem = problemOf(tried);
+  const hasRun = (lost ?? failed?.run) !== undefined;
+  const { says, todoLine, next: todo } = standingOf(chapter, tried, rule);
   // The capstone is no chapter, and leads to the last one, where the student's node runs for real.
   const next = chapters.includes(chapter)
     ? chapters[chapters.indexOf(chapter) + 1]
@@ -89,7 +90,7 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
   const linked = (words: string, places: RegExp) =>
     words.split(places).map((part, place) => {
       const [kind, number] = part.split(' ');
-      if (place % 2 === 0 || (kind === 'step' && !failed?.run)) return part;
+      if (place % 2 === 0 || (kind === 'step' && !hasRun)) return part;
       const go = kind === 'step' ? toCluster : toLine;
       return (
         <button type="button" class="link" onClick={() => go(Number(number))}>
@@ -100,8 +101,9 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
   const withSteps = (words: string) => linked(words, /\b(step \d+)/);
   return (
     <>
+      <AttackProgress attacks={tried.attacks} news={tried.news} />
       {failed && !chapters.includes(chapter) && (
-        <p class="step-news works">
+        <p class="won">
           {tried.isReached ? (
             <>
               <b>✓ You have reached {assignment.title}.</b> But one of its tests fails:
@@ -111,7 +113,13 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
           )}
         </p>
       )}
-      <h2>{offered && !failed ? `✓ Your node passes ${assignment.title}.` : withSteps(says)}</h2>
+      <h2>
+        {offered && !failed
+          ? `✓ Your node passes ${assignment.title}.`
+          : props.own?.kind === 'checking'
+            ? 'This chapter passes. Checking it with your earlier chapters…'
+            : withSteps(says)}
+      </h2>
       {todoLine !== undefined && (
         <p class="quiet">
           It has a <code>todo</code> on {linked(`line ${todoLine}`, /(line \d+)/)}, so ours still
@@ -123,8 +131,13 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
           {linked(printed.join('\n'), /^(step \d+)/m)}
         </pre>
       )}
-      {failed && <ProblemView problem={failed.problem} {...{ withSteps, toLine }} />}
-      {isFirstLook && <p class="quiet">That is from the shortest runs. Checking the rest…</p>}
+      {problem && <ProblemView {...{ problem, withSteps, toLine }} />}
+      {isFirstLook && (
+        <p class="quiet">{!lost && 'That is from the shortest runs. '}Checking the rest…</p>
+      )}
+      {lost?.loss.story.isOnlySlower && !isFirstLook && !failed && (
+        <p class="quiet">This only makes your node slower, so it costs no points.</p>
+      )}
       {/* A capstone has no rules of its own. */}
       {blamed && !chapters.includes(chapter) && (
         <p class="quiet">
@@ -132,12 +145,12 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
         </p>
       )}
       {failed && <FullVerdict key={failed.inFull} {...{ failed, worst }} />}
-      {printed.length === 0 && !isFirstLook && hasName(text, 'console') && (
+      {printed.length === 0 && !isFirstLook && !lost && hasName(text, 'console') && (
         <p class="quiet">
           Nothing was printed. A rule runs only when it has no <code>todo</code> left.
         </p>
       )}
-      {!failed &&
+      {!problem &&
         notes.map((note) => (
           <p key={note} class="quiet">
             Note: {note}
@@ -162,7 +175,7 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
               : 'Back to the first page'}
           </a>
         )}
-        {(isPassed || failed?.run || (!failed && mood === 'fails')) && (
+        {(isPassed || hasRun) && (
           <button type="button" class="narrow" onClick={() => toCluster()}>
             {isPassed ? 'See it run' : 'See the run'}
           </button>

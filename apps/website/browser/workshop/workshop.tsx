@@ -8,7 +8,6 @@ import {
   explainExtraGaps,
 } from '../../../../lib/exercise/gaps.ts';
 import { ruleAt } from '../../../../lib/exercise/rule-at.ts';
-import { newsIn, sayRun, sayStep, triedSteps } from '../../../../lib/exercise/steps.ts';
 import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { setSolved } from '../solved.ts';
@@ -19,6 +18,7 @@ import { chaptersBefore } from './earlier-work.ts';
 import { Editor } from './editor.ts';
 import type { ExerciseData } from './exercise-data.ts';
 import type { FailingRun } from './grading-worker.ts';
+import type { LostAttack } from './lost-attack.ts';
 import { Milestones } from './milestones.tsx';
 import { Result } from './result.tsx';
 import { moodOfRule, standingOf } from './standing.ts';
@@ -60,20 +60,15 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
   const [stages, setStages] = useState<readonly Tried[]>([]);
   const [passed, setPassed] = useState<Tried>();
   const [asked, setAsked] = useState<{
-    readonly step: number;
-    readonly run: FailingRun | undefined;
+    readonly step: number | undefined;
+    readonly run: LostAttack | FailingRun | undefined;
   }>();
   const box = useRef<HTMLDivElement>(null);
+  const panel = useRef<HTMLElement>(null);
   const editor = useRef<Editor>(undefined);
   const begin = useRef<(milestone: Assignment) => void>(undefined);
   const gaps = gapsOf(chapter, written);
-  const run = tried?.failed?.run;
-  // They belong to the text that was tried, so they stay as they are while the student types.
-  const steps = tried?.steps ?? triedSteps(chapter, written);
-  const news = tried && newsIn(steps, tried.text);
-  const isSolved = verdict.kind === 'judged' && verdict.isSolved;
-  const failsOnEarlierWork =
-    isSolved && verdict.own?.kind === 'judged' && verdict.own.problem !== undefined;
+  const run = tried?.lost ?? tried?.failed?.run;
   // A run that fails beside a type error is shown only on request, like its verdict.
   const isHeldBack = verdict.mistakes.length > 0 && run !== undefined && asked?.run !== run;
   const gap = gaps.find((each) => each.rule.name === rule) ?? gaps[0];
@@ -166,6 +161,11 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
     });
   }, []);
 
+  // The news is at the top.
+  useEffect(() => {
+    panel.current?.scrollTo(0, 0);
+  }, [tried?.text]);
+
   const replace = (now: string) => {
     if (!editor.current) return;
     editor.current.text = now;
@@ -213,7 +213,6 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
             moodOf={(name) =>
               tried && verdict.mistakes.length === 0 ? moodOfRule(tried, name) : 'open'
             }
-            steps={steps}
             whyMore={explainExtraGaps(chapter, written)}
             choose={(name) => {
               choose(name);
@@ -226,6 +225,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
       <section {...paneOf('Code')}>
         <div class="editor" ref={box} />
         <aside
+          ref={panel}
           class={mood()}
           tabindex={0}
           aria-label="Verdict"
@@ -237,15 +237,6 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
           )}
           {isOld && verdict.kind !== 'loading' && verdict.kind !== 'checking' && (
             <p class="old">Checking… This is from before your last change.</p>
-          )}
-          {news && verdict.kind === 'judged' && !tried.failed && !failsOnEarlierWork && (
-            <p class={news.works ? 'step-news works' : 'step-news'}>
-              <b>
-                {news.works && '✓ '}
-                {sayStep(news)}.
-              </b>{' '}
-              {news.works ? news.step.about : sayRun(news).join(' ')}
-            </p>
           )}
           <Says
             chapter={chapter}
@@ -267,8 +258,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
               focus();
             }}
             toCluster={(step) => {
-              if (step !== undefined) setAsked({ step, run });
-              else if (isHeldBack) setAsked({ step: run.step, run });
+              if (step !== undefined || isHeldBack) setAsked({ step, run });
               setPane('Cluster');
             }}
           />
@@ -277,7 +267,6 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
       <section {...paneOf('Cluster')}>
         <Result
           chapter={tried?.assignment ?? chapter}
-          step={isSolved || isHeldBack ? undefined : news}
           tried={isHeldBack ? undefined : tried}
           passed={passed}
           isOld={tried?.text !== written}

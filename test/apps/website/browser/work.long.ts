@@ -21,7 +21,7 @@ const asInThePaper = solutionText(replication).replace(
 async function verdictIn(page) {
   const final = verdictOf(page).filter({ hasNotText: /Checking|Loading/ });
   await final.locator('h2').waitFor({ timeout: 120_000 });
-  return (await final.locator('h2, .details > p').allTextContents()).join('\n');
+  return (await final.locator('.attack-progress, h2, .details > p').allTextContents()).join('\n');
 }
 
 async function load(page, file, said) {
@@ -70,12 +70,13 @@ visit(
     const isFull = ({ name }) => new RegExp(`^${name}: (\\d+) of \\1 points`, 'm').test(result);
     t.deepEqual([...work.keys()].map(isFull), [true, false, true]);
     t.deepEqual(
-      verdicts.map((each) => each.startsWith('Solved')),
+      verdicts.map((each) => /^Solved/m.test(each)),
       [true, false, true],
     );
-    // The workshop keeps its first short run, in which other nodes may play the parts.
-    const mistake = /In step \d+, ([A-E]) grants [A-E] its vote, but \1 has votedFor none/;
-    for (const said of [result, verdicts[1]]) t.match(said, mistake, 'the mistake is the same');
+    const [, survived] = /^(\d of \d) attacks/m.exec(verdicts[1]);
+    t.ok(result.includes(survived), `both count ${survived} attacks`);
+    t.match(verdicts[1], /Attack 1: two candidates in one term/);
+    t.match(result, /In step \d+, ([A-E]) grants [A-E] its vote, but \1 has votedFor none/);
     for (const note of [typeError, changesState]) t.doesNotMatch(result, note);
 
     await page.evaluate('localStorage.clear()');

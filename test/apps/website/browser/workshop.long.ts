@@ -14,7 +14,7 @@ import { textOf as textOfFile } from '../../../../lib/root.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
 import { solutionText, withRules } from '../../cli/solutions.ts';
-import { barriersIn, outOfSight, sliderOf, verdictOf, visit } from './in-browser.ts';
+import { barriersIn, outOfSight, press, sliderOf, stepOf, verdictOf, visit } from './in-browser.ts';
 
 const first = 'chapters/01-roles/exercise.ts.html';
 const third = 'chapters/03-voting/exercise.ts.html';
@@ -51,7 +51,7 @@ visit(
     );
 
     await write(page, solution.replace(/me.votedFor === null \|\| .*from/, 'true'));
-    await says(page, 'The cause is in grant-vote');
+    await says(page, 'Attack 1: two candidates in one term');
     await live.getByText('Two leaders in term').first().waitFor();
     await verdictOf(page).locator('.details').getByRole('button', { name: 'step' }).first().click();
     await live.getByText('This is where grant-vote goes wrong').waitFor();
@@ -91,33 +91,40 @@ visit(
     const said = async () => (await page.evaluate<string[]>('said.splice(0)')).join('\n');
     const solution = solutionText(voting);
     await write(page, solution.replace('me.votedFor = request.from;', ''));
-    await says(page, 'The cause is in grant-vote');
+    await says(page, 'Attack 1');
     t.match(
       await said(),
-      /^Checking… This is from before[^]*The cause is in[^]*Checking the rest…[^]*\nTwo nodes can lead the same term\. In step \d+, . leads/,
+      /^Checking… This is from before[^]*Attack 1[^\n]*Checking the rest…[^]*\n5 of 6[^\n]*The full verdict/,
     );
 
     await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
-    await page.waitForFunction(`said.some((each) => each.endsWith('Checking…'))`);
+    await verdictOf(page)
+      .getByText('This is from before')
+      .waitFor({ state: 'detached', timeout: 120_000 });
     await write(page, solution);
     await says(page, 'Solved');
-    t.match(await said(), /\nNothing wrong so far\..*Checking the rest…(\nSolved[^\n]*)+$/);
+    t.match(
+      await said(),
+      /\n6 of 6.*Nothing wrong so far\..*Checking the rest…\n.*Checking it with your earlier chapters….*\n.*Solved.*$/,
+    );
   },
 );
 
 visit(
-  'a short failing run is not replaced by a long one',
+  'the student keeps their place in an attack when the rest of the grading ends',
   'chapters/07-prevote/exercise.ts.html',
   async (t, live, page) => {
     await write(
       page,
       solutionText(prevote).replace(/'is still a pre-candidate'.*\n.*voteGranted,/, ''),
     );
-    await says(page, 'The cause is in count-pre-vote');
-    await verdictOf(page).getByText('The full verdict').click();
-    await says(page, 'Another run fails, too');
-    t.match(await textOf(verdictOf(page)), /The cause is in count-pre-vote/);
-    t.equal(await sliderOf(live).getAttribute('max'), '14');
+    await verdictOf(page)
+      .getByText(/^Attack \d/)
+      .waitFor({ timeout: 120_000 });
+    await press(live, 'One step back');
+    const step = await stepOf(live);
+    await says(page, 'The full verdict');
+    t.equal(await stepOf(live), step);
   },
 );
 
@@ -361,17 +368,20 @@ visit(
 );
 
 visit(
-  'a step that is written says that it works, and shows its run',
+  'a rule that is written wins its attacks, and ours win none for a todo',
   'chapters/04-replication/exercise.ts.html',
   async (t, _, page) => {
     const task = paneOf(page, 'Task');
     await task.getByText('What you can use').click();
     await task.getByText('me.log.termAt(').waitFor();
     const blank = textOfFile(exerciseFile(replication));
-    await write(page, withRules(blank, replication.steps[0].rules, solutionText(replication)));
-    await says(page, 'Step 1 works: A write reaches the followers');
-    await paneOf(page, 'Cluster').getByText('in the run of step 1').waitFor();
-    t.equal(await task.getByRole('img', { name: 'works' }).count(), 1);
+    const { attacks } = replication;
+    const won = attacks.filter(({ rule }) => rule === attacks[0].rule);
+    await says(page, 'Replace every');
+    await write(page, withRules(blank, [attacks[0].rule], solutionText(replication)));
+    await says(page, 'Your node now survives');
+    await says(page, `${won.length} of ${attacks.length} attacks`);
+    t.equal(await page.locator('.attack-progress .passes').count(), won.length);
   },
 );
 
@@ -395,7 +405,7 @@ visit(
     await task.getByRole('button', { name: 'truncate-conflict, written' }).click();
     await page.getByText('// Too short?').click();
     await task.getByRole('heading', { name: 'check-consistency' }).waitFor();
-    await says(page, 'The run of step 2 goes wrong');
+    await says(page, /^Attack \d/);
     t.equal(await moodOf(), 'fails');
 
     await write(page, finished);

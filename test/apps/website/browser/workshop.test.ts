@@ -3,11 +3,10 @@
 import test from 'tape';
 import { listsOfNeedsIn } from '../../../../apps/website/browser/workshop/lists-of-needs.ts';
 import { withShorterRun } from '../../../../apps/website/browser/workshop/shorter-run.ts';
-import { standingOf } from '../../../../apps/website/browser/workshop/standing.ts';
+import { moodOfRule, standingOf } from '../../../../apps/website/browser/workshop/standing.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { gapsOf, explainExtraGaps } from '../../../../lib/exercise/gaps.ts';
 import { ruleAt } from '../../../../lib/exercise/rule-at.ts';
-import { triedSteps } from '../../../../lib/exercise/steps.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
@@ -91,12 +90,8 @@ test('the first failure stays if it has a cause, and else gives way only to a sh
   t.end();
 });
 
-const standing = (text: string, rule: string, node = backoff.node) =>
-  standingOf(
-    backoff,
-    { text, steps: triedSteps(backoff, text, node), failed: undefined, isFirstLook: false },
-    rule,
-  );
+const standing = (text: string, rule: string, facts = {}) =>
+  standingOf(backoff, { text, attacks: [], isFirstLook: false, ...facts }, rule);
 
 test('a rule with a todo, also in its helper, is neither green nor offered as the next', (t) => {
   const first = written(blankOf(backoff), 'truncate-conflict');
@@ -111,13 +106,30 @@ test('a rule with a todo, also in its helper, is neither green nor offered as th
   t.end();
 });
 
-test('an exercise is not solved while the run of a step goes wrong', (t) => {
-  const text = written(blankOf(backoff));
-  t.match(standing(text, 'jump-back').says, /^Solved/);
-  t.deepEqual(standing(text, 'jump-back', backoff.node.without('jump-back')), {
-    mood: 'fails',
-    says: 'The run of step 3 goes wrong. No graded run does, so it costs no points.',
-  });
+test('an exercise is not solved while an attack is lost, and a story comes before any other failure', (t) => {
+  const says = (facts: object) => standing(written(blankOf(backoff)), 'jump-back', facts).says;
+  const attacks = [{ status: 'lost', error: { says: 'broken off' } }];
+  const failed = { problem: { says: 'diagnosis' } };
+  t.match(says({}), /^Solved/);
+  t.equal(says({ isFirstLook: true }), 'Nothing wrong so far.');
+  t.equal(says({ attacks }), 'broken off');
+  t.equal(says({ attacks, failed }), 'diagnosis');
+  t.equal(says({ attacks, failed, lost: { problem: { says: 'story' } } }), 'story');
+  t.end();
+});
+
+test('while an attack is lost, a rule passes only if it survives all of its own', (t) => {
+  const attacks = [
+    { rule: 'right', status: 'survived' },
+    { rule: 'blamed', status: 'lost' },
+    { rule: 'ahead', status: 'survived' },
+    { rule: 'ahead', status: 'lost' },
+  ];
+  const tried = { text: '', attacks, lost: { problem: { rules: ['blamed'] } } };
+  t.deepEqual(
+    ['right', 'blamed', 'ahead', 'unattacked'].map((rule) => moodOfRule(tried, rule)),
+    ['passes', 'fails', 'open', 'open'],
+  );
   t.end();
 });
 

@@ -1,4 +1,4 @@
-// The workshop lets a student think first, gives hints on request, and leads on from a solved chapter.
+// The workshop tells one attack at a time, gives hints on request, and leads on from a solved chapter.
 
 import type { Page } from 'playwright-core';
 import { offersAfter } from '../../../../chapters/after-solving.ts';
@@ -7,7 +7,16 @@ import { textOf } from '../../../../lib/root.ts';
 import { filesOf } from '../../../released/files.ts';
 import { chapterNamed } from '../../../support.ts';
 import { solutionText, withRules } from '../../cli/solutions.ts';
-import { barriersIn, openDetails, outOfSight, screens, verdictOf, visit } from './in-browser.ts';
+import {
+  barriersIn,
+  openDetails,
+  outOfSight,
+  press,
+  screens,
+  stepOf,
+  verdictOf,
+  visit,
+} from './in-browser.ts';
 
 const voting = chapterNamed('03-voting');
 const third = `${exerciseFile(voting)}.html`;
@@ -16,7 +25,7 @@ const guards = {
   'a vote from an earlier election': 'reply.term === me.currentTerm',
 };
 const [twice, earlier] = Object.keys(guards).map((name) =>
-  voting.decisions.find(({ attack }) => attack === name),
+  voting.attacks.find((attack) => attack.name === name),
 );
 
 /** Today's exercise, in which `count-vote` has these guards. */
@@ -42,44 +51,85 @@ async function nextHint(page: Page): Promise<string> {
 }
 
 visit(
-  'nothing gives a decision away before a hint does, and the hints start over with a new problem',
+  'nothing gives a repair away before a hint does, and the hints start over with a new problem',
   third,
   async (t, live, page) => {
-    await write(page, counting(guards[earlier.attack]));
+    await write(page, counting(guards[earlier.name]));
     await page.getByRole('navigation', { name: 'Rules' }).getByTitle('count-vote').click();
     await openDetails(live);
     const { says } = voting.node.rules.find(({ name }) => name === twice.rule);
     const shown = () => page.locator('.workshop').textContent();
     const first = await shown();
-    t.match(first, /Read this in the lesson.*The cause is in count-vote.*votesGranted/s);
+    t.match(first, /Read this in the lesson.*Attack 4: a vote that arrives twice.*votesGranted/s);
     t.match(first, /What the chapter's rules say.*refuse-stale-leader/s);
-    for (const secret of [says, twice.condition, ...twice.hints, 'What must hold'])
+    for (const secret of [says, earlier.name, ...twice.hints, 'What must hold'])
       t.notOk(first.includes(secret), secret);
     t.equal(await page.getByRole('button', { name: 'Hint' }).count(), 1);
 
     t.ok((await nextHint(page)).includes(twice.hints[0]));
-    await write(page, `${counting(guards[earlier.attack])}// Hmm.\n`);
-    const second = await nextHint(page);
-    for (const words of [twice.hints[1], twice.condition, 'What must hold'])
-      t.ok(second.includes(words), words);
-    t.ok((await nextHint(page)).includes(guards[twice.attack]));
+    await write(page, `${counting(guards[earlier.name])}// Hmm.\n`);
+    t.ok((await nextHint(page)).includes(twice.hints[1]));
+    t.ok((await nextHint(page)).includes(guards[twice.name]));
 
-    await write(page, counting(guards[twice.attack]));
+    await write(page, counting(guards[twice.name]));
+    t.match(
+      await verdictOf(page).textContent(),
+      /^5 of 6 attacks.*now survives a vote that arrives twice.*no longer survives a vote from an earlier election.*Attack 5/,
+    );
     t.equal(await page.locator('.hint').count(), 0);
     t.ok((await nextHint(page)).includes(earlier.hints[0]));
-    t.notOk((await shown()).includes(earlier.condition));
+    t.notOk((await shown()).includes('What must hold'));
     await verdictOf(page).getByText('The full verdict').click();
-    await verdictOf(page).getByText(earlier.condition).waitFor();
+    await verdictOf(page).getByText('The cause is in count-vote').waitFor();
 
     await write(page, counting(...Object.values(guards)));
     t.deepEqual(
       await verdictOf(page).getByRole('listitem').allTextContents(),
-      voting.decisions.map(({ attack }) => attack),
+      voting.attacks.map(({ name }) => name),
     );
     await verdictOf(page).getByRole('link', { name: 'Play the challenge' }).click();
     await page.getByRole('heading', { name: voting.challenges[0].title }).first().waitFor();
   },
 );
+
+for (const screen of screens) {
+  visit(
+    `at a width of ${screen.width}, an attack leaves the edited line in view, and its run can be stepped`,
+    third,
+    async (t, live, page) => {
+      await page.setViewportSize(screen);
+      const isPhone = screen.width < 1000;
+      if (isPhone) await page.getByRole('button', { name: 'Code', exact: true }).click();
+      await page.locator('.cm-content').press('ControlOrMeta+a');
+      await page.keyboard.insertText(
+        counting().replace('=> reply.voteGranted', "=> todo('count-vote')"),
+      );
+      await verdictOf(page).getByText('3 of 6 attacks').waitFor({ timeout: 120_000 });
+      if (isPhone) await page.getByRole('button', { name: 'Task', exact: true }).click();
+      await page.getByTitle('count-vote').click();
+      if (isPhone) await page.getByRole('button', { name: 'Code', exact: true }).click();
+      await page.locator('.cm-content').focus();
+      const line = page.locator('.cm-line', { hasText: 'the vote counts' });
+      await line.evaluate((element) => element.scrollIntoView({ block: 'end' }));
+      await page.keyboard.insertText('reply.voteGranted');
+      await verdictOf(page).getByText(twice.name).waitFor();
+      const parts = ['.won', '.attack-story'].map((each) => verdictOf(page).locator(each));
+      t.deepEqual(await outOfSight(line, ...parts), []);
+      const [edited, verdict] = [await line.boundingBox(), await verdictOf(page).boundingBox()];
+      t.ok(edited.y + edited.height <= verdict.y, 'the verdict is below the line');
+      if (isPhone) await page.getByRole('button', { name: 'See the run' }).click();
+      const last = await stepOf(live);
+      await press(live, 'One step back');
+      t.equal(await stepOf(live), last - 1);
+    },
+  );
+}
+
+visit('what a rule prints in a lost attack is shown once', third, async (t, _, page) => {
+  await write(page, counting("(console.log('from', reply.from), true)"));
+  const printed = await page.getByRole('group', { name: 'Console' }).textContent();
+  t.match(printed, /^step \d+, A: from B\nstep \d+, A: from B$/);
+});
 
 visit(
   'work from an earlier release is judged and has hints, in view on a laptop and a phone',
@@ -88,11 +138,11 @@ visit(
     const saved = filesOf('0f9dca37')
       .stored(`solved/${exerciseFile(voting)}.gz`)
       .replaceAll("'raft-notebook/", "'../../")
-      .replace(guards[twice.attack], 'true');
+      .replace(guards[twice.name], 'true');
     await page.evaluate((text) => localStorage.setItem('exercise:03-voting', text), saved);
     await page.reload();
     await verdictOf(page)
-      .filter({ hasText: 'The cause is in count-vote', hasNotText: 'Checking' })
+      .filter({ hasText: twice.name, hasNotText: 'Checking' })
       .waitFor({ timeout: 120_000 });
     for (const [level, screen] of screens.entries()) {
       await page.setViewportSize(screen);
