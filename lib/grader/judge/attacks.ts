@@ -5,13 +5,13 @@ import type { Assignment } from '../../chapter/assignment.ts';
 import type { Attack, Story } from '../../chapter/attack.ts';
 import { AttackLost } from '../../chapter/attack.ts';
 import type { Chapter } from '../../chapter/scenario.ts';
-import { Run } from '../../cluster/run.ts';
 import type { Step } from '../../cluster/step.ts';
 import type { AttackStatus } from '../../exercise/attack-progress.ts';
 import { gapsOf } from '../../exercise/gaps.ts';
 import type { NodeId, RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import { byRule } from '../../rules/by-rule.ts';
+import { WaitingRun } from '../../trials/waiting-run.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import { JsonNode } from '../sandbox/json-node.ts';
 import type { RuleCall } from './isolated-rule.ts';
@@ -152,7 +152,7 @@ class AttackJudge {
 }
 
 /** Undefined if the node survives. The node adds to `calls` whenever the student's rule runs. */
-function playAttack(
+export function playAttack(
   attack: Attack,
   node: RaftNode,
   calls: RuleCall[] = [],
@@ -160,7 +160,7 @@ function playAttack(
   const steps: Step[] = [];
   const suspects: NonNullable<AttackLoss['blamed']>[] = [];
   try {
-    const run = new Run(node, attack);
+    const run = new WaitingRun(node, attack);
     run.listen((step) => {
       steps.push(step);
       const call = calls.splice(0).findLast(({ event }) => event === step.event);
