@@ -10,17 +10,31 @@ interface Props {
   /** Makes links of the steps that a text names. */
   readonly withSteps: (text: string) => ComponentChildren;
   readonly toLine: (line: number) => void;
+  /** Shows the run of a story, on a screen that has no room for it alongside. */
+  readonly toCluster?: () => void;
 }
 
 export function ProblemView({
   problem: { story, facts, code, background },
   withSteps,
   toLine,
+  toCluster,
 }: Props) {
   const values = facts.length > 0 && <p>{withSteps(facts.join('\n'))}</p>;
   return (
     <div class="details">
-      {story ? <p class="attack-story">{story.join(' ')}</p> : values}
+      {story ? (
+        <p class="attack-story">
+          {story.join(' ')}
+          {toCluster && (
+            <button type="button" class="link narrow" onClick={() => toCluster()}>
+              See the run
+            </button>
+          )}
+        </p>
+      ) : (
+        values
+      )}
       {code.map(({ file, line, lines, label, markedLine }) => (
         <div key={`${file}:${line}`} class="excerpt">
           {file === openFile ? (

@@ -131,7 +131,7 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
           {linked(printed.join('\n'), /^(step \d+)/m)}
         </pre>
       )}
-      {problem && <ProblemView {...{ problem, withSteps, toLine }} />}
+      {problem && <ProblemView {...{ problem, withSteps, toLine }} {...(lost && { toCluster })} />}
       {isFirstLook && (
         <p class="quiet">{!lost && 'That is from the shortest runs. '}Checking the rest…</p>
       )}
@@ -175,7 +175,7 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
               : 'Back to the first page'}
           </a>
         )}
-        {(isPassed || hasRun) && (
+        {(isPassed || (hasRun && !lost)) && (
           <button type="button" class="narrow" onClick={() => toCluster()}>
             {isPassed ? 'See it run' : 'See the run'}
           </button>

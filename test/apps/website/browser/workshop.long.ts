@@ -134,7 +134,7 @@ visit(
   async (t, _, page) => {
     const listed = page.locator('.cm-line', { hasText: /^\/\/ {3}me\./ });
     const fold = page.locator('.cm-foldPlaceholder').first();
-    await page.locator('.cm-content').press('ControlOrMeta+Home');
+    await page.locator('.cm-content').press('ControlOrMeta+End');
     await fold.waitFor();
     t.equal(await listed.count(), 0);
     t.deepEqual(await barriersIn(page), []);

@@ -64,7 +64,7 @@ const foldedIn = (text: string) => listsOfNeedsIn(text).map(({ from, to }) => te
 test('the list of what can be used is folded whole, as were those of each rule, and nothing else is', (t) => {
   for (const chapter of gradedChapters) {
     const blank = blankOf(chapter);
-    t.deepEqual(foldedIn(blank), blank.match(/(?<=has more\):).*?(?=\n\n)/gs) ?? [], chapter.name);
+    t.deepEqual(foldedIn(blank), blank.match(/(?<=has more\):).*(?=\n$)/gs) ?? [], chapter.name);
   }
   const older = filesOf('0f9dca37').stored(`blank/${exerciseFile(backoff)}.gz`);
   t.deepEqual(foldedIn(older), older.match(/(?<=You can use:).*?(?=\n\/\/ Hints)/gs));
