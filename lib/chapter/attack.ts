@@ -15,6 +15,8 @@ export interface Attack extends ClusterOptions {
   readonly targets: readonly NodeId[];
   /** What the drawing has to include, so that the student sees the values that the story speaks of. */
   readonly shows?: Shows;
+  /** Set if the rule sees every event, and its conditions come finished. Only a step in which it fires on this node can then be at fault. */
+  readonly blamesActionOn?: NodeId;
   /** Returns if the rule survives. Otherwise, it calls `beaten` or `failsJob`. */
   readonly play: (run: WaitingRun) => void;
   /** For a rule that is beaten. Without them, the student gets the rule's general hints. */

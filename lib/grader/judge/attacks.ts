@@ -30,7 +30,6 @@ export interface AttackLoss {
   readonly kind: AttackLost['kind'] | 'error';
   /** If the run goes on to the harm, `risk` tells that harm. */
   readonly story: Omit<Story, 'harm'>;
-  readonly showsHarm: boolean;
   /** The run, and the mix of rules that took it. */
   readonly steps: readonly Step[];
   readonly node: RaftNode;
@@ -164,7 +163,11 @@ export function playAttack(
     run.listen((step) => {
       steps.push(step);
       const call = calls.splice(0).findLast(({ event }) => event === step.event);
-      if (call) suspects.push({ ...call, step: run.steps });
+      const isIdle = step.fired?.every(
+        ({ rule, refused }) => rule !== attack.rule || refused !== undefined,
+      );
+      const isSuspect = !attack.blamesActionOn || (step.node === attack.blamesActionOn && !isIdle);
+      if (call && isSuspect) suspects.push({ ...call, step: run.steps });
       if (step.error !== undefined) throw new Error(`${step.node} throws: ${step.error}`);
       if (run.steps > maxSteps || run.cluster.inFlight.length > maxInFlight)
         throw new Error('the nodes never stop sending messages');
@@ -179,9 +182,8 @@ export function playAttack(
     const stepsToLoss = steps.length;
     const blamed = suspects.findLast(({ step }) => step <= (story.step ?? stepsToLoss));
     const harmDone = playOn(harm);
-    if (harmDone)
-      return { kind, story: { ...story, risk: harmDone }, showsHarm: true, steps, node, blamed };
-    return { kind, story, showsHarm: false, steps: steps.slice(0, stepsToLoss), node, blamed };
+    if (harmDone) return { kind, story: { ...story, risk: harmDone }, steps, node, blamed };
+    return { kind, story, steps: steps.slice(0, stepsToLoss), node, blamed };
   }
 }
 

@@ -16,7 +16,7 @@ import { nameOf, sideBySide } from './cluster.ts';
 import { drawLogs, withCommand } from './logs.ts';
 
 /** The share of a row that the logs may take. */
-const logsShare = 0.45;
+const logsShare = 0.55;
 
 /** The end of a run. It points at the node that has taken the step at fault, and tells which entries were deleted since. */
 export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number): string[] {

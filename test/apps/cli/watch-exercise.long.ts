@@ -29,7 +29,7 @@ test('a syntax error comes before a type error, and that before a failing run', 
   t.match(watched('3', mistyped).problem, /^✗ Type error[^]*\n> *\d+ │ .*me.votedFor !== 1/);
   const { status, list, problem } = watched('3', votingIf('me.votedFor !== me.id'));
   t.equal(status, 1);
-  t.match(list, /✗ Voting: Is safe[^]*\n\d+ of \d+ points: \d+ passed, \d+ failed/);
+  t.match(list, /✗ Voting: Is safe[^]*\n[\d.]+ of \d+ points: \d+ passed, \d+ failed/);
   t.match(problem, /See this run[^]*Hint: .* grant-vote\n$/);
   t.end();
 });

@@ -60,7 +60,7 @@ test('an error in an unfinished exercise has the line that the student sees', (t
     "throw new Error('oops');",
   );
   const { said } = watched({ [three]: text }, '--own');
-  t.match(said, /Our code stands in for the todos in chapter 3: become-leader, [^.]*count-vote/);
+  t.match(said, /Our code stands in for the todos in chapter 3: [^.]*count-vote, become-leader/);
   t.match(said, RegExp(`your chapter 3\\..*> ?${lineWith('oops', text)} │ throw`));
   t.end();
 });

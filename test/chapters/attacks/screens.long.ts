@@ -11,7 +11,9 @@ for (const chapter of gradedChapters.filter(({ attacks }) => attacks)) {
   test(`each attack of ${chapter.name} has its story, drawing, code, and values on one screen`, async (t) => {
     const student = await studentOf(chapter);
     for (const [place, { name, nodes }] of chapter.attacks.entries()) {
-      const { answer, screen } = await screenAfter(chapter, student, place);
+      const { answer, screen } = await screenAfter(chapter, student, place, {
+        hasOthersRight: true,
+      });
       if (process.env.SHOW_STORIES) console.log(screen.replace(/^/gm, '# '));
       const has = (text: string) => letters(screen).includes(letters(text));
       const { story, facts } = answer.problem;

@@ -10,8 +10,18 @@ import { loadExercise } from '../../bugs/edited.ts';
 import type { Student } from './student.ts';
 import { writeExercise } from './student.ts';
 
-export async function screenAfter(chapter: Chapter, student: Student, repairs: number) {
-  const known = chapter.attacks.slice(0, repairs).map(({ name }) => name);
+/** With `hasOthersRight`, no bug in another rule can mask the one at hand. */
+export async function screenAfter(
+  chapter: Chapter,
+  student: Student,
+  repairs: number,
+  { hasOthersRight = false } = {},
+) {
+  const known = chapter.attacks
+    .filter(
+      ({ rule }, place, all) => place < repairs || (hasOthersRight && rule !== all[repairs].rule),
+    )
+    .map(({ name }) => name);
   const text = writeExercise(
     chapter,
     student((attack) => known.includes(attack)),
@@ -19,7 +29,7 @@ export async function screenAfter(chapter: Chapter, student: Student, repairs: n
   const source = { file: 'exercise.ts', text };
   const node = await loadExercise(chapter, text);
   const attacks = renderAttacks(chapter, judgeAttacks(chapter, node, text), node, source);
-  const attacksBefore = [{ name: known.at(-1), status: 'lost' }];
+  const attacksBefore = [{ name: chapter.attacks[repairs - 1]?.name, status: 'lost' }];
   const answer = earlyAnswerTo({ chapter, ...source, attacks, attacksBefore });
   const { lines } = screenOf(answer, { hint: 0 }, { columns: 80, rows: 24 });
   return { answer, screen: lines.map((line) => plainText(line).trimEnd()).join('\n') };

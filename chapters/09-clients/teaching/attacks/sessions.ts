@@ -65,6 +65,7 @@ function retrySecond(run: Run, earlier: (string | null)[] = []): void {
 export const duplicateEntry: Attack = {
   name: 'a command that is in the log twice',
   rule: 'apply-committed',
+  blamesActionOn: 'A',
   nodes: three,
   targets,
   shows: { stores: true },
@@ -105,6 +106,7 @@ export const duplicateEntry: Attack = {
 export const lateCommand: Attack = {
   name: 'a late copy of an earlier command',
   rule: 'apply-committed',
+  blamesActionOn: 'A',
   nodes: three,
   targets,
   shows: { stores: true },
