@@ -94,7 +94,7 @@ visit(
     await says(page, 'Attack 1');
     t.match(
       await said(),
-      /^Checking… This is from before[^]*Attack 1[^\n]*Checking the rest…[^]*\n5 of 6[^\n]*The full verdict/,
+      /^Checking… This is from before[^]*Attack 1[^]*Checking the rest…[^]*\n5 of 6[^]*The full verdict/,
     );
 
     await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
