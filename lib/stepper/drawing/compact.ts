@@ -15,8 +15,8 @@ import { notesBeside } from './asides.ts';
 import { nameOf, sideBySide } from './cluster.ts';
 import { drawLogs, withCommand } from './logs.ts';
 
-/** The share of a row that the logs may take. */
-const logsShare = 0.55;
+/** The share of a row that the logs may take. At 80 columns, that is enough for the five entries of Figure 8. */
+const logsShare = 0.58;
 
 /** The end of a run. It points at the node that has taken the step at fault, and tells which entries were deleted since. */
 export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number): string[] {
