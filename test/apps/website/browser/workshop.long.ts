@@ -14,7 +14,7 @@ import { textOf as textOfFile } from '../../../../lib/root.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
 import { solutionText, withRules } from '../../cli/solutions.ts';
-import { barriersIn, outOfSight, press, sliderOf, stepOf, verdictOf, visit } from './in-browser.ts';
+import { barriersIn, outOfSight, press, stepOf, verdictOf, visit } from './in-browser.ts';
 
 const first = 'chapters/01-roles/exercise.ts.html';
 const third = 'chapters/03-voting/exercise.ts.html';
