@@ -391,8 +391,8 @@ test("Attack: a follower that falls behind", async (t) => {
 });
 
 // It tests the rule learn-commit-index. Its script is listed in chapters/04-replication/teaching/attacks.ts.
-test("Attack: a commit of entries that a follower lacks", async (t) => {
-  survives(t, "a commit of entries that a follower lacks");
+test("Attack: a commit beyond what the message covers", async (t) => {
+  survives(t, "a commit beyond what the message covers");
 });
 
 // It tests the rule grant-vote. Its script is listed in chapters/04-replication/teaching/attacks.ts.

@@ -67,7 +67,10 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
       isSolved ? '✓ solved' : '',
     ];
     process.stdout.write(`${cells.join(' ').trimEnd()}\n`);
-    if (lost) process.stdout.write(`   ✗ Attack ${attacks.indexOf(lost) + 1}: ${lost.name}\n`);
+    if (lost) {
+      const title = lost.problem?.says ?? `Attack ${attacks.indexOf(lost) + 1}: ${lost.name}`;
+      process.stdout.write(`   ✗ ${title}\n`);
+    }
   }
   const own = await capstoneProgress(join(inner, '..', capstone), workers).finally(() =>
     workers.stop(),

@@ -50,15 +50,19 @@ export function aboutAttack(
   exercise: (() => Promise<Exercise>) | undefined,
 ): Finding | undefined {
   if (!problem) return undefined;
-  const cost = isOnlySlower ? ['That is only slower, so a safe node keeps its points.'] : [];
+  const cost = isOnlySlower
+    ? ['That is only slower, so a safe node keeps its points. Fix it to solve the chapter.']
+    : [];
   const finding = {
     kind: 'wrong',
     problem: { ...problem, story: [...(problem.story ?? []), ...cost] },
   } as const;
   const trace = run && parseIfValid(run.trace);
   if (!run || !trace) return finding;
-  // A slow node gets there in the end, so only the step at fault shows what it was up against.
-  const drawn = isOnlySlower ? { ...trace, steps: trace.steps.slice(0, run.step) } : trace;
+  // A slow node gets there in the end, so only the step that the story tells of shows what it was up against.
+  const drawn = isOnlySlower
+    ? { ...trace, steps: trace.steps.slice(0, run.stepOfStory ?? run.step) }
+    : trace;
   return {
     ...finding,
     draw: (columns) => drawEndOfRun(drawn, run.step, columns),

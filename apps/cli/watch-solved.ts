@@ -6,7 +6,7 @@ import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import type { AttackResult } from '../../lib/exercise/attack-progress.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
-import { packed } from '../../lib/terminal/text.ts';
+import { packed, wrap } from '../../lib/terminal/text.ts';
 import { pageCommand, typed } from '../../lib/terminal/typed.ts';
 import { inProject } from './project.ts';
 import type { Finding } from './watch-answer.ts';
@@ -33,29 +33,31 @@ export function solved({ chapter, next, isBugHunt, attacks, report }: Solved): F
     ...(survived.length > 0 ? [survivedHeading] : []),
   ].join(' ');
   const facts = [
-    ...(survived.length > maxRowsOfAttacks ? packed(survived, usualColumns) : survived),
     ...notes.map((note) => `Note, at no cost in points: ${note}`),
     ...offersAfter(chapter, isInProject).map(({ says, command: [subcommand, args] }) =>
       withCommand(says, `${typed(subcommand)} ${args}`),
     ),
     withCommand('Find a planted bug', `${typed('watch')} ${chapterNumber(chapter.name)} --bug`),
+    ...(next
+      ? [
+          `Next: chapter ${chapterNumber(next.name)}, ${next.title}.`,
+          `The lesson: ${pageCommand(chapterNumber(next.name))}`,
+        ]
+      : []),
   ];
-  if (!next) return { kind: 'solved', problem: saying(says, ...facts) };
-  const number = chapterNumber(next.name);
+  const rows = [says, ...survived, ...facts]
+    .flatMap((text) => text.split('\n'))
+    .flatMap((line) => wrap(line, usualColumns));
+  const bullets = rows.length > usualRows ? packed(survived, usualColumns) : survived;
   return {
     kind: 'solved',
-    problem: saying(
-      says,
-      ...facts,
-      `Next: chapter ${number}, ${next.title}.`,
-      `The lesson: ${pageCommand(number)}`,
-    ),
-    commands: [`The exercise: ${typed('watch')} ${number}`],
+    problem: saying(says, ...bullets, ...facts),
+    ...(next && { commands: [`The exercise: ${typed('watch')} ${chapterNumber(next.name)}`] }),
   };
 }
 
-/** More would push the next chapter off the screen. */
-const maxRowsOfAttacks = 6;
+/** What a screen of 24 rows has left below two rows of news. More would push the next chapter off it. */
+const usualRows = 20;
 
 /** What a fact has on a screen of 80 columns. */
 const usualColumns = 76;

@@ -19,7 +19,12 @@ export interface AttackResult {
   /** Why the run broke off, in place of a story. A screen shows it if the rubric finds nothing. */
   readonly error?: Problem;
   /** The lost run, as the text of a trace, and the step at fault. Only the attack that a screen shows has it. */
-  readonly run?: { readonly trace: string; readonly step: number };
+  readonly run?: {
+    readonly trace: string;
+    readonly step: number;
+    /** Later than `step` if the story goes on to what another node makes of the fault. */
+    readonly stepOfStory?: number;
+  };
 }
 
 export const countSurvived = (attacks: readonly Pick<AttackResult, 'status'>[]): number =>

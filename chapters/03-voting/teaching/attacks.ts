@@ -212,7 +212,7 @@ const evenSplit: Attack = {
     campaign(run, 'A', 'B', 'C');
     if (!leads(run, 'A'))
       failsJob({
-        network: 'The network heals, and three of the four nodes vote for A.',
+        network: 'Three of the four nodes vote for A, and D does not answer.',
         node: 'Your A does not take the lead.',
         risk: 'The rule is too strict: one slow node is enough to block an election.',
       });

@@ -28,7 +28,9 @@ export function describeAttack(
 ): Diagnostic {
   const { name, rule } = attack;
   const number = attacksFacing(assignment, source?.text).indexOf(attack) + 1;
-  const headline = number > 0 ? `Attack ${number}: ${name}` : `Attack: ${name}`;
+  // A rule can fail its job before the network has done what the attack is named for.
+  const title = loss?.kind === 'job' ? `${rule} fails its ordinary job` : name;
+  const headline = number > 0 ? `Attack ${number}: ${title}` : `Attack: ${title}`;
   const code = source ? codeOfRule(rule, source, assignment) : [];
   if (!loss) return { headline, code, notes: [] };
   const { kind, story, blamed } = loss;

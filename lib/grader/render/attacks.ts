@@ -59,5 +59,5 @@ function recordLoss(assignment: Assignment, attack: Attack, loss: AttackLoss, ti
       }
     },
   );
-  return { trace: traceText(trace), step };
+  return { trace: traceText(trace), step, stepOfStory: story.step ?? step };
 }

@@ -10,7 +10,15 @@ interface Room {
 }
 
 /** The rows that each part gets before any part gets more. Those of code include its heading. */
-const firstRows = { says: 4, code: 4, facts: 7, factsOfStory: 5, printed: 3, background: 1 };
+const firstRows = {
+  says: 4,
+  code: 4,
+  codeOfStory: 9,
+  facts: 7,
+  factsOfStory: 5,
+  printed: 3,
+  background: 1,
+};
 
 /** A part of the screen, in at most so many rows. */
 type Part = (rows: number) => string[];
@@ -37,17 +45,22 @@ export function layOutProblem(
   const grow = (parts: readonly Part[], upTo = Infinity) => {
     for (const part of parts) shown.set(part, part(Math.min(upTo, rowsOf(part).length + free())));
   };
+  const needed = problem.code.map((each) => rowsOfStatements(each, columns));
   grow([says], firstRows.says);
   grow([story]);
-  grow(code.slice(0, 1), firstRows.code);
+  // An open hint takes its rows from the drawing and the values, because it speaks of the code.
+  grow(
+    code.slice(0, 1),
+    problem.story ? Math.min(needed[0] ?? 0, firstRows.codeOfStory) : firstRows.code,
+  );
   grow([facts], problem.story ? firstRows.factsOfStory : firstRows.facts);
   // Two rows hold a heading and one printed line.
   grow([printed], 2);
+  if (problem.story) grow(code.slice(0, 1), needed[0]);
   grow([drawing]);
   grow([printed], firstRows.printed);
   grow([background], firstRows.background);
   // A whole function tells more than the starts of several. But a long first piece shares the room with the second.
-  const needed = problem.code.map((each) => rowsOfStatements(each, columns));
   const forSecond = Math.min(needed[1] ?? 0, Math.ceil(free() / 2));
   for (const [at, part] of code.entries()) {
     const room = rowsOf(part).length + free() - (at === 0 ? forSecond : 0);
@@ -95,6 +108,12 @@ function prints(lines: readonly string[], columns: number): Part {
 /** A comment, closing brackets, or the signature of a function, which its heading names. */
 const filler = /^\s*(\/\/.*|\/?\*.*|[\])};,]*)$|^(export )?function .*[({]$|^\): .*\{$/;
 
+/** How many lines a function's signature takes before its closing parenthesis, if each parameter has its own. */
+const countSignatureLines = (lines: readonly string[]) =>
+  /^(export )?function .*\($/.test(lines[0] ?? '')
+    ? lines.findIndex((text) => text.startsWith(')'))
+    : 0;
+
 function rowsOfCode({ file, line, lines, label, markedLine }: ShownCode, columns: number) {
   const focus = markedLine ?? line;
   const heading = hanging('', `${file}:${focus}${label ? ` ${label}` : ''}`, columns, '');
@@ -110,7 +129,8 @@ function rowsOfCode({ file, line, lines, label, markedLine }: ShownCode, columns
         ? `${mark}${gutter(String(number))}${indent}${row}`
         : ` ${gutter('')}${indent}  ${row}`,
     );
-    const isFiller = number !== markedLine && filler.test(text);
+    const isFiller =
+      number !== markedLine && (index < countSignatureLines(lines) || filler.test(text));
     return { rows, isFiller, distance: Math.abs(number - focus) };
   });
   return { heading, all, gutter };

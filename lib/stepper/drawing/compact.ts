@@ -1,4 +1,4 @@
-// Draws the cluster in exactly one row for each node, below a heading, for a screen that needs its room for other things.
+// Draws the cluster in one row for each node, with a heading and a legend, for a screen that needs its room for other things.
 
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import { fieldOf } from '../../story/moment/happened.ts';
@@ -18,7 +18,7 @@ import { drawLogs, withCommand } from './logs.ts';
 /** The share of a row that the logs may take. At 80 columns, that is enough for the five entries of Figure 8. */
 const logsShare = 0.58;
 
-/** The end of a run. It points at the node that has taken the step at fault, and tells which entries were deleted since. */
+/** The end of a run. It points at the node that has taken the step at fault, and tells which entries were deleted since. If that step changed a leader's matchIndex, it shows that, too. */
 export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number): string[] {
   const trace = readable(recorded);
   const moments = momentsOf(trace);
@@ -41,6 +41,14 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
     [' term', ...states.map(({ currentTerm }) => ` ${inTermColor(currentTerm, `${currentTerm}`)}`)],
     [logs?.indexes ?? '', ...states.map(({ id }) => logs?.byNode.get(id)?.log ?? '')],
   ]);
+  const counter = states.find(({ id, role }) => id === atFault.happened?.node && role === 'leader');
+  const hasCounted =
+    counter &&
+    world.nodes.some(
+      (id) =>
+        (atFault.world.states[counter.id]?.matchIndex?.[id] ?? 0) !==
+        (atFault.before.states[counter.id]?.matchIndex?.[id] ?? 0),
+    );
   const wordsOf = (state: NodeState) => {
     const { id, role, configuration } = state;
     const { deleted = [] } = changes.find(({ node }) => node === id) ?? {};
@@ -52,6 +60,7 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
     const topics = { ...scene.topics, ...(voters && { members: false }) };
     // A picture has a session in two lines, of which one alone says nothing.
     const session = sessionOf(state, scene).map(({ says }) => says);
+    const matchIndex = logs && hasCounted ? counter.matchIndex?.[id] : undefined;
     return [
       ...(session.length > 0 ? [session.join(' ')] : []),
       ...(lost ? [styled('bad', `deleted ${lost}`)] : []),
@@ -63,6 +72,7 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
         { ...scene, topics },
         tallies,
       ).filter((each) => !session.includes(each)),
+      ...(matchIndex === undefined ? [] : [`${counter?.id}’s matchIndex ${matchIndex}`]),
     ];
   };
   // Words that don't fit are left out whole, because half a value misleads.
@@ -71,8 +81,15 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
       (line, each) => (widthOf(line + each) <= width ? `${line}${each}  ` : line),
       start,
     );
+  const { legend = [], symbols = [] } = logs ?? {};
+  // Nobody can guess a symbol, so those come first, and get a row of their own if necessary.
+  const top = fill(heading, [...new Set([...symbols, ...legend])]);
+  const leftOver = legend.filter((each) => !top.includes(each));
   return [
-    styled('quiet', fill(heading, logs?.legend ?? []).trimEnd()),
+    styled('quiet', top.trimEnd()),
     ...states.map((state, place) => fill(starts[place] ?? '', wordsOf(state)).trimEnd()),
+    ...(leftOver.some((each) => symbols.includes(each))
+      ? [styled('quiet', fill('  ', leftOver).trimEnd())]
+      : []),
   ].map((line) => fitted(line, width));
 }

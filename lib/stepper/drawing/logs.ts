@@ -15,6 +15,8 @@ export interface DrawnLogs {
   readonly byNode: ReadonlyMap<string, { readonly log: string; readonly deleted?: string }>;
   /** What the marks mean that occur. */
   readonly legend: readonly string[];
+  /** The legend without how to read an entry. */
+  readonly symbols: readonly string[];
 }
 
 /** One index, or a gap that begins there. Before its text come a place for a bracket, and one for a mark. */
@@ -88,14 +90,18 @@ export function drawLogs(
     return [row.node, { log, ...(row.deleted.length > 0 && { deleted }) }] as const;
   };
   const entries = rows.flatMap((row) => row.entries);
+  const symbols = [
+    entries.some(({ committed }) => committed) && '[known committed]',
+    rows.some(({ lastIncludedIndex }) => lastIncludedIndex > 0) && '░ snapshot',
+    marks.some(({ index }) => index) && '!contradiction',
+  ].filter((each) => each !== false);
   return {
+    symbols,
     indexes: line(({ index, isGap, width }) => (isGap ? ' …' : `#${index}`.slice(-1 - width))),
     byNode: new Map(rows.map(drawRow)),
     legend: [
       entries.length > 0 && `entry = ${hasCommands ? 'term:command' : 'its term'}`,
-      entries.some(({ committed }) => committed) && '[known committed]',
-      rows.some(({ lastIncludedIndex }) => lastIncludedIndex > 0) && '░ snapshot',
-      marks.some(({ index }) => index) && '!contradiction',
+      ...symbols,
     ].filter((each) => each !== false),
   };
 }

@@ -15,7 +15,7 @@ export async function screenAfter(
   chapter: Chapter,
   student: Student,
   repairs: number,
-  { hasOthersRight = false } = {},
+  { hasOthersRight = false, hint = 0 } = {},
 ) {
   const known = chapter.attacks
     .filter(
@@ -31,6 +31,6 @@ export async function screenAfter(
   const attacks = renderAttacks(chapter, judgeAttacks(chapter, node, text), node, source);
   const attacksBefore = [{ name: chapter.attacks[repairs - 1]?.name, status: 'lost' }];
   const answer = earlyAnswerTo({ chapter, ...source, attacks, attacksBefore });
-  const { lines } = screenOf(answer, { hint: 0 }, { columns: 80, rows: 24 });
+  const { lines } = screenOf(answer, { hint }, { columns: 80, rows: 24 });
   return { answer, screen: lines.map((line) => plainText(line).trimEnd()).join('\n') };
 }

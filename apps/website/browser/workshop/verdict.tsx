@@ -136,7 +136,9 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
         <p class="quiet">{!lost && 'That is from the shortest runs. '}Checking the rest…</p>
       )}
       {lost?.loss.story.isOnlySlower && !isFirstLook && !failed && (
-        <p class="quiet">This only makes your node slower, so it costs no points.</p>
+        <p class="quiet">
+          This only makes your node slower, so it costs no points. Fix it to solve the chapter.
+        </p>
       )}
       {/* A capstone has no rules of its own. */}
       {blamed && !chapters.includes(chapter) && (

@@ -38,7 +38,7 @@ export const slowFollowers: Attack = {
   rule: 'advance-commit-index',
   nodes: five,
   targets: ['A'],
-  shows: { nextIndex: true },
+  shows: { logs: true },
   play(run) {
     run.prologue(() => campaign(run, 'A', 'B', 'C'));
     expectCommitted(run, 0, 'A is elected, and all five logs are empty.');
@@ -112,7 +112,7 @@ function learnFirstCommit(run: Run): void {
 }
 
 export const commitBeyondMessage: Attack = {
-  name: 'a commit of entries that a follower lacks',
+  name: 'a commit beyond what the message covers',
   rule: 'learn-commit-index',
   nodes: three,
   targets: ['C'],
@@ -126,8 +126,8 @@ export const commitBeyondMessage: Attack = {
     if (beatToC(run) > 4)
       beaten({
         network:
-          "A and B commit up to x=5 while C hears nothing. A's next message to C has room only for x=2, x=3, and x=4.",
-        node: `Your C commits up to index ${commitIndexOf(run, 'C')}, without knowing what A has there.`,
+          "A and B commit up to x=5 while C hears nothing. A's next message to C has room only for the entries up to index 4.",
+        node: `Your C commits up to index ${commitIndexOf(run, 'C')}, although the message does not say what A has there.`,
         risk: 'It counts index 5 as applied, so it will skip x=5.',
       });
     const before = commitIndexOf(run, 'C');

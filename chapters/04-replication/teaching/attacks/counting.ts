@@ -33,7 +33,7 @@ export const rejection: Attack = {
   rule: 'count-acknowledgment',
   nodes: three,
   targets: ['A'],
-  shows: { nextIndex: true },
+  shows: { logs: true },
   play(run) {
     run.prologue(() => {
       campaign(run, 'B', 'A');
@@ -65,7 +65,7 @@ export const reorderedReplies: Attack = {
   rule: 'count-acknowledgment',
   nodes: five,
   targets: ['A'],
-  shows: { nextIndex: true },
+  shows: { logs: true },
   play(run) {
     run.prologue(() => timeOut(run, 'A'));
     run.request('A', 'x=1');
@@ -100,7 +100,7 @@ export const staleReply: Attack = {
   rule: 'count-acknowledgment',
   nodes: three,
   targets: ['A'],
-  shows: { nextIndex: true },
+  shows: { logs: true },
   play(run) {
     run.prologue(() => timeOut(run, 'A'));
     run.request('A', 'x=1');

@@ -26,7 +26,7 @@ export const lateEntries: Attack = {
     run.duplicate('AppendEntries', 'A', 'B', 2);
     expectSameLog(
       run,
-      'B has [x=1, y=2, y=3] from when it led. The new leader, A, sends it x=2 for index 2.',
+      'B has [x=1, y=2, y=3] from when it led. The logs first differ at index 2, for which the new leader, A, sends x=2.',
     );
     run.request('A', 'z=3');
     expectSameLog(run, 'B has the same log as A, which sends it one more entry.');

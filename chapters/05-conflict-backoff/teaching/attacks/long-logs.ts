@@ -18,7 +18,7 @@ const sameTerm = '111111111';
 const situations = {
   [short]: "has only the first 4 of A's 9 entries",
   [otherTerm]: 'shares 4 entries with A, and has 5 more from term 2, of which A has none',
-  [sameTerm]: 'has 9 entries from term 1, and A has only the first 4 of those',
+  [sameTerm]: 'has 9 entries from term 1. A has entries of that term, too, but only 4',
 };
 
 /** One rejection must be enough, and A must send nothing that the follower has. `target` runs the student's rule. */
@@ -39,7 +39,7 @@ function expectQuickRepair(
     node:
       target === follower
         ? `Your ${follower} rejects a heartbeat with ${hint}, so A tries index ${nextIndex} next.`
-        : `It rejects a heartbeat with ${hint}, and your A tries index ${nextIndex} next.`,
+        : `${follower} rejects a heartbeat with ${hint}, and your A tries index ${nextIndex} next.`,
     risk:
       nextIndex > matching
         ? `It takes ${rejections.length} round trips to find where the logs match, and one would do.`
