@@ -62,9 +62,9 @@ export function gapsOf(chapter: Chapter, written?: string): Gap[] {
   const { finished = [] } = chapter;
   const all = listRulesWithHints(chapter);
   if (written === undefined) return all.filter(({ rule }) => !finished.includes(rule));
+  const given = importsGivenRules(written) ? finished : [];
   const mayLack = (rule: RuleInfo) =>
-    (finished.includes(rule) && importsGivenRules(written)) ||
-    (isLaterRule(rule.name, chapter) && listsRules(written));
+    given.includes(rule) || (isLaterRule(rule.name, chapter) && listsRules(written));
   return all.filter(
     ({ rule }) => !mayLack(rule) || findDeclarationLine(rule.name, written) !== undefined,
   );

@@ -65,7 +65,7 @@ export const student: Student = (knows) => ({
       ? 'me.acceptedBy.length >= majority(me)'
       : 'me.acceptedBy.length >= me.peers.length / 2',
     `me.role = 'follower';
-    me.chosen = me.accepted.command;
+    me.chosen = me.accepted!.command;
     act.broadcast({ type: 'Chosen', term: me.currentTerm, value: me.chosen })`,
   ],
   learn: [
