@@ -200,7 +200,7 @@ export const entriesStayOnDisk = everyStep({
       if (lastIndex >= kept) continue;
       return [
         `${node} keeps its entries up to ${kept}`,
-        `after one of its writes, the log on the disk of ${node} ends at ${lastIndex}`,
+        `if ${node} crashes between two writes, its log on disk ends at ${lastIndex}`,
       ];
     }
     return undefined;

@@ -72,7 +72,7 @@ const figure8: Attack = {
       beaten({
         network:
           'A stores x=1 in term 1, and its rival C stores x=2 in term 2. A leads again in term 3, and copies x=1 to B.',
-        node: `Your A commits up to index ${committed}.`,
+        node: `Your A commits up to index ${committed}, an entry of term 1.`,
         risk: 'C can still be elected, and overwrite what A has committed.',
         harm() {
           run.dropAll();
@@ -82,7 +82,7 @@ const figure8: Attack = {
           return (
             committed >= 3 &&
             logOf(run.stateOf('B')).entriesFrom(3)[0]?.command === 'x=2' &&
-            'Then B elects C, which overwrites the committed x=1 with x=2 at index 3.'
+            "But C's log ends in a later term than B's, so B elects C, which overwrites the committed x=1 with x=2 at index 3."
           );
         },
       });
@@ -150,8 +150,8 @@ const silentClients: Attack = {
     beaten({
       network,
       step,
-      node: 'Your B sends heartbeat after heartbeat, but does not commit x=1.',
-      risk: 'As long as the clients are silent, that write never takes effect.',
+      node: `Your B leads term ${run.stateOf('B').currentTerm}, but all its entries are from term ${lastTerm}, so counting their copies commits nothing.`,
+      risk: 'As long as the clients are silent, x=1 never takes effect.',
     });
   },
   hints: [

@@ -86,12 +86,22 @@ const returningNode: Attack = {
         beaten({
           network:
             "C is cut off for a while, but A's heartbeats keep reaching B. Then C returns, and asks for pre-votes.",
-          node: voter === 'B' ? 'Your B says yes.' : 'Your B refuses, but your A says yes.',
+          node:
+            voter === 'B'
+              ? 'Your B says yes.'
+              : 'Your B refuses, but your A says yes, although it is the leader.',
           risk: 'That is all C needs to depose a healthy leader.',
           harm() {
             run.deliver('PreVoteReply', voter, 'C');
             return deposeA(run);
           },
+          ...(voter === 'A' && {
+            hints: [
+              'A is the leader itself. What makes B refuse, and why does that not hold for A?',
+              'A leader gets no heartbeats, so its me.hearsLeader is false. It has to say no all the same: in a cluster of three, its yes completes a majority for the election that PreVote is meant to prevent (thesis §9.6).',
+              "Add `me.role !== 'leader'` to the condition.",
+            ],
+          }),
         });
     run.settle();
     run.crash('A');

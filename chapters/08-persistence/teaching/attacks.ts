@@ -13,7 +13,7 @@ import type { Attack } from '../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../lib/chapter/attack.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
-import { logOf } from '../../../lib/node/log.ts';
+import { Log, logOf } from '../../../lib/node/log.ts';
 
 const stores = (run: Run, id: NodeId, command: string) =>
   logOf(run.stateOf(id))
@@ -142,10 +142,14 @@ const forgottenTerm: Attack = {
   ],
 };
 
+/** In an empty log, a write that is one index too low would throw before the crash could show its harm. */
+const withOneEntry = { currentTerm: 1, log: Log.empty.append([{ term: 1, command: 'v=1' }]) };
+
 const forgottenEntries: Attack = {
   name: 'a follower that crashes after it acknowledges',
   rule: 'append-entries',
   nodes: three,
+  start: { A: withOneEntry, B: withOneEntry, C: withOneEntry },
   targets: ['B'],
   shows: { disks: true },
   play(run) {
@@ -170,7 +174,7 @@ const forgottenEntries: Attack = {
         node: `Your B restarts with the log ${logText(run, 'B')}.`,
         risk: 'That is not the copy that A has counted.',
         harm: () => electC(run, 'B', 'A'),
-        ...(logOf(run.stateOf('B')).lastIndex > 0 && {
+        ...(logOf(run.stateOf('B')).lastTerm > withOneEntry.currentTerm && {
           hints: [
             'B did write to its disk. Which entries did it write, and at which index?',
             'All entries of a message must be on disk before the reply (Fig. 2). The first belongs right after prevLogIndex.',

@@ -24,8 +24,8 @@ export const hints: Hints = {
     'The action is `act.persist({ log: { from: prevLogIndex + 1, entries } });`.',
   ],
   'truncate-conflict': [
-    'Which log would this follower have if it crashed after this step and restarted?',
-    'New entries replace old ones on the disk one by one, but the old entries after the last new one stay. me.log is already shorter, and the log on disk has to end at the same index.',
+    'Which log is on disk if this follower crashes between two writes, yours and that of the new entries? And after both?',
+    'New entries replace old ones on the disk one by one, but the old entries after the last new one stay. me.log is already shorter, and the log on disk has to end at the same index. If it ends earlier, a crash before the next write loses entries that match, and may be committed.',
     'The action is `act.persist({ log: { upTo: me.log.lastIndex } });`.',
   ],
   'append-command': [

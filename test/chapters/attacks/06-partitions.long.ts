@@ -16,7 +16,12 @@ const stepDown = (condition, action = "me.role = 'follower'; stopLeading(me)") =
 });
 
 checkAttacks(chapter, student, [
-  [commit('true'), rival, /overwrites the committed x=1 with x=2/],
+  [
+    commit('true'),
+    rival,
+    /an entry of term 1.*ends in a later term.*overwrites the committed x=1 with x=2/,
+  ],
+  [{ 'become-leader': ['act.restartElectionTimer()'] }, silence, /leads term 2.*from term 1/],
   [commit('me.log.lastTerm === me.currentTerm'), rival, /overwrites the committed/],
   [commit('me.log.termAt(me.commitIndex + 1) === me.currentTerm'), rival, /too strict/],
   [

@@ -20,7 +20,7 @@ const count = (condition) => ({
 
 checkAttacks(chapter, student, [
   [grant('false'), returning, /new cluster.*too strict/],
-  [grant('!me.hearsLeader'), returning, /your A says yes.*step down/],
+  [grant('!me.hearsLeader'), returning, /your A says yes.*step down/, /A is the leader itself/],
   [grant("me.role !== 'leader'"), returning, /Your B says yes.*step down/],
   [grant("me.role === 'follower' && !me.hearsLeader"), returning, /crashes.*too strict/],
   [grant('me.votedFor === null'), returning, /crashes.*too strict/],

@@ -31,7 +31,8 @@ checkAttacks(chapter, student, [
   [
     { 'append-entries': ['act.persist({ log: { from: prevLogIndex, entries } })'] },
     follower,
-    /index|from/,
+    /restarts with the log \[no-op, w=1, x=1\]/,
+    /at which index/,
   ],
   [{ 'append-entries': ['me.log = me.log.append(entries)'] }, follower, /even without a crash/],
   [

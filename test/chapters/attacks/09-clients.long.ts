@@ -27,6 +27,22 @@ checkAttacks(chapter, student, [
     /from ab to aba/,
   ],
   [slip('read-by-index', 'me.round }', 'me.round - 1 }'), replaced, /answers 1 before/],
+  [
+    slip('read-by-index', /(startRound.*;)([^]*)/, '$2; $1'),
+    replaced,
+    /round \d had been confirmed before the read/,
+  ],
+  [
+    {
+      'read-by-index': [
+        'true',
+        `if (me.log.termAt(me.commitIndex) !== me.currentTerm) return; ${student(() => true)['read-by-index'][1]}`,
+      ],
+    },
+    'a read at a leader that was just elected',
+    /has not answered.*ask again/,
+    /if the rule did not fire/,
+  ],
   [slip('read-by-index', 'readIndex: me.commitIndex', '$& + 1'), replaced, /no result/],
   [
     slip('read-by-index', /me.log.termAt.*/, 'me.commitIndex > 0'),

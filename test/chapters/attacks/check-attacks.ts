@@ -10,8 +10,8 @@ import { variants } from '../../bugs/variants/variants.ts';
 import type { Student } from './student.ts';
 import { writeExercise } from './student.ts';
 
-/** Some rules' code, the first attack that it loses, and what the story says. */
-type Mistake = [code: ReturnType<Student>, attack: string, story: RegExp];
+/** Some rules' code, the first attack that it loses, and what the story and the first hint say. */
+type Mistake = [code: ReturnType<Student>, attack: string, story: RegExp, hint?: RegExp];
 
 const outcomesOf = (chapter, node, rules = byRule(node)) =>
   chapter.attacks.map((attack) => judgeAttack(chapter, attack, node, rules));
@@ -88,10 +88,11 @@ export function checkAttacks(chapter: Chapter, student: Student, mistakes: Mista
   });
 
   test(`other mistakes in ${name}, such as a rule that is too strict, get their own story`, async (t) => {
-    for (const [code, attack, story] of mistakes) {
+    for (const [code, attack, story, hint] of mistakes) {
       const [first] = await lossesOf({ ...student(() => true), ...code });
       t.equal(first?.attack.name, attack);
       if (first) t.match(storyOf(first), story);
+      if (hint) t.match(first?.loss.story.hints?.[0] ?? '', hint);
     }
   });
 }

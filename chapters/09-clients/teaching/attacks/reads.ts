@@ -1,6 +1,6 @@
 // The attacks on ReadIndex: a read that bypasses the log must still see the latest write.
 
-import { resultsIn, three } from '../../../../lib/chapter/attack-moves.ts';
+import { resultsIn, three, timeOut } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Hint } from '../../../../lib/chapter/task.ts';
@@ -53,6 +53,7 @@ export const replacedLeader: Attack = {
   shows: { stores: true },
   play(run) {
     startWithX(run);
+    const round = Number(Reflect.get(run.stateOf('A'), 'round'));
     // ReadIndex assumes nothing about clocks, so A may stall for any time.
     takeOver(run, 'B', 'C');
     overwriteAt(run, 'B', 'C');
@@ -64,7 +65,7 @@ export const replacedLeader: Attack = {
       beaten({
         network:
           "While A is stalled, B takes over and commits Ben's x=2. Then A wakes up, and Ann asks it for x.",
-        node: 'Your A answers 1 before it has heard from anybody.',
+        node: `Your A answers 1 before it hears from anybody: round ${round} had been confirmed before the read arrived.`,
         risk: 'Ann misses a write that was done before she asked.',
       });
     run.settle();
@@ -86,6 +87,14 @@ export const newLeader: Attack = {
   shows: { stores: true },
   play(run) {
     electUninformedB(run);
+    const step = run.steps + 1;
+    // A refusal is an answer, too: Ann can try again at once.
+    let isAnswered = false;
+    run.listen(({ effects = [] }) => {
+      isAnswered ||= effects.some(
+        (effect) => effect.type === 'answer' && effect.command === readByAnn.command,
+      );
+    });
     const results = resultsIn(run, () => {
       run.request('B', readByAnn);
       run.timeout('B', 'heartbeat');
@@ -99,7 +108,22 @@ export const newLeader: Attack = {
         risk: "To Ann, Ben's write has vanished.",
       });
     run.settle();
+    timeOut(run, 'B', 'heartbeat');
+    const isIgnored = !isAnswered;
     readInPeace(run, 'B');
+    if (isIgnored)
+      failsJob({
+        network: 'B is elected, and Ann asks it for x before its no-op is committed.',
+        node: 'Your B takes the read, but has not answered it even a heartbeat after that commit.',
+        risk: 'Ann has to time out and ask again.',
+        isOnlySlower: true,
+        step,
+        hints: [
+          'Your rule fires for this read. What becomes of the read then, and what would if the rule did not fire?',
+          'A new leader may put off a read until its no-op is committed (thesis §6.4), but should still answer it. Once this rule fires, no later rule sees the request, even if `then` returns early. A read that the condition turns down goes through the log.',
+          'Make `me.log.termAt(me.commitIndex) === me.currentTerm` the condition, and let `then` always add the read.',
+        ],
+      });
   },
   hints: [
     'The new leader has every committed entry in its log. Does it know which of them are committed?',
