@@ -1,6 +1,6 @@
 // Chooses the one thing to tell about a graded exercise: a compiler's error, a lost attack, a failing run, the next rule to write, or that it is solved.
 
-import { chapterNumber } from '../../lib/chapter/files.ts';
+import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import {
   gapsOf,
@@ -12,9 +12,10 @@ import {
 import { chooseHints } from '../../lib/exercise/hints.ts';
 import type { AttackResult } from '../../lib/exercise/attack-progress.ts';
 import { firstLost } from '../../lib/exercise/attack-progress.ts';
-import type { ShownCode } from '../../lib/exercise/problem.ts';
+import type { Problem, ShownCode } from '../../lib/exercise/problem.ts';
 import { isPassed, mainFailureOf, formatScore } from '../../lib/grader/report/report.ts';
 import { writeText } from '../../lib/grader/report/text.ts';
+import { textOf } from '../../lib/root.ts';
 import type { Exercise } from '../../lib/stepper/exercise.ts';
 import { styled } from '../../lib/terminal/text.ts';
 import { typed } from '../../lib/terminal/typed.ts';
@@ -81,10 +82,26 @@ function progressOf({ chapter, text, isBugHunt, attacks, attacksBefore = [] }: A
   return { progress: `${title}   ${progressBar(written.length, gaps.length)} rules written` };
 }
 
-function lostAttack({ chapter, attacks, exercise }: Attacked): Finding | undefined {
+function lostAttack({ chapter, text, attacks, exercise }: Attacked): Finding | undefined {
   const lost = firstLost(attacks);
-  const finding = lost && aboutAttack(lost, exercise);
+  const finding =
+    lost?.problem &&
+    aboutAttack({ ...lost, problem: markSuppliedLines(lost.problem, chapter, text) }, exercise);
   return finding && withHints(finding, [lost.rule], chapter);
+}
+
+function markSuppliedLines(problem: Problem, chapter: Chapter, text: string): Problem {
+  const blank = textOf(exerciseFile(chapter));
+  // In a checkout, the student edits our only copy.
+  if (blank === text) return problem;
+  const supplied = new Set(blank.split('\n').map((line) => line.trim()));
+  const code = problem.code.map((each) => ({
+    ...each,
+    suppliedLines: each.lines.flatMap((line, at) =>
+      supplied.has(line.trim()) ? each.line + at : [],
+    ),
+  }));
+  return { ...problem, code };
 }
 
 /** Only a graded run is in a file, so the commands that open or debug a run are about that one. */

@@ -9,6 +9,8 @@ export interface ShownCode extends Excerpt {
   readonly label?: string;
   /** The line of the file that is known to be at fault. */
   readonly markedLine?: number;
+  /** The lines of the file that came with the exercise. They fold before the student's own. */
+  readonly suppliedLines?: readonly number[];
 }
 
 export interface Problem {

@@ -2,6 +2,7 @@
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { ShownCode } from '../../exercise/problem.ts';
+import { sameContent } from '../../node/canonical.ts';
 import type { Effect, NodeState, RaftNode, StepResult } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import { byRule } from '../../rules/by-rule.ts';
@@ -36,11 +37,14 @@ export function describeAttack(
   const { kind, story, blamed } = loss;
   const hints =
     story.hints ?? { beaten: attack.hints, job: attack.jobHints, error: undefined }[kind];
-  const crashes = blamed && loss.steps[blamed.step - 1]?.lost && ({ crashes: true } as const);
+  const step = blamed && loss.steps[blamed.step - 1];
+  const beforeCrash = step?.lost && step.effects;
+  const crashes = beforeCrash && ({ crashes: true } as const);
   const event = blamed && describeEvent({ ...blamed, ...crashes, node: blamed.state.id });
   // A rule that has thrown or run into a limit would do so again.
   const rules = kind === 'error' ? undefined : submittedRulesOf(node);
-  const values = blamed && rules ? describeCall(assignment, rules, rule, blamed, code) : [];
+  const values =
+    blamed && rules ? describeCall(assignment, rules, rule, { ...blamed, beforeCrash }, code) : [];
   return {
     headline,
     code,
@@ -56,12 +60,17 @@ export function describeAttack(
   };
 }
 
+interface BlamedCall extends RuleCall {
+  /** If the node crashes in this step: the effects that it has carried out by then. */
+  readonly beforeCrash: readonly Effect[] | undefined;
+}
+
 /** What the rule finds, and what it makes of that. */
 function describeCall(
   { node: reference, tasks }: Assignment,
   rules: ByRule,
   rule: string,
-  { state, event }: RuleCall,
+  { state, event, beforeCrash }: BlamedCall,
   code: readonly ShownCode[],
 ): string[] {
   const text = code.flatMap(({ lines }) => lines).join('\n');
@@ -89,7 +98,7 @@ function describeCall(
   const verdicts = (refusing ? [refusing] : conditions).map(
     ({ name, held }) => `'${name}' ${held === undefined ? 'throws' : `is ${held}`}`,
   );
-  const deeds = describeDeeds(state, result);
+  const deeds = describeDeeds(state, result, beforeCrash);
   const idle = fires ? 'fires, but changes nothing' : 'does not fire';
   return [
     ...(values.length > 0 ? [`the rule finds ${values.join(', ')}`] : []),
@@ -112,6 +121,7 @@ function changedByOurs(reference: RaftNode, rule: string, { state, event }: Rule
 function describeDeeds(
   state: NodeState,
   { state: after, effects }: StepResult<NodeState>,
+  carriedOut = effects,
 ): string[] {
   const changes = Object.entries(changedFields(state, after)).map(
     ([field, value]) => `${field} to ${abbreviateValue(value)}`,
@@ -120,8 +130,11 @@ function describeDeeds(
     effect.type === 'send' && effects.length > 1
       ? `sends ${effect.message.type}`
       : sayEffect(effect, state.id);
+  const isDone = (effect: Effect) => carriedOut.some((each) => sameContent(each, effect));
+  const prevented = [...new Set(effects.filter((each) => !isDone(each)).map(say))];
   return [
     ...(changes.length > 0 ? [`sets ${changes.join(', ')}`] : []),
-    ...new Set(effects.map(say)),
+    ...new Set(effects.filter(isDone).map(say)),
+    ...(prevented.length > 0 ? [`crashes before it ${list(prevented)}`] : []),
   ];
 }

@@ -20,6 +20,9 @@ const firstRows = {
   background: 1,
 };
 
+/** What a screen of 24 rows leaves for a problem, below two rows of news. */
+const rowsWithoutHint = 20;
+
 /** A part of the screen, in at most so many rows. */
 type Part = (rows: number) => string[];
 
@@ -35,7 +38,10 @@ export function layOutProblem(
   const told = problem.story ? hanging('  ', problem.story.join(' '), columns) : [];
   const story: Part = (room) => cut(told, room);
   const drawing: Part = (room) => (cluster.length > room ? [] : cluster.map((row) => `  ${row}`));
-  const facts = sentences(problem.facts, columns);
+  // The last fact of a story tells what the code has done, which a hint speaks of. So under a hint, it outlasts the others.
+  const outcomeAt = problem.story && rows < rowsWithoutHint ? -1 : Infinity;
+  const facts = sentences(problem.facts.slice(0, outcomeAt), columns);
+  const outcome = sentences(problem.facts.slice(outcomeAt), columns);
   const code = problem.code.map((each) => listing(each, columns));
   const printed = prints(problem.printed ?? [], columns);
   const background = sentences(problem.background ?? [], columns);
@@ -45,9 +51,16 @@ export function layOutProblem(
   const grow = (parts: readonly Part[], upTo = Infinity) => {
     for (const part of parts) shown.set(part, part(Math.min(upTo, rowsOf(part).length + free())));
   };
-  const needed = problem.code.map((each) => rowsOfStatements(each, columns));
+  // A helper that came with the exercise gets only the rows that are left over.
+  const needed = problem.code.map((each, at) =>
+    at > 0 && each.suppliedLines?.length === each.lines.length
+      ? 0
+      : rowsOfStatements(each, columns),
+  );
   grow([says], firstRows.says);
   grow([story]);
+  grow(code.slice(0, 1), Math.min(needed[0] ?? 0, firstRows.code));
+  grow([outcome]);
   // An open hint takes its rows from the drawing and the values, because it speaks of the code.
   grow(
     code.slice(0, 1),
@@ -69,7 +82,9 @@ export function layOutProblem(
   if (problem.story) grow([facts, printed]);
   grow(code);
   grow([says, facts, printed, background]);
-  const main = problem.story ? [[says, story], [drawing], [...code, facts]] : [[says, facts], code];
+  const main = problem.story
+    ? [[says, story], [drawing], [...code, facts, outcome]]
+    : [[says, facts], code];
   const blocks = [...main, [printed], [background]]
     .map((parts) => parts.flatMap(rowsOf))
     .filter((block) => block.length > 0);
@@ -114,7 +129,10 @@ const countSignatureLines = (lines: readonly string[]) =>
     ? lines.findIndex((text) => text.startsWith(')'))
     : 0;
 
-function rowsOfCode({ file, line, lines, label, markedLine }: ShownCode, columns: number) {
+function rowsOfCode(
+  { file, line, lines, label, markedLine, suppliedLines }: ShownCode,
+  columns: number,
+) {
   const focus = markedLine ?? line;
   const heading = hanging('', `${file}:${focus}${label ? ` ${label}` : ''}`, columns, '');
   const digits = Math.max(3, String(line + lines.length - 1).length);
@@ -131,7 +149,8 @@ function rowsOfCode({ file, line, lines, label, markedLine }: ShownCode, columns
     );
     const isFiller =
       number !== markedLine && (index < countSignatureLines(lines) || filler.test(text));
-    return { rows, isFiller, distance: Math.abs(number - focus) };
+    const isSupplied = suppliedLines?.includes(number) === true;
+    return { rows, isFiller, isSupplied, distance: Math.abs(number - focus) };
   });
   return { heading, all, gutter };
 }
@@ -141,11 +160,14 @@ function rowsOfStatements(code: ShownCode, columns: number): number {
   return heading.length + all.flatMap(({ rows, isFiller }) => (isFiller ? [] : rows)).length;
 }
 
-/** Lines without a statement are folded first, and then those farthest from the marked line, or from the start. ⋮ marks the line after a fold. */
+/** Lines without a statement are folded first, then supplied ones, and then those farthest from the marked line, or from the start. ⋮ marks the line after a fold. */
 function listing(code: ShownCode, columns: number): Part {
   const { heading, all, gutter } = rowsOfCode(code, columns);
   const byWorth = all.toSorted(
-    (a, b) => Number(a.isFiller) - Number(b.isFiller) || a.distance - b.distance,
+    (a, b) =>
+      Number(a.isFiller) - Number(b.isFiller) ||
+      Number(a.isSupplied) - Number(b.isSupplied) ||
+      a.distance - b.distance,
   );
   return (rows) => {
     for (let count = Math.min(all.length, rows); count > 0; count--) {

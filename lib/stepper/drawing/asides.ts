@@ -37,8 +37,6 @@ export function notesBeside(
   const leader = leaderIn(moment.world.states, moment.world.down);
   const commits = row && isUp && commitIndex > (moment.before.states[id]?.commitIndex ?? 0);
   const snapshot = state.snapshot?.lastIncludedIndex ?? 0;
-  const hasDisk = topics.disks && moment.diskFaults[id]?.type !== 'destroyed';
-  const saved = hasDisk && savedWords(safeOn(id, moment) ?? {}, row !== undefined);
   return [
     commits && styled('good', `commits up to ${commitIndex}`),
     isUp && snapshot > (since.states[id]?.snapshot?.lastIncludedIndex ?? 0) && 'new snapshot',
@@ -48,8 +46,18 @@ export function notesBeside(
       `${leader?.id}’s nextIndex ${sayChange(lastNextIndex, nextIndex)}`,
     ...notesOf(state, scene, tallies).map(({ says }) => says),
     row && topics.stores && isUp && sayStore(state),
-    saved && `disk⟨${saved.join(', ') || 'empty'}⟩`,
+    sayDisk(id, scene, row !== undefined),
   ].filter((each) => typeof each === 'string');
+}
+
+/** What a node has safely on disk, if the run is about that. */
+export function sayDisk(
+  id: string,
+  { topics, moment }: Scene,
+  hasLog: boolean,
+): string | undefined {
+  if (!topics.disks || moment.diskFaults[id]?.type === 'destroyed') return undefined;
+  return `disk⟨${savedWords(safeOn(id, moment) ?? {}, hasLog).join(', ') || 'empty'}⟩`;
 }
 
 /** `1→2`, or only `2`. */

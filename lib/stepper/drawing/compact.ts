@@ -1,7 +1,9 @@
 // Draws the cluster in one row for each node, with a heading and a legend, for a screen that needs its room for other things.
 
 import type { NodeId, NodeState } from '../../node/contract.ts';
+import { logOf } from '../../node/log.ts';
 import { fieldOf } from '../../story/moment/happened.ts';
+import type { Moment } from '../../story/moment/moment.ts';
 import { momentsOf } from '../../story/moment/moment.ts';
 import { rowsOf } from '../../story/picture/log-contents.ts';
 import { sessionOf } from '../../story/picture/notes.ts';
@@ -9,14 +11,19 @@ import { settingOf } from '../../story/picture/recorded.ts';
 import { talliesShown } from '../../story/picture/tallies.ts';
 import { fitted, inTermColor, styled, widthOf } from '../../terminal/text.ts';
 import { readable } from '../../trace/readable.ts';
-import type { Trace } from '../../trace/trace.ts';
+import type { LogEntry, Trace } from '../../trace/trace.ts';
 import { sayValue, sayVoters } from '../../trace/words.ts';
-import { notesBeside } from './asides.ts';
+import { notesBeside, sayDisk } from './asides.ts';
 import { nameOf, sideBySide } from './cluster.ts';
 import { drawLogs, withCommand } from './logs.ts';
 
 /** The share of a row that the logs may take. At 80 columns, that is enough for the five entries of Figure 8. */
 const logsShare = 0.58;
+
+const restartsWithout = (id: NodeId, { index, term }: LogEntry, { before, world }: Moment) =>
+  before.down.has(id) &&
+  logOf(before.states[id] ?? {}).termAt(index) === term &&
+  logOf(world.states[id] ?? {}).termAt(index) !== term;
 
 /** The end of a run. It points at the node that has taken the step at fault, and tells which entries were deleted since. If that step changed a leader's matchIndex, it shows that, too. */
 export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number): string[] {
@@ -55,7 +62,11 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
     const lost =
       deleted.length > 2 ? `${deleted.length} entries` : deleted.map(withCommand).join(' ');
     const isActive = role !== 'follower' && !world.down.has(id);
-    const votes = !logs && isActive && fieldOf(state, 'votesGranted');
+    const isForgotten = deleted.every((entry) =>
+      moments.slice(stepAtFault).some((moment) => restartsWithout(id, entry, moment)),
+    );
+    const votesField = role === 'pre-candidate' ? 'preVotesGranted' : 'votesGranted';
+    const votes = !logs && isActive && fieldOf(state, votesField);
     const voters = scene.topics.members && isActive && configuration;
     const topics = { ...scene.topics, ...(voters && { members: false }) };
     // A picture has a session in two lines, of which one alone says nothing.
@@ -63,8 +74,8 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
     const matchIndex = logs && hasCounted ? counter.matchIndex?.[id] : undefined;
     return [
       ...(session.length > 0 ? [session.join(' ')] : []),
-      ...(lost ? [styled('bad', `deleted ${lost}`)] : []),
-      ...(votes ? [`votesGranted ${sayValue(votes)}`] : []),
+      ...(lost ? [styled('bad', isForgotten ? `lost ${lost} in a crash` : `deleted ${lost}`)] : []),
+      ...(votes ? [`${votesField} ${sayValue(votes)}`] : []),
       ...(voters ? [`voters ${sayVoters(voters)}`] : []),
       ...notesBeside(
         state,
@@ -84,11 +95,17 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
   const { legend = [], symbols = [] } = logs ?? {};
   // Nobody can guess a symbol, so those come first, and get a row of their own if necessary.
   const top = fill(heading, [...new Set([...symbols, ...legend])]);
-  const leftOver = legend.filter((each) => !top.includes(each));
+  const lines = states.map((state, place) => fill(starts[place] ?? '', wordsOf(state)).trimEnd());
+  // The disk of the node at fault goes below if its own row is full.
+  const diskBelow = states.flatMap(({ id }, place) => {
+    const disk = id === atFault.happened?.node && sayDisk(id, scene, logs !== undefined);
+    return disk && !lines[place]?.includes(disk) ? `${id}’s ${disk}` : [];
+  });
+  const leftOver = [...diskBelow, ...legend.filter((each) => !top.includes(each))];
   return [
     styled('quiet', top.trimEnd()),
-    ...states.map((state, place) => fill(starts[place] ?? '', wordsOf(state)).trimEnd()),
-    ...(leftOver.some((each) => symbols.includes(each))
+    ...lines,
+    ...(diskBelow.length > 0 || leftOver.some((each) => symbols.includes(each))
       ? [styled('quiet', fill('  ', leftOver).trimEnd())]
       : []),
   ].map((line) => fitted(line, width));

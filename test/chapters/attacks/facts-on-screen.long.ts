@@ -1,0 +1,60 @@
+// The screen of a lost attack has the values and the lines that its story is about.
+
+import test from 'tape';
+import { chapter as partitions } from '../../../chapters/06-partitions/teaching/chapter.ts';
+import { chapter as preVote } from '../../../chapters/07-prevote/teaching/chapter.ts';
+import { chapter as persistence } from '../../../chapters/08-persistence/teaching/chapter.ts';
+import { chapter as clients } from '../../../chapters/09-clients/teaching/chapter.ts';
+import { entriesStayOnDisk } from '../../../lib/checks/persistence-properties.ts';
+import { Run } from '../../../lib/cluster/run.ts';
+import { screenAfter } from './screens.ts';
+import { studentOf } from './student-of.ts';
+
+async function screenOfAttack(chapter, number: number, { hint = 0, code = {} } = {}) {
+  const student = await studentOf(chapter);
+  const writes = (knows) => ({ ...student(knows), ...code });
+  return (await screenAfter(chapter, writes, number - 1, { hint })).screen;
+}
+
+test('the drawing has the entry that is overwritten', async (t) => {
+  t.match(await screenOfAttack(partitions, 1), /#3.*\n.*1:x=1.*\n.*2:x=2/);
+});
+
+test("an open hint leaves the student's own lines, and what they have done", async (t) => {
+  t.match(
+    await screenOfAttack(partitions, 2, { hint: 2 }),
+    /│ +act.restartElectionTimer[^]*it sets/,
+  );
+  t.match(await screenOfAttack(clients, 2, { hint: 1 }), /execute\(me.machine[^]*it sets/);
+});
+
+test('a pre-candidate is drawn with its pre-votes', async (t) => {
+  const code = { 'grant-pre-vote': ['false', ''] };
+  t.match(await screenOfAttack(preVote, 1, { code }), /preVotesGranted \[A\]/);
+});
+
+test('the screen tells what a crash has prevented, and what it has left on disk', async (t) => {
+  t.match(await screenOfAttack(persistence, 1), /RequestVoteReply,\s+and crashes before it writes/);
+  t.match(await screenOfAttack(persistence, 4), /deleted 1:x=1[^]*B’s disk⟨.*log 1–4⟩/);
+  t.match(await screenOfAttack(persistence, 5), /lost 1:x=1 in a crash[^]*A’s disk⟨/);
+});
+
+test('a node that cuts too much from its disk is told of a crash between two writes', async (t) => {
+  const { init, step } = persistence.node;
+  function cutAndWriteAgain(before, event) {
+    const { state, effects } = step(before, event);
+    const writes = [{ upTo: 0 }, { from: 1, entries: state.log.entriesFrom(1) }];
+    return {
+      state,
+      effects: [...effects, ...writes.map((log) => ({ type: 'persist', fields: { log } }))],
+    };
+  }
+  const run = new Run(
+    { init, step: cutAndWriteAgain },
+    { nodes: ['A', 'B', 'C'], properties: [entriesStayOnDisk] },
+  );
+  run.timeout('A');
+  run.settle();
+  t.match(JSON.stringify(run.violation), /crashes between two writes/);
+  t.match(persistence.hints['truncate-conflict'][0], /crashes between two writes/);
+});
