@@ -71,7 +71,7 @@ const figure8: Attack = {
     if (committed > shared)
       beaten({
         network:
-          'A stores x=1 in term 1, and its rival C stores x=2 in term 2. A leads again in term 3, and copies x=1 to B.',
+          'A stores w=1, x=1, and y=1 in term 1, and C stores x=2 in term 2. A leads term 3, and copies its writes to B.',
         node: `Your A commits up to index ${committed}, an entry of term 1.`,
         risk: 'C can still be elected, and overwrite what A has committed.',
         harm() {
@@ -82,7 +82,7 @@ const figure8: Attack = {
           return (
             committed >= 3 &&
             logOf(run.stateOf('B')).entriesFrom(3)[0]?.command === 'x=2' &&
-            "But C's log ends in a later term than B's, so B elects C, which overwrites the committed x=1 with x=2 at index 3."
+            "But C's log ends in a later term than B's, so B elects C, which overwrites them from index 2 on: x=1 becomes x=2."
           );
         },
       });

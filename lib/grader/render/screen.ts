@@ -13,9 +13,10 @@ interface Room {
 const firstRows = {
   says: 4,
   code: 4,
+  codeBesideDrawing: 7,
   codeOfStory: 9,
   facts: 7,
-  factsOfStory: 5,
+  factsOfStory: 4,
   printed: 3,
   background: 1,
 };
@@ -38,8 +39,8 @@ export function layOutProblem(
   const told = problem.story ? hanging('  ', problem.story.join(' '), columns) : [];
   const story: Part = (room) => cut(told, room);
   const drawing: Part = (room) => (cluster.length > room ? [] : cluster.map((row) => `  ${row}`));
-  // The last fact of a story tells what the code has done, which a hint speaks of. So under a hint, it outlasts the others.
-  const outcomeAt = problem.story && rows < rowsWithoutHint ? -1 : Infinity;
+  // The last fact of a story tells what the code has done, so it outlasts the others.
+  const outcomeAt = problem.story ? -1 : Infinity;
   const facts = sentences(problem.facts.slice(0, outcomeAt), columns);
   const outcome = sentences(problem.facts.slice(outcomeAt), columns);
   const code = problem.code.map((each) => listing(each, columns));
@@ -62,6 +63,13 @@ export function layOutProblem(
   grow(code.slice(0, 1), Math.min(needed[0] ?? 0, firstRows.code));
   grow([outcome]);
   // An open hint takes its rows from the drawing and the values, because it speaks of the code.
+  if (problem.story && problem.code[0] && rows >= rowsWithoutHint) {
+    const own = rowsOfOwnLines(problem.code[0], columns);
+    grow([printed], 2);
+    grow([drawing]);
+    grow(code.slice(0, 1), Math.min(own, firstRows.codeBesideDrawing));
+    grow([facts], firstRows.factsOfStory);
+  }
   grow(
     code.slice(0, 1),
     problem.story ? Math.min(needed[0] ?? 0, firstRows.codeOfStory) : firstRows.code,
@@ -160,7 +168,15 @@ function rowsOfStatements(code: ShownCode, columns: number): number {
   return heading.length + all.flatMap(({ rows, isFiller }) => (isFiller ? [] : rows)).length;
 }
 
-/** Lines without a statement are folded first, then supplied ones, and then those farthest from the marked line, or from the start. ⋮ marks the line after a fold. */
+/** The heading, the student's own statements, and the row that counts the rest. */
+function rowsOfOwnLines(code: ShownCode, columns: number): number {
+  const { heading, all } = rowsOfCode(code, columns);
+  const own = all.filter(({ isFiller, isSupplied }) => !isFiller && !isSupplied);
+  const hasRest = all.some(({ isFiller, isSupplied }) => isSupplied && !isFiller);
+  return heading.length + own.flatMap(({ rows }) => rows).length + Number(hasRest);
+}
+
+/** Lines without a statement are folded first, then supplied ones, and then those farthest from the marked line, or from the start. ⋮ marks the line after a fold, and a last row counts the lines below. */
 function listing(code: ShownCode, columns: number): Part {
   const { heading, all, gutter } = rowsOfCode(code, columns);
   const byWorth = all.toSorted(
@@ -172,15 +188,16 @@ function listing(code: ShownCode, columns: number): Part {
   return (rows) => {
     for (let count = Math.min(all.length, rows); count > 0; count--) {
       const kept = new Set(byWorth.slice(0, count));
-      const folded = byWorth.slice(count).some(({ isFiller }) => !isFiller)
-        ? all.length - count
-        : 0;
+      const below = all.slice(all.findLastIndex((each) => kept.has(each)) + 1);
+      const folded = below.some(({ isFiller }) => !isFiller) ? below.length : 0;
       const shown = [
         ...heading.map((row) => styled('strong', row)),
         ...all.flatMap((each, at) => {
           if (!kept.has(each)) return [];
-          const before = all.slice(0, at).map((other) => kept.has(other));
-          const skips = before.includes(true) && !before.at(-1);
+          const above = all.slice(0, at);
+          const skips =
+            above.slice(-1).some((other) => !kept.has(other)) &&
+            above.some((other) => kept.has(other) || !other.isFiller);
           return each.rows.map((row, place) =>
             skips && place === 0 ? row.replace(/^ /, '⋮') : row,
           );
@@ -189,6 +206,8 @@ function listing(code: ShownCode, columns: number): Part {
       ];
       if (shown.length <= rows) return shown;
     }
-    return heading.length <= rows ? heading : [];
+    // A heading alone is of use only as the place of an error.
+    const isPlace = all.length === 0 || code.markedLine !== undefined;
+    return isPlace && heading.length <= rows ? heading : [];
   };
 }

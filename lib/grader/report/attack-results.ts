@@ -36,7 +36,12 @@ export function withAttacks(
   if (outcomes.length === 0) return results;
   const render = (each: readonly AttackOutcome[]) => reportAttacks(assignment, each, node, source);
   const isSafe = results.some((each) => isOf(safetyTest, each) && isPassed(each));
-  if (!isSafe || unwritten.length > 0) return withCredit(results, render(outcomes), unwritten);
+  if (!isSafe) {
+    const blamed = results.find(({ isMain }) => isMain)?.finding?.rule;
+    const settled = outcomes.map((each) => settleByDiagnosis(each, blamed));
+    return withCredit(results, render(settled), unwritten);
+  }
+  if (unwritten.length > 0) return withCredit(results, render(outcomes), unwritten);
 
   const settled = outcomes.map(settleForSafeNode);
   const attacks = render(settled);
@@ -62,6 +67,15 @@ export function withAttacks(
     const notes = settled.filter((each) => each.loss && each !== charged).map(noteOnLoss);
     return withNotes({ ...result, ...(charged && reportLoss(charged)) }, notes);
   });
+}
+
+/** A disputed attack is lost if an unsafe node's diagnosis blames its rule, too. Only a story of harm says more than that diagnosis. */
+function settleByDiagnosis(outcome: AttackOutcome, blamedRule: string | undefined): AttackOutcome {
+  const { attack, status, loss } = outcome;
+  const tellsHarm = isHarmful(outcome) && loss?.kind !== 'error';
+  return status === 'disputed' && attack.rule === blamedRule && tellsHarm
+    ? { ...outcome, status: 'lost' }
+    : outcome;
 }
 
 /** A story asks the node again, which may have used up its limits or answer nonsense. That must not cost it its grade. */

@@ -8,6 +8,7 @@ import { momentsOf } from '../../story/moment/moment.ts';
 import { rowsOf } from '../../story/picture/log-contents.ts';
 import { sessionOf } from '../../story/picture/notes.ts';
 import { settingOf } from '../../story/picture/recorded.ts';
+import { isMarked } from '../../story/picture/scene.ts';
 import { talliesShown } from '../../story/picture/tallies.ts';
 import { fitted, inTermColor, styled, widthOf } from '../../terminal/text.ts';
 import { readable } from '../../trace/readable.ts';
@@ -92,7 +93,10 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
       (line, each) => (widthOf(line + each) <= width ? `${line}${each}  ` : line),
       start,
     );
-  const { legend = [], symbols = [] } = logs ?? {};
+  const hasMarkedNode = world.nodes.some((id) => !world.down.has(id) && isMarked(scene, id));
+  const ofNodes = hasMarkedNode ? ['(! breaks a guarantee)'] : [];
+  const legend = [...ofNodes, ...(logs?.legend ?? [])];
+  const symbols = [...ofNodes, ...(logs?.symbols ?? [])];
   // Nobody can guess a symbol, so those come first, and get a row of their own if necessary.
   const top = fill(heading, [...new Set([...symbols, ...legend])]);
   const lines = states.map((state, place) => fill(starts[place] ?? '', wordsOf(state)).trimEnd());

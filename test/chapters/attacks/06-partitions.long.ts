@@ -19,10 +19,10 @@ checkAttacks(chapter, student, [
   [
     commit('true'),
     rival,
-    /an entry of term 1.*ends in a later term.*overwrites the committed x=1 with x=2/,
+    /w=1, x=1, and y=1.*an entry of term 1.*ends in a later term.*overwrites them from index 2 on: x=1 becomes x=2/,
   ],
   [{ 'become-leader': ['act.restartElectionTimer()'] }, silence, /leads term 2.*from term 1/],
-  [commit('me.log.lastTerm === me.currentTerm'), rival, /overwrites the committed/],
+  [commit('me.log.lastTerm === me.currentTerm'), rival, /overwrites them/],
   [commit('me.log.termAt(me.commitIndex + 1) === me.currentTerm'), rival, /too strict/],
   [
     commit('me.peers.every((peer) => me.matchIndex[peer] >= majorityIndex(me))'),

@@ -47,7 +47,7 @@ checkAttacks(chapter, student, [
   [
     slip('read-by-index', /me.log.termAt.*/, 'me.commitIndex > 0'),
     'a read at a leader that was just elected',
-    /vanished/,
+    /readIndex 4, .*at index 5.*vanished/,
   ],
   [
     { 'note-round': ['reply.term > me.currentTerm'] },

@@ -28,6 +28,21 @@ test("an open hint leaves the student's own lines, and what they have done", asy
   t.match(await screenOfAttack(clients, 2, { hint: 1 }), /execute\(me.machine[^]*it sets/);
 });
 
+test('a late reply is told, also if reads leave their round to the next heartbeat', async (t) => {
+  const [condition, action] = (await studentOf(clients))(() => true)['read-by-index'];
+  const lazy = action.replace('startRound(me, act);', '').replace('me.round', 'me.round + 1');
+  for (const counts of ['true', 'reply.term <= me.currentTerm']) {
+    const code = { 'read-by-index': [condition, lazy], 'note-round': [counts] };
+    t.match(await screenOfAttack(clients, 5, { code }), /Attack 5: a reply to a round/);
+  }
+});
+
+test('the mark on a node has a legend', async (t) => {
+  const screen = await screenOfAttack(clients, 7);
+  t.match(screen, /LEADER !/);
+  t.match(screen, /! breaks a guarantee/);
+});
+
 test('a pre-candidate is drawn with its pre-votes', async (t) => {
   const code = { 'grant-pre-vote': ['false', ''] };
   t.match(await screenOfAttack(preVote, 1, { code }), /preVotesGranted \[A\]/);

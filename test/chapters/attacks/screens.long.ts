@@ -2,12 +2,8 @@
 
 import test from 'tape';
 import { gradedChapters } from '../../../chapters/chapters.ts';
-import { plainText } from '../../../lib/terminal/text.ts';
 import { screenAfter } from './screens.ts';
 import { studentOf } from './student-of.ts';
-
-/** Longer code may need the rows of the drawing. */
-const maxRowsBesideDrawing = 6;
 
 const letters = (text: string) => text.replace(/\s/g, '');
 
@@ -26,26 +22,20 @@ for (const chapter of gradedChapters.filter(({ attacks }) => attacks)) {
         titles.some((title) => has(`Attack ${place + 1}: ${title}`)),
         'the title is there',
       );
-      const wanted = [...story, ...facts.slice(0, 2)];
+      // The other values may give way to the drawing, but not what the rule has done.
+      const wanted = [...story, facts.at(-1)];
       t.deepEqual(
         wanted.filter((text) => !has(text)),
         [],
         name,
       );
-      const rowsOfCode = screen.match(/^[ ⋮>][ \d]{3} │ /gm) ?? [];
-      const drawn =
-        rowsOfCode.length > maxRowsBesideDrawing
-          ? answer
-              .draw(78)
-              .map((row) => `  ${plainText(row)}`)
-              .join('\n')
-          : screen;
       t.deepEqual(
-        nodes.filter((id) => !RegExp(`^  [▶ ] ${id} [ ✗]`, 'm').test(drawn)),
+        nodes.filter((id) => !RegExp(`^  [▶ ] ${id} [ ✗]`, 'm').test(screen)),
         [],
-        'every node is drawn, and only long code takes the place of the drawing',
+        'every node is drawn',
       );
       t.match(screen, /^exercise\.ts:\d+ in .*\n.* │ /m, 'the code is there');
+      t.doesNotMatch(screen, /^exercise\.ts:\d+ in .*\n(?!.* │ )/m, 'no heading lacks its code');
       t.notOk(
         chapter.attacks
           .slice(place + 1)

@@ -3,7 +3,7 @@
 import { earlyAnswerTo } from '../../../apps/cli/watch-exercise.ts';
 import { screenOf } from '../../../apps/cli/watch-screen.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
+import { judgeAttack } from '../../../lib/grader/judge/attacks.ts';
 import { renderAttacks } from '../../../lib/grader/render/attacks.ts';
 import { plainText } from '../../../lib/terminal/text.ts';
 import { loadExercise } from '../../bugs/edited.ts';
@@ -28,7 +28,13 @@ export async function screenAfter(
   );
   const source = { file: 'exercise.ts', text };
   const node = await loadExercise(chapter, text);
-  const attacks = renderAttacks(chapter, judgeAttacks(chapter, node, text), node, source);
+  // Only the attack on the screen is played. check-attacks.ts tests that the student meets them in order.
+  const outcomes = chapter.attacks.map((attack, place) =>
+    place === repairs
+      ? judgeAttack(chapter, attack, node, node.byRule())
+      : { attack, status: known.includes(attack.name) ? 'survived' : 'lost' },
+  );
+  const attacks = renderAttacks(chapter, outcomes, node, source);
   const attacksBefore = [{ name: chapter.attacks[repairs - 1]?.name, status: 'lost' }];
   const answer = earlyAnswerTo({ chapter, ...source, attacks, attacksBefore });
   const { lines } = screenOf(answer, { hint }, { columns: 80, rows: 24 });

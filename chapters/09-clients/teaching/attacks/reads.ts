@@ -39,6 +39,13 @@ function readInPeace(run: Run, leader: NodeId): void {
     });
 }
 
+/** That of the oldest waiting read. A rule that answers at once leaves none. */
+function readIndexAt(run: Run, id: NodeId): number | undefined {
+  const reads: unknown = Reflect.get(run.stateOf(id), 'waitingReads');
+  const index: unknown = Array.isArray(reads) && Reflect.get(Object(reads[0]), 'readIndex');
+  return typeof index === 'number' ? index : undefined;
+}
+
 const jobHints: Hint = [
   'Does your condition take this read? If so, are its readIndex and its round ever reached?',
   'A leader that knows what is committed needs no entry for a read. The read waits only for what is committed so far, and for one round of heartbeats (thesis §6.4).',
@@ -95,16 +102,19 @@ export const newLeader: Attack = {
         (effect) => effect.type === 'answer' && effect.command === readByAnn.command,
       );
     });
-    const results = resultsIn(run, () => {
-      run.request('B', readByAnn);
+    const results = resultsIn(run, () => run.request('B', readByAnn));
+    const readIndex = readIndexAt(run, 'B');
+    const laterResults = resultsIn(run, () => {
       run.timeout('B', 'heartbeat');
       confirmB(run);
     });
-    if (results.includes('1'))
+    const gives = readIndex === undefined ? '' : `gives the read readIndex ${readIndex}, and `;
+    const indexOfWrite = run.log('B').findIndex(({ command }) => command === 'x=2') + 1;
+    if ([...results, ...laterResults].includes('1'))
       beaten({
         network:
           'A tells Ben that x=2 is done, and crashes. B is elected, and Ann asks it for x right away.',
-        node: 'Your B answers 1, although x=2 is in its log.',
+        node: `Your B ${gives}answers 1, although x=2 is in its log at index ${indexOfWrite}.`,
         risk: "To Ann, Ben's write has vanished.",
       });
     run.settle();
@@ -151,6 +161,8 @@ export const lateReply: Attack = {
     takeOver(run, 'C', 'B');
     overwriteAt(run, 'C', 'B');
     run.request('A', readByAnn);
+    // A leader may leave the read's round to its next heartbeat.
+    run.timeout('A', 'heartbeat');
     if (resultsIn(run, () => run.deliver('AppendEntriesReply', 'B', 'A')).includes('1'))
       beaten({
         network:

@@ -46,3 +46,13 @@ test('a line that follows folded ones is marked', (t) => {
   t.deepEqual(shown.slice(2).map(plainText), ['   1 │ one();', '⋮  4 │ two();']);
   t.end();
 });
+
+test('lines that are hidden above are not counted below, and a heading needs code', (t) => {
+  const code = [
+    { file: 'a.ts', line: 10, lines, markedLine: 69 },
+    { file: 'a.ts', line: 1, lines: ['one();'] },
+  ];
+  const shown = layOutProblem('✗', { says: 'No.', facts: [], code }, { columns: 80, rows: 6 });
+  t.match(shown.map(plainText).join('\n'), /a\.ts:69\n⋮ 66 .*call\(69\);$/s);
+  t.end();
+});

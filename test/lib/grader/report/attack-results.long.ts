@@ -151,3 +151,17 @@ test('our rules do not apply entries up to an absurd commitIndex', async (t) => 
   const outcomes = judgeAttacks(chapter, await nodeOf(submittedText(chapter, text)));
   t.ok(outcomes.some(({ loss }) => loss?.story.node.includes('commitIndex cannot be')));
 });
+
+test('a disputed attack is told once safety fails and the diagnosis blames its rule', async (t) => {
+  const node = voting.node.without('grant-vote', 'has not voted for another candidate this term');
+  const lost = judgeAttacks(voting, node).find(({ status }) => status === 'lost');
+  const attacks = ['count-vote', 'grant-vote'].map((rule) => ({
+    attack: { ...lost.attack, rule },
+    status: 'disputed',
+    loss: lost.loss,
+  }));
+  const { results } = assess(voting, node, 1, { attacks }).explained();
+  const [other, blamed] = results.flatMap((each) => each.attacks ?? []);
+  t.deepEqual([other.status, blamed.status], ['disputed', 'lost']);
+  t.ok(blamed.problem?.story && blamed.run, 'with its story and its run');
+});
