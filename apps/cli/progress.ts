@@ -3,7 +3,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
+import { nextChapterCheckFor } from '../../chapters/next-chapter.ts';
 import { gapsOf, findTodoLines } from '../../lib/exercise/gaps.ts';
+import { cleanLine } from '../../lib/grader/report/clean.ts';
 import { isPassed } from '../../lib/grader/report/report.ts';
 import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
@@ -15,6 +17,7 @@ import { countSurvived, firstLost } from '../../lib/exercise/attack-progress.ts'
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
 import { grade } from '../grader/grade.ts';
 import { courseAt } from '../grader/course.ts';
+import { tryInNextChapter } from '../grader/next-chapter.ts';
 import { submissionAt, textIn } from '../grader/submissions.ts';
 import { Workers } from '../grader/workers.ts';
 
@@ -56,7 +59,10 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
     const attacks = attacksIn(report);
     const lost = firstLost(attacks);
     const passed = tests.filter(isPassed).length;
-    const isSolved = passed === tests.length && !lost;
+    const passes = passed === tests.length && !lost;
+    const ahead = passes ? nextChapterCheckFor(chapter) : undefined;
+    const exposed = ahead && (await tryInNextChapter(ahead, submission, { workers }));
+    const isSolved = passes && !exposed;
     if (!isSolved) unsolved ??= chapter;
     const cells = [
       `${chapterNumber(chapter.name)}`.padStart(2),
@@ -67,6 +73,7 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
       isSolved ? '✓ solved' : '',
     ];
     process.stdout.write(`${cells.join(' ').trimEnd()}\n`);
+    if (exposed) process.stdout.write(`   ✗ ${cleanLine(exposed.says, 400)}\n`);
     if (lost) {
       const title = lost.problem?.says ?? `Attack ${attacks.indexOf(lost) + 1}: ${lost.name}`;
       process.stdout.write(`   ✗ ${title}\n`);

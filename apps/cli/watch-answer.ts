@@ -46,6 +46,8 @@ export interface Answer {
 export interface Listener extends Pick<Grading, 'signal' | 'onFirstLook' | 'onTypeError'> {
   /** Hears the answer that the attacks alone give. */
   readonly onEarlyAnswer?: (answer: Answer) => void;
+  /** Hears that the tests have passed, and that the rules are now tried inside this chapter. */
+  readonly onNextChapter?: (number: number) => void;
   readonly onMilestone?: (title: string) => void;
 }
 

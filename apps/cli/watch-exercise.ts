@@ -68,6 +68,16 @@ export function answerTo(graded: Graded): Answer {
   };
 }
 
+/** Takes back "solved", and leaves the points and the exit code as they are. */
+export const withNextChapterFailure = (
+  answer: Answer,
+  problem: Problem,
+  chapter: Chapter,
+): Answer => ({
+  ...answer,
+  ...withHints({ kind: 'wrong', problem }, problem.rules ?? [], chapter),
+});
+
 function progressOf({ chapter, text, isBugHunt, attacks, attacksBefore = [] }: Attacked) {
   const title = styled('strong', `Chapter ${chapterNumber(chapter.name)}`);
   if (attacks.length > 0)

@@ -1,8 +1,15 @@
 // Grades an exercise on top of the student's earlier ones, and finds the chapter that makes it fail.
 
+import { isDeepStrictEqual } from 'node:util';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { chapterNumber } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
+import {
+  blameExercise,
+  findFaultyExercise,
+  isInChapterAtHand,
+  showsCodeOf,
+} from '../../lib/exercise/faulty-exercise.ts';
 import { formatChapterNumbers, describeStudentShare } from '../../lib/exercise/share.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
 import { mainFailureOf } from '../../lib/grader/report/report.ts';
@@ -18,10 +25,7 @@ export type Regrade = (submission: Submission, options: { writesRun: boolean }) 
 
 const failureIn = ({ tests }: Report) => mainFailureOf(tests.filter((each) => !each.waitsForTodo));
 
-/**
- * The failure in a report, if an earlier exercise brings it in. A rule may have parts from five chapters, so its name doesn't tell
- * which. This bisects for the first exercise with which the node fails.
- */
+/** The failure to tell in place of a report's, if an earlier exercise brings it in, or if the report blames one without proof. */
 export async function earlierMistake(
   chapter: Chapter,
   own: OwnRaft,
@@ -30,33 +34,30 @@ export async function earlierMistake(
 ): Promise<Finding | undefined> {
   const withAll = failureIn(report);
   if (!withAll) return undefined;
-  let [passing, failing, first] = [-1, own.carried.length, withAll];
-  while (failing - passing > 1) {
-    // Most mistakes are in the chapter at hand, so the first try is without any earlier one.
-    const count = passing < 0 ? 0 : Math.floor((passing + failing) / 2);
-    const failure = failureIn(await regrade(own.onFirst(count), { writesRun: false }));
-    if (failure) [failing, first] = [count, failure];
-    else passing = count;
-  }
-  const exercise = own.carried[failing - 1];
-  const earlier = gradedChapters.find(({ name }) => name === exercise?.chapter);
-  if (!exercise || !earlier) return undefined;
-  // With mistakes in two chapters, the report may be about the later one.
-  const isSame = first.finding?.rule === withAll.finding?.rule;
-  const shown = isSame ? own.submission : own.onFirst(failing);
-  const test = isSame ? withAll : (failureIn(await regrade(shown, { writesRun: true })) ?? first);
-  const problem = problemOf(test);
-  const its = problem.code.filter(({ file }) => file === exercise.name);
-  const where = its.length > 0 ? '' : `, ${exercise.name}`;
-  const finding = {
-    ...aboutFailure(test, async () => (await openingOf(chapter, shown)).exercise),
-    problem: {
-      ...problem,
-      says: `It fails with your chapter ${chapterNumber(earlier.name)}${where}. ${problem.says}`,
-      code: [...new Set([...its, ...problem.code])],
+  const { exercise, carried, problem } = await findFaultyExercise(
+    own.carried,
+    problemOf(withAll),
+    async (some) => {
+      const failure = failureIn(await regrade(own.on(some), { writesRun: false }));
+      return failure && problemOf(failure);
     },
+  );
+  if (!exercise && !showsCodeOf(own.carried, problemOf(withAll))) return undefined;
+  const shown = own.on(carried);
+  const isSame = isDeepStrictEqual(problem, problemOf(withAll));
+  const test = isSame ? withAll : failureIn(await regrade(shown, { writesRun: true }));
+  if (!test) return undefined;
+  const told = exercise ? blameExercise(exercise, problem, own.source) : problem;
+  const finding = {
+    ...aboutFailure(
+      test,
+      async () => (await openingOf(chapter, isSame ? own.submission : shown)).exercise,
+    ),
+    problem: told,
   };
-  return withHints(finding, [test.finding?.rule ?? []].flat(), earlier);
+  const earlier = gradedChapters.find(({ name }) => name === exercise?.chapter);
+  const faulty = earlier && !isInChapterAtHand(told, own.source) ? earlier : chapter;
+  return withHints(finding, [test.finding?.rule ?? []].flat(), faulty);
 }
 
 /** What there is to add once a chapter is solved. Undefined if no earlier exercise is begun. */

@@ -61,6 +61,10 @@ export function earlyAnswers(name: string, show: Show): Required<Omit<Listener, 
       tell('wrong', problem);
       hasTypeError = true;
     },
+    onNextChapter(number) {
+      head = { ...head, status: `trying it in chapter ${number}…` };
+      tell('waiting', saying(`The tests pass. Trying your rules inside our chapter ${number}…`));
+    },
     onMilestone(title) {
       head = { progress: `${head.progress} ✓ ${title}` };
       tell('waiting');

@@ -4,8 +4,9 @@ import { randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
+import { nextChapterCheckFor } from '../../chapters/next-chapter.ts';
 import { redactHiddenTests } from '../../lib/grader/report/report.ts';
-import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
+import { bugFile, chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import type { AttackResult } from '../../lib/exercise/attack-progress.ts';
 import { fileAt } from '../../lib/grader/sandbox/submitted.ts';
@@ -20,11 +21,12 @@ import { describeStudentShare } from '../../lib/exercise/share.ts';
 import { earlierExercises, withEarlierWork } from '../grader/carried.ts';
 import type { Regrade } from './watch-own.ts';
 import { earlierMistake, triedOnOwn } from './watch-own.ts';
+import { tryInNextChapter } from '../grader/next-chapter.ts';
 import { openingOf } from '../grader/own-runs.ts';
 import type { Watched } from './watch-answer.ts';
 import { withCompilerError, withFirstLook } from './watch-answer.ts';
 import { attacksIn } from './watch-attacks.ts';
-import { answerTo, earlyAnswerTo } from './watch-exercise.ts';
+import { answerTo, earlyAnswerTo, withNextChapterFailure } from './watch-exercise.ts';
 import { keepWatching, watchOnce } from './watch-session.ts';
 import { withSources } from './watch-source.ts';
 import { courseAt } from '../grader/course.ts';
@@ -154,7 +156,7 @@ async function watchedExercise(
       }).then(redactHiddenTests);
     const attacks = isExercise ? attacksIn(checked.report, early) : [];
     if (attacks.length > 0) latestAttacks = attacks;
-    const answer = answerTo({
+    const tested = answerTo({
       ...saved,
       attacks,
       next,
@@ -166,6 +168,11 @@ async function watchedExercise(
           ? await earlierMistake(chapter, own, checked.report, regrade)
           : undefined,
     });
+    const ahead = isExercise && tested.kind === 'solved' ? nextChapterCheckFor(chapter) : undefined;
+    if (ahead) listener.onNextChapter?.(chapterNumber(ahead.next.name));
+    const exposed =
+      ahead && (await tryInNextChapter(ahead, alone, { workers, signal: listener.signal }));
+    const answer = exposed ? withNextChapterFailure(tested, exposed, chapter) : tested;
     const afterward = async () =>
       triedOnOwn(chapter, await withEarlierWork(alone, chapter, file), regrade);
     return {

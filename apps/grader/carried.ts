@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
+import type { StudentSource } from '../../lib/exercise/carry.ts';
 import { prerequisiteChapters, compatibleExercises, isBlank } from '../../lib/exercise/carry.ts';
 import { findTodoLines } from '../../lib/exercise/gaps.ts';
 import { resolveImportPath } from '../../lib/exercise/imports.ts';
@@ -24,8 +25,9 @@ export interface OwnRaft {
   readonly share: StudentShare;
   /** The earlier exercises that are part of it. */
   readonly carried: readonly EarlierExercise[];
-  /** The submission on only the first few of them. */
-  readonly onFirst: (count: number) => Submission;
+  readonly source: StudentSource;
+  /** The submission on only some of them. */
+  readonly on: (some: readonly EarlierExercise[]) => Submission;
 }
 
 /** `path` is the chapter's exercise, and the earlier ones are in the folders beside its own. Throws UsageError if it is no script. */
@@ -45,19 +47,17 @@ export async function withEarlierWork(
   const carried = await compatibleExercises(candidates, (some) =>
     loads({ ...alone, carried: some }),
   );
-  const onFirst = (count: number) => {
-    const submitted = { ...alone, carried: carried.slice(0, count) };
+  const on = (some: readonly EarlierExercise[]) => {
+    const submitted = { ...alone, carried: some };
     return { ...submission, exercises: new Map([[chapter, { submitted, notes }]]) };
   };
+  const source = linkSubmittedSource({ ...alone, carried });
   return {
-    submission: onFirst(carried.length),
-    share: measureStudentShare(chapter, linkSubmittedSource({ ...alone, carried }), {
-      below,
-      candidates,
-      carried,
-    }),
+    submission: on(carried),
+    share: measureStudentShare(chapter, source, { below, candidates, carried }),
     carried,
-    onFirst,
+    source,
+    on,
   };
 }
 

@@ -42,6 +42,22 @@ test('a mistake in a rule that a later chapter refines is shown in its own file,
   t.end();
 });
 
+test('a guard that a later chapter has replaced is pointed out', (t) => {
+  const guard = 'if (me.votedFor && me.votedFor !== request.from) return;';
+  const text = voting
+    .replace('me.votedFor === null', 'true')
+    .replace('me.votedFor = request.from;', `${guard} $&`);
+  const home = holding({
+    [three]: text,
+    'chapters/08-persistence/exercise.ts': solutionText(chapterNamed('08-persistence')),
+  });
+  t.match(
+    typedIn(home, ['watch', '8', '--once', '--own']).stdout.replace(/\s+/g, ' '),
+    RegExp(`replaces the .then. of grant-vote, so your .if. on line ${lineWith(guard, text)} no`),
+  );
+  t.end();
+});
+
 test('a faulty helper is shown, also if only a later chapter calls it', (t) => {
   const text = voting
     .replace('>= majority(me)', '> (me.peers.length + 1) / 2')

@@ -13,7 +13,8 @@ const ownRaft = (count: number, standIns = []) => ({
     .slice(0, count)
     .map(({ name }) => ({ chapter: name, name: `${name}.ts` })),
   submission: count,
-  onFirst: (first: number) => first,
+  on: (some) => some.length,
+  source: { file: 'at-hand.ts', earlier: [] },
   share: { ownRules: 17, allRules: 19, standIns },
 });
 
@@ -96,6 +97,26 @@ test("the faulty chapter's code comes first, and without any, its file is named"
     const { problem } = (await searched(4, { 3: 'a-rule' }, code)).finding;
     t.deepEqual([problem.code, problem.says.includes(its.file)], [shown, isNamed]);
   }
+});
+
+test('the code of a chapter is not shown if the node fails with ours in its place, too', async (t) => {
+  for (const faulty of ['06-partitions.ts', 'at-hand.ts']) {
+    const own = { ...ownRaft(7), on: (some) => ['at-hand.ts', ...some.map(({ name }) => name)] };
+    const regrade = async (files: string[]) => {
+      const file = files.includes('02-terms.ts') ? '02-terms.ts' : faulty;
+      const problem = { says: 'It is wrong.', facts: [], code: [{ file }] };
+      return {
+        tests: [resultOf('a/goal', files.includes(faulty) && { status: 'failed', problem })],
+      };
+    };
+    const finding = await earlierMistake(chapter, own, await regrade(own.on(own.carried)), regrade);
+    t.deepEqual(finding?.problem.code, [{ file: faulty }]);
+  }
+});
+
+test('a chapter that only exposes a mistake in the one at hand is not named', async (t) => {
+  const { finding } = await searched(4, { 2: 'a-rule' }, [{ file: 'at-hand.ts' }]);
+  t.equal(finding.problem.says, 'It is wrong.');
 });
 
 test('a solved chapter is tried on the earlier ones, if the student has begun any', async (t) => {

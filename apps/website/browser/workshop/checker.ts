@@ -1,9 +1,16 @@
 // Takes what a student has written to the two workers, and makes a verdict of their answers.
 
-import { exerciseFile } from '../../../../lib/chapter/files.ts';
+import type { NextChapterCheck } from '../../../../chapters/next-chapter.ts';
+import {
+  describeNextChapterFailure,
+  isCarriedWhole,
+  nextChapterCheckFor,
+} from '../../../../chapters/next-chapter.ts';
+import { chapterNumber, exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { StudentShare } from '../../../../lib/exercise/share.ts';
 import { compatibleExercises, isBlank } from '../../../../lib/exercise/carry.ts';
+import { blameExercise, findFaultyExercise } from '../../../../lib/exercise/faulty-exercise.ts';
 import { measureStudentShare } from '../../../../lib/exercise/share.ts';
 import type { CarriedExercise } from '../../../../lib/exercise/imports.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
@@ -19,7 +26,8 @@ import { inSite } from '../in-site.ts';
 import { stored } from '../storage.ts';
 import { Asked } from './ask.ts';
 import type { Completion } from './completions.ts';
-import { chaptersBefore, sourceOn } from './earlier-work.ts';
+import type { EarlierWork } from './earlier-work.ts';
+import { chaptersBefore, openFile, sourceOn } from './earlier-work.ts';
 import type { ExerciseData } from './exercise-data.ts';
 import type { Exercise, Judged } from './grading-worker.ts';
 import type { Linked } from './link.ts';
@@ -42,6 +50,10 @@ export interface Tried extends Judged {
   readonly isFirstLook: boolean;
   /** The verdict of the whole grading, if the failure that is shown is another one. */
   readonly worst?: string;
+  /** The number of our next chapter, while the rules are tried inside it. */
+  readonly tryingInChapter?: number;
+  /** What has failed there. */
+  readonly exposed?: Problem;
 }
 
 /** A solved chapter, built on the student's earlier exercises. */
@@ -188,12 +200,58 @@ export class Checker {
     const verdict = await from(assignment, ahead.slice(1));
     if (verdict.kind !== 'judged' || !verdict.isSolved || chaptersBefore(assignment).length === 0)
       return verdict;
+    const check = nextChapterCheckFor(assignment);
+    if (check) {
+      const unsolved = (more: Partial<Tried>): Verdict => ({
+        ...verdict,
+        tried: { ...verdict.tried, ...more },
+        isSolved: false,
+      });
+      tell(unsolved({ tryingInChapter: chapterNumber(check.next.name) }));
+      // An exercise that doesn't load there is not held back.
+      const exposed = await this.tryInNextChapter(check, text, signal).catch(() => undefined);
+      signal.throwIfAborted();
+      if (exposed) return unsolved({ exposed });
+    }
     tell({ ...verdict, own: { kind: 'checking' } });
     const own = await this.ownRaft(assignment, text, signal).catch((error: unknown): OwnRaft => {
       signal.throwIfAborted();
       return { kind: 'error', message: error instanceof Error ? error.message : String(error) };
     });
     return { ...verdict, own };
+  }
+
+  private async tryInNextChapter(
+    check: NextChapterCheck,
+    written: string,
+    signal: AbortSignal,
+  ): Promise<Problem | undefined> {
+    const { chapter, next, text } = check;
+    const name = exerciseFile(chapter);
+    const exercise = { chapter: chapter.name, name, written, text: written };
+    const files = { ...(await this.data).files, ...(await dataOf(exerciseFile(next))).files };
+    const earlier = { carried: [exercise], files };
+    if (!isCarriedWhole(check, exercise, sourceOn(earlier, next, text))) return undefined;
+    const found = await this.problemOn(earlier, next, text, signal);
+    const problem = found && describeNextChapterFailure(check, name, found);
+    return (
+      problem && { ...problem, code: problem.code.map((each) => ({ ...each, file: openFile })) }
+    );
+  }
+
+  private async problemOn(
+    earlier: EarlierWork,
+    chapter: Chapter,
+    text: string,
+    signal: AbortSignal,
+  ): Promise<Problem | undefined> {
+    const linked = await this.types.ask<Linked>({
+      link: text,
+      earlier,
+      path: exerciseFile(chapter),
+    });
+    const exercise = { ...linked, chapter: chapter.name, text, earlier, seed: 1 };
+    return (await this.played<Judged>({ ...exercise, plays: 'all' }, signal)).failed?.problem;
   }
 
   private async ownRaft(chapter: Chapter, text: string, signal: AbortSignal): Promise<OwnRaft> {
@@ -217,17 +275,17 @@ export class Checker {
         () => false,
       ),
     );
-    const earlier = { carried, files };
-    const share = measureStudentShare(chapter, sourceOn(earlier, chapter, text), {
-      below,
-      candidates,
-      carried,
-    });
+    const source = sourceOn({ carried, files }, chapter, text);
+    const share = measureStudentShare(chapter, source, { below, candidates, carried });
     if (carried.length === 0)
       return { kind: 'judged', share, isCarried: false, problem: undefined };
-    const exercise = { ...(await link(carried)), chapter: chapter.name, text, earlier, seed: 1 };
-    const { failed } = await this.played<Judged>({ ...exercise, plays: 'all' }, signal);
-    return { kind: 'judged', share, isCarried: true, problem: failed?.problem };
+    // On our chapters, it has just passed.
+    const problemWith = async (some: readonly CarriedExercise[]) =>
+      some.length > 0 ? this.problemOn({ carried: some, files }, chapter, text, signal) : undefined;
+    const withAll = await problemWith(carried);
+    const fault = withAll && (await findFaultyExercise(carried, withAll, problemWith));
+    const problem = fault?.exercise && blameExercise(fault.exercise, fault.problem, source);
+    return { kind: 'judged', share, isCarried: true, problem };
   }
 
   private async tried(

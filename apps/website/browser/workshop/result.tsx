@@ -46,7 +46,8 @@ export function Result({ chapter, tried, passed, isOld, asked }: Props) {
         : run
           ? 'Your rules, step by step'
           : 'Your rules, running';
-  const isStuck = tried !== undefined && problemOf(tried) !== undefined && !original;
+  const isStuck =
+    tried !== undefined && problemOf(tried) !== undefined && !original && !tried.exposed;
   const running = isStuck ? passed : tried;
   if (isStuck && !passed) return <h2 class="quiet">Your rules cannot run yet.</h2>;
   return (

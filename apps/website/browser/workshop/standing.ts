@@ -15,23 +15,31 @@ export interface Standing {
   readonly next?: string;
 }
 
-type Facts = Pick<Tried, 'text' | 'attacks' | 'lost' | 'failed' | 'isFirstLook'>;
+type Facts = Pick<
+  Tried,
+  'text' | 'attacks' | 'lost' | 'failed' | 'isFirstLook' | 'tryingInChapter' | 'exposed'
+>;
 
 /** The one problem to tell: the story of an attack, or else what the grader has found, or else why an attack broke off. */
-export function problemOf({ attacks, lost, failed }: Facts): Problem | undefined {
+export function problemOf({ attacks, lost, failed, exposed }: Facts): Problem | undefined {
   const told = lost ?? failed;
   const attack = firstLost(attacks);
-  if (told || !attack) return told?.problem;
+  if (told || !attack) return told?.problem ?? exposed;
   const says = `Your node does not survive ${attack.name}.`;
   return attack.problem ?? attack.error ?? { says, rules: [attack.rule], facts: [], code: [] };
 }
 
 /** `rule` is the one that is being edited. The capstone has none. */
 export function standingOf(chapter: Chapter, tried: Facts, rule: string | undefined): Standing {
-  const { text, isFirstLook } = tried;
+  const { text, isFirstLook, tryingInChapter } = tried;
   const problem = problemOf(tried);
   if (problem) return { mood: 'fails', says: problem.says };
   if (isFirstLook) return { mood: 'open', says: 'Nothing wrong so far.' };
+  if (tryingInChapter !== undefined)
+    return {
+      mood: 'open',
+      says: `The tests pass. Trying your rules inside our chapter ${tryingInChapter}…`,
+    };
   const todos = findTodoLines(text, chapter);
   const todoLine = todos.get(rule ?? '');
   if (todoLine !== undefined)

@@ -15,7 +15,7 @@ export type TypeQuestion =
   | { readonly open: ExerciseTexts; readonly language: TextsByPath }
   | { readonly check: string }
   | { readonly fill: string; readonly filling: SourceText }
-  | { readonly link: string; readonly earlier: EarlierWork }
+  | { readonly link: string; readonly earlier: EarlierWork; readonly path?: string }
   | { readonly complete: string; readonly at: number };
 
 /** The program has our rules in the place of those that are still to be written. It is empty after a syntax error. */
@@ -76,8 +76,8 @@ function check(text: string): Checked {
   return { mistakes, asWritten, ...link(text, alone) };
 }
 
-const link = (written: string, earlier: EarlierWork): Linked =>
-  linked(filling.file, { name: openFile, written, text: withoutGaps(written, filling) }, earlier);
+const link = (written: string, earlier: EarlierWork, path = filling.file): Linked =>
+  linked(path, { name: openFile, written, text: withoutGaps(written, filling) }, earlier);
 
 function complete(text: string, at: number): readonly Completion[] {
   see(text);
@@ -90,7 +90,7 @@ onmessage = ({ data }: MessageEvent<{ readonly id: number; readonly asks: TypeQu
     if ('check' in asks) return check(asks.check);
     if ('complete' in asks) return complete(asks.complete, asks.at);
     if ('fill' in asks) return withoutGaps(asks.fill, asks.filling);
-    if ('link' in asks) return link(asks.link, asks.earlier);
+    if ('link' in asks) return link(asks.link, asks.earlier, asks.path);
     ({ filling, files } = asks.open);
     const ours = Object.entries(files).filter(([file]) => file.startsWith('chapters/'));
     known = namesIn([filling.text, ...ours.map(([, text]) => text)]);

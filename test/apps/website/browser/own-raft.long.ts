@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
+import { commitsToLogEnd } from '../../cli/exposed-later.ts';
 import { solutionText, withRules } from '../../cli/solutions.ts';
 import { barriersIn, visit } from './in-browser.ts';
 
@@ -78,3 +79,19 @@ for (const [what, mistake] of [
     },
   );
 }
+
+visit(
+  'a mistake that the next chapter exposes keeps this one unsolved',
+  fourth,
+  async (t, _, page) => {
+    await page.evaluate(
+      `localStorage.setItem('exercise:04-replication', ${JSON.stringify(commitsToLogEnd)})`,
+    );
+    await page.reload();
+    for (const name of [/Trying your rules inside our chapter 5/, /^Not solved yet/])
+      await page.getByRole('heading', { name }).waitFor({ timeout: 180_000 });
+    const code = page.locator('.excerpt').first();
+    t.match(await code.innerText(), /^exercise.ts:\d+ in learn-commit-index.*me.log.lastIndex/s);
+    t.equal(await page.getByRole('link', { name: /On to chapter/ }).count(), 0);
+  },
+);

@@ -1,0 +1,62 @@
+// Grades our next chapter on top of a student's exercise, for `watch` and `progress`.
+
+import type { NextChapterCheck } from '../../chapters/next-chapter.ts';
+import { describeNextChapterFailure, isCarriedWhole } from '../../chapters/next-chapter.ts';
+import { topicFile } from '../../lib/chapter/files.ts';
+import type { Problem } from '../../lib/exercise/problem.ts';
+import { mainFailureOf } from '../../lib/grader/report/report.ts';
+import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
+import { fileAt, linkSubmittedSource } from '../../lib/grader/sandbox/submitted.ts';
+import { courseAt } from './course.ts';
+import type { Grading } from './grade.ts';
+import { grade } from './grade.ts';
+import { submittedText } from './intake/imports.ts';
+import type { Submission } from './submissions.ts';
+
+/** Undefined if the exercise can't be carried there. */
+export function carryIntoNextChapter(
+  check: NextChapterCheck,
+  own: Submitted,
+): Submitted | undefined {
+  const { chapter, next } = check;
+  const { name, text } = fileAt(own, own.place);
+  const exercise = { chapter: chapter.name, name, text, written: text, files: own.files };
+  const ours = submittedText(next, check.text);
+  const submitted = {
+    ...ours,
+    // Excerpts are told apart by file name, and the student's may be a bare exercise.ts.
+    files: new Map([[ours.place, { name: next.name, text: check.text }]]),
+    allowed: [...ours.allowed, topicFile(next.name)],
+    carried: [exercise],
+  };
+  return isCarriedWhole(check, exercise, linkSubmittedSource(submitted)) ? submitted : undefined;
+}
+
+export async function tryInNextChapter(
+  check: NextChapterCheck,
+  { title, exercises }: Submission,
+  { workers, signal }: Pick<Grading, 'workers' | 'signal'>,
+): Promise<Problem | undefined> {
+  const { chapter, next } = check;
+  const own = exercises.get(chapter)?.submitted;
+  if (!own || 'command' in own) return undefined;
+  const submitted = carryIntoNextChapter(check, own);
+  if (!submitted) return undefined;
+  const { tests } = await grade(
+    { title, chapters: [next], exercises: new Map([[next, { submitted, notes: [] }]]) },
+    {
+      course: await courseAt(undefined, [next]),
+      workers,
+      signal,
+      // With one seed, `watch`, `progress`, and the workshop agree.
+      seed: 1,
+      // The stepper would show the next exercise's rules at work.
+      runs: undefined,
+      skipTypes: true,
+      skipsSandbox: true,
+    },
+  );
+  const { problem, failsToLoad } = mainFailureOf(tests) ?? {};
+  if (!problem || failsToLoad) return undefined;
+  return describeNextChapterFailure(check, fileAt(own, own.place).name, problem);
+}

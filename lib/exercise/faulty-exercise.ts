@@ -1,0 +1,63 @@
+// Finds which of a student's earlier exercises makes a node fail. A rule may have parts from five chapters, so its name doesn't tell.
+
+import { chapterNumber } from '../chapter/files.ts';
+import type { StudentSource } from './carry.ts';
+import type { CarriedExercise } from './imports.ts';
+import type { Problem } from './problem.ts';
+import { withLostGuard } from './replaced-actions.ts';
+
+interface Fault<Exercise> {
+  /** Undefined if the node also fails on our chapters. */
+  readonly exercise: Exercise | undefined;
+  /** The node fails with these, and passes once ours takes the place of `exercise`. */
+  readonly carried: readonly Exercise[];
+  readonly problem: Problem;
+}
+
+/** Bisects for the first exercise with which the node fails. `problemWith` grades it on some of them, and on ours for the rest. */
+export async function findFaultyExercise<Exercise extends CarriedExercise>(
+  all: readonly Exercise[],
+  withAll: Problem,
+  problemWith: (carried: readonly Exercise[]) => Promise<Problem | undefined>,
+): Promise<Fault<Exercise>> {
+  let [passing, failing, problem] = [-1, all.length, withAll];
+  while (failing - passing > 1) {
+    // Most mistakes are in the chapter at hand, so the first try is without any earlier one.
+    const count = passing < 0 ? 0 : Math.floor((passing + failing) / 2);
+    const found = await problemWith(all.slice(0, count));
+    if (found) [failing, problem] = [count, found];
+    else passing = count;
+  }
+  const carried = all.slice(0, failing);
+  const exercise = carried.at(-1);
+  if (exercise && showsCodeOf(carried.slice(0, -1), problem)) {
+    // A diagnosis may point to a correct rule that merely differs from ours.
+    const alone = await problemWith([exercise]);
+    if (alone) return { exercise, carried: [exercise], problem: alone };
+  }
+  return { exercise, carried, problem };
+}
+
+export const showsCodeOf = (exercises: readonly CarriedExercise[], { code }: Problem): boolean =>
+  code.some(({ file }) => exercises.some(({ name }) => name === file));
+
+/** A correct earlier exercise can change the timing of a run, and so expose a mistake in the chapter at hand. */
+export const isInChapterAtHand = ({ code }: Problem, source: StudentSource): boolean =>
+  code.length > 0 && code.every(({ file }) => file === source.file);
+
+/** Names the faulty exercise in a problem, and puts its code first, unless the diagnosis clears it. */
+export function blameExercise(
+  { chapter, name }: CarriedExercise,
+  found: Problem,
+  source: StudentSource,
+): Problem {
+  const problem = withLostGuard(found, source, name);
+  if (isInChapterAtHand(problem, source)) return problem;
+  const its = problem.code.filter(({ file }) => file === name);
+  const where = its.length > 0 ? '' : `, ${name}`;
+  return {
+    ...problem,
+    says: `It fails with your chapter ${chapterNumber(chapter)}${where}. ${problem.says}`,
+    code: [...new Set([...its, ...problem.code])],
+  };
+}
