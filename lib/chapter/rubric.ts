@@ -16,6 +16,8 @@ export interface Feature {
   readonly lines?: readonly Line[];
   /** Each goal is a test. It is judged only by whether it is reached. */
   readonly goals?: readonly Trial[];
+  /** Runs that a smoke test leaves out. If they name a goal of an earlier feature, what is missed in them fails that goal. */
+  readonly furtherRuns?: readonly { readonly goal?: Trial; readonly script: ShortRun }[];
   readonly smallCases?: readonly SmallCases[];
   readonly shortRuns?: readonly ShortRun[];
   /** They ask more than a node has to carry, so only unsafe behavior counts in them. */
@@ -50,6 +52,7 @@ export function rubricOf(
     checks: each(({ checks }) => checks),
     lines: each(({ lines }) => lines),
     goals: each(({ goals }) => goals),
+    furtherRuns: each(({ furtherRuns }) => furtherRuns),
     smallCases: each(({ smallCases }) => smallCases),
     shortRuns: each(({ shortRuns }) => shortRuns),
     heavyRuns: each(({ heavyRuns }) => heavyRuns),

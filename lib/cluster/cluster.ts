@@ -124,6 +124,11 @@ export class Cluster {
     return this.network.addressOf(envelope);
   }
 
+  /** Makes a message in flight due later. That takes no act, because the order of the deliveries records it. */
+  delay(envelope: Writable<Envelope>, byMs: number): void {
+    envelope.dueAt += byMs;
+  }
+
   /** Lets the clock run to a time, in virtual milliseconds. */
   advanceTo(time: number): void {
     this.now = Math.max(this.now, time);

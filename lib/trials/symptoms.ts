@@ -23,15 +23,16 @@ export const symptoms = {
   noLeader: { harm: 'The nodes never agree on a leader.' },
   unstableLeader: { harm: 'A healthy leader does not stay.' },
   neverCatchesUp: { harm: 'While clients keep writing, a node never catches up.' },
+  commitStarves: { harm: 'While clients keep writing, the leader stops committing.' },
   logGrowsForever: { harm: 'The log grows forever.' },
   stuckInJoint: { harm: 'A joint configuration never ends.' },
   staleLogWins: { harm: 'A node with an old log becomes leader.' },
-  commitNeedsCommand: { harm: 'An entry stays uncommitted until a client sends another command.' },
+  commitNeedsCommand: { harm: 'A new leader leaves the entries that it finds uncommitted.' },
   changeStuckAfterLoss: { harm: 'After a lost message, a change of members never ends.' },
   outsiderGetsNoVote: {
     harm: 'No leader is elected: a node must also vote for a candidate outside its configuration.',
   },
-  changeNeedsCommand: { harm: 'A change of members waits for a client to send a command.' },
+  changeNeedsCommand: { harm: 'In an idle cluster, a change of members does not get done.' },
   changeNeedsSpareNode: { harm: 'A change of members waits for a node that no majority needs.' },
   transferFailsSilently: { harm: 'An administrator never hears that a transfer has failed.' },
   followerIgnoresAdministrator: {

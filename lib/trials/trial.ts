@@ -49,7 +49,7 @@ export interface Trial extends Pick<RunOptions, 'timing'> {
   play(run: Run, seed: number, abilities: Abilities): void;
 }
 
-/** A run without a goal. It brings nodes into situations in which their mistakes break a property. */
+/** A run without a goal of its own. It brings nodes into situations in which their mistakes show. */
 export interface ShortRun extends Pick<
   Trial,
   'name' | 'runs' | 'ignoresAbilities' | 'nodes' | 'timing' | 'play'

@@ -1,6 +1,8 @@
 // Mistakes after which nothing false is said, but a cluster stops serving or a client is never answered.
 
 import * as chapter4 from '../../chapters/04-replication/replication.ts';
+import { majorityIndex } from '../../chapters/04-replication/committing.ts';
+import * as chapter6 from '../../chapters/06-partitions/partitions.ts';
 import * as chapter9 from '../../chapters/09-clients/clients.ts';
 import type { Clients } from '../../chapters/09-clients/state.ts';
 import { confirmedRound } from '../../chapters/09-clients/state.ts';
@@ -12,7 +14,7 @@ import { inserting } from '../../lib/rules/node.ts';
 import type { Actions } from '../../lib/rules/rule.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
 import type { Bug } from './bug.ts';
-import { inChapter4, inChapter9, inChapter11 } from './in-chapter.ts';
+import { inChapter4, inChapter6, inChapter9, inChapter11 } from './in-chapter.ts';
 
 export const stalls: readonly Bug[] = [
   {
@@ -160,5 +162,47 @@ export const stalls: readonly Bug[] = [
         'the next leader is silent': (me) => !me.heardFrom.includes(me.transfer?.target ?? ''),
       },
     }),
+  },
+  {
+    name: 'prev-term-compared-with-last-term',
+    wrong:
+      'A follower compares prevLogTerm with its last term, so it rejects a first entry that is sent again.',
+    origin: 'Fig. 2 AppendEntries 2',
+    ...inChapter4(chapter4.checkConsistency, {
+      when: {
+        'the log has no such entry': (me, append) =>
+          append.prevLogIndex > me.log.lastIndex || me.log.lastTerm !== append.prevLogTerm,
+      },
+    }),
+  },
+  {
+    name: 'commits-only-the-whole-log',
+    wrong: 'A leader commits only when a majority has stored its whole log.',
+    origin: 'Fig. 2 Leaders 4',
+    ...inChapter6(chapter6.advanceCommitIndex, {
+      when: {
+        'a majority has stored the whole log': (me) => majorityIndex(me) === me.log.lastIndex,
+      },
+    }),
+  },
+  {
+    name: 'quorum-checked-at-each-heartbeat',
+    wrong: 'A leader steps down unless a majority has replied since its last heartbeat.',
+    origin: 'thesis §6.2',
+    chapter: '06-partitions',
+    damages: ['step-down', 'send-heartbeats', 'restart-election-timer'],
+    node: chapter6.partitions
+      .edited('step-down', (rule) => ({ ...rule, on: 'HeartbeatTimeout' }))
+      .edited('restart-election-timer', (rule) => ({
+        ...rule,
+        then: (me, timeout, act) => act.restartElectionTimer(),
+      }))
+      .edited('send-heartbeats', (rule) => ({
+        ...rule,
+        then(me, timeout, act) {
+          Object.assign(me, { heardFrom: [] });
+          rule.then(me, timeout, act);
+        },
+      })),
   },
 ];

@@ -58,11 +58,13 @@ import { departure, difference, guarantee, unsafe } from '../../../lib/checks/st
 import { finishesAtOnce } from '../../../lib/checks/task-properties.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { constantWrites, singleFaults } from '../../../lib/trials/bare-majority.ts';
 import { farBehind } from '../../../lib/trials/far-behind.ts';
 import { lateRejections, sentTooFarBack } from '../../../lib/trials/late-rejections.ts';
 import { longerButOlder, replicates, successor } from '../../../lib/trials/logs.ts';
 import { oldTail } from '../../../lib/trials/old-tail.ts';
 import { smallCommits, smallVotes } from '../../../lib/trials/small-cases.ts';
+import { steadyLeader } from '../../../lib/trials/steady.ts';
 import { rubric as before } from '../../03-voting/teaching/rubric.ts';
 import { advanceCommitIndex, applyCommitted } from '../committing.ts';
 
@@ -118,6 +120,7 @@ const replication: Feature = {
     difference(onlyOwnClientsAreAnswered, 'A node answers a client that has not asked it.'),
   ],
   goals: [longerButOlder],
+  furtherRuns: [singleFaults, constantWrites].map((script) => ({ goal: steadyLeader, script })),
   smallCases: [smallCommits],
   shortRuns: [oldTail, lateRejections, sentTooFarBack, farBehind],
 };

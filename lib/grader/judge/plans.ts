@@ -20,6 +20,8 @@ export type RunKind =
   | 'small'
   /** A run for a goal, or another that is the same for everybody. */
   | 'fixed'
+  /** A run that a later feature adds, often to a goal. These are many and short, so they would crowd others out of a smoke test. */
+  | 'further'
   /** Chosen by the seed of the grading. It only keeps a node from learning the others by heart. */
   | 'drawn'
   /** A stress run, with more load than a node is required to handle. */
@@ -53,7 +55,8 @@ export function planRuns(assignment: Assignment, seed: number): Plan[] {
   }
   // A node may use up its limits in the heavy runs, so nothing else can come after them.
   return [
-    ...plans.filter(({ kind }) => kind !== 'heavy'),
+    ...plans.filter(({ kind }) => kind !== 'further' && kind !== 'heavy'),
+    ...plans.filter(({ kind }) => kind === 'further'),
     ...plans.filter(({ kind }) => kind === 'heavy'),
   ];
 }
@@ -72,7 +75,7 @@ function isSameRun(one: Plan, other: Plan, usual: Abilities): boolean {
 }
 
 function ownPlans(assignment: Assignment, seed: number): Plan[] {
-  const { smallCases, goals, shortRuns, heavyRuns } = assignment.rubric;
+  const { smallCases, goals, furtherRuns, shortRuns, heavyRuns } = assignment.rubric;
   // All trials share one drawn seed, so that adding a trial doesn't change the runs of the others.
   const drawn = randomFrom(seed).between(1000, 1_000_000);
   const runsOf = ({ runs, runsBesideHeavy = runs }: ShortRun) =>
@@ -87,6 +90,9 @@ function ownPlans(assignment: Assignment, seed: number): Plan[] {
     ...shortRuns
       .filter(({ isVaried }) => isVaried)
       .map((script): Plan => ({ kind: 'drawn', script, seed: drawn })),
+    ...furtherRuns.flatMap(({ goal, script }) =>
+      eachSeed('further', script).map((plan) => ({ ...plan, ...(goal && { goal }) })),
+    ),
     ...heavyRuns.flatMap((script) => eachSeed('heavy', script)),
   ];
 }

@@ -16,6 +16,7 @@ interface RunPolicy {
 export const runPolicies: Readonly<Record<RunKind, RunPolicy>> = {
   small: { checks: 'safety', failedStep: 'ends the run', afterLimit: 'postponed', isLast: false },
   fixed: { checks: 'all', failedStep: 'charged', afterLimit: 'played', isLast: false },
+  further: { checks: 'all', failedStep: 'charged', afterLimit: 'played', isLast: false },
   drawn: { checks: 'safety', failedStep: 'ignored', afterLimit: 'played', isLast: false },
   heavy: { checks: 'safety', failedStep: 'ends the run', afterLimit: 'played', isLast: true },
 };

@@ -29,6 +29,7 @@ export const assignment = {
     goals: [idea, second, third],
     idea: [idea],
     checks,
+    furtherRuns: [],
     smallCases: [],
     abilities: {},
     messages: {},

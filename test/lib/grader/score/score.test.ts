@@ -119,9 +119,9 @@ test('unsafe behavior counts in every kind of run, and the rest only in the fixe
 });
 
 test('a throw ends a small or a heavy run, and hides nothing unsafe in the others', (t) => {
-  const kinds = ['small', 'fixed', 'drawn', 'heavy'];
+  const kinds = ['small', 'fixed', 'drawn', 'further', 'heavy'];
   const caught = kinds.filter((kind) => judged(`${kind} throws unsafe`).verdict.unsafe);
-  t.deepEqual(caught, ['fixed', 'drawn']);
+  t.deepEqual(caught, ['fixed', 'drawn', 'further']);
   t.end();
 });
 
