@@ -54,6 +54,10 @@ export const lines: readonly Line[] = [
   graded(preVote.newerTermIsTold, 'refuse-stale-leader'),
   graded(message.votesGoToCurrentTerms, 'refuse-stale-candidate', { explains: 'unsafety' }),
   graded(message.repliesTellTheTerm, culprit.handler),
+  line(servers.votesTellTheTerm, 'grant-vote', {
+    needs: message.repliesTellTheTerm,
+    explains: 'unsafety',
+  }),
   graded(reply.oldRepliesDoNoHarm, 'adopt-newer-term'),
   graded(persistence.startsFromDisk, culprit.handler),
   graded(persistence.restartsAsFollower, culprit.handler, { explains: 'unsafety' }),

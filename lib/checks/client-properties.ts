@@ -14,7 +14,7 @@ import { Committed } from './committed.ts';
 import { messagesIn } from './effects.ts';
 import type { Fact, NodeStep } from './property.ts';
 import { everyStep } from './property.ts';
-import { isVote, Successors, termIn, termOf } from './steps.ts';
+import { Successors, isVote, saySentVote, termIn, termOf } from './steps.ts';
 
 /** Invariant: the history of requests and answers is linearizable (§8). Only an answer can break that, so each is checked. */
 export const linearizability = everyStep({
@@ -254,7 +254,7 @@ export const votersKeepQuiet = everyStep({
         const term = termIn(message, state);
         // A late vote in the term of that leader elects nobody else.
         if (promise && isVote(message) && term !== promise.term) {
-          const says = `${node} votes for ${message.to} in term ${term}`;
+          const says = saySentVote(message, state);
           // A leadership transfer (chapter 11) releases the voters from that promise.
           if (![promise.term, term - 1].some((led) => successors.has(message.to, led)))
             return [{ step: promise.step, says: promise.says }, says];

@@ -84,7 +84,7 @@ export const electionSafety = agreement({
 /** A votedFor for which no vote is sent may only be left over from an earlier term. */
 function sayVote({ node, state, effects }: NodeStep): string {
   const { votedFor } = state;
-  const votes = votedFor === node || messagesIn(effects).some(isVote);
+  const votes = votedFor === node ? state.role !== 'follower' : messagesIn(effects).some(isVote);
   return `${node} ${votes ? 'votes for' : 'has votedFor'} ${votedFor} in term ${termOf(state)}`;
 }
 
@@ -191,6 +191,8 @@ export const voterResetsTimer = everyStep({
       before && (before.state.votedFor !== votedFor || before.state.currentTerm !== term);
     const isOther = votedFor !== null && votedFor !== undefined && votedFor !== node;
     if (!isNew || !isOther || !event || resetsElectionTimer(effects)) return undefined;
+    // A votedFor that is left over from an earlier term is another mistake.
+    if (before.state.votedFor === votedFor && !messagesIn(effects).some(isVote)) return undefined;
     return [sayVote(now), `${node} does not reset its election timer`];
   },
 });

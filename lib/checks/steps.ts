@@ -87,6 +87,13 @@ export const isVote = (message: Message): boolean =>
 export const termIn = (message: Message, sender: NodeState): number =>
   Number(field(message, 'term') ?? termOf(sender));
 
+/** A vote counts in the term that its message names, but a faulty voter may be in another one. */
+export function saySentVote(message: Message, voter: NodeState, candidate = message.to): string {
+  const says = `${voter.id} votes for ${candidate} in term ${termOf(voter)}`;
+  const term = termIn(message, voter);
+  return term === termOf(voter) ? says : `${says}, with a ${message.type} that says term ${term}`;
+}
+
 /**
  * Tracks the nodes that may be campaigning because of a leadership transfer (thesis §3.10). A transfer may take any time and any
  * number of messages, so this overapproximates: use it to excuse a voter. To demand something of one, use `transfers`.

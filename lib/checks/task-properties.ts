@@ -20,7 +20,7 @@ export function finishesAtOnce({ name, paper, conditions }: StandingRule): Prope
   return everyStep({
     name: `One step finishes ${name}`,
     paper: `${paper}; our own addition`,
-    says: `After a step, ${name} has nothing left to do.`,
+    says: `The rule ${name} does all that it can at once, and leaves nothing for the next event.`,
     breaks: ifCompleted(({ node, event, state }, before) => {
       const hasWork = (me: NodeState) => event && conditions.every((each) => each.holds(me, event));
       // A scripted run may begin with work to do.

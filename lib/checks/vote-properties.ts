@@ -6,7 +6,7 @@ import { messagesIn } from './effects.ts';
 import type { Fact } from './property.ts';
 import { everyStep } from './property.ts';
 import { isEnough, tooFew } from './quorums.ts';
-import { isPreVote, isVote, ledBefore, termIn, termOf } from './steps.ts';
+import { isPreVote, isVote, ledBefore, saySentVote, termIn, termOf } from './steps.ts';
 
 /** Invariant: every leader was elected by a quorum in its term (§5.2). It is checked in the step in which a node takes office. */
 export const leadersAreElected = everyStep({
@@ -71,7 +71,7 @@ export const voteCountsOnce = everyStep({
         if (!asks && !isVote(message)) continue;
         const candidate = asks ? node : message.to;
         const term = termIn(message, state);
-        const says = `${node} votes for ${candidate} in term ${term}`;
+        const says = saySentVote(message, state, candidate);
         const earlier = counted(state, term);
         // A vote for a node that has won already changes nothing.
         if (earlier?.candidate === candidate || leaders.has(`${candidate} ${term}`)) continue;

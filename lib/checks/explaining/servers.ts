@@ -1,12 +1,13 @@
 // The lines about terms, votes, the arguments of requests, and what a node keeps on disk.
 
 import type { Message, NodeId, NodeState, Saved } from '../../node/contract.ts';
-import { isMessage } from '../../node/contract.ts';
+import { isMessage, isReply } from '../../node/contract.ts';
 import { afterWrite } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';
 import { list } from '../../trace/words.ts';
 import { messagesIn, startedTermOf } from '../effects.ts';
 import { sayShortLog } from '../log-properties.ts';
+import { repliesTellTheTerm } from '../message-properties.ts';
 import type { Fact, NodeStep, Property } from '../property.ts';
 import { everyStep, ifCompleted } from '../property.ts';
 import { groupsOf, isMajority } from '../quorums.ts';
@@ -35,7 +36,9 @@ export const newerTermFreesVote = everyStep({
   breaks: ifCompleted(({ node, state, event }, before) => {
     const { votedFor, role } = state;
     if (!event || !isMessage(event) || termOf(state) <= termOf(before)) return undefined;
-    if (role !== 'follower' || !votedFor || votedFor === event.from) return undefined;
+    if (role !== 'follower' || !votedFor) return undefined;
+    // A request may get its sender a new vote, but a reply can't.
+    if (votedFor === event.from && !isReply(event)) return undefined;
     if (votedFor !== before.votedFor || startedTermOf(event) !== termOf(state)) return undefined;
     return [
       `${node} has voted for ${votedFor} in term ${termOf(before)}`,
@@ -54,6 +57,15 @@ export const votesAreRecorded = everyStep({
     return [`${node} grants ${vote.to} its vote`, `${node} has votedFor ${votedFor ?? 'none'}`];
   }),
 });
+
+/** Of all replies with a wrong term, only a vote explains a second leader: it counts in another election. */
+export const votesTellTheTerm: Property = {
+  ...repliesTellTheTerm,
+  watch() {
+    const check = repliesTellTheTerm.watch();
+    return (now, before) => (messagesIn(now.effects).some(isVote) ? check(now, before) : undefined);
+  },
+};
 
 export const majoritiesElect = everyStep({
   name: 'A candidate with a majority leads',

@@ -20,6 +20,7 @@ import { describeEvent } from './differences.ts';
 import { formatFact, truncateFact } from './sentences.ts';
 import type { Source } from './source.ts';
 import { abbreviateValue } from './step-values.ts';
+import { describeSharedVariable } from './variables.ts';
 
 export function describeAttack(
   assignment: Assignment,
@@ -45,6 +46,7 @@ export function describeAttack(
   const rules = kind === 'error' ? undefined : submittedRulesOf(node);
   const values =
     blamed && rules ? describeCall(assignment, rules, rule, { ...blamed, beforeCrash }, code) : [];
+  const shared = describeSharedVariable(source);
   return {
     headline,
     code,
@@ -52,10 +54,11 @@ export function describeAttack(
     ...(hints && { hints }),
     notes: [
       ...note('story', 'required', ...[story.network, story.node, story.risk].filter(Boolean)),
+      ...note('remark', 'required', shared),
       ...note('rule', 'required', `The cause is in ${rule}.`),
       ...note('event', 'high', event),
       ...note('value', 'medium', ...values),
-      ...note('summary', 'none', event && formatFact(event), ...values),
+      ...note('summary', 'none', shared, event && formatFact(event), ...values),
     ],
   };
 }

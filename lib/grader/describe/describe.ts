@@ -24,8 +24,9 @@ import {
 } from './sentences.ts';
 import type { Source } from './source.ts';
 import { summarizeCause } from './summary.ts';
+import { describeSharedVariable } from './variables.ts';
 
-type Diagnosed = Pick<Diagnosis, 'shortest' | 'cause' | 'error'>;
+type Diagnosed = Pick<Diagnosis, 'shortest' | 'cause' | 'leadUp' | 'error'>;
 
 /** What to describe. Only a node's worst failure is diagnosed, and a breach of the contract has a cause but no run. */
 type Subject =
@@ -63,10 +64,13 @@ export function describe(
   const { shortest: failure, cause, error } = subject;
   const wording = describeByCase(subject, source, stack);
   const command = harmRunCommand(assignment, failure.check);
+  const shared = describeSharedVariable(source);
   const notes = [
+    ...note('summary', 'none', shared),
     ...summary.notes,
     ...describeMistake(failure, cause?.line),
     ...wording.notes,
+    ...note('remark', 'required', shared),
     ...note(
       'remark',
       'required',
@@ -92,18 +96,21 @@ function describeByCase(
 
 /** The error comes first, because it says more than any requirement of the paper. */
 function describeThrow(
-  { shortest: failure, cause }: Diagnosed,
+  { shortest: failure, cause, leadUp = [] }: Diagnosed,
   stack: readonly SourceLocation[],
   source?: Source,
 ): Wording {
   const says = describeSymptom(failure);
   const { violation } = failure;
   const violated = cause?.line ? [formatFacts(cause.line.facts), formatViolated(cause.line)] : [];
+  const events = leadUp.filter(({ step }) => step !== cause?.step).map(describeEvent);
   const notes = [
     ...note('symptom', 'required', violation ? { step: violation.later.step, says } : says),
     ...note('remark', 'required', describeThrowSite(failure, stack)),
+    ...note('evidence', 'high', ...events),
     ...spoiler('requirement', 'required', ...violated),
     ...(cause ? describeCause(cause, source) : note('summary', 'none', says)),
+    ...note('summary', 'none', ...events.map(formatFact)),
   ];
   return { headline: failure.harm, notes };
 }

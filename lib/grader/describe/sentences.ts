@@ -59,8 +59,9 @@ export function describeUncharged(failure: Failure): string {
   if (failure.kind === 'miss') return `${failure.harm} (${failure.problem})`;
   const { harm, violation, check } = failure;
   if (!check) return harm;
-  const differs = check.stake === 'difference' ? 'It differs from our lesson in' : 'It breaks';
-  return `${harm} ${differs} "${violation.property}" (${violation.paper}).`;
+  return check.stake === 'difference'
+    ? `${harm} Our lesson asks for more (${violation.paper}): ${check.property.says}`
+    : `${harm} It breaks "${violation.property}" (${violation.paper}).`;
 }
 
 /** Where a node throws or is stopped, and from where that is called. */

@@ -14,6 +14,7 @@ import { asSentence, failedRequirement, formatFact } from './sentences.ts';
 import type { Source } from './source.ts';
 import { buildsOnEarlier } from './source.ts';
 import { describeChanges, describeInputs } from './step-values.ts';
+import { listNamesInGuards } from './variables.ts';
 
 export function summarizeCause(
   assignment: Assignment,
@@ -25,15 +26,30 @@ export function summarizeCause(
   // The stack says where a node throws. But a wrong condition may have let it get there.
   const isStackEnough = stack.length > 0 && cause?.condition === undefined;
   const blamed = cause && source && !isStackEnough ? blamedCode(cause, source, assignment) : [];
+  const guarded = source ? listNamesInGuards(blamed, source) : [];
   const violated = cause?.line ?? (failure && failedRequirement(failure));
   return {
     code: withoutRepeats([...codeAt(stack, source), ...blamed]),
     ...(cause && { rules: [cause.rule, cause.alternative?.rule ?? []].flat() }),
     notes: [
-      ...note('summary', 'none', ...(cause ? describeBlame(cause, source) : [])),
+      ...note(
+        'summary',
+        'none',
+        ...(cause ? describeBlame(withFields(cause, guarded), source) : []),
+      ),
       ...spoiler('summary', 'none', ...describeRepair(assignment, cause, violated)),
     ],
   };
+}
+
+/** Adds these fields to the state that is shown. */
+function withFields(cause: Cause, names: readonly string[]): Cause {
+  if (cause.foundBy === 'line') return cause;
+  const { state = {}, wholeState = state } = cause;
+  const shown = Object.entries(wholeState).filter(
+    ([name]) => name in state || (name !== 'id' && names.includes(name)),
+  );
+  return { ...cause, state: Object.fromEntries(shown) };
 }
 
 /** If a rule lacks a guard, keeps only the conditions that the student wrote. Those that came with the exercise would bury them. */

@@ -131,7 +131,9 @@ function pickStepToBlame(
   evidence: BlameInput,
 ): CauseBySwapping | undefined {
   const { mixer, swapped, replay } = cure;
-  const own = evidence.ifCheap?.(() => keepHarmfulParts(found, cure)) ?? found;
+  const telling = found.filter((each) => !isOnlyBookkeeping(each, mixer.reference));
+  const suspects = telling.length > 0 ? telling : found;
+  const own = evidence.ifCheap?.(() => keepHarmfulParts(suspects, cure)) ?? suspects;
   const isDecisive = ({ step }: RuleDifference) => {
     const isThatStep = (before: unknown, event: unknown) =>
       sameContent(event, step.event) && sameContent(before, step.before);
@@ -165,7 +167,25 @@ function pickStepToBlame(
     ...classifyMistake(mixer, wrong),
   };
   const state = pickRelevantFields(mixer.reference, cause, wrong.state, event);
-  return { foundBy: 'swapping', ...cause, state };
+  return { foundBy: 'swapping', ...cause, state, wholeState: wrong.state };
+}
+
+/**
+ * Whether a rule does what ours does, apart from the student's own fields and the order of a list of nodes. Ours can cure a run in
+ * such a step just because it doesn't fill those fields.
+ */
+function isOnlyBookkeeping(difference: RuleDifference, reference: RuleNode): boolean {
+  const { fields, missing, extra } = difference;
+  if (fields.length === 0 || missing.length + extra.length > 0) return false;
+  const known = reference.init('A', ['B', 'C']);
+  const sort = (value: unknown) =>
+    Array.isArray(value) && value.every((id) => typeof id === 'string') ? value.toSorted() : value;
+  return (
+    difference.theirs.isFired === difference.ours.isFired &&
+    fields.every(
+      ({ name, theirs, ours }) => !(name in known) || sameContent(sort(theirs), sort(ours)),
+    )
+  );
 }
 
 /** Keeps the fields and effects that cure the run by themselves, or without which it isn't cured. */

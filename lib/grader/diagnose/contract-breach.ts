@@ -42,6 +42,7 @@ export function diagnoseContractBreach(
       extra: [],
       effects: [],
       state: {},
+      wholeState: {},
       ...(cause?.conditions && { conditions: [] }),
     };
     return cause && { ...cause, ...noValues };

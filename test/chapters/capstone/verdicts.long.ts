@@ -82,7 +82,7 @@ test('a follower that restarts its timer at every newer term gets a note', { ski
     'self.stop_timer("heartbeat")\n    ',
     'self.stop_timer("heartbeat")\n',
   ]);
-  t.match(notes, /A newer term alone does not reset the election timer/);
+  t.match(notes, /keeps waiting as before, even if it adopts the term/);
 });
 
 test('writes to disk ahead of the milestone are not the cause', { skip }, async (t) => {

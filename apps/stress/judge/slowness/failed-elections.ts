@@ -141,10 +141,11 @@ export class FailedElections {
   private splitRemedy(node = ''): string {
     const retries = this.retries.get(node) ?? new Durations();
     const [shortMs, longMs] = [retries.quantileMs(0.25), retries.quantileMs(0.75)];
+    // Even equal times don't prove a fixed timeout: there may be few of them, or a coarse ticker may round them.
     const advice =
       longMs - shortMs > jitterMs
         ? `The timeouts of ${node} already vary, typically from ${sayMs(shortMs)} to ${sayMs(longMs)}. Check that the nodes don't draw the same numbers, as with a fixed seed, that they look at their timers often, and that the range is much wider than a round trip`
-        : 'Draw a new random timeout for every election, from a range that is much wider than a round trip';
+        : 'Check that each election gets a new random timeout, from a range that is much wider than a round trip';
     return `Votes split again and again when nodes time out together. ${advice} (§5.2).`;
   }
 

@@ -94,10 +94,10 @@ test('the timer is blamed for outdated candidates only if it may be at fault', (
 
 test('random timeouts are advised only if the timeouts do not vary, and votes split often', (t) => {
   const remedyAfter = (fail) => failed(10, fail).advice('elections')!.remedy;
-  t.match(remedyAfter(failures.split), /Draw a new/);
+  t.match(remedyAfter(failures.split), /Check that each election gets a new random/);
   const varied = remedyAfter((run, term) => failures.split(run.wait(50 * (term % 3)), term));
   t.match(varied, /n1 already vary, typically from 300 ms to 400 ms/);
-  t.doesNotMatch(varied, /Draw a new/);
+  t.doesNotMatch(varied, /new random/);
   const once = (run, term) => (term === 2 ? failures.split : failures.refused)(run, term);
   t.equal(remedyAfter(once), undefined, 'a single split vote');
   t.end();

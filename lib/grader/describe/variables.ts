@@ -1,0 +1,57 @@
+// Reads from a student's source what a run can't show: the variables outside of a node's state, and the fields that a guard reads.
+
+import type { ShownCode } from '../../exercise/problem.ts';
+import { declarationsIn, isolatedModule, usesRules } from '../../exercise/rule-source.ts';
+import type { Syntax } from '../../exercise/tree.ts';
+import { calleeOf, childOf, flattenTree, itemsOf, lineAt, parseTree } from '../../exercise/tree.ts';
+import type { Source } from './source.ts';
+import { buildsOnEarlier } from './source.ts';
+
+const mutatingMethods = /^(push|pop|shift|unshift|splice|add|set|delete|clear)$/;
+
+/** The variable at the start of `votes[id].length`. */
+const rootOf = (target: Syntax | undefined): string | undefined =>
+  target?.kind === 'MemberExpression' ? rootOf(target.children[0]) : target?.text;
+
+const isMutation = (syntax: Syntax) =>
+  syntax.kind === 'AssignmentExpression' ||
+  syntax.children.some(({ text }) => text === '++' || text === '--') ||
+  mutatingMethods.test(calleeOf(syntax) ?? '');
+
+/** Warns of a top-level variable that a function changes. With one, a step can fail because of another node, or an earlier run. */
+export function describeSharedVariable(source: Source | undefined): string | undefined {
+  if (!source || !usesRules(source.text)) return undefined;
+  const changed = parseTree(source.text).children.flatMap((statement) => {
+    const inside = listInsideFunctions(statement);
+    const locals = inside.flatMap(({ kind, text }) => (kind === 'VariableDefinition' ? text : []));
+    return inside
+      .filter(isMutation)
+      .flatMap((each) => rootOf(itemsOf(each).find(({ kind }) => kind !== 'ArithOp')) ?? [])
+      .filter((name) => !locals.includes(name));
+  });
+  const shared = declarationsIn(isolatedModule(source)).find(({ name }) => changed.includes(name));
+  if (!shared) return undefined;
+  return `All nodes and all runs share the variable ${shared.name} (line ${shared.line}). What a node remembers belongs in \`me\`.`;
+}
+
+function listInsideFunctions(statement: Syntax): Syntax[] {
+  let end = 0;
+  return flattenTree(statement).filter((each) => {
+    if (childOf(each, 'ParamList')) end = Math.max(end, each.end);
+    return each.start < end;
+  });
+}
+
+/** The names in the condition of each `if` in this code. A sandbox doesn't tell what an action reads. */
+export function listNamesInGuards(code: readonly ShownCode[], source: Source): string[] {
+  const sources = buildsOnEarlier(source) ? [source, ...source.earlier] : [source];
+  return code.flatMap(({ file, line, lines }) => {
+    const text = sources.find((each) => each.file === file)?.text ?? '';
+    const isShown = (at: number) => at >= line && at < line + lines.length;
+    return flattenTree(parseTree(text))
+      .filter(({ kind, start }) => kind === 'IfStatement' && isShown(lineAt(start, text)))
+      .flatMap((guard) => childOf(guard, 'ParenthesizedExpression') ?? [])
+      .flatMap(flattenTree)
+      .flatMap((each) => (each.kind.endsWith('Name') ? each.text : []));
+  });
+}

@@ -1,0 +1,126 @@
+// Mistakes whose first symptom points away from their cause get a verdict that points to it.
+
+import test from 'tape';
+import { judgeJob } from '../../../../apps/grader/judge-job.ts';
+import { submissionAt } from '../../../../apps/grader/submissions.ts';
+import { appliesAtOnce } from '../../../../chapters/04-replication/teaching/rubric.ts';
+import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { assess } from '../../../../lib/grader/assess.ts';
+import { describeUncharged } from '../../../../lib/grader/describe/sentences.ts';
+import { describeSharedVariable } from '../../../../lib/grader/describe/variables.ts';
+import { planRuns } from '../../../../lib/grader/judge/plans.ts';
+import { holding } from '../../../apps/grader/handed-in.ts';
+import { writeExercise } from '../../../chapters/attacks/student.ts';
+import { student } from '../../../chapters/attacks/students/03-voting.ts';
+
+const voting = assignmentNamed('03-voting');
+
+/** What `grade` prints, and the facts that `watch` has for the worst failure and the first lost attack. */
+function read(results) {
+  const { verdict, details, problem } = results.find(({ isMain }) => isMain);
+  const lost = results.flatMap(({ attacks = [] }) => attacks).find((each) => each.problem);
+  const [facts, attack] = [problem, lost?.problem].map((each) => each?.facts.join('\n'));
+  return {
+    full: `${verdict}\n${details}`,
+    facts,
+    attack,
+    all: JSON.stringify(results.map(({ notes }) => notes)) + verdict + details,
+  };
+}
+
+async function gradeVoting(code, edit = (text: string) => text) {
+  const text = edit(writeExercise(voting, { ...student(() => true), ...code }));
+  const file = `${holding({ 'exercise.ts': text })}/exercise.ts`;
+  const [{ submitted }] = (await submissionAt(file, { chapters: [voting] })).exercises.values();
+  const job = { kind: 'runs', chapter: voting.name, seed: 1, submitted, skipsSandbox: true };
+  return read((await judgeJob(job)).results);
+}
+
+const gradeSteps = (step) =>
+  read(assess(voting, { init: voting.node.init, step }, 1).explained().results);
+
+const grant = `act.restartElectionTimer(); me.votedFor = request.from;
+  act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true })`;
+
+test('a vote with an old term is told as a wrong reply, not as a vote in that term', (t) => {
+  const { full } = gradeSteps((before, event) => {
+    const { state, effects } = voting.node.step(before, event);
+    const backdate = (each) =>
+      each.message?.voteGranted
+        ? { ...each, message: { ...each.message, term: before.currentTerm } }
+        : each;
+    return { state, effects: effects.map(backdate) };
+  });
+  t.match(full, /^.*\nThat breaks "A reply tells the current term"/);
+  t.match(full, /with a RequestVoteReply that says term \d/);
+  t.end();
+});
+
+test('a throw shows the message that led to it, also if a timer comes between', (t) => {
+  for (const type of ['RequestVoteReply', 'HeartbeatTimeout']) {
+    const { full, facts } = gradeSteps((state, event) => {
+      if (event.type === type) throw new Error('oops');
+      return voting.node.step(state, event);
+    });
+    for (const said of [full, facts]) t.match(said, /receives RequestVoteReply.*voteGranted/);
+  }
+  t.end();
+});
+
+test('a votedFor that is left over is not blamed on a timer', async (t) => {
+  const { full, all } = await gradeVoting({
+    'adopt-newer-term': [''],
+    'grant-vote': [
+      "me.role === 'follower' && me.votedIn !== request.term",
+      `me.votedIn = request.term; ${grant}`,
+    ],
+  });
+  t.match(full, /adopt-newer-term/);
+  t.match(full, /step \d+: . has votedFor . in term/);
+  t.doesNotMatch(all, /does not reset|A voter resets/);
+});
+
+test('a variable outside of the state is pointed out', async (t) => {
+  const code = { 'grant-vote': ['!voted', `voted = true; ${grant}`] };
+  const said = await gradeVoting(code, (text) => `let voted = false;\n${text}`);
+  for (const each of Object.values(said)) t.match(each, /voted \(line 1\).*belongs in `me`/);
+  const warns = (body: string) =>
+    describeSharedVariable({
+      file: 'a.ts',
+      text: `let x = []; x.push(1); rule({ then(me) { ${body} } });`,
+    });
+  for (const body of ['x.push(1)', 'x[me.id] = 1', 'x++', '--x']) t.ok(warns(body), body);
+  for (const body of ['me.x = x', 'let x; x = 1', 'x.includes(1)']) t.notOk(warns(body), body);
+});
+
+test('a guard in an action is blamed where it drops a vote, with the field that it reads', async (t) => {
+  const guarded = `me.seen ??= [];
+    if (me.seen.includes(reply.from)) return;
+    me.seen = [...me.seen, reply.from];
+    me.votesGranted = [...me.votesGranted, reply.from];`;
+  const { facts } = await gradeVoting({}, (text) =>
+    text.replace(/me\.votesGranted = .*reply\.from.*/, guarded),
+  );
+  t.match(facts, /the rule finds .*seen /);
+  t.match(facts, /votesGranted is still/);
+});
+
+test('a leader that never commits is not said to wait for a command', (t) => {
+  const chapter = assignmentNamed('06-partitions');
+  const node = chapter.node.edited('advance-commit-index', (rule) => ({
+    ...rule,
+    then(me, ...rest) {
+      if (me.log.termAt(me.commitIndex + 1) === me.currentTerm) rule.then(me, ...rest);
+    },
+  }));
+  const plans = planRuns(chapter, 1).filter(({ script }) => script.name === 'inherited-entries');
+  const { full } = read(assess(chapter, node, 1, { plans }).explained().results);
+  t.match(full, /A new leader leaves the entries that it finds uncommitted\./);
+  t.end();
+});
+
+test('a note says what our lesson does, and not just the name of a check', (t) => {
+  const failure = { harm: appliesAtOnce.harm, check: appliesAtOnce, violation: { paper: '§5.3' } };
+  t.match(describeUncharged(failure), /apply-committed does all that it can at once/);
+  t.end();
+});
