@@ -80,4 +80,22 @@ export const preVote: readonly Bug[] = [
       },
     }),
   },
+  {
+    name: 'conflict-is-no-contact',
+    wrong:
+      'An AppendEntries with a conflicting prevLogTerm does not count as contact, so a follower grants pre-votes while its log is being repaired.',
+    origin: 'thesis §4.2.3, §9.6',
+    ...inChapter7(chapter7.followLeader, {
+      then(me, append, act) {
+        me.role = 'follower';
+        me.leaderId = append.from;
+        act.restartElectionTimer();
+        me.preVotesGranted = [];
+        const { prevLogIndex, prevLogTerm } = append;
+        if (prevLogIndex <= me.log.lastIndex && me.log.termAt(prevLogIndex) !== prevLogTerm) return;
+        me.hearsLeader = true;
+        act.restartContactTimer();
+      },
+    }),
+  },
 ];

@@ -3,6 +3,7 @@
 import { commitNeedsOwnTerm } from '../../../lib/checks/leader-properties.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
+import { awkwardRequests } from '../../../lib/trials/awkward-requests.ts';
 import { bursts } from '../../../lib/trials/bursts.ts';
 import { backByHint, backByOldRequests } from '../../../lib/trials/fitted.ts';
 import { repairsLogs } from '../../../lib/trials/logs.ts';
@@ -19,6 +20,7 @@ import { rubric as before } from '../../04-replication/teaching/rubric.ts';
 const repair: Feature = {
   abilities: { repairs: true },
   smallCases: [smallRepairs],
+  furtherRuns: [{ script: awkwardRequests }],
   heavyRuns: [
     bursts,
     leadsAgain,
