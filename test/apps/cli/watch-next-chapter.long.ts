@@ -2,7 +2,8 @@
 
 import test from 'tape';
 import { submittedText } from '../../../apps/grader/intake/imports.ts';
-import { carryIntoNextChapter } from '../../../apps/grader/next-chapter.ts';
+import { carryIntoNextChapter, tryInNextChapter } from '../../../apps/grader/next-chapter.ts';
+import { Workers } from '../../../apps/grader/workers.ts';
 import { nextChapterCheckFor } from '../../../chapters/next-chapter.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { gapsOf } from '../../../lib/exercise/gaps.ts';
@@ -30,28 +31,30 @@ test('an exercise is tried only if all of its own code runs in the next chapter'
   t.end();
 });
 
-for (const [chapter, text, rule] of [
-  [four, commitsToLogEnd, 'learn-commit-index'],
-  [six, onlySetsRole, 'step-down'],
-])
-  test(`watch shows the mistake in ${rule} at no cost, and spoils nothing`, (t) => {
-    const home = holding({ [exerciseFile(chapter)]: text });
-    const { status, stdout } = typedIn(home, ['watch', chapter.name, '--once']);
-    t.equal(status, 0);
-    t.match(
-      stdout,
-      RegExp(`(\\d+) of \\1 points\\s+✗ Not solved yet.*exercise.ts:\\d+ +in ${rule}`, 's'),
-    );
-    const secrets = gapsOf(nextChapterCheckFor(chapter).next).flatMap((gap) => [
-      gap.rule,
-      ...gap.rule.conditions,
-    ]);
-    t.deepEqual(
-      secrets.filter(({ name }) => stdout.includes(name) && !text.includes(name)),
-      [],
-    );
-    t.end();
-  });
+/** The rules and conditions of the next exercise that are said, although the student's text doesn't have them. */
+const spoilersIn = (said: string, chapter, text: string) =>
+  gapsOf(nextChapterCheckFor(chapter).next)
+    .flatMap(({ rule }) => [rule, ...rule.conditions])
+    .filter(({ name }) => said.includes(name) && !text.includes(name));
+
+test('watch shows a mistake that chapter 5 exposes, at no cost, and spoils nothing', (t) => {
+  const home = holding({ [exerciseFile(four)]: commitsToLogEnd });
+  const { status, stdout } = typedIn(home, ['watch', '4', '--once']);
+  t.equal(status, 0);
+  t.match(stdout, /(\d+) of \1 points\s+✗ Not solved yet.*exercise.ts:\d+ in learn-commit-index/s);
+  t.deepEqual(spoilersIn(stdout, four, commitsToLogEnd), []);
+  t.end();
+});
+
+// `watch` draws its seed, and with some, chapter 6 finds this mistake by itself.
+test('chapter 7 exposes a step-down that only sets the role', async (t) => {
+  const workers = new Workers(1);
+  t.teardown(() => workers.stop());
+  const exercises = new Map([[six, { submitted: submittedText(six, onlySetsRole) }]]);
+  const problem = await tryInNextChapter(nextChapterCheckFor(six), { exercises }, { workers });
+  t.deepEqual([problem.rules, problem.code[0].file], [['step-down'], 'exercise.ts']);
+  t.deepEqual(spoilersIn(JSON.stringify(problem), six, onlySetsRole), []);
+});
 
 test('progress holds back such an exercise, but not a correct one', (t) => {
   const home = holding({
