@@ -53,6 +53,7 @@ const failedBy = {
   rough: inZoo('vote-counted-twice'),
   'late-heartbeats': inZoo('deposed-by-any-rejection'),
   rivals: inZoo('plain-votes-twice'),
+  'awkward-requests': inZoo('conflict-is-no-contact'),
   'old-tail': inZoo('plain-whole-log-acknowledged'),
   'late-rejections': inZoo('next-index-below-one'),
   'sent-too-far-back': inZoo('leader-commit-up-to-own-log'),
