@@ -317,7 +317,7 @@ export class Checker {
     // Once safety is known, another attack may be the first that is lost. Otherwise, the student keeps their place in the run.
     const name = firstLost(settled)?.name;
     if (name !== firstLost(attacks)?.name) {
-      const next = attacks.filter((each) => each.name === name);
+      const next = [...attacks, ...settled].filter((each) => each.name === name);
       lost = await replayFirstLost(assignment, next, asWritten);
     }
     return toTried({ ...withShorterRun(judged, look), attacks: settled }, false);
