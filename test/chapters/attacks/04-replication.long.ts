@@ -63,6 +63,17 @@ checkAttacks(chapter, student, [
   [{ 'learn-commit-index': ['true', learn] }, commit, /lowers its commitIndex from 4 to 0/],
   [{ 'learn-commit-index': ['append.entries.length > 0', learn] }, commit, /too strict/],
   [
+    {
+      'learn-commit-index': [
+        'append.leaderCommit > me.commitIndex && append.leaderCommit <= lastIndexOf(append)',
+        learn,
+      ],
+    },
+    commit,
+    /leaves its commitIndex at 1.*applies nothing/,
+    /beyond the end of this message/,
+  ],
+  [
     { 'learn-commit-index': ['true', 'me.commitIndex = lastIndexOf(append)'] },
     commit,
     /not committed it yet/,

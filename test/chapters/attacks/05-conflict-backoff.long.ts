@@ -57,6 +57,15 @@ checkAttacks(chapter, student, [
     'an old leader with many uncommitted entries',
     /5 round trips/,
   ],
+  [
+    {
+      'check-consistency': [
+        'return { conflictTerm: log.lastTerm, conflictIndex: log.lastIndex + 1 }',
+      ],
+    },
+    missed,
+    /Your C rejects a heartbeat with conflictTerm 1.*3 round trips/,
+  ],
   [jumpTo('me.nextIndex[reply.from] - 1'), long, /5 round trips/],
   [jumpTo('reply.conflictIndex + 1'), long, /does not go back/],
   [jumpTo('last'), long, /No entry has that index/],

@@ -123,14 +123,16 @@ export const commitBeyondMessage: Attack = {
       run.request('A', command);
       exchange(run, 'AppendEntries', 'A', 'B');
     }
+    const network =
+      "A and B commit up to x=5 while C hears nothing. A's next message to C has room only for the entries up to index 4.";
     if (beatToC(run) > 4)
       beaten({
-        network:
-          "A and B commit up to x=5 while C hears nothing. A's next message to C has room only for the entries up to index 4.",
+        network,
         node: `Your C commits up to index ${commitIndexOf(run, 'C')}, although the message does not say what A has there.`,
         risk: 'It counts index 5 as applied, so it will skip x=5.',
       });
     const before = commitIndexOf(run, 'C');
+    const step = run.steps;
     run.deliver('AppendEntries', 'A', 'C');
     if (commitIndexOf(run, 'C') < before)
       beaten({
@@ -140,6 +142,19 @@ export const commitBeyondMessage: Attack = {
         hints: [
           'What did C know before this message arrived? Does the message tell it anything new?',
           'A committed entry stays committed, so commitIndex increases monotonically (Fig. 2 State). A late message has an old leaderCommit.',
+          learningCode,
+        ],
+      });
+    if (before === 1)
+      beaten({
+        network,
+        node: 'Your C leaves its commitIndex at 1.',
+        risk: 'As long as new writes keep C behind, it applies nothing.',
+        isOnlySlower: true,
+        step,
+        hints: [
+          'leaderCommit is beyond the end of this message. What does that say about the entries in it?',
+          'All entries up to leaderCommit are committed. So a follower that is still catching up commits as far as the message reaches (Fig. 2 AppendEntries 5).',
           learningCode,
         ],
       });

@@ -8,15 +8,17 @@ import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import { repair, withLogs } from './repair.ts';
 
-/** Each follower shares this many entries with A. */
-const matching = 4;
+/** Each follower shares this many entries with A, unless its log is shorter. */
+const maxMatching = 4;
 const leader = '111133333';
 const short = '1111';
+const endsMidTerm = '11';
 const otherTerm = '111122222';
 const sameTerm = '111111111';
 
 const situations = {
   [short]: "has only the first 4 of A's 9 entries",
+  [endsMidTerm]: "has only the first 2 of A's 4 entries from term 1",
   [otherTerm]: 'shares 4 entries with A, and has 5 more from term 2, of which A has none',
   [sameTerm]: 'has 9 entries from term 1. A has entries of that term, too, but only 4',
 };
@@ -28,6 +30,7 @@ function expectQuickRepair(
   log: keyof typeof situations,
   target: NodeId,
 ): void {
+  const matching = Math.min(maxMatching, log.length);
   const rejections = repair(run, follower);
   const [first] = rejections;
   if (!first || first.nextIndex === matching + 1) return;
@@ -52,15 +55,16 @@ function expectQuickRepair(
 export const hintOfShortLog: Attack = {
   name: 'a follower that has missed many writes',
   rule: 'check-consistency',
-  ...withLogs({ A: leader, B: short, C: leader }),
-  targets: ['B'],
+  ...withLogs({ A: leader, B: short, C: endsMidTerm }),
+  targets: ['B', 'C'],
   shows: { nextIndex: true },
   play(run) {
     run.prologue(() => campaign(run, 'A', 'C'));
     expectQuickRepair(run, 'B', short, 'B');
+    expectQuickRepair(run, 'C', endsMidTerm, 'C');
   },
   hints: [
-    'B has nothing at prevLogIndex. Which entry is the first that it needs, and how can it tell A?',
+    'The follower has nothing at prevLogIndex. Which entry is the first that it needs, and how can it tell A?',
     'If a log is too short, there is no conflicting term, so conflictTerm is 0. The leader sends the entries from conflictIndex on, so that should be the first index at which the follower has none.',
     'If `log.termAt(prevLogIndex)` is undefined, `hintFor` returns `{ conflictTerm: 0, conflictIndex: log.lastIndex + 1 }`.',
   ],
