@@ -41,7 +41,12 @@ function patientTiming(): Timing {
   return { ...scriptedTiming, election };
 }
 
-const setting = { ignoresAbilities: true, nodes: () => nodesNamed(3), timing: patientTiming };
+const setting = {
+  ignoresAbilities: true,
+  nodes: () => nodesNamed(3),
+  timing: patientTiming,
+  namesCircumstances: true,
+} as const;
 
 /** Takes fewer steps than `elect`, which also waits to see whether the leader lasts. */
 function electWithoutC(run: Run): void {

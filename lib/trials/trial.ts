@@ -58,6 +58,8 @@ export interface ShortRun extends Pick<
   readonly runsBesideHeavy?: number;
   /** Whether its runs differ so much that one with a drawn seed is new to a node that knows the others by heart. */
   readonly isVaried?: true;
+  /** Whether its misses name the fault or the load that brings them about. */
+  readonly namesCircumstances?: true;
 }
 
 /** Runs that go through all cases of a kind, the smallest first. Only unsafe behavior counts in them. */

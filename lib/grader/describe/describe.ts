@@ -131,7 +131,10 @@ function describeViolation(
     ...note('harm', 'required', harm),
     ...(failed ? describeLaterViolation(failed, violated) : describeWait(failure)),
   ];
-  return { headline, notes: [...notes, ...note('stake', 'none', harm)] };
+  const hasCircumstances = failure.kind === 'miss' && failure.plan.script.namesCircumstances;
+  // The circumstances come first, because a full screen keeps only one row of the stake.
+  const stake = hasCircumstances ? `${describeSymptom(failure)} ${harm}` : harm;
+  return { headline, notes: [...notes, ...note('stake', 'none', stake)] };
 }
 
 /** A goal is missed, and the blamed step violates no requirement, but a rule acts differently from ours in it. */

@@ -32,6 +32,8 @@ for (const [name, says] of Object.entries({
       [`${bug.chapter}/steady-leader`],
     );
     t.match(`${failures[0].verdict} ${failures[0].details}`, says);
+    const { problem } = failures[0];
+    t.match(`${problem.says} ${problem.background}`, says, 'so does the live screen');
     t.end();
   });
 }
