@@ -37,17 +37,7 @@ export function electA(run: Run): void {
   timeOut(run, 'A', 'heartbeat');
 }
 
-/** The results of the commands that clients are told were applied while this plays. Null stands for an answer without one. */
-export function resultsIn(run: Run, play: () => void): (string | null)[] {
-  const steps: Step[] = [];
-  run.listen((step) => steps.push(step));
-  play();
-  return steps
-    .flatMap(({ effects = [] }) => effects)
-    .flatMap((effect) =>
-      effect.type === 'answer' && effect.applied ? [effect.result ?? null] : [],
-    );
-}
+export { resultsIn } from '../../lib/chapter/attack-moves.ts';
 
 /** Ends the run if a value is wrong. `name` begins a sentence: `A's nextIndex for B`. */
 export function expectValue(name: string, value: unknown, right: unknown): void {
