@@ -84,7 +84,7 @@ const upTo = (violation: Violation, plan: Plan, played: RunOutcome) => ({
   violation,
 });
 
-export const brokenCheckIn = (
+const brokenCheckIn = (
   plan: Plan,
   played: RunOutcome,
   check: Check,

@@ -47,7 +47,7 @@ export class Process {
     this.pipes = start(launch);
   }
 
-  /** Writes a line, and returns the line that the program answers. Throws WrongAnswer or ProgramEnded. */
+  /** Writes a line, and returns the line that the program answers. Throws ProtocolViolation or ProgramEnded. */
   ask(line: string, seconds: number): string {
     const patience = new Patience(seconds, this.pipes);
     const early = this.pipes.read(bytes, 0);

@@ -1,4 +1,4 @@
-// A first look plays few runs, and says nothing that the whole grading would take back.
+// A smoke test plays few runs, and says nothing that the whole grading would take back.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/assignments.ts';
@@ -11,7 +11,7 @@ import { bugs } from '../../../bugs/bugs.ts';
 const voting = assignmentNamed('03-voting');
 const lookAt = (node) => assess(voting, node, 1, smokeTestOptions(voting));
 
-test('a first look plays some of the runs that are the same for everybody', (t) => {
+test('a smoke test plays some of the runs that are the same for everybody', (t) => {
   const { plans } = smokeTestOptions(voting);
   const all = planRuns(voting, 7).filter(({ kind }) => kind !== 'drawn');
   const isGraded = ({ script, seed, goal }) =>
