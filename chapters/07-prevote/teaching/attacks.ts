@@ -52,7 +52,7 @@ function electFirstLeader(run: Run): void {
       risk: `A ends up as a ${run.stateOf('A').role} in term ${run.stateOf('A').currentTerm}, and starts no election.`,
       hints: [
         "Which two terms does B's reply carry, and what does A make of each?",
-        "A pre-vote changes nobody's term (thesis §9.6). Our reply has the voter's own term, and repeats the one that it was asked about.",
+        "A pre-vote starts no new term (thesis §9.6). Our reply has the voter's own term, and repeats the one that it was asked about.",
         "All that `then` does is `act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm, voteGranted: true })`.",
       ],
     });

@@ -232,7 +232,7 @@ const idleRounds: Attack = {
   },
   hints: [
     'Who needs this round? And what happens once a majority has replied to it?',
-    'An extra round is there to confirm reads, and one round serves all that have arrived before it (thesis §6.4). If no read waits for it, the heartbeats are enough. Otherwise, each round sets off the next, as fast as the network allows.',
+    'An extra round is there to confirm reads, and one round serves all that have arrived before it (thesis §6.4). If no read waits for it, the heartbeats are enough. Without that check, each round sets off the next, as fast as the network allows.',
     'The condition is `me.waitingReads.some((read) => read.round > me.round)`.',
   ],
   jobHints: [

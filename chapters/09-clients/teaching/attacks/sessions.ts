@@ -24,7 +24,7 @@ const jobHints: Hint = [
 const sessionHints: Hint = [
   "What does Ann's session hold by now, and where does the answer to her retry come from?",
   "A session has the number and the result of its client's latest command, so that a retry gets the same answer (§8, thesis §6.3).",
-  'Only after executing a command: `me.sessions = { ...me.sessions, [client]: { sequence, result } }`. For the same number, return `{ ...whose(command), result: session.result }`.',
+  'Only after executing: `if (client) me.sessions = { ...me.sessions, [client]: { sequence, result } }`. For the same number, return `{ ...whose(command), result: session.result }`.',
 ];
 
 const targets = ['A', 'B'];

@@ -72,7 +72,7 @@ export const secondChange: Attack = {
   },
   hints: [
     'Which configurations may be in use on some node right now? Does every majority of the oldest overlap every majority of the newest?',
-    'A leader begins a change only after the previous one is committed (thesis §4.1). Majorities that are one change apart always overlap. Two changes apart, they may not, and each could elect a leader.',
+    'A leader begins a change only after the previous one is committed (thesis §4.1). With one node added or removed, old and new majorities overlap. With two, they may not, and each could elect a leader.',
     'Add `latestConfiguration(me).index <= me.commitIndex` to the condition.',
   ],
 };
