@@ -154,7 +154,9 @@ print(child.pid, file=open('${pids}', 'a'))`,
   }))
     t.match(rows[name].problem, says);
   t.match(rows.sleeper.notes.join(), /The clock decided/);
-  t.deepEqual(rows.memory.notes, []);
+  t.deepEqual(rows.memory.notes, [
+    'raft.py cannot be loaded: MemoryError (a process may use 250 MB).',
+  ]);
   for (const pid of readFileSync(pids, 'utf8').trim().split('\n')) {
     // Nobody may have collected its exit code yet.
     const { stdout } = spawnSync('cat', [`/proc/${pid}/stat`], { encoding: 'utf8' });

@@ -45,11 +45,11 @@ test("another chapter's file is listed, and its student is told", async (t) => {
 });
 
 test("another chapter's node keeps the points that it earns", async (t) => {
-  const { table, toCheck, read } = await gradeClass('6', {
-    'ada.ts': solutionText(chapterNamed('05-conflict-backoff')),
+  const { table, toCheck, read } = await gradeClass('7', {
+    'ada.ts': solutionText(chapterNamed('06-partitions')),
   });
   t.match(table, /ada +[1-9]\d* \//);
-  for (const text of [toCheck, read('ada.txt')]) t.match(text, /belongs to chapter 5/, 'says so');
+  for (const text of [toCheck, read('ada.txt')]) t.match(text, /belongs to chapter 6/, 'says so');
 });
 
 test('only the instructor hears of a copy, and an unfinished exercise is not listed', async (t) => {
