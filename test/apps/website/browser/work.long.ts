@@ -19,7 +19,7 @@ const asInThePaper = solutionText(replication).replace(
 );
 
 async function verdictIn(page) {
-  const final = verdictOf(page).filter({ hasNotText: /Checking|Loading/ });
+  const final = verdictOf(page).filter({ hasNotText: /Checking|Loading|Trying/ });
   await final.locator('h2').waitFor({ timeout: 120_000 });
   return (await final.locator('.attack-progress, h2, .details > p').allTextContents()).join('\n');
 }
