@@ -18,7 +18,6 @@ import { JsonNode } from '../sandbox/json-node.ts';
 import type { Counterexample } from '../shrink/shrink.ts';
 import { failsAgain, failsInPlan, runStarterFor, shrink } from '../shrink/shrink.ts';
 import { StepBudget } from '../shrink/step-budget.ts';
-import { playAttack } from '../judge/attacks.ts';
 import { judge } from '../judge/judge.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
 import { worstFailure } from '../judge/verdict.ts';
@@ -176,17 +175,13 @@ function swapRules(
   };
 }
 
-/** Replays that break a tie between suspect rules: the attacks on the exercise, and every run that the node has failed. */
+/** Replays that break a tie between suspect rules: every run that the node has failed. Attacks can't, because they assume that all other rules are ours. */
 function otherRunsOf(assignment: Assignment, { unsafe, missed, departures }: Verdict): Replay[] {
-  const { attacks = [] } = assignment;
   const failures = [...(unsafe ? [unsafe] : []), ...missed.values(), ...departures];
-  return [
-    ...attacks.map((attack) => (node: RaftNode) => playAttack(attack, node) !== undefined),
-    ...failures.map(({ plan }) => (node: RaftNode) => {
-      const verdict = judge(assignment, node, plan.seed, { plans: [plan] });
-      return worstFailure(verdict) !== undefined;
-    }),
-  ];
+  return failures.map(({ plan }) => (node: RaftNode) => {
+    const verdict = judge(assignment, node, plan.seed, { plans: [plan] });
+    return worstFailure(verdict) !== undefined;
+  });
 }
 
 /** The step budget of each attempt to refine a cause that is already found. */

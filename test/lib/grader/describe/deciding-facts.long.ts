@@ -12,6 +12,7 @@ import { compactLog, snapshots } from '../../../../chapters/10-snapshots/snapsho
 import type { Snapshots } from '../../../../chapters/10-snapshots/state.ts';
 import { elect } from '../../../../chapters/08-persistence/scenarios/lead.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
+import { leaderCompleteness } from '../../../../lib/checks/log-properties.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { replacing } from '../../../../lib/rules/node.ts';
 import { rulesFor } from '../../../../lib/rules/rule.ts';
@@ -70,9 +71,25 @@ async function toldAbout(name, code) {
 }
 
 test('a change that is lost to a rival change names the rival', async (t) => {
-  const told = await toldAbout('11-membership', {
-    'begin-change': ['latestConfiguration(me).index <= me.commitIndex'],
-  });
+  const chapter = assignmentNamed('11-membership');
+  const node = chapter.node.without('begin-change', 'an entry of its own term is committed');
+  const run = new Run(node, { nodes: ['A', 'B', 'C', 'D'], properties: [leaderCompleteness] });
+  elect(run, 'A', 'B', 'C');
+  run.settle();
+  run.change('A', 'A', 'B', 'C');
+  run.dropAll();
+  for (const id of ['B', 'C', 'D']) run.timeout(id, 'contact');
+  elect(run, 'B', 'C', 'D');
+  run.change('B', 'B', 'C', 'D');
+  // Only the no-op reaches D, but by the new configuration, that commits it.
+  run.roundTrip('AppendEntries', 'B', 'D');
+  run.dropAll();
+  // It takes A two timeouts to step down, and a third to hear of B's term.
+  for (let timeouts = 0; timeouts < 3; timeouts++) run.timeout('A');
+  run.roundTrip('PreVote', 'A', 'C');
+  run.dropAll();
+  elect(run, 'A', 'C');
+  const told = run.violation?.later.says;
   t.match(told, /without the entry at index \d+, and with voters [A-E ]+ \(term 1\) at index \d/);
 });
 

@@ -7,8 +7,6 @@ import { scriptRunner } from '../../../../apps/grader/runner.ts';
 import { Pulse } from '../../../../apps/grader/pulse.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
-import type { Run } from '../../../../lib/cluster/run.ts';
-import { electA } from '../../../../compat/exercise-steps/step-runs.ts';
 import type { Edit } from '../../../bugs/edited.ts';
 import { withEdits } from '../../../bugs/edited.ts';
 import { chapterNamed } from '../../../support.ts';
@@ -36,7 +34,7 @@ const noContactTimer: Edit[] = [
 ];
 
 test('if either of two rules cures a run, both are named, without their harmless differences', async (t) => {
-  const { cause } = await judged({ ...preVote, steps: [] }, noContactTimer);
+  const { cause } = await judged(preVote, noContactTimer);
   t.deepEqual([cause.rule, cause.alternative?.rule], ['follow-leader', 'start-pre-vote']);
   t.deepEqual(cause.missing, [{ type: 'restartTimer', timer: 'contact' }]);
   t.deepEqual(
@@ -45,27 +43,19 @@ test('if either of two rules cures a run, both are named, without their harmless
   );
 });
 
-test('a step of the exercise decides between two rules', async (t) => {
-  const play = (run: Run) => {
-    electA(run);
-    run.timeout('B', 'contact');
-  };
-  const steps = [{ nodes: ['A', 'B', 'C'], rules: [], play }];
-  const { cause } = await judged({ ...preVote, steps }, noContactTimer);
-  t.deepEqual([cause.rule, cause.alternative], ['follow-leader', undefined]);
-});
-
 test("a rule that comes finished is not blamed if one of the student's explains the run", async (t) => {
   const given = preVote.node.rules.find(({ name }) => name === 'start-pre-vote');
-  const chapter = { ...preVote, steps: [], finished: [given] };
+  const chapter = { ...preVote, finished: [given] };
   const { cause } = await judged(chapter, noContactTimer);
   t.deepEqual([cause.rule, cause.alternative], ['follow-leader', undefined]);
 });
 
-test('an endless loop has its rule and its line', async (t) => {
+test('an endless loop has its rule, and its line or the one before', async (t) => {
   const loop = 'while (me.lastApplied < me.commitIndex) me.log.entryAt(me.lastApplied);';
   const { cause, code } = await judged(replication, [['do {', `${loop}\n$&`]], false);
-  t.deepEqual([cause?.rule, code?.trim()], ['apply-committed', loop]);
+  t.equal(cause?.rule, 'apply-committed');
+  // Depending on where in an iteration QuickJS is interrupted, it reports the line just before the loop. Any change to the bundle can shift that.
+  t.ok([loop, 'then(me, event, act) {'].includes(code?.trim()), code);
 });
 
 test('a log that is cut at NaN has its rule and its line, unless the node does not keep it', async (t) => {
