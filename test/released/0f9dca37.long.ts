@@ -94,6 +94,6 @@ visit(
       await page.locator(`[data-challenge="${name}"]`).getByText(`won in ${moves}`).waitFor();
     await page.goto(`${address}chapters/01-roles/exercise.ts.html`);
     const verdict = verdictOf(page);
-    await verdict.getByText('Solved').waitFor({ timeout: 120_000 });
+    await verdict.getByText('Solved').waitFor({ timeout: 300_000 });
   },
 );

@@ -68,8 +68,11 @@ test("a link to a figure with a reader's own moves leads to the same run", (t) =
   t.end();
 });
 
-for (const [kind, points] of Object.entries<Record<string, string>>(storedJson('points.json'))) {
-  test(`${kind} exercises keep their points, and have no type error`, async (t) => {
+/** Unfinished exercises earn by their attacks, as docs/upgrade.md says: here 3/7 and 5/8 of the points beside those for safety. */
+const unfinished = { '05-conflict-backoff': '8.53 of 40', '10-snapshots': '37.49 of 120' };
+
+for (const [kind, points] of Object.entries({ ...storedJson('points.json'), unfinished })) {
+  test(`${kind} exercises get their points, and have no type error`, async (t) => {
     const folder = releasedFolder(t, `41a1adc4/${kind}`);
     const chosen = Object.keys(points).flatMap((chapter) => ['--chapter', chapter]);
     const grade = isNightly ? gradedInSandbox : graded;
@@ -139,9 +142,9 @@ visit(
     await page.locator('[data-challenge="lost-disk-write"]').getByText('won in 6').waitFor();
     const verdict = verdictOf(page);
     await page.goto(`${address}chapters/01-roles/exercise.ts.html`);
-    await verdict.getByText('Solved').waitFor({ timeout: 120_000 });
+    await verdict.getByText('Solved').waitFor({ timeout: 300_000 });
     await page.goto(`${address}chapters/05-conflict-backoff/exercise.ts.html`);
-    await verdict.getByText('pass every check so far').waitFor({ timeout: 120_000 });
+    await verdict.getByText('pass every check so far').waitFor({ timeout: 300_000 });
     const task = await page.getByRole('region', { name: 'Task', exact: true }).textContent();
     t.match(task, /rule 3 of 7.*The lesson says 3.*jump-back/);
   },

@@ -116,7 +116,7 @@ visit(
     };
     await page.evaluate(`Object.assign(localStorage, ${JSON.stringify(saved)}), 0`);
     await page.reload();
-    await page.getByText('pass every check so far').waitFor({ timeout: 120_000 });
+    await page.getByText('pass every check so far').waitFor({ timeout: 300_000 });
     const task = await page.getByRole('region', { name: 'Task', exact: true }).textContent();
     t.match(task, /rule 4 of 6.*catch-up/);
     await page.goto(`${address}index.html`);

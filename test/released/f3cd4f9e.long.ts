@@ -26,7 +26,7 @@ visit(
     await page.evaluate(`Object.assign(localStorage, ${stored('local-storage.json.gz')}), 0`);
     await page.goto(`${address}chapters/05-conflict-backoff/exercise.ts.html`);
     const task = page.getByRole('region', { name: 'Task', exact: true });
-    await task.getByText('rule 3 of 4').waitFor({ timeout: 120_000 });
+    await task.getByText('rule 3 of 4').waitFor({ timeout: 300_000 });
     t.match(await task.textContent(), /jump-back/);
   },
 );

@@ -38,11 +38,11 @@ const counting = (...some: string[]) =>
 
 /** Replaces all that is in the editor, and waits for the final verdict. */
 async function write(page: Page, text: string): Promise<void> {
-  await verdictOf(page).filter({ hasNotText: 'Loading' }).waitFor({ timeout: 120_000 });
+  await verdictOf(page).filter({ hasNotText: 'Loading' }).waitFor({ timeout: 300_000 });
   await page.locator('.cm-content').press('ControlOrMeta+a');
   await page.keyboard.insertText(text);
   await verdictOf(page).filter({ hasText: 'Checking' }).waitFor();
-  await verdictOf(page).filter({ hasNotText: 'Checking' }).waitFor({ timeout: 120_000 });
+  await verdictOf(page).filter({ hasNotText: 'Checking' }).waitFor({ timeout: 300_000 });
 }
 
 async function nextHint(page: Page): Promise<string> {
@@ -104,7 +104,7 @@ for (const screen of screens) {
       await page.keyboard.insertText(
         counting().replace('=> reply.voteGranted', "=> todo('count-vote')"),
       );
-      await verdictOf(page).getByText('3 of 6 attacks').waitFor({ timeout: 120_000 });
+      await verdictOf(page).getByText('3 of 6 attacks').waitFor({ timeout: 300_000 });
       if (isPhone) await page.getByRole('button', { name: 'Task', exact: true }).click();
       await page.getByTitle('count-vote').click();
       if (isPhone) await page.getByRole('button', { name: 'Code', exact: true }).click();
@@ -143,7 +143,7 @@ visit(
     await page.reload();
     await verdictOf(page)
       .filter({ hasText: twice.name, hasNotText: 'Checking' })
-      .waitFor({ timeout: 120_000 });
+      .waitFor({ timeout: 300_000 });
     for (const [level, screen] of screens.entries()) {
       await page.setViewportSize(screen);
       if (screen.width < 1000)

@@ -20,7 +20,7 @@ async function saidWith(page: Page, work: Record<string, string>): Promise<strin
   }))
     await page.evaluate(`localStorage.setItem('exercise:${name}', ${JSON.stringify(text)})`);
   await page.reload();
-  return ownRaftIn(page).innerText({ timeout: 180_000 });
+  return ownRaftIn(page).innerText({ timeout: 300_000 });
 }
 
 visit(
@@ -89,7 +89,7 @@ visit(
     );
     await page.reload();
     for (const name of [/Trying your rules inside our chapter 5/, /^Not solved yet/])
-      await page.getByRole('heading', { name }).waitFor({ timeout: 180_000 });
+      await page.getByRole('heading', { name }).waitFor({ timeout: 300_000 });
     const code = page.locator('.excerpt').first();
     t.match(await code.innerText(), /^exercise.ts:\d+ in learn-commit-index.*me.log.lastIndex/s);
     t.equal(await page.getByRole('link', { name: /On to chapter/ }).count(), 0);

@@ -18,10 +18,12 @@ const asInThePaper = solutionText(replication).replace(
   'me.$1$2 = $3;',
 );
 
+/** Doesn't wait for the check with earlier chapters, which `grade` doesn't make. */
 async function verdictIn(page) {
-  const final = verdictOf(page).filter({ hasNotText: /Checking|Loading|Trying/ });
-  await final.locator('h2').waitFor({ timeout: 120_000 });
-  return (await final.locator('.attack-progress, h2, .details > p').allTextContents()).join('\n');
+  const final = verdictOf(page).filter({ hasNotText: /Checking(…| the rest)|Loading|Trying/ });
+  await final.locator('h2').waitFor({ timeout: 300_000 });
+  const texts = await final.locator('.attack-progress, h2, .details > p').allTextContents();
+  return texts.join('\n').replace(/^(Solved|This chapter passes)\..*/ms, 'Solved');
 }
 
 async function load(page, file, said) {

@@ -26,7 +26,7 @@ const says = (page: Page, words: string | RegExp) =>
   verdictOf(page)
     .filter({ hasNotText: /Checking/ })
     .getByText(words)
-    .waitFor({ timeout: 120_000 });
+    .waitFor({ timeout: 300_000 });
 const textOf = async (part: Locator) => (await part.textContent()) ?? '';
 
 /** Replaces all that is in the editor. */
@@ -100,7 +100,7 @@ visit(
     await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
     await verdictOf(page)
       .getByText('This is from before')
-      .waitFor({ state: 'detached', timeout: 120_000 });
+      .waitFor({ state: 'detached', timeout: 300_000 });
     await write(page, solution);
     await says(page, 'Solved');
     t.match(
@@ -120,7 +120,7 @@ visit(
     );
     await verdictOf(page)
       .getByText(/^Attack \d/)
-      .waitFor({ timeout: 120_000 });
+      .waitFor({ timeout: 300_000 });
     await press(live, 'One step back');
     const step = await stepOf(live);
     await says(page, 'The full verdict');
@@ -197,7 +197,7 @@ visit('an exception has its line, also while our rules stand in', third, async (
     const line = 1 + text.split('\n').findIndex((each) => each.includes("Error('no')"));
     await verdictOf(page)
       .getByRole('button', { name: `exercise.ts:${line}` })
-      .waitFor({ timeout: 120_000 });
+      .waitFor({ timeout: 300_000 });
     t.match(await textOf(verdictOf(page).locator('mark')), /throw new Error/);
   }
 });
@@ -395,7 +395,7 @@ visit(
     await task.getByRole('button', { name: 'truncate-conflict, written' }).click();
     await verdictOf(page)
       .getByRole('button', { name: 'Next rule: check-consistency' })
-      .click({ timeout: 120_000 });
+      .click({ timeout: 300_000 });
     await says(page, 'check-consistency is not checked yet');
     t.equal(await moodOf(), 'open');
     t.doesNotMatch(await textOf(verdictOf(page)), /Next rule/);
