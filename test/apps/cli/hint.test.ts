@@ -62,7 +62,7 @@ const listed = (chapter: string, text: string) =>
 longTest('a solved exercise has no gaps, but its rules still have hints', (t) => {
   const list = listed('03-voting', textOf('chapters/03-voting/voting.ts'));
   t.match(list, /no gaps are left in/);
-  t.match(list, /watch 3\n[^]*become-leader[^]*hint 3 start-election/);
+  t.match(list, /watch 3\n[^]*become-leader[^]*hint 3 grant-vote/);
   t.end();
 });
 
