@@ -191,12 +191,14 @@ export class Sandbox extends JsonNode {
     this.asking = question.id;
     const { context } = this;
     // Nothing needs to be freed, because the next step begins with a reset.
-    const asked = context.newString(
-      this.linesFor(this.map ? { want: { careful: true, stack: true }, ...question } : question),
+    const asked = this.linesFor(
+      this.map ? { want: { careful: true, stack: true }, ...question } : question,
     );
     const allowed = this.stopped.work < loopsAtFullLimit ? stepping : steppingAfterLoops;
     const text = context.getString(
-      this.attempt(allowed, () => context.callFunction(this.program, context.undefined, asked)),
+      this.attempt(allowed, () =>
+        context.callFunction(this.program, context.undefined, context.newString(asked)),
+      ),
     );
     try {
       return this.answerIn(text, (stack) => this.placesIn(stack));
@@ -215,10 +217,24 @@ export class Sandbox extends JsonNode {
   }
 
   /** A program can't catch an interrupt, so the stack has to be read from outside. */
-  private placesOfInterrupt(error: QuickJSHandle): SourceLocation[] {
+  private placesOfInterrupt(error: QuickJSHandle, call: () => CallResult): SourceLocation[] {
     const { context, map, exceeded } = this;
     if (!map || !exceeded) return [];
-    return this.placesIn(context.getString(context.getProp(error, 'stack')));
+    const placesOf = (thrown: QuickJSHandle) =>
+      this.placesIn(context.getString(context.getProp(thrown, 'stack')));
+    const first = placesOf(error);
+    if (exceeded !== 'work' || this.call.allowed === loading) return first;
+    // QuickJS reports a jump back to a loop's start at the line before the loop. So stop the step again one jump
+    // sooner, by spending a call first, and take the later of the two lines.
+    this.memory.reset();
+    context.evalCode('0');
+    this.call = { ...this.call, interrupts: 0, elapsedMs: stopwatch() };
+    this.exceeded = undefined;
+    const again = call().error;
+    this.exceeded = exceeded;
+    const second = again ? placesOf(again) : [];
+    const depth = Math.min(first.length, second.length);
+    return (second.at(-depth)?.line ?? 0) > (first.at(-depth)?.line ?? 0) ? second : first;
   }
 
   /** The result of a call into the engine. Throws LimitError if the program was stopped. */
@@ -232,7 +248,7 @@ export class Sandbox extends JsonNode {
       const says = `it uses up the stack, which has ${limits.stackBytes / 1000} kB`;
       throw (this.fatal = new LimitError(says, { isFinal: true }));
     }
-    if (result.error) throw this.limitReached(this.placesOfInterrupt(result.error));
+    if (result.error) throw this.limitReached(this.placesOfInterrupt(result.error, call));
     // The first interrupt of a step can come after a single jump, because the engine counts on from where loading ended.
     this.interrupts += Math.max(0, this.call.interrupts - 1);
     if (this.interrupts <= limits.interruptsInAll) return result.value;

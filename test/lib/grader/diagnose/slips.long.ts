@@ -7,6 +7,8 @@ import { scriptRunner } from '../../../../apps/grader/runner.ts';
 import { Pulse } from '../../../../apps/grader/pulse.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
+import { bundleWithSourceMap } from '../../../../lib/grader/sandbox/program.ts';
+import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Edit } from '../../../bugs/edited.ts';
 import { withEdits } from '../../../bugs/edited.ts';
 import { chapterNamed } from '../../../support.ts';
@@ -50,12 +52,23 @@ test("a rule that comes finished is not blamed if one of the student's explains 
   t.deepEqual([cause.rule, cause.alternative], ['follow-leader', undefined]);
 });
 
-test('an endless loop has its rule, and its line or the one before', async (t) => {
+test('an endless loop has its rule and its line', async (t) => {
   const loop = 'while (me.lastApplied < me.commitIndex) me.log.entryAt(me.lastApplied);';
   const { cause, code } = await judged(replication, [['do {', `${loop}\n$&`]], false);
-  t.equal(cause?.rule, 'apply-committed');
-  // Depending on where in an iteration QuickJS is interrupted, it reports the line just before the loop. Any change to the bundle can shift that.
-  t.ok([loop, 'then(me, event, act) {'].includes(code?.trim()), code);
+  t.deepEqual([cause?.rule, code?.trim()], ['apply-committed', loop]);
+
+  // Each call while loading shifts where in an iteration the engine is interrupted.
+  for (let calls = 0; calls < 4; calls++) {
+    const text = `${solutionText(replication).replace('do {', `${loop}\n$&`)}
+      const call = () => { globalThis.called = true }; ${'call();'.repeat(calls)}`;
+    const { program, map } = await bundleWithSourceMap(submittedText(replication, text));
+    const node = await Sandbox.loadTraced(program, map);
+    const behind = { ...node.init('A', ['B', 'C']), commitIndex: 1 };
+    t.throws(
+      () => node.step(behind, { type: 'HeartbeatTimeout' }),
+      ({ places }) => text.split('\n')[places[0].line - 1].trim() === loop,
+    );
+  }
 });
 
 test('a log that is cut at NaN has its rule and its line, unless the node does not keep it', async (t) => {

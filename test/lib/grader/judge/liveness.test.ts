@@ -31,7 +31,7 @@ test('a node that throws in every election after the first fails paper and safet
     node: replacing(voting, throwing),
   });
   t.deepEqual(failed.slice(-2), ['paper', 'safety']);
-  t.ok(points < maxPoints / 2, 'its other rules earn by their attacks');
+  t.deepEqual([points, maxPoints], [12.84, 30], 'its other rules earn by their attacks');
   t.end();
 });
 
