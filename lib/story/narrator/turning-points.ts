@@ -116,7 +116,7 @@ function openingOf(steps: readonly TraceStep[], latest: number): number {
 }
 
 /** What a test has found, with one point for each step. */
-function findingsIn({ header, steps }: Trace, moments: readonly Moment[]): TurningPoint[] {
+export function findingsIn({ header, steps }: Trace, moments: readonly Moment[]): TurningPoint[] {
   const { violation, findings = [] } = header;
   const all = [...findings];
   if (violation) {
