@@ -267,6 +267,10 @@ export interface TurningPoint {
    */
   says: string;
   /**
+   * How many steps earlier the event in the title happened. Without it, a diagram takes the last step that is not routine.
+   */
+  stepsAgo?: number;
+  /**
    * There for the moment that shows the idea of the run best.
    */
   main?: true;

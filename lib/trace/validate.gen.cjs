@@ -5,7 +5,7 @@ const schema31 = {"$id":"TraceHeader","$ref":"trace.schema.json#/$defs/TraceHead
 const schema33 = {"title":"TraceHeader","description":"The first line: which run this is, and where it starts.","type":"object","additionalProperties":false,"required":["format","version","chapter","scenario","title","about","nodes","initial","outcome","steps"],"properties":{"format":{"const":"raft-notebook-trace"},"version":{"const":1,"description":"The version of this format."},"chapter":{"type":"string","pattern":"^[0-9]{2}-[a-z0-9-]+$"},"scenario":{"type":"string","pattern":"^[a-z0-9-]+$"},"title":{"type":"string","minLength":1},"about":{"type":"string","minLength":1},"seed":{"type":"integer","description":"There when the run was drawn from a seed."},"log":{"const":true,"description":"There when it shows the log of a real system, which no rules have made. Then the time of a step is a line of that log."},"variant":{"type":"string","description":"There when a variant of the chapter's rules ran it."},"myth":{"type":"string","pattern":"^[a-z0-9-]+$","description":"There when a false claim about Raft, written as an edit of the chapter's rules, ran it."},"without":{"description":"There when the chapter's rules ran it without one of them, without one condition of it, or with one as the chapter before had it.","type":"object","additionalProperties":false,"required":["rule"],"properties":{"rule":{"type":"string","minLength":1},"condition":{"type":"string","minLength":1},"asBefore":{"const":true},"besides":{"type":"string","minLength":1}}},"given":{"const":true,"description":"There when the nodes start from given states, not fresh."},"clockRates":{"description":"There when the clocks of some nodes run too fast or too slow: their rates.","type":"object","additionalProperties":{"type":"number","exclusiveMinimum":0}},"nodes":{"type":"array","minItems":1,"uniqueItems":true,"items":{"$ref":"#/$defs/NodeName"}},"initial":{"description":"The state in which each node starts.","type":"object","additionalProperties":{"$ref":"#/$defs/NodeRecord"}},"story":{"description":"There when the author has given the reasons for a walkthrough.","type":"object","additionalProperties":false,"required":["stake","teaches"],"properties":{"stake":{"type":"string","description":"What is at stake, for a reader who knows nothing of the run. It may give away the end."},"teaches":{"type":"string","description":"What to learn from it."}}},"sites":{"description":"There when it matters where the nodes are: those of each data center.","type":"array","items":{"type":"array","items":{"$ref":"#/$defs/NodeName"}}},"shows":{"$ref":"#/$defs/Shows"},"turningPoints":{"description":"There when the author has named the moments that matter, in their order. The first sets up the story.","type":"array","items":{"$ref":"#/$defs/TurningPoint"}},"violation":{"$ref":"#/$defs/ViolationRecord"},"findings":{"description":"There when a test has found something else at some steps. They become turning points, besides those that follow from what happens.","type":"array","items":{"$ref":"#/$defs/TurningPoint"}},"outcome":{"$ref":"#/$defs/Outcome"},"steps":{"type":"integer","minimum":0,"description":"How many steps follow, so that a truncated file is noticed."}}};
 const schema34 = {"title":"NodeName","type":"string","pattern":"^[A-Z][A-Za-z0-9]*$"};
 const schema55 = {"title":"Shows","description":"What the pictures of a run draw or leave out, where that does not follow from what happens in it.","type":"object","additionalProperties":false,"properties":{"clients":{"type":"boolean"},"majorities":{"type":"boolean"},"logs":{"type":"boolean"},"stores":{"type":"boolean","description":"What each state machine holds."},"nextIndex":{"type":"boolean"},"consistencyCheck":{"type":"boolean","description":"The entry that an AppendEntries names, and whether the follower has it."},"disks":{"type":"boolean"},"timers":{"type":"boolean"},"contact":{"type":"boolean","description":"Whether each follower hears from a leader."},"leases":{"type":"boolean"},"members":{"type":"boolean"}}};
-const schema56 = {"title":"TurningPoint","description":"A moment that matters.","type":"object","additionalProperties":false,"required":["step","title","says"],"properties":{"step":{"type":"integer","minimum":0,"description":"How many steps have happened."},"title":{"type":"string","minLength":1,"description":"What has happened, as a heading."},"says":{"type":"string","description":"Why it has, or why it matters."},"main":{"const":true,"description":"There for the moment that shows the idea of the run best."}}};
+const schema56 = {"title":"TurningPoint","description":"A moment that matters.","type":"object","additionalProperties":false,"required":["step","title","says"],"properties":{"step":{"type":"integer","minimum":0,"description":"How many steps have happened."},"title":{"type":"string","minLength":1,"description":"What has happened, as a heading."},"says":{"type":"string","description":"Why it has, or why it matters."},"stepsAgo":{"type":"integer","minimum":0,"description":"How many steps earlier the event in the title happened. Without it, a diagram takes the last step that is not routine."},"main":{"const":true,"description":"There for the moment that shows the idea of the run best."}}};
 const schema61 = {"title":"Outcome","description":"What holds when the run is over: a sentence, and the fields that show it.","type":"object","additionalProperties":false,"required":["says","nodes"],"properties":{"says":{"type":"string","minLength":1},"nodes":{"type":"object","additionalProperties":{"type":"object","additionalProperties":true}},"violates":{"type":"string","description":"The safety property that this run breaks, when it shows what is still broken."}}};
 const func1 = Object.prototype.hasOwnProperty;
 const func2 = require("ajv/dist/runtime/ucs2length").default;
@@ -2384,7 +2384,7 @@ vErrors.push(err71);
 errors++;
 }
 for(const key6 in data41){
-if(!((((key6 === "step") || (key6 === "title")) || (key6 === "says")) || (key6 === "main"))){
+if(!(((((key6 === "step") || (key6 === "title")) || (key6 === "says")) || (key6 === "stepsAgo")) || (key6 === "main"))){
 const err72 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key6},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err72];
@@ -2457,9 +2457,10 @@ vErrors.push(err77);
 errors++;
 }
 }
-if(data41.main !== undefined){
-if(true !== data41.main){
-const err78 = {instancePath:instancePath+"/turningPoints/" + i4+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
+if(data41.stepsAgo !== undefined){
+let data45 = data41.stepsAgo;
+if(!(((typeof data45 == "number") && (!(data45 % 1) && !isNaN(data45))) && (isFinite(data45)))){
+const err78 = {instancePath:instancePath+"/turningPoints/" + i4+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err78];
 }
@@ -2468,10 +2469,9 @@ vErrors.push(err78);
 }
 errors++;
 }
-}
-}
-else {
-const err79 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if((typeof data45 == "number") && (isFinite(data45))){
+if(data45 < 0 || isNaN(data45)){
+const err79 = {instancePath:instancePath+"/turningPoints/" + i4+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err79];
 }
@@ -2482,13 +2482,38 @@ errors++;
 }
 }
 }
-else {
-const err80 = {instancePath:instancePath+"/turningPoints",schemaPath:"#/properties/turningPoints/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(data41.main !== undefined){
+if(true !== data41.main){
+const err80 = {instancePath:instancePath+"/turningPoints/" + i4+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err80];
 }
 else {
 vErrors.push(err80);
+}
+errors++;
+}
+}
+}
+else {
+const err81 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err81];
+}
+else {
+vErrors.push(err81);
+}
+errors++;
+}
+}
+}
+else {
+const err82 = {instancePath:instancePath+"/turningPoints",schemaPath:"#/properties/turningPoints/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err82];
+}
+else {
+vErrors.push(err82);
 }
 errors++;
 }
@@ -2500,34 +2525,14 @@ errors = vErrors.length;
 }
 }
 if(data.findings !== undefined){
-let data47 = data.findings;
-if(Array.isArray(data47)){
-const len4 = data47.length;
+let data48 = data.findings;
+if(Array.isArray(data48)){
+const len4 = data48.length;
 for(let i5=0; i5<len4; i5++){
-let data48 = data47[i5];
-if(data48 && typeof data48 == "object" && !Array.isArray(data48)){
-if(data48.step === undefined){
-const err81 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "step"},message:"must have required property '"+"step"+"'"};
-if(vErrors === null){
-vErrors = [err81];
-}
-else {
-vErrors.push(err81);
-}
-errors++;
-}
-if(data48.title === undefined){
-const err82 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "title"},message:"must have required property '"+"title"+"'"};
-if(vErrors === null){
-vErrors = [err82];
-}
-else {
-vErrors.push(err82);
-}
-errors++;
-}
-if(data48.says === undefined){
-const err83 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
+let data49 = data48[i5];
+if(data49 && typeof data49 == "object" && !Array.isArray(data49)){
+if(data49.step === undefined){
+const err83 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "step"},message:"must have required property '"+"step"+"'"};
 if(vErrors === null){
 vErrors = [err83];
 }
@@ -2536,9 +2541,8 @@ vErrors.push(err83);
 }
 errors++;
 }
-for(const key7 in data48){
-if(!((((key7 === "step") || (key7 === "title")) || (key7 === "says")) || (key7 === "main"))){
-const err84 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key7},message:"must NOT have additional properties"};
+if(data49.title === undefined){
+const err84 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "title"},message:"must have required property '"+"title"+"'"};
 if(vErrors === null){
 vErrors = [err84];
 }
@@ -2547,11 +2551,8 @@ vErrors.push(err84);
 }
 errors++;
 }
-}
-if(data48.step !== undefined){
-let data49 = data48.step;
-if(!(((typeof data49 == "number") && (!(data49 % 1) && !isNaN(data49))) && (isFinite(data49)))){
-const err85 = {instancePath:instancePath+"/findings/" + i5+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(data49.says === undefined){
+const err85 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
 if(vErrors === null){
 vErrors = [err85];
 }
@@ -2560,9 +2561,9 @@ vErrors.push(err85);
 }
 errors++;
 }
-if((typeof data49 == "number") && (isFinite(data49))){
-if(data49 < 0 || isNaN(data49)){
-const err86 = {instancePath:instancePath+"/findings/" + i5+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+for(const key7 in data49){
+if(!(((((key7 === "step") || (key7 === "title")) || (key7 === "says")) || (key7 === "stepsAgo")) || (key7 === "main"))){
+const err86 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key7},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err86];
 }
@@ -2572,12 +2573,10 @@ vErrors.push(err86);
 errors++;
 }
 }
-}
-if(data48.title !== undefined){
-let data50 = data48.title;
-if(typeof data50 === "string"){
-if(func2(data50) < 1){
-const err87 = {instancePath:instancePath+"/findings/" + i5+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
+if(data49.step !== undefined){
+let data50 = data49.step;
+if(!(((typeof data50 == "number") && (!(data50 % 1) && !isNaN(data50))) && (isFinite(data50)))){
+const err87 = {instancePath:instancePath+"/findings/" + i5+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err87];
 }
@@ -2586,9 +2585,9 @@ vErrors.push(err87);
 }
 errors++;
 }
-}
-else {
-const err88 = {instancePath:instancePath+"/findings/" + i5+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if((typeof data50 == "number") && (isFinite(data50))){
+if(data50 < 0 || isNaN(data50)){
+const err88 = {instancePath:instancePath+"/findings/" + i5+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err88];
 }
@@ -2598,9 +2597,12 @@ vErrors.push(err88);
 errors++;
 }
 }
-if(data48.says !== undefined){
-if(typeof data48.says !== "string"){
-const err89 = {instancePath:instancePath+"/findings/" + i5+"/says",schemaPath:"#/$defs/TurningPoint/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
+}
+if(data49.title !== undefined){
+let data51 = data49.title;
+if(typeof data51 === "string"){
+if(func2(data51) < 1){
+const err89 = {instancePath:instancePath+"/findings/" + i5+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err89];
 }
@@ -2610,9 +2612,8 @@ vErrors.push(err89);
 errors++;
 }
 }
-if(data48.main !== undefined){
-if(true !== data48.main){
-const err90 = {instancePath:instancePath+"/findings/" + i5+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
+else {
+const err90 = {instancePath:instancePath+"/findings/" + i5+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err90];
 }
@@ -2622,9 +2623,9 @@ vErrors.push(err90);
 errors++;
 }
 }
-}
-else {
-const err91 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data49.says !== undefined){
+if(typeof data49.says !== "string"){
+const err91 = {instancePath:instancePath+"/findings/" + i5+"/says",schemaPath:"#/$defs/TurningPoint/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err91];
 }
@@ -2634,9 +2635,10 @@ vErrors.push(err91);
 errors++;
 }
 }
-}
-else {
-const err92 = {instancePath:instancePath+"/findings",schemaPath:"#/properties/findings/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(data49.stepsAgo !== undefined){
+let data53 = data49.stepsAgo;
+if(!(((typeof data53 == "number") && (!(data53 % 1) && !isNaN(data53))) && (isFinite(data53)))){
+const err92 = {instancePath:instancePath+"/findings/" + i5+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err92];
 }
@@ -2645,12 +2647,9 @@ vErrors.push(err92);
 }
 errors++;
 }
-}
-if(data.outcome !== undefined){
-let data53 = data.outcome;
-if(data53 && typeof data53 == "object" && !Array.isArray(data53)){
-if(data53.says === undefined){
-const err93 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
+if((typeof data53 == "number") && (isFinite(data53))){
+if(data53 < 0 || isNaN(data53)){
+const err93 = {instancePath:instancePath+"/findings/" + i5+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err93];
 }
@@ -2659,8 +2658,11 @@ vErrors.push(err93);
 }
 errors++;
 }
-if(data53.nodes === undefined){
-const err94 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "nodes"},message:"must have required property '"+"nodes"+"'"};
+}
+}
+if(data49.main !== undefined){
+if(true !== data49.main){
+const err94 = {instancePath:instancePath+"/findings/" + i5+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err94];
 }
@@ -2669,9 +2671,10 @@ vErrors.push(err94);
 }
 errors++;
 }
-for(const key8 in data53){
-if(!(((key8 === "says") || (key8 === "nodes")) || (key8 === "violates"))){
-const err95 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key8},message:"must NOT have additional properties"};
+}
+}
+else {
+const err95 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err95];
 }
@@ -2681,11 +2684,9 @@ vErrors.push(err95);
 errors++;
 }
 }
-if(data53.says !== undefined){
-let data54 = data53.says;
-if(typeof data54 === "string"){
-if(func2(data54) < 1){
-const err96 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
+}
+else {
+const err96 = {instancePath:instancePath+"/findings",schemaPath:"#/properties/findings/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err96];
 }
@@ -2695,8 +2696,11 @@ vErrors.push(err96);
 errors++;
 }
 }
-else {
-const err97 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data.outcome !== undefined){
+let data55 = data.outcome;
+if(data55 && typeof data55 == "object" && !Array.isArray(data55)){
+if(data55.says === undefined){
+const err97 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
 if(vErrors === null){
 vErrors = [err97];
 }
@@ -2705,16 +2709,8 @@ vErrors.push(err97);
 }
 errors++;
 }
-}
-if(data53.nodes !== undefined){
-let data55 = data53.nodes;
-if(data55 && typeof data55 == "object" && !Array.isArray(data55)){
-for(const key9 in data55){
-let data56 = data55[key9];
-if(data56 && typeof data56 == "object" && !Array.isArray(data56)){
-}
-else {
-const err98 = {instancePath:instancePath+"/outcome/nodes/" + key9.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/$defs/Outcome/properties/nodes/additionalProperties/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data55.nodes === undefined){
+const err98 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "nodes"},message:"must have required property '"+"nodes"+"'"};
 if(vErrors === null){
 vErrors = [err98];
 }
@@ -2723,10 +2719,9 @@ vErrors.push(err98);
 }
 errors++;
 }
-}
-}
-else {
-const err99 = {instancePath:instancePath+"/outcome/nodes",schemaPath:"#/$defs/Outcome/properties/nodes/type",keyword:"type",params:{type: "object"},message:"must be object"};
+for(const key8 in data55){
+if(!(((key8 === "says") || (key8 === "nodes")) || (key8 === "violates"))){
+const err99 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key8},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err99];
 }
@@ -2736,9 +2731,11 @@ vErrors.push(err99);
 errors++;
 }
 }
-if(data53.violates !== undefined){
-if(typeof data53.violates !== "string"){
-const err100 = {instancePath:instancePath+"/outcome/violates",schemaPath:"#/$defs/Outcome/properties/violates/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data55.says !== undefined){
+let data56 = data55.says;
+if(typeof data56 === "string"){
+if(func2(data56) < 1){
+const err100 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err100];
 }
@@ -2748,9 +2745,8 @@ vErrors.push(err100);
 errors++;
 }
 }
-}
 else {
-const err101 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err101 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err101];
 }
@@ -2760,10 +2756,15 @@ vErrors.push(err101);
 errors++;
 }
 }
-if(data.steps !== undefined){
-let data58 = data.steps;
-if(!(((typeof data58 == "number") && (!(data58 % 1) && !isNaN(data58))) && (isFinite(data58)))){
-const err102 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(data55.nodes !== undefined){
+let data57 = data55.nodes;
+if(data57 && typeof data57 == "object" && !Array.isArray(data57)){
+for(const key9 in data57){
+let data58 = data57[key9];
+if(data58 && typeof data58 == "object" && !Array.isArray(data58)){
+}
+else {
+const err102 = {instancePath:instancePath+"/outcome/nodes/" + key9.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/$defs/Outcome/properties/nodes/additionalProperties/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err102];
 }
@@ -2772,9 +2773,10 @@ vErrors.push(err102);
 }
 errors++;
 }
-if((typeof data58 == "number") && (isFinite(data58))){
-if(data58 < 0 || isNaN(data58)){
-const err103 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+}
+else {
+const err103 = {instancePath:instancePath+"/outcome/nodes",schemaPath:"#/$defs/Outcome/properties/nodes/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err103];
 }
@@ -2784,15 +2786,63 @@ vErrors.push(err103);
 errors++;
 }
 }
-}
-}
-else {
-const err104 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data55.violates !== undefined){
+if(typeof data55.violates !== "string"){
+const err104 = {instancePath:instancePath+"/outcome/violates",schemaPath:"#/$defs/Outcome/properties/violates/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err104];
 }
 else {
 vErrors.push(err104);
+}
+errors++;
+}
+}
+}
+else {
+const err105 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err105];
+}
+else {
+vErrors.push(err105);
+}
+errors++;
+}
+}
+if(data.steps !== undefined){
+let data60 = data.steps;
+if(!(((typeof data60 == "number") && (!(data60 % 1) && !isNaN(data60))) && (isFinite(data60)))){
+const err106 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(vErrors === null){
+vErrors = [err106];
+}
+else {
+vErrors.push(err106);
+}
+errors++;
+}
+if((typeof data60 == "number") && (isFinite(data60))){
+if(data60 < 0 || isNaN(data60)){
+const err107 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+if(vErrors === null){
+vErrors = [err107];
+}
+else {
+vErrors.push(err107);
+}
+errors++;
+}
+}
+}
+}
+else {
+const err108 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err108];
+}
+else {
+vErrors.push(err108);
 }
 errors++;
 }
