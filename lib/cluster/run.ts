@@ -255,13 +255,13 @@ export class Run {
   }
 
   /** Names the moment that the run has reached, and says why it matters. */
-  turningPoint(title: string, says: string): void {
-    this.turningPoints.push({ step: this.steps, title, says });
+  turningPoint(title: string, says: string, event?: { stepsAgo: number }): void {
+    this.turningPoints.push({ step: this.steps, title, says, ...event });
   }
 
   /** The turning point that shows the idea of the run best. */
-  mainPoint(title: string, says: string): void {
-    this.turningPoints.push({ step: this.steps, title, says, main: true });
+  mainPoint(title: string, says: string, event?: { stepsAgo: number }): void {
+    this.turningPoints.push({ step: this.steps, title, says, ...event, main: true });
   }
 
   /** Comments on the next step, or on the first one after which some nodes are in these states. */

@@ -104,6 +104,7 @@ const leaderCrashes: Scenario = {
     run.turningPoint(
       'C follows the new leader',
       "B's heartbeat has reset C's timer. The one to A was lost, but B doesn't need to know that A is down: the cluster goes on without it.",
+      { stepsAgo: 1 },
     );
   },
   outcome: {
@@ -131,6 +132,7 @@ const lostHeartbeat: Scenario = {
     run.turningPoint(
       "C is waiting for A's heartbeat",
       "A has just become leader, and B has heard from it. The heartbeat to C is still on its way, and C's election timer has almost run out.",
+      { stepsAgo: 0 },
     );
     run.note("The network loses A's heartbeat to C. To C, it looks as if A had crashed.");
     run.drop('AppendEntries', 'A', 'C');

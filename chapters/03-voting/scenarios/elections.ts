@@ -61,6 +61,7 @@ export const cleanElection: Scenario = {
     run.turningPoint(
       'B and C follow A',
       "C voted for A, too, but that no longer mattered. As long as A's heartbeats keep coming, nobody starts another election.",
+      { stepsAgo: 4 },
     );
   },
   outcome: {

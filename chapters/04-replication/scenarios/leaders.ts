@@ -116,6 +116,7 @@ export const lostBeforeCommit: Scenario = {
     run.turningPoint(
       'B is elected without x=1',
       "B timed out and won term 2 with C's vote. Neither has ever heard of x=1.",
+      { stepsAgo: 1 },
     );
     run.request('B', 'y=2');
     run.roundTrip('AppendEntries', 'B', 'C');
@@ -252,6 +253,7 @@ export const olderLog: Scenario = {
     run.turningPoint(
       'E votes for A',
       "E's log is empty, so A's is good enough for it. A has two votes, and needs three.",
+      { stepsAgo: 2 },
     );
     run.deliver('RequestVote', 'A', 'D');
     run.turningPoint(

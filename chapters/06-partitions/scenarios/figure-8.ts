@@ -77,6 +77,7 @@ export const figure8NotCommitted: Scenario = {
     run.mainPoint(
       'E overwrites x=2 on B and C',
       "The leader's log wins, even against an entry that a majority had. No harm is done, because A waited: no node has applied x=2.",
+      { stepsAgo: 3 },
     );
   },
   whyNot: [{ '3': 'Only A has the no-op at index 3.' }],

@@ -48,6 +48,7 @@ export const cleanPreVote: Scenario = {
     run.turningPoint(
       'A leads term 1',
       "B's real vote gave A a quorum, and C has voted for A since. Both have stored the no-op with which A starts its term.",
+      { stepsAgo: 8 },
     );
   },
   whyNot: [{ 'Its term': 'A has only mentioned term 1. Nobody has started it.' }],

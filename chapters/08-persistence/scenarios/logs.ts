@@ -198,6 +198,7 @@ export const betweenTwoWrites: Scenario = {
     run.turningPoint(
       "C gets A's entry on the second try",
       'A leader keeps sending an entry until the follower acknowledges it. This time, C writes it and replies, and so does B. All three logs are the same.',
+      { stepsAgo: 5 },
     );
   },
   outcome: {

@@ -145,6 +145,7 @@ export const ownVote: Scenario = {
     run.turningPoint(
       "C wins with B's vote",
       "C's own vote and B's are two of three, so C does not need A's. A follows the new leader, although it did not vote for it.",
+      { stepsAgo: 1 },
     );
   },
   outcome: {
@@ -208,6 +209,7 @@ export const leaderRestarts: Scenario = {
     run.turningPoint(
       'A wins a new election and commits x=1',
       'Without heartbeats, the others are ready to vote again, and they elect A for term 2. A commits an empty entry of that term, a no-op, and with it everything before it.',
+      { stepsAgo: 6 },
     );
   },
   outcome: {

@@ -63,6 +63,7 @@ export const crashBeforeSnapshot: Scenario = {
     run.turningPoint(
       'B restarts from the snapshot',
       'B loads its state machine from disk and follows A again. C has taken its snapshot, too.',
+      { stepsAgo: 7 },
     );
   },
   outcome: {
@@ -236,6 +237,7 @@ export const crashWhileInstalling: Scenario = {
     run.turningPoint(
       'A learns that C has the snapshot',
       'C has restarted from its disk. It replies that the snapshot is installed, because it already has everything in it.',
+      { stepsAgo: 0 },
     );
   },
   outcome: {

@@ -36,6 +36,7 @@ export const suffixStays: Scenario = {
     run.turningPoint(
       'A sends C a snapshot that it does not need',
       'A has committed four entries with B, and replaced them with a snapshot. C stores those four, and a fifth. But all of its replies are slow, even its vote, so A thinks that C still lacks entry 4.',
+      { stepsAgo: 0 },
     );
     run.prologue(() => run.drop('AppendEntries', 'A', 'B'));
     run.ask(

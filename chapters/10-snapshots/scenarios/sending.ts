@@ -41,6 +41,7 @@ export const snapshotInstead: Scenario = {
     run.mainPoint(
       'C has the first chunk, and A sends the last',
       'C keeps the chunk in memory, because a part of a snapshot is of no use yet. Its reply has told A how much has arrived, so A continues from there.',
+      { stepsAgo: 0 },
     );
     run.note(
       'This is the last chunk. C writes the snapshot to disk and continues from there: its log starts after index 4, and commitIndex and lastApplied are 4.',

@@ -75,6 +75,7 @@ export const chunksTwice: Scenario = {
     run.turningPoint(
       'Late replies do not set A back',
       'A already knows that C has x=4, at index 5. A leader never lowers its count of what a follower stores, so two late replies about the snapshot change nothing.',
+      { stepsAgo: 2 },
     );
   },
   outcome: {
@@ -122,6 +123,7 @@ export const newerMeanwhile: Scenario = {
     run.turningPoint(
       'A takes a newer snapshot',
       'A and B have committed four more entries. A has kept repeating the first chunk, but those copies were lost, and it has still heard no reply. C may be down, so A does not keep the entries for it, and takes a snapshot up to index 8.',
+      { stepsAgo: 5 },
     );
     run.ask(
       "C's slow reply arrives: it has the first chunk of the snapshot up to index 4. What does A send next?",
@@ -211,6 +213,7 @@ export const mixedChunks: Scenario = {
     run.turningPoint(
       'A starts to send a newer snapshot',
       'C has missed four more entries, and A has already replaced them with a snapshot up to index 8. Now chunks of two different snapshots are on their way to C.',
+      { stepsAgo: 2 },
     );
     run.note('The first chunk of the new snapshot overtakes the last chunk of the old one.');
     run.deliver('InstallSnapshot', 'A', 'C', 2);

@@ -161,6 +161,7 @@ export const notHandedOver: Scenario = {
     run.turningPoint(
       'C is elected, and x=1 is safe',
       "B's newer term made A step down, and C has won the next election. A second copy of the TimeoutNow changes nothing, because it is from an old term.",
+      { stepsAgo: 3 },
     );
   },
   outcome: {

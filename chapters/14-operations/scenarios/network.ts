@@ -67,6 +67,7 @@ const slowLeader: Scenario = {
     run.turningPoint(
       "B's entry replaces x=1",
       'Only A had x=1, so it was never committed, and the client has to try again. One slow write has cost the cluster its leader, although no node crashed and no message was lost.',
+      { stepsAgo: 7 },
     );
   },
   whyNot: [
@@ -128,6 +129,7 @@ const slowFollower: Scenario = {
     run.turningPoint(
       'C follows A again',
       'C gets to the heartbeats that were waiting. The term never changed, and no client noticed anything.',
+      { stepsAgo: 7 },
     );
   },
   outcome: {

@@ -38,6 +38,7 @@ export function savedWords(saved: Saved, showsLog: boolean): string[] {
         : currentTerm > 0 && votedFor === null && 'not voted',
     showsLog && lastIndex >= first && `log ${lastIndex > first ? `${first}–` : ''}${lastIndex}`,
     isEntry(accepted) && accepted.command,
+    Number(fieldOf(saved, 'commitIndex')) > 0 && `commit ${String(fieldOf(saved, 'commitIndex'))}`,
   ].filter((line) => line !== false);
 }
 

@@ -9,7 +9,6 @@ import { momentsOf, withViolation } from '../moment/moment.ts';
 import { turningPointsOf } from '../narrator/turning-points.ts';
 import { svgOf } from '../picture/file.ts';
 import { sceneAt, settingOf, withoutRepeats } from '../picture/recorded.ts';
-import { isLong } from './steps.ts';
 
 export interface Drawing {
   /** The rules that explain the steps. A step that they would not have taken is told without them. */
@@ -45,17 +44,5 @@ export function picturesOf(recorded: Trace, drawing: Drawing, widthPx?: number) 
   const pictures = new Map<string, string>();
   for (const { step, title, scene } of scenesOf(trace, drawing))
     pictures.set(pictureName(drawing.name, step), svgOf(scene, title, widthPx));
-  const drawn = isLong(trace) ? onlyEndOf(trace) : trace;
-  return pictures.set(`${drawing.name}.svg`, diagramOf(drawn, [], widthPx));
+  return pictures.set(`${drawing.name}.svg`, diagramOf(trace, [], widthPx));
 }
-
-const stepsInLongDiagram = 40;
-
-/** A diagram folds a prologue. */
-const onlyEndOf = ({ header, steps }: Trace): Trace => ({
-  header,
-  steps: steps.map((each) => {
-    const { note: _note, question: _question, ...plain } = each;
-    return each.step > steps.length - stepsInLongDiagram ? each : { ...plain, prologue: true };
-  }),
-});
