@@ -185,6 +185,7 @@ function pageOf(shown: HarmRun, trace: Trace): PageFiles {
         : `This run breaks that in ${stepLink(guarantee)}. The grader objects earlier, to the mistake in ${stepLink(check)}.`,
     ],
     repairOf(shown.harm),
+    told.questions,
     terminalLines(`npx raft-notebook run ${harmRunOf(property)}`, tryHeading),
   );
   return withPictures(page, lines, told);

@@ -77,6 +77,7 @@ function pageOf(myth: VariantMyth, trace: Trace, texts: readonly string[]): Page
     removed.length === 0 ? [] : [`Without ${list(removed.map(({ name }) => code(name)))}.`],
     texts.length === 0 ? [] : details('Show the code', ['```ts', texts.join('\n\n'), '```']),
     isSearched(myth) ? foundLines(myth) : [],
+    told.questions,
     tryLines(trace, `npx raft-notebook run ${myth.name}`),
     ['## Where to go next'],
     [

@@ -85,6 +85,7 @@ export function runFiles(
     variant.length > 0
       ? details('How the rules of this run differ from those of its chapter', variant)
       : [],
+    told.questions,
     tryLines(
       trace,
       `npx raft-notebook run ${chapterNumber(header.chapter)} --scenario ${header.scenario}`,

@@ -1,4 +1,4 @@
-// Tells a recorded run as an illustrated story in Markdown: each turning point with its picture, and the diagram of the messages.
+// Tells a recorded run as an illustrated story in Markdown: each turning point with its picture, then the diagram of the messages.
 // GitHub strips scripts and styles, so it uses only headings, images, and folds.
 
 import { lostAnchors } from '../../../compat/lost-anchors.ts';
@@ -25,10 +25,12 @@ export interface Telling extends Drawing {
 type Lines = readonly string[];
 
 export interface Walkthrough {
-  /** From how things stand to the last turning point, with the diagram of the messages. */
+  /** From how things stand to the last turning point, and then the diagram of the messages. */
   readonly story: Lines;
   /** The steps that contradict each other, if a check has found some. */
   readonly violation: Lines;
+  /** These go after all that the page tells, because any later scene or the diagram could give an answer away. */
+  readonly questions: Lines;
   /** The text of each picture, by the name of its file. */
   readonly pictures: ReadonlyMap<string, string>;
 }
@@ -44,8 +46,6 @@ export function walkthroughOf(recorded: Trace, telling: Telling): Walkthrough {
   const { node, name, broken } = telling;
   const points = scenesOf(trace, telling);
   const fold = stepFolds(trace, passagesOf(trace, points, broken?.violation), node, telling.linkTo);
-  const questions = (from: number, to: number, point?: TurningPoint) =>
-    blocks(...trace.steps.slice(from, to).map((step) => questionLines(step, point)));
   const parts = points.map((point, place) => {
     const { step, title, scene } = point;
     const { what, outcome } = tell(scene.moment);
@@ -55,7 +55,6 @@ export function walkthroughOf(recorded: Trace, telling: Telling): Walkthrough {
     const former = formerSceneAnchor(place, title) + lostAnchors(trace.header, place);
     const anchors = former + anchorsOf(trace, from, step);
     return blocks(
-      questions(from, step, point),
       [`## ${anchors}${markdown(title)}`],
       says ? [markdown(says)] : [],
       [image(sayPicture(scene), pictureName(name, step))],
@@ -65,30 +64,30 @@ export function walkthroughOf(recorded: Trace, telling: Telling): Walkthrough {
   const last = points.at(-1)?.step ?? 0;
   const end = trace.steps.length;
   const rest = last < end ? [anchorsOf(trace, last, end)] : [];
-  const ending = blocks(parts.at(-1) ?? [], questions(last, end), rest, fold(last, end));
-  const sections = [...parts.slice(0, -1), ending];
   const messages = blocks(
     [isLong(trace) ? '## The last messages' : '## The messages'],
     [image(`Space-time diagram of "${trace.header.title}"`, `${name}.svg`)],
   );
-  // The diagram shows every answer, so it waits for the scene that follows the last question.
-  const asked = trace.steps.findLast(({ question }) => question)?.step;
-  const place = asked === undefined ? 0 : points.filter(({ step }) => step < asked).length + 1;
+  const questions = blocks(...trace.steps.map((step) => questionLines(step, points)));
   return {
-    story: blocks(...sections.toSpliced(place, 0, messages)),
+    story: blocks(...parts, rest, fold(last, end), messages),
+    questions: questions.length > 0 ? blocks(['## Check yourself'], questions) : [],
     violation: broken ? violationLines(broken) : [],
     pictures: picturesOf(trace, telling),
   };
 }
 
-/** The question about a step, and the note that leads up to it. The answer is in a fold, unless the next scene gives it. */
-function questionLines({ step, note = '', question }: TraceStep, next?: TurningPoint): Lines {
+/** The question about a step, with its answer in a fold. The title of the scene before it could answer the previous question, so the link omits it. */
+function questionLines(
+  { step, note = '', question }: TraceStep,
+  points: readonly TurningPoint[],
+): Lines {
   if (!question) return [];
-  const { asks, answer } = question;
-  const isTold = (text: string) => next?.says.includes(text) === true;
+  const before = points.findLast((point) => point.step < step)?.step ?? 0;
+  const when = before > 0 ? `After [this scene](#${stepAnchor(before)})` : 'Early in the run';
   return blocks(
-    [`> **Question:** ${markdown(isTold(note) ? asks : `${note} ${asks}`.trim())}`],
-    step === next?.step || isTold(answer) ? [] : details('Answer', [markdown(answer)]),
+    [`> **${when}:** ${markdown(`${note} ${question.asks}`.trim())}`],
+    details('Answer', [markdown(question.answer)]),
   );
 }
 

@@ -21,7 +21,7 @@ export function writePage(
 ): string[] {
   const { title, about, story: reasons, outcome, violation, findings } = trace.header;
   const name = basename(file).replace(/\.md$/i, '');
-  const { story, pictures } = walkthroughOf(trace, { node, name });
+  const { story, questions, pictures } = walkthroughOf(trace, { node, name });
   const opening = reasons?.stake ?? about;
   const violated = violation?.property ?? outcome.violates;
   const harm = violated && (harmOf?.(violated) ?? `The nodes must keep “${violated}”.`);
@@ -39,6 +39,7 @@ export function writePage(
     ending === ''
       ? []
       : [hasFailed ? '## What went wrong' : '## How it ends', '', markdown(ending)],
+    questions,
   );
   const page = blocks(withOwnGlossary(lines, textOf(glossaryFile)), [markOf('story')]);
   return writeWithPictures(file, page, pictures);

@@ -61,19 +61,21 @@ test('every page accounts for each step once in a fold, has its anchor outside, 
   t.end();
 });
 
-test('each question is in plain view before its scene, and its answer is not', (t) => {
+test('each question is in plain view with its answer in a fold, and no scene or picture follows it', (t) => {
   const traces = within('traces').filter((file) => file.endsWith('.trace.jsonl'));
   const asked = traces.flatMap((file) => {
-    const shown = unlinked(unfolded(textOf(file.replace('.trace.jsonl', '.md'))));
-    const questions = textOf(file)
+    const page = unlinked(textOf(file.replace('.trace.jsonl', '.md')));
+    const [, rest = ''] = page.split('\n## Check yourself\n');
+    return textOf(file)
       .split('\n')
-      .filter((line) => line.includes('"question":'));
-    return questions
+      .filter((line) => line.includes('"question":'))
       .map((line) => JSON.parse(line))
       .map(({ step, question }) => {
-        const [before] = shown.split(`<a id="step-${step}">`);
         const isRight =
-          before.includes(markdown(question.asks)) && !before.includes(markdown(question.answer));
+          unfolded(rest).includes(markdown(question.asks)) &&
+          rest.includes(`<summary>Answer</summary>\n\n${markdown(question.answer)}`) &&
+          /^Step through it(,Where to go next)?$/.test(headingsIn(rest).join()) &&
+          !rest.includes('![');
         return isRight ? '' : `${file}: ${step}`;
       });
   });
@@ -82,16 +84,12 @@ test('each question is in plain view before its scene, and its answer is not', (
   t.end();
 });
 
-test('the diagram comes first, or else after the scene that answers the last question', (t) => {
+test('the diagram comes right after the last scene on every page', (t) => {
   const traces = within('traces').filter((file) => file.endsWith('.trace.jsonl'));
   const faulty = traces.filter((file) => {
-    const [before] = textOf(file.replace('.trace.jsonl', '.md')).split('\n## The messages\n');
-    const asked = textOf(file)
-      .match(/^.*"question":.*$/gm)
-      ?.at(-1);
-    if (!asked) return before.includes('\n## ');
-    const [, after] = before.split(`<a id="step-${JSON.parse(asked).step}">`);
-    return after === undefined || after.includes('\n## ');
+    const sections = textOf(file.replace('.trace.jsonl', '.md')).split('\n## ');
+    const lastScene = sections.findLastIndex((each) => /\.step-\d+\.svg/.test(each));
+    return !sections[lastScene + 1].startsWith('The messages\n');
   });
   t.ok(traces.length > 150);
   t.deepEqual(faulty, []);
@@ -172,12 +170,12 @@ test('a run without an author gets its turning points from what happens in it', 
   const files = writeWalkthrough(votesTwice(), file);
   const text = readFileSync(file, 'utf8');
   t.deepEqual(headingsIn(text), [
-    'The messages',
     'How things stand',
     'A leads term 1',
     'A crashes',
     'This breaks “A vote counts for one candidate”',
     'Two leaders in term 1',
+    'The messages',
     'What went wrong',
     'Glossary',
   ]);
@@ -200,6 +198,21 @@ const sectionsIn = (text: string) =>
 
 const pageOf = (t, trace) =>
   readFileSync(writeWalkthrough(trace, join(emptyFolder(t), 'run.md'))[0], 'utf8');
+
+test("the page of anybody's run asks its questions last, and links each to the scene before it", (t) => {
+  const text = pageOf(t, readTrace(join(root, 'traces/03-voting/even-cluster.trace.jsonl')));
+  t.deepEqual(headingsIn(text).slice(-4), [
+    'The messages',
+    'How it ends',
+    'Check yourself',
+    'Glossary',
+  ]);
+  t.deepEqual(text.match(/(?<=^> \*\*).*?(?=:\*\*)/gm), [
+    'Early in the run',
+    'After [this scene](#step-9)',
+  ]);
+  t.end();
+});
 
 test('the setup is a sentence, and a round that is repeated is told once', (t) => {
   const trace = record(solution(3), { nodes: ['A', 'B', 'C'], chapter: 3 }, (run) => {
@@ -265,7 +278,7 @@ test('a run of harm opens with how things stand, and ends with the repair, also 
     return !(
       /^!\[A, (crashed|\S+ in term \d)/m.test(opening) &&
       !/mistake/.test(sectionsIn(text)[0].says + sectionsIn(text)[0].title) &&
-      headingsIn(text).at(-2) === 'The repair' &&
+      /,The repair,(Check yourself,)?Step through it$/.test(headingsIn(text).join()) &&
       readTrace(join(root, file)).header.outcome.says.includes('The repair: ')
     );
   });
