@@ -156,7 +156,7 @@ const lateHeartbeat: Scenario = {
     run.deliver('AppendEntries', 'A', 'C');
     run.turningPoint(
       'The late heartbeat changes nothing',
-      'C is in term 2, so it rejects a heartbeat from term 1, and still follows B.',
+      'The slow heartbeat from term 1 reaches C at last. C is in term 2, so it rejects it, and still follows B.',
     );
     run.beatUntilTimeout('B', 'B', 'C');
     run.note(

@@ -75,7 +75,7 @@ export const duplicateVote: Scenario = {
     run.deliver('RequestVoteReply', 'B', 'A');
     run.mainPoint(
       'A counts B only once',
-      "A keeps a list of voters, not a count of replies. So it has two votes: its own and B's.",
+      "Both copies arrive, but A keeps a list of voters, not a count of replies. So it has two votes: its own and B's.",
     );
     run.note('A request may also arrive twice.');
     run.duplicate('RequestVote', 'A', 'C');

@@ -108,7 +108,7 @@ export const overtaken: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.turningPoint(
       "A stale message doesn't shorten B's log",
-      "B already has x=1, and the message says nothing about y=2, so B keeps that. It has to: A counted on B's copy when it committed y=2.",
+      "B already has x=1, and the older message says nothing about y=2, so B keeps that. It has to: A counted on B's copy when it committed y=2.",
     );
     run.note(
       'This reply is about one entry. A already knows that B has two, so it ignores the reply.',
@@ -125,7 +125,7 @@ export const overtaken: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.turningPoint(
       'What is committed stays committed',
-      "A heartbeat has raised B's commitIndex to 2. The stale copy says 0, but that is only what A knew when it sent the message.",
+      "A heartbeat has raised B's commitIndex to 2. Then a copy of the first message arrives. It says 0, but that is only what A knew when it sent it.",
     );
   },
   whyNot: [

@@ -191,7 +191,7 @@ export const onlyConflicts: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.turningPoint(
       'B deletes nothing',
-      'B already has x=1, at the same index and with the same term, so nothing conflicts. It says yes, and keeps y=1.',
+      'The slow copy arrives. B already has x=1, at the same index and with the same term, so nothing conflicts. It says yes, and keeps y=1.',
     );
   },
   whyNot: [

@@ -162,7 +162,7 @@ export const disturbed: Scenario = {
     'With these rules, PreVote only compares logs. A removes D, which does not find out and tries to become leader.',
   story: {
     stake:
-      "A removed node gets no more heartbeats, so it tries to become leader. PreVote looks like the cure. But these nodes answer a pre-vote by comparing logs alone, and lack Raft's rule to ignore candidates while they hear from a leader.",
+      "The link from the leader to D is cut, so an administrator removes D. D hears neither that news nor any heartbeat, and tries to become leader. PreVote looks like the cure. But these nodes answer a pre-vote by comparing logs alone, and lack Raft's rule to ignore candidates while they hear from a leader.",
     teaches:
       "Logs show whether a candidate could win, but not whether an election is needed. Until the entry that removes a node has spread, that node's log can be as good as those of a majority (thesis §4.2.3, Fig. 4.7). So Raft goes by heartbeats: a node that has just heard from a leader supports no candidate.",
   },
@@ -176,7 +176,7 @@ export const disturbed: Scenario = {
     run.timeout('D');
     run.turningPoint(
       'D is being removed, and asks for pre-votes',
-      "A's messages no longer reach D, so it times out, and asks who would vote for it. The entry that removes it is still on its way to B and C. In this run, the nodes lack the rules that protect a working leader.",
+      'The link from A to D is cut, so D times out, and asks who would vote for it. The entry that removes it is still on its way to B and C. In this run, the nodes lack the rules that protect a working leader.',
     );
     run.ask(
       'B hears from its leader A. With these rules, would it vote for D?',
@@ -198,7 +198,7 @@ export const disturbed: Scenario = {
     );
   },
   outcome: {
-    says: 'A has stepped down because of a node that it had removed.',
+    says: 'A has stepped down because of a node that it was removing.',
     nodes: {
       A: { role: 'follower', currentTerm: 2 },
       D: { role: 'candidate', currentTerm: 2 },
@@ -213,7 +213,7 @@ export const undisturbed: Scenario = {
   about: 'A removes D. D does not find out, and tries to become leader.',
   story: {
     stake:
-      'A node that is being removed gets no more heartbeats, so it tries to become leader, and its log is good enough to win. But before it may start a new term, it has to ask for pre-votes. The others still hear from their leader, so they say no.',
+      'The link from the leader to D is cut, so an administrator removes D. Without heartbeats, D tries to become leader, and its log is good enough to win. But before it may start a new term, it has to ask for pre-votes. The others still hear from their leader, so they say no.',
     teaches:
       "A node grants a pre-vote only if the candidate's log is up to date, and if it has heard from no leader itself for an election timeout (thesis §9.6). The second condition is the one that stops a removed node. As long as the leader's heartbeats reach the other voters, that node can't even raise its own term.",
   },
@@ -225,7 +225,7 @@ export const undisturbed: Scenario = {
     run.timeout('D');
     run.turningPoint(
       'D is being removed, and asks for pre-votes',
-      "A's messages no longer reach D, so it times out, and asks who would vote for it. It believes that it is still a voter. The entry that removes it is on its way to B and C.",
+      'The link from A to D is cut, so D times out, and asks who would vote for it. It believes that it is still a voter. The entry that removes it is on its way to B and C.',
     );
     run.ask(
       "D's log is as long as those of B and C. Which of them grant D a pre-vote?",

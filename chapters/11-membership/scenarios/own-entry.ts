@@ -125,7 +125,7 @@ export const ownEntryFirst: Scenario = {
     run.change('B', 'B', 'C', 'D');
     run.mainPoint(
       'B refuses the change for now',
-      "Had B removed A, both sides would have a quorum: B and C are two of B's three voters, and A, D, and E are three of A's five. B cannot know of A's change, so it must first commit an entry of its own term.",
+      "B is asked to remove A. If it did, both sides would have a quorum: B and C are two of B's three voters, and A, D, and E are three of A's five. B cannot know of A's change, so it must first commit an entry of its own term.",
     );
     run.prologue(() => run.timeout('B', 'heartbeat'));
     run.deliver('AppendEntries', 'B', 'C');
