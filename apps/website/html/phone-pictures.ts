@@ -1,10 +1,10 @@
-// Draws the pictures of a walkthrough again for a phone, where the logs have to go below the cluster.
+// Fits the pictures of runs to a phone: draws them again with the logs below the cluster, and limits how far they shrink.
 
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { chapters } from '../../../chapters/chapters.ts';
 import { nodeOf } from '../../../lib/chapter/scenario.ts';
-import { root } from '../../../lib/root.ts';
+import { root, textOf } from '../../../lib/root.ts';
 import { picturesOf } from '../../../lib/story/walkthrough/pictures.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
 import { chapterOf, variantMyths } from '../../../myths/myths.ts';
@@ -37,4 +37,33 @@ export function withPhonePictures(page: string, html: string) {
     return `<picture>${source}${image}</picture>`;
   });
   return { content, pictures };
+}
+
+const pictureParagraph =
+  /<p( tabindex="0")?>(?=(?:<a [^>]*>)?(?:<picture><source [^>]*srcset|<img src)="([^"]+\.svg)")/g;
+/** Below this, the smallest labels can't be read. */
+const leastScale = 0.85;
+/** Half of the role below a node's name. */
+const halfRolePx = 28;
+
+/** Tells the stylesheet how narrow each picture of a run may get before it scrolls. `drawn` are those for phones, by their paths. */
+export function withLeastWidths(
+  page: string,
+  html: string,
+  drawn: ReadonlyMap<string, string>,
+): string {
+  return html.replace(pictureParagraph, (tag, focus: string | undefined, address: string) => {
+    // Live figures take the place of a lesson's other pictures.
+    if (!page.startsWith('traces/') && !address.includes('.logs-')) return tag;
+    const file = posix.join(posix.dirname(page), address);
+    return `<p${focus ?? ''} class="still" style="--least:${leastWidthOf(drawn.get(file) ?? textOf(file))}">`;
+  });
+}
+
+/** As a length in CSS. A diagram shrinks just until its last node is in view. */
+function leastWidthOf(svg: string): string {
+  const widthPx = Number(/ width="([\d.]+)"/.exec(svg)?.[1]);
+  const nodes = Array.from(svg.matchAll(/class="middle name" x="([\d.]+)"/g), ([, x]) => Number(x));
+  if (nodes.length === 0) return `${Math.round(leastScale * widthPx)}px`;
+  return `min(${widthPx}px,${Math.floor((100 * widthPx) / (Math.max(...nodes) + halfRolePx))}vw)`;
 }

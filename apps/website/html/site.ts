@@ -28,7 +28,7 @@ import { root, textOf } from '../../../lib/root.ts';
 import { knownFindings } from '../markdown/known-findings.ts';
 import type { Section } from '../browser/find-sections.ts';
 import { coverFiles, frontPage } from './front-page.ts';
-import { withPhonePictures } from './phone-pictures.ts';
+import { withLeastWidths, withPhonePictures } from './phone-pictures.ts';
 import { playPages, recordingPage } from './play-pages.ts';
 import { entriesOf } from './search-index.ts';
 import { tour } from './tour-page.ts';
@@ -63,10 +63,10 @@ function writePages(folder: string, published?: Publishing): void {
   const others = new Set(coverFiles);
   for (const file of pages) {
     const page = render(textOf(file), shownAs(file), pages, others);
-    const { content, pictures = [] } = published
+    const { content, pictures = new Map<string, string>() } = published
       ? withPhonePictures(file, page.content)
       : { content: page.content };
-    writePage({ ...page, content });
+    writePage({ ...page, content: withLeastWidths(file, content, pictures) });
     for (const [picture, svg] of pictures) write(folder, picture, svg);
   }
   for (const page of [tour, ...playPages()]) writePage(page);

@@ -34,6 +34,31 @@ visit(
   },
 );
 
+visit(
+  'on a phone, a diagram shows all its nodes, and only what scrolls says so',
+  figure8,
+  async (t, _live, page) => {
+    const diagram = page.locator('img[src$="figure-8.svg"]');
+    const svg = readFileSync(
+      posix.join(await builtSite(), 'phone', figure8.replace('html', 'svg')),
+      'utf8',
+    );
+    const lastNodePx = Number(/ x="([\d.]+)"[^>]*>E</.exec(svg)[1]);
+    const hasSign = (image) => getComputedStyle(image.closest('p'), '::before').height !== '0px';
+    for (const width of [360, 390]) {
+      await page.setViewportSize({ width, height: 800 });
+      await page.reload();
+      const box = await diagram.boundingBox();
+      const scale = box.width / Number(/ width="([\d.]+)"/.exec(svg)[1]);
+      t.ok(box.x + scale * (lastNodePx + 20) <= width, 'E is in view');
+      t.ok(scale >= 0.85, 'the labels can be read');
+      t.ok(await diagram.evaluate(hasSign));
+      t.notOk(await page.locator('img[src*=".step-"]').first().evaluate(hasSign));
+      t.equal(await page.evaluate('document.documentElement.scrollWidth'), width);
+    }
+  },
+);
+
 test('each picture for a phone shows what the wide one does', async (t) => {
   const folder = await builtSite();
   t.match(readFileSync(posix.join(folder, figure8), 'utf8'), /srcset/);
