@@ -102,7 +102,7 @@ function annotated({ trace, check, guarantee }: HarmRun): Trace {
   if (note === undefined)
     throw new Error(`${scenario} needs a note on its mistake, in step ${step}`);
   const title = `${node} makes the mistake`;
-  const findings = [{ step, title, says: '' }];
+  const findings = [{ step, title, says: '', stepsAgo: 0 }];
   const turningPoints = foundPointsOf({ header: { ...header, findings }, steps }, momentsOf(trace));
   const last = turningPoints.at(-1);
   if (last && last.step === step) last.title = `${title}, and breaks “${guarantee.property.name}”`;

@@ -42,6 +42,7 @@ const newerTermWins: Scenario = {
     run.turningPoint(
       'A steps down and follows B',
       "B's heartbeat has told A about term 2. A node that sees a newer term adopts it and becomes a follower, even if it was the leader.",
+      { stepsAgo: 3 },
     );
   },
   outcome: {

@@ -99,6 +99,7 @@ export const overtaken: Scenario = {
     run.mainPoint(
       'The newer message arrives first',
       'It has both entries, so B stores them in the right order, and A commits them. Two stale messages with only x=1 are still on their way.',
+      { stepsAgo: 1 },
     );
     run.ask(
       'The older message, with only x=1, reaches B. What does B do with y=2?',
@@ -287,6 +288,7 @@ export const farBehind: Scenario = {
     run.turningPoint(
       'A sends the entry that is still missing',
       "C has confirmed three entries, so A has moved C's nextIndex to 4. Unlike in the paper, a heartbeat here carries the entries from nextIndex on.",
+      { stepsAgo: 0 },
     );
     run.deliver('AppendEntries', 'A', 'C');
     run.settle();

@@ -59,6 +59,7 @@ export const missingRepaired: Scenario = {
     run.turningPoint(
       'B has caught up',
       "Before index 1, there is nothing that could differ, so B has stored the entry and confirmed it. Its log is now the same as A's.",
+      { stepsAgo: 1 },
     );
   },
   outcome: {

@@ -15,7 +15,7 @@ import { address, details, markdown } from './markdown.ts';
 import { passagesOf } from './passages.ts';
 import type { Drawing } from './pictures.ts';
 import { pictureName, picturesOf, scenesOf } from './pictures.ts';
-import { anchorsOf, isLong, stepAnchor, stepFolds } from './steps.ts';
+import { anchorsOf, stepAnchor, stepFolds } from './steps.ts';
 
 export interface Telling extends Drawing {
   /** The name of a rule in Markdown, if it has a link. */
@@ -65,7 +65,7 @@ export function walkthroughOf(recorded: Trace, telling: Telling): Walkthrough {
   const end = trace.steps.length;
   const rest = last < end ? [anchorsOf(trace, last, end)] : [];
   const messages = blocks(
-    [isLong(trace) ? '## The last messages' : '## The messages'],
+    ['## The messages'],
     [image(`Space-time diagram of "${trace.header.title}"`, `${name}.svg`)],
   );
   const questions = blocks(...trace.steps.map((step) => questionLines(step, points)));
