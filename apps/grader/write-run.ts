@@ -11,9 +11,6 @@ import { readable } from '../../lib/trace/readable.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
 import { quoted, typed } from '../../lib/terminal/typed.ts';
 
-/** The picture of a longer run would tell nobody anything, so it shows only its end. */
-const stepsInPicture = { whole: 150, end: 40 };
-
 /** A longer trace is not put into a page. */
 const maxCharactersInPage = 2_000_000;
 
@@ -83,13 +80,11 @@ function cannotShow(error: unknown) {
 }
 
 function pictureOf(trace: Trace, step?: number): Pick<TestResult, 'picture'> {
-  const { steps, violation } = trace.header;
+  const { violation } = trace.header;
   const facts = violation && [violation.earlier, violation.later];
-  const folded = steps > stepsInPicture.whole ? steps - stepsInPicture.end : 0;
-  const shown = trace.steps.map((each) => ({
+  // A diagram gives the step with the last note a caption, and never folds it.
+  const shown = trace.steps.map(({ note: _note, question: _question, ...each }) => ({
     ...each,
-    ...(each.step <= folded && { prologue: true as const }),
-    // A diagram leaves out a step that seems to change nothing, unless it has a note.
     ...(each.step === step && { note: 'This is where it goes wrong.' }),
   }));
   try {

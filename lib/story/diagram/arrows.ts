@@ -3,7 +3,9 @@
 import { link } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
 import { isReply } from '../../node/contract.ts';
-import { termColor } from '../picture/colors.ts';
+import { isNo } from '../moment/happened.ts';
+import { isRoutine } from '../narrator/messages.ts';
+import { color as colorNamed, termColor } from '../picture/colors.ts';
 import type { Box, Curve, Point } from '../picture/geometry.ts';
 import { pointOn } from '../picture/geometry.ts';
 import { cheapest, distance, overlap, pointsAlong, toward } from './geometry.ts';
@@ -18,6 +20,8 @@ export interface Arrow {
   readonly curve: Curve;
   readonly color: string;
   readonly says: string;
+  /** It decides nothing, or never arrives. */
+  readonly isQuiet: boolean;
 }
 
 /** How far the middle of a line may move up or down, as a part of its height. With more, it would go back in time. */
@@ -30,9 +34,10 @@ export function arrowsOf(
   layout: Layout,
   marks: readonly Box[],
 ): Arrow[] {
-  // A row that folds many steps has no arrows within it.
-  const drawn = messages.filter(
-    ({ sentAt, endsAt = sentAt }) => endsAt === sentAt || layout.y(endsAt) > layout.y(sentAt),
+  const kindOf = (step = 0) => layout.rowOf(step)?.kind;
+  // The setup and the folds have no arrows within them.
+  const drawn = messages.filter(({ sentAt, endsAt }) =>
+    [sentAt, endsAt].some((step) => (kindOf(step) ?? 'fold') !== 'fold'),
   );
   const arrows = drawn.map((sent) => {
     const { message, sentAt, endsAt = sentAt, isLost } = sent;
@@ -46,8 +51,9 @@ export function arrowsOf(
     const length = Math.min(side * (layout.x(message.to) - from.x), ...walls);
     const arrives = !isLost && sent.endsAt !== undefined;
     const to = {
-      x: from.x + side * (arrives ? length : length - layout.column / (isLost ? 2 : 6)),
-      y: layout.y(endsAt) + (endsAt === sentAt ? 14 : 0),
+      x: from.x + side * (arrives ? length : length - layout.column / (isLost ? 2 : 3)),
+      y:
+        layout.y(endsAt) + (endsAt === sentAt ? 8 + Math.min(18, (6 * length) / layout.column) : 0),
     };
     const others = marks
       .filter((mark) => mark.y >= from.y && mark.y <= to.y)
@@ -66,7 +72,16 @@ export function arrowsOf(
     const says = sayMessage(sent, worlds);
     // A pre-vote doesn't carry its sender's term.
     const color = termColor(message.term ?? worlds[sentAt]?.states[message.from]?.currentTerm);
-    return { sent, says, color, curve: { ...curve, to: toward(to, curve.control, gap) } };
+    const isTold =
+      (endsAt > sentAt && kindOf(endsAt) !== 'quiet') ||
+      (arrives && isNo(message) && kindOf(sentAt) === 'told');
+    return {
+      sent,
+      says,
+      color,
+      isQuiet: !isTold,
+      curve: { ...curve, to: toward(to, curve.control, gap) },
+    };
   });
   return withClearCrosses(arrows, marks);
 }
@@ -114,16 +129,22 @@ function withClearCrosses(all: readonly Arrow[], marks: readonly Box[]): Arrow[]
   return arrows;
 }
 
-export function drawArrow({ sent: { message, isLost }, curve, color }: Arrow): string {
-  return (
-    element('path', { class: 'message', stroke: color, d: pathOf(curve) }) +
-    (isLost ? drawCross(curve.to) : drawHead(curve.control, curve.to, color, isReply(message)))
-  );
+export function drawArrow({ sent, curve, color, isQuiet }: Arrow): string {
+  const look = sent.endsAt === undefined ? 'delayed' : isQuiet ? 'thin' : 'message';
+  const line = element('path', { class: look, stroke: color, d: pathOf(curve) });
+  if (sent.isLost) return line + drawCross(curve.to);
+  return line + drawHead(curve.control, curve.to, color, isReply(sent.message), isQuiet ? 6 : 9);
 }
 
 /** The head of a reply is open. */
-export function drawHead(from: Point, tip: Point, color: string, isOpen: boolean): string {
-  const base = toward(tip, from, 9);
+export function drawHead(
+  from: Point,
+  tip: Point,
+  color: string,
+  isOpen: boolean,
+  lengthPx = 9,
+): string {
+  const base = toward(tip, from, lengthPx);
   const corner = (side: number) => ({
     x: base.x + side * 0.42 * (tip.y - base.y),
     y: base.y - side * 0.42 * (tip.x - base.x),
@@ -147,7 +168,12 @@ export function labelsOf(arrows: readonly Arrow[], layout: Layout, marks: readon
   const lines = arrows.map((arrow) => ({ arrow, points: pointsAlong(arrow.curve) }));
   const tips = arrows.map(({ curve }) => ({ ...curve.to, width: 18, height: 10 }));
   const labels: Label[] = [];
-  const left = new Set(arrows);
+  // The open head says enough about a quiet reply, unless the run still waits for it.
+  const quiet = arrows.filter(
+    ({ isQuiet, sent: { message, endsAt, isLost } }) =>
+      isQuiet && (!isReply(message) || ((isLost || !endsAt) && !isRoutine(message))),
+  );
+  const left = new Set([...arrows.filter(({ isQuiet }) => !isQuiet), ...quiet]);
   for (const first of left) {
     const { says } = first;
     const alike = [...left].filter((each) => each.says === says);
@@ -156,18 +182,19 @@ export function labelsOf(arrows: readonly Arrow[], layout: Layout, marks: readon
     const group =
       leaving.length > 1 ? leaving : alike.filter((each) => endOf(each) === endOf(first));
     for (const arrow of group) left.delete(arrow);
-    const top = Math.min(...group.map(({ curve }) => curve.from.y)) - 20;
-    const bottom = Math.max(...group.map(({ curve }) => curve.to.y)) + 20;
+    const top = Math.min(...group.map(({ curve }) => curve.from.y)) - 45;
+    const bottom = Math.max(...group.map(({ curve }) => curve.to.y)) + 45;
     const taken = [...marks, ...tips, ...labels].filter(({ y }) => y > top && y < bottom);
     const others = lines.filter(
       ({ arrow }) =>
         !group.includes(arrow) && arrow.curve.to.y > top && arrow.curve.from.y < bottom,
     );
     const size = { width: 2 * Math.ceil(widthOf(says, 11) / 2) + 6, height: 14 };
-    // The first of equally good places wins, and a reader follows the arrows that arrive.
+    // The first of equally good places wins, and a reader follows the strong arrows that arrive.
+    const strongest = group.filter(({ isQuiet }) => isQuiet === first.isQuiet);
     const places = [
-      group.filter(({ sent }) => !sent.isLost),
-      group.filter(({ sent }) => sent.isLost),
+      strongest.filter(({ sent }) => !sent.isLost),
+      strongest.filter(({ sent }) => sent.isLost),
     ]
       .flatMap((some) => parts.flatMap((part) => some.map(({ curve }) => pointOn(curve, part))))
       .map(({ x, y }) => ({ x: Math.round(x), y: Math.round(y), ...size }));
@@ -179,11 +206,15 @@ export function labelsOf(arrows: readonly Arrow[], layout: Layout, marks: readon
       [...places, ...beside],
       (box) =>
         100 * taken.filter((other) => overlap(box, other)).length +
-        10 * others.filter(({ points }) => points.some((point) => overlap(box, point))).length +
+        (box.x - size.width / 2 < layout.left || box.x + size.width / 2 > layout.right ? 50 : 0) +
+        others
+          .filter(({ points }) => points.some((point) => overlap(box, point)))
+          .reduce((cost, { arrow }) => cost + (arrow.isQuiet ? 3 : 10), 0) +
         3 * layout.nodes.filter((node) => overlap(box, { x: layout.x(node), y: box.y })).length +
         (places.includes(box) ? 0 : 15),
     );
-    labels.push({ x, y, ...size, says, color: first.color });
+    const label = { x, y, ...size, says, color: first.isQuiet ? colorNamed('muted') : first.color };
+    if (!first.isQuiet || !taken.some((other) => overlap(label, other))) labels.push(label);
   }
   return labels;
 }

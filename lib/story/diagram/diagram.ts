@@ -24,21 +24,24 @@ import {
   marksOf,
 } from './lifelines.ts';
 import { messagesOf } from './messages.ts';
+import { outlineOf } from './outline.ts';
 import { rowsOf } from './rows.ts';
-import { selectionOf } from './selection.ts';
 import { colors, styleFor } from './style.ts';
 import { element, picture, textElement } from './svg.ts';
 
 /** What a diagram shows, and where. */
 export function partsOf(trace: Trace, facts: readonly FactRecord[] = [], screenPx?: number) {
-  const selection = selectionOf(trace, facts);
-  const layout = layoutOf(trace, selection, rowsOf(trace, selection, facts), screenPx);
+  const outline = outlineOf(trace, facts);
+  const layout = layoutOf(trace, outline, rowsOf(trace, outline, facts), screenPx);
   const marks = marksOf(worldsOf(trace), layout);
-  const arrows = arrowsOf(selection.messages, worldsOf(trace), layout, marks);
+  const messages = [...messagesOf(trace).values()].filter(
+    ({ endsAt = 0 }) => !trace.header.log || layout.rowOf(endsAt),
+  );
+  const arrows = arrowsOf(messages, worldsOf(trace), layout, marks);
   return { layout, marks, arrows, labels: labelsOf(arrows, layout, marks) };
 }
 
-/** Draws a trace. The same trace gives the same text. The step of a fact is drawn with all that it sends, and labeled with the fact. */
+/** Draws a trace. The same trace gives the same text. The step of a fact is never folded, and is labeled with the fact. */
 export function diagramOf(
   recorded: Trace,
   facts: readonly FactRecord[] = [],
@@ -49,20 +52,23 @@ export function diagramOf(
   const worlds = worldsOf(trace);
   const { layout, marks, arrows, labels } = partsOf(trace, facts, screenPx);
   const height = layout.bottom + 68;
-  const isWhole = arrows.length === messagesOf(trace).size;
-  const notes = [
-    ...(header.log ? [onlyVotes] : isWhole ? [] : [leftOut]),
-    ...(arrows.some(({ sent }) => sent.endsAt === undefined) ? [inFlight] : []),
-  ];
-  const key = drawKey(signsOf(worlds, layout, marks, arrows), layout.width, height, notes);
+  const { bands, walls } = drawCuts(worlds, layout);
+  const signs = signsOf(worlds, layout, marks, arrows, walls.length > 0 && !header.log);
+  const key = drawKey(signs, layout.viewPx, height, header.log ? [onlyVotes] : []);
+  const quiet = arrows.filter(({ isQuiet }) => isQuiet).map(drawArrow);
   const drawn = element(
     'g',
     { class: 'picture' },
-    ...drawCuts(worlds, layout),
+    ...bands,
+    ...walls,
     ...drawLines(layout.setup, 12, 22),
     ...drawRows(trace, layout),
     ...drawLifelines(worlds, layout),
-    ...arrows.map(drawArrow),
+    ...layout.rows
+      .filter(({ kind }) => kind === 'fold')
+      .map(({ y }) => drawFold(layout.left, y, layout.right - layout.left - 8)),
+    ...(quiet.length > 0 ? [element('g', { class: 'quiet' }, ...quiet)] : []),
+    ...arrows.filter(({ isQuiet }) => !isQuiet).map(drawArrow),
     ...marks.map(drawMark),
     ...labels.map(drawLabel),
     ...key.parts,
@@ -78,10 +84,11 @@ export function diagramOf(
   return picture(about, [drawn]);
 }
 
-const leftOut = 'Routine messages are left out.';
-const inFlight = 'An arrow that stops short is a message that is still on its way.';
 const onlyVotes =
   'Of the messages, only requests that got a vote and the deciding votes are drawn.';
+
+const drawFold = (x: number, y: number, width: number) =>
+  element('rect', { class: 'fold', x, y: y - 8, width, height: 16 });
 
 const drawLines = (
   { titleLines, lines }: Pick<PlacedRow, 'titleLines' | 'lines'>,
@@ -94,11 +101,12 @@ const drawLines = (
   });
 
 /** The step numbers and times at the left, the sentences at the right, and a faint line between them. */
-function drawRows({ header }: Trace, { rows, stepsEnd, left, right, top }: Layout): string[] {
-  // A range of times takes two lines, since a phone has no room for a wider column.
+function drawRows({ header }: Trace, layout: Layout): string[] {
+  const { rows, stepsEnd, left, right, top, width, viewPx } = layout;
+  // A range of times takes two lines, which keeps the column narrow.
   const gutter = (y: number, steps: string, ...times: string[]) => [
     textElement('text', { class: 'time end', x: stepsEnd, y }, steps),
-    ...times.map((time, place) =>
+    ...(viewPx < width ? [] : times).map((time, place) =>
       textElement(
         'text',
         { class: 'time end', x: left - 4, y: y + (place - (times.length - 1) / 2) * lineHeight },
@@ -135,6 +143,7 @@ function signsOf(
   { nodes, rows, start }: Layout,
   marks: readonly Mark[],
   arrows: readonly Arrow[],
+  hasWall: boolean,
 ): Sign[] {
   const plain = color('muted');
   const shown = [start, ...rows.map(({ after }) => after)].map((step) => worlds[step]);
@@ -149,6 +158,10 @@ function signsOf(
         element('path', { class: 'message', stroke: plain, d: `M${x},${y} h20` }) +
         drawHead({ x, y }, { x: x + 26, y }, plain, isOpen),
     );
+  const faint = (says: string, look: string) =>
+    sign(says, 22, (x, y) =>
+      element('path', { class: `${look} quiet`, stroke: plain, d: `M${x},${y} h22` }),
+    );
   return [
     ...looks
       .filter((look) => shown.some((world) => nodes.some((node) => lookOf(world, node) === look)))
@@ -158,10 +171,19 @@ function signsOf(
         drawMark({ ...newTerm, x: x + newTerm.width / 2, y }),
       ),
     ...[false, true].map((isOpen) => arrived.includes(isOpen) && arrow(isOpen)),
+    arrows.some(({ isQuiet, sent }) => isQuiet && sent.endsAt && !sent.isLost) &&
+      faint('routine message', 'thin'),
+    arrows.some(({ sent }) => !sent.endsAt) && faint('still on its way at the end', 'delayed'),
     arrived.length < arrows.length && sign('lost', 10, (x, y) => drawCross({ x: x + 5, y })),
     shown.some((world) => world?.cut.size) &&
       sign('links are cut', 16, (x, y) =>
         element('rect', { class: 'band', x, y: y - 8, width: 16, height: 16 }),
       ),
+    hasWall &&
+      sign('partition', 6, (x, y) =>
+        element('path', { class: 'wall', d: `M${x + 3},${y - 9} v18` }),
+      ),
+    rows.some(({ kind }) => kind === 'fold') &&
+      sign('folded steps', 22, (x, y) => drawFold(x, y, 22)),
   ].flatMap((each) => each || []);
 }

@@ -2,8 +2,8 @@
 
 import type { Trace } from '../../trace/trace.ts';
 import { worldsOf } from '../moment/worlds.ts';
+import type { Outline } from './outline.ts';
 import type { Row } from './rows.ts';
-import type { Selection } from './selection.ts';
 import { sayClocks, sayCuts, sayHoldings, sayVoters } from './setup.ts';
 import { linesOf, shortened, widthOf } from './words.ts';
 
@@ -23,6 +23,8 @@ export interface Layout {
   /** The lines above the lifelines: the title of the turning point that the setup ends with, and what the setup leaves behind. */
   readonly setup: Pick<PlacedRow, 'titleLines' | 'lines'>;
   readonly width: number;
+  /** How much of the width is in view. On a phone, that is less, and the times give way to the lifelines. */
+  readonly viewPx: number;
   /** Where the lifelines begin and end. */
   readonly top: number;
   readonly bottom: number;
@@ -31,6 +33,7 @@ export interface Layout {
   readonly left: number;
   readonly right: number;
   readonly column: number;
+  rowOf(step: number): PlacedRow | undefined;
   x(node: string): number;
   /** What has happened before the start is at the top. */
   y(step: number): number;
@@ -38,34 +41,39 @@ export interface Layout {
 
 export const lineHeight = 14;
 const rowHeight = 36;
+const quietRowHeight = 22;
 const textWidth = 244;
 /** Bold letters are wider. */
 const boldPart = 0.92;
 
-/** For the step numbers, the margins, and the first letters of the sentences, which show that there is more to the right. */
-const besideLifelinesPx = 170;
+/** For the margins of the page. */
+const besideViewPx = 24;
 
 /** On a screen of `screenPx`, the lifelines move together, so that all messages are in view. */
 export function layoutOf(
   trace: Trace,
-  { start, points }: Selection,
+  { start, points }: Outline,
   rows: readonly Row[],
   screenPx = Infinity,
 ): Layout {
   const { nodes } = trace.header;
   const nameWidth = Math.ceil(Math.max(...nodes.map((node) => widthOf(node, 18) + 18)));
-  // GitHub would shrink a wider diagram until its text is too small.
-  const spanPx = Math.min(408, screenPx - besideLifelinesPx);
-  const column = Math.max(66, nameWidth, Math.min(170, Math.floor(spanPx / (nodes.length - 1))));
+  const isPhone = screenPx < Infinity;
   const { step = 0, time = 0 } = trace.steps.at(-1) ?? {};
   const stepsEnd = Math.ceil(10 + widthOf(`${step}–${step}`.padStart(4)));
-  const left = Math.ceil(stepsEnd + 14 + widthOf(String(Math.round(time)).padStart(3)));
-  const margin = Math.max(36, nameWidth / 2);
+  const timesPx = isPhone ? 4 : 14 + widthOf(String(Math.round(time)).padStart(3));
+  const left = Math.ceil(stepsEnd + timesPx);
+  const margin = Math.max(isPhone ? 26 : 36, nameWidth / 2);
+  // GitHub would shrink a wider diagram until its text is too small.
+  const spanPx = Math.min(408, screenPx - besideViewPx - left - 2 * margin);
+  const sharePx = Math.min(isPhone ? 104 : 170, Math.floor(spanPx / (nodes.length - 1)));
+  const column = Math.max(isPhone ? 38 : 66, nameWidth, sharePx);
   const right = left + 2 * margin + column * (nodes.length - 1);
   const width = right + textWidth + 10;
   const wrapped = (text = '', px = textWidth) => (text ? linesOf(shortened(text, 500), px) : []);
   const world = worldsOf(trace)[start];
-  const setupPx = Math.min(width, screenPx) - 24;
+  const viewPx = Math.min(width, screenPx - besideViewPx);
+  const setupPx = viewPx - 24;
   const state = world ? [sayVoters, sayHoldings, sayCuts].flatMap((say) => say(world)) : [];
   const setup = {
     titleLines: wrapped(points.findLast(({ step }) => step <= start)?.title, boldPart * setupPx),
@@ -77,16 +85,21 @@ export function layoutOf(
   const placed = rows.map((row) => {
     const lines = wrapped(row.says);
     const titleLines = wrapped(row.title, boldPart * textWidth);
-    const height = Math.max(rowHeight, (titleLines.length + lines.length) * lineHeight + 12);
+    const isLow = row.kind === 'quiet' && row.steps[0]?.time === row.steps.at(-1)?.time;
+    const height = Math.max(
+      isLow ? quietRowHeight : rowHeight,
+      (titleLines.length + lines.length) * lineHeight + 12,
+    );
     bottom += height;
     const after = Math.max(start, ...row.steps.map(({ step }) => step));
     return { ...row, titleLines, lines, after, y: bottom - height / 2 };
   });
-  const heights = new Map(placed.flatMap(({ steps, y }) => steps.map(({ step }) => [step, y])));
+  const byStep = new Map(placed.flatMap((row) => row.steps.map(({ step }) => [step, row])));
   return {
-    ...{ nodes, rows: placed, start, setup, width, top, stepsEnd, left, right, column },
+    ...{ nodes, rows: placed, start, setup, width, viewPx, top, stepsEnd, left, right, column },
     bottom: bottom + 14,
     x: (node) => left + margin + column * nodes.indexOf(node),
-    y: (step) => heights.get(step) ?? top,
+    rowOf: (step) => byStep.get(step),
+    y: (step) => byStep.get(step)?.y ?? top,
   };
 }

@@ -44,8 +44,8 @@ export const drawLifelines = (worlds: readonly World[], layout: Layout): string[
     })).map(({ value: { look, color }, top, bottom }) =>
       drawStretch(look, color, layout.x(node), top, bottom),
     ),
-    ...drawName(worlds[layout.start], node, layout.x(node), layout.top - 64),
-    ...drawName(worlds.at(-1), node, layout.x(node), layout.bottom),
+    ...drawName(worlds[layout.start], node, layout, layout.top - 64),
+    ...drawName(worlds.at(-1), node, layout, layout.bottom),
   ]);
 
 export function drawStretch(look: Look, color: string, x: number, top: number, bottom: number) {
@@ -56,7 +56,11 @@ export function drawStretch(look: Look, color: string, x: number, top: number, b
   return element('rect', { class: look, stroke: color, fill, ...place });
 }
 
-function drawName(world: World | undefined, node: string, x: number, y: number): string[] {
+function drawName(world: World | undefined, node: string, layout: Layout, y: number): string[] {
+  const x = layout.x(node);
+  const role = lookOf(world, node);
+  // On a phone, only the lifeline may have room to show the role.
+  const fits = layout.viewPx === layout.width || widthOf(role, 11) <= layout.column;
   const term = world?.states[node]?.currentTerm;
   const width = Math.max(32, widthOf(node, 18) + 12);
   const text = (look: string, below: number, says: string) =>
@@ -64,7 +68,7 @@ function drawName(world: World | undefined, node: string, x: number, y: number):
   return [
     element('rect', { class: 'box', x: x - width / 2, y, width, height: 26, rx: 6 }),
     text('name', 18.5, node),
-    text('time', 41, lookOf(world, node)),
+    ...(fits ? [text('time', 41, role)] : []),
     ...(term === undefined ? [] : [text('time', 55, `term ${term}`)]),
   ];
 }
@@ -76,13 +80,13 @@ export interface Mark extends Box {
 }
 
 export function marksOf(worlds: readonly World[], layout: Layout): Mark[] {
-  return layout.rows.flatMap(({ steps, after, y }, place) =>
+  return layout.rows.flatMap(({ steps, kind, after, y }, place) =>
     layout.nodes.flatMap((node) => {
       const before = layout.rows[place - 1]?.after ?? layout.start;
       const [old, term] = [before, after].map((step) => worlds[step]?.states[node]?.currentTerm);
       const isNewTerm = term !== undefined && term !== old;
       if (!isNewTerm && steps.every((step) => step.node !== node)) return [];
-      const height = isNewTerm ? 18 : 10;
+      const height = isNewTerm ? 18 : kind === 'told' ? 10 : 7;
       const width = isNewTerm ? Math.max(height, widthOf(String(term)) + 8) : height;
       return { x: layout.x(node), y, width, height, term, isNewTerm };
     }),
@@ -101,7 +105,7 @@ export function drawMark({ x, y, width, height, term, isNewTerm }: Mark): string
 }
 
 /** A shade while links are cut, and a wall between neighbors that cannot talk at all. */
-export function drawCuts(worlds: readonly World[], layout: Layout): string[] {
+export function drawCuts(worlds: readonly World[], layout: Layout) {
   const { nodes, left, right, column } = layout;
   const where = (holds: (cut: World['cut']) => boolean) =>
     stretchesOf(layout, (step) => holds(worlds[step]?.cut ?? new Set())).filter(
@@ -121,5 +125,5 @@ export function drawCuts(worlds: readonly World[], layout: Layout): string[] {
       element('path', { class: 'wall', d: `M${layout.x(node) - column / 2},${top} V${bottom}` }),
     );
   });
-  return [...bands, ...walls];
+  return { bands, walls };
 }

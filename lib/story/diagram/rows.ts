@@ -15,31 +15,35 @@ import type { Trace, TraceStep } from '../../trace/trace.ts';
 import { crashesWithin, statesOf } from '../../trace/trace.ts';
 import { list } from '../../trace/words.ts';
 import type { SentMessage } from './messages.ts';
+import { messagesOf } from './messages.ts';
+import type { Outline } from './outline.ts';
+import { isRefusal } from './outline.ts';
 import { sayCrashWithin, sayIdle, sayLogsCompared } from './reasons.ts';
-import type { Selection } from './selection.ts';
-import { isRefusal } from './selection.ts';
 import { sayRecovered } from './setup.ts';
 
 export interface Row {
   readonly steps: readonly TraceStep[];
+  readonly kind: 'told' | 'quiet' | 'fold';
   readonly says: string;
   /** Of the turning point that the row ends with. */
   readonly title: string | undefined;
 }
 
-/** Fewer steps that only lead up to something are drawn one by one. */
+/** Fewer steps are drawn one by one. */
 const fewestFolded = 5;
 
 /** Steps that follow each other share a row if their order makes no difference. */
 export function rowsOf(
   trace: Trace,
-  { steps, passing, messages, points, repeats }: Selection,
+  { start, points, told, unfolded }: Outline,
   facts: readonly FactRecord[],
 ): Row[] {
   const states = statesOf(trace);
-  const arrivals = new Map(messages.map((sent) => [sent.id, sent]));
-  const senders = new Set(messages.map(({ sentAt }) => sentAt));
-  const sentIn = ({ message = 0 }: TraceStep) => arrivals.get(message);
+  const { log } = trace.header;
+  const isTold = ({ step }: TraceStep) => told.has(step);
+  const steps = trace.steps.slice(start).filter((each) => !log || isTold(each));
+  const senders = new Set(Array.from(messagesOf(trace).values(), ({ sentAt }) => sentAt));
+  const sentIn = ({ message = 0 }: TraceStep) => messagesOf(trace).get(message);
   const isSilent = (record: TraceStep) => {
     const { step, node = '' } = record;
     const before = states[step - 1]?.[node];
@@ -52,18 +56,22 @@ export function rowsOf(
       const one = sentIn(step);
       const other = sentIn(next);
       if (!one || !other || step.act.type !== next.act.type) return false;
+      if (step.act.type === 'duplicate') return false;
+      if (![...row, next].some(isTold))
+        return other.sentAt !== step.step && (step.node !== next.node || !senders.has(step.step));
       // A title is about the end of its row, and a refusal needs a row of its own for the reason.
       if (pointAt(step) || isRefusal(trace, step) !== isRefusal(trace, next)) return false;
       if (crashesWithin(step) || crashesWithin(next) || one.isCopy || other.isCopy) return false;
       return isBroadcast(one, other) || (areAlike(one, other) && isSilent(step));
     });
-  const groups = grouped(steps, (group, next) =>
-    [...group, next].every((each) => passing.has(each)),
+  const folded = new Set(
+    grouped(steps, ([first], next) => !unfolded.has(first?.step ?? 0) && !unfolded.has(next.step))
+      .filter(({ length }) => length >= fewestFolded)
+      .flat(),
   );
-  const folds = groups.filter(({ length }) => length >= fewestFolded);
-  const foldOf = (step?: TraceStep) => folds.find((fold) => step && fold.includes(step));
+  const isFold = ([first]: readonly TraceStep[]) => first !== undefined && folded.has(first);
   const rows = grouped(steps, (row, next) =>
-    foldOf(row[0]) || foldOf(next) ? foldOf(row[0]) === foldOf(next) : joins(row, next),
+    isFold(row) || folded.has(next) ? isFold(row) === folded.has(next) : joins(row, next),
   );
   const moments = momentsOf(trace);
   const broken = moments.find(({ contradiction }) => contradiction);
@@ -72,17 +80,36 @@ export function rowsOf(
     const found = facts
       .filter(({ step }) => has(step))
       .map(({ step, says }) => `Step ${step}: ${says}.`);
-    const more = repeats.get(row[0]?.step ?? 0);
+    const title = pointAt(row.at(-1))?.title;
+    const kind = isFold(row) ? 'fold' : row.some(isTold) ? 'told' : 'quiet';
+    const caption = kind === 'told' ? sayRow(trace, row, told, title !== undefined) : '';
     const says = [
-      foldOf(row[0])
-        ? sayFolded(trace, row)
-        : sayRow(trace, row, senders, pointAt(row.at(-1)) !== undefined),
-      more && `And so on: ${more} more ${more > 1 ? 'rounds are' : 'round is'} not drawn.`,
+      kind === 'fold' && sayFolded(trace, row),
+      title && !log ? withoutEcho(caption, title) : caption,
       facts.length === 0 && has(broken?.step) && broken?.contradiction?.says,
       ...found,
     ];
-    return { steps: row, says: says.filter(Boolean).join(' '), title: pointAt(row.at(-1))?.title };
+    return { steps: row, kind, says: says.filter(Boolean).join(' '), title };
   });
+}
+
+/** What a caption adds to the title above it. */
+function withoutEcho(caption: string, title: string): string {
+  const wordsOf = (text: string) =>
+    text
+      .toLowerCase()
+      .split(/[ ,.:]+/)
+      .filter(Boolean);
+  const said = new Set(wordsOf(title));
+  const sentences = caption.split(/(?<=\.) /).flatMap((sentence) => {
+    if (wordsOf(sentence).every((word) => said.has(word))) return [];
+    const [, clause = '', joint = '', rest = ''] =
+      /^(\S+ \S+ .+?)(: |, because |,? and (?=[a-z]+s ))(.+)/.exec(sentence) ?? [];
+    if (!clause || !title.includes(clause)) return sentence;
+    if (joint.includes('and')) return `${clause.split(' ')[0]} ${rest}`;
+    return rest.replace(/^[a-z](?=[a-z]+ )/, (first) => first.toUpperCase());
+  });
+  return sentences.join(' ');
 }
 
 function grouped<T>(all: readonly T[], joins: (group: readonly T[], next: T) => boolean): T[][] {
@@ -108,7 +135,7 @@ function sayFolded(trace: Trace, steps: readonly TraceStep[]): string {
     const phrases = [...changesOf(was, is), ...answersOf(answers, is)];
     return phrases.length > 0 ? `${node} ${sayPhrases(phrases)}.` : [];
   });
-  return done.length > 0 ? `In short: ${done.join(' ')}` : 'Routine messages come and go.';
+  return [`${after - before} steps are folded.`, ...done].join(' ');
 }
 
 const isBroadcast = (one: SentMessage, other: SentMessage): boolean =>
@@ -121,11 +148,11 @@ const areAlike = ({ message: one }: SentMessage, { message: other }: SentMessage
   one.term === other.term &&
   gistOf(one) === gistOf(other);
 
-/** The arrows show who receives what, so only what comes of it is said: `B and C vote for A.` `senders` are the steps at which an arrow begins. */
+/** The arrows show who receives what, so only what comes of it is said: `B and C vote for A.` */
 function sayRow(
   trace: Trace,
   steps: readonly TraceStep[],
-  senders: ReadonlySet<number>,
+  told: Outline['told'],
   isPoint: boolean,
 ): string {
   const worlds = worldsOf(trace);
@@ -147,6 +174,8 @@ function sayRow(
     if (act.type !== 'deliver') sentences.push(what);
     if (!was || !is || act.type === 'observed') continue;
     const refusal = refusalIn(happened, is);
+    const reply = happened.effects?.find((effect) => effect.type === 'send');
+    const replyStep = messagesOf(trace).get(reply?.id ?? 0)?.endsAt ?? 0;
     // The lifeline shows a new term.
     const phrases = [...phrasesIn(happened, was, is), ...(refusal ? [refusal.phrase] : [])].filter(
       ([verb], _, all) => verb !== 'move' || all.length === 1,
@@ -164,7 +193,7 @@ function sayRow(
       sentences.push(
         (isPoint && act.type === 'deliver' && sayTooFew(was, is)) ||
           sayIdle(happened, was, is) ||
-          (senders.has(step) && sayAcknowledged(happened, is)) ||
+          (told.has(replyStep) && sayAcknowledged(happened, is)) ||
           sayOutcome(happened, was, is),
       );
     else if (happened.effects?.some(({ type }) => type === 'restartTimer')) waiting.push(node);
@@ -179,14 +208,14 @@ function sayRow(
   );
   const timers = waiting.length > 1 ? 'reset their election timers' : 'resets its election timer';
   if (waiting.length > 0) sentences.push(`${list(waiting.toSorted())} ${timers}.`);
-  return [...done, ...sentences].filter(Boolean).join(' ') || sayOnlyArrows(steps, senders);
+  return [...done, ...sentences].filter(Boolean).join(' ') || sayOnlyArrows(steps);
 }
 
 /** For steps of which the narrator has nothing to say. */
-function sayOnlyArrows(steps: readonly TraceStep[], senders: ReadonlySet<number>): string {
-  const { step = 0, node, event, effects = [] } = steps.at(-1) ?? {};
+function sayOnlyArrows(steps: readonly TraceStep[]): string {
+  const { node, event, effects = [] } = steps.at(-1) ?? {};
   const [sent] = effects.filter((effect) => effect.type === 'send');
-  if (sent && senders.has(step)) return `${node} sends “${gistOf(sent.message)}”.`;
+  if (sent) return `${node} sends “${gistOf(sent.message)}”.`;
   return steps.some(({ changed = {} }) => Object.keys(changed).length > 0) &&
     event &&
     'from' in event

@@ -33,6 +33,10 @@ text.on-mark{fill:var(--panel);font-weight:bold}
 .down{stroke-width:1.5;stroke-dasharray:1 6;stroke-linecap:round}
 .mark{stroke:var(--panel);stroke-width:1.5}
 .message{fill:none;stroke-width:1.4}
+.thin{fill:none;stroke-width:.9}
+.quiet{opacity:.42}
+.delayed{fill:none;stroke-dasharray:3 3}
+.fold{fill:var(--faint);stroke:var(--muted);stroke-dasharray:2 3}
 .open{fill:var(--panel);stroke-width:1.4}
 .cross{stroke:var(--lost);stroke-width:2.4;stroke-linecap:round}
 .band{fill:var(--band)}

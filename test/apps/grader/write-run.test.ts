@@ -10,14 +10,17 @@ import { emptyFolder } from '../database/folders.ts';
 import { pythonWith } from '../../plain/python.ts';
 import { chapterNamed } from '../../support.ts';
 
-test('the diagram has the step that went wrong, even if it seems to change nothing', (t) => {
+test('the diagram explains the step that went wrong, even if it seems to change nothing', (t) => {
   const chapter = chapterNamed('03-voting');
   const { trace } = record(chapter, scenarioOf(chapter, 'split-vote'));
   const runs = { folder: emptyFolder(t) };
   // A candidate refuses another's request.
   const refusal = 4;
   const shows = (step?: number) =>
-    writeRun(trace, runs, step).picture.includes(`data-step="${refusal}"`);
+    writeRun(trace, runs, step)
+      .picture.split(`data-step="${refusal}"`)[1]
+      .split('</g>')[0]
+      .includes('refuses');
   t.deepEqual([shows(), shows(refusal)], [false, true]);
   t.end();
 });

@@ -1,18 +1,18 @@
-// A diagram shows the messages that matter in their true order, and can be read.
+// A diagram shows every message in its true order, and can be read.
 
 import test from 'tape';
 import { within } from '../../../../apps/website/markdown/files.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import { crossRoomPx } from '../../../../lib/story/diagram/arrows.ts';
-import { causesOf } from '../../../../lib/story/diagram/causes.ts';
 import { diagramOf, partsOf } from '../../../../lib/story/diagram/diagram.ts';
 import { distance, overlap, pointsAlong } from '../../../../lib/story/diagram/geometry.ts';
+import { messagesOf } from '../../../../lib/story/diagram/messages.ts';
 import { widthOf } from '../../../../lib/story/diagram/words.ts';
 import { gistOf } from '../../../../lib/story/narrator/messages.ts';
 import { termColor } from '../../../../lib/story/picture/colors.ts';
 import { textOf } from '../../../../lib/root.ts';
-import { prologueOf } from '../../../../lib/trace/trace.ts';
+import { statesOf } from '../../../../lib/trace/trace.ts';
 import { runNamed, shownRuns, traceOf } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
@@ -25,22 +25,27 @@ function runOf(drive: (run: Run) => void) {
   const trace = traceOf('05-conflict-backoff', drive);
   const { arrows, layout } = partsOf(trace);
   const drawn = arrows.map(
-    ({ sent: { message, isLost } }) =>
-      `${message.from}${message.to} ${gistOf(message)}${isLost ? ' lost' : ''}`,
+    ({ sent: { message, isLost }, isQuiet }) =>
+      `${message.from}${message.to} ${gistOf(message)}${isLost ? ' lost' : ''}${isQuiet ? ' quiet' : ''}`,
   );
   return { trace, drawn, rows: layout.rows.map(({ says }) => says) };
 }
 
-test('heartbeats and replies that change nothing are left out, and the key says so', (t) => {
+test('heartbeats and replies that change nothing are quiet, and the key says so', (t) => {
   const { trace, drawn, rows } = runOf((run) => {
     run.timeout('A');
     run.settle();
     run.request('A', 'x=1');
     run.settle();
   });
-  t.same(drawn, ['AB vote for me', 'AC vote for me', 'BA my vote', 'AB x=1', 'AC x=1', 'BA ok']);
+  t.equal(drawn.length, messagesOf(trace).size);
+  t.ok(drawn.includes('AB heartbeat quiet'));
+  t.same(
+    drawn.filter((each) => !each.endsWith('quiet')),
+    ['AB vote for me', 'AC vote for me', 'BA my vote', 'AB x=1', 'AC x=1', 'BA ok'],
+  );
   t.same(rows.slice(1, 3), ['B and C vote for A.', 'A becomes leader in term 1.']);
-  t.match(diagramOf(trace), /Routine messages are left out/);
+  t.match(diagramOf(trace), />routine message</);
   t.end();
 });
 
@@ -115,7 +120,7 @@ test('a heartbeat and its rejection are drawn if a repair comes of them', (t) =>
     run.timeout('B');
     run.settle();
   });
-  t.same(drawn.filter((each) => /^(BC|CB)/.test(each)).slice(1), [
+  t.same(drawn.filter((each) => /^(BC|CB)(?!.*quiet)/.test(each)).slice(1), [
     'BC heartbeat',
     'CB rejected',
     'BC x=1',
@@ -123,23 +128,13 @@ test('a heartbeat and its rejection are drawn if a repair comes of them', (t) =>
   t.end();
 });
 
-test('a loss that repeats is drawn once, and none at a node that is down', (t) => {
-  const { drawn } = runOf((run) => {
+test('a message that never arrives is faint, and the key tells a lost one from a delayed one', (t) => {
+  const { drawn, trace } = runOf((run) => {
+    run.partition(['A', 'B'], ['C']);
     run.timeout('A');
-    run.settle();
-    for (const command of ['x=1', 'x=2']) {
-      run.request('A', command);
-      run.drop('AppendEntries', 'A', 'B');
-      run.drop('AppendEntries', 'A', 'C');
-    }
   });
-  t.same(drawn.slice(3), ['AB x=1 lost', 'AC x=1 lost']);
-  const afterCrash = runOf((run) => {
-    run.crash('C');
-    run.timeout('A');
-    run.settle();
-  });
-  t.same(afterCrash.drawn, ['AB vote for me', 'BA my vote']);
+  t.same(drawn, ['AB vote for me quiet', 'AC vote for me lost quiet']);
+  t.match(diagramOf(trace), /class="delayed"[^]*>still on its way[^]*>lost<[^]*>partition</);
   t.end();
 });
 
@@ -154,7 +149,7 @@ test('each turning point has its title, in order, and the words of a row do not 
       scenario,
     );
     t.ok(
-      layout.rows.every(({ says }) => says !== ''),
+      layout.rows.every(({ kind, says, title }) => kind === 'quiet' || says || title),
       scenario,
     );
   }
@@ -167,16 +162,66 @@ test('each turning point has its title, in order, and the words of a row do not 
   t.end();
 });
 
-test('the messages that cause a turning point have their arrows', (t) => {
-  const missing = recorded.flatMap(({ trace, layout, arrows }) =>
-    layout.rows
-      .filter(({ title }) => title)
-      .flatMap(({ steps }) => [steps.at(-1), ...causesOf(trace, steps.at(-1))])
-      .filter(({ act, step }) => act.type === 'deliver' && step > layout.start)
-      .filter(({ message }) => !arrows.some(({ sent }) => sent.id === message))
-      .map(({ step }) => `${trace.header.scenario} ${step}`),
-  );
+test('every message after the setup is drawn, or lies within the folds of a run of over 50 steps', (t) => {
+  const missing = recorded.flatMap(({ trace, layout, arrows }) => {
+    const mayFold = trace.steps.length - layout.start > 50;
+    const isHidden = (step = 0) =>
+      step <= layout.start || (mayFold && layout.rowOf(step).kind === 'fold');
+    // A broadcast that is lost at one wall has one cross.
+    const standsFor = (one, other) =>
+      one.id === other.id || (one.isLost && other.isLost && one.sentAt === other.sentAt);
+    return [...messagesOf(trace).values()]
+      .filter(({ sentAt, endsAt }) => !isHidden(sentAt) || !isHidden(endsAt))
+      .filter((each) => !arrows.some(({ sent }) => standsFor(sent, each)))
+      .map(({ id }) => `${trace.header.scenario} ${id}`);
+  });
   t.same(missing, []);
+  t.end();
+});
+
+test('a reply that counts toward a quorum is never quiet', (t) => {
+  const counted = recorded.flatMap(({ trace, arrows }) =>
+    arrows.filter(({ sent: { endsAt, isLost, message } }) => {
+      if (!endsAt || isLost || !message.type.endsWith('Reply')) return false;
+      const [was, is] = [endsAt - 1, endsAt].map((step) => statesOf(trace)[step][message.to]);
+      const [had, has] = [was, is].map(({ matchIndex }) => matchIndex?.[message.from]);
+      return (
+        has > Math.max(had, was.commitIndex) ||
+        ['votesGranted', 'preVotesGranted', 'heardFrom'].some(
+          (field) => is[field]?.length > was[field]?.length,
+        )
+      );
+    }),
+  );
+  t.ok(counted.length > 300);
+  t.same(
+    counted.filter(({ isQuiet }) => isQuiet),
+    [],
+  );
+  t.end();
+});
+
+test('a title is on the row of its event, and no caption repeats it', (t) => {
+  const titled = (name) =>
+    diagramNamed(name).layout.rows.flatMap(({ title, steps }) => (title ? steps.at(-1).step : []));
+  t.same(titled('newer-term-wins'), [10, 14, 15]);
+  t.same(titled('clean-election'), [1, 2, 3, 7]);
+  t.same(titled('split-vote'), [1, 17, 34, 40]);
+  t.same(titled('figure-7'), [22, 25, 28, 43]);
+  const rows = recorded.flatMap(({ layout }) => layout.rows.filter(({ title }) => title));
+  const echoes = rows.filter(({ title, says }) =>
+    ['.', ':', ' and '].some((end) => `. ${says}`.includes(`. ${title}${end}`)),
+  );
+  t.same(
+    echoes.map(({ says }) => says),
+    [],
+  );
+  t.end();
+});
+
+test('on a phone, all of up to seven lifelines are in view', (t) => {
+  for (const name of ['clean-election', 'split-vote', 'figure-7'])
+    t.ok(partsOf(diagramNamed(name).trace, [], 360).layout.right <= 340, name);
   t.end();
 });
 
@@ -196,20 +241,25 @@ test('the last message that a node had from its leader is drawn before it refuse
   t.end();
 });
 
-test('a run without named turning points shows one of its rounds of heartbeats, and counts the rest', (t) => {
-  const { drawn, rows, trace } = runOf((run) => {
+test('a long run folds whole stretches, marks them, and keeps its turning points', (t) => {
+  const { trace } = runOf((run) => {
     run.timeout('A');
     run.settle();
-    for (let round = 0; round < 5; round++) {
+    for (let round = 0; round < 100; round++) {
       run.timeout('A', 'heartbeat');
       run.settle();
     }
   });
-  t.same(drawn.slice(3), ['AB heartbeat', 'AC heartbeat']);
-  t.same(rows.slice(3), [
-    "A's heartbeat timer runs out. And so on: 4 more rounds are not drawn.",
-    'B and C reset their election timers.',
-  ]);
+  const { rows } = partsOf(trace).layout;
+  t.same(
+    rows.flatMap(({ steps }) => steps),
+    trace.steps,
+  );
+  t.same(
+    rows.filter(({ kind }) => kind === 'fold').map(({ says }) => says),
+    [`${trace.steps.length - 50} steps are folded.`],
+  );
+  t.match(diagramOf(trace), /class="fold"[^]*>folded steps</);
   t.match(diagramOf(trace), /class="point"[^>]*>A /);
   t.end();
 });
@@ -288,7 +338,7 @@ test('every change of a role, a term, or a log has a row, and no message goes ba
   for (const { trace, layout, arrows } of recorded) {
     const shown = layout.rows.flatMap(({ steps }) => steps);
     const missing = trace.steps
-      .slice(prologueOf(trace))
+      .slice(layout.start)
       .filter(({ changed = {} }) => ['role', 'currentTerm', 'log'].some((each) => each in changed))
       .filter((step) => !shown.includes(step));
     const backward = arrows.filter(({ curve }) => curve.to.y <= curve.from.y);

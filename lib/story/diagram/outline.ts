@@ -1,0 +1,142 @@
+// The outline of a diagram: where its setup ends, which step gets each title, which steps are quiet, and what a long run folds.
+
+import { fieldOf, isNo, recordIn } from '../moment/happened.ts';
+import { momentsOf } from '../moment/moment.ts';
+import { isHeartbeat } from '../narrator/messages.ts';
+import { collected, hasGrown, phrasesIn } from '../narrator/outcome.ts';
+import { refusalIn } from '../narrator/refusals.ts';
+import { endTitle, turningPointsOf } from '../narrator/turning-points.ts';
+import { isReply } from '../../node/contract.ts';
+import type { FactRecord } from '../../trace/trace.gen.ts';
+import type { Trace, TraceStep, TurningPoint } from '../../trace/trace.ts';
+import { crashesWithin, prologueOf, statesOf } from '../../trace/trace.ts';
+import { messagesOf } from './messages.ts';
+
+export interface Outline {
+  /** The step after which the diagram begins. */
+  readonly start: number;
+  /** Each with the step that gets its title. */
+  readonly points: readonly TurningPoint[];
+  /** The steps that get a caption. The others are quiet. */
+  readonly told: ReadonlySet<number>;
+  /** The steps that no fold may hide. */
+  readonly unfolded: ReadonlySet<number>;
+}
+
+const mostUnfolded = 50;
+
+export function outlineOf(trace: Trace, facts: readonly FactRecord[]): Outline {
+  const named = turningPointsOf(trace, momentsOf(trace)).filter(({ title }) => title !== endTitle);
+  const start = startOf(trace, [...named.slice(1), ...facts]);
+  const steps = trace.steps.slice(start);
+  const events = steps.filter((each) => isEvent(trace, each));
+  // An author names a turning point once the messages have settled, which may be some steps after its event.
+  const points = named.map((point, place) => {
+    const since = named[place - 1]?.step ?? 0;
+    if (point.stepsAgo !== undefined && point.step - point.stepsAgo > since)
+      return { ...point, step: point.step - point.stepsAgo };
+    const event = events.findLast(({ step }) => step > since && step <= point.step);
+    return event && trace.header.turningPoints?.length ? { ...point, step: event.step } : point;
+  });
+  const noted = steps.filter(isCommented);
+  const hasLease = steps.some(({ event }) => fieldOf(event, 'read') === 'lease');
+  const contacts = steps.filter((each) => changesContact(trace, each, hasLease));
+  const sentIn = (step: number) => messagesOf(trace).get(trace.steps[step - 1]?.message ?? 0);
+  // A title on one heartbeat is about its whole round.
+  const rounds = points.map(({ step }) => sentIn(step)?.sentAt);
+  const beats = steps.filter(({ step }) => {
+    const sent = sentIn(step);
+    return sent && !sent.isLost && isHeartbeat(sent.message) && rounds.includes(sent.sentAt);
+  });
+  const told = new Set<number>();
+  // Each with the chain of messages that has led to it.
+  for (let { step } of [...events, ...contacts, ...beats, ...noted, ...points, ...facts])
+    while (step > start && !told.has(step)) {
+      told.add(step);
+      step = sentIn(step)?.sentAt ?? 0;
+    }
+  const unfolded = unfoldedOf(trace, steps, [...points, ...facts, ...noted.slice(-1)]);
+  return { start, points, told, unfolded };
+}
+
+type Labeled = readonly { readonly step: number }[];
+
+/** The labeled steps, the end of the run, and as many of the steps right before them as fit. The end gets twice as many. */
+function unfoldedOf(trace: Trace, steps: readonly TraceStep[], labeled: Labeled): Set<number> {
+  const all = steps.map(({ step }) => step);
+  // The steps of a log are a summary already.
+  if (trace.header.log) return new Set(all);
+  const kept = labeled.map(({ step }) => step).sort((one, other) => one - other);
+  const leadOf = (step: number) =>
+    Math.min(
+      (trace.steps.length - step) / 2,
+      (kept.find((each) => each >= step) ?? Infinity) - step,
+    );
+  all.sort((one, other) => leadOf(one) - leadOf(other));
+  return new Set([...kept, ...all.slice(0, mostUnfolded)]);
+}
+
+/** The setup is the prologue and the cuts around it. A step outside the first prologue keeps its row if it has a label. */
+function startOf(trace: Trace, labeled: Labeled): number {
+  const prologue = prologueOf(trace);
+  const first = Math.min(...labeled.map(({ step }) => step).filter((step) => step > prologue));
+  const leadsUp = (each: TraceStep) =>
+    ['cut', 'partition'].includes(each.act.type) || (prologue === 0 && each.prologue);
+  const more = trace.steps
+    .slice(prologue)
+    .findIndex((each) => each.step >= first || !leadsUp(each));
+  return prologue + Math.max(0, more);
+}
+
+export function isRefusal(trace: Trace, record: TraceStep): boolean {
+  const after = statesOf(trace)[record.step]?.[record.node ?? ''];
+  return Boolean(after && refusalIn(record, after));
+}
+
+/** A note on steps that only lead up to something is about all of them. */
+const isCommented = ({ note, question, prologue }: TraceStep): boolean =>
+  !prologue && (note ?? question) !== undefined;
+
+const statesAround = (trace: Trace, { step, node = '' }: TraceStep) =>
+  [step - 1, step].map((each) => statesOf(trace)[each]?.[node]);
+
+/** True for a fault or a request, and if a node changes, answers, refuses, or gets closer to a majority for which it waits. */
+function isEvent(trace: Trace, record: TraceStep): boolean {
+  const { act, disk, others, changed = {}, message: id = 0 } = record;
+  if (disk || others || crashesWithin(record)) return true;
+  if (act.type !== 'timeout' && isCommented(record)) return true;
+  if (act.type !== 'deliver' && act.type !== 'timeout') return act.type !== 'drop';
+  const [before, after] = statesAround(trace, record);
+  if (!before || !after) return false;
+  if (phrasesIn(record, before, after).length > 0) return true;
+  if (act.type === 'timeout') return act.timer === 'election';
+  const { message } = messagesOf(trace).get(id) ?? {};
+  if (!message) return false;
+  const { type, from, term } = message;
+  const isCurrent = term === before.currentTerm;
+  // That a node has no vote left is plain from the vote that it gave.
+  if (!isReply(message))
+    return isRefusal(trace, record) && !(type === 'RequestVote' && isCurrent && before.votedFor);
+  if (isNo(message)) return 'nextIndex' in changed;
+  // A user's node may keep its count to itself.
+  if (isCurrent && before.role === 'candidate') return true;
+  const match = after.matchIndex?.[from] ?? Number(fieldOf(message, 'lastIndex'));
+  const known = Math.max(before.matchIndex?.[from] ?? 0, before.commitIndex ?? 0);
+  return (
+    (after.role === 'leader' && match > known) ||
+    ('roundAnswered' in changed && recordIn(before, 'waitingReads').length > 0) ||
+    (!fieldOf(before, 'chosen') &&
+      Object.keys(collected).some((field) => hasGrown(field, before, after)))
+  );
+}
+
+/** True if a leader counts a reply for CheckQuorum or for its lease, or if a follower finds or loses its leader. */
+function changesContact(trace: Trace, record: TraceStep, hasLease: boolean): boolean {
+  const [before, after] = statesAround(trace, record);
+  if (!before || !after) return false;
+  return (
+    hasGrown('heardFrom', before, after) ||
+    before.hearsLeader !== after.hearsLeader ||
+    (hasLease && 'roundAnswered' in (record.changed ?? {}))
+  );
+}
