@@ -1,4 +1,4 @@
-// All there is to read at a moment of a run, as groups of lines, for the page with every field and for printed runs.
+// All there is to read at a moment of a run, as groups of lines, for the page with every field and for a printed step.
 
 import { tell } from '../story/narrator/narrator.ts';
 import { sameContent } from '../node/canonical.ts';
@@ -52,8 +52,7 @@ export function headline({ trace, known }: Scene, moment: Moment): string {
 }
 
 /** The author's words: questions, answers, notes, and at the last step the outcome. */
-export function story({ trace }: Scene, moment: Moment, width: number): string[] {
-  const { outcome } = trace.header;
+function story({ trace }: Scene, moment: Moment, width: number): string[] {
   switch (moment.kind) {
     case 'start':
       return block('Before', moment.step > 0 ? sayBefore(moment.step) : undefined, width);
@@ -61,17 +60,22 @@ export function story({ trace }: Scene, moment: Moment, width: number): string[]
       return block('Question', styled('accent', moment.question.asks), width);
     case 'step': {
       const { question, note, step } = moment.record;
-      const isLast = step === trace.steps.length;
-      const violated = outcome.violates && `${outcome.violates} does not hold in this run.`;
       return [
         ...block('Question', question?.asks, width),
         ...block('Answer', question?.answer, width),
         ...block('Note', note, width),
-        ...block('Outcome', isLast ? outcome.says : undefined, width),
-        ...block('Violates', isLast && violated ? styled('bad', violated) : undefined, width),
+        ...(step === trace.steps.length ? outcomeLines(trace.header.outcome, width) : []),
       ];
     }
   }
+}
+
+export function outcomeLines(
+  { says, violates }: Omit<TraceHeader['outcome'], 'nodes'>,
+  width: number,
+): string[] {
+  const broken = violates && styled('bad', `${violates} does not hold in this run.`);
+  return [...block('Outcome', says, width), ...block('Violates', broken, width)];
 }
 
 /** Which rules ran, if not the chapter's own. */
@@ -92,7 +96,7 @@ function sayWithout({ rule, condition, asBefore }: NonNullable<TraceHeader['with
   return `All, without ${rule}${condition === undefined ? '' : `'s condition "${condition}"`}.`;
 }
 
-function describe({ node, states }: Scene, moment: Moment): StepDescription | undefined {
+export function describe({ node, states }: Scene, moment: Moment): StepDescription | undefined {
   if (moment.kind !== 'step') return undefined;
   const { record } = moment;
   const before = states[record.step - 1]?.[record.node ?? ''];
@@ -100,7 +104,7 @@ function describe({ node, states }: Scene, moment: Moment): StepDescription | un
 }
 
 /** What the node did at a step, each part with the rule that made it do so. */
-export function actions(scene: Scene, moment: Moment, width: number): string[] {
+function actions(scene: Scene, moment: Moment, width: number): string[] {
   const step = describe(scene, moment);
   if (!step || moment.kind !== 'step') return [];
   const { event, message: id } = moment.record;
@@ -170,7 +174,7 @@ export const everything = (scene: Scene, moment: Moment, width: number): string[
   );
 
 /** Every field of every node. A star marks what the step has changed. */
-export function stateLines({ states, known }: Scene, moment: Moment, width: number): string[] {
+function stateLines({ states, known }: Scene, moment: Moment, width: number): string[] {
   const { node, changed = {} } = moment.kind === 'step' ? moment.record : {};
   return Object.entries(states[moment.step] ?? {}).flatMap(([id, state]) => {
     const fields = Object.entries(state)

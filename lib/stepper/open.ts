@@ -39,7 +39,10 @@ export const withStepperFlags = (command: Command): Command =>
   command
     .option('--list', 'list the scenarios and challenges of this chapter')
     .option('--scenario <name>', 'open this scenario instead of the first one')
-    .option('--step <number>', 'open the scenario at this step; with --print, print only this step')
+    .option(
+      '--step <number>',
+      'open the scenario at this step; with --print, print this step in full',
+    )
     .option('--trace <file>', 'open a recorded trace of this chapter')
     .option('--print', 'print the scenario as plain text, or all scenarios')
     .option('--challenge [name]', "play this challenge, or the chapter's first")
@@ -165,7 +168,8 @@ async function show(
   const asked = scenes.at(first).moments[moment ?? -1];
   if (asked) return write(printMoment(scenes.at(first), asked));
   const all = flags.scenario === undefined ? [...Array(scenes.count).keys()] : [first];
-  write(all.map((index) => printRun(scenes.at(index))).join('\n\n'));
+  const explained = new Set<string>();
+  write(all.map((index) => printRun(scenes.at(index), explained)).join('\n\n'));
 }
 
 /** The scenarios of the chapter, each recorded in memory when it is first shown. */

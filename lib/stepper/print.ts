@@ -1,40 +1,53 @@
 // A run as plain text: for a pipe, for a file, and for a terminal that cannot draw screens.
 
-import { plainText, wrap } from '../terminal/text.ts';
+import { packed, plainText, wrap } from '../terminal/text.ts';
 import { blocks, sayTime } from '../trace/words.ts';
 import { drawCluster } from './drawing/cluster.ts';
 import {
-  actions,
   chapterHeading,
   everything,
   headline,
+  labeled,
+  labelWidth,
   otherRules,
+  outcomeLines,
   pointLines,
-  stateLines,
-  story,
 } from './moment.ts';
+import { printStep } from './print-step.ts';
 import type { Moment, Scene } from './scene.ts';
 import { pictureAt } from './scene.ts';
 
 /** The width of plain text. */
 export const textWidth = 80;
 
-/** A whole run: the states at the start, every step, a drawing at each turning point, and the states at the end. */
-export function printRun(scene: Scene): string {
-  // Each step repeats the question that it answers.
-  const moments = scene.moments.filter(
-    ({ kind, step }) => kind === 'step' || (kind === 'start' && step === 0),
-  );
-  const [start, ...steps] = moments.map((moment) => [
-    ...head(scene, moment),
-    ...(moment.kind === 'start' ? otherRules(scene, textWidth) : story(scene, moment, textWidth)),
-    ...actions(scene, moment, textWidth),
-    ...(moment.point ? ['', ...drawing(scene, moment)] : []),
+/**
+ * A whole run as a story: the problem, every step, and the outcome. The start, each turning point, and the end are drawn.
+ * `explained` collects the marks that a key has explained, so that runs printed together explain each only once.
+ */
+export function printRun(scene: Scene, explained = new Set<string>()): string {
+  const { header, steps } = scene.trace;
+  // A step asks its own question, and the second start only repeats the last step of the setup.
+  const moments = scene.moments.filter(({ kind }, place) => kind === 'step' || place === 0);
+  const paragraphs = [
+    [...title(scene), ...wrap(header.about, textWidth), ...otherRules(scene, textWidth)],
+  ];
+  for (const moment of moments) {
+    if (moment.point) paragraphs.push([]);
+    paragraphs.at(-1)?.push(...printStep(scene, moment, textWidth));
+    if (!moment.point && moment.step > 0 && moment.step < steps.length) continue;
+    const { nodes, captions, marks } = drawCluster(pictureAt(scene, moment), textWidth);
+    const legend = packed(
+      marks.filter((mark) => !explained.has(mark)),
+      textWidth - labelWidth,
+    );
+    for (const mark of marks) explained.add(mark);
+    paragraphs.push([...nodes, ...captions, ...labeled('Key', legend)], []);
+  }
+  const { says, violates = '' } = header.outcome;
+  return textOf([
+    ...paragraphs,
+    outcomeLines(says.includes(violates) ? { says } : header.outcome, textWidth),
   ]);
-  const [first, last] = [moments[0], moments.at(-1)].map((moment) =>
-    moment ? stateLines(scene, moment, textWidth) : [],
-  );
-  return textOf([title(scene), start ?? [], first ?? [], ...steps, last ?? []]);
 }
 
 /** One moment of a run, with the states and the messages in flight. */

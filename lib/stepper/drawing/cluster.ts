@@ -19,6 +19,8 @@ export interface Drawing {
   readonly captions: readonly string[];
   /** What the marks mean that occur. */
   readonly legend: readonly string[];
+  /** The same, mark by mark. */
+  readonly marks: readonly string[];
 }
 
 interface Line {
@@ -101,6 +103,7 @@ export function drawCluster(
     nodes: withArrow([...(head.trim() ? [{ text: styled('quiet', head) }] : []), ...lines], scene),
     captions: captionLines(scene, tallies, fullWidth),
     legend: packed(legend, fullWidth).map((line) => styled('quiet', line)),
+    marks: [...legend.slice(0, -1), ...changes.map(String)],
   };
 }
 

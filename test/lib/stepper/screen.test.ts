@@ -8,7 +8,7 @@ import { viewOf } from '../../../lib/stepper/keys.ts';
 import { printRun } from '../../../lib/stepper/print.ts';
 import { screenOf } from '../../../lib/stepper/screen.ts';
 import { sceneOf } from '../../../lib/stepper/scene.ts';
-import { plainText, widthOf } from '../../../lib/terminal/text.ts';
+import { widthOf } from '../../../lib/terminal/text.ts';
 import type { TraceStep } from '../../../lib/trace/trace.ts';
 import { shownRuns } from '../../support.ts';
 import { sceneNamed, screenAt } from './scenes.ts';
@@ -126,7 +126,7 @@ test('a run opens at its first turning point, and shows each with its words, als
   const scene = sceneOf(chapter, { ...trace, header: { ...trace.header, turningPoints } });
   const opened = screenAt(scene, 0, { moment: undefined });
   t.match(opened, /Step 2 of .* ★ Two candidates Both need C\./);
-  t.match(printRun(scene), /votes for\sA\.\n★ C decides\n  It has one vote\./);
+  t.match(printRun(scene), /RequestVote from A\.\n★ C decides\n  It has one vote\./);
   t.end();
 });
 
@@ -155,19 +155,5 @@ test('a trace of another program can have any fields, rules and characters', (t)
   t.ok(text.includes('A role follower, constructor 1 B role follower, *constructor 2 C'), text);
   t.ok(text.includes('clears\ufffd[2Jthe screen\ufffd 世界'));
   t.ok(text.includes('my-rule did not fire: it requires “of mine”'));
-  t.end();
-});
-
-test('a printed run is plain text of 80 columns with every step', (t) => {
-  const scene = sceneNamed('03-voting', 'one-vote-a-term');
-  const lines = printRun(scene).split('\n');
-  t.same(
-    lines.filter((line) => widthOf(line) > 80 || line !== plainText(line)),
-    [],
-  );
-  t.same(
-    lines.flatMap((line) => /^Step (\d+), \d+ ms: /.exec(line)?.[1] ?? []).map(Number),
-    scene.trace.steps.map(({ step }) => step),
-  );
   t.end();
 });

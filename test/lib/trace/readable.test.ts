@@ -34,7 +34,7 @@ test('a run with a no-op without a command, false and null fields, and more fiel
     ['"commitIndex": 0,', '"commitIndex": 0, "snapshot": {"data": ""},'],
   ]);
   const opened = parseTrace(render(trace, 'jsonl'), 'run');
-  t.match(render(opened, 'text'), /t1 no-op/);
+  t.match(render(opened, 'text'), /1:no-op/);
   t.match(render(opened, 'svg'), />no-op</);
   const { log, snapshot } = statesOf(opened).at(-1).B;
   t.deepEqual(
