@@ -91,6 +91,7 @@ export const costs: readonly RefutedByFigures[] = [
       {
         step: 12,
         title: 'B and C report to their leader',
+        stepsAgo: 0,
         says: 'A has won term 1, and has said so once. From now on, B and C keep telling A that they are alive, and A tells them nothing.',
       },
       {

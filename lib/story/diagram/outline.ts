@@ -6,6 +6,7 @@ import { isHeartbeat } from '../narrator/messages.ts';
 import { collected, hasGrown, phrasesIn } from '../narrator/outcome.ts';
 import { refusalIn } from '../narrator/refusals.ts';
 import { endTitle, turningPointsOf } from '../narrator/turning-points.ts';
+import type { NodeState } from '../../node/contract.ts';
 import { isReply } from '../../node/contract.ts';
 import type { FactRecord } from '../../trace/trace.gen.ts';
 import type { Trace, TraceStep, TurningPoint } from '../../trace/trace.ts';
@@ -97,7 +98,7 @@ export function isRefusal(trace: Trace, record: TraceStep): boolean {
 const isCommented = ({ note, question, prologue }: TraceStep): boolean =>
   !prologue && (note ?? question) !== undefined;
 
-const statesAround = (trace: Trace, { step, node = '' }: TraceStep) =>
+const statesAround = (trace: Trace, { step, node = '' }: TraceStep): (NodeState | undefined)[] =>
   [step - 1, step].map((each) => statesOf(trace)[each]?.[node]);
 
 /** True for a fault or a request, and if a node changes, answers, refuses, or gets closer to a majority for which it waits. */
