@@ -4,7 +4,13 @@
 import { listWordings } from './reworded-conditions.ts';
 
 /** A link that names none has revision 1. Revising a scenario takes a new revision, too: see `former-runs/`. */
-export const latestRevision = 5;
+export const latestRevision = 6;
+
+/** The last revision that added or corrected a rule. The record of a real cluster names this one. */
+export const latestRulesRevision = 5;
+
+/** Up to this revision, a reader took over with the script's own election timers, which are all equal unless it has a seed. */
+export const lastRevisionWithScriptTimers = 5;
 
 /** By the name of a rule, or `rule / condition`, the revision that added it to every chapter that has it. */
 export const additions: Readonly<Record<string, number>> = {

@@ -2,7 +2,7 @@
 
 import { fstatSync, openSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { latestRevision } from '../../compat/revisions.ts';
+import { latestRulesRevision } from '../../compat/revisions.ts';
 import type { NodeEvent, NodeState } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
 import type { Owner } from './disk-format.ts';
@@ -86,7 +86,7 @@ export class Recorder {
     this.add({
       life,
       version,
-      rules: latestRevision,
+      rules: latestRulesRevision,
       ...others,
       machine: hostname(),
       clockMs,

@@ -1,6 +1,6 @@
 // Replays what a real cluster did on the pure rules. If the rules would have done anything else, it says so.
 
-import { latestRevision } from '../../compat/revisions.ts';
+import { latestRulesRevision } from '../../compat/revisions.ts';
 import { ImpossibleAct } from '../../lib/cluster/network.ts';
 import type { Timing } from '../../lib/cluster/random.ts';
 import type { Run } from '../../lib/cluster/run.ts';
@@ -149,7 +149,7 @@ export class Replay {
       );
     if (!ranOwnNode && this.runsOwnNode) throw new Gap(`${node} ran without --node or --exec`);
     // An own node may import our rules, and then it gets their corrections.
-    const isCorrected = ranOwnNode && (start.rules ?? 0) < latestRevision;
+    const isCorrected = ranOwnNode && (start.rules ?? 0) < latestRulesRevision;
     this.isOld ||= (version ?? 0) < firstExactVersion || isCorrected;
     this.onStart(node, start);
     const isFirst = !this.senders.has(node);

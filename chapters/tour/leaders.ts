@@ -127,7 +127,12 @@ export const election: Stop = {
 export const majority: Stop = {
   name: 'majority',
   title: 'How many votes?',
-  setup: { node: voting, nodes: five, before: (play) => play.cutOff('A', 'B') },
+  setup: {
+    node: voting,
+    nodes: five,
+    clockRates: { A: 1, B: 0.72, C: 0.95, D: 0.7, E: 0.68 },
+    before: (play) => play.cutOff('A', 'B'),
+  },
   steps: [
     {
       says: 'New rule: a server that times out must win an election. Here are five, on a broken network. A and C are about to try.',

@@ -1,5 +1,6 @@
 // Plays a real run for the tour, and films it: each frame is a stretch of time in which messages travel and timers run down.
 
+import type { ClockRates } from '../../lib/cluster/random.ts';
 import { heartbeatInterval } from '../../lib/cluster/random.ts';
 import { Run } from '../../lib/cluster/run.ts';
 import type { Act } from '../../lib/cluster/step.ts';
@@ -18,6 +19,8 @@ export interface Setup {
   readonly nodes: readonly NodeId[];
   /** How many times as long as usual a message takes. */
   readonly slowness?: (message: Message) => number;
+  /** They decide who times out first. */
+  readonly clockRates?: ClockRates;
   /** What has happened before the reader comes. */
   readonly before?: (play: Play) => void;
 }
@@ -26,6 +29,8 @@ export interface Frame {
   readonly moment: Moment;
   /** The virtual time at its end. It begins at that of the moment. */
   readonly untilMs: number;
+  /** The nodes whose election timers stand still meanwhile. */
+  readonly paused: readonly NodeId[];
   /** How long the reader sees it. */
   readonly seconds: number;
   readonly says: string;
@@ -33,7 +38,9 @@ export interface Frame {
 
 const latencyMs = 14;
 /** They give each node an election timeout of its own, from 200 to 294 ms, however long the reader has waited. */
-const clockRates = { A: 0.8, B: 1, C: 0.72, D: 0.9, E: 0.68 };
+const usualClockRates = { A: 0.8, B: 1, C: 0.72, D: 0.9, E: 0.68 };
+/** A timer that waits for the reader's choice stops while this much is left. */
+const reserveMs = 40;
 /** Virtual milliseconds in a second of the reader. */
 const speeds = { news: 15, resting: 22, routine: 40, waiting: 130 };
 const secondsPerLetter = 0.035;
@@ -50,8 +57,10 @@ export class Play {
   private latest: Moment;
   private says = '';
   private isResting = false;
+  /** The node that is about to time out. */
+  private awaited: NodeId | undefined;
 
-  constructor({ node, nodes, slowness = () => 1, before }: Setup) {
+  constructor({ node, nodes, slowness = () => 1, clockRates = usualClockRates, before }: Setup) {
     this.node = node;
     this.slowness = slowness;
     const latency = (message: Message) => latencyMs * slowness(message);
@@ -81,7 +90,8 @@ export class Play {
   }
 
   get world(): World {
-    return { ...this.latest.world, time: this.run.cluster.now };
+    const { time, due } = worldOf(this.run.cluster);
+    return { ...this.latest.world, time, due };
   }
 
   /** The newest first. */
@@ -154,9 +164,11 @@ export class Play {
   /** Waits until the election timer of a node runs out. Leaders that can't reach it go on with their heartbeats. */
   timeOut(node: NodeId): void {
     const dueMs = this.dueMs(node);
+    this.awaited = node;
     while (this.leaders.length > 0 && this.run.cluster.now + heartbeatInterval < dueMs) this.beat();
     this.passTime(dueMs);
     this.run.timeout(node);
+    this.awaited = undefined;
   }
 
   /** Messages arrive in the order of their times, until none is left or `isEnough` holds. */
@@ -214,17 +226,40 @@ export class Play {
     if (untilMs <= cluster.now) return;
     const hasNews = cluster.inFlight.some(({ message }) => !isRoutine(message));
     const pace = hasNews ? 'news' : cluster.inFlight.length > 0 ? 'routine' : 'waiting';
-    this.film(
-      untilMs,
-      seconds ?? (untilMs - cluster.now) / speeds[this.isResting ? 'resting' : pace],
-    );
+    const passingMs = untilMs - cluster.now;
+    const paused = this.findPaused(untilMs);
+    this.film(untilMs, seconds ?? passingMs / speeds[this.isResting ? 'resting' : pace], paused);
+    cluster.setElectionTimers(postponeTimers(this.world, paused, passingMs));
     cluster.advanceTo(untilMs);
   }
 
-  private film(untilMs: number, seconds: number): void {
-    this.frames.push({ moment: this.moment, untilMs, seconds, says: this.says });
+  /** Timers that must not run out stand still instead of sitting at zero. They pause together, so they keep their order. */
+  private findPaused(untilMs: number): NodeId[] {
+    const { leaderless, awaited } = this;
+    if (awaited === leaderless[0]) return [];
+    const others = leaderless.filter((node) => node !== awaited);
+    return others.some((node) => this.dueMs(node) < untilMs + reserveMs) ? others : [];
+  }
+
+  private film(untilMs: number, seconds: number, paused: readonly NodeId[] = []): void {
+    this.frames.push({ moment: this.moment, untilMs, paused, seconds, says: this.says });
   }
 }
+
+/** All timers, with the election timers of these nodes due later. */
+export const postponeTimers = (
+  { due }: World,
+  nodes: readonly NodeId[],
+  byMs: number,
+): World['due'] =>
+  Object.fromEntries(
+    Object.entries(due).map(([node, timers]) => [
+      node,
+      nodes.includes(node) && timers.election !== undefined
+        ? { ...timers, election: timers.election + byMs }
+        : timers,
+    ]),
+  );
 
 export const commandsOf = ({ states }: World, node: NodeId): string[] =>
   logOf(states[node] ?? {})

@@ -129,6 +129,14 @@ export class Cluster {
     envelope.dueAt += byMs;
   }
 
+  /** Makes the running election timers due at these times, so that a reader takes over with the timers that were shown. */
+  setElectionTimers(due: Readonly<Record<NodeId, { readonly election?: number }>> = {}): void {
+    for (const { id, timers } of this.servers.values()) {
+      const dueAt = due[id]?.election;
+      if (dueAt !== undefined && timers.has('election')) timers.set('election', dueAt);
+    }
+  }
+
   /** Lets the clock run to a time, in virtual milliseconds. */
   advanceTo(time: number): void {
     this.now = Math.max(this.now, time);

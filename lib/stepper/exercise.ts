@@ -13,7 +13,7 @@ import type { RuleInfo } from '../rules/rule.ts';
 import type { RuleExplanation } from '../rules/step.ts';
 import { changedFields, listenersTo } from '../rules/step.ts';
 import type { Moment } from '../story/moment/moment.ts';
-import { momentsOf, withViolation } from '../story/moment/moment.ts';
+import { momentsIn, withViolation } from '../story/moment/moment.ts';
 import type { Trace, TraceHeader } from '../trace/trace.ts';
 import { ourModule } from './sources.ts';
 
@@ -97,7 +97,8 @@ export function forExercise<Scene extends Explained>(
     );
     return fired ? { ...step, fired } : step;
   });
-  const known = withViolation(momentsOf({ ...scene.trace, steps }), scene.trace.header.violation);
+  const worlds = scene.known.map(({ world }) => world);
+  const known = withViolation(momentsIn(steps, worlds), scene.trace.header.violation);
   return {
     ...scene,
     exercise,

@@ -69,7 +69,8 @@ export const sayPrevention = ({ says, because }: Prevention): string => `${says}
 function sceneWith(chapter: Chapter, trace: Trace, points: TurningPoint[] = []): Scene {
   const { header, steps } = trace;
   const { without: _, variant: __, ...rest } = header;
-  const scene = sceneOf(chapter, trace, points);
+  // The player decides who times out, so timers would explain nothing.
+  const scene = sceneOf(chapter, trace, points, []);
   return { ...scene, trace: { header: { ...rest, outcome: { says: '', nodes: {} } }, steps } };
 }
 

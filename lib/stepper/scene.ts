@@ -1,7 +1,9 @@
 // A recorded run, ready to be shown moment by moment.
 
+import type { World } from '../cluster/world.ts';
 import type { Moment as Known } from '../story/moment/moment.ts';
-import { momentsOf, withViolation } from '../story/moment/moment.ts';
+import { momentsIn, momentsOf, withViolation } from '../story/moment/moment.ts';
+import { worldsOf } from '../story/moment/worlds.ts';
 import { turningPointsOf } from '../story/narrator/turning-points.ts';
 import { settingOf } from '../story/picture/recorded.ts';
 import type { Scene as Picture, Setting } from '../story/picture/scene.ts';
@@ -51,11 +53,22 @@ export interface Scene {
   readonly inFlight: readonly (readonly InFlight[])[];
 }
 
-export function sceneOf(chapter: Chapter, recorded: Trace, named?: readonly TurningPoint[]): Scene {
+/** `timers` are shown instead of those that are derived from the trace. */
+export function sceneOf(
+  chapter: Chapter,
+  recorded: Trace,
+  named?: readonly TurningPoint[],
+  timers?: readonly World['due'][],
+): Scene {
   const trace = readable(recorded);
   const points = named ?? turningPointsOf(trace, momentsOf(trace));
   const node = nodeOf(chapter, trace.header);
-  const known = withViolation(momentsOf(trace), trace.header.violation);
+  const worlds =
+    timers && worldsOf(trace).map((world, step) => ({ ...world, due: timers[step] ?? {} }));
+  const known = withViolation(
+    worlds ? momentsIn(trace.steps, worlds) : momentsOf(trace),
+    trace.header.violation,
+  );
   return {
     chapter,
     recorded,

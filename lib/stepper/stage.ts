@@ -2,6 +2,8 @@
 
 import type { Powers } from '../cluster/moves.ts';
 import { allPowers, diskPowers, makeMove } from '../cluster/moves.ts';
+import type { Random, Timing } from '../cluster/random.ts';
+import { scriptedTiming, seededTiming } from '../cluster/random.ts';
 import type { World } from '../cluster/world.ts';
 import { worldOf } from '../cluster/world.ts';
 import type { Attempt } from '../chapter/game/attempt.ts';
@@ -62,6 +64,12 @@ function refusalOf({ trace, node, exercise }: Scene): string | undefined {
   return "You cannot continue this run, because the chapter's rules do not reproduce it.";
 }
 
+/** The election timers that start after a reader has taken over are random (§5.2). */
+const timing = (random: Random): Timing => ({
+  ...scriptedTiming,
+  election: () => seededTiming(random).election(),
+});
+
 /** `takenAt` counts the steps before the reader's first move. */
 function turnIn(from: Scene, step: number, takenAt = step): Turn {
   const { chapter, node, moments, exercise } = from;
@@ -69,18 +77,26 @@ function turnIn(from: Scene, step: number, takenAt = step): Turn {
   const past = steps.slice(0, step);
   const requests = past.filter(({ act }) => act.type === 'request').length;
   const powers = { ...allPowers(node.rules, requests + 1), ...diskPowers(chapter.node) };
-  const options = { ...clusterOf(header), properties: chapter.properties };
-  const replay = (move?: string) =>
+  const options = { ...clusterOf(header), properties: chapter.properties, timing };
+  const shown = from.known.slice(0, step + 1).map(({ world }) => world.due);
+  const replay = () =>
     recordRun(header, exercise?.own?.node ?? node, options, (run) => {
+      const { cluster } = run;
+      cluster.setElectionTimers(shown[0]);
       for (const { act, time } of past) {
-        // A seeded run has other delays than this one, and the clock must not go back.
-        run.cluster.advanceTo(time);
+        // A seeded run has other delays than this one, and the clock must read as it was recorded.
+        const envelope = act.type === 'deliver' && cluster.find(act.message);
+        if (envelope) cluster.delay(envelope, time - envelope.dueAt);
+        cluster.advanceTo(time);
         run.act(act);
+        cluster.setElectionTimers(shown[run.steps]);
       }
-      if (move !== undefined) makeMove(run, powers, move);
     });
   const make = (name: string): Stage => {
-    const { trace, run } = replay(name);
+    const { trace, run } = replay();
+    const timers = [...shown];
+    run.listen(() => timers.push(worldOf(run.cluster).due));
+    makeMove(run, powers, name);
     const violates = run.violation?.property;
     const outcome = { says: '', nodes: {}, ...(violates !== undefined && { violates }) };
     // The recorded steps have the notes, the questions, and what becomes of the disks.
@@ -96,7 +112,10 @@ function turnIn(from: Scene, step: number, takenAt = step): Turn {
       shows: shownIn(from),
       steps: all.length,
     };
-    const scene = forExercise(sceneOf(chapter, { header: taken, steps: all }, points), exercise);
+    const scene = forExercise(
+      sceneOf(chapter, { header: taken, steps: all }, points, timers),
+      exercise,
+    );
     const kept = takenOver(scene);
     const turningPoints = keptPoints(scene, kept, points, takenAt);
     return {

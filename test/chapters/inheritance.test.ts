@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { chapters, gradedChapters } from '../../chapters/chapters.ts';
-import { correctedSince, latestRevision, partsSince } from '../../compat/revisions.ts';
+import { correctedSince, latestRulesRevision, partsSince } from '../../compat/revisions.ts';
 import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { textOf } from '../../lib/root.ts';
 import { lacking, partName, partsOf } from '../../lib/rules/node.ts';
@@ -43,11 +43,11 @@ test('compat/revisions.ts lists every rule and condition that the release of rev
   t.end();
 });
 
-test('latestRevision is that of the last addition or correction', (t) => {
+test('latestRulesRevision is that of the last addition or correction', (t) => {
   const since = (revision) =>
     chapters.flatMap((each) => [...partsSince(revision, each), ...correctedSince(revision, each)]);
-  t.notDeepEqual(since(latestRevision - 1), []);
-  t.deepEqual(since(latestRevision), []);
+  t.notDeepEqual(since(latestRulesRevision - 1), []);
+  t.deepEqual(since(latestRulesRevision), []);
   t.end();
 });
 

@@ -2,7 +2,12 @@
 
 import { resolvePart } from '../../../compat/reworded-conditions.ts';
 import { isFormer, scenarioAsOf } from '../../../compat/former-runs/as-of.ts';
-import { correctedSince, latestRevision, partsSince } from '../../../compat/revisions.ts';
+import {
+  correctedSince,
+  lastRevisionWithScriptTimers,
+  latestRevision,
+  partsSince,
+} from '../../../compat/revisions.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
 import type { Part } from '../../../lib/rules/node.ts';
 import { hasPart, partName } from '../../../lib/rules/node.ts';
@@ -26,7 +31,10 @@ export function addressOf({ live, step }: Place, namesChapter = false): string {
   if (upTo !== undefined) fields.set('up-to', String(upTo));
   if (moves.length > 0) fields.set('moves', JSON.stringify(moves));
   if (without.length > 0) fields.set('without', JSON.stringify(without));
-  fields.set('rules', String(latestRevision));
+  fields.set(
+    'rules',
+    String(live.keepsScriptTimers ? lastRevisionWithScriptTimers : latestRevision),
+  );
   return fields.toString();
 }
 
@@ -58,10 +66,13 @@ export function placeIn(address: string, chapter: Chapter): Place | undefined {
   const upTo = fields.get('up-to');
   const step = countIn(fields.get('step')) ?? 0;
   const revision = countIn(fields.get('rules')) ?? 1;
+  const moves = listIn(fields.get('moves')).filter(isMove);
   const live = {
     ...asRecorded(chapter, scenarioAsOf(revision, chapter.name, scenario)),
     ...(upTo !== null && { upTo: countIn(upTo) ?? 0 }),
-    moves: listIn(fields.get('moves')).filter(isMove),
+    moves,
+    ...(moves.length > 0 &&
+      revision <= lastRevisionWithScriptTimers && { keepsScriptTimers: true }),
     without: listIn(fields.get('without'))
       .filter((each) => isPartOf(chapter, each))
       .map(resolvePart),

@@ -15,6 +15,8 @@ import type { World } from '../../../lib/cluster/world.ts';
 import { worldOf } from '../../../lib/cluster/world.ts';
 import type { Moment } from '../../../lib/story/moment/moment.ts';
 import { momentsIn, withViolation } from '../../../lib/story/moment/moment.ts';
+import { electionTimersOf, withElectionTimers } from '../../../lib/story/moment/timers.ts';
+import { sameContent } from '../../../lib/node/canonical.ts';
 import { foundAfter, turningPointsOf } from '../../../lib/story/narrator/turning-points.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { settingOf } from '../../../lib/story/picture/recorded.ts';
@@ -42,6 +44,8 @@ export interface LiveRun {
   /** How many steps of the scenario happen before the reader's moves; all of them if there are no moves. */
   readonly upTo?: number;
   readonly moves: readonly ReaderMove[];
+  /** True for the moves of an old link, which were made with the script's own timers instead of derived ones. */
+  readonly keepsScriptTimers?: boolean;
   /** The parts of the rules that the reader has switched off. */
   readonly without: readonly Part[];
   /** A reader's own node, which runs instead of the chapter's. */
@@ -151,26 +155,46 @@ function replay(live: LiveRun, goOn?: (run: Run) => void): Played {
     };
   };
   const about = aboutOf(chapter, scenario);
-  const { trace } = recordRun(about, own ?? node, { ...scenario, timing }, (run) => {
+  const recordWith = (drive: (run: Run) => void) =>
+    recordRun(about, own ?? node, { ...scenario, timing }, drive).trace;
+  const follow = (run: Run, steps?: number) =>
+    without.length > 0 ? followActs(run, live, steps) : followUpTo(run, scenario, steps);
+  // The timers that the reader saw before taking over were derived from the whole story.
+  const story = upTo !== undefined || moves.length > 0 ? recordWith(follow) : undefined;
+  const shownIn = (told?: Trace) =>
+    told?.steps.length && !live.keepsScriptTimers ? electionTimersOf(told) : [];
+  let takenAt = 0;
+  const trace = recordWith((run) => {
     watch(run);
-    if (without.length > 0) followActs(run, live);
-    else followUpTo(run, scenario, upTo);
-    isTakenOver = true;
+    follow(run, upTo);
     scripted = run.steps;
-    for (const move of moves) make(run, move);
+    const retold = countRetold(live, story);
+    for (const move of moves.slice(0, retold)) make(run, move);
+    isTakenOver = true;
+    takenAt = run.steps;
+    run.cluster.setElectionTimers(shownIn(story)[takenAt]);
+    for (const move of moves.slice(retold)) make(run, move);
     goOn?.(run);
   });
+  const shown = withElectionTimers(worlds, shownIn(story ?? trace).slice(0, takenAt + 1));
   // A lesser property, which a scenario may be about, is no cause for alarm.
   const broken = [...violations.values()].find(
     ({ property }) => own || chapter.properties.some(({ name }) => name === property),
   );
-  const moments = withViolation(momentsIn(trace.steps, worlds), broken);
+  const moments = withViolation(momentsIn(trace.steps, shown), broken);
   const named = trace.header.turningPoints;
   const points = named
     ? [...named, ...foundAfter(scripted, moments)]
     : turningPointsOf(trace, moments);
   const setting = settingOf(trace, moments, own ?? node);
   return { trace, node, moments, points, setting, violations, choices };
+}
+
+/** How many moves only repeat the story. With other rules, the steps before a takeover are stored as moves. */
+function countRetold({ upTo, moves, without, keepsScriptTimers }: LiveRun, story?: Trace): number {
+  if (upTo !== 0 || without.length === 0 || keepsScriptTimers) return 0;
+  const first = moves.findIndex((move, place) => !sameContent(move, story?.steps[place]?.act));
+  return first < 0 ? moves.length : first;
 }
 
 /** Ends a script at the step at which the reader takes over. */
@@ -192,7 +216,7 @@ function followUpTo(run: Run, scenario: Scenario, upTo?: number): void {
 }
 
 /** Does what happened in a scenario, as far as it is still possible with other rules. */
-function followActs(run: Run, { chapter, scenario, upTo }: LiveRun): void {
+function followActs(run: Run, { chapter, scenario }: LiveRun, upTo?: number): void {
   const { acts } = isFormer(scenario) ? scenario : record(chapter, scenario).run;
   for (const act of acts.slice(0, upTo)) run.attempt(act);
 }

@@ -19,7 +19,7 @@ const firstToTimeOut: Scenario = {
   script(run) {
     run.turningPoint(
       'Three nodes wait for a leader',
-      'All three start as followers. Each has an election timer, which counts down how much longer it will wait to hear from a leader.',
+      'All three start as followers. Each has an election timer, which counts down how much longer it will wait to hear from a leader. Each picks that time at random.',
     );
     run.note('All three nodes start as followers and wait for a leader. A times out first.');
     run.timeout('A');
@@ -131,7 +131,7 @@ const lostHeartbeat: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.turningPoint(
       "C is waiting for A's heartbeat",
-      "A has just become leader, and B has heard from it. The heartbeat to C is still on its way, and C's election timer has almost run out.",
+      "A has just become leader, and B has heard from it. The heartbeat to C is still on its way, and C's election timer is about to run out.",
       { stepsAgo: 0 },
     );
     run.note("The network loses A's heartbeat to C. To C, it looks as if A had crashed.");

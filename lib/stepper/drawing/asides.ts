@@ -19,7 +19,9 @@ export function timerOf({ id, role }: NodeState, { topics, moment }: Scene): str
   const { world } = moment;
   const due = world.due[id]?.election;
   if (!topics.timers || due === undefined || role === 'leader' || world.down.has(id)) return '';
-  const leftMs = Math.max(0, Math.round(due - world.time));
+  // Only a reader's moves can take the clock past a timer.
+  if (due < world.time) return styled('quiet', 'timeout held');
+  const leftMs = Math.round(due - world.time);
   const full = Math.min(timerCells, Math.ceil(timerCells * timerShareOf(moment, id)));
   return `${'━'.repeat(full)}${styled('quiet', '┈'.repeat(timerCells - full))} ${leftMs} ms`;
 }

@@ -35,8 +35,6 @@ export interface Moment {
   readonly demotions: Readonly<
     Record<NodeId, { readonly by: 'restart' | 'stepping down'; readonly atMs: number }>
   >;
-  /** How long each election timer had to run when it was last reset. */
-  readonly timeoutsMs: Readonly<Record<NodeId, number>>;
   readonly past: Past;
   /** Once a guarantee is broken, it stays broken. */
   readonly contradiction: Contradiction | undefined;
@@ -46,7 +44,7 @@ export function firstMoment(world: World): Moment {
   const past = pastAfter(noPast, undefined, world);
   return {
     ...{ step: 0, world, happened: undefined, before: world, lost: [] },
-    ...{ exchanges: [], diskFaults: {}, demotions: {}, past, timeoutsMs: timeoutsIn(world) },
+    ...{ exchanges: [], diskFaults: {}, demotions: {}, past },
     contradiction: contradictionIn({ ...past, world, exchanges: [] }),
   };
 }
@@ -66,24 +64,13 @@ export function nextMoment(last: Moment, happened: Happened, world: World): Mome
     lost: lostIn(happened, before, world),
     diskFaults: diskFaultsAfter(last.diskFaults, happened, before, world),
     demotions: demotionsAfter(last, happened, world),
-    timeoutsMs: timeoutsIn(world, last),
     contradiction: found ?? earlier,
   };
 }
 
-function timeoutsIn({ due, time }: World, last?: Moment): Moment['timeoutsMs'] {
-  const reset = Object.entries(due).flatMap(([node, { election }]) =>
-    election === undefined || election === last?.world.due[node]?.election
-      ? []
-      : [[node, election - time] as const],
-  );
-  return { ...last?.timeoutsMs, ...Object.fromEntries(reset) };
-}
-
-/** How much of a node's election timeout is left, from 1 right after a reset down to 0. */
-export const timerShareOf = ({ world, timeoutsMs }: Moment, node: NodeId): number =>
-  Math.max(0, (world.due[node]?.election ?? 0) - world.time) /
-  Math.max(1, timeoutsMs[node] ?? electionTimeout.high);
+/** The time left on a node's election timer, as a share of the longest timeout. One scale for all nodes shows whose timer ends first. */
+export const timerShareOf = ({ world }: Moment, node: NodeId): number =>
+  Math.max(0, (world.due[node]?.election ?? 0) - world.time) / electionTimeout.high;
 
 function demotionsAfter(
   { demotions, world: before }: Moment,

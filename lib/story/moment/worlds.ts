@@ -1,10 +1,10 @@
 // The world before the first step of a trace and after each one, from the trace alone.
 
 import { Network } from '../../cluster/network.ts';
-import { electionTimeout } from '../../cluster/random.ts';
 import type { World } from '../../cluster/world.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { disksOf, downOf, inFlightOf, onceForEach, statesOf } from '../../trace/trace.ts';
+import { electionTimersOf } from './timers.ts';
 
 export const worldsOf = onceForEach((trace): readonly World[] => {
   const { nodes } = trace.header;
@@ -39,27 +39,4 @@ function cutLinksOf({ header: { nodes }, steps }: Trace): ReadonlySet<string>[] 
     return new Set(network.cutLinks);
   });
   return [new Set(), ...after];
-}
-
-/** A trace doesn't say how long a timer runs. That is known only without a seed, when all take the shortest time. */
-function electionTimersOf({ header, steps }: Trace): World['due'][] {
-  if (header.seed !== undefined || header.log) return [];
-  // Nor does it say which other timers restarted when a reader timed out one node.
-  if (steps.some(({ act }) => act.type === 'timeout' && act.alone)) return [];
-  const started = (node: string, time: number) => ({
-    election: time + electionTimeout.low / (header.clockRates?.[node] ?? 1),
-  });
-  let due: World['due'] = Object.fromEntries(header.nodes.map((node) => [node, started(node, 0)]));
-  const all = [due];
-  for (const { act, node, time, effects = [] } of steps) {
-    if (node !== undefined) {
-      const last = effects.findLast((each) => 'timer' in each && each.timer === 'election')?.type;
-      const hasRunOut = act.type === 'timeout' && act.timer === 'election';
-      if (last === 'restartTimer' || act.type === 'restart')
-        due = { ...due, [node]: started(node, time) };
-      else if (last === 'stopTimer' || hasRunOut) due = { ...due, [node]: {} };
-    }
-    all.push(due);
-  }
-  return all;
 }

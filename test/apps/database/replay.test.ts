@@ -3,7 +3,7 @@
 import fs from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { latestRevision } from '../../../compat/revisions.ts';
+import { latestRulesRevision } from '../../../compat/revisions.ts';
 import { replayRecords } from '../../../apps/cli/replay.ts';
 import { limitedDatabase } from '../../../apps/database/limits.ts';
 import { maxRecordBytes, Recorder } from '../../../apps/database/record.ts';
@@ -52,7 +52,7 @@ test('an own node is not accused if our rules have been corrected since it wrote
   const { problem, gap } = replayedAs(3);
   t.equal(problem, undefined);
   t.match(gap ?? '', /an earlier version wrote the record/);
-  t.match(replayedAs(latestRevision).problem ?? '', /the rules have others/);
+  t.match(replayedAs(latestRulesRevision).problem ?? '', /the rules have others/);
   t.end();
 });
 

@@ -2,6 +2,7 @@
 
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Frame } from '../../../../chapters/tour/play.ts';
+import { postponeTimers } from '../../../../chapters/tour/play.ts';
 import type { Visit } from '../../../../chapters/tour/stop.ts';
 import { eachFrame } from '../motion.ts';
 
@@ -45,8 +46,9 @@ export function useFilm(visit: Visit, isMoving: boolean) {
   const moment = frame?.moment ?? visit.play.moment;
   const { time } = moment.world;
   const timeMs = frame ? time + ((frame.untilMs - time) * reel.seconds) / frame.seconds : time;
+  const due = postponeTimers(moment.world, frame?.paused ?? [], timeMs - time);
   return {
-    moment: { ...moment, world: { ...moment.world, time: timeMs } },
+    moment: { ...moment, world: { ...moment.world, time: timeMs, due } },
     /** Undefined once the choice has played out. */
     says: reel.isPlaying ? frame?.says : undefined,
     show,

@@ -71,7 +71,7 @@ longTest('every turning point shows its text, every node, who acts, and what cha
 test('tallies, timers, disks, clients, and voters appear where a run is about them', (t) => {
   const drawn = [
     ['03-voting', 'even-cluster', 6, /votes for C ○A ○B ●C ●D 2 of 4, needs 3/],
-    ['01-roles', 'first-to-time-out', 0, /A follower ━━━━━━ 150 ms/],
+    ['01-roles', 'first-to-time-out', 0, /A follower ━━━┈┈┈ 150 ms/],
     ['08-persistence', 'leader-restarts', 18, /disk⟨term 1, voted A, log 1⟩/],
     ['09-clients', 'read-waits', 44, /Ann ─ read x ─▶ A: waits for round 7/],
     ['11-membership', 'too-slow', 24, /voters: A B non-voters: C/],
@@ -97,7 +97,7 @@ test('a long log shows where each node has got to, and a cut link shows its dire
   });
   const text = screenAt(sceneOf(chapter, trace, []), trace.steps.length);
   t.match(text, /term … #7 … #38 #39 #40 ▶ A LEADER 1 \[ … 1:x=7 … 1:x=38 1:x=39\]\+1:x=40/);
-  t.match(text, /cut: A ─✗─▶ C/);
+  t.match(text, /cut: A ─✗─▶ C \(C ─▶ A works\)/);
   t.end();
 });
 
