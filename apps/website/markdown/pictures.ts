@@ -43,6 +43,8 @@ const whoseRules = (lesson: string, { header: { chapter } }: Trace): string =>
 const progress = 'nextIndex';
 /** The key below the logs needs this much. */
 const narrowestPx = 236;
+/** The twelve entries of Figure 7 just fit, and a phone hardly has to shrink them. */
+const widestPx = 372;
 
 /** The logs after each of these steps, as in `3 9 end` or `start nextIndex`. Each shows what has changed since the one before it. */
 export function logsPictures(lesson: string, trace: Trace, words: readonly string[]): Picture[] {
@@ -62,7 +64,7 @@ export function logsPictures(lesson: string, trace: Trace, words: readonly strin
     const width = Math.max(topics.nextIndex ? 280 : narrowestPx, logsWidth(scene) + 16);
     return {
       file,
-      svg: svgOf(scene, title, Math.min(width, 736)),
+      svg: svgOf(scene, title, Math.min(width, widestPx)),
       line: `[${image}](${pathBetween(lesson, pageFile(header))}#${stepAnchor(Math.max(step, 1))})`,
     };
   });

@@ -35,7 +35,10 @@ function cutLinksIn(world: World): string[] {
     side.flatMap((from) =>
       side
         .filter((to) => isCut(from, to) && (from < to || !isCut(to, from)))
-        .map((to) => `${from} ${styled('bad', `${isCut(to, from) ? '◀' : ''}─✗─▶`)} ${to}`),
+        .map(
+          (to) =>
+            `${from} ${styled('bad', `${isCut(to, from) ? '◀' : ''}─✗─▶`)} ${to}${isCut(to, from) ? '' : ` (${to} ─▶ ${from} works)`}`,
+        ),
     ),
   );
   return links.map((each, place) => (place === 0 ? `cut: ${each}` : each));

@@ -1,9 +1,10 @@
 // Finds the majorities that nodes are waiting for or have just reached: who counts, and who is counted so far.
 
 import { groupsOf, isMajority } from '../../checks/quorums.ts';
+import { link } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
 import { islandsOf } from '../../cluster/world.ts';
-import type { NodeId, NodeState } from '../../node/contract.ts';
+import type { Message, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { noOp } from '../../node/key-value.ts';
 import type { Configuration } from '../../node/log.ts';
@@ -243,20 +244,27 @@ const replyTypes: Partial<Record<Tally['of'], string>> = {
   acceptances: 'AcceptReply',
 };
 
-/** The nodes that are not counted yet, but whose yes is in flight. */
-export function comingTo(tally: Tally, { inFlight }: World): Set<NodeId> {
+/** The nodes that are not counted yet, but whose yes is in flight on a link that works. */
+export function comingTo(tally: Tally, { inFlight, cut }: World): Set<NodeId> {
   const { state, of, counted, index = 0, round = 0 } = tally;
   const { currentTerm = 0 } = state;
-  // A pre-vote is about a term that hasn't begun.
-  const isCurrent = (term: number) =>
-    of === 'pre-votes' ? term >= currentTerm : term === currentTerm;
+  const isCurrent = (reply: Message) => {
+    const term = Number(fieldOf(reply, 'term'));
+    if (of !== 'pre-votes') return term === currentTerm;
+    // A pre-vote names the term that it is about, and its voter may be behind. Other programs send only one term.
+    const nextTerm = fieldOf(reply, 'nextTerm');
+    if (nextTerm === undefined) return term >= currentTerm;
+    return nextTerm === currentTerm + 1 && term <= currentTerm;
+  };
   const yeses = inFlight.filter(
     ({ message }) =>
       message.to === state.id &&
+      !cut.has(link(message.from, message.to)) &&
       message.type === replyTypes[of] &&
-      !isNo(message) &&
+      // A follower that rejects entries still confirms who leads.
+      (of === 'read' || !isNo(message)) &&
       !counted.has(message.from) &&
-      isCurrent(Number(fieldOf(message, 'term'))) &&
+      isCurrent(message) &&
       Number(fieldOf(message, 'lastIndex') ?? 0) >= index &&
       (roundOf(message) ?? 0) >= round,
   );

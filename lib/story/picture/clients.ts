@@ -66,7 +66,7 @@ export function sayAsked({ command, sequence, isRetry, isPast, isNumbered }: Sho
   if (isPast) return `read ${command.slice(0, -1)} earlier`;
   if (isRead(command)) return `read ${command.slice(0, -1)}${isRetry ? ' again' : ''}`;
   if (isNumbered) return `#${sequence}${isRetry ? ' again' : ''}: ${command}`;
-  if (isRetry) return `${command} again`;
+  if (isRetry) return `retry ${command}`;
   return keyOf(command) && !command.includes(' ') ? `write ${command}` : shortCommand(command);
 }
 
@@ -96,6 +96,15 @@ const bubbleWidthOf = (exchange: Shown): number =>
   2 * paddingPx +
   Math.max(widthOf(sayAsked(exchange), askFont), widthOf(sayTold(exchange), toldFont) + iconPx);
 
+/** Clients without names are told apart by their commands: whoever has had no luck with one is the one who sends it again. */
+const repeats = (later: Exchange, first: Exchange): boolean =>
+  (later.client ?? first.client) === undefined &&
+  later.command === first.command &&
+  later.askedAt > first.askedAt &&
+  (first.status === 'waiting'
+    ? later.node !== first.node
+    : first.status === 'abandoned' || first.status === 'refused');
+
 /** The exchanges that are worth the room, the most important first: what contradicts, then the latest. */
 export function exchangesShown({ moment, topics }: Scene): Shown[] {
   const { exchanges, contradiction } = moment;
@@ -105,6 +114,7 @@ export function exchangesShown({ moment, topics }: Scene): Shown[] {
   const [newest] = latest;
   return latest
     .filter((each) => {
+      if (exchanges.some((later) => repeats(later, each))) return false;
       // Of one client, and of those without a name, only the latest that is over.
       const isOutdated = latest.some(
         (other) =>
@@ -121,75 +131,92 @@ export function exchangesShown({ moment, topics }: Scene): Shown[] {
     .sort((a, b) => isMarked(b) - isMarked(a))
     .map((each) => ({
       ...each,
+      isRetry: each.isRetry === true || exchanges.some((first) => repeats(each, first)),
       isPast: !isMarked(each) && isOvertaken(each, exchanges),
       isNumbered: topics.retrier !== undefined && each.sequence !== undefined,
       round: topics.rounds ? roundAwaited(each, moment) : undefined,
     }));
 }
 
+/** The exchanges of each person, in the order of time. A person has room for a bubble on either side. */
+const byPerson = (shown: readonly Shown[]): Shown[][] =>
+  [...new Set(shown.map((each) => each.client ?? each))].map((who) =>
+    shown
+      .filter((each) => (each.client ?? each) === who)
+      .slice(0, 2)
+      .sort((a, b) => a.askedAt - b.askedAt),
+  );
+
 /** `strip` is their room, and `room` what their lines may cross. */
 export function drawClients(scene: Scene, nodes: readonly PlacedNode[], strip: Box, room: Box) {
-  const { moment } = scene;
   const wanted = exchangesShown(scene).slice(0, 3);
-  const widthsOf = (some: readonly Shown[]) =>
-    some.map((each) => personPx + bubbleWidthOf(each) + 4);
+  const bubblesPxOf = (own: readonly Shown[]) => sum(own.map(bubbleWidthOf));
+  const sparePxOf = ({ length }: readonly Shown[][]) => strip.width - length * (personPx + 4);
   // Two always get their place, if need be with fewer words.
-  const shown = sum(widthsOf(wanted)) > strip.width ? wanted.slice(0, 2) : wanted;
-  const squeeze = Math.min(1, strip.width / sum(widthsOf(shown)));
-  const wishes = widthsOf(shown).map((width, place) => {
-    const { x = strip.x } = nodes.find(({ id }) => id === shown[place]?.node)?.at ?? {};
-    return { x: x + (x > strip.x + 1 ? 1 : -1) * (width / 2 + 20), width: width * squeeze };
+  const people = byPerson(
+    wanted.slice(0, bubblesPxOf(wanted) > sparePxOf(byPerson(wanted)) ? 2 : 3),
+  );
+  const squeeze = Math.min(1, sparePxOf(people) / bubblesPxOf(people.flat()));
+  const nodeOf = (exchange?: Shown) => nodes.find(({ id }) => id === exchange?.node);
+  const wishes = people.map((own) => {
+    const { x = strip.x } = nodeOf(own.at(-1))?.at ?? {};
+    const width = personPx + 4 + squeeze * bubblesPxOf(own);
+    return { x: x + (x > strip.x + 1 ? 1 : -1) * (width / 2 + 20), width };
   });
   const centers = inRow(wishes, leftOf(strip), rightOf(strip));
-  const drawn = shown.map((exchange, place) => {
-    const box = {
-      ...strip,
-      x: centers[place] ?? 0,
-      width: (wishes[place]?.width ?? 0) - 4,
-      height: 42,
-    };
-    const node = nodes.find(({ id }) => id === exchange.node);
-    // The person stands on the side of the node.
-    const side = (node?.at.x ?? 0) < box.x ? -1 : 1;
-    const isMarked = moment.contradiction?.answers?.includes(exchange.askedAt) ?? false;
-    const usual = exchange.isPast ? color('muted') : looks[exchange.status].paint;
-    const paint = isMarked ? color('bad') : usual;
-    const at = { x: box.x + (side * (box.width - personPx)) / 2, y: box.y };
-    const [route] = node ? routesOf({ at, boxes: [box] }, node, nodes, room, 0) : [];
+  const drawn = people.map((own, place) => {
+    const width = (wishes[place]?.width ?? 0) - 4;
+    const box = { ...strip, x: centers[place] ?? 0, width, height: 42 };
+    const { client = 'client', askedAt } = own[0] ?? {};
+    // The person stands between two bubbles, or else on the side of the node.
+    const onLeft = own.slice(0, own.length > 1 || (nodeOf(own[0])?.at.x ?? 0) >= box.x ? 1 : 0);
+    const x = squeeze * bubblesPxOf(onLeft) + (personPx - width) / 2;
+    const from = { at: { x: box.x + x, y: box.y }, boxes: [box] };
+    const bubbles = own.map((exchange) => {
+      const isMarked = scene.moment.contradiction?.answers?.includes(exchange.askedAt) ?? false;
+      const usual = exchange.isPast ? color('muted') : looks[exchange.status].paint;
+      const paint = isMarked ? color('bad') : usual;
+      const side = onLeft.includes(exchange) ? 1 : -1;
+      const widthPx = squeeze * bubbleWidthOf(exchange);
+      const bubble = { x: x - (side * (personPx + widthPx)) / 2, y: 0, width: widthPx, height: 38 };
+      const node = nodeOf(exchange);
+      const [route] = node ? routesOf(from, node, nodes, room, 0) : [];
+      const dashes = exchange.status === 'done' ? undefined : '1 5';
+      return {
+        line: route && path(curved(route), stroke(paint, 1.5, dashes)),
+        shapes: drawBubble(exchange, bubble, side, paint, isMarked),
+      };
+    });
     return {
-      line:
-        route &&
-        path(curved(route), stroke(paint, 1.5, exchange.status === 'done' ? undefined : '1 5')),
+      lines: bubbles.map(({ line }) => line),
       client: part(
         'client',
-        String(exchange.askedAt),
+        String(askedAt),
         box,
-        drawClient(exchange, box.width, side, paint, isMarked),
+        person({ x, y: -6 }, color(client === administrator ? 'muted' : 'text')),
+        text(fitted(client, nameFont, personPx), { x, y: 14 }, nameFont),
+        bubbles.map(({ shapes }) => shapes),
       ),
     };
   });
-  return { lines: drawn.map(({ line }) => line), clients: drawn.map(({ client }) => client) };
+  return { lines: drawn.map(({ lines }) => lines), clients: drawn.map(({ client }) => client) };
 }
 
-function drawClient(
+/** `side` is where its person stands: 1 for the right, and -1 for the left. */
+function drawBubble(
   exchange: Shown,
-  width: number,
+  bubble: Box,
   side: number,
   paint: string,
   isMarked: boolean,
 ): Shapes {
-  const { client = 'client', status } = exchange;
-  const x = (side * (width - personPx)) / 2;
-  const bubble = { x: (-side * personPx) / 2, y: 0, width: width - personPx, height: 38 };
   const roomPx = bubble.width - 2 * paddingPx + 6;
   const told = fitted(sayTold(exchange), toldFont, roomPx - iconPx);
-  const icon = isMarked ? exclamation : exchange.isPast ? undefined : looks[status].icon;
+  const icon = isMarked ? exclamation : exchange.isPast ? undefined : looks[exchange.status].icon;
   const before = icon ? iconPx : 0;
   const iconAt = { ...bubble, x: bubble.x - (widthOf(told, toldFont) + before) / 2 + 4, y: 8 };
   const edge = bubble.x + (side * bubble.width) / 2;
   return [
-    person({ x, y: -6 }, color(client === administrator ? 'muted' : 'text')),
-    text(fitted(client, nameFont, personPx), { x, y: 14 }, nameFont),
     rect(bubble, 9, { fill: color('paper'), ...stroke(paint, isMarked ? 2.5 : 1.5) }),
     path(`M${edge} -13l${side * 6} 3l${-side * 6} 5Z`, { fill: paint }),
     text(fitted(sayAsked(exchange), askFont, roomPx), { x: bubble.x, y: -8 }, askFont),

@@ -98,7 +98,8 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box):
   const outlines = drawGrouping(grouping, areas);
   const links = drawDamage(scene, grouping, nodes, sky);
   const clash = drawClash(scene, nodes, sky);
-  const [[head, foot] = []] = isSplit ? cracksBetween(areas, labelPxOf(grouping)) : [];
+  const cracks = isSplit ? cracksBetween(areas, labelPxOf(grouping)) : [];
+  const [[head, foot] = []] = cracks;
   const damage =
     foot && head
       ? along(foot, head, 22 / Math.hypot(head.x - foot.x, head.y - foot.y))
@@ -112,7 +113,7 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box):
     ...links.boxes,
     ...(clash ? [clash.box] : []),
   ];
-  const parcels = placeParcels(scene, nodes, taken, sky);
+  const parcels = placeParcels(scene, nodes, taken, sky, cracks);
   const { lines = [], clients = [] } = topics.clients
     ? drawClients(scene, nodes, boxFrom(left, top, room.width, clientsPx), room)
     : {};
@@ -120,7 +121,14 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box):
   const counts = drawTallies(scene, topics.majorities ? tallies : [], nodes, strip);
   const belowClients = boxFrom(left, topOf(sky), room.width, bottomOf(room) - topOf(sky));
   const shapes = [
-    group({}, outlines.shapes, links.shapes, lines, !wayOf && parcels.map(drawWay), clash?.shapes),
+    group(
+      {},
+      outlines.shapes,
+      links.shapes,
+      lines,
+      !wayOf && parcels.map((each) => drawWay(each, scene)),
+      clash?.shapes,
+    ),
     group(
       {},
       nodes.map(({ shape }) => shape),

@@ -1,5 +1,6 @@
 // Says what a picture shows, for readers who cannot see it.
 
+import { link } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
 import { islandsOf } from '../../cluster/world.ts';
 import { fieldOf } from '../moment/happened.ts';
@@ -49,6 +50,13 @@ function sayRow({ node, lastIncludedIndex, entries, deleted, state }: Row): stri
   return `Log of ${node}: ${parts.join(', ') || 'empty'}.`;
 }
 
+const sayOneWayLinks = ({ nodes, cut }: World): string[] =>
+  nodes.flatMap((from) =>
+    nodes
+      .filter((to) => cut.has(link(to, from)) && !cut.has(link(from, to)))
+      .map((to) => `Messages get from ${from} to ${to}, but not back.`),
+  );
+
 /** All but the nodes and the messages, which a page describes one by one. */
 export function sayScene(scene: Scene): string {
   const { moment, topics } = scene;
@@ -59,6 +67,7 @@ export function sayScene(scene: Scene): string {
     ...(islands.length > 1
       ? [`The network is split into ${list(islands.map((each) => each.join(' ')))}.`]
       : []),
+    ...sayOneWayLinks(moment.world),
     ...Object.entries(moment.diskFaults).map(
       ([node, { type }]) => `The disk of ${node} ${type === 'stalls' ? type : `was ${type}`}.`,
     ),

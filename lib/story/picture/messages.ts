@@ -6,7 +6,7 @@ import { gistOf, isRoutine } from '../narrator/messages.ts';
 import type { Message } from '../../node/contract.ts';
 import { isReply } from '../../node/contract.ts';
 import { color, termColor } from './colors.ts';
-import type { Box, Curve, Size } from './geometry.ts';
+import type { Box, Curve, Point, Size } from './geometry.ts';
 import {
   boxFrom,
   contains,
@@ -21,7 +21,7 @@ import { arrowhead, camera, cross, hourglass } from './icons.ts';
 import type { PlacedNode } from './node.ts';
 import type { Parcel } from './parcels.ts';
 import { restingParcels } from './parcels.ts';
-import { routesOf } from './routes.ts';
+import { deadEndOf, routesOf } from './routes.ts';
 import type { Scene } from './scene.ts';
 import type { Shape, Shapes } from './shapes.ts';
 import { curved, fitted, origin, part, path, rect, stroke, text, widthOf } from './shapes.ts';
@@ -56,18 +56,25 @@ const waysOf = ({ fate, label }: Parcel): number[] =>
       ? [0.5, 0.62, 0.38, 0.75, 0.25, 0.85, 0.15]
       : [0.8, 0.65, 0.5, 0.35, 0.2, 0.95];
 
+const isBlocked = ({ from, to }: Message, { moment }: Scene) =>
+  moment.world.cut.has(link(from, to));
+
 /** `taken` is what else covers the room. */
 export function placeParcels(
   scene: Scene,
   nodes: readonly PlacedNode[],
   taken: readonly Box[],
   room: Box,
+  cracks: readonly (readonly [Point, Point])[],
 ): PlacedParcel[] {
   const { moment, wayOf, isQuiet } = scene;
   const routesFor = ({ from, to }: Message) => {
     const [one, other] = [from, to].map((id) => nodes.find((node) => node.id === id));
     return one && other && one !== other ? routesOf(one, other, nodes, room) : [];
   };
+  // A label may lie on the crack, where there is the most room.
+  const reachOn = (route: Curve, { shown, label }: Parcel) =>
+    isBlocked(shown, scene) ? deadEndOf(route, cracks, label ? -8 : 12) : 1;
   const { inFlight } = moment.world;
   if (wayOf) {
     const known = new Map<string, Curve | undefined>();
@@ -90,7 +97,7 @@ export function placeParcels(
         fate: 'flying',
         label,
       };
-      const way = wayOf(flying);
+      const way = Math.min(wayOf(flying), reachOn(route, { ...parcel, label: '' }));
       const box = { ...pointOn(route, way), ...sizeOf(parcel) };
       // Of two labels that would cover each other, the older one stays.
       if (!label || covered.some((other) => overlaps(box, other)))
@@ -107,18 +114,22 @@ export function placeParcels(
     boxes.every((other) => !overlaps(box, other));
   return restingParcels(scene).flatMap((wanted) => {
     if (isQuiet && !wanted.label && wanted.fate === 'flying') return [];
-    // On a wide bend, a loss would seem to be on another link. But one that shares its way needs room for a label.
-    const isStraight = wanted.fate === 'lost' && !wanted.needsLabel;
+    // On a wide bend, a loss would seem to be on another link. But one that shares its way, or ends at a crack, needs the room.
+    const isAtCrack = cracks.length > 0 && isBlocked(wanted.shown, scene);
+    const isStraight = wanted.fate === 'lost' && !wanted.needsLabel && !isAtCrack;
     const routes = routesFor(wanted.shown).slice(0, isStraight ? 3 : undefined);
     const placesOf = (parcel: Parcel) =>
-      routes.flatMap((route) =>
-        waysOf(parcel).map((way) => ({
-          ...parcel,
-          route,
-          way,
-          box: { ...pointOn(route, way), ...sizeOf(parcel) },
-        })),
-      );
+      routes.flatMap((route) => {
+        const reach = reachOn(route, parcel);
+        return [...waysOf(parcel), ...(reach < 1 ? [reach, 0] : [])]
+          .map((way) => Math.min(way, reach))
+          .map((way) => ({
+            ...parcel,
+            route,
+            way,
+            box: { ...pointOn(route, way), ...sizeOf(parcel) },
+          }));
+      });
     // Without room for its words, a message is only an arrow.
     const bare = wanted.needsLabel ? [] : placesOf({ ...wanted, label: '' });
     const labeled = [wanted.longLabel, wanted.label].flatMap((label) =>
@@ -152,10 +163,10 @@ const paintOf = ({ fate, shown }: Parcel): string =>
   fate === 'flying' ? termColor(fieldOf(shown, 'term')) : color(fate === 'held' ? 'slow' : 'muted');
 
 /** The line under a message that stands still. It ends where the message does. */
-export function drawWay(parcel: PlacedParcel): Shapes {
+export function drawWay(parcel: PlacedParcel, scene: Scene): Shapes {
   const { fate, label, route, way } = parcel;
   const paint = paintOf(parcel);
-  if (fate === 'lost' || fate === 'held')
+  if (fate === 'lost' || fate === 'held' || isBlocked(parcel.shown, scene))
     return [path(curved(partOf(route, 0, way)), stroke(paint, 1.3, '3 4'))];
   if (!label)
     return [

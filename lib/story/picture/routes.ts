@@ -51,6 +51,24 @@ export function routesOf(
   return [...clear, ...routes.filter((route) => !clear.includes(route))];
 }
 
+/** How far a message gets on a link that is cut: to `gapPx` before the first crack, or else before the cross on the link. */
+export function deadEndOf(
+  route: Curve,
+  cracks: readonly (readonly [Point, Point])[],
+  gapPx: number,
+): number {
+  const isBeyond = (way: number) =>
+    cracks.some(([head, foot]) => {
+      const axis = head.x === foot.x ? 'x' : 'y';
+      const toward = Math.sign(head[axis] - route.from[axis]);
+      return toward * (head[axis] - pointOn(route, way)[axis]) < gapPx;
+    });
+  return Math.max(0, (samples.find(isBeyond) ?? 0.4) - 1 / 32);
+}
+
+/** The broken direction of a link keeps this far to its right, beside the direction that works. */
+const lanePx = 16;
+
 /** If single links are cut, every link of their zone is drawn, so that the broken ones stand out. `boxes` are those of the breaks. */
 export function drawLinks(
   { cut }: World,
@@ -77,10 +95,10 @@ export function drawLinks(
   const boxes: Box[] = [];
   const shapes: Shapes = pairs.map(({ one, other, there, back }) => {
     const [from, to] = there ? [one, other] : [other, one];
-    const routes = routesOf(from, to, nodes, room, 0);
+    const isOneWay = there !== back;
+    const routes = routesOf(from, to, nodes, room, isOneWay ? lanePx : 0);
     const [straightest = routeOf(from, to, 0)] = routes;
     if (!there && !back) return path(curved(straightest), stroke(color('line'), 2));
-    const isOneWay = there !== back;
     const breakOn = (route: Curve, way: number) => ({
       route,
       at: { ...pointOn(route, way), width: 20, height: 20 },
@@ -91,8 +109,15 @@ export function drawLinks(
         .flatMap((each) => [0.5, 0.3, 0.7].map((way) => breakOn(each, way)))
         .find((each) => taken.every((box) => !overlaps(box, each.at))) ?? breakOn(straightest, 0.5);
     boxes.push(at);
+    const ways = isOneWay ? routesOf(to, from, nodes, room) : [];
+    const open =
+      ways.find((each) => samples.every((way) => !contains(at, pointOn(each, way)))) ?? ways[0];
     return group(
       { class: 'cut' },
+      open && [
+        path(curved(open), { class: 'works', ...stroke(color('good'), 2) }),
+        arrowhead(open.to, degreesOn(open, 1), color('good'), 1.2),
+      ],
       path(curved(route), stroke(color('bad'), 2, '5 6')),
       isOneWay && arrowhead(route.to, degreesOn(route, 1), color('bad'), 1.2),
       part(

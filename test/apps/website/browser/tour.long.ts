@@ -1,6 +1,7 @@
 // The tour in a real browser.
 
 import { stops } from '../../../../chapters/tour/stops.ts';
+import { smallestPx } from '../../../../lib/story/picture/shapes.ts';
 import { barriersIn, outOfSight, press, roleOf, screens, tabTo, visit } from './in-browser.ts';
 
 visit(
@@ -29,6 +30,16 @@ visit(
     }
   },
 );
+
+visit('the labels of the tour can be read on a small phone', 'tour.html', async (t, _, page) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  for (const { name } of stops) {
+    await page.goto(page.url().replace(/#.*|$/, `#${name}`));
+    await page.reload();
+    const zoom = await page.locator(`#${name} .picture`).evaluate((svg) => svg.getScreenCTM().a);
+    t.ok(zoom * smallestPx > 9.8, name);
+  }
+});
 
 visit(
   'each anchor of the tour opens its stop, without barriers',

@@ -11,6 +11,7 @@ import { nodeOf } from '../../../../lib/chapter/scenario.ts';
 import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
 import { endingOf } from '../../../../apps/website/browser/moves.ts';
 import { Simulation } from '../../../../apps/website/browser/playground/simulation.ts';
+import { logsPictures } from '../../../../apps/website/markdown/pictures.ts';
 import { chapterNamed, runNamed, traceOf } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
@@ -132,6 +133,64 @@ test('no session is drawn before its client has asked, and each retry shows its 
       words.includes('session'),
     );
   t.deepEqual(ends.map(sessionAt), [undefined, 'Ann’s session:', 'Ben’s session:']);
+  t.end();
+});
+
+test('a client that asks again is one person, and so is one with two answers', (t) => {
+  const count = (words, name) => words.filter((each) => each === name).length;
+  const retry = drawn('08-persistence', 'executed-twice');
+  has(t, retry, 'retry x+=a');
+  t.equal(count(retry, 'client'), 1);
+  const twice = drawn('09-clients', 'read-too-early');
+  has(t, twice, 'write x=1', 'read x');
+  t.equal(count(twice, 'Ann'), 1);
+  t.equal(count(drawn('06-partitions', 'two-sides'), 'client'), 2, 'different commands');
+  const anew = played('08-persistence', (run) => {
+    run.request('A', 'x+=a');
+    run.settle();
+    run.request('A', 'x+=a');
+  });
+  has(t, anew, 'write x+=a');
+  t.end();
+});
+
+/** The points of each path of this class. */
+function pathsIn({ attributes, children }, name) {
+  if (attributes.class !== name)
+    return Array.isArray(children) ? children.flatMap((each) => pathsIn(each, name)) : [];
+  const pairs = [...attributes.d.matchAll(/([\d.]+) ([\d.]+)/g)];
+  return [pairs.map(([, x, y]) => ({ x: Number(x), y: Number(y) }))];
+}
+
+test('a one-way link shows the direction that works', (t) => {
+  const { chapter, trace } = runNamed('07-prevote', 'stalled');
+  const scene = sceneOf(chapter, trace);
+  const { shape, nodes } = pictureOf(scene, 736);
+  const nodeAt = ({ x, y }) => nodes.find(({ at }) => Math.hypot(at.x - x, at.y - y) < 65)?.id;
+  t.deepEqual(
+    pathsIn(shape, 'works').map(([from, , to]) => [from, to].map(nodeAt)),
+    [['A', 'B']],
+  );
+  t.match(svgOf(scene, 'stalled'), /Messages get from A to B, but not back/);
+  t.end();
+});
+
+test('a message stays on its side of a partition, at rest and in motion', (t) => {
+  const { chapter, trace } = runNamed('09-clients', 'slow-clock');
+  for (const wayOf of [undefined, () => 0.9]) {
+    const { shape, nodes, parcels } = pictureOf({ ...sceneOf(chapter, trace), wayOf }, 736);
+    const [[crack]] = pathsIn(shape, 'crack');
+    const { box, shown } = parcels.find((each) => each.shown.to === 'A');
+    t.equal(box.x < crack.x, nodes.find(({ id }) => id === shown.from).at.x < crack.x);
+  }
+  t.end();
+});
+
+test('the logs of Figure 7 show the term of every entry, in a picture as narrow as a phone', (t) => {
+  const { trace } = runNamed('05-conflict-backoff', 'figure-7');
+  const [{ svg }] = logsPictures('README.md', trace, ['start']);
+  t.ok(Number(/viewBox="0 0 (\d+)/.exec(svg)[1]) <= 375);
+  t.equal(wordsIn(svg).filter((each) => /^t\d$/.test(each)).length, 10 + 9 + 4 + 11 + 12 + 7 + 11);
   t.end();
 });
 
