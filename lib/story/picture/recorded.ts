@@ -55,7 +55,9 @@ export function withoutRepeats(
   moments: readonly Moment[],
   points: readonly TurningPoint[],
 ): readonly TurningPoint[] {
-  const looks = points.map(({ step }) => lookOf(sceneAt(setting, moments, points, step)));
+  // Timers differ after every reset, which is no news.
+  const untimed = { ...setting, topics: { ...setting.topics, timers: false } };
+  const looks = points.map(({ step }) => lookOf(sceneAt(untimed, moments, points, step)));
   const place = looks.findIndex((look, each) => look === looks[each + 1]);
   const [first, second] = [points[place], points[place + 1]];
   if (!first || !second) return points;

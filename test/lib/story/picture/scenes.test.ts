@@ -135,7 +135,7 @@ test('a contradiction shows the votes for a leader only if it is about the elect
 
 test('an election timer is drawn as a share of the longest timeout, and is empty when it runs out', (t) => {
   const moments = momentsOf(runNamed('01-roles', 'leader-crashes').trace);
-  const reset = moments.find(({ happened }) => happened?.event?.to === 'B');
+  const reset = moments.findLast(({ happened }) => happened?.event?.to === 'B');
   const after = (ms) => ({ ...reset, world: { ...reset.world, time: reset.world.time + ms } });
   t.same(
     [0, 75, 150].map((ms) => timerShareOf(after(ms), 'B')),
