@@ -92,6 +92,7 @@ visit(
     await page.goto(`${address}challenges/index.html`);
     for (const [name, moves] of Object.entries(JSON.parse(saved.won)))
       await page.locator(`[data-challenge="${name}"]`).getByText(`won in ${moves}`).waitFor();
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(`${address}chapters/01-roles/exercise.ts.html`);
     const verdict = verdictOf(page);
     await verdict.getByText('Solved').waitFor({ timeout: 300_000 });

@@ -141,6 +141,7 @@ visit(
     await page.goto(`${address}challenges/index.html`);
     await page.locator('[data-challenge="lost-disk-write"]').getByText('won in 6').waitFor();
     const verdict = verdictOf(page);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(`${address}chapters/01-roles/exercise.ts.html`);
     await verdict.getByText('Solved').waitFor({ timeout: 300_000 });
     await page.goto(`${address}chapters/05-conflict-backoff/exercise.ts.html`);

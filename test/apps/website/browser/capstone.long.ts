@@ -12,6 +12,7 @@ visit(
   `${capstoneStarter}.html`,
   async (t, live, page) => {
     page.setDefaultTimeout(180_000);
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
     const success = page.locator('aside.passes', { hasText: 'Your node passes Elect' });
     const leader = live.locator('[data-role=leader]');
     await page.locator('.cm-content').press('ControlOrMeta+a');

@@ -57,6 +57,8 @@ export function visit(name: string, address: string, act: Act): void {
     page.on('pageerror', ({ message }) => errors.push(message));
     page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    // Without a GPU, animating the workshop's cluster takes more CPU time than the grading that a test waits for.
+    if (address.endsWith('.ts.html')) await page.emulateMedia({ reducedMotion: 'reduce' });
     waitForNotebookIn(page);
     await page.goto(notebook.address + address);
     await act(t, page.locator('.live').first(), page, notebook);
@@ -152,7 +154,10 @@ export async function barriersIn(page: Page, context = 'document'): Promise<stri
   const found = [];
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-    const { violations } = await page.evaluate(`axe.run(${context})`);
+    // Every rule still runs, but axe doesn't describe each element that passes.
+    const violations = await page.evaluate(
+      `axe.run(${context}, { resultTypes: ['violations'] }).then(({ violations }) => violations)`,
+    );
     for (const { id, impact, nodes } of violations)
       if (/serious|critical/.test(impact)) found.push(`${colorScheme}, ${id}: ${nodes[0]?.html}`);
   }

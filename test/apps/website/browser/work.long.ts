@@ -93,7 +93,7 @@ visit(
   'loading asks before it replaces different work, also in another tab',
   pageOf(roles),
   async (t, _, first, { browser, address }) => {
-    const context = await browser.newContext();
+    const context = await browser.newContext({ reducedMotion: 'reduce' });
     const [page, other] = [await context.newPage(), await context.newPage()];
     await other.goto(address + pageOf(voting));
     await page.goto(address + pageOf(roles));

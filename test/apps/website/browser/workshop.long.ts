@@ -42,6 +42,7 @@ visit(
     const solution = solutionText(voting);
     const todo = "import { todo } from '../../lib/exercise/todo.ts';\n";
     const saved = todo + solution.replace('me.votedFor = request.from;', "todo('grant-vote');");
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
     await page.evaluate(`localStorage.setItem('exercise:03-voting', ${JSON.stringify(saved)})`);
     await page.reload();
     await says(page, 'pass every check so far');
@@ -268,6 +269,16 @@ visit('common type errors are put into plain words', third, async (t, _, page) =
   );
   t.ok((await page.locator('.mistake .line').allTextContents()).includes('act.send(me.id, …);'));
   t.notOk(await verdictOf(page).locator('h2').isVisible(), 'the failing run is folded away');
+});
+
+visit('the cursor blinks, unless the reader wants less motion', first, async (t, _, page) => {
+  const animations = () =>
+    page.locator('.cm-cursorLayer').evaluate((layer) => layer.getAnimations().length);
+  await page.locator('.cm-content').focus();
+  await page.locator('.cm-focused').waitFor();
+  t.equal(await animations(), 0);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  t.equal(await animations(), 1);
 });
 
 visit('a task shows the code that it inherits', third, async (t, _, page) => {
