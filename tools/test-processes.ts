@@ -30,7 +30,7 @@ const emptyResult = (file = ''): FileResult => ({
   ...{ failures: [], comments: [], output: '' },
 });
 
-const v8Flags = [
+export const v8Flags = [
   // Judging makes much short-lived garbage.
   '--max-semi-space-size=64',
   // Most code in a test is hot only briefly, so optimizing it costs more than it saves. Later versions of V8 lack this flag.

@@ -5,6 +5,7 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { killTree } from '../../../lib/grader/sandbox/command.ts';
+import { v8Flags } from '../../../tools/test-processes.ts';
 
 /** A process for each environment, because threads keep the one that they started with. */
 const folders = new Map<string, string>();
@@ -16,7 +17,7 @@ function start(env: NodeJS.ProcessEnv): string {
   execFileSync('mkfifo', pipes);
   const output = ['stdout', 'stderr'].map((name) => openSync(join(folder, name), 'a'));
   // If a command ends the whole process, the shell replies in its place.
-  const script = `"$0" "$1" "$2" "$3"; echo "{ \\"status\\": $?, \\"hasEnded\\": true }" > "$3"`;
+  const script = `"$0" ${v8Flags.join(' ')} "$1" "$2" "$3"; echo "{ \\"status\\": $?, \\"hasEnded\\": true }" > "$3"`;
   const program = [process.execPath, join(__dirname, 'warm-process.js'), ...pipes];
   const child = spawn('sh', ['-c', script, ...program], {
     env,
