@@ -139,7 +139,8 @@ test('the world that a trace gives is the one in which its run has ended', (t) =
         [...cut].sort(),
         disks,
         inFlight.map(({ id }) => id),
-        nodes.map((id) => down.has(id) || due[id].election),
+        // timers.test.ts checks their lengths, which are derived.
+        nodes.map((id) => down.has(id) || due[id].election !== undefined),
       ]);
     t.equal(seen(momentsOf(trace).at(-1).world), seen(worldOf(run.cluster)), scenario);
   }
