@@ -102,12 +102,13 @@ const told = ({ turningPoints, notes = {} }: VariantMyth, { header, steps }: Tra
   }),
 });
 
-const aboutOf = ({ name, claim, chapter, happens, shows }: VariantMyth) => ({
+const aboutOf = ({ name, claim, chapter, happens, truth, paper, shows }: VariantMyth) => ({
   chapter,
   scenario: name,
   title: claim,
   about: happens,
   myth: name,
+  story: { stake: happens, teaches: `${truth} (${paper})` },
   ...(shows && { shows }),
 });
 

@@ -21,7 +21,7 @@ import { pictureAt } from './scene.ts';
 export const textWidth = 80;
 
 /**
- * A whole run as a story: the problem, every step, and the outcome. The start, each turning point, and the end are drawn.
+ * A whole run as a story: the problem, every step, the outcome, and the lesson. The start, each turning point, and the end are drawn.
  * `explained` collects the marks that a key has explained, so that runs printed together explain each only once.
  */
 export function printRun(scene: Scene, explained = new Set<string>()): string {
@@ -44,9 +44,12 @@ export function printRun(scene: Scene, explained = new Set<string>()): string {
     paragraphs.push([...nodes, ...captions, ...labeled('Key', legend)], []);
   }
   const { says, violates = '' } = header.outcome;
+  // Only an author's lesson: the text that ends a challenge or a test's run may repeat the outcome.
+  const teaches = header.turningPoints && header.story?.teaches;
   return textOf([
     ...paragraphs,
     outcomeLines(says.includes(violates) ? { says } : header.outcome, textWidth),
+    teaches ? ['What this run teaches', ...wrap(teaches, textWidth)] : [],
   ]);
 }
 

@@ -33,7 +33,7 @@ export function writePage(
   const ending = [hasFailed ? breach : outcome.says, reasons?.teaches].filter(Boolean).join(' ');
   const lines = blocks(
     [`# ${markdown(title)}`],
-    reasons ? [] : stakeLines(harm),
+    reasons && trace.header.myth === undefined ? [] : stakeLines(harm),
     opening && opening !== title ? [markdown(opening)] : [],
     story,
     ending === ''

@@ -4,17 +4,19 @@ import test from 'tape';
 import { printMoment, printRun } from '../../../lib/stepper/print.ts';
 import { momentOfStep, sceneOf } from '../../../lib/stepper/scene.ts';
 import { plainText, widthOf } from '../../../lib/terminal/text.ts';
+import { chapterOf, variantMyths } from '../../../myths/myths.ts';
+import { scriptedTrace } from '../../../myths/runs.ts';
 import { chapterNamed, shownRuns, traceOf } from '../../support.ts';
 import { sceneNamed } from './scenes.ts';
 
 const flat = (text: string) => text.replace(/\s+/g, ' ').trim();
 const countIn = (text: string, part: string) => flat(text).split(flat(part)).length - 1;
 
-test('a printed run has the problem and a drawing, then every step, then the outcome, in 80 columns', (t) => {
+test('a printed run has the problem and a drawing, then every step, then the outcome and the lesson, in 80 columns', (t) => {
   for (const { chapter, trace } of ['01-roles', '03-voting', '07-prevote'].flatMap((name) =>
     shownRuns(chapterNamed(name)),
   )) {
-    const { about, outcome, turningPoints, scenario } = trace.header;
+    const { about, outcome, turningPoints, scenario, story } = trace.header;
     const text = printRun(sceneOf(chapter, trace));
     const [opening] = text.split(/^Step 1,/m);
     t.ok(countIn(opening, about) === 1 && /^ {4}A +\w/m.test(opening), scenario);
@@ -30,8 +32,17 @@ test('a printed run has the problem and a drawing, then every step, then the out
       turningPoints.filter(({ says }) => countIn(text, says) !== 1),
       [],
     );
-    t.ok(flat(text.split('\n\n').at(-1)).startsWith(`Outcome ${outcome.says}`), scenario);
+    const [ending, lesson] = text.split('\n\n').slice(-2).map(flat);
+    t.ok(ending.startsWith(`Outcome ${outcome.says}`), scenario);
+    t.equal(lesson, `What this run teaches ${story.teaches}`);
   }
+  t.end();
+});
+
+test('the printed run of a myth ends with what is true', (t) => {
+  const myth = variantMyths.find((each) => 'script' in each);
+  const text = printRun(sceneOf(chapterOf(myth), scriptedTrace(myth)));
+  t.ok(flat(text).endsWith(`${myth.truth} (${myth.paper})`));
   t.end();
 });
 
