@@ -143,6 +143,7 @@ export const commits: readonly UnsafeMyth[] = [
       {
         step: 18,
         title: 'The majority elects B, and accepts a write',
+        stepsAgo: 2,
         says: 'B leads term 2. It and C store x=2 at index 1. Real Raft would commit that write, too.',
       },
       {

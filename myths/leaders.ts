@@ -205,6 +205,7 @@ export const leaders: readonly UnsafeMyth[] = [
       {
         step: 3,
         title: 'A leads, and B is next in line',
+        stepsAgo: 2,
         says: 'A has the lowest ID, so it needed no votes. Its first heartbeat has reached B. A has also appended x=1, which is still on its way to B and C.',
       },
       {

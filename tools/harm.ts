@@ -9,6 +9,7 @@ import { chapterNumber } from '../lib/chapter/files.ts';
 import type { PageFiles } from '../apps/website/markdown/page.ts';
 import { terminalLines, tryHeading, withPictures } from '../apps/website/markdown/page.ts';
 import { momentsOf } from '../lib/story/moment/moment.ts';
+import { turnsAfter } from '../lib/story/narrator/events.ts';
 import { foundPointsOf } from '../lib/story/narrator/turning-points.ts';
 import { stepAnchor } from '../lib/story/walkthrough/steps.ts';
 import { stakeLines, walkthroughOf } from '../lib/story/walkthrough/walkthrough.ts';
@@ -16,7 +17,7 @@ import { markdown, table } from '../lib/story/walkthrough/markdown.ts';
 import { harmOf } from '../lib/chapter/rubric.ts';
 import { nodeOf, recordRun } from '../lib/chapter/scenario.ts';
 import { formatTrace } from '../lib/trace/format.ts';
-import type { Trace, TraceStep } from '../lib/trace/trace.ts';
+import type { Trace, TraceStep, TurningPoint } from '../lib/trace/trace.ts';
 import { prologueOf } from '../lib/trace/trace.ts';
 import { blocks, list } from '../lib/trace/words.ts';
 import type { Harm } from '../test/bugs/harm/harm.ts';
@@ -104,12 +105,22 @@ function annotated({ trace, check, guarantee }: HarmRun): Trace {
   const title = `${node} makes the mistake`;
   const findings = [{ step, title, says: '', stepsAgo: 0 }];
   const turningPoints = foundPointsOf({ header: { ...header, findings }, steps }, momentsOf(trace));
+  const [first] = turningPoints;
+  if (first) first.says = sayOpening(trace, first);
   const last = turningPoints.at(-1);
   if (last && last.step === step) last.title = `${title}, and breaks “${guarantee.property.name}”`;
   // A note says it in plainer words than the check.
   if (last && steps.at(-1)?.note !== undefined)
     last.says = last.says.replace(sayViolation(guarantee.violation), '').trim();
   return { header: { ...header, turningPoints }, steps };
+}
+
+/** The first picture shows a split that ends the setup, so its text has to tell of it. */
+function sayOpening(trace: Trace, { step, says }: TurningPoint): string {
+  const { act, note } = trace.steps[step - 1] ?? {};
+  if (act?.type !== 'partition' || note !== undefined) return says;
+  const [split] = turnsAfter(step - 1, momentsOf(trace).slice(0, step + 1));
+  return split ? `${says && `${says} Then `}${split.title}.` : says;
 }
 
 /** The story opens with the state of the cluster, in place of the steps that have led to it. A lesson's own opening stays. */

@@ -146,6 +146,7 @@ const lateHeartbeat: Scenario = {
     run.mainPoint(
       'B takes over in term 2',
       'B heard nothing more from A, so it started a new term, and C has adopted it.',
+      { stepsAgo: 1 },
     );
     run.drop('AppendEntries', 'B', 'A');
     run.note('The last message from A was not lost, only slow.');

@@ -141,14 +141,15 @@ export const lateVote: Scenario = {
     run.deliver('RequestVote', 'C', 'B', 2);
     run.askWhich(
       "C runs in term 2 as well. Its request reaches B, and then A's does. Who has B's vote afterward?",
-      "C keeps B's vote, because it asked first. If A had counted the late vote, both A and C would win term 2.",
+      "C keeps B's vote, because its request arrived first. If A had counted the late vote, both A and C would win term 2.",
       'C',
       fieldOf('B', 'votedFor'),
     );
     run.deliver('RequestVote', 'A', 'B');
     run.turningPoint(
       'B gives its vote in term 2 to C',
-      'C heard from nobody and timed out twice, which took it to term 2. It asked first, so B refuses A.',
+      'C heard from nobody and timed out twice, which took it to term 2. Its request arrived first, so B refuses A.',
+      { stepsAgo: 1 },
     );
     run.deliver('RequestVoteReply', 'B', 'C');
     run.deliver('RequestVoteReply', 'B', 'A');

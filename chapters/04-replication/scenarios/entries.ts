@@ -126,7 +126,7 @@ export const overtaken: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.turningPoint(
       'What is committed stays committed',
-      "A heartbeat has raised B's commitIndex to 2. Then a copy of the first message arrives. It says 0, but that is only what A knew when it sent it.",
+      "A heartbeat has raised B's commitIndex to 2. Then a copy of the first message arrives. Its leaderCommit is 0, but that is only what A knew when it sent it.",
     );
   },
   whyNot: [

@@ -88,6 +88,7 @@ function takeCommand(run: Run): void {
   run.turningPoint(
     'All seven logs are the same',
     "L's first new entry conflicted with the extra entries of C and D, so they truncated their logs. L's own log has only grown: a leader never changes its entries.",
+    { stepsAgo: 6 },
   );
 }
 

@@ -107,6 +107,7 @@ export const figure8: Scenario = {
     run.turningPoint(
       'No log has x=2 anymore',
       "C has replaced its copy, too, and D has stored x=3. All five logs agree, but A's data still says that x is 2.",
+      { stepsAgo: 3 },
     );
   },
   outcome: {

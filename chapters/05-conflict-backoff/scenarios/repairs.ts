@@ -183,6 +183,7 @@ export const onlyConflicts: Scenario = {
     run.mainPoint(
       'B has moved on, and the copy is still out',
       'B has stored x=1, and then y=1. A has counted on that and committed y=1. The slow copy contains only x=1.',
+      { stepsAgo: 1 },
     );
     run.ask(
       'The slow copy reaches B. A sent it in term 2, and its x=1 is from term 1. What does B delete?',
@@ -256,7 +257,7 @@ export const lateRefusal: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
       "A stale rejection doesn't move nextIndex",
-      'A has already gone back past index 3. A leader goes back only for a rejection of its latest attempt.',
+      'This rejection is about index 3, and A has already gone back past that. A leader goes back only for a rejection of its latest attempt.',
     );
     run.note('Before index 1, there is nothing that could differ. B replaces its entries.');
     run.deliver('AppendEntries', 'A', 'B');
@@ -264,6 +265,7 @@ export const lateRefusal: Scenario = {
     run.turningPoint(
       "B's log is repaired, but a rejection is still out",
       "B has replaced its entries with A's, and confirmed them. So its nextIndex is 4 again, just as when it sent that rejection.",
+      { stepsAgo: 1 },
     );
     run.ask(
       "B's last rejection of index 3 reaches A. What is B's nextIndex afterward?",

@@ -53,7 +53,7 @@ export const twoSides: Scenario = {
     stake:
       'The network splits five nodes into two and three, and for a while, each side has a leader and a client. If both leaders could commit a write, x would have two values. Only one of them can.',
     teaches:
-      "Neither leader has to know about the other: each counts its copies against the whole cluster, and only one side can have more than half (§5.3). The price is that the smaller side can't serve writes. A still leads at the end only because its next check for replies isn't due yet, and then it will step down (thesis §6.2).",
+      "Neither leader has to know about the other: each counts its copies against the whole cluster, and only one side can have more than half (§5.3). The price is that the smaller side can't serve writes. A still leads at the end only because the split is recent. It will step down once no quorum has replied between two of its checks (thesis §6.2).",
   },
   challenge: 'split-brain',
   ...ledByA(),
@@ -115,6 +115,7 @@ export const healed: Scenario = {
     run.mainPoint(
       "A and B replace their entries with E's",
       "The leader's log wins, so x=old and y=old are gone. That breaks no promise: they were never committed, and no client was told that they were done.",
+      { stepsAgo: 6 },
     );
   },
   outcome: {

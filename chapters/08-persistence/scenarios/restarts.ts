@@ -66,6 +66,7 @@ export const wholeCluster: Scenario = {
     run.turningPoint(
       'B is elected and commits the log again',
       'B has every entry, so it wins. It commits an empty entry of its own term, a no-op, and with it everything before it. C gets the entry that it was missing.',
+      { stepsAgo: 3 },
     );
     run.timeout('B', 'heartbeat');
     run.note("With B's heartbeat, A learns what is committed, too, and applies it again.", {

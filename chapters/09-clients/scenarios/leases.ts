@@ -71,6 +71,7 @@ export const readByLease: Scenario = {
     run.turningPoint(
       'A heartbeat earns A a lease',
       'A follower that hears from its leader helps elect nobody else for 150 ms. B has replied, and A and B are a quorum, so no other node can win for now. A counts on that for 100 ms: its lease.',
+      { stepsAgo: 1 },
     );
     run.ask(
       'Ann asks for x and allows a read by lease. Which nodes does A ask first?',

@@ -111,6 +111,7 @@ export const readWaits: Scenario = {
     run.turningPoint(
       'A has been replaced and does not know it',
       'The network has cut off A, where x is 1. B and C have elected B, and Ben has set x to 2. One reply that B sent to A before all this is still on its way.',
+      { stepsAgo: 5 },
     );
     run.note('A starts a new round of messages and lets Ann wait. But the messages are lost.');
     run.request('A', readByAnn);

@@ -74,6 +74,7 @@ export const nobodyTakesOver: Scenario = {
     run.turningPoint(
       'Two machines are up, and nobody leads',
       'A has not heard from a quorum, so it has stepped down. Neither A nor D can ever win an election. A client that tries D is turned away.',
+      { stepsAgo: 1 },
     );
   },
   outcome: {

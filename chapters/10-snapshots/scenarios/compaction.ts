@@ -130,6 +130,7 @@ export const emptyLog: Scenario = {
     run.turningPoint(
       'C has caught up',
       'C has installed the snapshot and stored the entry after it, so B commits that entry.',
+      { stepsAgo: 1 },
     );
   },
   outcome: {
@@ -254,6 +255,7 @@ export const retryAfterSnapshot: Scenario = {
     run.turningPoint(
       'The nodes restart and elect B',
       'Each node has loaded its snapshot, in which x is "a".',
+      { stepsAgo: 6 },
     );
     run.ask(
       'Ann sends command 1 again, this time to B. No node has its entry anymore. What does B do?',

@@ -118,6 +118,7 @@ export const logGoneFirst: Scenario = {
     run.turningPoint(
       'B stays empty, and nobody notices',
       "B's log still claims to reach index 4, so A sees no reason to send anything again. On A and C, x is 2 and y is 3. B has lost four committed entries.",
+      { stepsAgo: 3 },
     );
   },
   outcome: {
@@ -236,7 +237,7 @@ export const crashWhileInstalling: Scenario = {
     run.settle();
     run.turningPoint(
       'A learns that C has the snapshot',
-      'C has restarted from its disk. It replies that the snapshot is installed, because it already has everything in it.',
+      'C has restarted from its disk, and A has sent the snapshot again. C replies that it is installed, because it already has everything in it.',
       { stepsAgo: 0 },
     );
   },

@@ -62,6 +62,7 @@ export const formerLeader: Scenario = {
     run.turningPoint(
       'C has caught up with B',
       "C has thrown away A's chunk, installed B's snapshot, and stored the entry after it. With that, B commits the first entry of its term.",
+      { stepsAgo: 1 },
     );
   },
   outcome: {

@@ -194,6 +194,7 @@ export const beginsBefore: Scenario = {
     run.mainPoint(
       'A sends entries that C has already discarded',
       "A has committed a seventh entry with B, and sends C everything after index 4. A follower normally checks that it has the same entry at that index. But C's entry 4 is now part of its snapshot.",
+      { stepsAgo: 2 },
     );
     run.ask(
       "A's entries after index 4 reach C. What does C reply?",
@@ -215,6 +216,7 @@ export const beginsBefore: Scenario = {
     run.turningPoint(
       "A continues after C's snapshot",
       'A sends the entry at index 7, and C appends it. The two snapshots end at different places, but both nodes have applied the same entries.',
+      { stepsAgo: 2 },
     );
   },
   outcome: {

@@ -124,6 +124,7 @@ export const atTheEdge: Scenario = {
     run.turningPoint(
       'Now C can take entries, too',
       'C has replaced its three entries with the snapshot, so its nextIndex is 5, and A sends it y=5. B has stored that entry and taken a snapshot of its own.',
+      { stepsAgo: 1 },
     );
     run.settle();
     run.prologue(() => {
@@ -205,6 +206,7 @@ export const compactionWaits: Scenario = {
     run.turningPoint(
       'New entries pile up during a transfer',
       'C is far behind, so A is sending it a snapshot in two chunks, and the second is slow. Meanwhile, A has taken four more commands. Here, a node normally takes a snapshot every four entries.',
+      { stepsAgo: 4 },
     );
     run.ask(
       "A's snapshot ends at index 4. B's reply lets A apply everything up to index 8. Where does A's newest snapshot end afterward?",
@@ -222,6 +224,7 @@ export const compactionWaits: Scenario = {
     run.turningPoint(
       'C installs the snapshot and goes on with entries',
       'The last chunk has arrived. A still has everything after index 4, so it can send ordinary entries from here on.',
+      { stepsAgo: 1 },
     );
     run.note('C has everything, so A compacts its log.', { A: { matchIndex: { B: 8, C: 8 } } });
     run.settle();

@@ -196,6 +196,7 @@ export const wholeNewCluster: Scenario = {
     run.mainPoint(
       'The new voters are not enough',
       "D and E are a majority of the new voters. But the joint configuration also needs a majority of the old ones, so A has to wait for B's reply.",
+      { stepsAgo: 1 },
     );
     run.note(
       'With B, it has both majorities, so it is committed. That is only half of the change: now A appends a configuration with only C, D, and E.',

@@ -56,6 +56,7 @@ export const doesNotCountYet: Scenario = {
     run.turningPoint(
       'D learns that it is a voter',
       'D has stored the configuration that adds it. With four voters, an entry needs three copies, so x=4 still waits for B or C.',
+      { stepsAgo: 1 },
     );
   },
   outcome: {
@@ -134,6 +135,7 @@ export const tooSlow: Scenario = {
     run.turningPoint(
       'A quick second round makes C a voter',
       'This time, C had only x=2 to get, so A has made it a voter. B still has neither write. But A and C are two of three voters, so A commits the change and both writes. To save space, it replaces them with a snapshot of their result.',
+      { stepsAgo: 2 },
     );
   },
   outcome: {

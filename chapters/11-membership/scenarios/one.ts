@@ -50,6 +50,7 @@ export const machineReplaced: Scenario = {
     run.mainPoint(
       'D is the fourth voter',
       'D has caught up, so A has appended the new list of voters to its log, as an entry called a configuration. A, B, and D store it. That is three of four, so it is committed.',
+      { stepsAgo: 5 },
     );
     run.note('A, B, and D store it, so it is committed. Now C can be removed, in a second change.');
     run.change('A', 'A', 'B', 'D');
@@ -128,6 +129,7 @@ export const beginsAlone: Scenario = {
     run.mainPoint(
       "B joins, and A can't commit alone anymore",
       'A uses a new list of voters at once. A majority of two is both, so even the entry that adds B had to wait for B.',
+      { stepsAgo: 3 },
     );
     run.note('C should join as well.');
     run.change('A', 'A', 'B', 'C');
@@ -147,6 +149,7 @@ export const beginsAlone: Scenario = {
     run.turningPoint(
       'The cluster has three voters',
       'The change is committed, and for the first time the cluster can afford to lose any one node. To save space, all three have replaced their entries with a snapshot of the result.',
+      { stepsAgo: 6 },
     );
   },
   outcome: {
@@ -310,6 +313,7 @@ export const oneAfterTheOther: Scenario = {
     run.turningPoint(
       'A accepts the request to add D',
       'This time, no other change is open. A has sent D the log, and now appends a configuration with A, B, and D.',
+      { stepsAgo: 4 },
     );
     run.settle('A', 'B', 'D');
     run.turningPoint(

@@ -65,13 +65,14 @@ export const handedOver: Scenario = {
     run.deliver('RequestVote', 'B', 'C');
     run.turningPoint(
       'B starts term 2, and C votes for it',
-      'B skips the pre-vote, and its request says that the leader wants this election. So C makes an exception, and votes.',
+      'B skips the pre-vote, and its request says that the leader wants this election. So C votes, although it still hears from A.',
     );
     run.deliver('RequestVoteReply', 'C', 'B');
     run.deliver('RequestVote', 'B', 'A');
     run.turningPoint(
       'B leads, and A can be rebooted',
       "B has won with C's vote, and its request makes A step down. The election took one round trip, and nobody had to wait for a timeout.",
+      { stepsAgo: 1 },
     );
   },
   outcome: {
@@ -146,6 +147,7 @@ export const notHandedOver: Scenario = {
     run.mainPoint(
       'B starts its election too late',
       'B has missed the write x=1, so C refuses to vote for it. A transfer decides when there is an election, and the logs decide who can win it.',
+      { stepsAgo: 1 },
     );
     run.deliver('RequestVoteReply', 'C', 'B');
     run.note('A steps down because of the newer term.');

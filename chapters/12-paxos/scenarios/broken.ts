@@ -102,6 +102,7 @@ export const promiseForgotten: Scenario = {
     run.turningPoint(
       'B restarts, and forgets its promise',
       "B's disk says nothing of term 3. So B promises term 1 to A, which it should have refused.",
+      { stepsAgo: 1 },
     );
     run.deliver('PrepareReply', 'B', 'A');
     run.deliver('Accept', 'A', 'B');

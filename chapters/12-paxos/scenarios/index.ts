@@ -68,6 +68,7 @@ const cleanRound: Scenario = {
     run.turningPoint(
       'A second value comes too late',
       'Every node knows that x=1 is chosen. A client asks B for x=2, but this Paxos agrees on only one value, so B proposes nothing.',
+      { stepsAgo: 1 },
     );
   },
   outcome: allKnow,
@@ -133,6 +134,7 @@ const valueAdopted: Scenario = {
     run.turningPoint(
       'x=1 stays the chosen value',
       "B and C have accepted x=1 in term 3, and now both know that it is chosen. C has finished A's work. In a log, it would try x=2 for the next entry.",
+      { stepsAgo: 1 },
     );
   },
   outcome: {
@@ -175,6 +177,7 @@ const highestTerm: Scenario = {
     run.turningPoint(
       'Only A has accepted x=1, and C wants x=2',
       'A proposed x=1 in term 1, but its messages were lost. Each term belongs to one node, and now C has started its first, term 3. B promises to accept nothing older. A hears none of this.',
+      { stepsAgo: 3 },
     );
     run.ask(
       "B's promise reaches C. May C propose x=2, although A has accepted x=1?",
@@ -209,6 +212,7 @@ const highestTerm: Scenario = {
     run.turningPoint(
       'A gives up x=1 for x=2',
       'A leader must propose the value from the highest term that it hears of, because only that one can have been chosen. So A has proposed x=2, and learns that it is chosen.',
+      { stepsAgo: 2 },
     );
   },
   outcome: {

@@ -201,6 +201,7 @@ const replyToOlderRound: Scenario = {
     run.turningPoint(
       "A heartbeat goes out before B's reply is back",
       'B is only now replying to the message with x=1. In the meantime, a heartbeat was due. Our heartbeats carry unacknowledged entries, so it has x=1 and y=2. A third write, z=3, has not been sent yet.',
+      { stepsAgo: 2 },
     );
     run.ask(
       "B's reply to the first message arrives, and B still lacks entries. How many messages does A send it now?",

@@ -50,6 +50,7 @@ const slowLeader: Scenario = {
     run.mainPoint(
       'B leads term 2 while A is still writing',
       'C votes for B, and two of three are a majority. A has handled no message since its write began, so it still believes that it leads.',
+      { stepsAgo: 2 },
     );
     run.note(
       "A's write is done at last, and x=1 goes out. C rejects it, because it is from term 1.",
@@ -195,6 +196,7 @@ const brokenLink: Scenario = {
     run.turningPoint(
       'A times out, and asks for votes in term 3',
       'A hears nothing from C, so it starts an election of its own. B refuses, because A lacks the entry that C has added since.',
+      { stepsAgo: 1 },
     );
     run.deliver('RequestVoteReply', 'B', 'A');
     run.timeout('C', 'heartbeat');

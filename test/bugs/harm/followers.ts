@@ -272,6 +272,7 @@ export const followers: readonly Harm[] = [
       oldLeaderLeftBehind(run);
       run.note('C learns that x=2 is committed.');
       run.prologue(() => beat(run, 'B', 'C'));
+      run.note('The network heals.');
       run.prologue(() => run.heal());
       elect(run, 'C', 'B');
       run.note(

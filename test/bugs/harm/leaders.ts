@@ -140,7 +140,9 @@ export const leaders: readonly Harm[] = [
       run.request('A', 'x=1');
       run.request('A', 'x=2');
       elect(run, 'C', 'B');
-      run.note('Only A stores the entries of term 1, and only C stores the no-op of term 2.');
+      run.note(
+        'Only A stores the entries of term 1, and only C stores the no-op of term 2. Now C is cut off, and A can reach B again.',
+      );
       connect(run, 'A', 'B');
       elect(run, 'A', 'B');
       exchange(run, 'AppendEntries', 'A', 'B');
