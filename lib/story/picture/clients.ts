@@ -139,22 +139,36 @@ export function exchangesShown({ moment, topics }: Scene): Shown[] {
 }
 
 /** The exchanges of each person, in the order of time. A person has room for a bubble on either side. */
-const byPerson = (shown: readonly Shown[]): Shown[][] =>
-  [...new Set(shown.map((each) => each.client ?? each))].map((who) =>
+function byPerson(shown: readonly Shown[], isSplit: boolean): Shown[][] {
+  // One figure stands for two nameless clients of a node, since a second one would be pushed across the crack.
+  const whoOf = (each: Shown) => {
+    const fellows = shown.filter(({ client, node }) => client === undefined && node === each.node);
+    return each.client ?? (isSplit && fellows.length === 2 ? fellows[0] : each);
+  };
+  return [...new Set(shown.map(whoOf))].map((who) =>
     shown
-      .filter((each) => (each.client ?? each) === who)
+      .filter((each) => whoOf(each) === who)
       .slice(0, 2)
       .sort((a, b) => a.askedAt - b.askedAt),
   );
+}
 
-/** `strip` is their room, and `room` what their lines may cross. */
-export function drawClients(scene: Scene, nodes: readonly PlacedNode[], strip: Box, room: Box) {
+/** `strip` is their room, and `room` what their lines may cross, around the `cracks`. */
+export function drawClients(
+  scene: Scene,
+  nodes: readonly PlacedNode[],
+  strip: Box,
+  room: Box,
+  cracks: readonly Box[],
+) {
   const wanted = exchangesShown(scene).slice(0, 3);
   const bubblesPxOf = (own: readonly Shown[]) => sum(own.map(bubbleWidthOf));
   const sparePxOf = ({ length }: readonly Shown[][]) => strip.width - length * (personPx + 4);
+  const isSplit = cracks.length > 0;
   // Two always get their place, if need be with fewer words.
   const people = byPerson(
-    wanted.slice(0, bubblesPxOf(wanted) > sparePxOf(byPerson(wanted)) ? 2 : 3),
+    wanted.slice(0, bubblesPxOf(wanted) > sparePxOf(byPerson(wanted, isSplit)) ? 2 : 3),
+    isSplit,
   );
   const squeeze = Math.min(1, sparePxOf(people) / bubblesPxOf(people.flat()));
   const nodeOf = (exchange?: Shown) => nodes.find(({ id }) => id === exchange?.node);
@@ -164,10 +178,17 @@ export function drawClients(scene: Scene, nodes: readonly PlacedNode[], strip: B
     return { x: x + (x > strip.x + 1 ? 1 : -1) * (width / 2 + 20), width };
   });
   const centers = inRow(wishes, leftOf(strip), rightOf(strip));
+  const boxes = wishes.map(({ width }, place) => ({
+    ...strip,
+    x: centers[place] ?? 0,
+    width: width - 4,
+    height: 42,
+  }));
   const drawn = people.map((own, place) => {
-    const width = (wishes[place]?.width ?? 0) - 4;
-    const box = { ...strip, x: centers[place] ?? 0, width, height: 42 };
-    const { client = 'client', askedAt } = own[0] ?? {};
+    const box = boxes[place] ?? strip;
+    const { width } = box;
+    const obstacles = { at: box, boxes: [...cracks, ...boxes.filter((each) => each !== box)] };
+    const { client = own.length > 1 ? 'clients' : 'client', askedAt } = own[0] ?? {};
     // The person stands between two bubbles, or else on the side of the node.
     const onLeft = own.slice(0, own.length > 1 || (nodeOf(own[0])?.at.x ?? 0) >= box.x ? 1 : 0);
     const x = squeeze * bubblesPxOf(onLeft) + (personPx - width) / 2;
@@ -180,7 +201,7 @@ export function drawClients(scene: Scene, nodes: readonly PlacedNode[], strip: B
       const widthPx = squeeze * bubbleWidthOf(exchange);
       const bubble = { x: x - (side * (personPx + widthPx)) / 2, y: 0, width: widthPx, height: 38 };
       const node = nodeOf(exchange);
-      const [route] = node ? routesOf(from, node, nodes, room, 0) : [];
+      const [route] = node ? routesOf(from, node, [...nodes, obstacles], room, 0) : [];
       const dashes = exchange.status === 'done' ? undefined : '1 5';
       return {
         line: route && path(curved(route), stroke(paint, 1.5, dashes)),

@@ -7,7 +7,14 @@ import { color } from './colors.ts';
 import type { Box, Point } from './geometry.ts';
 import { along, bottomOf, boxFrom, leftOf, pointOn, topOf } from './geometry.ts';
 import type { Grouping } from './groups.ts';
-import { cracksBetween, drawCrackAround, drawGrouping, groupingOf, labelPxOf } from './groups.ts';
+import {
+  boxOfCrack,
+  cracksBetween,
+  drawCrackAround,
+  drawGrouping,
+  groupingOf,
+  labelPxOf,
+} from './groups.ts';
 import { unequal } from './icons.ts';
 import { layoutOf, leastHeight } from './layout.ts';
 import type { PlacedParcel } from './messages.ts';
@@ -56,7 +63,7 @@ function drawDamage(scene: Scene, grouping: Grouping, nodes: readonly PlacedNode
   const [first] = alone;
   if (!first) return { ...drawLinks(world, grouping, nodes, sky), spot: undefined };
   const spot = { x: first.at.x + (first.at.x > sky.x + 1 ? -62 : 62), y: first.at.y };
-  return { shapes: alone.map(({ at }) => drawCrackAround(at)), boxes: [], spot };
+  return { shapes: alone.map(({ at }) => drawCrackAround(at)), boxes: [], hasOneWay: false, spot };
 }
 
 export function clusterHeight(scene: Scene, width: number): number {
@@ -115,7 +122,13 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box):
   ];
   const parcels = placeParcels(scene, nodes, taken, sky, cracks);
   const { lines = [], clients = [] } = topics.clients
-    ? drawClients(scene, nodes, boxFrom(left, top, room.width, clientsPx), room)
+    ? drawClients(
+        scene,
+        nodes,
+        boxFrom(left, top, room.width, clientsPx),
+        room,
+        cracks.map(boxOfCrack),
+      )
     : {};
   const strip = boxFrom(left, bottomOf(room) - talliesPx, room.width, talliesPx);
   const counts = drawTallies(scene, topics.majorities ? tallies : [], nodes, strip);
@@ -137,7 +150,13 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box):
     // A message that moves explains itself.
     group(
       {},
-      !wayOf && drawSignKey(parcels, [...taken, ...outlines.edges, ...counts.boxes], belowClients),
+      !wayOf &&
+        drawSignKey(
+          parcels,
+          [...taken, ...outlines.edges, ...counts.boxes],
+          belowClients,
+          links.hasOneWay,
+        ),
     ),
     group({}, clients, counts.shapes),
   ];

@@ -49,5 +49,5 @@ export function sayCheck(message: Message, { topics, moment }: Scene): string | 
   const [mine, theirs] = [message.from, message.to].map((id) =>
     logOf(moment.world.states[id] ?? {}).termAt(index),
   );
-  return mine && theirs && mine !== theirs ? `no: mine is of term ${mine}` : undefined;
+  return mine && theirs && mine !== theirs ? `no: index ${index} differs` : undefined;
 }

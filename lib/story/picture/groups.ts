@@ -213,9 +213,12 @@ export function drawGrouping(grouping: Grouping, areas: readonly Box[]) {
       return path(through(...bends), { class: 'crack', ...stroke(color('bad'), 2.5) });
     }),
   ];
-  edges.push(...cracks.map((ends) => around(ends.map((at) => ({ ...at, width: 10, height: 10 })))));
+  edges.push(...cracks.map(boxOfCrack));
   return { shapes, boxes, edges };
 }
+
+export const boxOfCrack = (ends: readonly Point[]): Box =>
+  around(ends.map((at) => ({ ...at, width: 10, height: 10 })));
 
 /** It goes around the node's crown and its words, too. */
 export function drawCrackAround({ x, y }: Point): Shapes {

@@ -15,13 +15,15 @@ import {
   overlaps,
   partOf,
   pointOn,
+  sum,
   topOf,
 } from './geometry.ts';
+import { boxOfCrack } from './groups.ts';
 import { arrowhead, camera, cross, hourglass } from './icons.ts';
 import type { PlacedNode } from './node.ts';
 import type { Parcel } from './parcels.ts';
 import { restingParcels } from './parcels.ts';
-import { deadEndOf, routesOf } from './routes.ts';
+import { deadEndOf, drawHead, routesOf } from './routes.ts';
 import type { Scene } from './scene.ts';
 import type { Shape, Shapes } from './shapes.ts';
 import { curved, fitted, origin, part, path, rect, stroke, text, widthOf } from './shapes.ts';
@@ -39,7 +41,9 @@ const arrow = { width: 24, height: 24 };
 /** With more messages in motion, nobody could read their labels. */
 const mostMoving = 8;
 
-const hasIcon = ({ fate, shown }: Parcel) => fate !== 'flying' || shown.type === 'InstallSnapshot';
+const isSound = ({ fate }: Parcel) => fate === 'flying' || fate === 'arrived';
+
+const hasIcon = (parcel: Parcel) => !isSound(parcel) || parcel.shown.type === 'InstallSnapshot';
 
 const sizeOf = (parcel: Parcel): Size =>
   parcel.label
@@ -72,7 +76,7 @@ export function placeParcels(
     const [one, other] = [from, to].map((id) => nodes.find((node) => node.id === id));
     return one && other && one !== other ? routesOf(one, other, nodes, room) : [];
   };
-  // A label may lie on the crack, where there is the most room.
+  // A label may lie on the crack, if there is no other room.
   const reachOn = (route: Curve, { shown, label }: Parcel) =>
     isBlocked(shown, scene) ? deadEndOf(route, cracks, label ? -8 : 12) : 1;
   const { inFlight } = moment.world;
@@ -108,39 +112,117 @@ export function placeParcels(
     // Arrows pass under labels.
     return moving.sort((a, b) => Number(a.label !== '') - Number(b.label !== ''));
   }
-  const boxes = [...taken];
-  const isFree = (box: Box) =>
-    contains({ ...room, width: room.width - box.width, height: room.height - box.height }, box) &&
-    boxes.every((other) => !overlaps(box, other));
-  return restingParcels(scene).flatMap((wanted) => {
-    if (isQuiet && !wanted.label && wanted.fate === 'flying') return [];
+  const crackBoxes = cracks.map(boxOfCrack);
+  const place = (wanted: Parcel, others: readonly PlacedParcel[]): PlacedParcel | undefined => {
+    const boxes = [...taken, ...others.map(({ box }) => box)];
+    const isFree = (box: Box) =>
+      contains({ ...room, width: room.width - box.width, height: room.height - box.height }, box) &&
+      boxes.every((other) => !overlaps(box, other));
     // On a wide bend, a loss would seem to be on another link. But one that shares its way, or ends at a crack, needs the room.
     const isAtCrack = cracks.length > 0 && isBlocked(wanted.shown, scene);
     const isStraight = wanted.fate === 'lost' && !wanted.needsLabel && !isAtCrack;
     const routes = routesFor(wanted.shown).slice(0, isStraight ? 3 : undefined);
-    const placesOf = (parcel: Parcel) =>
-      routes.flatMap((route) => {
-        const reach = reachOn(route, parcel);
-        return [...waysOf(parcel), ...(reach < 1 ? [reach, 0] : [])]
-          .map((way) => Math.min(way, reach))
-          .map((way) => ({
-            ...parcel,
-            route,
-            way,
-            box: { ...pointOn(route, way), ...sizeOf(parcel) },
-          }));
-      });
+    const placesOn = (route: Curve, label: string) => {
+      const parcel = { ...wanted, label };
+      const [reach, size] = [reachOn(route, parcel), sizeOf(parcel)];
+      return [...waysOf(parcel), ...(reach < 1 ? [reach, 0] : [])]
+        .map((way) => Math.min(way, reach))
+        .map((way) => ({ ...parcel, route, way, box: { ...pointOn(route, way), ...size } }));
+    };
+    const lines = wanted.label ? others.map((each) => lineOf(each, scene)) : [];
+    let best: PlacedParcel | undefined;
+    let least = Infinity;
+    for (const [brevity, words] of [wanted.longLabel, wanted.label].entries()) {
+      for (const [bend, route] of routes.entries()) {
+        const base = brevity * costs.fewerWords + bend * costs.bend;
+        if (!words || base >= least) break;
+        for (const [rank, parcel] of placesOn(
+          route,
+          fitted(words, font, widestLabelPx),
+        ).entries()) {
+          const free = shiftsOf(parcel).filter(
+            // Beyond the crack, a message would seem to have got through.
+            (box) =>
+              isFree(box) &&
+              !(isAtCrack && (box.x - parcel.box.x) * (route.to.x - route.from.x) > 0),
+          );
+          if (free.length === 0 || base + rank >= least) continue;
+          const line = lineOf(parcel, scene);
+          const hidden = sum(boxes.map((box) => costOfCovering(box, line)));
+          for (const box of free) {
+            const cost =
+              base +
+              rank +
+              hidden +
+              (box === parcel.box ? 0 : costs.shift) +
+              (line.head && overlaps(box, line.head) ? costs.head : 0) +
+              (crackBoxes.some((crack) => overlaps(box, crack)) ? costs.crack : 0) +
+              sum(lines.map((other) => costOfCovering(box, other)));
+            if (cost < least) [best, least] = [{ ...parcel, box }, cost];
+          }
+        }
+      }
+    }
+    if (best || wanted.needsLabel) return best;
     // Without room for its words, a message is only an arrow.
-    const bare = wanted.needsLabel ? [] : placesOf({ ...wanted, label: '' });
-    const labeled = [wanted.longLabel, wanted.label].flatMap((label) =>
-      label ? placesOf({ ...wanted, label: fitted(label, font, widestLabelPx) }) : [],
+    const bare = routes.flatMap((route) => placesOn(route, ''));
+    return (
+      bare.find(({ box }) => isFree(box)) ??
+      (wanted.messages.length > 0 && bare[0] ? nearby(bare[0], isFree) : undefined)
     );
-    const found = [...labeled, ...bare].find(({ box }) => isFree(box));
-    const placed =
-      found ?? (wanted.messages.length > 0 && bare[0] ? nearby(bare[0], isFree) : undefined);
-    if (placed) boxes.push(placed.box);
-    return placed ?? [];
-  });
+  };
+  const all = restingParcels(scene).filter(
+    ({ label, fate }) => !isQuiet || label || fate !== 'flying',
+  );
+  const placed = new Map<Parcel, PlacedParcel>();
+  const labeled = all.filter(({ label }) => label);
+  // The first labels were placed before the later arrows were known, so each gets a second turn.
+  const again = labeled.length > 1 && labeled.length <= mostMoving ? labeled : [];
+  for (const wanted of [...all, ...again]) {
+    const found = place(
+      wanted,
+      [...placed].flatMap(([each, other]) => (each === wanted ? [] : other)),
+    );
+    if (found) placed.set(wanted, found);
+  }
+  return [...placed.values()];
+}
+
+/** How much a reader minds each flaw in the place of a label. */
+const costs = { bend: 4, shift: 6, line: 20, crack: 30, head: 50, fewerWords: 60 };
+
+const endsEarly = ({ fate, shown }: Parcel, scene: Scene) =>
+  fate === 'lost' || fate === 'held' || isBlocked(shown, scene);
+
+/** What `drawWay` covers. */
+function lineOf(parcel: PlacedParcel, scene: Scene) {
+  const { route, way, label } = parcel;
+  const isWhole = label !== '' && !endsEarly(parcel, scene);
+  return {
+    points: Array.from({ length: 13 }, (_, bit) =>
+      pointOn(route, ((isWhole ? 1 : way) * bit) / 12),
+    ),
+    head: isWhole ? { ...route.to, width: 20, height: 20 } : undefined,
+  };
+}
+
+const costOfCovering = (box: Box, { points, head }: ReturnType<typeof lineOf>): number =>
+  points.some((point) => contains(box, point))
+    ? head && overlaps(box, head)
+      ? costs.head
+      : costs.line
+    : 0;
+
+/** A label is centered on its line, or hangs on it by one end, or lies along it. */
+function shiftsOf({ box }: PlacedParcel): Box[] {
+  const { x, y, width } = box;
+  return [
+    box,
+    ...[-1, 1].flatMap((side) => [
+      { ...box, x: x + side * (width / 2 - 8) },
+      { ...box, y: y + side * 11 },
+    ]),
+  ];
 }
 
 /** A reader must be able to click every message, even if its way is full. */
@@ -159,14 +241,20 @@ function nearby(parcel: PlacedParcel, isFree: (box: Box) => boolean): PlacedParc
   return parcel;
 }
 
-const paintOf = ({ fate, shown }: Parcel): string =>
-  fate === 'flying' ? termColor(fieldOf(shown, 'term')) : color(fate === 'held' ? 'slow' : 'muted');
+function paintOf(parcel: Parcel): string {
+  if (!isSound(parcel)) return color(parcel.fate === 'held' ? 'slow' : 'muted');
+  // A pre-vote names only the term after its sender's.
+  const next = fieldOf(parcel.shown, 'nextTerm');
+  return termColor(
+    fieldOf(parcel.shown, 'term') ?? (typeof next === 'number' ? next - 1 : undefined),
+  );
+}
 
 /** The line under a message that stands still. It ends where the message does. */
 export function drawWay(parcel: PlacedParcel, scene: Scene): Shapes {
-  const { fate, label, route, way } = parcel;
+  const { label, route, way } = parcel;
   const paint = paintOf(parcel);
-  if (fate === 'lost' || fate === 'held' || isBlocked(parcel.shown, scene))
+  if (endsEarly(parcel, scene))
     return [path(curved(partOf(route, 0, way)), stroke(paint, 1.3, '3 4'))];
   if (!label)
     return [
@@ -175,7 +263,7 @@ export function drawWay(parcel: PlacedParcel, scene: Scene): Shapes {
         opacity: '0.4',
       }),
     ];
-  return [path(curved(route), stroke(paint, 1.3)), arrowhead(route.to, degreesOn(route, 1), paint)];
+  return [path(curved(route), stroke(paint, 1.3)), drawHead(route, paint)];
 }
 
 /** Says what the signs without words are, in the lowest place where it covers nothing. */
@@ -183,6 +271,7 @@ export function drawSignKey(
   parcels: readonly PlacedParcel[],
   taken: readonly Box[],
   room: Box,
+  hasOneWay: boolean,
 ): Shapes {
   const fates = parcels.flatMap(({ label, fate }) => (label ? [] : fate));
   const quiet = { size: 11, fill: color('muted'), anchor: 'start' } as const;
@@ -192,6 +281,7 @@ export function drawSignKey(
       sign: arrowhead({ x: 2, y: 0 }, 0, color('muted')),
     },
     fates.includes('lost') && { says: 'lost message', sign: cross(origin, 4) },
+    hasOneWay && { says: 'link works this way', sign: arrowhead({ x: 2, y: 0 }, 0, color('good')) },
   ].filter((each) => each !== false);
   if (signs.length === 0) return [];
   const width = Math.max(...signs.map(({ says }) => widthOf(says, quiet))) + 21;
@@ -251,7 +341,7 @@ export function drawParcel(parcel: PlacedParcel): Shape {
     hasIcon(parcel) &&
       (fate === 'held'
         ? hourglass(iconAt)
-        : fate === 'flying'
+        : isSound(parcel)
           ? camera(iconAt, ink)
           : cross(iconAt, 3.5)),
     text(label, { x: hasIcon(parcel) ? 7.5 : 0, y: 0 }, { ...font, fill: ink }),

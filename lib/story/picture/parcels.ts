@@ -22,7 +22,7 @@ export interface Parcel {
   /** The one that the label tells of. */
   readonly shown: Message;
   readonly id: number | undefined;
-  readonly fate: 'flying' | 'held' | 'lost' | 'ignored';
+  readonly fate: 'flying' | 'held' | 'lost' | 'ignored' | 'arrived';
   /** True for a loss beside another message, which a bare cross would seem to mark. */
   readonly needsLabel?: boolean;
   /** Empty for a mere arrow. */
@@ -40,7 +40,8 @@ const termOf = (message: Message): number | undefined => {
 function labelOf(message: Message, { states }: World, copies: number): string {
   const [term = 0, theirs = 0] = [termOf(message), states[message.to]?.currentTerm];
   const isAsking = /^(RequestVote|PreVote|PreVoteReply|Prepare)$/.test(message.type);
-  const isOdd = term > 0 && theirs > 0 && (term < theirs || (term > theirs && !isAsking));
+  const isNewer = term > theirs && (isNo(message) || (theirs > 0 && !isAsking));
+  const isOdd = term > 0 && (term < theirs || isNewer);
   const gist =
     isOdd && term > theirs && message.type === 'InstallSnapshotReply'
       ? 'rejected'
@@ -52,6 +53,24 @@ function labelOf(message: Message, { states }: World, copies: number): string {
 /** In a run about rounds, a message tells which one it belongs to. */
 const withRound = (label: string, message: Message, { topics }: Scene): string | undefined =>
   topics.rounds && roundOf(message) ? `${label}, round ${roundOf(message)}` : undefined;
+
+/** At a turning point with few messages, each names the number that its receiver will go by. */
+function withNumber(
+  label: string,
+  message: Message,
+  { titled, topics, moment }: Scene,
+): string | undefined {
+  if (!titled || moment.world.inFlight.length > 4 || label !== gistOf(message)) return undefined;
+  const say = (field: string, words: (value: number) => string) => {
+    const value = fieldOf(message, field);
+    return typeof value === 'number' && value > 0 ? words(value) : undefined;
+  };
+  if (message.type === 'PreVote') return say('nextTerm', (term) => `pre-vote, term ${term}?`);
+  if (!topics.logs || message.type !== 'AppendEntriesReply') return undefined;
+  return isNo(message)
+    ? say('conflictTerm', (term) => `no: mine is of term ${term}`)
+    : say('lastIndex', (index) => `ok, up to ${index}`);
+}
 
 /** Why a vote was refused, as far as the states still show it. */
 function reasonOf(reply: Message, { states }: World): string | undefined {
@@ -81,9 +100,12 @@ function isMoot(message: Message, { states, down }: World): boolean {
   return /^(PreVote|RequestVote)/.test(message.type) && (states[id]?.role !== role || down.has(id));
 }
 
+const isSentIn = ({ before, world }: Moment, id: number): boolean =>
+  world.inFlight.some((each) => each.id === id) && before.inFlight.every((each) => each.id !== id);
+
 function flyingParcels(scene: Scene): Parcel[] {
-  const { moment, awaited, topics, isQuiet, leftover, since } = scene;
-  const { world, before, diskFaults, happened } = moment;
+  const { moment, awaited, topics, isQuiet, leftover, since, titled } = scene;
+  const { world, diskFaults, happened } = moment;
   const links = new Map<string, Flying[]>();
   for (const each of world.inFlight) {
     const key = link(each.message.from, each.message.to);
@@ -92,6 +114,7 @@ function flyingParcels(scene: Scene): Parcel[] {
   const held = Object.values(diskFaults).flatMap((fault) =>
     fault.type === 'stalls' ? fault.held : [],
   );
+  const hasRoom = isQuiet && since !== undefined && world.inFlight.length <= 3;
   const isTold = ({ id, message }: Flying) => {
     const isOld = since?.inFlight.some((each) => each.id === id);
     if (isQuiet && isOld && leftover?.has(id) && !held.includes(id)) return false;
@@ -99,11 +122,14 @@ function flyingParcels(scene: Scene): Parcel[] {
     if (!topics.logs && carriesOnly(message, noOp)) return false;
     // Nothing may distract from a broken guarantee.
     if (moment.contradiction) return awaited?.has(id);
-    const isFresh = happened !== undefined && before.inFlight.every((each) => each.id !== id);
-    const isStale = isRoutine(message) || isMoot(message, world);
+    const isFresh =
+      (happened !== undefined && isSentIn(moment, id)) ||
+      (isQuiet && titled !== undefined && isSentIn(titled, id));
+    const isStale = (isRoutine(message) && !hasRoom) || isMoot(message, world);
     return (
       held.includes(id) ||
       awaited?.has(id) ||
+      (titled && isFresh && isNo(message)) ||
       (!world.down.has(message.to) && (isFresh || !isStale))
     );
   };
@@ -136,7 +162,8 @@ function flyingParcels(scene: Scene): Parcel[] {
           label &&
           (sayCheck(message, scene) ??
             reasonOf(message, world) ??
-            withRound(label, message, scene)),
+            withRound(label, message, scene) ??
+            withNumber(label, message, scene)),
       };
     });
   });
@@ -169,13 +196,37 @@ function tooOldIn({ topics, moment: { happened, world } }: Scene): Message | und
   return (roundOf(reply) ?? Infinity) < (roundOf(oldest) ?? 0) ? reply : undefined;
 }
 
+/** The message that a turning point tells of, if the picture would not explain itself without it: it came some steps ago, or from another term. */
+function arrivedIn({ titled, moment, since, isQuiet }: Scene): Parcel[] {
+  const shown = titled?.happened?.event;
+  if (!isQuiet || !since || !titled || !shown || !isMessage(shown) || moment.contradiction)
+    return [];
+  const way = link(shown.from, shown.to);
+  const words = labelOf(shown, titled.before, 1);
+  if (moment.world.cut.has(way) || (titled.step === moment.step && words === gistOf(shown)))
+    return [];
+  return [
+    {
+      key: `arrived ${way}`,
+      shown,
+      fate: 'arrived',
+      messages: [],
+      id: undefined,
+      needsLabel: true,
+      label: `arrived: ${nounFor(shown)}`,
+      longLabel: `arrived: ${words}`,
+    },
+  ];
+}
+
 /** True for messages between the same two nodes, in either direction. */
 const areOnOneWay = (one: Message, other: Message) =>
   [one.from, one.to].every((id) => id === other.from || id === other.to);
 
 /** Those that most deserve a good place first. */
 export function restingParcels(scene: Scene): Parcel[] {
-  const { moment, awaited } = scene;
+  const { moment, awaited, titled = moment } = scene;
+  const isEarlier = titled.step < moment.step;
   const flying = flyingParcels(scene);
   const gone = (shown: Message, fate: Parcel['fate'], isTold: boolean): Parcel => ({
     ...{ shown, fate, messages: [], id: undefined },
@@ -186,17 +237,21 @@ export function restingParcels(scene: Scene): Parcel[] {
         ? `${fate}: round ${roundOf(shown)}`
         : undefined,
   });
-  const losses = [...new Map(moment.lost.map((each) => [link(each.from, each.to), each])).values()];
+  const lost = [...titled.lost, ...moment.lost];
+  const losses = [...new Map(lost.map((each) => [link(each.from, each.to), each])).values()];
   // A link that is drawn as broken says enough.
-  const isPlain = moment.happened?.act.type !== 'drop' && islandsOf(moment.world).length === 1;
+  const isPlain =
+    [moment, titled].every(({ happened }) => happened?.act.type !== 'drop') &&
+    islandsOf(moment.world).length === 1;
   const tooOld = tooOldIn(scene);
-  const ignored = !tooOld && ignoredIn(moment, awaited);
+  const ignored = !tooOld && ignoredIn(isEarlier ? titled : moment, awaited);
   const isAwaited = ({ id = 0 }: Parcel) => Number(awaited?.has(id) ?? false);
   return [
     ...(tooOld
       ? [{ ...gone(tooOld, 'ignored', false), label: `round ${roundOf(tooOld)}: too old` }]
       : []),
     ...(ignored ? [gone(ignored, 'ignored', true)] : []),
+    ...(tooOld || ignored ? [] : arrivedIn(scene)),
     ...flying.filter(({ label }) => label).sort((a, b) => isAwaited(b) - isAwaited(a)),
     ...(isPlain ? [] : losses).map((each) => {
       const loss = gone(each, 'lost', losses.length <= 2 && !(isReply(each) && isRoutine(each)));

@@ -34,19 +34,22 @@ export function settingOf(trace: Trace, moments: readonly Moment[], node?: RaftN
 export function sceneAt(
   setting: Setting,
   moments: readonly Moment[],
-  points: readonly Pick<TurningPoint, 'step'>[],
+  points: readonly Pick<TurningPoint, 'step' | 'stepsAgo'>[],
   step: number,
 ): Scene {
   const moment = moments[step];
   if (!moment) throw new Error(`expected a step from 0 to ${moments.length - 1}, found ${step}`);
   const place = points.findIndex((point) => point.step === step);
+  const point = points[place];
+  const titled = point && moments[step - (point.stepsAgo ?? 0)];
   // A story begins with how things stand, and not with what has just happened.
   if (place === 0)
     return {
       ...setting,
-      moment: { ...moment, happened: undefined, before: moment.world, lost: [] },
+      titled,
+      moment: { ...moment, happened: undefined, before: moment.world },
     };
-  return { ...setting, moment, since: moments[points[place - 1]?.step ?? -1]?.world };
+  return { ...setting, moment, titled, since: moments[points[place - 1]?.step ?? -1]?.world };
 }
 
 /** Merges each turning point into the next if both have the same picture. Nothing that they say is lost. */

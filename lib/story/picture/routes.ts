@@ -4,11 +4,11 @@ import { link } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
 import { color } from './colors.ts';
 import type { Box, Curve, Point } from './geometry.ts';
-import { bent, contains, degreesOn, overlaps, partOf, pointOn } from './geometry.ts';
+import { along, bent, contains, degreesOf, overlaps, partOf, pointOn } from './geometry.ts';
 import type { Grouping } from './groups.ts';
 import { arrowhead, cross } from './icons.ts';
 import type { PlacedNode } from './node.ts';
-import type { Shapes } from './shapes.ts';
+import type { Shape, Shapes } from './shapes.ts';
 import { circle, curved, group, part, origin, path, stroke } from './shapes.ts';
 
 export interface End {
@@ -66,6 +66,12 @@ export function deadEndOf(
   return Math.max(0, (samples.find(isBeyond) ?? 0.4) - 1 / 32);
 }
 
+/** Its tip is the end of the route, so that it touches no words there. */
+export function drawHead({ control, to }: Curve, paint: string, scale = 1): Shape {
+  const back = (5 * scale - 1) / (Math.hypot(to.x - control.x, to.y - control.y) || 1);
+  return arrowhead(along(to, control, back), degreesOf(control, to), paint, scale);
+}
+
 /** The broken direction of a link keeps this far to its right, beside the direction that works. */
 const lanePx = 16;
 
@@ -116,10 +122,10 @@ export function drawLinks(
       { class: 'cut' },
       open && [
         path(curved(open), { class: 'works', ...stroke(color('good'), 2) }),
-        arrowhead(open.to, degreesOn(open, 1), color('good'), 1.2),
+        drawHead(open, color('good'), 1.2),
       ],
       path(curved(route), stroke(color('bad'), 2, '5 6')),
-      isOneWay && arrowhead(route.to, degreesOn(route, 1), color('bad'), 1.2),
+      isOneWay && drawHead(route, color('bad'), 1.2),
       part(
         'break',
         link(from.id, to.id),
@@ -129,5 +135,5 @@ export function drawLinks(
       ),
     );
   });
-  return { shapes, boxes };
+  return { shapes, boxes, hasOneWay: pairs.some(({ there, back }) => there !== back) };
 }

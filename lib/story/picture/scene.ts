@@ -32,6 +32,8 @@ export interface Scene extends Setting {
   readonly moment: Moment;
   /** The picture shows what has changed since this world; without it, what the last step has changed. */
   readonly since?: World | undefined;
+  /** At a turning point, the step that its title tells of. It may be earlier than `moment`. */
+  readonly titled?: Moment | undefined;
   /** What else the reader must look at, besides a contradiction. */
   readonly marks?: readonly Mark[] | undefined;
   readonly twoMajorities?: TwoMajorities | undefined;
