@@ -90,7 +90,7 @@ test('a tally promises no number of copies that would commit an entry from an ol
 
 test('the consistency check shows the entry that a message names, and why it fails', (t) => {
   has(t, drawn('04-replication', 'entry-before', 1), 'y=1 after index 3, term 2', 'compared');
-  has(t, drawn('04-replication', 'entry-before', 4), 'no: mine is of term 1');
+  has(t, drawn('04-replication', 'entry-before', 4), 'no: index 3 differs');
   t.end();
 });
 
