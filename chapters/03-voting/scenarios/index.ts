@@ -94,7 +94,6 @@ const evenCluster: Scenario = {
   },
   challenge: 'tie',
   nodes: ['A', 'B', 'C', 'D'],
-  shows: { timers: false },
   script(run) {
     run.turningPoint(
       'Four nodes need a leader',

@@ -17,7 +17,6 @@ export const cleanPreVote: Scenario = {
       'A pre-vote starts no term and uses up no vote, so asking does no harm, even if the answer is no. It costs one more round trip per election. In return, a node that no quorum would vote for never starts a new term. PreVote is an optional extension from the dissertation (thesis §9.6).',
   },
   nodes: ['A', 'B', 'C'],
-  shows: { logs: true },
   script(run) {
     run.note(
       'A has not heard from a leader. It asks the others whether they would vote for it in term 1.',

@@ -32,6 +32,12 @@ function changeIn(state: NodeState, upTo = Infinity) {
   return undefined;
 }
 
+/** True for a faulty node that uses other voters than the latest in its log. */
+function ignoresItsLog(state: NodeState): boolean {
+  const latest = (changeIn(state) ?? state.snapshot)?.configuration;
+  return !!latest && !isSame(latest, groupsOf(state));
+}
+
 /** The voters with the lowest ranks. */
 const majorityOf = (voters: readonly NodeId[], rankOf: (id: NodeId) => number): Majority => ({
   voters,
@@ -45,7 +51,9 @@ export function overlapIn({ world, contradiction }: Moment): Overlap | undefined
   const [newest] = changes.sort((a, b) => b.term - a.term || b.index - a.index);
   if (!newest) return undefined;
   const { state, index, configuration: newer } = newest;
-  const rival = changes.find((each) => !logOf(state).mayHold(each.index, each.term));
+  const rival =
+    changes.find((each) => !logOf(state).mayHold(each.index, each.term))?.state ??
+    states.find(ignoresItsLog);
   // With all rules, a node with an abandoned change can't win an election, so its majorities would be a false alarm.
   if (rival && !contradiction) return undefined;
   const older = (rival ?? changeIn(state, index - 1) ?? state.snapshot)?.configuration;

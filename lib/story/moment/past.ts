@@ -4,7 +4,7 @@ import type { World } from '../../cluster/world.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import type { KeyValues } from '../../node/key-value.ts';
-import { applyCommand } from '../../node/key-value.ts';
+import { applyCommand, noOp } from '../../node/key-value.ts';
 import type { Entry } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { recordIn } from './happened.ts';
@@ -67,6 +67,18 @@ function appliedBetween(was: NodeState | undefined, is: NodeState): Applied[] {
       !sameContent(after(entries.toSpliced(place, 1)), end);
     return { ...entry, node, index: first + place, during, asLeader, hadEffect };
   });
+}
+
+/** The last command that a leader committed before it crashed, as long as no other node knows of that. */
+export function unannouncedCommitOf({ states, down }: World, id: NodeId): string | undefined {
+  const state = states[id];
+  if (state?.role !== 'leader' || !down.has(id)) return undefined;
+  const { commitIndex = 0 } = state;
+  const command = logOf(state).entryAt(commitIndex)?.command;
+  const isKnown = Object.values(states).some(
+    (each) => each !== state && (each.commitIndex ?? 0) >= commitIndex,
+  );
+  return isKnown || command === noOp ? undefined : command;
 }
 
 /** What a node's state machine holds. */

@@ -268,7 +268,7 @@ export function comingTo(tally: Tally, { inFlight, cut }: World): Set<NodeId> {
       Number(fieldOf(message, 'lastIndex') ?? 0) >= index &&
       (roundOf(message) ?? 0) >= round,
   );
-  return new Set(isConcluded(tally) ? [] : yeses.map(({ message }) => message.from));
+  return new Set(yeses.map(({ message }) => message.from));
 }
 
 /** Those of the newest terms first. What a leader has achieved after the world `since` is still news. */

@@ -9,7 +9,7 @@ import { color } from './colors.ts';
 import { cross } from './icons.ts';
 import type { Scene } from './scene.ts';
 import type { Shapes } from './shapes.ts';
-import { fitted, path, stroke, text, tint } from './shapes.ts';
+import { fitted, path, smallestPx, stroke, text, tint } from './shapes.ts';
 
 export const diskSize = { width: 58, height: 60 };
 
@@ -28,7 +28,7 @@ export function savedWords(saved: Saved, showsLog: boolean): string[] {
   const first = lastIncludedIndex + 1;
   return [
     currentTerm > 0 && `term ${currentTerm}`,
-    // There is room for three lines.
+    // There is room for four lines.
     snapshot > 0 && showsLog
       ? saved.snapshot?.lastIncludedIndex
         ? 'snapshot'
@@ -50,8 +50,12 @@ export function drawDisk(id: NodeId, { moment, topics }: Scene): Shapes {
   const outline = stroke(paint, type ? 2 : 1.3, isGone ? '4 4' : undefined);
   const body = 'M-27 -23a27 6 0 0 1 54 0v46a27 6 0 0 1 -54 0Z';
   const saved = savedWords(safeOn(id, moment) ?? {}, topics.logs === true);
-  const lines = saved.length > 0 ? saved.slice(0, 3) : ['empty'];
-  const font = { size: 11, fill: color(saved.length === 0 && type ? 'bad' : 'text') };
+  const lines = saved.length > 0 ? saved.slice(0, 4) : ['empty'];
+  const linePx = lines.length > 3 ? 10.5 : 12.5;
+  const font = {
+    size: lines.length > 3 ? smallestPx : 11,
+    fill: color(saved.length === 0 && type ? 'bad' : 'text'),
+  };
   return [
     path(body, { fill: isGone ? undefined : color('paper'), ...outline }),
     type === 'stalls' && path(body, tint(paint, 0.12)),
@@ -61,7 +65,7 @@ export function drawDisk(id: NodeId, { moment, topics }: Scene): Shapes {
       : lines.map((line, place) =>
           text(
             fitted(line, font, 50),
-            { x: 0, y: 5 + 12.5 * (place - (lines.length - 1) / 2) },
+            { x: 0, y: 5 + linePx * (place - (lines.length - 1) / 2) },
             font,
           ),
         ),

@@ -2,6 +2,7 @@
 
 import type { World } from '../../cluster/world.ts';
 import { recordIn } from '../moment/happened.ts';
+import { unannouncedCommitOf } from '../moment/past.ts';
 import type { NodeState } from '../../node/contract.ts';
 import { Log, logOf } from '../../node/log.ts';
 import type { LogRow } from '../../trace/trace.ts';
@@ -36,8 +37,12 @@ export function rowsOf(scene: Scene): Row[] {
   const leads = (world: World) => leaderIn(world.states, world.down)?.currentTerm;
   const earlier =
     leads(since) === leads(moment.world) ? logRows(since.states, since.states, since.down) : [];
-  // What a node knew to be committed is gone with its memory, but a contradiction may be about just that.
-  const forgetful = [...down].filter((id) => marksOf(scene).every(({ node }) => node !== id));
+  // What a node knew to be committed is gone with its memory, but a contradiction or the note below the node may be about just that.
+  const forgetful = [...down].filter(
+    (id) =>
+      marksOf(scene).every(({ node }) => node !== id) &&
+      (topics.disks || !unannouncedCommitOf(moment.world, id)),
+  );
   return logRows(leftStates, since.states, new Set(forgetful)).flatMap((row, place) => {
     const state = leftStates[row.node];
     if (!state) return [];

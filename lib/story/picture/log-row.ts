@@ -15,7 +15,7 @@ import { sayStore } from './notes.ts';
 import type { Scene } from './scene.ts';
 import { marksOf } from './scene.ts';
 import type { Shapes } from './shapes.ts';
-import { circle, fitted, path, rect, smallestPx, stroke, text } from './shapes.ts';
+import { circle, fitted, path, rect, smallestPx, stroke, text, widthOf } from './shapes.ts';
 
 export const entryPx = 30;
 
@@ -86,11 +86,7 @@ export function drawRow(row: Row, columns: readonly PlacedColumn[], { topics }: 
             hasTerm,
           })
         : !gone && drawFree(around([old, now])),
-      // Without room for the entry that was here, a stroke through the corner stands for it.
-      gone &&
-        entry &&
-        !column.isDouble &&
-        path(`M${leftOf(box) - 2} ${topOf(box) + 5}l10 -7`, stroke(color('bad'), 1.8)),
+      gone && entry && !column.isDouble && drawReplaced({ x: leftOf(box) + 1, y: topOf(box) + 1 }),
     ];
   });
   return [
@@ -100,7 +96,7 @@ export function drawRow(row: Row, columns: readonly PlacedColumn[], { topics }: 
         : drawSnapshot(
             around(discarded),
             `snapshot 1–${lastIncludedIndex}`,
-            saySnapshot(row, topics),
+            saySnapshot(row, topics, around(discarded)),
           )),
     arriving &&
       coming.length > 0 &&
@@ -115,13 +111,20 @@ export function drawRow(row: Row, columns: readonly PlacedColumn[], { topics }: 
   ];
 }
 
-/** What matters about a snapshot: its voters, what it holds, or else the term of its last entry. */
-function saySnapshot({ state }: Row, { members, stores }: Scene['topics']): string {
+/** Marks an entry that has replaced one for which there is no room. */
+export const drawReplaced = (at: Point) =>
+  circle(at, 3.5, { fill: color('text'), ...stroke(color('paper'), 1.2) });
+
+/** What matters about a snapshot: its voters and what it holds, or else the term of its last entry. */
+function saySnapshot({ state }: Row, { members, stores }: Scene['topics'], { width }: Box): string {
   const { snapshot } = state;
   const term = `ends in term ${logOf(state).lastIncludedTerm}`;
-  if (members && snapshot?.configuration)
-    return `voters ${snapshot.configuration.map((group) => group.join('')).join(' + ')}`;
-  return (stores && snapshot && sayStore({ ...state, ...snapshot })) || term;
+  const store = snapshot && sayStore(snapshot);
+  const voters = members && snapshot?.configuration?.map((group) => group.join('')).join(' + ');
+  const about = voters ? `voters ${voters}` : term;
+  if (store && stores && !voters) return store;
+  const both = `${store}, ${about}`;
+  return store && widthOf(both, { size: smallestPx }) <= width - 4 ? both : about;
 }
 
 /** `Ann #1`, in a run about sessions, or for a command that is in a log twice. */

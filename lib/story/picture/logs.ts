@@ -5,10 +5,18 @@ import { color } from './colors.ts';
 import { columnsOf, comfortablePx, endOf } from './columns.ts';
 import { comparedIn } from './consistency-check.ts';
 import type { Box, Point } from './geometry.ts';
-import { bottomOf, boxFrom, clamp, leftOf, rightOf, sum } from './geometry.ts';
+import { boxFrom, clamp, leftOf, rightOf, sum } from './geometry.ts';
 import { unequal } from './icons.ts';
 import type { Row } from './log-contents.ts';
-import { drawCompared, drawMarks, drawName, drawNext, drawRow, entryPx } from './log-row.ts';
+import {
+  drawCompared,
+  drawMarks,
+  drawName,
+  drawNext,
+  drawReplaced,
+  drawRow,
+  entryPx,
+} from './log-row.ts';
 import { sayStore } from './notes.ts';
 import type { Scene } from './scene.ts';
 import { marksOf } from './scene.ts';
@@ -133,6 +141,7 @@ export function drawLogs(
       rows,
       boxFrom(leftOf(room), yOf(rows.length) - entryPx / 2, room.width, keyPx),
       left,
+      columns.some(({ first, isDouble }) => !isDouble && replaced.includes(first)),
     ),
   );
 }
@@ -172,8 +181,14 @@ function drawClash(ys: readonly number[], x: number): Shapes {
   ];
 }
 
-/** What the looks mean that occur, as far as there is room. */
-function drawKey(scene: Scene, rows: readonly Row[], room: Box, left: number): Shapes {
+/** What the looks mean that occur, in two lines if one is too short. */
+function drawKey(
+  scene: Scene,
+  rows: readonly Row[],
+  room: Box,
+  left: number,
+  hasReplaced: boolean,
+): Shapes {
   const entries = rows.flatMap((row) => row.entries);
   const swatch = (look: Parameters<typeof rect>[2]) => (at: Point) =>
     rect({ ...at, width: 13, height: 10 }, 2.5, look);
@@ -200,20 +215,20 @@ function drawKey(scene: Scene, rows: readonly Row[], room: Box, left: number): S
       occurs: rows.some(({ deleted }) => deleted.length > 0),
       draw: ({ x, y }: Point) => path(`M${x - 6} ${y + 4}l12 -8`, stroke(color('bad'), 1.8)),
     },
+    { says: 'replaces another', occurs: hasReplaced, draw: drawReplaced },
     {
       says: 'nextIndex',
       occurs: scene.topics.nextIndex && rows.some(({ nextIndex }) => nextIndex),
       draw: drawNext,
     },
   ].filter(({ occurs }) => occurs);
-  const widthsOf = (some: typeof signs) => some.map(({ says }) => widthOf(says, quiet) + 27);
-  // The first is in every picture, so it is missed least.
-  const shown = sum(widthsOf(signs)) > room.width + 10 ? signs.slice(1) : signs;
-  const widths = widthsOf(shown);
+  const widths = signs.map(({ says }) => widthOf(says, quiet) + 27);
+  const wrapAt = widths.findIndex((_, place) => sum(widths.slice(0, place + 1)) > room.width + 10);
   const start = Math.max(leftOf(room), Math.min(left + namePx, rightOf(room) - sum(widths)));
-  return shown.map(({ says, draw }, place) => {
-    const x = start + sum(widths.slice(0, place));
-    const y = bottomOf(room) - 11;
+  return signs.map(({ says, draw }, place) => {
+    const isBelow = wrapAt >= 0 && place >= wrapAt;
+    const x = start + sum(widths.slice(isBelow ? wrapAt : 0, place));
+    const y = room.y + (wrapAt < 0 ? 0 : isBelow ? 8 : -5);
     return (
       x + (widths[place] ?? 0) <= rightOf(room) + 10 &&
       part(

@@ -5,9 +5,10 @@ import { electionTimeout } from '../../cluster/random.ts';
 import { islandsOf } from '../../cluster/world.ts';
 import { fieldOf, recordIn, roundOf } from '../moment/happened.ts';
 import { holdsLease } from '../moment/leases.ts';
-import { storeOf } from '../moment/past.ts';
+import { storeOf, unannouncedCommitOf } from '../moment/past.ts';
 import { leadersIn } from '../moment/reach.ts';
 import type { Tally } from '../moment/tallies.ts';
+import { shortCommand } from '../narrator/messages.ts';
 import type { NodeState } from '../../node/contract.ts';
 import { isEntry } from '../../trace/words.ts';
 import { color, termColor } from './colors.ts';
@@ -39,7 +40,7 @@ export const hasLease = (state: NodeState, { topics, node, moment }: Scene): boo
   holdsLease(node, state);
 
 /** `x is 1`, or undefined for an empty store. */
-export function sayStore(state: NodeState): string | undefined {
+export function sayStore(state: object): string | undefined {
   const values = Object.entries(storeOf(state));
   const [[key, value] = []] = values;
   if (values.length === 0) return undefined;
@@ -87,6 +88,13 @@ const demoted: Finder = (state, { moment: { world, demotions } }) => {
 };
 
 const forgotten: Finder = (_, { topics }) => topics.disks && quiet('memory is gone');
+
+const hadCommitted: Finder = ({ id }, { moment }) => {
+  const command = unannouncedCommitOf(moment.world, id);
+  return (
+    command !== undefined && { says: `committed ${shortCommand(command)}`, paint: color('good') }
+  );
+};
 
 const chosen: Finder = (state) => {
   const value = fieldOf(state, 'chosen');
@@ -205,7 +213,7 @@ export function notesOf(state: NodeState, scene: Scene, tallies: readonly Tally[
   const { world } = scene.moment;
   // Of each kind, only the first that applies is told.
   const kinds = world.down.has(state.id)
-    ? [[diskFault, accepted, forgotten]]
+    ? [[diskFault, accepted, forgotten, hadCommitted]]
     : [
         [diskFault, demoted],
         [accepted],

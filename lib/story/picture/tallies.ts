@@ -36,7 +36,10 @@ interface Count {
   readonly isEnough: boolean;
 }
 
-function sayWhat({ state, of, index = 0, round }: Tally, { topics, moment }: Scene): string {
+function sayWhat(
+  { state, counted, of, index = 0, round }: Tally,
+  { topics, moment }: Scene,
+): string {
   const { id } = state;
   // If the leader has just replaced the entry with a snapshot, it had it before, or a follower still has it.
   const { states } = moment.before;
@@ -51,10 +54,18 @@ function sayWhat({ state, of, index = 0, round }: Tally, { topics, moment }: Sce
     : entry.configuration
       ? 'the change'
       : [...shortCommand(entry.command)].slice(0, 12).join('');
+  // A leader doesn't count the copies of an entry from an old term (§5.4.2), and a copy that it knows of may be gone.
+  const isMereRecord =
+    entry !== undefined &&
+    (state.commitIndex ?? 0) < index &&
+    (entry.term < (state.currentTerm ?? 0) ||
+      [...counted].some(
+        (each) => !logOf(moment.world.states[each] ?? {}).mayHold(index, entry.term),
+      ));
   return {
     votes: `votes for ${id}`,
     'pre-votes': `pre-votes for ${id}`,
-    copies: `${id} counts copies of ${what}`,
+    copies: isMereRecord ? `${id} last saw ${what} on` : `${id} counts copies of ${what}`,
     read: topics.rounds ? `confirm ${id} in round ${round}` : `confirm that ${id} leads`,
     replies: `in touch with ${id}`,
     reach: `${id} can reach`,
@@ -83,7 +94,8 @@ export function countsOf(tally: Tally, scene: Scene): Count[] {
     const age = groups.length === 1 ? undefined : place === 0 ? 'old' : 'new';
     const coming = isAsking ? [] : voters.filter((id) => yeses.has(id));
     const judge = () => {
-      if (count < needed && count + coming.length >= needed) return `, ${coming.length} on the way`;
+      if (!isDone && count < needed && count + coming.length >= needed)
+        return `, ${coming.length} on the way`;
       // No number of copies is enough to commit an entry from an old term.
       if (count < needed) return isOld ? '' : `, needs ${needed}`;
       if (isOld) return ', but an old term';

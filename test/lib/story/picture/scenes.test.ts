@@ -101,9 +101,9 @@ for (const [behavior, name, verdict] of [
     'copies on new voters: 3 of 5, a majority',
   ],
   [
-    'counts the old entry for which a cut-off leader knows of a majority',
+    'shows the old entry for which a cut-off leader knows of a majority',
     '06-partitions/figure-8-d',
-    'A counts copies of x=2: 3 of 5, but an old term',
+    'A last saw x=2 on: 3 of 5, but an old term',
   ],
   [
     'names an entry that a snapshot has just replaced',
@@ -121,6 +121,36 @@ for (const [behavior, name, verdict] of [
     t.ok(verdicts.includes(verdict), verdicts.join('; '));
     t.end();
   });
+
+const sceneIn = (name, step) => scenesOf(stored(name), {}).find((each) => each.step === step).scene;
+
+for (const [what, name, step, words] of [
+  ['what only a crashed leader knew', '04-replication/lost-after-commit', 1, 'committed x=1'],
+  [
+    'the voters that a faulty node uses',
+    'harm/the-latest-configuration-is-in-force',
+    51,
+    '2 of ABC',
+  ],
+  ['which entries replace others', '05-conflict-backoff/figure-7', 28, 'replaces another'],
+  [
+    'all of a long key',
+    '05-conflict-backoff/missing-entry-repaired',
+    5,
+    'filled: known to be committed',
+  ],
+  ['what a snapshot holds', '11-membership/machine-replaced', 21, 'x is 2, voters ABD'],
+  ['a fourth line on a disk', 'harm/commitindex-is-not-ahead-of-the-disk', 11, 'commit 1'],
+])
+  test(`a picture shows ${what}`, (t) => {
+    t.ok(svgOf(sceneIn(name, step), '').includes(`>${words}<`), words);
+    t.end();
+  });
+
+test("a winner's tally shows the votes that are still on the way", (t) => {
+  t.same(countsIn(sceneIn('06-partitions/figure-8-d', 9))[0].coming, ['D']);
+  t.end();
+});
 
 test('a vote from an earlier term is not shown as on the way', (t) => {
   t.equal(verdictsIn('03-voting/late-vote')[0], 'votes for A: 1 of 3, needs 2');
@@ -177,3 +207,19 @@ test('a loss beside a message that arrives has a label of its own, not a bare cr
   t.match(svg, />send more</);
   t.end();
 });
+
+for (const [what, name, words] of [
+  ['the late message that it is about', '02-terms/late-heartbeat', 'arrived: heartbeat, term 1'],
+  ['a rejection on its way to a crashed node', '02-terms/late-heartbeat', 'rejected, term 2'],
+  ['the term that a pre-vote asks about', '07-prevote/behind', 'pre-vote, term 3?'],
+  [
+    'the term that a rejection names',
+    '05-conflict-backoff/conflict-repaired',
+    'no: mine is of term 1',
+  ],
+  ['what a green arrow means', '06-partitions/one-way', 'link works this way'],
+])
+  test(`a scene shows ${what}`, (t) => {
+    t.ok(scenesOf(stored(name), {}).some(({ scene }) => svgOf(scene, '').includes(`>${words}<`)));
+    t.end();
+  });
