@@ -1,19 +1,16 @@
-// Draws each message from the step that sent it to the step that received it, or to where it was lost, and labels it.
+// Draws each message from the step that sent it to the step that received it, or to where it was lost.
 
 import { link } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
 import { isReply } from '../../node/contract.ts';
 import { isNo } from '../moment/happened.ts';
-import { isRoutine } from '../narrator/messages.ts';
-import { color as colorNamed, termColor } from '../picture/colors.ts';
+import { termColor } from '../picture/colors.ts';
 import type { Box, Curve, Point } from '../picture/geometry.ts';
-import { pointOn } from '../picture/geometry.ts';
 import { cheapest, distance, overlap, pointsAlong, toward } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import type { SentMessage } from './messages.ts';
 import { sayMessage } from './reasons.ts';
-import { at, element, pathOf, textElement } from './svg.ts';
-import { widthOf } from './words.ts';
+import { at, element, pathOf } from './svg.ts';
 
 export interface Arrow {
   readonly sent: SentMessage;
@@ -83,45 +80,60 @@ export function arrowsOf(
       curve: { ...curve, to: toward(to, curve.control, gap) },
     };
   });
-  return withClearCrosses(arrows, marks);
+  return withClearEnds(arrows, layout, marks);
 }
 
 /** No other arrow comes this near to the middle of a cross. */
 export const crossRoomPx = 8;
 
-/** Where else a cross may go: back along its arrow by a part of a step, and down or up. */
-const shifts = [0, 12, 24, -12].flatMap((back) =>
-  [0, 8, -7, 16, 24, 32].map((down) => ({ back, down })),
+/** Where else a loose end may go: back toward its sender, and down or up. */
+const shifts = [0, 12, 24, -12, 36, -24, 48, -36, 60, 72].flatMap((back) =>
+  [0, -4, 4, 8, -7, -11, 12, 16, -16, -22, 24, 32].map((down) => ({ back, down })),
 );
 
-/** Moves each cross away from other arrows. The same message that is lost at the same wall is drawn once. */
-function withClearCrosses(all: readonly Arrow[], marks: readonly Box[]): Arrow[] {
+/** Moves the end of each message that never arrives away from other arrows, within its row if there is room. The same message that is lost at the same wall is drawn once. */
+function withClearEnds(all: readonly Arrow[], layout: Layout, marks: readonly Box[]): Arrow[] {
   const keys = all.map(({ sent, says, curve }) => [sent.sentAt, says, at(curve.to)].join());
   const arrows = all.filter(
     ({ sent }, place) => !sent.isLost || keys.indexOf(keys[place] ?? '') === place,
   );
   for (const [place, arrow] of arrows.entries()) {
-    if (!arrow.sent.isLost) continue;
+    const { isLost, sentAt, endsAt, message } = arrow.sent;
+    if (!isLost && endsAt !== undefined) continue;
     const { from, to } = arrow.curve;
     const others = arrows
       .filter((each) => each !== arrow)
       .filter(({ curve }) => curve.to.y > from.y - 20 && curve.from.y < to.y + 50);
     const points = others
       .flatMap(({ curve }) => pointsAlong(curve))
-      .filter((point) => distance(point, to) < 60);
-    const crosses = others.flatMap(({ sent, curve }) => (sent.isLost ? curve.to : []));
-    const curves = shifts.map(({ back, down }) => {
-      const end = { x: to.x - Math.sign(to.x - from.x) * back, y: to.y + down };
-      return { from, control: toward(from, end, distance(from, end) / 2), to: end };
-    });
+      .filter((point) => distance(point, to) < 90);
+    const crosses = others.flatMap(({ sent, curve }) =>
+      sent.isLost || !sent.endsAt ? curve.to : [],
+    );
+    const rowY = layout.y(endsAt ?? sentAt);
+    const nextY = layout.rows.find(({ y }) => y > rowY)?.y ?? Infinity;
+    const [lowest, highest] = [(rowY + nextY) / 2, Math.max(from.y + 1, rowY - 8)];
+    // A stub shows whom it is for by where it ends, and a message over a cut link ends near the wall.
+    const mostBack = Math.min(Math.abs(to.x - from.x) - 18, isLost ? Infinity : layout.column / 2);
+    const mostAhead = endsAt === sentAt ? 12 : Math.abs(layout.x(message.to) - to.x) - 12;
+    const curves = shifts
+      .filter(({ back, down }) => back <= mostBack && -back <= mostAhead && to.y + down > highest)
+      .map(({ back, down }) => {
+        const end = { x: to.x - Math.sign(to.x - from.x) * back, y: to.y + down };
+        return { from, control: toward(from, end, distance(from, end) / 2), to: end };
+      });
     const crowding = (point: Point, near: readonly Point[]) =>
       Math.max(0, crossRoomPx + 2 - Math.min(...near.map((each) => distance(each, point))));
     const curve = cheapest(arrow.curve, curves, (each) => {
       const line = pointsAlong(each);
       const isOnMark = marks.some((mark) => overlap(mark, { ...each.to, width: 10, height: 10 }));
+      const isOnLifeline = layout.nodes.some((node) => Math.abs(layout.x(node) - each.to.x) < 9);
       return crosses.reduce(
         (cost, cross) => cost + crowding(cross, line),
-        crowding(each.to, points) + (isOnMark ? 10 : 0),
+        crowding(each.to, points) +
+          (isOnMark ? 10 : 0) +
+          (isOnLifeline ? 1 : 0) +
+          (each.to.y > lowest ? (isLost ? 1 : 0) + (each.to.y - lowest) / 40 : 0),
       );
     });
     arrows[place] = { ...arrow, curve };
@@ -155,70 +167,3 @@ export function drawHead(
 
 export const drawCross = ({ x, y }: Point): string =>
   element('path', { class: 'cross', d: `M${at({ x: x - 4, y: y - 4 })} l8,8 m0,-8 l-8,8` });
-
-export interface Label extends Box {
-  readonly says: string;
-  readonly color: string;
-}
-
-const parts = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.15, 0.85];
-
-/** Messages that say the same and leave or arrive together share a label. It lies on one of them, where it hides the least. */
-export function labelsOf(arrows: readonly Arrow[], layout: Layout, marks: readonly Box[]): Label[] {
-  const lines = arrows.map((arrow) => ({ arrow, points: pointsAlong(arrow.curve) }));
-  const tips = arrows.map(({ curve }) => ({ ...curve.to, width: 18, height: 10 }));
-  const labels: Label[] = [];
-  // The open head says enough about a quiet reply, unless the run still waits for it.
-  const quiet = arrows.filter(
-    ({ isQuiet, sent: { message, endsAt, isLost } }) =>
-      isQuiet && (!isReply(message) || ((isLost || !endsAt) && !isRoutine(message))),
-  );
-  const left = new Set([...arrows.filter(({ isQuiet }) => !isQuiet), ...quiet]);
-  for (const first of left) {
-    const { says } = first;
-    const alike = [...left].filter((each) => each.says === says);
-    const leaving = alike.filter(({ sent }) => sent.sentAt === first.sent.sentAt);
-    const endOf = ({ sent }: Arrow) => [sent.message.to, layout.y(sent.endsAt ?? 0)].join();
-    const group =
-      leaving.length > 1 ? leaving : alike.filter((each) => endOf(each) === endOf(first));
-    for (const arrow of group) left.delete(arrow);
-    const top = Math.min(...group.map(({ curve }) => curve.from.y)) - 45;
-    const bottom = Math.max(...group.map(({ curve }) => curve.to.y)) + 45;
-    const taken = [...marks, ...tips, ...labels].filter(({ y }) => y > top && y < bottom);
-    const others = lines.filter(
-      ({ arrow }) =>
-        !group.includes(arrow) && arrow.curve.to.y > top && arrow.curve.from.y < bottom,
-    );
-    const size = { width: 2 * Math.ceil(widthOf(says, 11) / 2) + 6, height: 14 };
-    // The first of equally good places wins, and a reader follows the strong arrows that arrive.
-    const strongest = group.filter(({ isQuiet }) => isQuiet === first.isQuiet);
-    const places = [
-      strongest.filter(({ sent }) => !sent.isLost),
-      strongest.filter(({ sent }) => sent.isLost),
-    ]
-      .flatMap((some) => parts.flatMap((part) => some.map(({ curve }) => pointOn(curve, part))))
-      .map(({ x, y }) => ({ x: Math.round(x), y: Math.round(y), ...size }));
-    const beside = [-11, 11, -18, 18, -26, 26].flatMap((by) =>
-      places.map((box) => ({ ...box, y: box.y + by, by })),
-    );
-    const { x, y } = cheapest<Box>(
-      { ...first.curve.control, ...size },
-      [...places, ...beside],
-      (box) =>
-        100 * taken.filter((other) => overlap(box, other)).length +
-        (box.x - size.width / 2 < layout.left || box.x + size.width / 2 > layout.right ? 50 : 0) +
-        others
-          .filter(({ points }) => points.some((point) => overlap(box, point)))
-          .reduce((cost, { arrow }) => cost + (arrow.isQuiet ? 3 : 10), 0) +
-        3 * layout.nodes.filter((node) => overlap(box, { x: layout.x(node), y: box.y })).length +
-        (places.includes(box) ? 0 : 15),
-    );
-    const label = { x, y, ...size, says, color: first.isQuiet ? colorNamed('muted') : first.color };
-    if (!first.isQuiet || !taken.some((other) => overlap(label, other))) labels.push(label);
-  }
-  return labels;
-}
-
-export const drawLabel = ({ x, y, width, height, says, color }: Label): string =>
-  element('rect', { class: 'open', x: x - width / 2, y: y - height / 2, width, height, rx: 7 }) +
-  textElement('text', { class: 'middle gist', fill: color, x, y: y + 4 }, says);

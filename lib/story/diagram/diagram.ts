@@ -8,13 +8,15 @@ import { readable } from '../../trace/readable.ts';
 import type { FactRecord } from '../../trace/trace.gen.ts';
 import type { Trace } from '../../trace/trace.ts';
 import type { Arrow } from './arrows.ts';
-import { arrowsOf, drawArrow, drawCross, drawHead, drawLabel, labelsOf } from './arrows.ts';
+import { arrowsOf, drawArrow, drawCross, drawHead } from './arrows.ts';
 import type { Sign } from './key.ts';
 import { drawKey } from './key.ts';
+import { clearLabels, drawLabel, labelsOf } from './labels.ts';
 import type { Layout, PlacedRow } from './layout.ts';
-import { layoutOf, lineHeight } from './layout.ts';
+import { layoutOf, lineHeight, timesOf } from './layout.ts';
 import type { Mark } from './lifelines.ts';
 import {
+  barsOf,
   drawCuts,
   drawLifelines,
   drawMark,
@@ -38,7 +40,11 @@ export function partsOf(trace: Trace, facts: readonly FactRecord[] = [], screenP
     ({ endsAt = 0 }) => !trace.header.log || layout.rowOf(endsAt),
   );
   const arrows = arrowsOf(messages, worldsOf(trace), layout, marks);
-  return { layout, marks, arrows, labels: labelsOf(arrows, layout, marks) };
+  const bars = barsOf(worldsOf(trace), layout);
+  const placed = labelsOf(arrows, layout, marks);
+  // The diagram of a log has only a few arrows.
+  const labels = trace.header.log ? placed : clearLabels(placed, arrows, layout, marks, bars);
+  return { layout, marks, bars, arrows, labels };
 }
 
 /** Draws a trace. The same trace gives the same text. The step of a fact is never folded, and is labeled with the fact. */
@@ -103,7 +109,6 @@ const drawLines = (
 /** The step numbers and times at the left, the sentences at the right, and a faint line between them. */
 function drawRows({ header }: Trace, layout: Layout): string[] {
   const { rows, stepsEnd, left, right, top, width, viewPx } = layout;
-  // A range of times takes two lines, which keeps the column narrow.
   const gutter = (y: number, steps: string, ...times: string[]) => [
     textElement('text', { class: 'time end', x: stepsEnd, y }, steps),
     ...(viewPx < width ? [] : times).map((time, place) =>
@@ -124,8 +129,8 @@ function drawRows({ header }: Trace, layout: Layout): string[] {
       const first = steps[0];
       const last = steps.at(-1);
       const numbers = first === last ? `${first?.step}` : `${first?.step}–${last?.step}`;
-      const [from, to] = [first, last].map((each) => Math.round(each?.time ?? 0));
-      const times = from === to ? [`${from}`] : [`${from}–`, `${to}`];
+      // A log's line numbers can be long, so a range of them takes two lines.
+      const times = header.log ? timesOf(steps).split(/(?<=–)/) : [timesOf(steps)];
       const firstLine = y + 4 - (lineHeight * (titleLines.length + lines.length - 1)) / 2;
       return element(
         'g',
@@ -173,7 +178,7 @@ function signsOf(
     ...[false, true].map((isOpen) => arrived.includes(isOpen) && arrow(isOpen)),
     arrows.some(({ isQuiet, sent }) => isQuiet && sent.endsAt && !sent.isLost) &&
       faint('routine message', 'thin'),
-    arrows.some(({ sent }) => !sent.endsAt) && faint('still on its way at the end', 'delayed'),
+    arrows.some(({ sent }) => !sent.endsAt) && faint('never arrives', 'delayed'),
     arrived.length < arrows.length && sign('lost', 10, (x, y) => drawCross({ x: x + 5, y })),
     shown.some((world) => world?.cut.size) &&
       sign('links are cut', 16, (x, y) =>

@@ -49,6 +49,10 @@ const boldPart = 0.92;
 /** For the margins of the page. */
 const besideViewPx = 24;
 
+/** `150`, or `150–160`. */
+export const timesOf = (steps: Row['steps']): string =>
+  [...new Set([steps[0], steps.at(-1)].map((each) => Math.round(each?.time ?? 0)))].join('–');
+
 /** On a screen of `screenPx`, the lifelines move together, so that all messages are in view. */
 export function layoutOf(
   trace: Trace,
@@ -56,16 +60,24 @@ export function layoutOf(
   rows: readonly Row[],
   screenPx = Infinity,
 ): Layout {
-  const { nodes } = trace.header;
+  const { nodes, log } = trace.header;
   const nameWidth = Math.ceil(Math.max(...nodes.map((node) => widthOf(node, 18) + 18)));
   const isPhone = screenPx < Infinity;
   const { step = 0, time = 0 } = trace.steps.at(-1) ?? {};
   const stepsEnd = Math.ceil(10 + widthOf(`${step}–${step}`.padStart(4)));
-  const timesPx = isPhone ? 4 : 14 + widthOf(String(Math.round(time)).padStart(3));
+  const times = [
+    String(Math.round(time)).padStart(3),
+    ...(log ? [] : rows.map(({ steps }) => timesOf(steps))),
+  ];
+  const timesPx = isPhone ? 4 : 14 + Math.max(...times.map((each) => widthOf(each)));
   const left = Math.ceil(stepsEnd + timesPx);
   const margin = Math.max(isPhone ? 26 : 36, nameWidth / 2);
   // GitHub would shrink a wider diagram until its text is too small.
-  const spanPx = Math.min(408, screenPx - besideViewPx - left - 2 * margin);
+  const spanPx = Math.min(
+    408,
+    log ? Infinity : 504 - left,
+    screenPx - besideViewPx - left - 2 * margin,
+  );
   const sharePx = Math.min(isPhone ? 104 : 170, Math.floor(spanPx / (nodes.length - 1)));
   const column = Math.max(isPhone ? 38 : 66, nameWidth, sharePx);
   const right = left + 2 * margin + column * (nodes.length - 1);
@@ -85,9 +97,8 @@ export function layoutOf(
   const placed = rows.map((row) => {
     const lines = wrapped(row.says);
     const titleLines = wrapped(row.title, boldPart * textWidth);
-    const isLow = row.kind === 'quiet' && row.steps[0]?.time === row.steps.at(-1)?.time;
     const height = Math.max(
-      isLow ? quietRowHeight : rowHeight,
+      row.kind === 'quiet' ? quietRowHeight : rowHeight,
       (titleLines.length + lines.length) * lineHeight + 12,
     );
     bottom += height;

@@ -116,14 +116,37 @@ export function drawCuts(worlds: readonly World[], layout: Layout) {
     return element('rect', { class: 'band', ...place });
   });
   // A wall stands only where no message can pass.
-  const walls = nodes.slice(1).flatMap((node, place) => {
+  const places = nodes.slice(1).flatMap((node, place) => {
     const [west, east] = [nodes.slice(0, place + 1), nodes.slice(place + 1)];
     const links = west.flatMap((one) =>
       east.flatMap((other) => [link(one, other), link(other, one)]),
     );
-    return where((cut) => links.every((each) => cut.has(each))).map(({ top, bottom }) =>
-      element('path', { class: 'wall', d: `M${layout.x(node) - column / 2},${top} V${bottom}` }),
-    );
+    return where((cut) => links.every((each) => cut.has(each))).map((stretch) => ({
+      ...stretch,
+      x: layout.x(node) - column / 2,
+    }));
   });
-  return { bands, walls };
+  return {
+    bands,
+    places,
+    walls: places.map(({ x, top, bottom }) =>
+      element('path', { class: 'wall', d: `M${x},${top} V${bottom}` }),
+    ),
+  };
+}
+
+/** The room that the wide stretches of lifelines and the walls take. */
+export function barsOf(worlds: readonly World[], layout: Layout): Box[] {
+  const boxOf = ({ top, bottom }: Stretch<boolean>, x: number, width: number) => ({
+    x,
+    y: (top + bottom) / 2,
+    width,
+    height: bottom - top,
+  });
+  const roles = layout.nodes.flatMap((node) =>
+    stretchesOf(layout, (step) => !['follower', 'down'].includes(lookOf(worlds[step], node)))
+      .filter(({ value }) => value)
+      .map((stretch) => boxOf(stretch, layout.x(node), 10)),
+  );
+  return [...roles, ...drawCuts(worlds, layout).places.map((wall) => boxOf(wall, wall.x, 2))];
 }

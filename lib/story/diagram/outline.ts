@@ -49,9 +49,22 @@ export function outlineOf(trace: Trace, facts: readonly FactRecord[]): Outline {
     const sent = sentIn(step);
     return sent && !sent.isLost && isHeartbeat(sent.message) && rounds.includes(sent.sentAt);
   });
+  // Of like refusals in a row, the first shows why an election fails. The others have only their labels.
+  const refusals = steps
+    .filter((each) => !trace.header.log && isRefusal(trace, each))
+    .map(({ step, event }) => ({ step, kind: [event?.type, fieldOf(event, 'term')].join() }))
+    .filter(({ kind }, place, all) => kind !== all[place - 1]?.kind);
   const told = new Set<number>();
   // Each with the chain of messages that has led to it.
-  for (let { step } of [...events, ...contacts, ...beats, ...noted, ...points, ...facts])
+  for (let { step } of [
+    ...events,
+    ...refusals,
+    ...contacts,
+    ...beats,
+    ...noted,
+    ...points,
+    ...facts,
+  ])
     while (step > start && !told.has(step)) {
       told.add(step);
       step = sentIn(step)?.sentAt ?? 0;

@@ -54,6 +54,14 @@ export function sayLogsCompared({ event }: TraceStep, voter: NodeState): string 
   return `${String(fieldOf(event, 'from'))}'s log ${end(index, term)}, and ${voter.id}'s ${end(log.lastIndex, ownTerm)}.`;
 }
 
+/** For a leader whose new nodes get more entries to catch up on (thesis §4.2.1). */
+export function sayNextRound(before: NodeState, after: NodeState): string {
+  const upTo = (state: NodeState) => Number(fieldOf(fieldOf(state, 'change'), 'upTo'));
+  return upTo(after) > upTo(before)
+    ? `${after.id} starts another catch-up round, up to entry ${upTo(after)}.`
+    : '';
+}
+
 /** For a crash in the middle of a step. What has reached the disk decides what the node knows after its restart. */
 export function sayCrashWithin({ node, effects = [] }: TraceStep): string {
   const writes = effects.filter(({ type }) => type === 'persist').map((each) => sayEffect(each));

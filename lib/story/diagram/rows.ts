@@ -1,6 +1,6 @@
 // Puts the steps of a diagram into rows, each with the narrator's words for what happens in it.
 
-import { fieldOf } from '../moment/happened.ts';
+import { fieldOf, isNo } from '../moment/happened.ts';
 import { momentsOf } from '../moment/moment.ts';
 import { worldsOf } from '../moment/worlds.ts';
 import type { VerbPhrase } from '../narrator/changes.ts';
@@ -18,7 +18,7 @@ import type { SentMessage } from './messages.ts';
 import { messagesOf } from './messages.ts';
 import type { Outline } from './outline.ts';
 import { isRefusal } from './outline.ts';
-import { sayCrashWithin, sayIdle, sayLogsCompared } from './reasons.ts';
+import { sayCrashWithin, sayIdle, sayLogsCompared, sayNextRound } from './reasons.ts';
 import { sayRecovered } from './setup.ts';
 
 export interface Row {
@@ -80,12 +80,15 @@ export function rowsOf(
     const found = facts
       .filter(({ step }) => has(step))
       .map(({ step, says }) => `Step ${step}: ${says}.`);
-    const title = pointAt(row.at(-1))?.title;
+    const { title, stepsAgo, says: story } = pointAt(row.at(-1)) ?? {};
+    // A mistake may be something that a node fails to do, which only the note on its step can tell.
+    const note = row.at(-1)?.note;
+    const mistake = broken && !log && stepsAgo === 0 && note && story?.includes(note) && note;
     const kind = isFold(row) ? 'fold' : row.some(isTold) ? 'told' : 'quiet';
     const caption = kind === 'told' ? sayRow(trace, row, told, title !== undefined) : '';
     const says = [
       kind === 'fold' && sayFolded(trace, row),
-      title && !log ? withoutEcho(caption, title) : caption,
+      mistake || (title && !log ? withoutEcho(caption, title) : caption),
       facts.length === 0 && has(broken?.step) && broken?.contradiction?.says,
       ...found,
     ];
@@ -135,7 +138,11 @@ function sayFolded(trace: Trace, steps: readonly TraceStep[]): string {
     const phrases = [...changesOf(was, is), ...answersOf(answers, is)];
     return phrases.length > 0 ? `${node} ${sayPhrases(phrases)}.` : [];
   });
-  return [`${after - before} steps are folded.`, ...done].join(' ');
+  const { length } = steps.filter(({ effects = [] }) =>
+    effects.some((effect) => effect.type === 'send' && isNo(effect.message)),
+  );
+  const refusals = length > 0 ? `, with ${length} ${length > 1 ? 'rejections' : 'rejection'}` : '';
+  return [`${after - before} steps are folded${refusals}.`, ...done].join(' ');
 }
 
 const isBroadcast = (one: SentMessage, other: SentMessage): boolean =>
@@ -200,6 +207,7 @@ function sayRow(
     if (refusal ? isLast : latest.size === 1 && happened.event?.type === 'RequestVote')
       sentences.push(sayLogsCompared(happened, was));
     if (act.type === 'deliver' && crashesWithin(happened)) sentences.push(sayCrashWithin(happened));
+    sentences.push(sayNextRound(was, is));
     if (act.type === 'restart') sentences.push(sayRecovered(is));
     if (happened.disk) sentences.push(sayDisk(happened));
   }

@@ -14,8 +14,8 @@ test('the diagram explains the step that went wrong, even if it seems to change 
   const chapter = chapterNamed('03-voting');
   const { trace } = record(chapter, scenarioOf(chapter, 'split-vote'));
   const runs = { folder: emptyFolder(t) };
-  // A candidate refuses another's request.
-  const refusal = 4;
+  // A candidate refuses another's request, and is not the first to do so.
+  const refusal = 7;
   const shows = (step?: number) =>
     writeRun(trace, runs, step)
       .picture.split(`data-step="${refusal}"`)[1]

@@ -12,6 +12,7 @@ import { widthOf } from '../../../../lib/story/diagram/words.ts';
 import { gistOf } from '../../../../lib/story/narrator/messages.ts';
 import { termColor } from '../../../../lib/story/picture/colors.ts';
 import { textOf } from '../../../../lib/root.ts';
+import { parseTrace } from '../../../../lib/trace/format.ts';
 import { statesOf } from '../../../../lib/trace/trace.ts';
 import { runNamed, shownRuns, traceOf } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
@@ -60,11 +61,13 @@ longTest('a row names the time of its first step and that of its last', (t) => {
     return layout.rows.flatMap(({ steps }) => {
       const row = drawn.split(`<g data-step="${steps[0].step}">`)[1].split('</g>')[0];
       const [, ...gutter] = Array.from(
-        row.matchAll(/class="time end"[^>]*>(\d+)/g),
+        row.matchAll(/class="time end"[^>]*>([\d–]+)/g),
         ([, ms]) => ms,
       );
       const times = new Set([steps[0], steps.at(-1)].map(({ time }) => Math.round(time)));
-      return gutter.join() === [...times].join() ? [] : `${trace.header.scenario} ${steps[0].step}`;
+      return gutter.join() === [...times].join('–')
+        ? []
+        : `${trace.header.scenario} ${steps[0].step}`;
     });
   });
   t.same(wrong, []);
@@ -134,7 +137,7 @@ test('a message that never arrives is faint, and the key tells a lost one from a
     run.timeout('A');
   });
   t.same(drawn, ['AB vote for me quiet', 'AC vote for me lost quiet']);
-  t.match(diagramOf(trace), /class="delayed"[^]*>still on its way[^]*>lost<[^]*>partition</);
+  t.match(diagramOf(trace), /class="delayed"[^]*>never arrives<[^]*>lost<[^]*>partition</);
   t.end();
 });
 
@@ -207,7 +210,7 @@ test('a title is on the row of its event, and no caption repeats it', (t) => {
   t.same(titled('newer-term-wins'), [10, 14, 15]);
   t.same(titled('clean-election'), [1, 2, 3, 7]);
   t.same(titled('split-vote'), [1, 17, 34, 40]);
-  t.same(titled('figure-7'), [22, 25, 28, 43]);
+  t.same(titled('figure-7'), [22, 25, 28, 40]);
   const rows = recorded.flatMap(({ layout }) => layout.rows.filter(({ title }) => title));
   const echoes = rows.filter(({ title, says }) =>
     ['.', ':', ' and '].some((end) => `. ${says}`.includes(`. ${title}${end}`)),
@@ -425,5 +428,39 @@ test('the reply to a chunk from a former leader is labeled as a rejection', (t) 
     ).says,
     'rejected',
   );
+  t.end();
+});
+
+test('fewer than one label in 100 covers a role bar, a wall, or an arrow that says something else', (t) => {
+  const covers = recorded.flatMap(({ labels, bars, arrows }) => {
+    const lines = arrows.map(({ says, curve }) => ({ says, points: pointsAlong(curve) }));
+    return labels.map((label) =>
+      [bars, ...lines.filter(({ says }) => says !== label.says).map(({ points }) => points)].some(
+        (all) => all.some((each) => overlap(label, each)),
+      ),
+    );
+  });
+  t.ok(covers.filter(Boolean).length < covers.length / 100);
+  t.end();
+});
+
+test('a stub ends clear of other arrows, and a cross is on the row of its loss', (t) => {
+  const { arrows, layout } = diagramNamed('too-slow');
+  const stub = arrows.find(({ sent }) => sent.sentAt === 26 && !sent.endsAt);
+  const points = arrows.flatMap((each) => (each === stub ? [] : pointsAlong(each.curve)));
+  t.ok(points.every((point) => distance(point, stub.curve.to) >= crossRoomPx));
+  for (const { sent, curve } of arrows.filter((each) => each.sent.isLost))
+    t.ok(Math.abs(curve.to.y - layout.y(sent.endsAt)) < 14);
+  t.end();
+});
+
+test('captions tell why an election fails, a mistake of omission, a new round, and folded rejections', (t) => {
+  const harm = (name) =>
+    partsOf(parseTrace(textOf(`traces/harm/${name}.trace.jsonl`), name)).layout;
+  const layout = harm('a-leader-commits-by-an-entry-of-its-own-term');
+  for (const step of [9, 17, 29]) t.match(layout.rowOf(step).says, /B refuses to vote/);
+  t.match(harm('the-latest-configuration-is-in-force').rowOf(39).says, /A still thinks/);
+  t.match(diagramNamed('too-slow').layout.rowOf(24).says, /another catch-up round, up to entry 3/);
+  t.match(diagramNamed('figure-7-one-by-one').layout.rowOf(2).says, /folded, with \d+ rejections/);
   t.end();
 });
