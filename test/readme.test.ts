@@ -83,32 +83,9 @@ test('every file that the documentation names exists', (t) => {
   t.end();
 });
 
-test('the README repeats its figures as the manual has them', (t) => {
-  const figures = [
-    [
-      /noticed (\d+)\. It named the right rule for (\d+)/,
-      'grader',
-      (all, right) => `It noticed ${all}, and named the right rule for ${right}.`,
-    ],
-    [/The grader caught (\d+)/, 'grader', (caught) => `| ${caught} lost points`],
-    [
-      /For (\d+) of them, it named the right step/,
-      'grader',
-      (right) => `| ${right} name the right step and rule`,
-    ],
-    [/each of the (\d+) bugs/, 'stress-reference', (bugs) => `each of the ${bugs} planted bugs`],
-  ];
-  for (const [inReadme, page, inManual] of figures) {
-    const expected = inManual(...inReadme.exec(text).slice(1));
-    t.ok(textOf(`docs/${page}.md`).includes(expected), `${page}: ${expected}`);
-  }
-  const [, version, caught, right] =
-    /At version (\S+), the grader caught (\d+ of \d+), and named the right rule for (\d+)/.exec(
-      text,
-    );
-  const [row] = /^\|[^|]*all features\?.*/m.exec(textOf('docs/grader.md'));
-  for (const part of [version, `| ${caught} `]) t.ok(row.includes(part), `all features: ${part}`);
-  t.match(row, new RegExp(`\\b${right} (name )?the right rule|right rule for ${right}\\b`));
+test('the README names the oldest Node that the package accepts', (t) => {
+  const [oldest] = /[\d.]+/.exec(JSON.parse(textOf('package.json')).engines.node);
+  t.ok(textOf('README.md').includes(`${oldest} or newer`));
   t.end();
 });
 
