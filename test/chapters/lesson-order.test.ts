@@ -1,4 +1,4 @@
-// In the terminal, a chapter says what it is for, follows its lesson, and speaks of nothing that only the browser has.
+// A lesson keeps its order. In the terminal, its chapter says what it is for, follows that order, and speaks of nothing that only the browser has.
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
@@ -35,6 +35,25 @@ test('no run or challenge speaks of what only the browser shows', (t) => {
       lesson,
     ]);
     t.equal([...runs, JSON.stringify(games)].join('\n').match(drawn), null, name);
+  }
+  t.end();
+});
+
+test('a lesson has its exercise, then its solution, and ends on what is still broken', (t) => {
+  const ending = 'What is still broken';
+  const order = ['Write the rules', 'Solution: the code', ending];
+  for (const { name, beside } of chapters) {
+    const headings = [...textOf(lessonFile(name)).matchAll(/^## (?:<a .*<\/a>)?(.*)/gm)]
+      .map(([, heading]) => heading)
+      // "More" is an appendix of links and folds.
+      .filter((heading) => heading !== 'More');
+    t.deepEqual(
+      headings.filter((heading) => order.includes(heading)),
+      order.filter((heading) => headings.includes(heading)),
+      name,
+    );
+    // A chapter about another protocol leaves nothing for the next one to fix.
+    if (!beside || headings.includes(ending)) t.equal(headings.at(-1), ending, name);
   }
   t.end();
 });
