@@ -229,9 +229,9 @@ const replyToOlderRound: Scenario = {
 
 export const scenarios: readonly Scenario[] = [
   sentTogether,
+  replyToOlderRound,
   sentBeforeWritten,
   readTogether,
-  replyToOlderRound,
 ];
 
 export { testScenarios } from './for-tests.ts';
