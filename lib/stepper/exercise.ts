@@ -14,7 +14,7 @@ import type { RuleExplanation } from '../rules/step.ts';
 import { changedFields, listenersTo } from '../rules/step.ts';
 import type { Moment } from '../story/moment/moment.ts';
 import { momentsIn, withViolation } from '../story/moment/moment.ts';
-import type { Trace, TraceHeader } from '../trace/trace.ts';
+import type { Trace, TraceHeader, TraceStep } from '../trace/trace.ts';
 import { ourModule } from './sources.ts';
 
 export interface Exercise {
@@ -73,6 +73,7 @@ interface Explained {
   readonly trace: Trace;
   readonly node: RuleNode;
   readonly known: readonly Moment[];
+  readonly moments: readonly { readonly step: number; readonly record?: TraceStep }[];
 }
 
 /** The scene, with only the explanations that the student may see. */
@@ -90,7 +91,7 @@ export function forExercise<Scene extends Explained>(
     node
       .explain(state, event)
       .map((each) => withoutSpoiler({ ...each, rule: withPurpose(each.rule) }, isSecret));
-  // The narrator would put the failed condition into words.
+  // A step's page would name the failed condition, and the narrator would put it into words.
   const steps = scene.trace.steps.map((step) => {
     const fired = step.fired?.map((each) =>
       each.refused && isSecret(each.rule, each.refused) ? { ...each, refused: unnamed.name } : each,
@@ -103,6 +104,9 @@ export function forExercise<Scene extends Explained>(
     ...scene,
     exercise,
     known,
+    moments: scene.moments.map((each) =>
+      each.record ? { ...each, record: steps[each.step - 1] } : each,
+    ),
     node: { ...node, rules: node.rules.map(withPurpose), explain },
   };
 }

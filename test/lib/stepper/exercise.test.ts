@@ -7,10 +7,12 @@ import { record, solution, writeTrace } from '../../../apps/api/index.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { aboutOf, allScenarios } from '../../../lib/chapter/scenario.ts';
 import { forExercise, isForStudent, unsolved } from '../../../lib/stepper/exercise.ts';
+import { everything } from '../../../lib/stepper/moment.ts';
 import { openChallenge, toldScene } from '../../../lib/stepper/open-challenge.ts';
 import { open } from '../../../lib/stepper/open.ts';
 import { sceneOf } from '../../../lib/stepper/scene.ts';
 import { stageOf } from '../../../lib/stepper/stage.ts';
+import { stepPage } from '../../../lib/stepper/step-page.ts';
 import { emptyFolder } from '../../apps/database/folders.ts';
 import { chapterNamed } from '../../support.ts';
 
@@ -40,6 +42,22 @@ test('a run with moves from the stepper hides a condition only if the stepper di
     const { recorded } = stageOf(scene).turnAt(3).make('expire C').scene;
     t.equal((await storyOf(t, recorded)).includes('yours to find'), exercise !== undefined);
   }
+});
+
+test("a step's pages hide the condition, even if the node has a rule that we lack", (t) => {
+  for (const added of [[], [{ rule: 'my-rule' }]]) {
+    const trace = structuredClone(rivals());
+    trace.steps.at(-1).fired.push(...added);
+    for (const exercise of [undefined, unsolved(voting)]) {
+      const scene = forExercise(sceneOf(voting, trace), exercise);
+      const last = scene.moments.at(-1);
+      for (const page of [stepPage(scene, last, [], 200, 50), everything(scene, last, 200)]) {
+        const says = (words: string) => page.join().includes(words);
+        t.deepEqual([says('has not voted for'), says('yours to find')], [!exercise, !!exercise]);
+      }
+    }
+  }
+  t.end();
 });
 
 test('a saved scenario or challenge hides nothing', (t) => {
