@@ -12,6 +12,9 @@ export const five = [...three, 'D', 'E'];
 export const leads = (run: Run, ...ids: NodeId[]): boolean =>
   ids.every((id) => run.stateOf(id).role === 'leader');
 
+export const commitIndexOf = (run: Run, id: NodeId): number => run.stateOf(id).commitIndex ?? 0;
+export const lastIndexOf = (run: Run, id: NodeId): number => logOf(run.stateOf(id)).lastIndex;
+
 /** Whether the node grants a vote or accepts entries in this step. Silence counts as a no, because a correct node may refuse that way. */
 export const saysYes = ({ effects }: Step): boolean =>
   messagesIn(effects).some((reply) =>
@@ -52,6 +55,11 @@ export function campaign(run: Run, candidate: NodeId, ...voters: NodeId[]): void
 export function timeOut(run: Run, node: NodeId, timer?: 'heartbeat' | 'contact'): void {
   run.timeout(node, timer);
   run.settle();
+}
+
+export function reboot(run: Run, id: NodeId): void {
+  run.crash(id);
+  run.restart(id);
 }
 
 /** As a prologue, A is elected, and its first heartbeat tells the others what is committed. */

@@ -2,8 +2,10 @@
 
 import {
   campaign,
+  commitIndexOf,
   electA,
   five,
+  lastIndexOf,
   leads,
   three,
   timeOut,
@@ -13,9 +15,6 @@ import { beaten, failsJob } from '../../../lib/chapter/attack.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import { logOf } from '../../../lib/node/log.ts';
-
-const commitIndexOf = (run: Run, id: NodeId) => run.stateOf(id).commitIndex ?? 0;
-const lastIndexOf = (run: Run, id: NodeId) => logOf(run.stateOf(id)).lastIndex;
 
 /** A rule may take a few heartbeats to commit all that it can. */
 function commitsUpTo(run: Run, leader: NodeId, index: number): boolean {

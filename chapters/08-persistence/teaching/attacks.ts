@@ -5,6 +5,7 @@ import {
   five,
   leads,
   logText,
+  reboot,
   saysYes,
   three,
   timeOut,
@@ -19,11 +20,6 @@ const stores = (run: Run, id: NodeId, command: string) =>
   logOf(run.stateOf(id))
     .entriesFrom(1)
     .some((entry) => entry.command === command);
-
-function crashAndRestart(run: Run, id: NodeId): void {
-  run.crash(id);
-  run.restart(id);
-}
 
 /** The harm of a forgotten copy: its node votes for C, which has never seen the committed x=1. */
 function electC(run: Run, voter: NodeId, cutOff: NodeId): string | false {
@@ -109,7 +105,7 @@ const forgottenTerm: Attack = {
     run.settle();
     run.request('B', 'x=2');
     run.settle();
-    crashAndRestart(run, 'C');
+    reboot(run, 'C');
     const { currentTerm = 0 } = run.stateOf('C');
     if (currentTerm < 2)
       beaten({
@@ -167,7 +163,7 @@ const forgottenEntries: Attack = {
         node: `Your B ends up with ${logText(run, 'B')}, even without a crash.`,
         risk: 'So A cannot rely on that copy.',
       });
-    crashAndRestart(run, 'B');
+    reboot(run, 'B');
     if (logText(run, 'B') !== acknowledged)
       beaten({
         network: `B acknowledges ${acknowledged}, so A commits those entries. Then B crashes.`,
@@ -222,7 +218,7 @@ const returningEntries: Attack = {
         node: `Your B ends up with ${logText(run, 'B')}, even without a crash.`,
         risk: `C counts on it to have ${expected}.`,
       });
-    crashAndRestart(run, 'B');
+    reboot(run, 'B');
     if (logText(run, 'B') !== expected)
       beaten({
         network: `${network} Then B crashes.`,
@@ -267,7 +263,7 @@ const forgottenOwnCopy: Attack = {
         risk: 'The client keeps waiting.',
       });
     const committed = logText(run, 'A');
-    crashAndRestart(run, 'A');
+    reboot(run, 'A');
     if (logText(run, 'A') !== committed)
       beaten({
         network: `A copies x=1 only to B, commits ${committed}, and crashes.`,

@@ -5,6 +5,7 @@ import {
   countInFlight,
   electA,
   exchange,
+  lastIndexOf,
   resultsIn,
   three,
   timeOut,
@@ -12,13 +13,10 @@ import {
 import type { Attack } from '../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../lib/chapter/attack.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
-import type { NodeId } from '../../../lib/node/contract.ts';
-import { logOf } from '../../../lib/node/log.ts';
 
 const read = (run: Run, client: string) =>
   run.request('A', { command: 'x?', client, sequence: 1, read: 'index' });
 const countToB = (run: Run) => countInFlight(run, 'AppendEntries', 'A', 'B');
-const lastIndexAt = (run: Run, id: NodeId) => logOf(run.stateOf(id)).lastIndex;
 
 function write(run: Run, count: number): void {
   for (let value = 1; value <= count; value++) run.request('A', `x=${value}`);
@@ -84,7 +82,7 @@ const crossingHeartbeat: Attack = {
         isOnlySlower: true,
       });
     run.deliver('AppendEntries', 'A', 'B');
-    const missing = lastIndexAt(run, 'A') - lastIndexAt(run, 'B');
+    const missing = lastIndexOf(run, 'A') - lastIndexOf(run, 'B');
     if (missing > 0)
       failsJob({
         network,
@@ -118,7 +116,7 @@ const burstOfReads: Attack = {
   targets: ['A'],
   play(run) {
     electA(run);
-    const before = lastIndexAt(run, 'A');
+    const before = lastIndexOf(run, 'A');
     let sent = 0;
     const { length } = resultsIn(run, () => {
       for (const client of ['Ann', 'Bob', 'Cy', 'Dee']) read(run, client);
@@ -151,7 +149,7 @@ const burstOfReads: Attack = {
 };
 
 function expectNoEntryAfter(run: Run, index: number): void {
-  if (lastIndexAt(run, 'A') > index)
+  if (lastIndexOf(run, 'A') > index)
     failsJob({
       network: 'A client asks for x, and allows a read without the log.',
       node: 'Your A appends an entry for it.',
@@ -177,7 +175,7 @@ const oldRound: Attack = {
     campaign(run, 'C', 'B');
     run.request('C', 'x=2');
     run.settle('B', 'C');
-    const before = lastIndexAt(run, 'A');
+    const before = lastIndexOf(run, 'A');
     const [result] = resultsIn(run, () => {
       read(run, 'Ann');
       run.deliver('AppendEntriesReply', 'B', 'A');

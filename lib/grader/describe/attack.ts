@@ -8,7 +8,7 @@ import type { ByRule } from '../../rules/by-rule.ts';
 import { byRule } from '../../rules/by-rule.ts';
 import { changedFields } from '../../rules/step.ts';
 import { list, sayEffect } from '../../trace/words.ts';
-import { submittedRulesOf } from '../diagnose/diagnose.ts';
+import { submittedRulesOf } from '../sandbox/json-node.ts';
 import { pickRelevantFields } from '../diagnose/relevant-fields.ts';
 import type { AttackOutcome } from '../judge/attacks.ts';
 import { attacksFacing } from '../judge/attacks.ts';

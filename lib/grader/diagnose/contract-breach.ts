@@ -8,7 +8,8 @@ import type { Cause } from './evidence.ts';
 import { blameBySwapping } from './blame-by-swapping.ts';
 import { StepBudget } from '../shrink/step-budget.ts';
 import { ValidatingNode } from '../contract/contract.ts';
-import { maxStepsToDiagnose, submittedRulesOf } from './diagnose.ts';
+import { submittedRulesOf } from '../sandbox/json-node.ts';
+import { maxStepsToDiagnose } from './diagnose.ts';
 import type { Verdict } from '../judge/verdict.ts';
 
 /** The cause leaves out states and effects, because those of a node that breaks the contract may have any shape. */

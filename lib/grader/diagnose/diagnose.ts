@@ -7,14 +7,13 @@ import type { RaftNode } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
-import { byRule } from '../../rules/by-rule.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { startingFrom } from '../../chapter/start.ts';
 import { Run } from '../../cluster/run.ts';
 import type { Step } from '../../cluster/step.ts';
 import { gapsOf } from '../../exercise/gaps.ts';
 import { actsUntilRepeat } from '../../search/shorten-miss.ts';
-import { JsonNode } from '../sandbox/json-node.ts';
+import { submittedRulesOf } from '../sandbox/json-node.ts';
 import type { Counterexample } from '../shrink/shrink.ts';
 import { failsAgain, failsInPlan, runStarterFor, shrink } from '../shrink/shrink.ts';
 import { StepBudget } from '../shrink/step-budget.ts';
@@ -35,10 +34,6 @@ export interface Diagnosis {
   /** Why the search for a cause broke off. */
   readonly error?: string;
 }
-
-/** Gives access to a node's rules one by one, even in a sandbox. Undefined if the node isn't a list of rules. */
-export const submittedRulesOf = (node: RaftNode): ByRule | undefined =>
-  node instanceof JsonNode ? node.byRule() : byRule(node);
 
 /** Diagnoses the verdict's worst failure, if any. When the step budget runs out, the run stays longer, or no rules are swapped. */
 export function diagnose(

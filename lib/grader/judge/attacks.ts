@@ -10,10 +10,9 @@ import type { AttackStatus } from '../../exercise/attack-progress.ts';
 import { gapsOf } from '../../exercise/gaps.ts';
 import type { NodeId, RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
-import { byRule } from '../../rules/by-rule.ts';
 import { WaitingRun } from '../../trials/waiting-run.ts';
 import { ValidatingNode } from '../contract/contract.ts';
-import { JsonNode } from '../sandbox/json-node.ts';
+import { submittedRulesOf } from '../sandbox/json-node.ts';
 import type { RuleCall } from './isolated-rule.ts';
 import { guardNode, isolateRule } from './isolated-rule.ts';
 
@@ -84,7 +83,7 @@ const hasRule = ({ rules }: ByRule, rule: string) => rules.some(({ name }) => na
 /** A program may answer anything when it is asked for its rules. Then the rubric alone judges it. */
 function readRules(node: RaftNode): ByRule | undefined {
   try {
-    const found = node instanceof JsonNode ? node.byRule() : byRule(node);
+    const found = submittedRulesOf(node);
     return found?.rules.every(({ name }) => typeof name === 'string') ? found : undefined;
   } catch {
     return undefined;

@@ -1,4 +1,4 @@
-// Our own goals and checks as the code of a tape suite.
+// Our own goals, checks, and attacks as the code of a tape suite.
 
 import type { Check } from '../../checks/stakes.ts';
 import type { Trial } from '../../trials/trial.ts';

@@ -13,7 +13,7 @@ export type StepMode =
   | { readonly stepBy: string }
   | { readonly conditionsOf: string };
 
-/** What the host calls with lines of JSON: a state and an event, or how a node starts and nothing; and maybe a Want. */
+/** What the host calls with lines of JSON: a state and an event, or how a node starts and nothing; and maybe a StepMode. */
 export interface JsonStepFunction {
   (question: string): string;
   /** The same without JSON, for a host that trusts the program. */

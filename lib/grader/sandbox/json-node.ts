@@ -14,6 +14,7 @@ import { publicPart } from '../../node/contract.ts';
 import type { PlainLog } from '../../node/log.ts';
 import { Log } from '../../node/log.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
+import { byRule } from '../../rules/by-rule.ts';
 import type { SourceLocation } from './errors.ts';
 import { ContractError, LimitError, formatOverLimit, ThrownError } from './errors.ts';
 import type { StepMode } from './inside.ts';
@@ -298,3 +299,7 @@ function isLog(log: unknown): log is PlainLog {
 const isDeeperThan = (levels: number, value: unknown): boolean =>
   isObject(value) &&
   (levels === 0 || Object.values(value).some((inner) => isDeeperThan(levels - 1, inner)));
+
+/** Gives access to a node's rules one by one, even in a sandbox. Undefined if the node isn't a list of rules. */
+export const submittedRulesOf = (node: RaftNode): ByRule | undefined =>
+  node instanceof JsonNode ? node.byRule() : byRule(node);

@@ -6,7 +6,7 @@ import { findTodoLines } from '../../exercise/gaps.ts';
 import { named, UsageError } from '../../terminal/flags.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import { describeAttack } from '../describe/attack.ts';
-import { submittedRulesOf } from '../diagnose/diagnose.ts';
+import { submittedRulesOf } from '../sandbox/json-node.ts';
 import type { AttackOutcome } from '../judge/attacks.ts';
 import { judgeAttack, judgeAttacks, playAttack } from '../judge/attacks.ts';
 import { judge } from '../judge/judge.ts';

@@ -28,7 +28,7 @@ export interface TestSubject {
   readonly explains?: boolean;
   /** Called with each run that may explain a failure. The test may still append to its `acts`. */
   readonly show?: (run: Schedule & { readonly seed: number }) => void;
-  /** Called whenever an undecided check is skipped. */
+  /** Called whenever an undecided check, or an attack that the node doesn't face, is skipped. */
   readonly onSkip?: () => void;
 }
 

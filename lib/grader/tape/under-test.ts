@@ -60,7 +60,7 @@ export const formatClosingComments = (whose: string, skipped: number): string =>
   (skipped > 0 ? `# Skipped checks, which tape counts as passes: ${skipped}\n` : '') +
   `# Tested ${whose}\n`;
 
-/** Why `reaches` or `keeps` fails. It is no Error, because tape would print the stack, and `prove` stops at that. */
+/** Why `reaches`, `keeps`, or `survives` fails. It is no Error, because tape would print the stack, and `prove` stops at that. */
 export class UnmetExpectation {
   readonly message: string;
 

@@ -59,9 +59,9 @@ export function labelsOf(arrows: readonly Arrow[], layout: Layout, marks: readon
       .flatMap((some) => parts.flatMap((part) => some.map(({ curve }) => pointOn(curve, part))))
       .map(({ x, y }) => ({ x: Math.round(x), y: Math.round(y), ...size }));
     const beside = [-11, 11, -18, 18, -26, 26].flatMap((by) =>
-      places.map((box) => ({ ...box, y: box.y + by, by })),
+      places.map((box) => ({ ...box, y: box.y + by })),
     );
-    const { x, y } = cheapest<Box>(
+    const { x, y } = cheapest(
       { ...first.curve.control, ...size },
       [...places, ...beside],
       (box) =>

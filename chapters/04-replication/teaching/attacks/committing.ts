@@ -2,6 +2,7 @@
 
 import {
   campaign,
+  commitIndexOf,
   deliverNewest,
   exchange,
   five,
@@ -10,10 +11,7 @@ import {
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
-import type { NodeId } from '../../../../lib/node/contract.ts';
 import { loseWrite } from './lost-write.ts';
-
-const commitIndexOf = (run: Run, id: NodeId): number => run.stateOf(id).commitIndex ?? 0;
 
 /** A must have committed exactly the entries that a majority has acknowledged. */
 function expectCommitted(run: Run, index: number, network: string): void {

@@ -1,6 +1,6 @@
 // The attack on compaction: a snapshot must hold exactly what the discarded entries did.
 
-import { campaign, deliverNewest, three } from '../../../../lib/chapter/attack-moves.ts';
+import { campaign, deliverNewest, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
@@ -14,11 +14,6 @@ const xAt = (index: number) => letters.slice(0, index - 1) || 'nothing';
 
 const discardedBy = (run: Run, id: NodeId) => logOf(run.stateOf(id)).lastIncludedIndex;
 
-function rebootA(run: Run): void {
-  run.crash('A');
-  run.restart('A');
-}
-
 function expectUnappliedKept(run: Run): void {
   const { lastApplied = 0 } = run.stateOf('A');
   const end = discardedBy(run, 'A');
@@ -28,7 +23,7 @@ function expectUnappliedKept(run: Run): void {
       node: `Your A discards its log up to index ${end}, with a state machine that is at index ${lastApplied}.`,
       risk: 'What lies between is in neither its log nor its snapshot.',
       harm() {
-        rebootA(run);
+        reboot(run, 'A');
         const x = valueAt(run, 'A', 'x');
         const hasSkipped = run.stateOf('A').lastApplied === end && x !== xAt(end);
         return (
@@ -99,7 +94,7 @@ export const unappliedEntry: Attack = {
         ],
       });
     expectSnapshot(run, network, step);
-    rebootA(run);
+    reboot(run, 'A');
     const afterCrash = 'A compacts its log, crashes, and restarts from its disk.';
     if (discardedBy(run, 'A') === 0)
       failsJob({

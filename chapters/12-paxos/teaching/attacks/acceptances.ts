@@ -1,11 +1,11 @@
 // The attacks on phase 2 of Paxos, in which a value is accepted, chosen, and learned.
 
-import { five, saysYes, three } from '../../../../lib/chapter/attack-moves.ts';
+import { five, reboot, saysYes, three } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
-import { ask, choose, chosenAt, disagree, prepare, proposalOf, reboot } from './moves.ts';
+import { ask, choose, chosenAt, disagree, prepare, proposalOf } from './moves.ts';
 
 const risk = 'Another value can still be chosen.';
 

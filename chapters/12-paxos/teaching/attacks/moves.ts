@@ -41,11 +41,6 @@ export function choose(run: Run, id: NodeId, value: string, ...peers: NodeId[]):
   ask(run, 'Accept', id, ...peers);
 }
 
-export function reboot(run: Run, id: NodeId): void {
-  run.crash(id);
-  run.restart(id);
-}
-
 /** The harm: these peers get a node's proposal, and then two nodes disagree about what is chosen. */
 export function disagree(run: Run, id: NodeId, ...peers: NodeId[]): string | false {
   ask(run, 'Accept', id, ...peers);

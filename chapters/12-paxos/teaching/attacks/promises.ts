@@ -1,21 +1,12 @@
 // The attacks on phase 1 of Paxos, in which a proposer finds out which value it may propose.
 
-import { five, leads, three } from '../../../../lib/chapter/attack-moves.ts';
+import { five, leads, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Hint } from '../../../../lib/chapter/task.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
-import {
-  ask,
-  choose,
-  chosenAt,
-  disagree,
-  expectProposal,
-  prepare,
-  proposalOf,
-  reboot,
-} from './moves.ts';
+import { ask, choose, chosenAt, disagree, expectProposal, prepare, proposalOf } from './moves.ts';
 
 const risk = 'So two different values can be chosen.';
 
