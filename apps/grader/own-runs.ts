@@ -39,7 +39,7 @@ export async function openingOf(
   submission: Submission,
   notes: readonly string[] = [],
 ): Promise<Required<Omit<Opening, 'write'>>> {
-  const { sandbox, unwritten, loaded } = await sandboxOf(chapter, submission, submission.title);
+  const { sandbox, unwritten, loaded } = await sandboxOf(chapter, submission);
   const node = explainedOnlyIfSame(sandbox, chapter.node);
   const recordOwn = (scenario: Scenario): Trace => {
     const { acts } = record(chapter, scenario).run;
@@ -88,13 +88,17 @@ async function adviceOnProgram(path: string, { name }: Chapter): Promise<UsageEr
   );
 }
 
-async function sandboxOf(chapter: Chapter, submission: Submission, file: string) {
+async function sandboxOf(chapter: Chapter, submission: Submission) {
   const submitted = submission.exercises.get(chapter)?.submitted;
   const written = textIn(submission, chapter);
   if (!submitted || 'command' in submitted || findTodoLines(written).size === 0)
-    return { sandbox: await namedNode(submitted, file), unwritten: [], loaded: submitted };
+    return {
+      sandbox: await namedNode(submitted, submission.title),
+      unwritten: [],
+      loaded: submitted,
+    };
   const { filledInExercise } = await import('./exercises.ts');
   const { text, unwritten } = filledInExercise(chapter, written);
   const loaded = withExerciseText(submitted, text);
-  return { sandbox: await namedNode(loaded, file), unwritten, loaded };
+  return { sandbox: await namedNode(loaded, submission.title), unwritten, loaded };
 }

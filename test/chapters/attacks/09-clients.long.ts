@@ -1,13 +1,10 @@
 // The attacks of chapter 9.
 
 import { chapter } from '../../../chapters/09-clients/teaching/chapter.ts';
-import { checkAttacks } from './check-attacks.ts';
+import { checkAttacks, slipsOf } from './check-attacks.ts';
 import { student } from './students/09-clients.ts';
 
-/** A solved rule with one slip. */
-const slip = (rule: string, right: string | RegExp, wrong: string) => ({
-  [rule]: student(() => true)[rule].map((code) => (code as string).replace(right, wrong)),
-});
+const slip = slipsOf(student);
 
 const twice = 'a command that is in the log twice';
 const replaced = 'a read at a leader that has been replaced';

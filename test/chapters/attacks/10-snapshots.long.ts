@@ -1,13 +1,10 @@
 // The attacks of chapter 10.
 
 import { chapter } from '../../../chapters/10-snapshots/teaching/chapter.ts';
-import { checkAttacks } from './check-attacks.ts';
+import { checkAttacks, slipsOf } from './check-attacks.ts';
 import { student } from './students/10-snapshots.ts';
 
-/** A solved rule with one slip. */
-const slip = (rule: string, right: string | RegExp, wrong: string) => ({
-  [rule]: student(() => true)[rule].map((code) => (code as string).replace(right, wrong)),
-});
+const slip = slipsOf(student);
 
 const unapplied = 'an entry that is not applied yet';
 const misplaced = 'a chunk that arrives twice, or too early';

@@ -13,6 +13,12 @@ import { writeExercise } from './student.ts';
 /** Some rules' code, the first attack that it loses, and what the story and the first hint say. */
 type Mistake = [code: ReturnType<Student>, attack: string, story: RegExp, hint?: RegExp];
 
+/** Makes a solved rule with one slip. */
+export const slipsOf =
+  (student: Student) => (rule: string, right: string | RegExp, wrong: string) => ({
+    [rule]: student(() => true)[rule].map((code) => (code as string).replace(right, wrong)),
+  });
+
 const outcomesOf = (chapter, node, rules = byRule(node)) =>
   chapter.attacks.map((attack) => judgeAttack(chapter, attack, node, rules));
 

@@ -9,11 +9,12 @@ import { assignPoints } from '../../../lib/grader/report/manifest.ts';
 import { scoreOf } from '../../../lib/grader/report/report.ts';
 import { loadExercise } from '../../bugs/edited.ts';
 import { writeExercise } from './student.ts';
+import { studentOf } from './student-of.ts';
 
 /** Tries all subsets of the last `count` repairs of a chapter. The repairs before them are made. */
 export async function countRepairs(name: string, count = Infinity) {
   const chapter = assignmentNamed(name);
-  const { student } = require(`./students/${name}.ts`);
+  const student = await studentOf(chapter);
   const repairs = chapter.attacks.map((attack) => attack.name).slice(-count);
   const pointsOf = quickGrader(chapter);
   const points = [];
