@@ -43,7 +43,7 @@ export interface Answer {
 }
 
 /** Hears what is known before a check ends. */
-export interface Listener extends Pick<Grading, 'signal' | 'onFirstLook' | 'onTypeError'> {
+export interface Listener extends Pick<Grading, 'signal' | 'onSmokeTest' | 'onTypeError'> {
   /** Hears the answer that the attacks alone give. */
   readonly onEarlyAnswer?: (answer: Answer) => void;
   /** Hears that the tests have passed, and that the rules are now tried inside this chapter. */
@@ -86,12 +86,12 @@ export interface Checked {
   readonly report: Report;
   readonly error: Finding | undefined;
   /** What the student was shown while the grading went on. */
-  readonly look?: SmokeTestResult | undefined;
+  readonly smokeTest?: SmokeTestResult | undefined;
 }
 
 /** The problem on the screen stays there, with its run, so that it doesn't change while the student is reading it. */
-export function withFirstLook({ report, look }: Checked): Report {
-  const { failure: problem, run } = look ?? {};
+export function withSmokeTestFailure({ report, smokeTest }: Checked): Report {
+  const { failure: problem, run } = smokeTest ?? {};
   if (!problem || !run) return report;
   const tests = report.tests.map((test) =>
     test.isMain && test.trace !== undefined ? { ...test, problem, ...run } : test,
@@ -112,20 +112,20 @@ export async function withCompilerError(
     typeError = problem;
     listener.onTypeError?.(problem);
   };
-  let look: SmokeTestResult | undefined;
-  const onFirstLook = (found: SmokeTestResult) => {
-    look = found;
-    listener.onFirstLook?.(found);
+  let smokeTest: SmokeTestResult | undefined;
+  const onSmokeTest = (found: SmokeTestResult) => {
+    smokeTest = found;
+    listener.onSmokeTest?.(found);
   };
   const report = await grade({
     ...listener,
     onTypeError,
-    ...(listener.onFirstLook && { onFirstLook }),
+    ...(listener.onSmokeTest && { onSmokeTest }),
   });
   const unloaded = report.tests.find(({ failsToLoad }) => failsToLoad);
   const problem =
     report.error === undefined ? (unloaded?.problem ?? typeError) : saying(report.error);
-  return { report, look, error: problem && { kind: 'wrong', problem } };
+  return { report, smokeTest, error: problem && { kind: 'wrong', problem } };
 }
 
 /** Adds a sample of what the node printed, for an answer without a failing step. */

@@ -52,7 +52,7 @@ export function earlyAnswers(name: string, show: Show): Required<Omit<Listener, 
       ofAttacks = kind;
       if (!hasTypeError) show({ ...answer, ...head });
     },
-    onFirstLook({ failure }) {
+    onSmokeTest({ failure }) {
       if (failure && ofAttacks !== 'wrong') tell('wrong', failure);
       else if (ofAttacks === 'waiting')
         tell('waiting', saying('Nothing wrong so far, in the shortest runs.'));

@@ -24,7 +24,7 @@ import { earlierMistake, triedOnOwn } from './watch-own.ts';
 import { tryInNextChapter } from '../grader/next-chapter.ts';
 import { openingOf } from '../grader/own-runs.ts';
 import type { Watched } from './watch-answer.ts';
-import { withCompilerError, withFirstLook } from './watch-answer.ts';
+import { withCompilerError, withSmokeTestFailure } from './watch-answer.ts';
 import { attacksIn } from './watch-attacks.ts';
 import { answerTo, earlyAnswerTo, withNextChapterFailure } from './watch-exercise.ts';
 import { keepWatching, watchOnce } from './watch-session.ts';
@@ -162,7 +162,7 @@ async function watchedExercise(
       next,
       ...checked,
       // Without a terminal, an answer ends with a command that opens the graded run.
-      ...(hasTerminal() && { report: withFirstLook(checked) }),
+      ...(hasTerminal() && { report: withSmokeTestFailure(checked) }),
       earlier:
         own && !checked.error
           ? await earlierMistake(chapter, own, checked.report, regrade)

@@ -62,20 +62,20 @@ export async function grade(submission: Submission, grading: Grading): Promise<R
 }
 
 /** A smaller rubric is judged before a second thread has loaded the grader and warmed up. */
-const minChecksToScreen = 30;
+const minChecksForPrecheck = 30;
 
 async function gradeChapter(
   assignment: Assignment,
   { submitted, notes: onFiles }: Exercise,
   grading: Grading,
 ): Promise<readonly UnscoredResult[]> {
-  const { course, workers, seed, runs, skipTypes, signal, onAttacks, onFirstLook, onTypeError } =
+  const { course, workers, seed, runs, skipTypes, signal, onAttacks, onSmokeTest, onTypeError } =
     grading;
   const { skipsSandbox = false, hasSpareThread = false } = grading;
   const { name: chapter } = assignment;
   const isScript = !('command' in submitted);
-  const takesLong = assignment.rubric.checks.length >= minChecksToScreen;
-  const screening = hasSpareThread && isScript && takesLong ? new ParallelPrecheck() : undefined;
+  const takesLong = assignment.rubric.checks.length >= minChecksForPrecheck;
+  const precheck = hasSpareThread && isScript && takesLong ? new ParallelPrecheck() : undefined;
   const worth = [...(course.points.chapters.get(chapter) ?? [])];
   const waived = worth.flatMap(([test, each]) => (each === 0 ? test : []));
   const suite = course.suites.get(chapter);
@@ -88,20 +88,20 @@ async function gradeChapter(
     seed,
     runs,
     skipsSandbox,
-    shared: screening?.memory,
+    shared: precheck?.memory,
   };
   const beside = async () => {
     const types =
       isScript && !skipTypes ? await workers.run({ ...job, kind: 'types' }, { signal }) : undefined;
     const [mistake] = types && 'mistakes' in types ? types.mistakes : [];
     if (mistake) onTypeError?.(mistake.problem);
-    if (screening && !screening.isOver) await workers.run({ ...job, kind: 'screening' });
+    if (precheck && !precheck.isOver) await workers.run({ ...job, kind: 'precheck' });
     return types;
   };
   const [first, types] = await Promise.all([
     workers
-      .run({ ...job, kind: 'runs' }, { signal, onAttacks, onFirstLook })
-      .finally(() => screening?.end()),
+      .run({ ...job, kind: 'runs' }, { signal, onAttacks, onSmokeTest })
+      .finally(() => precheck?.end()),
     beside(),
   ]);
   const played = wasTooSlow(first)

@@ -9,7 +9,7 @@ import type { TypeMistake } from '../../lib/grader/sandbox/type-check.ts';
 import type { Runs } from './write-run.ts';
 
 export interface Job {
-  readonly kind: 'types' | 'runs' | 'screening';
+  readonly kind: 'types' | 'runs' | 'precheck';
   /** The name of a chapter, or of a choice of features. */
   readonly chapter: string;
   readonly submitted: Submitted | Program;
@@ -24,22 +24,22 @@ export interface Job {
   readonly skipsSandbox: boolean;
   /** Whether no other job may run beside it. A job gets this second attempt if the clock has stopped its first. */
   readonly isAlone?: boolean;
-  /** Whether somebody waits for it, and is told of a first look. */
-  readonly looksFirst?: boolean;
-  /** Whether somebody is told of the attacks. A bug hunt isn't, so it needs the first look even if one is lost. */
+  /** Whether somebody waits for it, and is told of a smoke test. */
+  readonly tellsSmokeTest?: boolean;
+  /** Whether somebody is told of the attacks. A bug hunt isn't, so it needs the smoke test even if one is lost. */
   readonly tellsAttacks?: boolean;
   /** The memory of a Pulse, if it runs on a thread. */
   readonly pulse?: SharedArrayBuffer;
   /** The tests for which the course gives no points. */
   readonly waived: readonly string[];
-  /** The memory of a Screening, if a second thread helps. */
+  /** The memory of a ParallelPrecheck, if a second thread helps. */
   readonly shared?: SharedArrayBuffer | undefined;
 }
 
 /** What a thread tells before it is done. */
 export type Interim =
   | { readonly attacks: readonly AttackResult[] }
-  | { readonly firstLook: SmokeTestResult }
+  | { readonly smokeTest: SmokeTestResult }
   /** Once the points are known, and before it explains a failure. These results stand if the thread is stopped. */
   | { readonly interim: readonly UnscoredResult[] };
 

@@ -22,7 +22,7 @@ import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
 import type { Interim, Job, JobResult } from './job.ts';
 import type { Judging } from './judge-node.ts';
-import { judgeInFull, lookFirst, playAttacks } from './judge-node.ts';
+import { judgeInFull, runSmokeTest, playAttacks } from './judge-node.ts';
 import { BuildError, nodeOf } from './load.ts';
 import { sayOtherChapter } from './other-chapter.ts';
 import { doubtAbout } from './outdated.ts';
@@ -152,7 +152,7 @@ async function gradeScript(
   const { text, unwritten } = filledInExercise(assignment, written);
   if (unwritten.length === 0 || unwritten.length === gaps) return results;
   const runner = await scriptRunner(withExerciseText(submitted, text), { pulse, written });
-  // The screening was of another program.
+  // The precheck was of another program.
   const filledIn = { ...asWritten, runner, unwritten, job: { ...job, shared: undefined } };
   const unfinished = (each: readonly UnscoredResult[]) => asUnfinished(each, unwritten, gaps);
   const second = await inStages(filledIn, (told) =>
@@ -164,6 +164,7 @@ async function gradeScript(
 async function inStages(judging: Judging, tell: Tell) {
   const { job, attacked } = judging;
   const hasStory = firstLost(attacked?.shown ?? [])?.problem !== undefined;
-  if (job.looksFirst && !hasStory) await lookFirst(judging, (firstLook) => tell({ firstLook }));
+  if (job.tellsSmokeTest && !hasStory)
+    await runSmokeTest(judging, (smokeTest) => tell({ smokeTest }));
   return judgeInFull(judging, (interim) => tell({ interim }));
 }

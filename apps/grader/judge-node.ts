@@ -1,4 +1,4 @@
-// The stages in which a job judges a node, wherever that runs: the attacks, a first look, and then all runs and the course's own tests.
+// The stages in which a job judges a node, wherever that runs: the attacks, a smoke test, and then all runs and the course's own tests.
 
 import type { AttackResult } from '../../lib/exercise/attack-progress.ts';
 import type { AssessOptions, DiagnosedResults } from '../../lib/grader/assess.ts';
@@ -9,8 +9,8 @@ import { hasAttacks, judgeAttacks } from '../../lib/grader/judge/attacks.ts';
 import { reportAttacks } from '../../lib/grader/report/attack-results.ts';
 import { worstFailure } from '../../lib/grader/judge/verdict.ts';
 import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
-import { smokeTestOptions, isConclusiveVerdict } from '../../lib/grader/judge/smoke-test.ts';
 import { toSmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
+import { smokeTestOptions, isConclusiveVerdict } from '../../lib/grader/judge/smoke-test.ts';
 import { codeAt } from '../../lib/grader/describe/code-excerpts.ts';
 import { LimitError } from '../../lib/grader/sandbox/errors.ts';
 import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';
@@ -100,9 +100,9 @@ function runOf(assignment: Assignment, node: RaftNode, { diagnosis, results }: D
 }
 
 /** `tell` hears what it finds, if anything, and then again with the prints, which take longer. */
-export async function lookFirst(
+export async function runSmokeTest(
   { assignment, job, pulse, runner, source }: Judging,
-  tell: (look: SmokeTestResult) => void,
+  tell: (smokeTest: SmokeTestResult) => void,
 ): Promise<void> {
   const found = await runner.use(async (node) => {
     const options = { ...smokeTestOptions(assignment), source, beforeRun: pulse.throwIfCancelled };
@@ -115,8 +115,8 @@ export async function lookFirst(
   if (!found) return;
   const run = found.run && { run: found.run };
   tell({ ...toSmokeTestResult(found.results), ...run });
-  const look = toSmokeTestResult(await withPrints(runner, found));
-  if (look.failure?.printed) tell({ ...look, ...run });
+  const smokeTest = toSmokeTestResult(await withPrints(runner, found));
+  if (smokeTest.failure?.printed) tell({ ...smokeTest, ...run });
 }
 
 /** Drawing a run takes a lot of code, which a job loads only if it may need it. */

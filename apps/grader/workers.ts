@@ -25,7 +25,7 @@ export interface Following {
   /** Cancels it. Then its result means nothing. */
   readonly signal?: AbortSignal | undefined;
   readonly onAttacks?: ((attacks: readonly AttackResult[]) => void) | undefined;
-  readonly onFirstLook?: ((look: SmokeTestResult) => void) | undefined;
+  readonly onSmokeTest?: ((smokeTest: SmokeTestResult) => void) | undefined;
 }
 
 interface Waiting extends Following {
@@ -119,7 +119,7 @@ export class Workers {
   }
 
   private give(worker: Worker, waiting: Waiting): void {
-    const { job, resolve, signal, onAttacks, onFirstLook } = waiting;
+    const { job, resolve, signal, onAttacks, onSmokeTest } = waiting;
     const pulse = new Pulse();
     let cancelling: NodeJS.Timeout | undefined;
     const cancel = () => {
@@ -160,7 +160,7 @@ export class Workers {
     const succeed = (message: Interim | JobResult) => {
       if ('interim' in message) judged = { results: message.interim };
       else if ('attacks' in message) onAttacks?.(message.attacks);
-      else if ('firstLook' in message) onFirstLook?.(message.firstLook);
+      else if ('smokeTest' in message) onSmokeTest?.(message.smokeTest);
       else done(message, false);
     };
     const fail = ({ message, code }: NodeJS.ErrnoException) =>
@@ -175,7 +175,7 @@ export class Workers {
     worker.postMessage({
       ...job,
       pulse: pulse.memory,
-      looksFirst: onFirstLook !== undefined,
+      tellsSmokeTest: onSmokeTest !== undefined,
       tellsAttacks: onAttacks !== undefined,
     });
   }

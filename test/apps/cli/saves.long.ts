@@ -26,7 +26,7 @@ for (const [file, redirect] of [
       t.teardown(() => process.kill(-pid));
       const count = (text: RegExp) =>
         readFileSync(join(folder, file), 'utf8').match(text)?.length ?? 0;
-      // A check also says so when it shows its first look.
+      // A check also says so when it shows the result of its smoke test.
       const checks = () => count(/Checking(?!.*\W*Nothing wrong so far)/g);
       for (const saves of [1, 2]) {
         while (count(/is solved/g) < saves && checks() <= saves) await setTimeout(20);

@@ -13,10 +13,10 @@ test('a type error replaces an early failure, and no failure replaces it', (t) =
   const said = [];
   const early = earlyAnswers('raft.ts', (answer) => said.push(answerText(answer, false)));
   const failure = saying('Two leaders.', 'Why.');
-  early.onFirstLook({ failure });
+  early.onSmokeTest({ failure });
   early.onTypeError(saying('No such field.'));
-  early.onFirstLook({ failure });
-  early.onFirstLook({ failure: undefined });
+  early.onSmokeTest({ failure });
+  early.onSmokeTest({ failure: undefined });
   t.deepEqual(said, [
     'Checking raft.ts…\n',
     'Checking raft.ts…\n\n✗ Two leaders.\n  Why.\n',
@@ -29,8 +29,8 @@ test('a lost attack stays while the tests run, and the screen says that they do'
   const said = [];
   const early = earlyAnswers('raft.ts', (answer) => said.push(answerText(answer, false)));
   early.onEarlyAnswer({ progress: 'Chapter 3', kind: 'wrong', problem: saying('Attack 1') });
-  early.onFirstLook({ failure: saying('Two leaders.') });
-  early.onFirstLook({ failure: undefined });
+  early.onSmokeTest({ failure: saying('Two leaders.') });
+  early.onSmokeTest({ failure: undefined });
   t.deepEqual(said.slice(1), ['Chapter 3   still running the tests…\n\n✗ Attack 1\n']);
   t.end();
 });

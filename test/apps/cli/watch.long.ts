@@ -48,19 +48,19 @@ for (const [what, chapter, text, firstSays] of [
   ['an unfinished exercise', voting, voter("todo('grant-vote');"), /^$/],
   ['an endless loop', roles, leader('for (;;);'), /it takes too long/],
 ] as const) {
-  test(`${what} gets a first look, and then the result that grade gives`, async (t) => {
-    const looks = [];
-    const onFirstLook = ({ failure }) =>
-      looks.push(answerText({ kind: 'wrong', problem: failure }, false));
-    const watched = await graded(chapter, text, { skipsSandbox: true, onFirstLook });
+  test(`${what} gets a smoke test, and then the result that grade gives`, async (t) => {
+    const smokeTests = [];
+    const onSmokeTest = ({ failure }) =>
+      smokeTests.push(answerText({ kind: 'wrong', problem: failure }, false));
+    const watched = await graded(chapter, text, { skipsSandbox: true, onSmokeTest });
     t.deepEqual(watched, await graded(chapter, text));
-    t.match(looks.at(-1), firstSays);
+    t.match(smokeTests.at(-1), firstSays);
   });
 }
 
 test('a cancelled grading has no result, and the next one is not affected', async (t) => {
   const save = new AbortController();
-  const following = { skipsSandbox: true, signal: save.signal, onFirstLook: () => save.abort() };
+  const following = { skipsSandbox: true, signal: save.signal, onSmokeTest: () => save.abort() };
   t.equal(await graded(voting, voter(vote), following).catch(({ name }) => name), 'AbortError');
   t.ok((await graded(roles, leader(lead))).every(({ status }) => status === 'passed'));
   await workers.stop();

@@ -47,7 +47,7 @@ export interface Tried extends Judged {
   /** What they were judged against. */
   readonly assignment: Assignment;
   /** Whether only the attacks or the shortest runs were played, and the rest goes on. */
-  readonly isFirstLook: boolean;
+  readonly isSmokeTest: boolean;
   /** The verdict of the whole grading, if the failure that is shown is another one. */
   readonly worst?: string;
   /** The number of our next chapter, while the rules are tried inside it. */
@@ -177,7 +177,7 @@ export class Checker {
         (last.isReached || !last.failed ? stages.find(({ failed }) => failed) : undefined) ?? last;
       const offered = last.isReached ? ahead[stages.length] : undefined;
       const isSolved =
-        todos === 0 && !tried.failed && !firstLost(tried.attacks) && !last.isFirstLook && !offered;
+        todos === 0 && !tried.failed && !firstLost(tried.attacks) && !last.isSmokeTest && !offered;
       return { kind: 'judged', mistakes, tried, stages, offered, isSolved };
     };
     const from = async (stage: Assignment, later: readonly Assignment[]): Promise<Verdict> => {
@@ -293,7 +293,7 @@ export class Checker {
     text: string,
     { program, asWritten, map, mistakes }: Checked,
     signal: AbortSignal,
-    onFirstLook: (first: Tried) => void,
+    onSmokeTest: (first: Tried) => void,
   ): Promise<Tried> {
     const exercise = { chapter: assignment.name, program, asWritten, map, text, seed: 1 };
     const attacked = await this.played<Judged>({ ...exercise, plays: 'attacks' }, signal);
@@ -301,17 +301,17 @@ export class Checker {
     const before = this.attacksSeen;
     const node = await Sandbox.load(program);
     let lost = await replayFirstLost(assignment, attacks, asWritten);
-    const toTried = (judged: Judged, isFirstLook: boolean): Tried => {
+    const toTried = (judged: Judged, isSmokeTest: boolean): Tried => {
       signal.throwIfAborted();
       if (mistakes.length === 0) this.attacksSeen = judged.attacks;
       const news = compareSaves(before, judged.attacks);
-      return { ...judged, assignment, text, node, lost, news, isFirstLook };
+      return { ...judged, assignment, text, node, lost, news, isSmokeTest };
     };
-    if (attacks.length > 0) onFirstLook(toTried(attacked, true));
-    const look = lost
+    if (attacks.length > 0) onSmokeTest(toTried(attacked, true));
+    const smokeTest = lost
       ? undefined
-      : await this.played<Judged | undefined>({ ...exercise, plays: 'first look' }, signal);
-    if (look) onFirstLook(toTried({ ...look, attacks }, true));
+      : await this.played<Judged | undefined>({ ...exercise, plays: 'smoke test' }, signal);
+    if (smokeTest) onSmokeTest(toTried({ ...smokeTest, attacks }, true));
     const judged = await this.played<Judged>({ ...exercise, plays: 'all' }, signal);
     const settled = judged.attacks.length > 0 ? judged.attacks : attacks;
     // Once safety is known, another attack may be the first that is lost. Otherwise, the student keeps their place in the run.
@@ -320,7 +320,7 @@ export class Checker {
       const next = [...attacks, ...settled].filter((each) => each.name === name);
       lost = await replayFirstLost(assignment, next, asWritten);
     }
-    return toTried({ ...withShorterRun(judged, look), attacks: settled }, false);
+    return toTried({ ...withShorterRun(judged, smokeTest), attacks: settled }, false);
   }
 
   private async played<Answer>(exercise: Exercise, signal: AbortSignal): Promise<Answer> {

@@ -34,8 +34,8 @@ export interface Exercise {
   /** What the program builds on, if not on our chapters. */
   readonly earlier?: EarlierWork;
   readonly seed: number;
-  /** A first look plays only the shortest runs, and its answer is undefined if they have nothing to tell. */
-  readonly plays: 'attacks' | 'first look' | 'all';
+  /** A smoke test plays only the shortest runs, and its answer is undefined if they have nothing to tell. */
+  readonly plays: 'attacks' | 'smoke test' | 'all';
 }
 
 /** The run that shows a failure. */
@@ -66,7 +66,7 @@ export interface Judged {
   /** Empty if they were not played. */
   readonly attacks: readonly AttackResult[];
   readonly failed: Failed | undefined;
-  /** Whether the next milestone is judged, too. A first look can't tell. */
+  /** Whether the next milestone is judged, too. A smoke test can't tell. */
   readonly isReached: boolean;
   readonly notes: readonly string[];
   /** The first lines that the rules wrote to the console: in the failing run, or else in any run. */
@@ -75,7 +75,7 @@ export interface Judged {
 
 async function judged(exercise: Exercise): Promise<Judged | undefined> {
   const { chapter: name, program, map, text, earlier, seed, plays, asWritten = program } = exercise;
-  const isFirstLook = plays === 'first look';
+  const isSmokeTest = plays === 'smoke test';
   const chapter = assignmentNamed(name);
   if (!chapter) throw new Error(`there is no chapter ${name}`);
   const source = earlier ? sourceOn(earlier, chapter, text) : { file: openFile, text };
@@ -90,11 +90,11 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
   const sample = new Printout();
   const node = await Sandbox.load(program, sample.print);
   const { verdict, explained } = assess(chapter, node, seed, {
-    ...(isFirstLook && smokeTestOptions(chapter)),
+    ...(isSmokeTest && smokeTestOptions(chapter)),
     source,
     attacks: outcomes,
   });
-  if (isFirstLook && !isConclusiveVerdict(verdict)) return undefined;
+  if (isSmokeTest && !isConclusiveVerdict(verdict)) return undefined;
   const traced = hasThrown(verdict) ? await Sandbox.loadTraced(program, map) : undefined;
   const { diagnosis, results } = explained({ traced });
   // A todo that our rule has filled is no failure.
@@ -122,8 +122,8 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
           : undefined,
       run,
     },
-    isReached: !isFirstLook && isReached(chapter, results),
-    notes: isFirstLook ? [] : results.flatMap(({ notes = [], attacks }) => (attacks ? [] : notes)),
+    isReached: !isSmokeTest && isReached(chapter, results),
+    notes: isSmokeTest ? [] : results.flatMap(({ notes = [], attacks }) => (attacks ? [] : notes)),
     printed: await printsOf(program, diagnosis, sample.lines, 'run'),
   };
 }

@@ -1,4 +1,4 @@
-// Chooses between the failure of the first look and that of the whole grading. A mistake is easier to find in a short run, and a
+// Chooses between the failure of the smoke test and that of the whole grading. A mistake is easier to find in a short run, and a
 // student who is already stepping through it keeps their place.
 
 import type { Judged } from './grading-worker.ts';
@@ -6,12 +6,12 @@ import type { Judged } from './grading-worker.ts';
 /** The first failure stays, if it names a cause. Otherwise, it gives way to a shorter run, or to one that does. `worst` is the harm of the failure that gives way. */
 export function withShorterRun(
   whole: Judged,
-  look: Judged | undefined,
+  smokeTest: Judged | undefined,
 ): Judged & { readonly worst?: string } {
-  if (!look?.failed?.run || !whole.failed?.run) return whole;
+  if (!smokeTest?.failed?.run || !whole.failed?.run) return whole;
   const { run } = whole.failed;
-  const first = look.failed.run;
+  const first = smokeTest.failed.run;
   if (!first.cause && (run.cause || run.acts.length < first.acts.length)) return whole;
-  const { failed, printed } = look;
+  const { failed, printed } = smokeTest;
   return { ...whole, failed, printed, ...(run.title !== first.title && { worst: run.title }) };
 }

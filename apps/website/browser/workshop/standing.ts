@@ -17,7 +17,7 @@ export interface Standing {
 
 type Facts = Pick<
   Tried,
-  'text' | 'attacks' | 'lost' | 'failed' | 'isFirstLook' | 'tryingInChapter' | 'exposed'
+  'text' | 'attacks' | 'lost' | 'failed' | 'isSmokeTest' | 'tryingInChapter' | 'exposed'
 >;
 
 /** The one problem to tell: the story of an attack, or else what the grader has found, or else why an attack broke off. */
@@ -31,10 +31,10 @@ export function problemOf({ attacks, lost, failed, exposed }: Facts): Problem | 
 
 /** `rule` is the one that is being edited. The capstone has none. */
 export function standingOf(chapter: Chapter, tried: Facts, rule: string | undefined): Standing {
-  const { text, isFirstLook, tryingInChapter } = tried;
+  const { text, isSmokeTest, tryingInChapter } = tried;
   const problem = problemOf(tried);
   if (problem) return { mood: 'fails', says: problem.says };
-  if (isFirstLook) return { mood: 'open', says: 'Nothing wrong so far.' };
+  if (isSmokeTest) return { mood: 'open', says: 'Nothing wrong so far.' };
   if (tryingInChapter !== undefined)
     return {
       mood: 'open',
@@ -55,11 +55,11 @@ export function standingOf(chapter: Chapter, tried: Facts, rule: string | undefi
 
 /** What the dot of a finished rule may claim. While a run fails, only its attacks vouch for a rule that isn't blamed. */
 export function moodOfRule(tried: Facts, rule: string): Standing['mood'] {
-  const { text, attacks, isFirstLook } = tried;
+  const { text, attacks, isSmokeTest } = tried;
   if (findTodoLines(text).has(rule)) return 'open';
   const problem = problemOf(tried);
   if (problem?.rules?.includes(rule)) return 'fails';
-  if (isFirstLook) return 'open';
+  if (isSmokeTest) return 'open';
   const own = attacks.filter((attack) => attack.rule === rule);
   return !problem || (own.length > 0 && own.every(({ status }) => status === 'survived'))
     ? 'passes'

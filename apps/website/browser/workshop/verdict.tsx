@@ -72,7 +72,7 @@ export function Says(props: Props) {
 
 function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
   const { chapter, rule, tried, isSolved, offered, toLine, toRule, toMilestone, toCluster } = props;
-  const { assignment, text, lost, failed, worst, notes, isFirstLook } = tried;
+  const { assignment, text, lost, failed, worst, notes, isSmokeTest } = tried;
   const { printed } = lost ?? tried;
   const problem = problemOf(tried);
   const hasRun = (lost ?? failed?.run) !== undefined;
@@ -132,10 +132,10 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
         </pre>
       )}
       {problem && <ProblemView {...{ problem, withSteps, toLine }} {...(lost && { toCluster })} />}
-      {isFirstLook && (
+      {isSmokeTest && (
         <p class="quiet">{!lost && 'That is from the shortest runs. '}Checking the rest…</p>
       )}
-      {lost?.loss.story.isOnlySlower && !isFirstLook && !failed && (
+      {lost?.loss.story.isOnlySlower && !isSmokeTest && !failed && (
         <p class="quiet">
           This only makes your node slower, so it costs no points. Fix it to solve the chapter.
         </p>
@@ -147,7 +147,7 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
         </p>
       )}
       {failed && <FullVerdict key={failed.inFull} {...{ failed, worst }} />}
-      {printed.length === 0 && !isFirstLook && !lost && hasName(text, 'console') && (
+      {printed.length === 0 && !isSmokeTest && !lost && hasName(text, 'console') && (
         <p class="quiet">
           Nothing was printed. A rule runs only when it has no <code>todo</code> left.
         </p>

@@ -79,19 +79,23 @@ test('the first failure stays if it has a cause, and else gives way only to a sh
     },
     printed: [verdict],
   });
-  const look = failing('first', 8);
-  t.deepEqual(withShorterRun(failing('worst', 70), look), { ...look, worst: 'worst' });
-  t.equal(withShorterRun(failing('first', 8), look).failed, look.failed);
-  t.deepEqual(withShorterRun(failing('first', 70), look), look, 'the same harm is no news');
+  const smokeTest = failing('first', 8);
+  t.deepEqual(withShorterRun(failing('worst', 70), smokeTest), { ...smokeTest, worst: 'worst' });
+  t.equal(withShorterRun(failing('first', 8), smokeTest).failed, smokeTest.failed);
+  t.deepEqual(
+    withShorterRun(failing('first', 70), smokeTest),
+    smokeTest,
+    'the same harm is no news',
+  );
   for (const whole of [failing('worst', 7), failing('worst', 70, { step: 3, rule: 'grant-vote' })])
-    t.equal(withShorterRun(whole, look), whole);
+    t.equal(withShorterRun(whole, smokeTest), whole);
   const blamed = failing('first', 8, { step: 3, rule: 'grant-vote' });
   t.equal(withShorterRun(failing('worst', 7), blamed).failed, blamed.failed);
   t.end();
 });
 
 const standing = (text: string, rule: string, facts = {}) =>
-  standingOf(backoff, { text, attacks: [], isFirstLook: false, ...facts }, rule);
+  standingOf(backoff, { text, attacks: [], isSmokeTest: false, ...facts }, rule);
 
 test('a rule with a todo, also in its helper, is neither green nor offered as the next', (t) => {
   const first = written(blankOf(backoff), 'truncate-conflict');
@@ -111,7 +115,7 @@ test('an exercise is not solved while an attack is lost, and a story comes befor
   const attacks = [{ status: 'lost', error: { says: 'broken off' } }];
   const failed = { problem: { says: 'diagnosis' } };
   t.match(says({}), /^Solved/);
-  t.equal(says({ isFirstLook: true }), 'Nothing wrong so far.');
+  t.equal(says({ isSmokeTest: true }), 'Nothing wrong so far.');
   t.equal(says({ attacks }), 'broken off');
   t.equal(says({ attacks, failed }), 'diagnosis');
   t.equal(says({ attacks, failed, lost: { problem: { says: 'story' } } }), 'story');

@@ -12,17 +12,20 @@ const vote = 'me.votedFor = request.from;';
 async function judged(code: string) {
   const submitted = submittedText(voting, solutionText(voting).replace(vote, code));
   const job = { kind: 'runs', chapter: voting.name, submitted, seed: 1, waived: [] };
-  const looks = [];
-  const { results } = await judgeJob({ ...job, skipsSandbox: true, looksFirst: true }, (told) => {
-    if (told.firstLook) looks.push(told.firstLook.failure);
-  });
-  return { results, looks, main: results.find(({ isMain }) => isMain) };
+  const smokeTests = [];
+  const { results } = await judgeJob(
+    { ...job, skipsSandbox: true, tellsSmokeTest: true },
+    (told) => {
+      if (told.smokeTest) smokeTests.push(told.smokeTest.failure);
+    },
+  );
+  return { results, smokeTests, main: results.find(({ isMain }) => isMain) };
 }
 
 test('a failure has the prints of its step, but the first answer does not wait for them', async (t) => {
-  const { looks, main } = await judged("console.log('votes', new Set([1]));");
-  t.equal(looks[0].printed, undefined);
-  for (const { facts, printed } of [looks[1], main.problem]) {
+  const { smokeTests, main } = await judged("console.log('votes', new Set([1]));");
+  t.equal(smokeTests[0].printed, undefined);
+  for (const { facts, printed } of [smokeTests[1], main.problem]) {
     const [step] = /^step \d+/m.exec(facts.join('\n'));
     t.match(printed.join('\n'), new RegExp(`^${step}, \\w: votes \\[1\\]$`));
   }

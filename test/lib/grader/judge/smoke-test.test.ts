@@ -9,7 +9,7 @@ import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 
 const voting = assignmentNamed('03-voting');
-const lookAt = (node) => assess(voting, node, 1, smokeTestOptions(voting));
+const runSmokeTest = (node) => assess(voting, node, 1, smokeTestOptions(voting));
 
 test('a smoke test plays some of the runs that are the same for everybody', (t) => {
   const { plans } = smokeTestOptions(voting);
@@ -19,14 +19,18 @@ test('a smoke test plays some of the runs that are the same for everybody', (t) 
       (each) => each.script.name === script.name && each.seed === seed && each.goal === goal,
     );
   t.ok(plans.length > 0 && plans.length < all.length && plans.every(isGraded));
-  t.deepEqual(toSmokeTestResult(lookAt(voting.node).explained().results), { failure: undefined });
+  t.deepEqual(toSmokeTestResult(runSmokeTest(voting.node).explained().results), {
+    failure: undefined,
+  });
   t.end();
 });
 
 test('it stops at the first unsafe run, and tells its cause but no points', (t) => {
   const bug = bugs.find(
     ({ chapter, damages, node }) =>
-      chapter === voting.name && damages.includes('grant-vote') && lookAt(node).verdict.unsafe,
+      chapter === voting.name &&
+      damages.includes('grant-vote') &&
+      runSmokeTest(node).verdict.unsafe,
   );
   let runs = 0;
   const options = { ...smokeTestOptions(voting), beforeRun: () => runs++ };

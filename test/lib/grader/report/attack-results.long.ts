@@ -62,13 +62,11 @@ test('somebody who waits hears of the attacks first, and a story replaces the sm
     chapter: voting.name,
     submitted,
     seed: 1,
-    looksFirst: true,
+    tellsSmokeTest: true,
     tellsAttacks: true,
   };
   const told = [];
-  await judgeJob({ ...job, skipsSandbox: true, tellsAttacks: true }, (each) =>
-    told.push(...Object.keys(each)),
-  );
+  await judgeJob({ ...job, skipsSandbox: true }, (each) => told.push(...Object.keys(each)));
   t.deepEqual(told, ['attacks', 'interim']);
 });
 
