@@ -34,6 +34,12 @@ const sameTitleBonus = 2;
 const nearbyWeight = 0.5;
 /** With the usual `b` of 0.7, a passage of three words would beat one that explains them. */
 const bm25 = { k: 1.2, b: 0.5, d: 0.5 };
+/** In a lesson, a rule's name and citation are a passage. An excerpt skips the citation, and goes on with what the rule says. */
+const ruleCitation = / · .*(§|Fig\. ).*\n/g;
+/** No sentence begins after "Fig.", or with a citation in parentheses. */
+const sentenceBreak = /(?<=[.?!])(?<!\bFig\.) (?!\([^)]*(?:§|Fig\. ))/;
+
+const passagesOf = ({ text }: Section) => text.split('\n').filter(Boolean);
 
 const isAnswer = ({ address }: Section) => address.startsWith('docs/questions');
 
@@ -59,7 +65,7 @@ function indexOf(documents: readonly Readonly<Record<string, string>>[], fields:
 }
 
 export function searchIn(sections: readonly Section[]): (query: string) => Found[] {
-  const passages = sections.map(({ text }) => text.split('\n').filter(Boolean));
+  const passages = sections.map(passagesOf);
   // The top of a page has the title of the page.
   const headings = sections.map(({ title, page }, id) => ({
     id: `${id}`,
@@ -123,7 +129,7 @@ export function searchIn(sections: readonly Section[]): (query: string) => Found
       .map(({ section, id, line, matches }) => {
         const passage = line === undefined ? undefined : passages[id]?.[line];
         const terms = matches.flatMap((match) => match.terms);
-        const text = passage ? fromBestSentence(passage, section.title, terms) : section.text;
+        const text = textToShow(section, line, terms);
         const excerpt = text.length > excerptLength ? `${text.slice(0, excerptLength)}…` : text;
         return { ...section, passage, excerpt };
       });
@@ -159,6 +165,15 @@ function likeness(some: readonly string[], others: readonly string[]): number {
   return shared && shared ** 2 / (new Set(some).size * new Set(others).size);
 }
 
+/** What the excerpt is cut from. A line of references, which dots separate, says less than the start of its section. */
+function textToShow(section: Section, line: number | undefined, terms: readonly string[]): string {
+  const textFrom = (first: number) =>
+    passagesOf(section).slice(first).join('\n').replace(ruleCitation, ': ');
+  if (line === undefined) return textFrom(0);
+  const [passage = ''] = textFrom(line).split('\n');
+  return passage.includes(' · ') ? textFrom(0) : fromBestSentence(passage, section.title, terms);
+}
+
 /** The text from the sentence with the most of those terms that the title does not show. */
 function fromBestSentence(text: string, title: string, terms: readonly string[]): string {
   const among = (some: readonly string[], words: string) => {
@@ -167,7 +182,7 @@ function fromBestSentence(text: string, title: string, terms: readonly string[])
   };
   const shown = among(terms, title);
   const wanted = terms.filter((term) => !shown.includes(term));
-  const sentences = text.split(/(?<=[.?!]) /);
+  const sentences = text.split(sentenceBreak);
   const counts = sentences.map((each) => among(wanted, each.slice(0, excerptLength)).length);
   return sentences.slice(counts.indexOf(Math.max(...counts))).join(' ');
 }

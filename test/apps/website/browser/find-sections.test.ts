@@ -36,6 +36,31 @@ test('a paragraph, an item, and a row are one passage each, and a line of links 
   t.end();
 });
 
+test('an excerpt says something, even if only a citation has the words of the question', (t) => {
+  const excerptOf = (text) =>
+    searchIn([{ address: '#a', page: '', title: 'A', text }])('persistent state')[0].excerpt;
+  for (const sentence of [
+    'Save the vote (Fig. 2, "Persistent state").',
+    'Save the vote. (§5.2, Fig. 2 Persistent state)',
+    'Save the vote. (Fig. 2 Persistent state)',
+  ])
+    t.equal(excerptOf(`Grant it. ${sentence}`), sentence);
+  t.equal(
+    excerptOf('grant-vote on RequestVote · §5.2, Fig. 2 Persistent state\nSave the vote.\nGo on.'),
+    'grant-vote on RequestVote: Save the vote.',
+  );
+  t.match(excerptOf('Save the vote.\nPersistent state · Chapter 8'), /^Save the vote/);
+  const excerpts = ['grant-vote', 'persistent state', 'thesis', 'Leaders 3']
+    .flatMap(search)
+    .map(({ excerpt }) => excerpt);
+  t.ok(excerpts.some((excerpt) => /^grant-vote on RequestVote.*: \w/.test(excerpt)));
+  t.deepEqual(
+    excerpts.filter((excerpt) => /(^\(?| · )(§|Fig\.|thesis)/.test(excerpt)),
+    [],
+  );
+  t.end();
+});
+
 test('a myth with a page of its own is found, and the result says that it is a myth', (t) => {
   const [{ address, page }] = search('Why not vote by commit index?');
   t.equal(address, 'traces/myths/highest-commit-index-wins.html');

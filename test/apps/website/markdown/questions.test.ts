@@ -61,6 +61,21 @@ test('a question in other words finds the same answer first', (t) => {
       'leader dies after committing',
       'master fails right after commit, is the write lost',
     ],
+    'Can the term number overflow?': [
+      'can a term overflow',
+      'what if the term counter wraps around',
+      'do we ever run out of term numbers',
+    ],
+    "What if the leader's fsync fails, or its disk is full?": [
+      "what happens if the leader's fsync fails",
+      'fsync returns an error',
+      'leader disk full',
+    ],
+    'How does matchIndex differ from commitIndex?': [
+      'matchIndex vs commitIndex',
+      'what is the difference between commit index and match index',
+      'is matchindex the same as commitindex',
+    ],
   };
   for (const [question, queries] of Object.entries(otherWords))
     for (const query of queries) t.equal(search(query)[0].title, question, query);
