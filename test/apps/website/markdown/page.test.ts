@@ -30,7 +30,7 @@ test('the scenario in the recipe ends as it says, and gets its page', (t) => {
   const [file, text] = pageOf(added);
   t.equal(file, 'traces/03-voting/lost-request.md');
   t.match(text, /## .*Only C can still be asked[^]*## .*A wins without B[^]*Who leads afterward/);
-  t.ok(text.includes(/`(npx raft-notebook .*?)`/.exec(steps)[1]), 'the page has the same command');
+  t.ok(text.includes(/`(npx tsx .*?)`/.exec(steps)[1]), 'the page has the same command');
   t.ok(textOf('CONTRIBUTING.md').includes(/`npm run .*?`/.exec(steps)[0]), 'so has CONTRIBUTING');
   t.end();
 });
