@@ -10,6 +10,7 @@ const rows = [
   ['05-conflict-backoff', 'figure-7-one-by-one', 'All seven logs are the same', 66],
   ['05-conflict-backoff', 'figure-7', 'All seven logs are the same', 40],
   ['05-conflict-backoff', 'figure-8', 'No log has x=2 anymore', 31],
+  ['06-partitions', 'healed', 'A steps down, and E sends its entries', 7],
   ['10-snapshots', 'begins-before', 'A sends entries that C has already discarded', 44],
   ['10-snapshots', 'begins-before', "A continues after C's snapshot", 48],
   ['10-snapshots', 'compaction-waits', 'C installs the snapshot and goes on with entries', 36],

@@ -102,6 +102,7 @@ export const healed: Scenario = {
     run.turningPoint(
       'A steps down, and E sends its entries',
       "A node that sees a newer term becomes a follower. E's next heartbeats carry what A and B missed during the split.",
+      { stepsAgo: 0 },
     );
     run.ask(
       "E's entries reach A and B. What happens to x=old and y=old?",

@@ -178,7 +178,7 @@ function signsOf(
     ...[false, true].map((isOpen) => arrived.includes(isOpen) && arrow(isOpen)),
     arrows.some(({ isQuiet, sent }) => isQuiet && sent.endsAt && !sent.isLost) &&
       faint('routine message', 'thin'),
-    arrows.some(({ sent }) => !sent.endsAt) && faint('never arrives', 'delayed'),
+    arrows.some(({ sent }) => !sent.endsAt) && faint('not delivered in this run', 'delayed'),
     arrived.length < arrows.length && sign('lost', 10, (x, y) => drawCross({ x: x + 5, y })),
     shown.some((world) => world?.cut.size) &&
       sign('links are cut', 16, (x, y) =>

@@ -169,6 +169,9 @@ function flyingParcels(scene: Scene): Parcel[] {
   });
 }
 
+const hasChanged = ({ before, world }: Pick<Moment, 'before' | 'world'>, node: string): boolean =>
+  JSON.stringify(before.states[node]) !== JSON.stringify(world.states[node]);
+
 /** The message that has just arrived and changed nothing. That is normal for a reply, unless the story has waited for it. */
 function ignoredIn(
   { happened, before, world }: Moment,
@@ -177,8 +180,7 @@ function ignoredIn(
   const { act, node = '', effects = [] } = happened ?? {};
   if (act?.type !== 'deliver' || effects.length > 0 || world.down.has(node)) return undefined;
   const arrived = before.inFlight.find(({ id }) => world.inFlight.every((each) => each.id !== id));
-  if (!arrived || JSON.stringify(before.states[node]) !== JSON.stringify(world.states[node]))
-    return undefined;
+  if (!arrived || hasChanged({ before, world }, node)) return undefined;
   const { id, message } = arrived;
   const isExpected =
     isReply(message) &&
@@ -196,15 +198,18 @@ function tooOldIn({ topics, moment: { happened, world } }: Scene): Message | und
   return (roundOf(reply) ?? Infinity) < (roundOf(oldest) ?? 0) ? reply : undefined;
 }
 
-/** The message that a turning point tells of, if the picture would not explain itself without it: it came some steps ago, or from another term. */
+/** The message that a turning point tells of, if the picture would not explain itself without it: it came some steps ago, is from another term, or left its receiver as it was. */
 function arrivedIn({ titled, moment, since, isQuiet }: Scene): Parcel[] {
   const shown = titled?.happened?.event;
   if (!isQuiet || !since || !titled || !shown || !isMessage(shown) || moment.contradiction)
     return [];
   const way = link(shown.from, shown.to);
   const words = labelOf(shown, titled.before, 1);
-  if (moment.world.cut.has(way) || (titled.step === moment.step && words === gistOf(shown)))
-    return [];
+  const isEvident =
+    titled.step === moment.step &&
+    words === gistOf(shown) &&
+    (isRoutine(shown) || hasChanged(titled, shown.to));
+  if (moment.world.cut.has(way) || isEvident) return [];
   return [
     {
       key: `arrived ${way}`,
@@ -255,7 +260,13 @@ export function restingParcels(scene: Scene): Parcel[] {
     ...flying.filter(({ label }) => label).sort((a, b) => isAwaited(b) - isAwaited(a)),
     ...(isPlain ? [] : losses).map((each) => {
       const loss = gone(each, 'lost', losses.length <= 2 && !(isReply(each) && isRoutine(each)));
-      if (!flying.some(({ shown }) => areOnOneWay(shown, each))) return loss;
+      // At a partition, a message stops so far from its receiver that it could seem meant for a neighbor.
+      const addressed =
+        loss.label && islandsOf(moment.world).length > 1
+          ? `${loss.label} to ${each.to}`
+          : undefined;
+      if (!flying.some(({ shown }) => areOnOneWay(shown, each)))
+        return { ...loss, longLabel: loss.longLabel ?? addressed };
       return { ...loss, label: 'lost', longLabel: loss.longLabel ?? loss.label, needsLabel: true };
     }),
     ...flying.filter(({ label }) => !label),

@@ -121,6 +121,8 @@ export function drawLinks(
     return group(
       { class: 'cut' },
       open && [
+        // A message takes the same way, and would hide a thin line.
+        path(curved(open), { ...stroke(color('good'), 8), opacity: 0.3 }),
         path(curved(open), { class: 'works', ...stroke(color('good'), 2) }),
         drawHead(open, color('good'), 1.2),
       ],

@@ -156,7 +156,7 @@ export const leaders: readonly Harm[] = [
       exchange(run, 'AppendEntries', 'A', 'B');
       connect(run, 'B', 'C');
       run.note(
-        "C's last entry is from term 2, and B's is from term 1, so C's log is more up to date.",
+        "When C asks for B's vote, its last entry is from term 2, and B's is from term 1. So C's log is more up to date.",
       );
       elect(run, 'C', 'B');
     },

@@ -211,6 +211,8 @@ test('a loss beside a message that arrives has a label of its own, not a bare cr
 for (const [what, name, words] of [
   ['the late message that it is about', '02-terms/late-heartbeat', 'arrived: heartbeat, term 1'],
   ['a rejection on its way to a crashed node', '02-terms/late-heartbeat', 'rejected, term 2'],
+  ['a late copy that changes nothing', '05-conflict-backoff/only-what-conflicts', 'arrived: x=1'],
+  ['where a lost message was going', '06-partitions/two-sides', 'lost: no-op to B'],
   ['the term that a pre-vote asks about', '07-prevote/behind', 'pre-vote, term 3?'],
   [
     'the term that a rejection names',
