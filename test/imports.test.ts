@@ -11,12 +11,14 @@ const order = [
   ...textOf('docs/architecture.md')
     .split('## The folders')[1]
     .split('\n## ')[0]
-    .matchAll(/^\| `([\w/.-]+?)\/?` \|/gm),
+    .matchAll(/^\| `([\w/.*-]+?)\/?` \|/gm),
 ].map(([, folder]) => folder);
 
 /** The row of the file, or else that of the nearest folder around it. */
-const placeOf = (file: string): number =>
-  order.includes(file) || file === '.' ? order.indexOf(file) : placeOf(posix.dirname(file));
+function placeOf(file: string): number {
+  const place = order.indexOf(file.replace(/^chapters\/[^/]+/, 'chapters/*'));
+  return place >= 0 || file === '.' ? place : placeOf(posix.dirname(file));
+}
 
 const imports = new Map(
   [...new Set(order.map((folder) => folder.split('/')[0]))]

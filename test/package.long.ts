@@ -200,7 +200,7 @@ test("installed from a tarball, it runs a chapter, grades a student's project, s
   rmSync(join(project, 'chapters/13-database'), { recursive: true });
   t.match(
     node(folder, bin, 'init', 'my raft').stdout,
-    /^Added chapters\/13-database\/exercise\.ts, chapters\/13-database\/bug\.ts\. /,
+    /^Added chapters\/13-database\/exercise\.ts, chapters\/13-database\/bug\.ts, chapters\/13-database\/run\.ts\. /,
   );
   t.equal(readFileSync(exercise, 'utf8'), solved);
   const { stdout } = node(join(project, 'chapters'), bin, 'grade', '3');
@@ -266,7 +266,13 @@ test("installed from a tarball, it runs a chapter, grades a student's project, s
   }
   const imported = "import { Run } from 'raft-notebook'; console.log(typeof Run)";
   t.equal(node(folder, '--input-type=module', '--eval', imported).stdout.trim(), 'function');
-  gradeClone(t, followInit(t, folder, bin));
+  const first = followInit(t, folder, bin);
+  const tsx = (...args: string[]) => String(npm(first, 'exec', '--no', '--', 'tsx', ...args));
+  t.match(tsx('chapters/05-conflict-backoff/run.ts'), /^Chapter 5/);
+  t.match(tsx('chapters/02-terms/run.ts', '--own'), /with your node/);
+  t.match(tsx('chapters/06-partitions/run.ts', '--logs', '1 2, 1, -'), /^These logs can occur/);
+  t.match(tsx('node_modules/raft-notebook/chapters/01-roles/run.ts'), /^Chapter 1/);
+  gradeClone(t, first);
   t.deepEqual(stamps(), before, 'nothing has written into the installation');
 });
 

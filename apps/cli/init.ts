@@ -7,17 +7,21 @@ import { isBegun, unformattedExercise } from '../grader/exercises.ts';
 import { needsIn } from '../grader/rule-needs.ts';
 import { blankFiles } from '../grader/intake/own-program.ts';
 import { textOf } from '../../lib/root.ts';
-import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
+import { bugFile, exerciseFile, runFile, runImport } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
 import { quoted } from '../../lib/terminal/typed.ts';
+import { chapterNames } from './chapter-names.ts';
 import { courseFiles } from './course-files.ts';
 import {
+  dependencyIn,
+  lacksRunExport,
   missingSettings,
   npmSettings,
   outsidePath,
   pnpmSettings,
   sourceFor,
+  tsxVersion,
   vendorFolder,
 } from './package-source.ts';
 
@@ -52,11 +56,12 @@ export const command = subcommand(
           `Your ${course ? 'course is' : 'exercises are'} in ${folder}. Next:\n\n  cd ${quoted(folder)}\n  npm install\n  npx raft-notebook ${course ? 'test 03-voting/course.ts' : 'watch 1'}`,
         );
         if (!course) console.log('\nThe lesson, in another terminal: npx raft-notebook notebook 1');
-      } else if (added.length === 0) console.log(`${folder} has everything already.`);
+      } else if (added.length === 0) console.log(`${folder} has every file already.`);
       else
         console.log(
           `Added ${added.map(([file]) => file).join(', ')}. Everything else is as it was.`,
         );
+      if (!course) sayWhatRunFilesNeed(folder);
       const outside = outsidePath(folder);
       if (outside !== undefined)
         console.log(
@@ -70,6 +75,17 @@ export const command = subcommand(
     },
   );
 
+function sayWhatRunFilesNeed(folder: string): void {
+  if (dependencyIn(folder, 'tsx') === undefined)
+    console.log(
+      `\nEach chapter's run.ts needs tsx. Run this in the project:\n\n  npm install --save-exact tsx@${tsxVersion()}`,
+    );
+  if (lacksRunExport(folder))
+    console.log(
+      `\nThe project's raft-notebook is too old for run.ts. Put a tarball of this version into ${join(folder, vendorFolder)}, and run in the project: npm install ./${vendorFolder}/FILE.tgz`,
+    );
+}
+
 const json = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
 
 const filesOf = (source: string): Record<string, string> => ({
@@ -78,11 +94,16 @@ const filesOf = (source: string): Record<string, string> => ({
   ...Object.fromEntries(
     chapters.map((each) => [bugFile(each), forProject(each, textOf(bugFile(each)))]),
   ),
+  ...Object.fromEntries(
+    chapterNames
+      .map(runFile)
+      .map((file) => [file, textOf(file).replace('../../apps/cli/run-chapter.ts', runImport)]),
+  ),
   'package.json': json({
     name: 'my-raft',
     private: true,
     scripts: { test: 'raft-notebook grade' },
-    dependencies: { 'raft-notebook': source },
+    dependencies: { 'raft-notebook': source, tsx: tsxVersion() },
   }),
   'tsconfig.json': json({
     compilerOptions: {
@@ -136,7 +157,7 @@ After chapter 8, write a whole Raft in one of the files in \`capstone/\`.
 | \`npx raft-notebook watch 1\` | checks that chapter's exercise each time you save it |
 | \`npx raft-notebook watch 1 --bug\` | checks its \`bug.ts\`, a node with one mistake for you to find |
 | \`npx raft-notebook hint 1\` | lists its gaps, and gives hints |
-| \`npx raft-notebook run 1 --exercise\` | steps through its scenarios with your node; without \`--exercise\`, with ours |
+| \`npx tsx chapters/01-roles/run.ts --exercise\` | steps through its scenarios with your node; without \`--exercise\`, with ours |
 | \`npx raft-notebook watch capstone\` | checks the milestones of your own Raft each time you save it |
 | \`npx raft-notebook progress\` | shows how far you are |
 | \`npx raft-notebook grade 1\` | grades it with your instructor's grader; a course may add tests |

@@ -72,7 +72,7 @@ function packInstallation(installed: string, tarball: string): void {
 }
 
 type Manifest = Partial<
-  Record<'dependencies' | 'devDependencies', Record<string, string>> &
+  Record<'dependencies' | 'devDependencies' | 'exports', Record<string, string>> &
     Record<'name' | 'version', string>
 >;
 
@@ -93,9 +93,18 @@ function versionIn(folder: string): string {
   throw new UsageError(`${folder} is not a copy of raft-notebook.`);
 }
 
-function dependencyIn(folder: string): string | undefined {
+export function dependencyIn(folder: string, name = 'raft-notebook'): string | undefined {
   const { dependencies, devDependencies } = manifestIn(folder);
-  return { ...devDependencies, ...dependencies }['raft-notebook'];
+  return { ...devDependencies, ...dependencies }[name];
+}
+
+/** The version that we test with. It shares our esbuild, so a project doesn't install a second one. */
+export const tsxVersion = (): string => dependencyIn(root, 'tsx') ?? '^4';
+
+/** Whether the project has installed a release from before its run.ts files could work. */
+export function lacksRunExport(folder: string): boolean {
+  const { version, exports } = manifestIn(join(folder, 'node_modules/raft-notebook'));
+  return version !== undefined && exports?.['./run'] === undefined;
 }
 
 /** The path, if npm takes this source for one. */

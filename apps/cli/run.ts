@@ -2,20 +2,13 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { LogsFlags } from '../../chapters/06-partitions/teaching/logs-flag.ts';
-import { openWithLogs, withLogsFlag } from '../../chapters/06-partitions/teaching/logs-flag.ts';
 import { root } from '../../lib/root.ts';
-import { exerciseFile } from '../../lib/chapter/files.ts';
 import type { StepperFlags } from '../../lib/stepper/open.ts';
 import { open, withStepperFlags } from '../../lib/stepper/open.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
-import { chapterNamed, chapterNameFrom, withExercise } from './chapter-names.ts';
-import { ownWork } from './project.ts';
-
-interface Flags extends LogsFlags {
-  readonly exercise?: string | true;
-  readonly own?: true;
-}
+import { chapterNamed, chapterNameFrom } from './chapter-names.ts';
+import type { ChapterFlags } from './open-chapter.ts';
+import { openWithFlags, refuseChallengeAndLogs, withChapterFlags } from './open-chapter.ts';
 
 const stepper = withStepperFlags(
   subcommand(
@@ -27,28 +20,16 @@ const stepper = withStepperFlags(
   ),
 );
 
-export const command = withLogsFlag(stepper)
-  .option('--exercise [file]', "let your own node take the chapter's steps")
-  .option('--own', 'the same, and build it on your earlier exercises instead of our solutions')
-  .action(async (what: string, { own, exercise = own, ...flags }: Flags) => {
-    const asked = own ? '--own' : '--exercise';
+export const command = withChapterFlags(stepper).action(
+  async (what: string, flags: ChapterFlags) => {
     const trace = traceAt(what);
-    const ownRun = (['challenge', 'logs'] as const).find((flag) => flags[flag] !== undefined);
-    if (ownRun && (trace !== undefined || exercise)) {
-      const other = exercise ? asked : 'a recorded run';
-      throw new UsageError(`--${ownRun} plays with the rules of a chapter, not with ${other}.`);
-    }
-    if (trace !== undefined) {
-      if (exercise) throw new UsageError(`${asked} needs a chapter, not a recorded run.`);
-      return openFile(trace, flags);
-    }
-    const chapter = await chapterNamed(chapterNameFrom(what));
-    if (!exercise) return openWithLogs(chapter, flags);
-    withExercise(chapter);
-    const { openingFor } = await import('../grader/own-runs.ts');
-    const file = exercise === true ? ownWork(exerciseFile(chapter)) : exercise;
-    return open(chapter, flags, await openingFor(chapter, file, { own: own ?? false }));
-  });
+    if (trace === undefined) return openWithFlags(await chapterNamed(chapterNameFrom(what)), flags);
+    const asked = (['own', 'exercise'] as const).find((flag) => flags[flag]);
+    if (asked) throw new UsageError(`--${asked} needs a chapter, not a recorded run.`);
+    refuseChallengeAndLogs(flags, 'a recorded run');
+    return openFile(trace, flags);
+  },
+);
 
 /** The file that is meant, if it is not a chapter. */
 function traceAt(what: string): string | undefined {

@@ -1,6 +1,5 @@
 // Opens the scenarios of this chapter in the stepper: npx tsx chapters/13-database/run.ts --help
 
-import { openChapter } from '../../lib/stepper/open.ts';
-import { chapter } from './teaching/chapter.ts';
+import { runChapter } from '../../apps/cli/run-chapter.ts';
 
-void openChapter(chapter, process.argv.slice(2));
+void runChapter('13-database');

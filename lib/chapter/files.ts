@@ -16,6 +16,11 @@ export const traceFile = (run: RunAddress) => `${pathOf(run)}.trace.jsonl`;
 
 export const lessonFile = (chapter: string) => `chapters/${chapter}/README.md`;
 
+export const runFile = (chapter: string) => `chapters/${chapter}/run.ts`;
+
+/** What a project's run.ts imports. */
+export const runImport = 'raft-notebook/run';
+
 export const exerciseFile = ({ name }: { readonly name: string }) => `chapters/${name}/exercise.ts`;
 
 /** The rules that an exercise gets finished. */

@@ -5,6 +5,7 @@ import { hasTerminal } from '../terminal/full-screen.ts';
 import { quoted, typed } from '../terminal/typed.ts';
 import { mustBeReplaceable } from '../terminal/output.ts';
 import { record, allScenarios, nodeOf } from '../chapter/scenario.ts';
+import { runFile } from '../chapter/files.ts';
 import { harmOf } from '../chapter/rubric.ts';
 import type { Chapter, Scenario } from '../chapter/scenario.ts';
 import type { Trace } from '../trace/trace.ts';
@@ -52,15 +53,18 @@ export const withStepperFlags = (command: Command): Command =>
       'do not open the run, but write it: FILE.md as a story with pictures, or FILE.trace.jsonl as a trace',
     );
 
-/** The command line of a chapter. */
-export const stepper = (chapter: Chapter, write = writeOut) =>
+/** The command line of a chapter, without an action yet. */
+export const chapterCommand = (chapter: string): Command =>
   withStepperFlags(
     command(
-      `npx tsx chapters/${chapter.name}/run.ts`,
+      `npx tsx ${runFile(chapter)}`,
       'Steps through the scenarios of a chapter. Press ? to see the keys and what the marks mean. ' +
         'Prints plain text if there is no terminal to draw on.',
     ),
-  ).action((flags: StepperFlags) => open(chapter, flags, { write }));
+  );
+
+export const stepper = (chapter: Chapter, write = writeOut) =>
+  chapterCommand(chapter.name).action((flags: StepperFlags) => open(chapter, flags, { write }));
 
 /** Does what a chapter's command line says. */
 export const openChapter = (chapter: Chapter, args: readonly string[]): Promise<void> =>

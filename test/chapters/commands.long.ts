@@ -13,9 +13,14 @@ import { holding } from '../apps/grader/handed-in.ts';
 import { chapterNamed } from '../support.ts';
 import { isNightly } from '../tiers.ts';
 
-/** The arguments of each command, without a comment after it. */
+/**
+ * The arguments of each command, without a comment after it. A run.ts counts as `run`, which needs no new process:
+ * test/apps/cli/run-chapter.long.ts compares the two, and own-project.long.ts finds each file that a page names.
+ */
 const commandsIn = (text: string): string[] =>
-  [...text.matchAll(/npx raft-notebook (.*?)(?= {2}|`|$)/gm)].map(([, args]) => args);
+  [...text.matchAll(/npx (?:raft-notebook |(?=tsx ))(.*?)(?= {2}|`|$)/gm)].map(([, args]) =>
+    args.replace(/^tsx chapters\/(\d\d-[\w-]+)\/run\.ts/, 'run $1'),
+  );
 
 const wordsOf = (args: string) => args.match(/"[^"]*"|\S+/g).map((word) => word.replace(/"/g, ''));
 
@@ -40,7 +45,7 @@ async function tryCommands(t: test.Test, cwd: string, solution: string): Promise
   writeFileSync(join(cwd, 'chapters/08-persistence/exercise.ts'), solution);
   cpSync(join(cwd, 'capstone/raft.ts'), join(cwd, 'attempt.ts'));
   const ofLessons = pagesIn('chapters/').map(textOf).flatMap(commandsIn);
-  t.ok(ofLessons.includes('run 1'));
+  t.ok(ofLessons.includes('run 01-roles'));
   for (const args of new Set([...ofLessons, ...headers.flatMap(commandsIn), ...ofWalkthroughs()])) {
     const words = wordsOf(args);
     const [name] = words;

@@ -2,9 +2,10 @@
 
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { cleanLine } from '../../../lib/grader/report/clean.ts';
+import { runImport } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { todoCount } from '../../../lib/exercise/gaps.ts';
-import { looksLikeNode } from '../../../lib/exercise/outline.ts';
+import { importedPaths, looksLikeNode } from '../../../lib/exercise/outline.ts';
 import { inSideFolder } from '../../../lib/side-folders.ts';
 import { list } from '../../../lib/trace/words.ts';
 import type { Found } from './contents.ts';
@@ -63,7 +64,7 @@ export async function choose(
   const isGuess =
     likely.size === 0 && !all.some((each) => isSource(each.file.name) && isCalledExercise(each));
   const candidates = isGuess ? unnamed : [...likely];
-  const read = await Promise.all(
+  const sources = await Promise.all(
     candidates
       .toSorted(byPlainness)
       .slice(0, maxCandidates)
@@ -72,6 +73,8 @@ export async function choose(
         return { found, text: text.trim() };
       }),
   );
+  // A project's run.ts only opens the stepper.
+  const read = sources.filter(({ text }) => !isGuess || !importedPaths(text).includes(runImport));
   const nodes = read.filter(({ text }) => looksLikeNode(text));
   const gapsIn = (text: string) => (looksLikeNode(text) ? todoCount(text) : 1000);
   const [best, ...others] = (isGuess && read.length > 1 ? nodes : read).toSorted(

@@ -1,6 +1,6 @@
 // Writes the page that lists the challenges. Lessons link to it, and the website leads such a link to the challenge itself.
 
-import { chapterNumber } from '../../../lib/chapter/files.ts';
+import { runFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { blocks } from '../../../lib/trace/words.ts';
 import { challengesFile, lessonLink, generatedNote } from './links.ts';
@@ -13,7 +13,7 @@ export function challengesPage(chapters: readonly Chapter[]): string {
         place === 0 ? [`## ${lessonLink(challengesFile, chapter)}`] : [],
         [`### ${name}`],
         [`**${markdown(title)}.** ${markdown(about)} Par is ${solution.length} moves.`],
-        [code(`npx raft-notebook run ${chapterNumber(chapter.name)} --challenge ${name}`)],
+        [code(`npx tsx ${runFile(chapter.name)} --challenge ${name}`)],
       ),
     ),
   );

@@ -1,7 +1,7 @@
 // Writes the page of a recorded run of the book: its walkthrough, with what is at stake before it, and the ways to go on after it.
 
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
-import { chapterNumber } from '../../../lib/chapter/files.ts';
+import { runFile } from '../../../lib/chapter/files.ts';
 import { replayBehavior } from '../../../lib/chapter/replay.ts';
 import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
 import { nodeOf, propertyNamed } from '../../../lib/chapter/scenario.ts';
@@ -86,10 +86,7 @@ export function runFiles(
       ? details('How the rules of this run differ from those of its chapter', variant)
       : [],
     told.questions,
-    tryLines(
-      trace,
-      `npx raft-notebook run ${chapterNumber(header.chapter)} --scenario ${header.scenario}`,
-    ),
+    tryLines(trace, `npx tsx ${runFile(header.chapter)} --scenario ${header.scenario}`),
     ['## Where to go next'],
     onwardLines(chapter, scenario, chapters),
   );

@@ -1,6 +1,6 @@
 // A student's project has none of a checkout's scripts and files, so nothing that a student reads may name them.
 
-import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { filesUnder, pageFiles } from '../../../apps/website/markdown/files.ts';
@@ -24,12 +24,13 @@ function typed(...args: string[]): string {
 
 /** The commands in a text that would fail in the project. */
 function failingIn(text: string): string[] {
-  const { scripts } = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'));
+  const { scripts, dependencies } = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'));
   const found = (pattern: RegExp, works: (name: string) => unknown) =>
     [...text.matchAll(pattern)].filter(([, name]) => !works(name)).map(([command]) => command);
   return [
     ...found(/npm\s+(?:run\s+|(?=start|test))([\w-]+)/g, (name) => name in scripts),
-    ...found(/npx (?!raft-notebook)(\S+)/g, () => false),
+    ...found(/npx (?!raft-notebook)(\S+)/g, (name) => name in dependencies),
+    ...found(/npx tsx ([^\s`]+)/g, (file) => existsSync(join(project, file))),
     ...found(/npx raft-notebook notebook ([\w./-]+)/g, pageNamed),
   ];
 }
@@ -47,7 +48,7 @@ test('what the commands print leads to the notebook, and not into the package', 
     join(project, 'chapters/01-roles/exercise.ts'),
     solutionText(chapterNamed('01-roles')).replaceAll("'../../", "'raft-notebook/"),
   );
-  for (const file of filesIn(project).filter((each) => /^chapters\/(?!0[12])/.test(each)))
+  for (const file of filesIn(project).filter((each) => /^chapters\/(?!0[12]|.*run\.ts)/.test(each)))
     rmSync(join(project, file));
   for (const [args, says] of [
     [
@@ -67,10 +68,8 @@ test('what the commands print leads to the notebook, and not into the package', 
 });
 
 test('the lessons and the runs in the notebook name only commands that a project has', (t) => {
-  // Lesson 1 shows tsx once, and says that it is for a checkout.
-  const notForProjects = /<!--.*?-->|In a clone of the repository, [^\n]*/gs;
   for (const file of pageFiles().filter((each) => /^(chapters|traces)\//.test(each))) {
-    const failing = failingIn(textOf(file).replace(notForProjects, ''));
+    const failing = failingIn(textOf(file).replace(/<!--.*?-->/gs, ''));
     if (failing.length > 0) t.fail(`${file}: ${failing.join(', ')}`);
   }
   const scripts = filesIn(join(root, 'apps/website/browser')).map((file) =>

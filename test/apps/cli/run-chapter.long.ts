@@ -1,0 +1,62 @@
+// A chapter's run.ts, in a checkout and in a project. test/package.long.ts runs one after a real install.
+
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { chapterNames } from '../../../apps/cli/chapter-names.ts';
+import { root } from '../../../lib/root.ts';
+import { holding } from '../grader/handed-in.ts';
+import { outsideNpm, typedIn } from './command.ts';
+
+const project = holding({});
+const runText = (name: string) => readFileSync(join(project, 'chapters', name, 'run.ts'), 'utf8');
+
+test('a new project has a run.ts for every chapter, and needs nothing else', (t) => {
+  t.doesNotMatch(typedIn(project, ['init', '.']).stdout, /needs tsx|too old/);
+  for (const name of chapterNames)
+    t.ok(runText(name).endsWith(`'raft-notebook/run';\n\nvoid runChapter('${name}');\n`), name);
+  t.end();
+});
+
+test("a checkout's run.ts has the flags of `run`, and plays an exercise as it does", (t) => {
+  const tsx = (...flags: string[]) =>
+    spawnSync(
+      process.execPath,
+      [require.resolve('tsx/cli'), 'chapters/02-terms/run.ts', ...flags],
+      {
+        cwd: root,
+        env: outsideNpm,
+        encoding: 'utf8',
+      },
+    ).stdout;
+  const run = (...flags: string[]) => typedIn(root, ['run', '2', ...flags]).stdout;
+  t.deepEqual(tsx('--help').match(/^ {2}--\w+/gm), run('--help').match(/^ {2}--\w+/gm));
+  const printed = tsx('--own');
+  t.match(printed, /with your node/);
+  t.equal(printed, run('--own'));
+  t.end();
+});
+
+test('an older project gets the files, and is told what they need', (t) => {
+  const manifest = '{ "dependencies": { "raft-notebook": "0.7.0" } }';
+  const older = holding({
+    'package.json': manifest,
+    'node_modules/raft-notebook/package.json': '{ "version": "0.7.0", "exports": {} }',
+  });
+  t.match(
+    typedIn(older, ['init', '.']).stdout,
+    /^Added .*14-operations\/run\.ts[^]*npm install --save-exact tsx@\d[^]*too old/,
+  );
+  t.equal(readFileSync(join(older, 'package.json'), 'utf8'), manifest);
+  t.end();
+});
+
+test('the grader does not take a run.ts for an exercise', (t) => {
+  for (const name of ['03-voting', '14-operations']) {
+    const handedIn = holding({ [`ada/chapters/${name}/run.ts`]: runText(name) });
+    const { stdout, stderr } = typedIn(handedIn, ['grade', 'ada', '--chapter', '3']);
+    t.match(stdout + stderr, /holds no exercise/, name);
+  }
+  t.end();
+});
