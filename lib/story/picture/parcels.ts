@@ -114,7 +114,10 @@ function flyingParcels(scene: Scene): Parcel[] {
   const held = Object.values(diskFaults).flatMap((fault) =>
     fault.type === 'stalls' ? fault.held : [],
   );
-  const hasRoom = isQuiet && since !== undefined && world.inFlight.length <= 3;
+  const deliverable = world.inFlight.filter(({ message }) => !world.down.has(message.to));
+  // The opening scene leaves out what the setup has left behind.
+  const hasRoomFor = (id: number) =>
+    isQuiet && titled && deliverable.length <= 3 && (since !== undefined || !leftover?.has(id));
   const isTold = ({ id, message }: Flying) => {
     const isOld = since?.inFlight.some((each) => each.id === id);
     if (isQuiet && isOld && leftover?.has(id) && !held.includes(id)) return false;
@@ -125,7 +128,7 @@ function flyingParcels(scene: Scene): Parcel[] {
     const isFresh =
       (happened !== undefined && isSentIn(moment, id)) ||
       (isQuiet && titled !== undefined && isSentIn(titled, id));
-    const isStale = (isRoutine(message) && !hasRoom) || isMoot(message, world);
+    const isStale = (isRoutine(message) && !hasRoomFor(id)) || isMoot(message, world);
     return (
       held.includes(id) ||
       awaited?.has(id) ||

@@ -137,7 +137,10 @@ test('a message that never arrives is faint, and the key tells a lost one from a
     run.timeout('A');
   });
   t.same(drawn, ['AB vote for me quiet', 'AC vote for me lost quiet']);
-  t.match(diagramOf(trace), /class="delayed"[^]*>not delivered in this run<[^]*>lost<[^]*>partition</);
+  t.match(
+    diagramOf(trace),
+    /class="delayed"[^]*>not delivered in this run<[^]*>lost<[^]*>partition</,
+  );
   t.end();
 });
 

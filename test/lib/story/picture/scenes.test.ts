@@ -225,3 +225,9 @@ for (const [what, name, words] of [
     t.ok(scenesOf(stored(name), {}).some(({ scene }) => svgOf(scene, '').includes(`>${words}<`)));
     t.end();
   });
+
+test('messages to crashed nodes do not crowd out the replies of the others', (t) => {
+  const [{ scene }] = scenesOf(stored('06-partitions/exact-majority'), {});
+  t.equal(svgOf(scene, '').match(/>ok\b/g)?.length, 2);
+  t.end();
+});
