@@ -3,6 +3,7 @@
 import { packed, plainText, wrap } from '../terminal/text.ts';
 import { blocks, sayTime } from '../trace/words.ts';
 import { drawCluster } from './drawing/cluster.ts';
+import { problemLines } from './guide.ts';
 import {
   chapterHeading,
   everything,
@@ -28,8 +29,14 @@ export function printRun(scene: Scene, explained = new Set<string>()): string {
   const { header, steps } = scene.trace;
   // A step asks its own question, and the second start only repeats the last step of the setup.
   const moments = scene.moments.filter(({ kind }, place) => kind === 'step' || place === 0);
+  const problem = problemLines(scene, 0, scene.chapter.scenarios.length, textWidth);
   const paragraphs = [
-    [...title(scene), ...wrap(header.about, textWidth), ...otherRules(scene, textWidth)],
+    [
+      ...title(scene),
+      ...problem,
+      ...wrap(header.about, textWidth),
+      ...otherRules(scene, textWidth),
+    ],
   ];
   for (const moment of moments) {
     if (moment.point) paragraphs.push([]);

@@ -99,3 +99,12 @@ test('a finding of a test is said once, without a recap of the steps before it',
   t.equal(countIn(text, 'C crashes'), 1);
   t.end();
 });
+
+test("only a chapter's first run opens with the chapter's problem", (t) => {
+  const chapter = chapterNamed('01-roles');
+  const counts = shownRuns(chapter).map(({ trace }) =>
+    countIn(printRun(sceneOf(chapter, trace)), `The problem: ${chapter.problem}`),
+  );
+  t.same(counts, [1, 0, 0, 0]);
+  t.end();
+});
