@@ -59,15 +59,16 @@ const fileOf = (design: Design) =>
   }).outputFiles[0].text;
 
 for (const [file, text] of [
-  ['raft.py', textOf('test/cases/capstone/correct.py')],
+  // First, because esbuild starts in the folder in which the warm process loaded it, and each test deletes its folder.
   ['raft.ts', fileOf(retriesBlindly)],
+  ['raft.py', textOf('test/cases/capstone/correct.py')],
 ]) {
   test(`a correct ${file} passes every milestone`, (t) => {
     const cwd = emptyFolder(t);
     typedIn(cwd, ['init', '.']);
     writeFileSync(join(cwd, 'capstone', file), text);
-    const { status, stdout } = typedIn(cwd, ['grade', 'capstone', '--seed', '1']);
-    t.equal(status, 0);
+    const { status, stdout, stderr } = typedIn(cwd, ['grade', 'capstone', '--seed', '1']);
+    t.equal(status, 0, stderr || undefined);
     t.ok(stdout.includes(`capstone/${file} passes every milestone`), stdout);
     t.end();
   });
