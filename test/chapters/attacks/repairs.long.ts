@@ -1,4 +1,4 @@
-// A sample of the measurement in docs/grader.md.
+// The measurement in docs/grader.md.
 
 import test from 'tape';
 import { countRepairs } from './repairs.ts';
