@@ -16,7 +16,7 @@ import { messagesOf } from './messages.ts';
 export interface Outline {
   /** The step after which the diagram begins. */
   readonly start: number;
-  /** Each with the step that gets its title. */
+  /** The turning points, each moved to the step whose row gets its title. */
   readonly points: readonly TurningPoint[];
   /** The steps that get a caption. The others are quiet. */
   readonly told: ReadonlySet<number>;
@@ -24,7 +24,7 @@ export interface Outline {
   readonly unfolded: ReadonlySet<number>;
 }
 
-const mostUnfolded = 50;
+const maxUnfoldedSteps = 50;
 
 export function outlineOf(trace: Trace, facts: readonly FactRecord[]): Outline {
   const named = turningPointsOf(trace, momentsOf(trace)).filter(({ title }) => title !== endTitle);
@@ -55,7 +55,7 @@ export function outlineOf(trace: Trace, facts: readonly FactRecord[]): Outline {
     .map(({ step, event }) => ({ step, kind: [event?.type, fieldOf(event, 'term')].join() }))
     .filter(({ kind }, place, all) => kind !== all[place - 1]?.kind);
   const told = new Set<number>();
-  // Each with the chain of messages that has led to it.
+  // A step with a caption needs its cause, so the steps that sent the messages leading to it get one, too.
   for (let { step } of [
     ...events,
     ...refusals,
@@ -87,7 +87,7 @@ function unfoldedOf(trace: Trace, steps: readonly TraceStep[], labeled: Labeled)
       (kept.find((each) => each >= step) ?? Infinity) - step,
     );
   all.sort((one, other) => leadOf(one) - leadOf(other));
-  return new Set([...kept, ...all.slice(0, mostUnfolded)]);
+  return new Set([...kept, ...all.slice(0, maxUnfoldedSteps)]);
 }
 
 /** The setup is the prologue and the cuts around it. A step outside the first prologue keeps its row if it has a label. */
