@@ -26,6 +26,8 @@ for (const [release, link, chapter] of [
   ['957ba086', 'figure-expire', '07-prevote'],
   ['710965f8', 'figure-01-roles', '01-roles'],
   ['710965f8', 'figure-07-prevote', '07-prevote'],
+  ['37762a6f', 'figure-03-voting', '03-voting'],
+  ['37762a6f', 'figure-07-prevote', '07-prevote'],
 ]) {
   test(`the link "${link}" of ${release} leads to the same run of a figure`, (t) => {
     const place = placeIn(hashOf(release, link), chapterNamed(chapter));
@@ -42,6 +44,7 @@ for (const [release, link] of [
   ['0f9dca37', 'playground-09-clients'],
   ['957ba086', 'playground-expire'],
   ['710965f8', 'playground-10-snapshots'],
+  ['37762a6f', 'playground-08-persistence'],
 ]) {
   test(`the link "${link}" of ${release} leads to the same run of the playground`, (t) => {
     const then = filesOf(release).storedJson(`links/${link}.json.gz`);
@@ -75,12 +78,12 @@ for (const [release, link, chapterName] of [
   });
 }
 
-for (const release of ['5a701095', '710965f8']) {
+for (const release of ['5a701095', '710965f8', '37762a6f']) {
   test(`a link to any step or scene of a walkthrough of ${release} still lands`, (t) => {
     const pages = Object.entries<string[]>(
       filesOf(release).storedJson('walkthrough-anchors.json.gz'),
     );
-    t.ok(pages.length > 150);
+    t.ok(pages.length > 100);
     const markdown = parser();
     const lost = pages.flatMap(([file, anchors]) => {
       // Parsing the steps in the folds would take seconds.

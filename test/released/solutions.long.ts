@@ -22,8 +22,10 @@ const stepsOf = (release: string, chapter: string): { rules?: string[]; runs: St
 
 /** The solved exercises of a release, with today's code behind their imports. */
 function solvedIn(t: test.Test, release: string) {
-  const folder = releasedFolder(t, `${release}/solved`);
+  let folder: string;
   return async (chapter: string) => {
+    // A release that changed no solution has no such folder.
+    folder ??= releasedFolder(t, `${release}/solved`);
     const file = join(folder, 'chapters', chapter, 'exercise.ts');
     // The first two releases wrote them in a checkout.
     const inPackage = (path: string) => posix.join('raft-notebook/chapters', chapter, path);
@@ -38,7 +40,7 @@ const oldReplies = ['jump-back', 'catch-up', 'send-more'].map((rule) => ({
   condition: 'the reply is from the current term',
 }));
 
-const ignoresOldReplies = new Set(['710965f8']);
+const ignoresOldReplies = new Set(['710965f8', '37762a6f']);
 
 function takesSameSteps(t: test.Test, release: string, chapter: string, corrected): void {
   const node = ignoresOldReplies.has(release) ? corrected : without(corrected, ...oldReplies);
@@ -69,6 +71,7 @@ const duringTransfer = [
 ].map((rule) => ({ rule, condition: 'leadership is not being transferred' }));
 
 for (const [release, corrections] of [
+  ['37762a6f', []],
   ['710965f8', []],
   ['5a701095', []],
   ['957ba086', []],

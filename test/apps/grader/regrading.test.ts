@@ -226,6 +226,15 @@ test('the results of 0.7.0 open, and count as out of date', async (t) => {
   t.match(await grade(classOf(ada, bob), out, '--continue'), /0 kept, 2 graded, 0 removed/);
 });
 
+test('the results of 0.8.0 open, with their seed and their students', async (t) => {
+  const out = holding({});
+  cpSync(join(root, 'test/released/37762a6f/class'), out, { recursive: true });
+  const resubmitted = classOf('ada_4001_90003_exercise.ts', 'bob_4002_90004_exercise.ts');
+  t.match(await grade(resubmitted, out, '--continue'), /0 kept, 2 graded, 0 removed/);
+  t.deepEqual(pagesIn(out), ['ada_4001_90003_exercise.html', 'bob_4002_90004_exercise.html']);
+  t.match(filesIn(out)['summary.csv'], /,392387,/);
+});
+
 test('damaged rows are refused', async (t) => {
   for (const rows of ['{}', '[null]', '[{"name":".."}]'])
     t.match(
