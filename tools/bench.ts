@@ -1,6 +1,8 @@
 // `npm run bench`: measures the simulated cluster, the search, the grader, the database of chapter 13, and the notebook.
 
+import { existsSync } from 'node:fs';
 import { cpus } from 'node:os';
+import { join, resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { Option } from 'commander';
 import { gradedChapters as chapters } from '../chapters/chapters.ts';
@@ -8,7 +10,7 @@ import { Run } from '../lib/cluster/run.ts';
 import type { Chapter } from '../lib/chapter/scenario.ts';
 import { mustHold } from '../lib/chapter/scenario.ts';
 import { explore } from '../lib/search/exhaustive/search.ts';
-import { command, main, wholeNumber } from '../lib/terminal/flags.ts';
+import { command, main, UsageError, wholeNumber } from '../lib/terminal/flags.ts';
 import { benchCluster } from './bench/cluster.ts';
 import { commitsPerSecond } from './bench/commits.ts';
 import type { PartName } from './bench/commands.ts';
@@ -18,6 +20,7 @@ import { benchNotebook } from './bench/notebook.ts';
 import { benchStepper } from './bench/stepper.ts';
 import { benchStress } from './bench/stress.ts';
 import { benchVirtualTime } from './bench/virtual-time.ts';
+import { benchWaits } from './bench/waits.ts';
 import { benchWatch } from './bench/watch.ts';
 import { chapterFrom } from '../apps/cli/choose-chapter.ts';
 
@@ -81,11 +84,17 @@ async function benchSimulation(rounds: number, share: number): Promise<void> {
   }
 }
 
+function checkoutAt(path: string): string {
+  if (existsSync(join(path, 'dist/apps/cli/main.js'))) return resolve(path);
+  throw new UsageError(`${path} is not a checkout in which npm ci has run.`);
+}
+
 interface Flags extends Partial<
   Record<'notebook' | 'cluster' | 'stress' | 'watch' | 'logs' | 'stepper' | 'quick', true>
 > {
   readonly grading?: true | readonly PartName[];
   readonly virtualTime?: true;
+  readonly waits?: true | string;
   readonly rounds?: number;
   readonly capstones?: number;
 }
@@ -108,13 +117,18 @@ export const bench = command(
   )
   .option('--stress', 'measure only how fast the messages of a stress run are judged')
   .option('--virtual-time', 'measure only how fast a lab runs in virtual time, and its memory')
+  .option(
+    '--waits [checkout]',
+    "measure only a student's longest waits, and compare them with another checkout's",
+  )
   .option('--watch', 'measure only how soon watch answers after a save')
   .option('--stepper', 'measure only how fast the stepper answers a key')
   .option('--logs', 'measure only how fast questions about logs are answered')
   .option('--rounds <number>', 'how often grading and the simulation are measured', wholeNumber(99))
   .option('--quick', 'only show, in seconds, that measuring works; the figures mean little')
   .action(async (flags: Flags) => {
-    const { grading, rounds, quick } = flags;
+    const { grading, rounds, quick, waits } = flags;
+    if (waits) return benchWaits(waits === true ? undefined : checkoutAt(waits), rounds);
     if (flags.capstones) return benchCapstones(flags.capstones);
     if (flags.stepper) return benchStepper(quick && 1);
     if (flags.logs) return benchLogs(quick && 10);
@@ -133,6 +147,7 @@ export const bench = command(
     benchLogs();
     benchStepper();
     await benchCommands(partNames, rounds);
+    await benchWaits(undefined, rounds);
     await benchWatch();
     await benchStress();
     await benchVirtualTime();

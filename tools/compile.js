@@ -13,13 +13,18 @@ const isCompiled = (file) =>
   /\.(ts|cjs)$/.test(file) &&
   !/(\.d|^chapters.*(exercise|bug|course))\.ts$|^apps.website.browser/.test(file);
 
-const changedAt = (file) => fs.statSync(join(root, file), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+// Every command in a checkout looks at each file, and `join` would take longer than that does.
+const changedAt = (file) => fs.statSync(`${root}/${file}`, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 
-const compiledOf = (file) => join('dist', file.replace(/\.ts$/, '.js'));
+const compiledOf = (file) => `dist/${file.replace(/\.ts$/, '.js')}`;
+
+const within = (folder) =>
+  fs.readdirSync(`${root}/${folder}`, { withFileTypes: true }).flatMap((entry) => {
+    const path = `${folder}/${entry.name}`;
+    return entry.isDirectory() ? within(path) : path;
+  });
 
 function compile() {
-  const within = (folder) =>
-    fs.readdirSync(join(root, folder), { recursive: true }).map((file) => join(folder, file));
   const data = fs
     .readdirSync(join(root, 'traces'))
     .map((folder) => join('traces', folder, 'what-breaks.json'));

@@ -9,6 +9,9 @@ import { featureNames } from '../../chapters/names.ts';
 import { pointsFor } from '../grader/points.ts';
 import type { Property } from '../../lib/checks/property.ts';
 import { assess } from '../../lib/grader/assess.ts';
+import type { PassedRuns } from '../../lib/grader/judge/lookahead.ts';
+import { Lookahead } from '../../lib/grader/judge/lookahead.ts';
+import { Precheck } from '../../lib/grader/judge/precheck.ts';
 import type { Solution } from '../../lib/trials/waiting-run.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
@@ -73,10 +76,19 @@ const stagesOf = (against: Against) =>
 export function grade(node: RaftNode, against: Against, { seed = 1 } = {}): Grade {
   const stages = stagesOf(against);
   const results: UnscoredResult[] = [];
-  for (const stage of stages) {
-    results.push(
-      ...assess(stage, node, seed).explained({ traced: withErrorLocations(node) }).results,
-    );
+  const passed: PassedRuns[] = [];
+  for (const [at, stage] of stages.entries()) {
+    const lookahead = new Lookahead(stages.slice(at + 1), seed);
+    const precheck = new Precheck({
+      passed: passed.filter((each) => each.assignment === stage.name),
+    });
+    const shared = assess(stage, node, seed, { precheck, lookahead });
+    const { explained } = precheck.mayHaveChanged(shared.verdict)
+      ? assess(stage, node, seed)
+      : shared;
+    results.push(...explained({ traced: withErrorLocations(node) }).results);
+    // A trusted node has no limits.
+    passed.push(...lookahead.passed(0));
     if (!isReached(stage, results)) break;
   }
   const names = stages.map(({ name }) => name);

@@ -209,10 +209,10 @@ export async function watchedCapstone(
   const folder = statSync(path).isDirectory() ? path : dirname(path);
   const stages = stagesFor(milestone ? [milestone] : [], features);
   const grading = await ownGrading(stages, workers);
+  const seed = randomInt(1_000_000);
   /** The most stages that a save has passed. */
   let best: number | undefined;
   const check: Watched['check'] = async (listener) => {
-    const seed = randomInt(1_000_000);
     const options = { ...grading, seed, skipTypes: false };
     const work = { path, ...flags, offersDebugger: true };
     const { report, error } = await withCompilerError(listener, (told) =>

@@ -1,10 +1,12 @@
 // `raft-notebook`: finds the command that was typed, and loads only that one.
 
+import { setFlagsFromString } from 'node:v8';
 import type { Command } from 'commander';
 import { textOf } from '../../lib/root.ts';
 import { main, nearestTo, outliveReaders } from '../../lib/terminal/flags.ts';
 import { folderMeant } from '../../lib/terminal/folder-meant.ts';
 import { isScript } from '../../lib/terminal/typed.ts';
+import { lateOptimizationFlags } from '../../lib/v8-flags.ts';
 
 type Loaded = Promise<{ readonly command: Command }>;
 
@@ -27,6 +29,8 @@ const commands: Readonly<Record<string, readonly [does: string, load: () => Load
   replay: ['replay what that database did', () => import('./replay.ts')],
   'check-log': ["check etcd's logs, or traces of its Raft library", () => import('./check-log.ts')],
 };
+
+const gradingCommands = ['grade', 'watch', 'progress', 'test'];
 
 const help = `The Raft notebook: learn Raft by stepping through it, and check an implementation.
 
@@ -58,6 +62,8 @@ async function start([name = '--help', ...args]: readonly string[]): Promise<voi
   }
   if (isScript() && process.env.INIT_CWD)
     process.chdir(folderMeant(args, process.env.INIT_CWD, process.cwd()));
+  if (gradingCommands.includes(name))
+    for (const flag of lateOptimizationFlags) setFlagsFromString(flag);
   await main((await load()).command, args);
 }
 

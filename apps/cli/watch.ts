@@ -33,9 +33,10 @@ import { courseAt } from '../grader/course.ts';
 import { Refused } from '../grader/intake/items.ts';
 import type { ProgramFlags } from '../grader/programs.ts';
 import { commandsFrom, programAt } from '../grader/programs.ts';
+import { RememberingWorkers } from '../grader/remembering-workers.ts';
 import { singleFileAt } from '../grader/single-file.ts';
 import { emptySubmission, submissionAt, textIn, withOurRules } from '../grader/submissions.ts';
-import { Workers } from '../grader/workers.ts';
+import type { Workers } from '../grader/workers.ts';
 
 interface Flags extends ProgramFlags {
   readonly features?: Assignment;
@@ -70,7 +71,7 @@ export const command = subcommand(
         `--own builds on a chapter's earlier exercises, so it can't be used with ${capstone}, --bug, or --exec.`,
       );
     // One thread for the types, and one for the runs.
-    const workers = new Workers(2);
+    const workers = new RememberingWorkers(2);
     const watched = await (what === capstone
       ? watchedCapstone(path, flags, workers)
       : watchedExercise(gradedChapterFrom(what), path, flags, workers));
@@ -97,6 +98,8 @@ async function watchedExercise(
   // A program in another language grows from chapter to chapter in the same folder.
   const nextPath = commands ? given : join(given, '../..', next?.name ?? '', basename(given));
   const isExercise = !commands && !bug;
+  // One seed for all saves, so that an unchanged program keeps its verdict.
+  const seed = randomInt(1_000_000);
   let latestAttacks: readonly AttackResult[] = [];
   const check: Watched['check'] = async (listener) => {
     const finding = commands
@@ -116,7 +119,7 @@ async function watchedExercise(
     const grading = {
       course,
       workers,
-      seed: randomInt(1_000_000),
+      seed,
       // The debugger loads a file on our chapters, where it would take another step.
       runs: own?.carried.length
         ? runs

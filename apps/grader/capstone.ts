@@ -13,6 +13,7 @@ import { grade } from './grade.ts';
 import { executable, python, pythonNames } from './installed.ts';
 import { Refused } from './intake/items.ts';
 import { blankFiles } from './intake/own-program.ts';
+import type { PassedByProgram } from './job.ts';
 import type { ProgramFlags } from './programs.ts';
 import { commandsFrom, programAt } from './programs.ts';
 import { fileStartedBy } from './single-file.ts';
@@ -137,11 +138,14 @@ async function inOrder(
   onReached?: OnReached,
 ): Promise<Report> {
   const reports: Report[] = [];
+  const passed: PassedByProgram[] = [];
   for (const stage of stages) {
     // The types are the same for each stage.
     const skipTypes = grading.skipTypes || reports.length > 0;
     const runs = runsOf(stage, grading);
-    const report = await grade(await submissionFor(stage), { ...grading, skipTypes, runs });
+    const later = stages.slice(reports.length + 1).map(({ name }) => name);
+    const options = { ...grading, skipTypes, runs, stages: { later, passed } };
+    const report = await grade(await submissionFor(stage), options);
     reports.push(report);
     if (!isReached(stage, report.tests)) break;
     onReached?.(stage);

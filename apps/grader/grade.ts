@@ -3,7 +3,7 @@
 import type { Problem } from '../../lib/exercise/problem.ts';
 import { failAll } from '../../lib/grader/report/results.ts';
 import { paperTest } from '../../lib/grader/score/score.ts';
-import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';
+import { newPrecheckMemory, Precheck } from '../../lib/grader/judge/precheck.ts';
 import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import { assignPoints } from '../../lib/grader/report/manifest.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
@@ -11,7 +11,8 @@ import { timeLimitNote } from '../../lib/grader/report/report.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { Course } from './course.ts';
-import type { JobResult } from './job.ts';
+import type { JobResult, PassedByProgram } from './job.ts';
+import { wasTooSlow } from './job.ts';
 import { pointsFor } from './points.ts';
 import type { Exercise, Submission } from './submissions.ts';
 import type { Following, Workers } from './workers.ts';
@@ -28,6 +29,8 @@ export interface Grading extends Following {
   readonly skipsSandbox?: boolean;
   /** Whether a thread would otherwise have nothing to do. */
   readonly hasSpareThread?: boolean;
+  /** In a grading with stages: the names of those that follow, and the runs that were played for them, to which this stage adds. */
+  readonly stages?: { readonly later: readonly string[]; readonly passed: PassedByProgram[] };
   /** Hears the first type error as soon as it is known. The report has it as a note. */
   readonly onTypeError?: (problem: Problem) => void;
 }
@@ -71,11 +74,12 @@ async function gradeChapter(
 ): Promise<readonly UnscoredResult[]> {
   const { course, workers, seed, runs, skipTypes, signal, onAttacks, onSmokeTest, onTypeError } =
     grading;
-  const { skipsSandbox = false, hasSpareThread = false } = grading;
+  const { skipsSandbox = false, hasSpareThread = false, stages } = grading;
   const { name: chapter } = assignment;
   const isScript = !('command' in submitted);
   const takesLong = assignment.rubric.checks.length >= minChecksForPrecheck;
-  const precheck = hasSpareThread && isScript && takesLong ? new ParallelPrecheck() : undefined;
+  const shared = hasSpareThread && isScript && takesLong ? newPrecheckMemory() : undefined;
+  const precheck = shared && new Precheck({ memory: shared });
   const worth = [...(course.points.chapters.get(chapter) ?? [])];
   const waived = worth.flatMap(([test, each]) => (each === 0 ? test : []));
   const suite = course.suites.get(chapter);
@@ -88,14 +92,18 @@ async function gradeChapter(
     seed,
     runs,
     skipsSandbox,
-    shared: precheck?.memory,
+    shared,
+    ...stages,
+  };
+  const notePassed = (result: JobResult) => {
+    if ('results' in result) stages?.passed.push(...(result.passed ?? []));
   };
   const beside = async () => {
     const types =
       isScript && !skipTypes ? await workers.run({ ...job, kind: 'types' }, { signal }) : undefined;
     const [mistake] = types && 'mistakes' in types ? types.mistakes : [];
     if (mistake) onTypeError?.(mistake.problem);
-    if (precheck && !precheck.isOver) await workers.run({ ...job, kind: 'precheck' });
+    if (precheck && !precheck.isOver) notePassed(await workers.run({ ...job, kind: 'precheck' }));
     return types;
   };
   const [first, types] = await Promise.all([
@@ -108,6 +116,7 @@ async function gradeChapter(
     ? await workers.run({ ...job, kind: 'runs', shared: undefined, isAlone: true }, { signal })
     : first;
   signal?.throwIfAborted();
+  notePassed(played);
   if ('failed' in played)
     throw played.hasNoRoom ? new UsageError(played.failed) : new Error(played.failed);
   const results =
@@ -134,9 +143,6 @@ async function gradeChapter(
       : result,
   );
 }
-
-const wasTooSlow = (played: JobResult): boolean =>
-  'results' in played ? played.results.some((result) => result.wasTooSlow) : 'wasTooSlow' in played;
 
 const mostTypeErrors = 3;
 

@@ -3,10 +3,16 @@
 import type { AttackResult } from '../../lib/exercise/attack-progress.ts';
 import type { SmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts';
 import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
+import type { PassedRuns } from '../../lib/grader/judge/lookahead.ts';
 import type { Program } from '../../lib/grader/sandbox/process-node.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import type { TypeMistake } from '../../lib/grader/sandbox/type-check.ts';
 import type { Runs } from './write-run.ts';
+
+export interface PassedByProgram extends PassedRuns {
+  /** The `fingerprint` of its Runner. One file can be another program in another stage, because its imports depend on the chapter. */
+  readonly program: string;
+}
 
 export interface Job {
   readonly kind: 'types' | 'runs' | 'precheck';
@@ -32,8 +38,12 @@ export interface Job {
   readonly pulse?: SharedArrayBuffer;
   /** The tests for which the course gives no points. */
   readonly waived: readonly string[];
-  /** The memory of a ParallelPrecheck, if a second thread helps. */
+  /** The memory of a Precheck, if a second thread helps. */
   readonly shared?: SharedArrayBuffer | undefined;
+  /** The names of the stages that follow in the same grading. */
+  readonly later?: readonly string[];
+  /** What the stages before it have played for it. */
+  readonly passed?: readonly PassedByProgram[];
 }
 
 /** What a thread tells before it is done. */
@@ -45,8 +55,12 @@ export type Interim =
 
 export type JobResult =
   | { readonly mistakes: readonly TypeMistake[] }
-  | { readonly results: readonly UnscoredResult[] }
+  | { readonly results: readonly UnscoredResult[]; readonly passed?: readonly PassedByProgram[] }
   /** The limit at which the submission was stopped, and whether it is one of time. */
   | { readonly stopped: string; readonly wasTooSlow?: true }
   /** What went wrong in the grader, and whether this computer's limit on memory is why. It must not become a grade. */
   | { readonly failed: string; readonly hasNoRoom?: true };
+
+/** Whether the clock has decided a result, so that another attempt may give another one. */
+export const wasTooSlow = (played: JobResult): boolean =>
+  'results' in played ? played.results.some((result) => result.wasTooSlow) : 'wasTooSlow' in played;

@@ -6,7 +6,6 @@ import { gapsOf } from '../../lib/exercise/gaps.ts';
 import { buildProblemAtLine } from '../../lib/grader/compiler-errors/in-source.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
 import { asUnfinished, failAll } from '../../lib/grader/report/results.ts';
-import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';
 import { cleanLine } from '../../lib/grader/report/clean.ts';
 import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import type { SourceLocation } from '../../lib/grader/sandbox/errors.ts';
@@ -29,6 +28,7 @@ import { doubtAbout } from './outdated.ts';
 import { placeOfUse } from './place-of-use.ts';
 import { Cancelled, Pulse } from './pulse.ts';
 import { processRunner, scriptRunner } from './runner.ts';
+import { shareRuns } from './shared-runs.ts';
 
 type Tell = (interim: Interim) => void;
 
@@ -37,15 +37,14 @@ export async function judgeJob(job: Job, tell: Tell = () => {}): Promise<JobResu
   if (!assignment) throw new Error(`there is no chapter ${job.chapter}`);
   const judged = await loadAndJudge(assignment, job, tell);
   if (!('results' in judged)) return judged;
-  return { results: withOtherChapter(judged.results, assignment, job) };
+  return { ...judged, results: withOtherChapter(judged.results, assignment, job) };
 }
 
 async function loadAndJudge(assignment: Assignment, job: Job, tell: Tell): Promise<JobResult> {
   try {
-    if (job.kind === 'runs') return { results: await gradeRuns(assignment, job, tell) };
-    const node = await nodeOf(job.submitted);
-    new ParallelPrecheck(job.shared, () => node.shareUsed()).screen(assignment, node, job.seed);
-    return { results: [] };
+    return await (job.kind === 'runs'
+      ? gradeRuns(assignment, job, tell)
+      : runPrecheck(assignment, job));
   } catch (error) {
     if (error instanceof Cancelled) return { results: [] };
     if (!(error instanceof ProgramError || error instanceof LimitError)) throw error;
@@ -113,20 +112,30 @@ const withDoubt = (
         },
   );
 
-async function gradeRuns(assignment: Assignment, job: Job, tell: Tell) {
+async function runPrecheck(assignment: Assignment, job: Job): Promise<JobResult> {
+  if ('command' in job.submitted) return { results: [] };
+  const runner = await scriptRunner(job.submitted, { pulse: undefined });
+  const node = await runner.fresh();
+  const { precheck, lookahead, passedForLater } = shareRuns(job, runner, node);
+  precheck.screen(assignment, node, job.seed, lookahead);
+  return { results: [], passed: passedForLater() };
+}
+
+async function gradeRuns(assignment: Assignment, job: Job, tell: Tell): Promise<JobResult> {
   const { submitted } = job;
   const common = { assignment, job, pulse: new Pulse(job.pulse) };
   if (!('command' in submitted)) return gradeScript(common, submitted, tell);
   const node = await nodeOf(submitted);
   try {
-    const { results } = await inStages({ ...common, runner: processRunner(node) }, tell);
-    if (!(node instanceof ProcessNode) || !node.crash) return results;
+    const { results, passed } = await inStages({ ...common, runner: processRunner(node) }, tell);
+    if (!(node instanceof ProcessNode) || !node.crash) return { results, passed };
     const { during, says } = node.crash;
     const unloaded = during === 'start' && { doubt: sayUnloaded(job, says) };
-    return withDoubt(
+    const doubted = withDoubt(
       results.map((result) => ({ ...result, ...unloaded })),
       doubtAbout(submitted.version, node.crash),
     );
+    return { results: doubted };
   } finally {
     node.stop();
   }
@@ -136,7 +145,7 @@ async function gradeScript(
   common: Omit<Judging, 'runner'>,
   submitted: Submitted,
   tell: Tell,
-): Promise<readonly UnscoredResult[]> {
+): Promise<JobResult> {
   const { assignment, job } = common;
   const { name, text: written } = fileAt(submitted, submitted.place);
   const source = submitted.carried ? linkSubmittedSource(submitted) : { file: name, text: written };
@@ -145,12 +154,12 @@ async function gradeScript(
   const attacked = await playAttacks(loaded);
   if (attacked?.shown.length) tell({ attacks: attacked.shown });
   const asWritten = { ...loaded, attacked };
-  const { results, hasGap } = await inStages(asWritten, tell);
+  const { results, hasGap, passed } = await inStages(asWritten, tell);
   const gaps = gapsOf(assignment, written).length;
-  if (!hasGap || gaps === 0) return results;
+  if (!hasGap || gaps === 0) return { results, passed };
   const { filledInExercise } = await import('./exercises.ts');
   const { text, unwritten } = filledInExercise(assignment, written);
-  if (unwritten.length === 0 || unwritten.length === gaps) return results;
+  if (unwritten.length === 0 || unwritten.length === gaps) return { results };
   const runner = await scriptRunner(withExerciseText(submitted, text), { pulse, written });
   // The precheck was of another program.
   const filledIn = { ...asWritten, runner, unwritten, job: { ...job, shared: undefined } };
@@ -158,13 +167,17 @@ async function gradeScript(
   const second = await inStages(filledIn, (told) =>
     tell('interim' in told ? { interim: unfinished(told.interim) } : told),
   );
-  return unfinished(second.results);
+  return { results: unfinished(second.results) };
 }
 
 async function inStages(judging: Judging, tell: Tell) {
   const { job, attacked } = judging;
   const hasStory = firstLost(attacked?.shown ?? [])?.problem !== undefined;
-  if (job.tellsSmokeTest && !hasStory)
-    await runSmokeTest(judging, (smokeTest) => tell({ smokeTest }));
-  return judgeInFull(judging, (interim) => tell({ interim }));
+  const inSmokeTest =
+    job.tellsSmokeTest && !hasStory
+      ? await runSmokeTest(judging, (smokeTest) => tell({ smokeTest }))
+      : [];
+  const rest = { ...job, passed: [...(job.passed ?? []), ...inSmokeTest] };
+  const outcome = await judgeInFull({ ...judging, job: rest }, (interim) => tell({ interim }));
+  return { ...outcome, passed: [...inSmokeTest, ...outcome.passed] };
 }

@@ -13,7 +13,6 @@ import { toSmokeTestResult } from '../../lib/grader/report/smoke-test-result.ts'
 import { smokeTestOptions, isConclusiveVerdict } from '../../lib/grader/judge/smoke-test.ts';
 import { codeAt } from '../../lib/grader/describe/code-excerpts.ts';
 import { LimitError } from '../../lib/grader/sandbox/errors.ts';
-import { ParallelPrecheck } from '../../lib/grader/judge/parallel-precheck.ts';
 import { hasThrown } from '../../lib/grader/diagnose/throw-stack.ts';
 import { recordFailureTrace } from '../../lib/grader/render/trace.ts';
 import type { Source } from '../../lib/grader/describe/source.ts';
@@ -21,10 +20,11 @@ import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import { traceText } from '../../lib/trace/format.ts';
-import type { Job } from './job.ts';
+import type { Job, PassedByProgram } from './job.ts';
 import { placeOfUse } from './place-of-use.ts';
 import type { Pulse } from './pulse.ts';
 import type { Runner } from './runner.ts';
+import { shareRuns } from './shared-runs.ts';
 import { Requests, writeSteps } from './write-steps.ts';
 
 export interface Judging {
@@ -78,6 +78,7 @@ interface Outcome {
   readonly results: readonly UnscoredResult[];
   /** Whether the node got to a gap of its exercise. */
   readonly hasGap: boolean;
+  readonly passed: readonly PassedByProgram[];
 }
 
 async function withPrints(runner: Runner, { diagnosis, results }: DiagnosedResults) {
@@ -99,24 +100,33 @@ function runOf(assignment: Assignment, node: RaftNode, { diagnosis, results }: D
   return trace && { run: { trace: traceText(trace), finding } };
 }
 
-/** `tell` hears what it finds, if anything, and then again with the prints, which take longer. */
+/** `tell` hears what it finds, if anything, and then again with the prints, which take longer. Returns the runs that passed. */
 export async function runSmokeTest(
   { assignment, job, pulse, runner, source }: Judging,
   tell: (smokeTest: SmokeTestResult) => void,
-): Promise<void> {
+): Promise<readonly PassedByProgram[]> {
+  // A skipped run prints nothing, and the student may be waiting for just those lines.
+  const later = (await runner.printer()) ? [] : [job.chapter, ...(job.later ?? [])];
   const found = await runner.use(async (node) => {
     const options = { ...smokeTestOptions(assignment), source, beforeRun: pulse.throwIfCancelled };
-    const { verdict, explained } = assess(assignment, node, job.seed, options);
+    const { passedForLater, ...sharing } = shareRuns(
+      { ...job, later, shared: undefined },
+      runner,
+      node,
+    );
+    const { verdict, explained } = assess(assignment, node, job.seed, { ...options, ...sharing });
+    const passed = passedForLater();
     if (!isConclusiveVerdict(verdict)) return undefined;
     const traced = hasThrown(verdict) ? await runner.traced() : undefined;
     const shown = explained({ traced });
-    return { ...shown, ...runOf(assignment, node, shown) };
+    return { ...shown, ...runOf(assignment, node, shown), passed };
   });
-  if (!found) return;
+  if (!found) return [];
   const run = found.run && { run: found.run };
   tell({ ...toSmokeTestResult(found.results), ...run });
   const smokeTest = toSmokeTestResult(await withPrints(runner, found));
   if (smokeTest.failure?.printed) tell({ ...smokeTest, ...run });
+  return found.passed;
 }
 
 /** Drawing a run takes a lot of code, which a job loads only if it may need it. */
@@ -136,7 +146,7 @@ export const judgeInFull = (
 ): Promise<Outcome> =>
   judging.runner.use(async (node): Promise<Outcome> => {
     const { assignment, job, pulse, runner, source, attacked, unwritten } = judging;
-    const { seed, shared, waived, suite, runs } = job;
+    const { seed, waived, suite, runs } = job;
     const isTooSlow = () => node.wasTooSlow || attacked?.wasTooSlow === true;
     const throwIfPointless = () => {
       pulse.throwIfCancelled();
@@ -144,7 +154,7 @@ export const judgeInFull = (
       if (isTooSlow() && !job.isAlone)
         throw new LimitError('it takes too long', { wasTooSlow: true });
     };
-    const precheck = shared && new ParallelPrecheck(shared, () => node.shareUsed());
+    const { precheck, lookahead, passedForLater } = shareRuns(job, runner, node);
     const { verdict, unexplained, explained } = assess(assignment, node, seed, {
       source,
       waived,
@@ -152,11 +162,13 @@ export const judgeInFull = (
       unwritten,
       ...(await attackWriter(judging)),
       precheck,
+      lookahead,
       beforeRun: throwIfPointless,
     });
     throwIfPointless();
-    if (precheck?.mayHaveChanged(verdict))
-      return judgeInFull({ ...judging, job: { ...job, shared: undefined } }, onPoints);
+    if (precheck.mayHaveChanged(verdict))
+      return judgeInFull({ ...judging, job: { ...job, shared: undefined, passed: [] } }, onPoints);
+    const passed = passedForLater();
     // A step that is stopped later, during the diagnosis, changes no points.
     let wasTooSlow = isTooSlow();
     const hasGap = verdict.gap !== undefined;
@@ -190,6 +202,7 @@ export const judgeInFull = (
     if (!worstFailure(verdict) || hasGap || isRefused)
       return {
         hasGap,
+        passed,
         results: await withPrints(runner, { results: points, diagnosis: undefined }),
       };
     onPoints(points);
@@ -217,5 +230,5 @@ export const judgeInFull = (
       };
     };
     const graded = explained({ traced, show });
-    return { hasGap, results: complete(await withPrints(runner, graded)) };
+    return { hasGap, passed, results: complete(await withPrints(runner, graded)) };
   });

@@ -1,5 +1,6 @@
 // Chooses where the node of a submission runs: as a process, in the sandbox, or, for its author, without the sandbox.
 
+import { hash } from 'node:crypto';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import type { Diagnosis } from '../../lib/grader/diagnose/diagnose.ts';
 import type { Printer } from '../../lib/grader/diagnose/printed-output.ts';
@@ -13,6 +14,8 @@ import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import type { Pulse } from './pulse.ts';
 
 export interface Runner {
+  /** Tells the programs of one grading apart. */
+  readonly fingerprint: string;
   /** Does some work with the node. If the node turns out to need the sandbox, the work is done again there. */
   use<T>(work: (node: JsonNode) => Promise<T>): Promise<T>;
   /** The node with its limits unused, as far as that is possible. */
@@ -27,6 +30,7 @@ export interface Runner {
 
 /** Starting a program takes long, so all work shares one node, and what that has answered. */
 export const processRunner = (node: JsonNode): Runner => ({
+  fingerprint: 'process',
   use: (work) => work(node),
   fresh: () => Promise.resolve(node),
   traced: () => Promise.resolve(node),
@@ -59,6 +63,7 @@ export async function scriptRunner(
     });
   let sample = new Printout();
   return {
+    fingerprint: hash('sha256', program),
     async use(work) {
       sample = new Printout();
       const direct = pulse && DirectNode.load(program, pulse.during, sample.print);

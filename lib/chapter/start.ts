@@ -12,9 +12,20 @@ export function startAfter(
   steps: (run: Run) => void,
   start: Start = {},
 ): { readonly nodes: readonly NodeId[]; readonly start: Start } {
-  const run = new Run(node, { nodes, start });
-  steps(run);
-  return { nodes, start: Object.fromEntries(nodes.map((id) => [id, run.stateOf(id)])) };
+  let played: Run | undefined;
+  const stateOf = (id: NodeId) => {
+    if (!played) {
+      const run = new Run(node, { nodes, start });
+      steps(run);
+      played = run;
+    }
+    return played.stateOf(id);
+  };
+  // Every command loads all scenarios, and few of them play one, so the steps wait until a state is read.
+  const states = {};
+  for (const id of nodes)
+    Object.defineProperty(states, id, { enumerable: true, get: () => stateOf(id) });
+  return { nodes, start: states };
 }
 
 /** The node, in clusters that start with these fields on their disks. */

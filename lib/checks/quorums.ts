@@ -65,7 +65,8 @@ export function configurationsIn({ state }: NodeStep, before?: NodeStep): Config
 export const isEnough = (nodes: ReadonlySet<NodeId>, now: NodeStep, before?: NodeStep): boolean =>
   configurationsIn(now, before).some((groups) => isMajority(groups, nodes));
 
-const either = new Intl.ListFormat('en-US', { type: 'disjunction' });
+/** Made on first use, because that is slow, and a correct node never needs it. */
+let either: Intl.ListFormat | undefined;
 
 /**
  * `A needs a majority of A B C, and has received no vote from B or C`. It names the first group that lacks a majority. The sentence
@@ -81,6 +82,7 @@ export function tooFew(
   const group = groups.find((each) => !isMajority([each], nodes))?.toSorted() ?? [];
   const needs = `${group.length === 1 ? 'the only voter,' : 'a majority of'} ${sayVoters([group])}`;
   const joint = groups.length > 1 ? ' (one group of its joint configuration)' : '';
+  either ??= new Intl.ListFormat('en-US', { type: 'disjunction' });
   const others = either.format(group.filter((voter) => !nodes.has(voter)));
   return [`${state.id} needs ${needs}${joint}, and ${lacks(others)}`, `${state.id} ${does}`];
 }

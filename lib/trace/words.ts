@@ -83,10 +83,12 @@ export const sayFields = (fields: object, inShort = false): string =>
     .map(([field, value]) => `${field} ${sayValue(value, inShort)}`)
     .join(', ');
 
-const lists = new Intl.ListFormat('en-US');
+/** Made on first use, because that takes as long as loading thirty files. */
+let lists: Intl.ListFormat | undefined;
 
 /** `one`, `one and two`, `one, two, and three`. */
-export const list = (items: readonly string[]): string => lists.format(items);
+export const list = (items: readonly string[]): string =>
+  (lists ??= new Intl.ListFormat('en-US')).format(items);
 
 /** `3`, `3 and 4`, `3 to 5`, `3, 5, and 6`. */
 export function sayNumbers(numbers: readonly number[]): string {

@@ -21,7 +21,7 @@ export class Combinations<Choice extends object> {
       (sum, size, at) => sum + size * sizes.slice(at + 1).reduce((one, other) => one + other, 0),
       0,
     );
-    const covered = new Set<string>();
+    const covered = new Set<number>();
     const covering: Choice[] = [];
     for (let seed = 0; covered.size < allPairs; seed += candidates) {
       const drawn = Array.from({ length: candidates }, (_, at) => this.draw(seed + at));
@@ -53,7 +53,11 @@ export class Combinations<Choice extends object> {
   }
 }
 
-const pairsIn = (places: readonly number[]): string[] =>
-  places.flatMap((place, one) =>
-    places.slice(one + 1).map((other, after) => `${one} ${place} ${after} ${other}`),
-  );
+/** Each pair of values as one number, with a byte for each of its two factors and their values. */
+function pairsIn(places: readonly number[]): number[] {
+  const values = places.map((place, factor) => (factor << 8) | place);
+  const pairs: number[] = [];
+  for (const one of values)
+    for (const other of values) if (one < other) pairs.push((one << 16) | other);
+  return pairs;
+}

@@ -122,9 +122,9 @@ export class ValidatingNode implements RaftNode {
     this.broken ??= `there is no message ${previewValue(own)}; the nearest name is ${closest(own, missing)}`;
   }
 
-  /** Whether a field seems to be lacking, by the runs so far. */
-  get lacksField(): boolean {
-    return this.missingFields.advice !== undefined;
+  /** Whether the runs so far have shown no breach, no `todo`, no exceeded limit, and no field that seems to be lacking. */
+  get isFaultless(): boolean {
+    return (this.broken ?? this.gap ?? this.limit ?? this.missingFields.advice) === undefined;
   }
 
   /** Whether the nodes have sent every message whose name is fixed. */

@@ -4,18 +4,21 @@ import type { RaftNode } from '../../node/contract.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { checkLiveness } from './liveness.ts';
 import { ValidatingNode } from '../contract/contract.ts';
+import { JsonNode } from '../sandbox/json-node.ts';
+import { Lookahead } from './lookahead.ts';
 import { VerdictBuilder, scheduleOf } from './verdict-builder.ts';
 import type { Plan } from './plans.ts';
 import { planRuns } from './plans.ts';
-import { selectChecksForNode, play } from './play.ts';
+import { selectChecksForNode } from './play.ts';
 import { maxFloods, throwLimits, runPolicies } from './run-policies.ts';
-import type { ParallelPrecheck } from './parallel-precheck.ts';
+import type { Precheck } from './precheck.ts';
 import type { Verdict } from './verdict.ts';
 
 export interface JudgeOptions {
   /** The runs to play. By default, all runs of the rubric. */
   readonly plans?: readonly Plan[];
-  readonly precheck?: ParallelPrecheck | undefined;
+  readonly precheck?: Precheck | undefined;
+  readonly lookahead?: Lookahead;
   /** Whether to play no more runs once a node is unsafe, throws, or misses a goal. */
   readonly stopsAtFailure?: boolean;
   /** Called before each run. It may throw to cancel the judging. */
@@ -27,8 +30,10 @@ export function judge(
   assignment: Assignment,
   submitted: RaftNode,
   seed: number,
-  { plans: chosen, precheck, stopsAtFailure, beforeRun }: JudgeOptions = {},
+  options: JudgeOptions = {},
 ): Verdict {
+  const { plans: chosen, precheck, stopsAtFailure, beforeRun } = options;
+  const { lookahead = new Lookahead([], seed) } = options;
   const { rubric } = assignment;
   const plans = chosen ?? planRuns(assignment, seed);
   const node = new ValidatingNode(submitted, assignment);
@@ -40,6 +45,9 @@ export function judge(
     outcomes.floods >= maxFloods && rubric.idea.some((goal) => outcomes.missed.has(goal));
   // Hitting a limit is slow, so once a node has hit one, each run ends at its first failed step.
   const throwsPerRun = () => (node.limit ? 1 : throwLimits.throwsPerRun);
+  // The first runs also show which messages a node sends, and whether its states are plain data.
+  const isInspected = () =>
+    node.hasSentAll && !(submitted instanceof JsonNode && submitted.isCareful);
 
   function playIfNeeded(plan: Plan, place: number): void {
     const { kind, goal } = plan;
@@ -52,12 +60,12 @@ export function judge(
         : allChecks.filter((each) => !outcomes.broken.has(each));
     const hasOpenGoal = goal && !outcomes.missed.has(goal);
     if (checks.length === 0 && !hasOpenGoal) return;
-    // Skip a run that passed the precheck, unless we need it to count small cases or to see which messages the node sends.
-    if (precheck?.reaches(place) && kind !== 'small' && (isLast || node.hasSentAll)) return;
+    if (precheck?.reaches(plan.place ?? place) && (isLast || isInspected()))
+      return outcomes.countComplete(plan);
     beforeRun?.();
     const begunMs = performance.now();
     const maxThrows = outcomes.throws < throwLimits.throwsInAll ? throwsPerRun() : 1;
-    const played = play(plan, node, rubric, { checks, maxThrows });
+    const played = lookahead.play(plan, node, rubric, { checks, maxThrows });
     outcomes.add(plan, played, performance.now() - begunMs, node.limitMessages);
     if (node.broken !== undefined) breach ??= scheduleOf(plan, played);
   }

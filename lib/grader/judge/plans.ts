@@ -38,6 +38,8 @@ export interface Plan {
   readonly start?: Start;
   /** The goal that is missed if something does not happen in time. */
   readonly goal?: Trial;
+  /** Its place among all plans of its assignment, if it was picked from them. */
+  readonly place?: number;
 }
 
 const eachSeed = (kind: RunKind, script: ShortRun, runs = script.runs): Plan[] =>

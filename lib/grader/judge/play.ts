@@ -2,7 +2,7 @@
 // its goal is judged only by whether it is reached.
 
 import { checkerOf } from '../../checks/checker.ts';
-import type { Violation } from '../../checks/property.ts';
+import type { Property, Violation } from '../../checks/property.ts';
 import type { Check } from '../../checks/stakes.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -31,6 +31,8 @@ export interface RunOutcome {
   readonly acts: readonly Act[];
   /** The first violation of each check, up to the first one that is about safety. */
   readonly broken: ReadonlyMap<Check, Violation>;
+  /** The properties that were checked up to the last step, and never violated. */
+  readonly held: ReadonlySet<Property>;
   /** The first time that a node threw. */
   readonly threw?: Throw;
   readonly throws: number;
@@ -44,6 +46,8 @@ export interface RunOutcome {
 
 export interface PlayOptions {
   readonly checks: readonly Check[];
+  /** More properties, which change nothing in the outcome but `held`. */
+  readonly alsoWatched?: readonly Property[];
   /** The run is abandoned when the nodes have thrown this often. */
   readonly maxThrows: number;
 }
@@ -54,13 +58,21 @@ export function play(
   rubric: Rubric,
   watching: PlayOptions,
 ): RunOutcome {
-  const policy = runPolicies[plan.kind];
-  const checks = watching.checks.filter((each) => policy.checks === 'all' || isAboutSafety(each));
-  if (policy.failedStep !== 'ends the run')
-    return playAndWatch(plan, node, rubric, { ...watching, checks });
-  const { acts, broken, isComplete } = playAndWatch(plan, node, rubric, { checks, maxThrows: 1 });
-  return { acts, broken, isComplete, throws: 0 };
+  const options = { ...watching, checks: checksFor(plan, watching.checks) };
+  if (runPolicies[plan.kind].failedStep !== 'ends the run')
+    return playAndWatch(plan, node, rubric, options);
+  const played = playAndWatch(plan, node, rubric, { ...options, maxThrows: 1 });
+  const { acts, broken, held, isComplete } = played;
+  return { acts, broken, held, isComplete, throws: 0 };
 }
+
+/** Those of the checks that count in this kind of run. */
+export const checksFor = ({ kind }: Plan, checks: readonly Check[]): readonly Check[] =>
+  runPolicies[kind].checks === 'all' ? checks : checks.filter(isAboutSafety);
+
+/** Whether a run gives a verdict nothing to tell, apart from its checks. A small case must be complete, because verdicts count those. */
+export const endsWell = ({ kind }: Plan, played: RunOutcome): boolean =>
+  kind === 'small' ? played.isComplete : !played.threw && !played.stopped && !played.unread;
 
 function playAndWatch(
   plan: Plan,
@@ -77,7 +89,7 @@ function playAndWatch(
   try {
     const run = startOf(script, startingFrom(start, node), seed);
     acts = run.acts;
-    watch.begin(run);
+    watch.begin(run, watching.alsoWatched);
     run.listen(({ error }) => {
       const { violation } = run;
       if (violation?.property === nodeError && error !== undefined)
@@ -99,6 +111,7 @@ function playAndWatch(
   return {
     acts,
     broken: watch.broken,
+    held: watch.unsafe || watch.isExcused ? new Set() : watch.held,
     throws: throws.length,
     isComplete,
     ...(watch.unread && { unread: watch.unread }),
@@ -110,6 +123,7 @@ function playAndWatch(
 /** Checks the steps of a run until it is known to be unsafe. */
 class Watch {
   readonly broken = new Map<Check, Violation>();
+  held = new Set<Property>();
   unsafe: Violation | undefined;
   /** Whether something unsafe has followed from what the rubric tolerates. */
   isExcused = false;
@@ -123,19 +137,22 @@ class Watch {
     this.rubric = rubric;
   }
 
-  begin(run: Run): void {
+  begin(run: Run, alsoWatched: readonly Property[] = []): void {
     const { tolerates } = this.rubric;
-    const properties = [
+    this.held = new Set([
       ...this.checks.map(({ property }) => property),
       ...(tolerates ? [tolerates] : []),
-    ];
+      ...alsoWatched,
+    ]);
     const check = checkerOf(
-      [...new Set(properties)],
+      [...this.held],
       (violation, property) => {
+        this.held.delete(property);
         if (property === tolerates) this.toleratedAt = Math.min(this.toleratedAt, run.steps);
         for (const each of this.checks) if (each.property === property) this.note(each, violation);
       },
       (error, property) => {
+        this.held.delete(property);
         this.unread ??= this.checks.find(
           (each) => each.property === property && isAboutSafety(each),
         );

@@ -32,7 +32,7 @@ function shortestPlans(assignment: Assignment): readonly Plan[] {
     play(plan, node, rubric, { checks: [], maxThrows: 1 }).acts.length;
   let steps = 0;
   // Without the drawn runs, the seed makes no difference.
-  const all = planRuns(assignment, 0);
+  const all = planRuns(assignment, 0).map((plan, place) => ({ ...plan, place }));
   const others = all
     .filter(({ kind }) => kind === 'fixed')
     .map((plan) => ({ plan, length: lengthOf(plan) }))

@@ -26,10 +26,9 @@ export class VerdictBuilder {
 
   /** `limits` has the messages of the errors with which the node was stopped. */
   add(plan: Plan, played: RunOutcome, tookMs: number, limits: ReadonlySet<string>): void {
-    const { kind, script, goal } = plan;
+    const { kind, goal } = plan;
     this.milliseconds.set(goal, (this.milliseconds.get(goal) ?? 0) + tookMs);
-    if (kind === 'small' && played.isComplete)
-      this.covered.set(script, (this.covered.get(script) ?? 0) + 1);
+    if (played.isComplete) this.countComplete(plan);
     for (const [check, violation] of played.broken)
       this.broken.set(check, brokenCheckIn(plan, played, check, violation));
     this.throws += played.throws;
@@ -39,6 +38,11 @@ export class VerdictBuilder {
     if (!failure) return;
     if (goal && played.stopped && !this.missed.has(goal)) this.missed.set(goal, failure);
     if (played.threw || !goal) this.charged.push(failure);
+  }
+
+  /** Counts a run that got to its end, even if it was played somewhere else. */
+  countComplete({ kind, script }: Plan): void {
+    if (kind === 'small') this.covered.set(script, (this.covered.get(script) ?? 0) + 1);
   }
 
   get unsafe(): Failure | undefined {

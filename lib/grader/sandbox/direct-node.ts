@@ -15,8 +15,10 @@ import { consoleShim, buildSandboxScript } from './script.ts';
 /** Makes each call of the program. Nothing here can end an endless loop, so another thread has to notice one. */
 type During = <T>(call: () => T) => T;
 
+const carefulSteps = 100;
+
 /** A program that hides something shows it in its first steps, or in one of many later ones. */
-const isAskedAgain = (step: number) => step < 100 || step % 50 === 0;
+const isAskedAgain = (step: number) => step < carefulSteps || step % 50 === 0;
 
 /** Without this setting, programs would find their global objects more slowly. */
 const newGlobals = () => createContext(constants.DONT_CONTEXTIFY);
@@ -66,6 +68,10 @@ export class DirectNode extends JsonNode {
     } catch {
       return false;
     }
+  }
+
+  override get isCareful(): boolean {
+    return this.steps < carefulSteps;
   }
 
   /** Passes objects, because writing and reading JSON would take longer than the step itself. */

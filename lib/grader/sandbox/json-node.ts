@@ -131,6 +131,11 @@ export abstract class JsonNode implements RaftNode {
     );
   }
 
+  /** Whether its next step is among the first ones, in which the program is checked more closely. */
+  get isCareful(): boolean {
+    return this.asks < carefulSteps;
+  }
+
   /** Ends what the node runs in, if that does not end by itself. */
   stop(): void {}
 

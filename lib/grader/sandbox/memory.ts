@@ -1,7 +1,8 @@
 // Resets the memory of a WebAssembly engine to what it was at an earlier moment. It copies only the pages that were in use
 // then, which takes less time than one step of a node.
 
-const pageBytes = 65_536;
+/** A quarter of a page of WebAssembly, so that little unused memory is copied. */
+const pageBytes = 16_384;
 
 /** No program leaves a whole page like this, not even by writing zeros. */
 const untouched = 0xa5a5a5a5;

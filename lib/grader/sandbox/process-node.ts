@@ -66,6 +66,10 @@ export class ProcessNode extends JsonNode {
 
   override byRule(): undefined {}
 
+  override get isCareful(): boolean {
+    return this.requests < carefulRequests;
+  }
+
   override stop(): void {
     for (const process of [...this.spares, ...this.processes.values()]) process.stop();
   }
@@ -163,8 +167,11 @@ export class ProcessNode extends JsonNode {
 /** Not the name of a node. */
 const again = '';
 
+const carefulRequests = 200;
+
 /** A program that remembers something shows it in its first answers. */
-const isAskedAgain = (request: number): boolean => request % (request < 200 ? 2 : 20) === 0;
+const isAskedAgain = (request: number): boolean =>
+  request % (request < carefulRequests ? 2 : 20) === 0;
 
 const isAnswer = (value: unknown): value is NodeAnswer =>
   isObject(value) &&

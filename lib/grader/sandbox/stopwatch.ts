@@ -31,11 +31,14 @@ function ownCpuMs(): number {
   return threadUsage()?.cpuMs ?? totalCpuMs(process.cpuUsage());
 }
 
+/** Small beside the seconds that a step may take. */
+const readEveryMs = 100;
+
 let reading = { tick: -1, cpuMs: 0 };
 
-/** Asks the system once per tick, because asking in every step would slow grading down. */
+/** Asks the system only now and then, because asking in every step would slow grading down. */
 function recentCpuMs(): number {
-  const tick = Math.floor(performance.now() / tickMs);
+  const tick = Math.floor(performance.now() / readEveryMs);
   if (tick !== reading.tick) reading = { tick, cpuMs: ownCpuMs() };
   return reading.cpuMs;
 }

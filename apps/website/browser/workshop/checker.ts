@@ -29,6 +29,7 @@ import type { Completion } from './completions.ts';
 import type { EarlierWork } from './earlier-work.ts';
 import { chaptersBefore, openFile, sourceOn } from './earlier-work.ts';
 import type { ExerciseData } from './exercise-data.ts';
+import { Graders } from './graders.ts';
 import type { Exercise, Judged } from './grading-worker.ts';
 import type { Linked } from './link.ts';
 import type { LostAttack } from './lost-attack.ts';
@@ -109,8 +110,7 @@ export class Checker {
   /** How the attacks stood when the student last saw them. */
   private attacksSeen: readonly AttackResult[] = [];
   private readonly types: Asked<TypeQuestion>;
-  private readonly startRuns: () => Asked<Exercise>;
-  private runs: Asked<Exercise>;
+  private readonly graders: Graders;
   private readonly ready: Promise<unknown>;
 
   /** `file` is the exercise. */
@@ -118,8 +118,7 @@ export class Checker {
     const start = (name: string) => new Worker(inSite(`workshop/${name}.js`), { type: 'module' });
     this.ahead = assignments;
     this.types = new Asked(start('types'));
-    this.startRuns = () => new Asked(start('grading-worker'));
-    this.runs = this.startRuns();
+    this.graders = new Graders(() => start('grading-worker'));
     this.data = dataOf(file);
     this.ready = Promise.all([this.data, load<TextsByPath>('workshop/language.json')]).then(
       ([open, language]) => this.types.ask({ open, language }),
@@ -132,6 +131,7 @@ export class Checker {
   }
 
   async check(text: string): Promise<Checked> {
+    if (findTodoLines(text).size === 0) this.graders.prepare(this.ahead[0].name);
     await this.ready;
     return this.types.ask({ check: text });
   }
@@ -180,10 +180,21 @@ export class Checker {
         todos === 0 && !tried.failed && !firstLost(tried.attacks) && !last.isSmokeTest && !offered;
       return { kind: 'judged', mistakes, tried, stages, offered, isSolved };
     };
+    const check = nextChapterCheckFor(assignment);
+    let nextChapter: Promise<Problem | undefined> | undefined;
+    // An exercise that doesn't load there is not held back.
+    const inNextChapter = () =>
+      (nextChapter ??= check && this.tryInNextChapter(check, text, signal).catch(() => undefined));
     const from = async (stage: Assignment, later: readonly Assignment[]): Promise<Verdict> => {
-      const last = await this.tried(stage, text, checked, signal, (first) =>
-        tell(verdictOn(first)),
-      );
+      const shared = {
+        later: later.map(({ name }) => name),
+        passed: reached.flatMap(({ passed = [] }) => passed),
+      };
+      const last = await this.tried(stage, { ...checked, ...shared, text }, signal, (first) => {
+        tell(verdictOn(first));
+        // Most programs that pass the smoke test are solved, so a second worker begins the last check now.
+        if (first.passed && !first.failed && todos === 0) void inNextChapter();
+      });
       const verdict = verdictOn(last);
       if (!last.isReached) return verdict;
       reached.push(last);
@@ -200,7 +211,6 @@ export class Checker {
     const verdict = await from(assignment, ahead.slice(1));
     if (verdict.kind !== 'judged' || !verdict.isSolved || chaptersBefore(assignment).length === 0)
       return verdict;
-    const check = nextChapterCheckFor(assignment);
     if (check) {
       const unsolved = (more: Partial<Tried>): Verdict => ({
         ...verdict,
@@ -208,8 +218,7 @@ export class Checker {
         isSolved: false,
       });
       tell(unsolved({ tryingInChapter: chapterNumber(check.next.name) }));
-      // An exercise that doesn't load there is not held back.
-      const exposed = await this.tryInNextChapter(check, text, signal).catch(() => undefined);
+      const exposed = await inNextChapter();
       signal.throwIfAborted();
       if (exposed) return unsolved({ exposed });
     }
@@ -251,7 +260,7 @@ export class Checker {
       path: exerciseFile(chapter),
     });
     const exercise = { ...linked, chapter: chapter.name, text, earlier, seed: 1 };
-    return (await this.played<Judged>({ ...exercise, plays: 'all' }, signal)).failed?.problem;
+    return (await this.graders.judge({ ...exercise, plays: 'all' }, signal)).failed?.problem;
   }
 
   private async ownRaft(chapter: Chapter, text: string, signal: AbortSignal): Promise<OwnRaft> {
@@ -290,13 +299,18 @@ export class Checker {
 
   private async tried(
     assignment: Assignment,
-    text: string,
-    { program, asWritten, map, mistakes }: Checked,
+    {
+      mistakes,
+      later,
+      passed,
+      ...linked
+    }: Checked & Required<Pick<Exercise, 'text' | 'later' | 'passed'>>,
     signal: AbortSignal,
     onSmokeTest: (first: Tried) => void,
   ): Promise<Tried> {
-    const exercise = { chapter: assignment.name, program, asWritten, map, text, seed: 1 };
-    const attacked = await this.played<Judged>({ ...exercise, plays: 'attacks' }, signal);
+    const { text, program, asWritten } = linked;
+    const exercise = { ...linked, chapter: assignment.name, seed: 1 };
+    const attacked = await this.graders.judge({ ...exercise, plays: 'attacks' }, signal);
     const { attacks } = attacked;
     const before = this.attacksSeen;
     const node = await Sandbox.load(program);
@@ -310,9 +324,14 @@ export class Checker {
     if (attacks.length > 0) onSmokeTest(toTried(attacked, true));
     const smokeTest = lost
       ? undefined
-      : await this.played<Judged | undefined>({ ...exercise, plays: 'smoke test' }, signal);
+      : await this.graders.judge<Judged | undefined>(
+          { ...exercise, plays: 'smoke test', later: [assignment.name, ...later], passed },
+          signal,
+        );
     if (smokeTest) onSmokeTest(toTried({ ...smokeTest, attacks }, true));
-    const judged = await this.played<Judged>({ ...exercise, plays: 'all' }, signal);
+    const inSmokeTest = smokeTest?.passed ?? [];
+    const all = { ...exercise, later, passed: [...passed, ...inSmokeTest] };
+    const judged = await this.graders.judge({ ...all, plays: 'all' }, signal);
     const settled = judged.attacks.length > 0 ? judged.attacks : attacks;
     // Once safety is known, another attack may be the first that is lost. Otherwise, the student keeps their place in the run.
     const name = firstLost(settled)?.name;
@@ -320,21 +339,13 @@ export class Checker {
       const next = [...attacks, ...settled].filter((each) => each.name === name);
       lost = await replayFirstLost(assignment, next, asWritten);
     }
-    return toTried({ ...withShorterRun(judged, smokeTest), attacks: settled }, false);
-  }
-
-  private async played<Answer>(exercise: Exercise, signal: AbortSignal): Promise<Answer> {
-    signal.throwIfAborted();
-    // A busy worker reads no message, so it has to be replaced.
-    const cancel = () => {
-      this.runs.stop();
-      this.runs = this.startRuns();
-    };
-    signal.addEventListener('abort', cancel);
-    try {
-      return await this.runs.ask<Answer>(exercise);
-    } finally {
-      signal.removeEventListener('abort', cancel);
-    }
+    return toTried(
+      {
+        ...withShorterRun(judged, smokeTest),
+        attacks: settled,
+        passed: [...inSmokeTest, ...(judged.passed ?? [])],
+      },
+      false,
+    );
   }
 }

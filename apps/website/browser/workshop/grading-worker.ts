@@ -6,6 +6,9 @@ import type { Violation } from '../../../../lib/checks/property.ts';
 import { harmPageOf } from '../../../../lib/checks/stakes.ts';
 import type { AttackResult } from '../../../../lib/exercise/attack-progress.ts';
 import { judgeAttacks } from '../../../../lib/grader/judge/attacks.ts';
+import type { PassedRuns } from '../../../../lib/grader/judge/lookahead.ts';
+import { Lookahead } from '../../../../lib/grader/judge/lookahead.ts';
+import { Precheck } from '../../../../lib/grader/judge/precheck.ts';
 import { reportAttacks } from '../../../../lib/grader/report/attack-results.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import type { Diagnosis } from '../../../../lib/grader/diagnose/diagnose.ts';
@@ -36,7 +39,13 @@ export interface Exercise {
   readonly seed: number;
   /** A smoke test plays only the shortest runs, and its answer is undefined if they have nothing to tell. */
   readonly plays: 'attacks' | 'smoke test' | 'all';
+  /** The names of the assignments that will judge this program next. */
+  readonly later?: readonly string[];
+  /** The runs that it has passed already. */
+  readonly passed?: readonly PassedRuns[];
 }
+
+export type GradingQuestion = Exercise | { readonly prepare: string };
 
 /** The run that shows a failure. */
 export interface FailingRun extends Schedule {
@@ -71,6 +80,15 @@ export interface Judged {
   readonly notes: readonly string[];
   /** The first lines that the rules wrote to the console: in the failing run, or else in any run. */
   readonly printed: readonly string[];
+  /** What the later assignments need not play again. */
+  readonly passed?: readonly PassedRuns[];
+  /** Whether the clock has stopped a step, so that another attempt may end differently. */
+  readonly wasTooSlow: boolean;
+}
+
+function prepare(name: string): void {
+  const chapter = assignmentNamed(name);
+  if (chapter) smokeTestOptions(chapter);
 }
 
 async function judged(exercise: Exercise): Promise<Judged | undefined> {
@@ -85,15 +103,30 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
   const outcomes = needsAttacks ? judgeAttacks(chapter, attacked, text) : [];
   if (plays === 'attacks') {
     const attacks = reportAttacks(chapter, outcomes, attacked, source);
-    return { attacks, failed: undefined, isReached: false, notes: [], printed: [] };
+    const { wasTooSlow } = attacked;
+    return { attacks, failed: undefined, isReached: false, notes: [], printed: [], wasTooSlow };
   }
   const sample = new Printout();
   const node = await Sandbox.load(program, sample.print);
+  const { later = [], passed: known = [] } = exercise;
+  const lookahead = new Lookahead(
+    later.flatMap((each) => assignmentNamed(each) ?? []),
+    seed,
+  );
+  const precheck = new Precheck({
+    shareUsed: () => node.shareUsed(),
+    passed: known.filter(({ assignment }) => assignment === name),
+  });
   const { verdict, explained } = assess(chapter, node, seed, {
     ...(isSmokeTest && smokeTestOptions(chapter)),
+    precheck,
+    lookahead,
     source,
     attacks: outcomes,
   });
+  if (precheck.mayHaveChanged(verdict)) return judged({ ...exercise, passed: [] });
+  // A skipped run prints nothing, and the student may be waiting for just those lines.
+  const passed = sample.lines.length > 0 ? [] : lookahead.passed(node.shareUsed());
   if (isSmokeTest && !isConclusiveVerdict(verdict)) return undefined;
   const traced = hasThrown(verdict) ? await Sandbox.loadTraced(program, map) : undefined;
   const { diagnosis, results } = explained({ traced });
@@ -125,6 +158,8 @@ async function judged(exercise: Exercise): Promise<Judged | undefined> {
     isReached: !isSmokeTest && isReached(chapter, results),
     notes: isSmokeTest ? [] : results.flatMap(({ notes = [], attacks }) => (attacks ? [] : notes)),
     printed: await printsOf(program, diagnosis, sample.lines, 'run'),
+    passed,
+    wasTooSlow: node.wasTooSlow || attacked.wasTooSlow,
   };
 }
 
@@ -153,9 +188,10 @@ function runOf({ shortest, cause }: Diagnosis): FailingRun | undefined {
   };
 }
 
-onmessage = ({ data }: MessageEvent<{ readonly id: number; readonly asks: Exercise }>) => {
+onmessage = ({ data }: MessageEvent<{ readonly id: number; readonly asks: GradingQuestion }>) => {
   const { id, asks } = data;
-  judged(asks).then(
+  const answering = 'prepare' in asks ? Promise.resolve(asks.prepare).then(prepare) : judged(asks);
+  answering.then(
     (answer) => postMessage({ id, answer }),
     (error: unknown) =>
       postMessage({ id, error: error instanceof Error ? error.message : String(error) }),

@@ -95,6 +95,8 @@ function compiled(place: string, { text, written }: NamedText): Compiled {
       target: ts.ScriptTarget.ES2022,
       module: ts.ModuleKind.CommonJS,
       sourceMap: isOwn,
+      // The program's text takes room in the sandbox's memory, which is copied before each step.
+      removeComments: true,
     },
   });
   const { mappings = '' } = JSON.parse(sourceMapText) as Partial<SourceMap>;

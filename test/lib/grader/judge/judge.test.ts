@@ -7,7 +7,8 @@ import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { LimitError } from '../../../../lib/grader/sandbox/errors.ts';
-import { ParallelPrecheck } from '../../../../lib/grader/judge/parallel-precheck.ts';
+import { Lookahead } from '../../../../lib/grader/judge/lookahead.ts';
+import { newPrecheckMemory, Precheck } from '../../../../lib/grader/judge/precheck.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { graded } from '../../../../tools/zoo.ts';
 import { withFollowers } from '../../../plain/followers.ts';
@@ -73,13 +74,13 @@ test('runs that another thread has found clean are skipped, and the verdict stay
   const { step, init } = voting.node.without('count-vote', 'the reply is from the current term');
   let steps = 0;
   const node: RaftNode = { init, step: (state, event) => ((steps += 1), step(state, event)) };
-  const judged = (precheck?: ParallelPrecheck) => {
+  const judged = (precheck?: Precheck) => {
     steps = 0;
     const { unsafe, missed } = judge(voting, node, 1, { precheck });
     return { steps, found: [unsafe?.violation, [...missed.keys()]] };
   };
-  const precheck = new ParallelPrecheck();
-  precheck.screen(voting, node, 1);
+  const precheck = new Precheck({});
+  precheck.screen(voting, node, 1, new Lookahead([], 1));
   const [alone, helped] = [judged(), judged(precheck)];
   t.ok(alone.found[0]);
   t.deepEqual(helped.found, alone.found);
@@ -127,10 +128,11 @@ test('a check that cannot read a node neither accuses it nor clears it', (t) => 
 
 test('a node that may be near a limit is spared no run, or else is judged again', (t) => {
   const roles = chapterNamed('01-roles');
-  const helper = new ParallelPrecheck(undefined, () => 0.3);
-  helper.screen(roles, roles.node, 1);
+  const memory = newPrecheckMemory();
+  const helper = new Precheck({ memory, shareUsed: () => 0.3 });
+  helper.screen(roles, roles.node, 1, new Lookahead([], 1));
   let share = 0.3;
-  const precheck = new ParallelPrecheck(helper.memory, () => share);
+  const precheck = new Precheck({ memory, shareUsed: () => share });
   t.deepEqual([precheck.reaches(1), precheck.mayHaveChanged({})], [false, false]);
   share = 0.1;
   t.deepEqual([precheck.reaches(1), precheck.mayHaveChanged({})], [true, false]);

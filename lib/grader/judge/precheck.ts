@@ -1,11 +1,12 @@
-// Lets a second thread play the runs of a submission from the last one backward. The judge then skips those in which nothing went
-// wrong, so its verdict is the same however far that thread gets.
+// Tells the judge which runs it may skip, because nothing went wrong in them: in an earlier stage of the grading, or in a second thread,
+// which plays the runs from the last one backward. The verdict is the same however many runs are skipped.
 
 import type { RaftNode } from '../../node/contract.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { ValidatingNode } from '../contract/contract.ts';
+import type { Lookahead, PassedRuns } from './lookahead.ts';
 import { planRuns } from './plans.ts';
-import { selectChecksForNode, play } from './play.ts';
+import { endsWell, selectChecksForNode } from './play.ts';
 import type { Verdict } from './verdict.ts';
 
 /** An upper bound on a rubric's runs, which sets the size of the shared memory. */
@@ -23,24 +24,38 @@ const judged = 1;
 const percentUsed = 2;
 const firstClean = 3;
 
-/** What the two threads know of each other. Its memory can be sent to another thread. */
-export class ParallelPrecheck {
-  readonly memory: SharedArrayBuffer;
+const memoryBytes = Int32Array.BYTES_PER_ELEMENT * (firstClean + maxPlans);
+
+/** What two threads share to know of each other. */
+export const newPrecheckMemory = (): SharedArrayBuffer => new SharedArrayBuffer(memoryBytes);
+
+interface PrecheckOptions {
+  /** Given if two threads take part. */
+  readonly memory?: SharedArrayBuffer | undefined;
+  /** How much of its limits the node of this thread has used, from 0 to 1. */
+  readonly shareUsed?: () => number;
+  /** What earlier stages have found out about the same program, assignment, and seed. */
+  readonly passed?: readonly PassedRuns[];
+}
+
+export class Precheck {
+  private readonly sharePassed: number;
   private readonly cells: Int32Array;
   private readonly shareUsed: () => number;
   private hasSpared = false;
 
-  /** `shareUsed` tells how much of its limits the node of this thread has used, from 0 to 1. */
-  constructor(memory = new SharedArrayBuffer(4 * (firstClean + maxPlans)), shareUsed = () => 0) {
+  constructor({ memory, shareUsed = () => 0, passed = [] }: PrecheckOptions) {
     this.shareUsed = shareUsed;
-    this.memory = memory;
-    this.cells = new Int32Array(memory);
+    this.sharePassed = passed.reduce((sum, each) => sum + each.shareUsed, 0);
+    this.cells = new Int32Array(memory ?? new ArrayBuffer(memoryBytes));
+    for (const place of passed.flatMap(({ places }) => places))
+      Atomics.store(this.cells, firstClean + place, 1);
   }
 
   /** The judge has come to the run at this place. Returns whether it may skip it. */
   reaches(place: number): boolean {
     Atomics.store(this.cells, judged, place);
-    const maySkip = Atomics.load(this.cells, firstClean + place) === 1 && !this.isNearLimit;
+    const maySkip = this.isClean(place) && !this.isNearLimit;
     this.hasSpared ||= maySkip;
     return maySkip;
   }
@@ -50,8 +65,13 @@ export class ParallelPrecheck {
     return this.hasSpared && (this.isNearLimit || contract !== undefined);
   }
 
+  private isClean(place: number): boolean {
+    return Atomics.load(this.cells, firstClean + place) === 1;
+  }
+
   private get isNearLimit(): boolean {
-    return this.shareUsed() + Atomics.load(this.cells, percentUsed) / 100 > maxShareUsed;
+    const ofSecondThread = Atomics.load(this.cells, percentUsed) / 100;
+    return this.shareUsed() + this.sharePassed + ofSecondThread > maxShareUsed;
   }
 
   end(): void {
@@ -63,17 +83,18 @@ export class ParallelPrecheck {
   }
 
   /** Plays the runs from the last one backward, until it reaches the one that the judge is playing. */
-  screen(assignment: Assignment, submitted: RaftNode, seed: number): void {
+  screen(assignment: Assignment, submitted: RaftNode, seed: number, lookahead: Lookahead): void {
     const { rubric } = assignment;
     const node = new ValidatingNode(submitted, assignment);
     const checks = selectChecksForNode(node, rubric);
     for (const [place, plan] of [...planRuns(assignment, seed).entries()].reverse()) {
       if (this.isOver || place <= Atomics.load(this.cells, judged)) return;
-      const { broken, threw, stopped, unread } = play(plan, node, rubric, { checks, maxThrows: 1 });
+      if (this.isClean(place)) continue;
+      const played = lookahead.play(plan, node, rubric, { checks, maxThrows: 1 });
       // A node can also fail while a check probes it, which the run's outcome doesn't show.
       if (node.broken !== undefined || node.gap !== undefined || node.limit) return;
       Atomics.store(this.cells, percentUsed, Math.ceil(100 * this.shareUsed()));
-      if (broken.size === 0 && !node.lacksField && !threw && !stopped && !unread)
+      if (played.broken.size === 0 && node.isFaultless && endsWell(plan, played))
         Atomics.store(this.cells, firstClean + place, 1);
     }
   }
