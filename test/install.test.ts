@@ -84,7 +84,33 @@ test('the website waits only for one job on Linux, whose versions are pinned', (
   const { jobs } = parse(textOf('.github/workflows/test.yml'));
   t.deepEqual(Object.keys(jobs), ['test']);
   t.match(jobs.test['runs-on'], /^ubuntu-\d/);
-  t.doesNotMatch(JSON.stringify(jobs), /latest|stable|matrix/);
-  t.equal(jobs.test.steps.at(-1).run, '.ci/run');
+  t.doesNotMatch(JSON.stringify(jobs), /latest|stable/);
+  t.equal(jobs.test.steps.at(-1).run, '.ci/run --shard ${{ matrix.shard }}');
+  t.end();
+});
+
+const jobsOf = (name) => parse(textOf(`.github/workflows/${name}.yml`)).jobs;
+
+test('each workflow that runs CI runs all of its shards', (t) => {
+  const jobs = [
+    jobsOf('test').test,
+    jobsOf('nightly').test,
+    jobsOf('compatibility')['other-versions'],
+  ];
+  for (const { strategy, steps } of jobs) {
+    const { shard } = strategy.matrix;
+    t.deepEqual(
+      shard,
+      shard.map((_, place) => `${place + 1}/${shard.length}`),
+    );
+    t.match(steps.at(-1).run, /^\.ci\/run .*--shard \$\{\{ matrix.shard \}\}$/);
+  }
+  t.end();
+});
+
+test("macOS gets Delve before its tests, and the nightly tests get Debian 12's etcd", (t) => {
+  const commands = jobsOf('compatibility')['other-systems'].steps.map(({ run }) => run);
+  t.match(commands.join('\n'), /go install \S+dlv@[^]*npm test &&/);
+  t.match(jobsOf('nightly').test.container.image, /-bookworm$/);
   t.end();
 });

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import test from 'tape';
+import { inShard, parseShard } from '../tools/test-files.ts';
 
 const tier = process.env.TESTS_TIER ?? 'long';
 
@@ -17,6 +18,10 @@ export const isLong = tier !== 'test';
 export const longTest = isLong ? test : () => {};
 
 export const nightlyTest = isNightly ? test : () => {};
+
+/** The cases for this part of a file that tools/test-files.ts splits. Otherwise, all of them. */
+export const inThisPart = <T>(cases: readonly T[]): T[] =>
+  inShard(cases, parseShard(process.env.TESTS_PART ?? '1/1'));
 
 /** For a test file that is run by itself. */
 function ownFolder(): string {

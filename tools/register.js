@@ -2,7 +2,7 @@
 
 const { createHash } = require('node:crypto');
 const { existsSync, readFileSync } = require('node:fs');
-const { join } = require('node:path');
+const { basename, join } = require('node:path');
 const { write } = require('./compile.js');
 const { transform } = require('./transform.js');
 
@@ -13,11 +13,13 @@ process.setSourceMapsEnabled(true);
 
 function load(module, path) {
   const text = readFileSync(path, 'utf8');
-  const hash = createHash('sha256').update(`${compiler}\0${path}\0${text}`).digest('hex');
+  // With a relative name in the source map, a copy of the checkout can use the same cache.
+  const name = basename(path);
+  const hash = createHash('sha256').update(`${compiler}\0${name}\0${text}`).digest('hex');
   const cached = join('node_modules/.cache/raft-notebook', `${hash}.js`);
   const file = join(__dirname, '..', cached);
   if (!existsSync(file))
-    write(cached, transform(text, path, { sourcemap: 'inline', sourcesContent: false }));
+    write(cached, transform(text, name, { sourcemap: 'inline', sourcesContent: false }));
   module._compile(readFileSync(file, 'utf8'), path);
 }
 

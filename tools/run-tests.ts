@@ -5,16 +5,12 @@ import { resolve, sep } from 'node:path';
 import { inspect } from 'node:util';
 import test from 'tape';
 import { root } from '../lib/root.ts';
-import { cpuSecondsOfChildren } from './bench/process.ts';
+import type { TestJob } from './test-files.ts';
+import { formatShard } from './test-files.ts';
 
 /** What this process tells `npm test`. With `next`, it asks for a file. */
 export type TestEvent =
-  | {
-      readonly type: 'next';
-      readonly passed: number;
-      readonly skipped: number;
-      readonly cpuSeconds: number;
-    }
+  | { readonly type: 'next'; readonly passed: number; readonly skipped: number }
   | { readonly type: 'test' | 'comment' | 'failure'; readonly text: string };
 
 /** A row of tape's object stream. A comment is a plain string there. */
@@ -31,12 +27,6 @@ interface Row {
 }
 
 const tell = (event: TestEvent) => process.send?.(event);
-
-/** The CPU time of this process. Only Linux also tells that of the children that have ended. */
-function cpuSecondsSoFar(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1e6 + (cpuSecondsOfChildren() || 0);
-}
 
 function sayFailure({ name, operator, expected, actual, error, at }: Row): string {
   if (operator === 'fail') return name;
@@ -63,18 +53,21 @@ test.createStream({ objectMode: true }).on('data', (row: Row | string) => {
 });
 
 /** Adds the tests of the next file, so that they run after this one. */
-async function addNextFile(startSeconds: number): Promise<void> {
+async function addNextFile(): Promise<void> {
   const named = once(process, 'message');
-  const nowSeconds = cpuSecondsSoFar();
-  tell({ type: 'next', ...counts, cpuSeconds: nowSeconds - startSeconds });
+  tell({ type: 'next', ...counts });
   counts = { passed: 0, skipped: 0 };
-  const [file] = (await named) as [string];
+  const [{ file, part = { number: 1, count: 1 } }] = (await named) as [TestJob];
   if (file === '') return;
+  process.env.TESTS_PART = formatShard(part);
   try {
-    require(resolve(root, file));
+    const path = require.resolve(resolve(root, file));
+    // This process may have run another part of the file.
+    delete require.cache[path];
+    require(path);
   } finally {
-    test('the file loads', () => addNextFile(nowSeconds));
+    test('the file loads', addNextFile);
   }
 }
 
-test('the file loads', () => addNextFile(0));
+test('the file loads', addNextFile);

@@ -4,7 +4,9 @@ import { fork, spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { killTree } from '../lib/grader/sandbox/command.ts';
 import { root } from '../lib/root.ts';
+import { lateOptimizationFlags } from '../lib/v8-flags.ts';
 import type { TestEvent } from './run-tests.ts';
+import type { TestJob } from './test-files.ts';
 import type { FileResult } from './test-report.ts';
 
 export interface RunOptions {
@@ -12,33 +14,35 @@ export interface RunOptions {
   readonly testLimitSeconds: number;
   /** Ends the run. The files that are running fail, and the others get no result. */
   readonly stopped?: AbortSignal;
-  readonly onResult: (result: FileResult) => void;
+  readonly onResult: (result: FileResult, job: TestJob) => void;
 }
 
 /** Runs test files, and hands over the result of each when it ends. */
-export async function runFiles(files: readonly string[], options: RunOptions): Promise<void> {
-  const waiting = [...files];
+export async function runFiles(jobs: readonly TestJob[], options: RunOptions): Promise<void> {
+  const waiting = [...jobs];
   const runAll = async () => {
     // If a file ends its process, another process runs the files that are left.
     while (waiting.length > 0 && !options.stopped?.aborted) await runProcess(waiting, options);
   };
-  await Promise.all(Array.from({ length: Math.min(files.length, availableParallelism()) }, runAll));
+  await Promise.all(Array.from({ length: Math.min(jobs.length, availableParallelism()) }, runAll));
 }
 
-const emptyResult = (file = ''): FileResult => ({
-  ...{ file, passed: 0, skipped: 0, seconds: 0, cpuSeconds: 0 },
+/** Tells a process to end. */
+const noJob: TestJob = { file: '' };
+
+const emptyResult = ({ file }: TestJob): FileResult => ({
+  ...{ file, passed: 0, skipped: 0, seconds: 0 },
   ...{ failures: [], comments: [], output: '' },
 });
 
 export const v8Flags = [
   // Judging makes much short-lived garbage.
   '--max-semi-space-size=64',
-  // Most code in a test is hot only briefly, so optimizing it costs more than it saves. Later versions of V8 lack this flag.
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : []),
+  ...lateOptimizationFlags,
 ];
 
 /** Runs the waiting files in one process, which asks for the next one when it has time. */
-const runProcess = (waiting: string[], options: RunOptions): Promise<void> =>
+const runProcess = (waiting: TestJob[], options: RunOptions): Promise<void> =>
   new Promise((resolve) => {
     const { testLimitSeconds, stopped, onResult } = options;
     const child = fork(`${root}/tools/run-tests.ts`, {
@@ -49,7 +53,8 @@ const runProcess = (waiting: string[], options: RunOptions): Promise<void> =>
       // In a process group of its own, we can still find a process whose parent has ended.
       detached: process.platform !== 'win32',
     });
-    let result = emptyResult(waiting.shift());
+    let job = waiting.shift() ?? noJob;
+    let result = emptyResult(job);
     let running = 'the test runner starts';
     let startMs: number | undefined;
     let hasRunAll = false;
@@ -82,13 +87,14 @@ const runProcess = (waiting: string[], options: RunOptions): Promise<void> =>
           hasRunAll = waiting.length === 0;
           if (hasRunAll) {
             running = 'nothing fails after the last test';
-            return void child.send('');
+            return void child.send(noJob);
           }
-          onResult(result);
-          result = emptyResult(waiting.shift());
+          onResult(result, job);
+          job = waiting.shift() ?? noJob;
+          result = emptyResult(job);
         }
         startMs = performance.now();
-        child.send(result.file);
+        child.send(job);
       } else if (event.type === 'test') {
         running = event.text;
         limit.refresh();
@@ -107,7 +113,7 @@ const runProcess = (waiting: string[], options: RunOptions): Promise<void> =>
         : `${ended} before all tests had run.`;
       if (whyKilled !== undefined || !hasRunAll || (code !== 0 && code !== expectedCode))
         result.failures.push({ test: running, text: whyKilled ?? text });
-      onResult(result);
+      onResult(result, job);
       resolve();
     });
   });

@@ -12,7 +12,6 @@ export interface FileResult {
   /** What its process has printed meanwhile. */
   output: string;
   seconds: number;
-  cpuSeconds: number;
 }
 
 /** The folder whose line counts a test file, or `test/` itself. */

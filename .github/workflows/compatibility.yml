@@ -12,8 +12,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        shard: [1/3, 2/3, 3/3]
         # Virtual time patches Go's runtime, so try the oldest Go that it supports, and the newest.
-        include:
+        tools:
           - { node: 20, npm: 10, go: '1.22' }
           - { node: 24, npm: 12, go: '1.26' }
           - { node: latest, npm: latest, go: stable }
@@ -24,15 +25,15 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: ${{ matrix.tools.node }}
           check-latest: true
           cache: npm
-      - run: npm install --global npm@${{ matrix.npm }}
+      - run: npm install --global npm@${{ matrix.tools.npm }}
       - uses: actions/setup-go@v6
         with:
-          go-version: ${{ matrix.go }}
+          go-version: ${{ matrix.tools.go }}
           cache: false
-      - run: .ci/run
+      - run: .ci/run --shard ${{ matrix.shard }}
   other-systems:
     strategy:
       fail-fast: false
@@ -55,6 +56,9 @@ jobs:
         with:
           python-version: '3.x'
       - run: npm ci
+      # The tests of "Debug step" need Delve. Without developer mode, macOS asks for a password when a debugger starts.
+      - run: go install github.com/go-delve/delve/cmd/dlv@latest && sudo /usr/sbin/DevToolsSecurity -enable
+        if: runner.os == 'macOS'
       # Some of the other tests need POSIX. Of the slow ones, those with real processes may differ between systems.
       - run: npm test && npm test -- --long --except .test.ts test/apps/website/ faults.long hostile.long package.long watch.long test/bugs/ test/chapters/ test/lib/grader/*.long.ts test/lib/trials/ test/plain/ test/tools/
         if: runner.os != 'Windows'

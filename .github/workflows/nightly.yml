@@ -7,18 +7,25 @@ permissions:
   contents: read
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
+    container:
+      # Debian 12 has etcd 3.4.23, the only version with which starters/etcd was tried.
+      image: node:22-bookworm
+      # Collects the processes that a test has killed.
+      options: --init
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1/8, 2/8, 3/8, 4/8, 5/8, 6/8, 7/8, 8/8]
     steps:
       - uses: actions/checkout@v6
         with:
           # Some tests compare with a release, which they take from Git.
           fetch-depth: 0
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 22
-          cache: npm
+      # In a container, the checkout belongs to another user, so Git would refuse to read it.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-go@v6
         with:
           go-version: stable
           cache: false
-      - run: .ci/run --nightly
+      - run: .ci/run --nightly --shard ${{ matrix.shard }}

@@ -6,6 +6,10 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1/3, 2/3, 3/3]
     steps:
       - uses: actions/checkout@v6
         with:
@@ -20,4 +24,4 @@ jobs:
         with:
           go-version: '1.24'
           cache: false
-      - run: .ci/run
+      - run: .ci/run --shard ${{ matrix.shard }}

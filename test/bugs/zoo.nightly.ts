@@ -2,14 +2,15 @@
 
 import test from 'tape';
 import { resultOf, resultOfVariant } from '../../tools/zoo.ts';
+import { inThisPart } from '../tiers.ts';
 import { bugs } from './bugs.ts';
 import { rowOf } from './results.ts';
 import { variants } from './variants/variants.ts';
 
-for (const bug of bugs)
+for (const bug of inThisPart(bugs))
   test(`${bug.name} gets the points, the blame, and the witnesses that the results say`, async (t) =>
     t.equal(resultOf(bug).row, rowOf(bug)));
 
-for (const variant of variants)
+for (const variant of inThisPart(variants))
   test(`${variant.name} gets full marks, and the notes that the results say`, async (t) =>
     t.equal(resultOfVariant(variant).row, rowOf(variant)));

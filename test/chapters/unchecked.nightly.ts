@@ -9,6 +9,7 @@ import { assess } from '../../lib/grader/assess.ts';
 import { judgeAttacks } from '../../lib/grader/judge/attacks.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
+import { inThisPart } from '../tiers.ts';
 
 const passes = (chapter: Chapter, node: RaftNode) =>
   judgeAttacks(chapter, node).every(({ status }) => status !== 'lost') &&
@@ -16,7 +17,7 @@ const passes = (chapter: Chapter, node: RaftNode) =>
     .unexplained()
     .every(({ status }) => status === 'passed');
 
-for (const chapter of gradedChapters) {
+for (const chapter of inThisPart(gradedChapters)) {
   test(`${chapter.name}: a teacher is told of exactly the conditions that no run needs`, (t) => {
     const found = gapsOf(chapter).flatMap(({ rule: { name, conditions, refines } }) => {
       const task = chapter.tasks?.[name];

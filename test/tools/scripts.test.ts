@@ -3,7 +3,7 @@
 import test from 'tape';
 import { textOf } from '../../lib/root.ts';
 import { within } from '../../apps/website/markdown/files.ts';
-import { tiers } from '../../tools/test.ts';
+import { tiers } from '../../tools/test-files.ts';
 import { triedElsewhere, tries } from './scripts.ts';
 
 test('every file with tests belongs to a tier', (t) => {

@@ -23,7 +23,10 @@ async function resultsOf(t, texts, testLimitSeconds = 300) {
   });
   const results = [];
   const onResult = (result) => (results[files.indexOf(result.file)] = result);
-  await runFiles(files, { testLimitSeconds, onResult });
+  await runFiles(
+    files.map((file) => ({ file })),
+    { testLimitSeconds, onResult },
+  );
   return results;
 }
 
@@ -119,4 +122,34 @@ longTest('npm test -- 7 tests that chapter, and nothing else', async (t) => {
     stdout,
     /^✓ 7 PreVote: \d+ traces replayed, \d+ goals reached\n\n\d+ passed, 0 failed\n$/,
   );
+});
+
+longTest('the parts of a file run each of its cases once, also in one process', async (t) => {
+  const file = join(emptyFolder(t), 'split.ts');
+  const [tape, tiers] = ['tape', '../tiers.ts'].map((name) =>
+    JSON.stringify(require.resolve(name)),
+  );
+  writeFileSync(
+    file,
+    `for (const name of require(${tiers}).inThisPart([...'abcdefg']))
+      require(${tape})(name, async (t) => t.comment(name));`,
+  );
+  const ran = [];
+  const jobs = [1, 2, 3, 4, 5].map((number) => ({ file, part: { number, count: 5 } }));
+  await runFiles(jobs, { testLimitSeconds: 300, onResult: (each) => ran.push(...each.comments) });
+  t.equal(ran.toSorted().join(''), 'abcdefg');
+});
+
+longTest('--shard runs its share of the files, and --times gives their wall time', async (t) => {
+  const inShard = (shard) =>
+    spawnSync(`npm test --silent -- node/table.test lib/recent.test --times --shard ${shard}`, {
+      shell: true,
+      encoding: 'utf8',
+    });
+  const timed = ['1/2', '2/2'].flatMap((each) =>
+    inShard(each).stdout.match(/(?<=^ +[\d.]+ s: ).*/gm),
+  );
+  t.deepEqual(timed.toSorted(), ['test/lib/node/table.test.ts', 'test/lib/recent.test.ts']);
+  const { status, stderr } = inShard('3/3');
+  t.deepEqual([status, stderr], [2, 'There are too few test files for that shard.\n']);
 });

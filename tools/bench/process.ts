@@ -43,7 +43,7 @@ export async function costOf(args: readonly string[], cwd: string, code: number)
 }
 
 /** Of the children that have ended: the fields cutime and cstime of proc(5). */
-export function cpuSecondsOfChildren(): number {
+function cpuSecondsOfChildren(): number {
   if (process.platform !== 'linux') return NaN;
   const stat = readFileSync('/proc/self/stat', 'utf8');
   const [user, system] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(14);

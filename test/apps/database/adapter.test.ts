@@ -9,7 +9,7 @@ import { adapted } from '../../../apps/database/adapter.ts';
 import type { Effect, Message, NodeEvent, RaftNode } from '../../../lib/node/contract.ts';
 import { Log } from '../../../lib/node/log.ts';
 import figure2 from '../../plain/figure-2.ts';
-import { raft } from '../../plain/raft.ts';
+import { textbookNode } from '../../plain/family/textbook.ts';
 
 /** Three adapted nodes, of which A leads. Messages wait until `deliver`. */
 function clusterOf(own: RaftNode) {
@@ -49,7 +49,7 @@ function clusterOf(own: RaftNode) {
 }
 
 test('equal commands each get the result of their own entry', (t) => {
-  for (const node of [figure2, raft({ noOp: true }), persistence]) {
+  for (const node of [figure2, textbookNode([], { noOp: 'applied' }), persistence]) {
     const { ask, deliver, timeOut, told } = clusterOf(node);
     ask('B', 'eve', 'x?');
     ask('A', 'ann', 'x?');
@@ -77,7 +77,7 @@ test("a deposed leader does not take another leader's equal command for its own"
 });
 
 test('a node with snapshots but no sessions gets its store from a snapshot', (t) => {
-  const { ask, deliver, timeOut, told, states } = clusterOf(raft({ snapshots: true }));
+  const { ask, deliver, timeOut, told, states } = clusterOf(textbookNode(['snapshots']));
   for (let key = 0; key < 40; key++) {
     ask('A', 'ann', `k${key}=${key}`);
     deliver('C');
@@ -114,9 +114,9 @@ test('a disk with sessions or a snapshot is refused', (t) => {
 });
 
 test('only a node without sessions needs the adapter', (t) => {
-  const without = [figure2, persistence, raft({ preVote: true, snapshots: true })];
+  const without = [figure2, persistence, textbookNode(['prevote', 'snapshots'])];
   t.deepEqual(without.map(hasSessions), [false, false, false]);
-  t.deepEqual([clients, database, raft({ sessions: true })].map(hasSessions), [true, true, true]);
+  t.deepEqual([clients, database, textbookNode(['sessions'])].map(hasSessions), [true, true, true]);
   const nodes: RaftNode[] = [adapted(figure2), clients, database];
   const changes = nodes.map((node) => changesMembers(node.init('A', ['B', 'C'])));
   t.deepEqual(changes, [false, false, true]);

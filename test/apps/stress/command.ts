@@ -1,6 +1,6 @@
 // Runs `raft-notebook stress` as a user does, and knows what each planted bug should be called.
 
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -104,3 +104,13 @@ export const virtualOnly = {
   'stale-vote': [checks.oneVote],
   'stale-role': [checks.electionSafety, checks.majority],
 };
+
+export const hasGo = () => spawnSync('go', ['version']).status === 0;
+
+/** Four runs at once are twenty processes, which keeps a small machine busy. */
+export async function inParallel(jobs: (() => Promise<void>)[]) {
+  const work = async () => {
+    for (let job = jobs.shift(); job; job = jobs.shift()) await job();
+  };
+  await Promise.all([work(), work(), work(), work()]);
+}

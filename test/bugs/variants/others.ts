@@ -7,7 +7,7 @@ import { clients } from '../../../chapters/09-clients/clients.ts';
 import type { Effect, RaftNode } from '../../../lib/node/contract.ts';
 import { isMessage } from '../../../lib/node/contract.ts';
 import figure2 from '../../plain/figure-2.ts';
-import { raft } from '../../plain/raft.ts';
+import { textbookNode } from '../../plain/family/textbook.ts';
 import type { Variant } from '../bug.ts';
 import { inChapter7 } from '../in-chapter.ts';
 import { figure2With, upToOwnLog } from '../plain.ts';
@@ -41,21 +41,22 @@ const trusting = persistence.edited('grant-pre-vote', (rule) => ({
   })),
 }));
 
-const everything = { noOp: true, checkQuorum: true, preVote: true };
+const upToChapter8 = ['check-quorum', 'prevote'] as const;
 
-const choices: readonly (readonly [chapter: string, options: Parameters<typeof raft>[0]])[] = [
-  ['figure-2', { noOp: true }],
-  ['figure-2+check-quorum', { checkQuorum: true }],
-  ['figure-2+prevote', { preVote: true }],
-  ['figure-2+sessions', { sessions: true }],
-  ['figure-2+snapshots', { snapshots: true }],
-  ['figure-2+membership', { membership: 'joint' }],
+const choices: readonly (readonly [chapter: string, ...Parameters<typeof textbookNode>])[] = [
+  ['figure-2', [], { noOp: 'applied' }],
+  ['figure-2+check-quorum', ['check-quorum']],
+  ['figure-2+prevote', ['prevote']],
+  ['figure-2+sessions', ['sessions']],
+  ['figure-2+snapshots', ['snapshots']],
+  ['figure-2+membership', ['membership']],
   [
     'figure-2+check-quorum+prevote+sessions+snapshots+membership',
-    { ...everything, sessions: true, snapshots: true, membership: 'single' },
+    [...upToChapter8, 'sessions', 'snapshots', 'membership'],
+    { noOp: 'applied', changes: 'single' },
   ],
-  ['08-persistence', everything],
-  ['10-snapshots', { ...everything, sessions: true, snapshots: true }],
+  ['08-persistence', upToChapter8, { noOp: 'applied' }],
+  ['10-snapshots', [...upToChapter8, 'sessions', 'snapshots'], { noOp: 'applied' }],
 ];
 
 export const others: readonly Variant[] = [
@@ -74,12 +75,12 @@ export const others: readonly Variant[] = [
     origin: 'Fig. 2 AppendEntries 5',
     node: figure2With(upToOwnLog),
   },
-  ...choices.map(([chapter, options]) => ({
+  ...choices.map(([chapter, ...design]) => ({
     name: 'plain-with-features',
     chapter,
     allowed: 'It is a plain program with messages and fields of its own.',
     origin: 'Fig. 2, thesis §4 to §6, §9.6',
-    node: raft(options),
+    node: textbookNode(...design),
   })),
   ...['06-partitions', '08-persistence'].flatMap((chapter) => [
     {

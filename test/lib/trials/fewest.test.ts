@@ -13,7 +13,7 @@ import { changesOfMembers, unreachableNode } from '../../../lib/trials/members.t
 import { stormsWithChanges } from '../../../lib/trials/survive-storms.ts';
 import { nodesNamed, others, tryOut } from '../../../lib/trials/trial.ts';
 import { tooMany } from '../../bugs/too-many.ts';
-import { raft } from '../../plain/raft.ts';
+import { textbookNode } from '../../plain/family/textbook.ts';
 import { majorityOfTheUnion } from '../../bugs/edited.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -88,7 +88,13 @@ test('each mistake that needs too many nodes misses a goal', (t) => {
 
 test('without PreVote, new nodes whose terms are ahead do not keep a change from ending', (t) => {
   const { abilities } = withFeatures(['membership']).rubric;
-  const { problem } = tryOut(stormsWithChanges, raft({ membership: 'single' }), 41, [], abilities);
+  const { problem } = tryOut(
+    stormsWithChanges,
+    textbookNode(['membership'], { changes: 'single' }),
+    41,
+    [],
+    abilities,
+  );
   t.equal(problem, undefined);
   t.end();
 });

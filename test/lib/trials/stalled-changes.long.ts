@@ -12,7 +12,7 @@ import { deafLeader } from '../../../lib/trials/cut-off.ts';
 import { changesOfMembers } from '../../../lib/trials/members.ts';
 import { tryOut } from '../../../lib/trials/trial.ts';
 import { inChapter11 } from '../../bugs/in-chapter.ts';
-import { raft } from '../../plain/raft.ts';
+import { textbookNode } from '../../plain/family/textbook.ts';
 
 function failuresOf(node) {
   const plans = planRuns(chapter, 1).filter(
@@ -61,7 +61,8 @@ test('a removed leader that counts itself among those it hears is told not to', 
 test('a removed leader has to step down only where CheckQuorum is asked for', (t) => {
   const { abilities } = withFeatures(['membership']).rubric;
   t.equal(
-    tryOut(changesOfMembers, raft({ membership: 'single' }), 2, [], abilities).problem,
+    tryOut(changesOfMembers, textbookNode(['membership'], { changes: 'single' }), 2, [], abilities)
+      .problem,
     undefined,
   );
   for (const { name, rubric } of gradedChapters) {

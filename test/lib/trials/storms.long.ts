@@ -6,9 +6,9 @@ import { distantTiming, gradedWorkloads, stormyTiming } from '../../../lib/trial
 import { stormsOf } from '../../../lib/trials/survive-storms.ts';
 import { tryOut } from '../../../lib/trials/trial.ts';
 import { chapterNamed } from '../../support.ts';
-import { isNightly } from '../../tiers.ts';
+import { inThisPart, isNightly } from '../../tiers.ts';
 
-const count = isNightly ? 500 : 30;
+const seeds = inThisPart(Array.from({ length: isNightly ? 500 : 30 }, (_, seed) => seed));
 
 // With three entries in a message, a round trip of 20 ms carries 150 entries per second, and one of 70 ms about 40.
 const heavy = [
@@ -27,9 +27,9 @@ for (const name of [
   '11-membership',
   '13-database',
 ]) {
-  test(`the rules of ${name} get through ${count} storms`, (t) => {
+  test(`the rules of ${name} get through ${seeds.length} storms`, (t) => {
     const { node, properties, rubric } = chapterNamed(name);
-    const problems = Array.from({ length: count }, (_, seed) => {
+    const problems = seeds.map((seed) => {
       const { problem } = tryOut(storms, node, seed, properties, rubric.abilities);
       return problem ? [`seed ${seed}: ${problem}`] : [];
     });

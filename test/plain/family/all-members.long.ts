@@ -2,11 +2,11 @@
 // have only Figure 2, and those from 300 on have features, too. FAMILY_SEEDS=7,300-349 chooses the members.
 
 import test from 'tape';
-import { isNightly } from '../../tiers.ts';
+import { inThisPart, isNightly } from '../../tiers.ts';
 import { designOf, slownessOf } from './design.ts';
 import { assignmentFor, failuresOf } from './marks.ts';
 
-const chosen = process.env.FAMILY_SEEDS ?? (isNightly ? '0-399' : '3-12,300-303');
+const chosen = process.env.FAMILY_SEEDS ?? (isNightly ? '0-399' : '0-12,300-303');
 
 const seeds = chosen.split(',').flatMap((range) => {
   const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
@@ -17,7 +17,7 @@ const seeds = chosen.split(',').flatMap((range) => {
   );
 });
 
-for (const seed of seeds) {
+for (const seed of inThisPart(seeds)) {
   const design = designOf(seed);
   // Plain figure-2 has every run and every check of every milestone (milestones.long.ts), so none of them is played again.
   const assignment = assignmentFor(design);

@@ -1,7 +1,7 @@
 // A check of safety catches each classic mistake in each design in which it does harm. The nightly run tries all pairs.
 
 import test from 'tape';
-import { isNightly } from '../../tiers.ts';
+import { inThisPart, isNightly } from '../../tiers.ts';
 import { slownessOf } from './design.ts';
 import { exemptionOf } from './exemptions.ts';
 import type { HostName } from './hosts.ts';
@@ -39,7 +39,7 @@ test('each mistake damages rules that our node has, and does harm in some design
   t.end();
 });
 
-for (const name of hostNames) {
+for (const name of inThisPart(hostNames)) {
   const host = hosts[name];
   const assignment = assignmentFor(host);
   if (isNightly)

@@ -1,14 +1,23 @@
 // The grader accepts the rules of every chapter, whichever runs it draws.
 
 import test from 'tape';
-import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
-import { graded } from '../../../../tools/zoo.ts';
+import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { gradedChapters } from '../../../../chapters/chapters.ts';
+import { assess } from '../../../../lib/grader/assess.ts';
+import { planRuns } from '../../../../lib/grader/judge/plans.ts';
+import { Precheck } from '../../../../lib/grader/judge/precheck.ts';
+import { isPassed } from '../../../../lib/grader/report/report.ts';
 
-for (const chapter of chapters) {
-  test(`the rules of ${chapter.name} get full credit with five seeds`, (t) => {
+for (const { name, node } of gradedChapters) {
+  test(`the rules of ${name} get full credit with five seeds`, (t) => {
+    const assignment = assignmentNamed(name);
+    // The first grading plays the runs that are the same for every seed.
+    const places = planRuns(assignment, 1).flatMap(({ kind }, at) => (kind === 'drawn' ? [] : at));
     for (let seed = 1; seed <= 5; seed++) {
+      const precheck = new Precheck({ passed: seed === 1 ? [] : [{ places, shareUsed: 0 }] });
+      const results = assess(assignment, node, seed, { precheck }).unexplained();
       t.deepEqual(
-        graded({ chapter: chapter.name, node: chapter.node }, seed).failed,
+        results.filter((each) => !isPassed(each)),
         [],
         `seed ${seed}`,
       );

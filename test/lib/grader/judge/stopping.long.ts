@@ -5,13 +5,15 @@ import { assignmentNamed } from '../../../../chapters/assignments.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { featureNames } from '../../../../chapters/names.ts';
-import { isNightly } from '../../../tiers.ts';
+import { inThisPart, isNightly } from '../../../tiers.ts';
 import { rewardedIn } from './stopping.ts';
 
 test('a node that stops after its first election, or knows runs by heart, never gets more than a third', (t) => {
   const names = [...chapters, ...milestones].map(({ name }) => name);
   const all = [...names, ...featureNames, featureNames.join('+')];
-  for (const name of isNightly ? all : ['03-voting', '06-partitions', '12-paxos', 'capstone-elect'])
+  for (const name of isNightly
+    ? inThisPart(all)
+    : ['03-voting', '06-partitions', '12-paxos', 'capstone-elect'])
     t.deepEqual(rewardedIn(assignmentNamed(name)), [], name);
   t.end();
 });

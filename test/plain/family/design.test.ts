@@ -1,9 +1,7 @@
-// A few members of the family of correct nodes. test/plain/family/all-members.long.ts has 400.
+// The seeds of the family of correct nodes cover every choice. all-members.long.ts grades them.
 
 import test from 'tape';
-import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { designOf, features, firstWithFeatures, slownessOf, switches } from './design.ts';
-import { failuresOf } from './marks.ts';
 
 const designsFrom = (first: number, length: number) =>
   Array.from({ length }, (_, place) => designOf(first + place));
@@ -38,16 +36,5 @@ test('of a hundred members with features, some lack each one, and most are not s
     );
   const slow = designs.filter(slownessOf).length;
   t.ok(slow > 0 && slow < 40, `${slow} are slow`);
-  t.end();
-});
-
-test('a member gets full marks in each milestone', (t) => {
-  for (const milestone of milestones)
-    t.deepEqual(failuresOf(designOf(0), 0, milestone), [], milestone.name);
-  t.end();
-});
-
-test('other members get full marks with figure-2', (t) => {
-  for (const seed of [1, 2]) t.deepEqual(failuresOf(designOf(seed), seed), [], `seed ${seed}`);
   t.end();
 });
