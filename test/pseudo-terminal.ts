@@ -13,11 +13,14 @@ export const givenBack = '\u001b[?25h\u001b[?1049l';
 const patience = 120_000;
 
 /** Runs a command in a terminal, and then shows its exit code and whether the terminal reads lines again. */
-export function inShell(t: test.Test, command: string) {
+export function inShell(t: test.Test, command: string, more = {}) {
   const script =
     `unset CI NO_COLOR FORCE_COLOR NODE_DISABLE_COLORS; ${command}; echo "code $?"; ` +
     `stty -a | tr " ;" "\\n" | grep -x -e icanon -e -icanon; read wait`;
-  const terminal = spawn('/bin/sh', ['-c', script], { name: 'xterm-256color' });
+  const terminal = spawn('/bin/sh', ['-c', script], {
+    name: 'xterm-256color',
+    env: { ...process.env, ...more },
+  });
   t.teardown(() => terminal.kill('SIGKILL'));
   let sent = '';
   terminal.onData((data) => (sent += data));

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import test from 'tape';
 import { pageFiles } from '../../apps/website/markdown/files.ts';
 import { root, textOf } from '../../lib/root.ts';
-import { typedIn } from '../apps/cli/command.ts';
+import { typedIn } from '../apps/cli/short-gradings.ts';
 import { solutionText } from '../apps/cli/solutions.ts';
 import { port } from '../apps/database/clusters.ts';
 import { runIn } from '../apps/database/terminal.ts';

@@ -14,7 +14,7 @@ import { passingResult } from '../../lib/grader/report/results.ts';
 import { testsOf } from '../../lib/grader/score/score.ts';
 import { root, textOf } from '../../lib/root.ts';
 import { variantMyths } from '../../myths/myths.ts';
-import { graded } from '../apps/cli/in-process.ts';
+import { graded } from '../apps/cli/short-gradings.ts';
 import { releasedFolder } from '../apps/database/folders.ts';
 import { verdictOf, visit } from '../apps/website/browser/in-browser.ts';
 import { chapterNamed } from '../support.ts';

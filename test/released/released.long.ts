@@ -20,6 +20,7 @@ import { parseTrace, traceText } from '../../lib/trace/format.ts';
 import { placeIn } from '../../apps/website/browser/address.ts';
 import { play } from '../../apps/website/browser/live-run.ts';
 import { chapterNamed } from '../support.ts';
+import { typed } from './files.ts';
 
 const stored = (name: string) => readFileSync(join(__dirname, name), 'utf8');
 const node = (args: string[], cwd = root) =>
@@ -77,7 +78,8 @@ test('every npm script is there, with all of its flags', async (t) => {
   for (const [script, flags] of Object.entries<string[]>(JSON.parse(stored('commands.json')))) {
     t.ok(scripts[script], script);
     if (flags.length === 0) continue;
-    const { stdout } = await node([...scripts[script].split(' ').slice(1), '--help']);
+    const words = [...scripts[script].split(' ').slice(1), '--help'];
+    const { stdout } = words[0].startsWith('bin/') ? typed(...words.slice(1)) : await node(words);
     t.deepEqual(
       flags.filter((flag) => !stdout.includes(`  ${flag}`)),
       [],

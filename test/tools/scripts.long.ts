@@ -1,22 +1,17 @@
-// Every npm script does its job, no generated file is out of date, and a newcomer's first change works. SCRIPTS=site,zoo tries only some.
+// Every npm script does its job, no generated file is out of date, and a newcomer's first change works. SCRIPTS=hint,zoo tries only some.
 
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import { root, textOf } from '../../lib/root.ts';
+import { textOf } from '../../lib/root.ts';
+import { copyCheckout } from './checkout.ts';
 import { tries } from './scripts.ts';
 
 const copy = mkdtempSync(join(tmpdir(), 'raft-scripts-'));
 test.onFinish(() => rmSync(copy, { recursive: true, force: true }));
-
-/** What is large, or what scripts have left behind. Other tests may be writing there. */
-const leftOut = /^(\.git|node_modules|dist|site(\.part)?|graded|found|data|raft-stress)$/;
-
-for (const name of readdirSync(root).filter((each) => !leftOut.test(each)))
-  cpSync(join(root, name), join(copy, name), { recursive: true });
-symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
+copyCheckout(copy);
 
 for (const script of process.env.SCRIPTS?.split(',') ?? Object.keys(tries))
   test(`npm run ${script} does its job`, { timeout: 600_000 }, (t) => tries[script](t, copy));

@@ -83,6 +83,7 @@ const port = 25_000 + (process.pid % 20) * 250;
 export const triedElsewhere = {
   test: '.ci/run, and `check` below',
   lint: '`check` below',
+  site: 'test/apps/website/built.ts, for all tests of the website',
   prepare: 'test/package.long.ts, which packs the package and uses it',
 };
 
@@ -114,16 +115,6 @@ export const tries: Record<string, (t: Test, copy: string) => Promise<unknown>> 
     fs.writeFileSync(join(copy, 'traces/01-roles/two-leaders.md'), '');
     await run(t, copy, ['walkthroughs'], /^pages: 1 of \d+ files changed$/m);
     t.deepEqual(staleFiles(copy), [], 'no page is out of date; if one is, npm run walkthroughs');
-  },
-
-  async site(t, copy) {
-    await run(t, copy, ['site'], /^/);
-    const page = join(copy, 'site/chapters/03-voting/index.html');
-    t.ok(fs.existsSync(join(copy, 'site/index.html')), 'there is a first page');
-    const text = fs.existsSync(page) ? fs.readFileSync(page, 'utf8') : '';
-    const programs = [...text.matchAll(/<script[^>]* src="([^"]+)"/g)].map(([, path]) => path);
-    t.ok(programs.length > 0, 'and a lesson');
-    for (const path of programs) t.ok(fs.statSync(join(page, '..', path)).size > 0, path);
   },
 
   async zoo(t, copy) {

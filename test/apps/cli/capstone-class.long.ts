@@ -9,7 +9,8 @@ import { textOf } from '../../../lib/root.ts';
 import { quoted } from '../../../lib/terminal/typed.ts';
 import { nodeAfter } from '../../chapters/capstone/partial.ts';
 import { holding, zipped } from '../grader/handed-in.ts';
-import { bin, outsideNpm, typedIn } from './command.ts';
+import { bin, outsideNpm } from './command.ts';
+import { typedIn } from './short-gradings.ts';
 
 const skip = spawnSync('sh', ['-c', 'command -v python3 && command -v go']).status !== 0;
 const temporary = holding({});

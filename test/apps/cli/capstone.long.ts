@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { root } from '../../../lib/root.ts';
 import { forgettingTimer, nodeAfter, withoutTypeCheck } from '../../chapters/capstone/partial.ts';
-import { typedIn, watchIn } from './command.ts';
+import { typedIn, watchIn } from './short-gradings.ts';
 import { holding } from '../grader/handed-in.ts';
 import { typeError } from '../../phrases.ts';
 

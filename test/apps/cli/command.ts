@@ -27,8 +27,11 @@ export function typedIn(cwd: string, args: readonly string[], more = {}) {
 }
 
 /** Runs `watch` until the test ends. `until` waits for a text, and returns all that was printed. */
-export function watchIn(t: Test, cwd: string, args: readonly string[]) {
-  const child = spawn(process.execPath, [bin, 'watch', ...args], { cwd, env: outsideNpm });
+export function watchIn(t: Test, cwd: string, args: readonly string[], more = {}) {
+  const child = spawn(process.execPath, [bin, 'watch', ...args], {
+    cwd,
+    env: { ...outsideNpm, ...more },
+  });
   t.teardown(() => void child.kill());
   let said = '';
   child.stdout.on('data', (chunk: Buffer) => (said += chunk.toString()));

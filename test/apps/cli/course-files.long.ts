@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { textOf } from '../../../lib/root.ts';
 import { emptyFolder } from '../database/folders.ts';
-import { typedIn } from './command.ts';
+import { typedIn } from './short-gradings.ts';
 
 test("the commands in a new course's README grade a class and a late student", (t) => {
   const home = emptyFolder(t);

@@ -7,7 +7,7 @@ import test from 'tape';
 import { root, textOf } from '../../../lib/root.ts';
 import { isShownIn } from '../../grading-guide.ts';
 import { holding } from '../grader/handed-in.ts';
-import { typedIn } from './command.ts';
+import { typedIn } from './short-gradings.ts';
 
 function blocksUnder(heading, language) {
   const section = textOf('docs/teaching.md')

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { holding } from '../grader/handed-in.ts';
-import { graded } from './in-process.ts';
+import { graded } from './short-gradings.ts';
 
 const folder = holding({
   'submission/my-voting.py': '',

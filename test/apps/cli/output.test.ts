@@ -15,7 +15,7 @@ import { writeWhole } from '../../../lib/trace/files.ts';
 import { allPassed, brokenSubmission, empty, honest } from '../../lib/grader/report/reports.ts';
 import { chapterNamed } from '../../support.ts';
 import { emptyFolder } from '../database/folders.ts';
-import { graded } from './in-process.ts';
+import { graded } from './short-gradings.ts';
 
 const story = (file: string) =>
   run(

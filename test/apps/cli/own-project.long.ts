@@ -7,7 +7,7 @@ import { filesUnder, pageFiles } from '../../../apps/website/markdown/files.ts';
 import { pageNamed } from '../../../apps/cli/notebook.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { chapterNamed } from '../../support.ts';
-import { typedIn } from './command.ts';
+import { typedIn } from './short-gradings.ts';
 import { holding } from '../grader/handed-in.ts';
 import { solutionText } from './solutions.ts';
 

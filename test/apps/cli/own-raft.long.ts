@@ -12,7 +12,7 @@ import { chapterNamed } from '../../support.ts';
 import { port } from '../database/clusters.ts';
 import { runIn } from '../database/terminal.ts';
 import { holding } from '../grader/handed-in.ts';
-import { typedIn } from './command.ts';
+import { typedIn } from './short-gradings.ts';
 import { solutionText } from './solutions.ts';
 
 const project = holding({});

@@ -12,6 +12,7 @@ import { pointsFor } from '../../../apps/grader/points.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from '../grader/handed-in.ts';
 import { graded, gradedInSandbox } from './in-process.ts';
+import { graded as gradedBriefly } from './short-gradings.ts';
 import { anyNote, breaksContract, changesState, typeError } from '../../phrases.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -119,4 +120,18 @@ test("a course's points from an earlier version keep their weights and their tot
   );
   t.deepEqual(scoreOf(tests), { points: 10.5, maxPoints: 10.5 });
   t.end();
+});
+
+longTest('--features grades a node from a blank file, and ignores case', async (t) => {
+  const file = join(folder, 'handed-in.ts');
+  writeFileSync(file, readFileSync('test/plain/figure-2.ts'));
+  const { text } = await gradedBriefly(
+    file,
+    '--runs',
+    join(folder, 'runs'),
+    '--features',
+    'Figure-2',
+  );
+  t.match(text, /^120 of 120 points/m);
+  t.doesNotMatch(text, anyNote);
 });

@@ -7,7 +7,7 @@ import test from 'tape';
 import { root, textOf } from '../../../lib/root.ts';
 import { chapterNamed } from '../../support.ts';
 import { emptyFolder } from '../database/folders.ts';
-import { typedIn } from './command.ts';
+import { typedIn } from './short-gradings.ts';
 import { solutionText } from './solutions.ts';
 
 const solved = solutionText(chapterNamed('03-voting'));

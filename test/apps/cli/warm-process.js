@@ -2,7 +2,16 @@
 
 const { readFileSync, writeFileSync } = require('node:fs');
 const { join } = require('node:path');
+const threads = require('node:worker_threads');
 require('../../../bin/refresh.js');
+require('./lasting-esbuild.js');
+
+threads.Worker = class extends threads.Worker {
+  constructor(file, options) {
+    super(file, { ...options, execArgv: ['--require', require.resolve('./lasting-esbuild.js')] });
+  }
+};
+
 const { Workers } = require('../../../dist/apps/grader/workers.js');
 
 const [requests, replies] = process.argv.slice(2);

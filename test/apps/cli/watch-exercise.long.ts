@@ -5,7 +5,7 @@ import { textOf } from '../../../lib/root.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from '../grader/handed-in.ts';
-import { typedIn } from './command.ts';
+import { typedIn } from './short-gradings.ts';
 import { solutionText } from './solutions.ts';
 
 function watched(chapter: string, text: string) {

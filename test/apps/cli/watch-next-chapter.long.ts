@@ -9,7 +9,7 @@ import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { gapsOf } from '../../../lib/exercise/gaps.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from '../grader/handed-in.ts';
-import { typedIn } from './command.ts';
+import { typedIn } from './short-gradings.ts';
 import { answerTo, commitsToLogEnd, onlySetsRole } from './exposed-later.ts';
 
 const [four, six] = ['04-replication', '06-partitions'].map((name) => chapterNamed(name));

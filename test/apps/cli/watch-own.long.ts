@@ -9,7 +9,7 @@ import { textOf } from '../../../lib/root.ts';
 import { filesOf } from '../../released/files.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from '../grader/handed-in.ts';
-import { typedIn, watchIn } from './command.ts';
+import { typedIn, watchIn } from './short-gradings.ts';
 import { solutionText, withRules } from './solutions.ts';
 
 const names = ['02-terms', '03-voting', '04-replication'];

@@ -9,7 +9,8 @@ import { forgettingTimer, nodeAfter, withoutTypeCheck } from '../../chapters/cap
 import { givenBack, inShell, skip } from '../../pseudo-terminal.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from '../grader/handed-in.ts';
-import { bin, typedIn } from './command.ts';
+import { bin } from './command.ts';
+import { typedIn, withShortPlans } from './short-gradings.ts';
 
 const project = holding({});
 typedIn(project, ['init', '.']);
@@ -19,7 +20,11 @@ const save = (file: string, text: string) =>
 
 function watching(t: test.Test, what: string) {
   const command = `echo "pid $$"; npm_package_name= exec "${process.execPath}" "${bin}" watch ${what}`;
-  const { terminal, sent, shows, forget } = inShell(t, `cd "${project}"; sh -c '${command}'`);
+  const { terminal, sent, shows, forget } = inShell(
+    t,
+    `cd "${project}"; sh -c '${command}'`,
+    withShortPlans,
+  );
   const press = (key: string, expected: RegExp) => {
     forget();
     terminal.write(key);

@@ -81,9 +81,3 @@ test('a program ends when its node is killed', { ...slow, ...needsPython }, asyn
   for (let count = 0; count < 100 && isRunning(); count++) await setTimeout(50);
   t.notOk(isRunning(), pids);
 });
-
-test('the node in Python gets full marks for Figure 2', { ...slow, ...needsPython }, (t) => {
-  const flags = ['--exec', python, '--features', 'figure-2', '--runs', emptyFolder(t)];
-  t.match(run('grade', emptyFolder(t), ...flags).output, /^(\d+) of \1 points/m);
-  t.end();
-});

@@ -1,13 +1,17 @@
-// Runs the command until a test ends, and types into it.
+// Runs the command until a test ends, and types into it. `cluster --own` grades only briefly here.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import type { Test } from 'tape';
 import { bin, outsideNpm } from '../cli/command.ts';
+import { withShortPlans } from '../cli/short-gradings.ts';
 
 export function runIn(t: Test, cwd: string, args: readonly string[]) {
-  const child = spawn(process.execPath, [bin, ...args], { cwd, env: outsideNpm });
+  const child = spawn(process.execPath, [bin, ...args], {
+    cwd,
+    env: { ...outsideNpm, ...withShortPlans },
+  });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (part) => (output += part));
   const ended = once(child, 'close').then(([code]) => ({ code, output }));

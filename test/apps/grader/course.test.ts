@@ -15,7 +15,7 @@ import { runSuite } from '../../../lib/grader/suite.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
 import { solutionText } from '../cli/solutions.ts';
-import { graded } from '../cli/in-process.ts';
+import { graded } from '../cli/short-gradings.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding, zipped } from './handed-in.ts';
 import { longTest } from '../../tiers.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { textOf } from '../../../lib/root.ts';
 import { chapterNamed } from '../../support.ts';
-import { graded } from '../cli/in-process.ts';
+import { graded } from '../cli/short-gradings.ts';
 import { solutionText } from '../cli/solutions.ts';
 import { holding } from './handed-in.ts';
 

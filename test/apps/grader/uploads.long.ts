@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { unzip } from '../../../apps/grader/intake/zip.ts';
 import { solutionText } from '../cli/solutions.ts';
-import { graded } from '../cli/in-process.ts';
+import { graded } from '../cli/short-gradings.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from './handed-in.ts';
 

@@ -13,7 +13,7 @@ import { readTrace } from '../../../lib/trace/files.ts';
 import { statesOf } from '../../../lib/trace/trace.ts';
 import { withEdits } from '../../bugs/edited.ts';
 import { loaded, nodeAfter } from '../../chapters/capstone/partial.ts';
-import { typedIn } from '../cli/command.ts';
+import { typedIn } from '../cli/short-gradings.ts';
 
 const project = mkdtempSync(join(tmpdir(), "raft's steps "));
 test.onFinish(() => rmSync(project, { recursive: true, force: true }));

@@ -11,6 +11,7 @@ import type { Test } from 'tape';
 import { checks } from '../../../apps/stress/judge/checks.ts';
 import { root } from '../../../lib/root.ts';
 import { quoted } from '../../../lib/terminal/typed.ts';
+import { claimBuildFolder } from './build-folders.js';
 
 export const ownNode = (flags = '') =>
   `node ${quoted(join(root, 'test/apps/stress/maelstrom/raft.js'))} ${flags}`;
@@ -23,6 +24,12 @@ export function scratchFolder(t: Test) {
   return folder;
 }
 
+export function buildFolder(t: Test) {
+  const folder = claimBuildFolder();
+  t.teardown(() => rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}
+
 /** For a build that all tests of a file share. */
 export function sharedFolder(prefix: string) {
   const folder = mkdtempSync(join(tmpdir(), prefix));
@@ -31,7 +38,12 @@ export function sharedFolder(prefix: string) {
 }
 
 export function startStress(t: Test, args: string[], env = {}, cwd = scratchFolder(t)) {
-  const child = spawn(process.execPath, [join(root, 'bin/raft-notebook.js'), 'stress', ...args], {
+  const command = [
+    '--require',
+    require.resolve('./build-folders.js'),
+    join(root, 'bin/raft-notebook.js'),
+  ];
+  const child = spawn(process.execPath, [...command, 'stress', ...args], {
     cwd,
     env: { ...process.env, npm_package_name: '', ...env },
   });

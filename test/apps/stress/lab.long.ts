@@ -14,7 +14,7 @@ import type { Test } from 'tape';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { buildLab } from '../../../apps/stress/lab/build.ts';
 import { findLab } from '../../../apps/stress/lab/find.ts';
-import { ownLab, withFiles } from './command.ts';
+import { buildFolder, ownLab, withFiles } from './command.ts';
 
 /** The text of each file, by its path. */
 type Files = Record<string, string>;
@@ -103,7 +103,7 @@ const lab2025 = edited(
 );
 
 const built = async (t: Test, files: Files) =>
-  (await buildLab(findLab(folderWith(t, files)), folderWith(t))).program;
+  (await buildLab(findLab(folderWith(t, files)), buildFolder(t))).program;
 
 /** Starts the program as n1, the first of `names`. */
 function start(t: Test, program: string, disk: string, names = ['n1']) {
@@ -279,7 +279,7 @@ test('a Raft that skips an index on applyCh is reported as it is', withGo, async
 
 const refusal = (t: Test, folder: string): Promise<string> =>
   Promise.resolve()
-    .then(() => buildLab(findLab(folder), folderWith(t)))
+    .then(() => buildLab(findLab(folder), buildFolder(t)))
     .then(
       () => 'built',
       (error) => (error instanceof UsageError ? error.message : `crashed: ${error}`),

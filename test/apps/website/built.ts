@@ -1,8 +1,19 @@
-// The website as it is published, built once for all tests.
+// The website, built once for all tests in the way that the workflow `pages` builds it.
 
-import { buildSite } from '../../../apps/website/html/site.ts';
+import { execSync } from 'node:child_process';
+import { renameSync } from 'node:fs';
+import { join } from 'node:path';
 import { builtOnce } from '../../tiers.ts';
+import { copyCheckout } from '../../tools/checkout.ts';
+
+const onGitHub = { GITHUB_SERVER_URL: 'https://example.com', GITHUB_REPOSITORY: 'raft' };
 
 export const repository = 'https://example.com/raft';
 
-export const builtSite = () => builtOnce('website', (folder) => buildSite(folder, { repository }));
+export const builtSite = () =>
+  builtOnce('website', async (folder) => {
+    const cwd = `${folder}-checkout`;
+    copyCheckout(cwd);
+    execSync('npm run site', { cwd, env: { ...process.env, ...onGitHub }, stdio: 'pipe' });
+    renameSync(join(cwd, 'site'), folder);
+  });

@@ -59,9 +59,8 @@ const fileOf = (design: Design) =>
   }).outputFiles[0].text;
 
 for (const [file, text] of [
-  // First, because esbuild starts in the folder in which the warm process loaded it, and each test deletes its folder.
-  ['raft.ts', fileOf(retriesBlindly)],
   ['raft.py', textOf('test/cases/capstone/correct.py')],
+  ['raft.ts', fileOf(retriesBlindly)],
 ]) {
   test(`a correct ${file} passes every milestone`, (t) => {
     const cwd = emptyFolder(t);

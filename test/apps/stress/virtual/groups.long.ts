@@ -10,13 +10,13 @@ import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { summaryOf } from '../../../../apps/stress/report/summary.ts';
 import { buildTests } from '../../../../apps/stress/virtual/course-tests.ts';
 import { runTest } from '../../../../apps/stress/virtual/test-run.ts';
-import { runStress, scratchFolder, unzipped } from '../command.ts';
+import { buildFolder, runStress, scratchFolder, unzipped } from '../command.ts';
 import { labWithServices } from '../services/lab.ts';
 import { withNewGo } from './new-go.ts';
 
 /** Builds once. The function that it returns runs one test, with these variables in the environment. */
 async function built(t: Test, src: string) {
-  const { program } = await buildTests(findLab(join(src, 'shardkv')), scratchFolder(t), '.');
+  const { program } = await buildTests(findLab(join(src, 'shardkv')), buildFolder(t), '.');
   return async (name: string, env: Record<string, string> = {}) => {
     const recording = join(scratchFolder(t), 'recording.jsonl.gz');
     const job = { program, title: 'lab', test: name, servers: 0, seed: 2 };

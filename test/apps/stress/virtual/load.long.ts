@@ -7,14 +7,14 @@ import { root } from '../../../../lib/root.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { buildTests } from '../../../../apps/stress/virtual/course-tests.ts';
 import { runTest } from '../../../../apps/stress/virtual/test-run.ts';
-import { scratchFolder } from '../command.ts';
+import { buildFolder } from '../command.ts';
 import { labWithServices } from '../services/lab.ts';
 import { withNewGo } from './new-go.ts';
 
 test('busy clerks share one machine, and the watchdog sees the clock', withNewGo, async (t) => {
   const src = labWithServices(t);
   cpSync(join(root, 'test/apps/stress/virtual/load'), src, { recursive: true });
-  const { program } = await buildTests(findLab(join(src, 'kvraft')), scratchFolder(t), '.');
+  const { program } = await buildTests(findLab(join(src, 'kvraft')), buildFolder(t), '.');
   const judged = async (name: string) =>
     (await runTest({ program, title: 'lab', test: name, servers: 0, seed: 1 })).judge;
   const perVirtualSecond = async (name: string) =>

@@ -11,7 +11,7 @@ import { allFaults } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';
 import { runtimeEnvironment } from '../../../../apps/stress/virtual/toolchain.ts';
-import { ownLab, scratchFolder } from '../command.ts';
+import { buildFolder, ownLab, scratchFolder } from '../command.ts';
 import { withNewGo } from './new-go.ts';
 
 /** Another lab can be tried, too. */
@@ -67,11 +67,11 @@ async function run(program: string, env = {}) {
 }
 
 test('ten runs of one seed give the same messages', withNewGo, async (t) => {
-  const plain = await buildScenario(findLab(labFolder), scratchFolder(t));
+  const plain = await buildScenario(findLab(labFolder), buildFolder(t));
   const copy = scratchFolder(t);
   cpSync(labFolder, copy, { recursive: true });
   addPrints(findLab(copy).raft);
-  const printing = await buildScenario(findLab(copy), scratchFolder(t));
+  const printing = await buildScenario(findLab(copy), buildFolder(t));
 
   const first = await run(plain);
   t.ok(first.events > 1000);

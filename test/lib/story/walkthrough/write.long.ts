@@ -6,7 +6,7 @@ import test from 'tape';
 import '../../../../bin/refresh.js';
 import { parser } from '../../../../apps/website/html/markdown.ts';
 import { root } from '../../../../lib/root.ts';
-import { typedIn } from '../../../apps/cli/command.ts';
+import { typedIn } from '../../../apps/cli/short-gradings.ts';
 import { emptyFolder } from '../../../apps/database/folders.ts';
 import { forgetful } from '../../../grading-guide.ts';
 
