@@ -94,7 +94,7 @@ const [first] = chapters[0].challenges;
 
 visit(
   'an embedded challenge can be won with blocked storage',
-  challengePage(first.name),
+  { address: challengePage(first.name), moves: true, hasOwnPage: true },
   async (t, live, page) => {
     await click(live, first.solution[0]);
     const frame = await embedded(page, live);
@@ -108,13 +108,13 @@ visit(
 
 visit(
   'whole pages work with blocked storage, too',
-  'index.html',
+  { address: 'about:blank', hasOwnPage: true },
   async (t, live, page, { address }) => {
     await page.addInitScript(`
     const refuse = { get() { throw new DOMException('Blocked', 'SecurityError'); } };
     Object.defineProperties(window, { localStorage: refuse, sessionStorage: refuse });
     Object.defineProperties(navigator, { serviceWorker: refuse, clipboard: refuse });`);
-    await page.reload();
+    await page.goto(address);
     await page.goto(address + lesson);
     await share(live);
     t.equal(await live.getByLabel('Please copy this').inputValue(), page.url());
@@ -126,7 +126,7 @@ visit(
 
 visit(
   'an embed shows no navigation while it loads, and is accessible',
-  'index.html',
+  'about:blank',
   async (t, live, page, { address, browser }) => {
     const loading = await browser.newPage();
     await loading.route('**/*.js', (route) => route.abort());
@@ -173,10 +173,9 @@ const faultsIn = (page: Page, presses: string) =>
 
 visit(
   'a figure fits into its frame at every stop',
-  'index.html',
+  'about:blank',
   async (t, live, page, { address }) => {
     await page.setViewportSize(size);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     const pages = [
       ...chapters.flatMap((chapter) =>
         chapter.scenarios.map(({ name }) => `${chapter.name}/${name}`),
@@ -194,10 +193,9 @@ visit(
 
 visit(
   'every challenge fits into its frame, with its hints, its solution, and its win',
-  'index.html',
+  'about:blank',
   async (t, live, page, { address }) => {
     await page.setViewportSize(size);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     const next = 'while (await press(/^Next$/));';
     for (const { name, solution } of chapters.flatMap(({ challenges = [] }) => challenges)) {
       await page.goto(`${address}${challengePage(name)}?embed`);

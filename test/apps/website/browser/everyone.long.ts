@@ -8,7 +8,7 @@ import { traceText } from '../../../../lib/trace/format.ts';
 import { placeIn } from '../../../../apps/website/browser/address.ts';
 import { play } from '../../../../apps/website/browser/live-run.ts';
 import { isNightly } from '../../../tiers.ts';
-import { at, barriersIn, openDetails, press, roleOf, share, tabTo, visit } from './in-browser.ts';
+import { openDetails, press, roleOf, share, tabTo, visit } from './in-browser.ts';
 
 const lessonOf = (chapter: string) => `chapters/${chapter}/index.html`;
 
@@ -42,28 +42,6 @@ visit(
     await live.getByRole('button', { name: 'Without start-election' }).waitFor();
   },
 );
-
-for (const { name } of chapters) {
-  visit(
-    `${name} can be read in every way, in light and dark`,
-    lessonOf(name),
-    async (t, live, page) => {
-      await at(live, 3);
-      await page.setViewportSize({ width: 390, height: 844 });
-      const width = await page.evaluate('document.documentElement.scrollWidth');
-      t.equal(width, 390, 'on a phone, nothing is wider than the screen');
-      // The other runs of a lesson have the same parts.
-      await page.evaluate(
-        `[...document.querySelectorAll('.live')].slice(1).forEach((each) => each.remove())`,
-      );
-      // Code looks the same everywhere, and has thousands of words.
-      t.deepEqual(
-        await barriersIn(page, name === '01-roles' ? 'document' : "{ exclude: ['pre'] }"),
-        [],
-      );
-    },
-  );
-}
 
 const clicks = isNightly ? 500 : 50;
 
@@ -117,7 +95,7 @@ for (let seed = 1; seed <= 10; seed += isNightly ? 1 : 3) {
   const { name = '' } = chapters[seed + 1] ?? {};
   visit(
     `a random reader of ${name} reaches only what the engine can`,
-    lessonOf(name),
+    { address: lessonOf(name), moves: true },
     async (t, live, page) => {
       await page.evaluate(playAtRandom(seed));
       await isReplayed(t, live, page, name);
@@ -146,7 +124,6 @@ visit(
   'in any window, the controls cover nothing, and a reader who presses Next can read what happened',
   lessonOf('11-membership'),
   async (t, _, page) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     const figure = page.locator('.live.figure').nth(1);
     const settled = async () => {
       for (let frame = 0; frame < 5; frame++)

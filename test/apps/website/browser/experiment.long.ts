@@ -14,7 +14,7 @@ function expected(lowMs, highMs) {
 
 visit(
   'the experiment runs once it is near, follows the latest timeouts, and also works from a disk',
-  lesson,
+  { address: lesson, moves: true },
   async (t, live, page, { folder }) => {
     const experiment = page.locator('.experiment');
     const result = () => experiment.locator('.result').textContent();

@@ -10,16 +10,17 @@ import { traceText } from '../../../../lib/trace/format.ts';
 import { placeIn } from '../../../../apps/website/browser/address.ts';
 import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
 import { root } from '../../../../lib/root.ts';
-import { clickIn, figuresOf, mostPresses } from './figure/figures.ts';
 import {
   at,
   click,
+  figuresShown,
   nodesIn,
   openWhatBreaks,
   press,
   roleOf,
   screens,
   share,
+  stay,
   stepOf,
   visit,
 } from './in-browser.ts';
@@ -28,7 +29,7 @@ const lesson = 'chapters/03-voting/index.html';
 
 visit(
   'Play stops at a question, and the run shows whether the answer was right',
-  lesson,
+  { address: lesson, moves: true },
   async (t, live) => {
     const story = live.locator('.story');
     await at(live, 0);
@@ -47,41 +48,6 @@ visit(
     await press(live, 'One step forward');
     await live.locator('.node[data-target="A"]').click();
     t.match(await story.innerText(), /Right: A\. C votes for A/, 'a click on a node answers');
-  },
-);
-
-visit(
-  'a reader who watches first, and then does what a figure says, sees its conclusion, and can return to the story',
-  'about.html',
-  async (t, _, page, { address }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    for (const chapter of chapters) {
-      const figures = (await figuresOf(chapter.name)).filter(({ invitation }) => invitation);
-      if (figures.length > 0) await page.goto(`${address}chapters/${chapter.name}/index.html`);
-      for (const { name, original, invitation } of figures) {
-        const live = page.getByRole('article', { name: original.live.scenario.title, exact: true });
-        const words = () => live.locator('.invitation p').innerText();
-        t.doesNotMatch(await live.locator('header').innerText(), /step \d/);
-        const opening = await live.locator('.story').innerText();
-        while ((await live.locator('.main').innerText()) !== 'Again') {
-          t.doesNotMatch(await words(), /click/i);
-          await live.locator('.main').click();
-        }
-        await press(live, 'Go back to the start');
-        for (
-          let count = 0;
-          count < mostPresses && (await words()) !== invitation.conclusion;
-          count++
-        ) {
-          const asked = clickIn(await words());
-          await live.locator(asked ? `[data-target="${asked.node}"]` : '.main').click();
-          if (asked) await live.getByRole('button', { name: asked.label, exact: true }).click();
-        }
-        t.equal(await words(), invitation.conclusion, name);
-        await press(live, 'Back to the story');
-        t.equal(await live.locator('.story').innerText(), opening);
-      }
-    }
   },
 );
 
@@ -129,7 +95,7 @@ visit(
   'chapters/02-terms/index.html#run=fresh-3&step=0',
   async (t, borrowed, page) => {
     const titles = async () => {
-      await page.locator('main img[src*=".step-"]').first().waitFor({ state: 'detached' });
+      await figuresShown(page);
       return (await page.locator('.live header strong').allInnerTexts()).slice(0, 2);
     };
     t.deepEqual(await titles(), ['Two leaders at once', 'A fresh cluster of 3']);
@@ -172,7 +138,7 @@ visit('a reader crashes the leader, and another one is elected', lesson, async (
   t.equal(await roleOf(live, 'A'), 'leader');
 });
 
-visit('a reader splits the network and heals it', lesson, async (t, live) => {
+stay('a reader splits the network and heals it', async (t, live) => {
   await at(live, 12);
   await click(live, 'cut A');
   t.equal(await live.locator('.crack').count(), 1);
@@ -247,7 +213,7 @@ visit(
 
 visit(
   'a real cluster can be watched, and then continues as a simulation',
-  'chapters/13-database/index.html',
+  { address: 'chapters/13-database/index.html', hasOwnPage: true },
   async (t, live, page) => {
     const { init } = database;
     const states = {
@@ -290,15 +256,9 @@ visit(
   },
 );
 
-visit('the search finds a section of a lesson', 'index.html', async (t, _, page) => {
-  await page.getByRole('searchbox').fill('election safety');
-  await page.locator('#search a', { hasText: 'Chapter 3: Voting' }).first().click();
-  t.equal(await page.locator('h1').textContent(), 'Chapter 3: Voting');
-});
-
 visit(
   'the website is stored only if the reader asks, and then everything works without a network',
-  'index.html',
+  { address: 'index.html', hasOwnPage: true },
   async (t, live, page, { address }) => {
     const stored = () => page.evaluate('caches.keys()');
     await page.getByRole('button', { name: 'Lessons' }).click();
@@ -326,12 +286,12 @@ visit(
 
 visit(
   'a lesson loads the runs of its own figures, and another one only for a link to it',
-  'about.html',
+  { address: 'about:blank', hasOwnPage: true },
   async (t, _, page, { address }) => {
     const scripts = [];
     page.on('response', (each) => each.url().endsWith('.js') && scripts.push(each.text()));
     await page.goto(`${address}chapters/11-membership/index.html`);
-    await page.locator('main img[src*=".step-"]').first().waitFor({ state: 'detached' });
+    await figuresShown(page);
     const code = (await Promise.all(scripts)).join();
     const loaded = chapters.filter(({ scenarios }) =>
       scenarios.every(({ name }) => code.includes(`name:"${name}"`)),

@@ -42,29 +42,91 @@ function waitForNotebookIn(page: Page): void {
   }
 }
 
+interface Start {
+  readonly address: string;
+  /** Without a GPU, animation takes more CPU time than all else, so motion is reduced unless a test asks for it. */
+  readonly moves?: boolean;
+  /** For a workshop: the work that the student has saved, by chapter. */
+  readonly saved?: Record<string, string>;
+  /** For a test that leaves more behind than storage, such as a clock, a route, a listener, or a full screen. */
+  readonly hasOwnPage?: boolean;
+}
+
+/** Tests take turns in one page, because a new one has to compile all scripts again. */
+let sparePage: Page | undefined;
+const errors: string[] = [];
+
+/** A page with its own storage. Any error in its console fails the test that is running. */
+export async function newPage({ browser, address }: Notebook, saved = {}): Promise<Page> {
+  const localStorage = Object.entries<string>(saved).map(([name, value]) => ({
+    name: `exercise:${name}`,
+    value,
+  }));
+  const origins =
+    localStorage.length > 0 ? [{ origin: new URL(address).origin, localStorage }] : [];
+  const context = await browser.newContext({
+    reducedMotion: 'reduce',
+    permissions: ['clipboard-read', 'clipboard-write'],
+    storageState: { cookies: [], origins },
+  });
+  const page = await context.newPage();
+  page.on('pageerror', ({ message }) => errors.push(message));
+  page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+  waitForNotebookIn(page);
+  return page;
+}
+
+async function leave(page: Page, { address }: Notebook, isReusable: boolean): Promise<void> {
+  // Only closing a workshop ends its grading at once.
+  if (!isReusable || !page.url().startsWith(address) || page.workers().length > 0)
+    return page.context().close();
+  await page.goto(`${address}icon.svg`);
+  await page.evaluate('localStorage.clear()');
+  await page.mouse.move(0, 0);
+  sparePage = page;
+}
+
+let latestVisit: Start & { page?: Page; lastAct?: Act };
+
 /** Opens a page, does something there, and fails at any error in the console. */
-export function visit(name: string, address: string, act: Act): void {
+export function visit(name: string, where: string | Start, act: Act): void {
+  latestVisit = typeof where === 'string' ? { address: where } : { ...where };
+  stay(name, act);
+}
+
+/** Goes on in the page as the test above has left it, which saves loading it again. Only the screen is reset. */
+export function stay(name: string, act: Act): void {
   if (!hasBrowser()) {
     test.skip(`${name}: set CHROMIUM to the path of a Chromium to run this`, () => {});
     return;
   }
+  const shared = Object.assign(latestVisit, { lastAct: act });
+  const { address, moves, saved, hasOwnPage = address.endsWith('.ts.html') } = shared;
   test(name, async (t) => {
     const notebook = await (started ??= start());
-    const page = await notebook.browser.newPage({ viewport: { width: 1200, height: 900 } });
+    const isFirst = !shared.page;
+    if (isFirst) errors.length = 0;
+    if (isFirst && !hasOwnPage) [shared.page, sparePage] = [sparePage, undefined];
+    const page = (shared.page ??= await newPage(notebook, saved));
+    let isReusable = false;
     // Also after a failure, or the page's animations would slow all later tests.
-    t.teardown(() => page.close());
-    const errors: string[] = [];
-    page.on('pageerror', ({ message }) => errors.push(message));
-    page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
-    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    // Without a GPU, animating the workshop's cluster takes more CPU time than the grading that a test waits for.
-    if (address.endsWith('.ts.html')) await page.emulateMedia({ reducedMotion: 'reduce' });
-    waitForNotebookIn(page);
-    await page.goto(notebook.address + address);
+    if (act === shared.lastAct) t.teardown(() => leave(page, notebook, isReusable));
+    page.setDefaultTimeout(30_000);
+    await page.setViewportSize({ width: 1200, height: 900 });
+    await page.emulateMedia({
+      colorScheme: 'light',
+      reducedMotion: moves ? 'no-preference' : 'reduce',
+    });
+    if (isFirst) await page.goto(new URL(address, notebook.address).href);
     await act(t, page.locator('.live').first(), page, notebook);
-    t.deepEqual(errors, [], 'the console shows no error');
+    t.deepEqual(errors.splice(0), [], 'the console shows no error');
+    isReusable = !hasOwnPage;
   });
 }
+
+/** A lesson's pictures become figures one by one. */
+export const figuresShown = (page: Page) =>
+  page.locator('main img[src*=".step-"]').first().waitFor({ state: 'detached' });
 
 /** A slider's marks are named after what happens, which may contain the name of any button. A prompt may have its own Next. */
 export const press = (live: Locator, name: string) =>
@@ -79,7 +141,28 @@ export async function openDetails(live: Locator): Promise<void> {
 
 export const sliderOf = (live: Locator) => live.getByRole('slider', { name: 'Step', exact: true });
 
-export const verdictOf = (page: Page) => page.getByRole('complementary', { name: 'Verdict' });
+export const verdictOf = (page: Page) => page.locator('aside[aria-label=Verdict]');
+
+/** Replaces all that is in the editor. */
+export async function write(page: Page, text: string): Promise<void> {
+  await page.locator('.cm-content').press('ControlOrMeta+a');
+  await page.keyboard.insertText(text);
+}
+
+/** Opens a workshop in another tab, without the checker, which takes seconds to start. */
+export async function editorBeside(page: Page, address: string): Promise<Page> {
+  const tab = await page.context().newPage();
+  await tab.addInitScript('Worker = class extends EventTarget { postMessage() {} terminate() {} }');
+  await tab.goto(address);
+  return tab;
+}
+
+/** Waits for a final verdict with these words. */
+export const says = (page: Page, words: string | RegExp) =>
+  verdictOf(page)
+    .filter({ hasNotText: /Checking/ })
+    .getByText(words)
+    .waitFor({ timeout: 300_000 });
 
 export const stepOf = async (live: Locator) => Number(await sliderOf(live).inputValue());
 
@@ -150,13 +233,20 @@ export async function outOfSight(...parts: Locator[]): Promise<string[]> {
 
 /** What axe-core finds serious in the page, in light and in dark. */
 export async function barriersIn(page: Page, context = 'document'): Promise<string[]> {
-  await page.addScriptTag({ path: require.resolve('axe-core') });
+  if (await page.evaluate('!window.axe'))
+    await page.addScriptTag({ path: require.resolve('axe-core/axe.min.js') });
+  const lesser = `axe._audit.rules.filter(({ impact }) => /minor|moderate/.test(impact))`;
+  const rulesIn = {
+    light: `rules: Object.fromEntries(${lesser}.map(({ id }) => [id, { enabled: false }]))`,
+    // Only colors differ in the dark.
+    dark: `runOnly: ['color-contrast', 'link-in-text-block']`,
+  };
   const found = [];
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-    // Every rule still runs, but axe doesn't describe each element that passes.
+    // Otherwise, axe would describe each element that passes.
     const violations = await page.evaluate(
-      `axe.run(${context}, { resultTypes: ['violations'] }).then(({ violations }) => violations)`,
+      `axe.run(${context}, { resultTypes: ['violations'], ${rulesIn[colorScheme]} }).then(({ violations }) => violations)`,
     );
     for (const { id, impact, nodes } of violations)
       if (/serious|critical/.test(impact)) found.push(`${colorScheme}, ${id}: ${nodes[0]?.html}`);

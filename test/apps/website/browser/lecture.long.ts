@@ -13,10 +13,12 @@ import {
   at,
   barriersIn,
   click,
+  figuresShown,
   nodesIn,
   outOfSight,
   press,
   share,
+  stay,
   stepOf,
   visit,
 } from './in-browser.ts';
@@ -46,7 +48,6 @@ const isFullScreen = (page: Page, is = true) =>
   page.waitForFunction(`Boolean(document.fullscreenElement) === ${is}`);
 
 visit('Next stops at each turning point and at a question', address, async (t, live, page) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   const [main, story] = [live.locator('.main'), live.locator('.story')];
   for (const stop of stops) {
     t.equal(await stepOf(live), stop);
@@ -66,7 +67,7 @@ visit('Next stops at each turning point and at a question', address, async (t, l
 
 visit(
   'Next shows the steps on its way, unless it is pressed again',
-  address,
+  { address, moves: true, hasOwnPage: true },
   async (t, live, page) => {
     await page.clock.install();
     await page.clock.pauseAt(Date.now() + 60_000);
@@ -98,8 +99,7 @@ visit('each mark leads to its turning point, and gives nothing away', address, a
 visit(
   'after a reader has crashed the leader, Next leads to the next election',
   'chapters/03-voting/index.html#run=fresh-3&step=0',
-  async (t, live, page) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
+  async (t, live) => {
     const leader = () => live.locator('.target.leader').getAttribute('data-target');
     await press(live, 'Next');
     const first = await leader();
@@ -114,7 +114,6 @@ visit(
   address,
   async (t, live, page) => {
     await page.setViewportSize({ width: 1920, height: 1080 });
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     await press(live, 'Present');
     await isFullScreen(page);
     t.deepEqual(await live.boundingBox(), { x: 0, y: 0, width: 1920, height: 1080 });
@@ -159,6 +158,14 @@ visit(
   },
 );
 
+stay('when the browser leaves full screen, the presentation ends', async (t, live, page) => {
+  await press(live, 'Present');
+  await isFullScreen(page);
+  await page.evaluate('document.exitFullscreen()');
+  await page.locator('.top').waitFor();
+  t.equal(await page.locator('.full-size').count(), 0);
+});
+
 visit(
   'without full screen, Present fills the window, and Escape closes a menu first',
   'chapters/04-replication/index.html',
@@ -166,7 +173,7 @@ visit(
     await page.evaluate(
       `void (Element.prototype.requestFullscreen = () => Promise.reject(new TypeError()))`,
     );
-    await page.locator('main img[src*=".step-"]').first().waitFor({ state: 'detached' });
+    await figuresShown(page);
     const live = page.locator('.live.figure').last();
     await press(live, 'Present');
     t.deepEqual(await live.boundingBox(), { x: 0, y: 0, ...page.viewportSize() });
@@ -181,27 +188,14 @@ visit(
   },
 );
 
-visit(
-  'when the browser leaves full screen, the presentation ends',
-  address,
-  async (t, live, page) => {
-    await press(live, 'Present');
-    await isFullScreen(page);
-    await page.evaluate('document.exitFullscreen()');
-    await page.locator('.top').waitFor();
-    t.equal(await page.locator('.full-size').count(), 0);
-  },
-);
-
 const challenge = chapters[2].challenges.find(flawOf);
 
 visit(
   'in a presented challenge, the keys walk through the solution, and the mouse plays',
-  challengePage(challenge.name),
+  { address: challengePage(challenge.name), hasOwnPage: true },
   async (t, live, page) => {
     const { solution, lesson, goals } = challenge;
     const says = async (words: string) => t.ok((await live.innerText()).includes(words), words);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     await press(live, 'Present');
     await press(live, 'Hint');
     await says(hintsFor(chapters[2], challenge, [])[0]);
@@ -229,7 +223,7 @@ async function downloaded(page: Page, what = 'Download this', encoding: BufferEn
 
 visit(
   'the moment that is shown can be downloaded as SVG and as PNG',
-  `${address}#step-${points[1]}`,
+  { address: `${address}#step-${points[1]}`, moves: true },
   async (t, live, page, notebook) => {
     const scene = sceneAt(played.setting, played.moments, played.points, points[1]);
     t.deepEqual(await downloaded(page), {

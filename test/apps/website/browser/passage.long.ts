@@ -1,6 +1,6 @@
 // A result of the search leads to its passage, even if that is in a fold.
 
-import { outOfSight, screens, visit } from './in-browser.ts';
+import { figuresShown, outOfSight, screens, visit } from './in-browser.ts';
 
 const lesson = 'chapters/09-clients/index.html';
 
@@ -12,10 +12,12 @@ visit(
     const words = await note.textContent();
     const choose = async (how: string) => {
       await page.getByRole('searchbox').fill(words);
-      await page.locator('search a').first().click();
+      const result = page.locator('search a').first();
+      t.match(await result.textContent(), /Chapter 9: Clients/);
+      await result.click();
       await note.waitFor();
       // The figures above the passage take the place of their pictures, and must not push it away.
-      await page.locator('main img[src*=".step-"]').first().waitFor({ state: 'detached' });
+      await figuresShown(page);
       t.deepEqual(await outOfSight(note), [], how);
     };
     t.notOk(await note.isVisible(), 'the fold is closed at first');
@@ -25,9 +27,9 @@ visit(
       scrollTo(0, 0);
     });
     await choose('a second time');
-    for (const screen of screens) {
+    for (const [place, screen] of screens.entries()) {
       await page.setViewportSize(screen);
-      await page.goto(`${address}about.html`);
+      await page.goto(address + ['index.html', 'about.html'][place]);
       await choose(`from another page, at ${screen.width}×${screen.height}`);
     }
   },

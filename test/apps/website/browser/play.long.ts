@@ -13,30 +13,15 @@ import {
   roleOf,
   screens,
   share,
+  stay,
   tabTo,
   visit,
 } from './in-browser.ts';
 
-for (const [place, { challenges }] of chapters.entries()) {
-  const challenge = challenges?.at(-1);
-  if (!challenge) continue;
-  visit(
-    `a reader wins ${challenge.name} by clicking`,
-    challengePage(challenge.name),
-    async (t, live, page) => {
-      await page.setViewportSize(screens[place % 2]);
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      for (const move of challenge.solution) await click(live, move);
-      t.match(await live.getByRole('heading', { level: 2 }).innerText(), /won at par/);
-    },
-  );
-}
-
 visit(
-  'in every challenge, the cluster, its sentence, and the controls are in sight together',
-  'challenges/index.html',
+  'in every challenge, the cluster, its sentence, and the controls are in sight together, and a reader wins the last of each chapter by clicking',
+  'about:blank',
   async (t, live, page, { address }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     for (const { name, solution } of chapters.flatMap(({ challenges = [] }) => challenges)) {
       await page.setViewportSize(screens[1]);
       await page.goto(address + challengePage(name));
@@ -48,13 +33,18 @@ visit(
         hidden.push(...(await outOfSight(live.locator('.cluster'), live.locator('footer'))));
       }
       t.deepEqual(hidden, [], name);
+      const chapter = chapters.findIndex(({ challenges }) => challenges?.at(-1)?.name === name);
+      if (chapter < 0) continue;
+      await page.setViewportSize(screens[chapter % 2]);
+      for (const move of solution.slice(screens.length)) await click(live, move);
+      t.match(await live.getByRole('heading', { level: 2 }).innerText(), /won at par/, name);
     }
   },
 );
 
 visit(
   'a reader wins the first challenge by keyboard, and the first page continues with the next',
-  challengePage('first-leader'),
+  { address: challengePage('first-leader'), moves: true },
   async (t, live, page, { address }) => {
     for (const target of ['A, follower', 'A to B', 'A to C']) {
       await tabTo(page, target);
@@ -76,7 +66,7 @@ const flawed = chapters[2].challenges.find(flawOf);
 
 visit(
   'a reader undoes, takes a hint, shares a win, and watches it fail against the real rules',
-  challengePage(flawed.name),
+  { address: challengePage(flawed.name), moves: true, hasOwnPage: true },
   async (t, live, page) => {
     await press(live, 'Hint');
     await live.getByText(hintsFor(chapters[2], flawed, [])[0]).waitFor();
@@ -106,7 +96,6 @@ visit(
   'a reader is told that Figure 8 is lost, watches a solution without winning, and goes back',
   `${challengePage('figure-8')}#moves=timeout+A%2Ctalk+A+B+C%2Ctimeout+E`,
   async (t, live, page) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     t.match(await live.getByRole('status').innerText(), /You can no longer win/);
     t.equal(await live.locator('.goals .right').count(), 0);
     t.deepEqual(await barriersIn(page), []);
@@ -124,11 +113,10 @@ visit(
 
 visit(
   'a win leads back to the place in the lesson or to the tour, and to no other address',
-  'index.html',
+  'about:blank',
   async (t, live, page, { folder }) => {
     const site = `${pathToFileURL(folder).href}/`;
     const main = live.locator('a.main');
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(`${site}chapters/03-voting/index.html`);
     await page.locator(`#challenge-${flawed.name}`).click();
     for (const move of flawed.solution) await click(live, move);
@@ -146,7 +134,7 @@ visit(
 
 visit(
   'on the first page, a click crashes the leader, another one is elected, and a drag cuts it off',
-  'index.html',
+  { address: 'index.html', moves: true },
   async (t, live, page) => {
     const leader = live.locator('.target.leader');
     const first = await leader.getAttribute('data-target');
@@ -168,19 +156,16 @@ visit('the first page shows each chapter by a picture', 'index.html', async (t, 
   }
 });
 
-visit(
+stay(
   'the cluster of the first page stands still for a reader who wants less motion',
-  'index.html',
-  async (t, live, page) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.reload();
+  async (t, live) => {
     t.equal(await live.locator('.controls button').innerText(), 'Play');
   },
 );
 
 visit(
   'in the playground, seven nodes elect a leader, and stop when a missing condition lets a second one win',
-  'playground.html',
+  { address: 'playground.html', moves: true },
   async (t, live, page) => {
     await page.getByLabel('Rules', { exact: true }).selectOption('03-voting');
     await page.getByLabel('Nodes', { exact: true }).selectOption('7');

@@ -8,7 +8,6 @@ visit(
   'a reader who always takes the first choice finishes the tour on any screen, and sees the picture with its buttons',
   'index.html',
   async (t, live, page) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.locator('.hero .action.main').click();
     for (const screen of screens) {
       await page.setViewportSize(screen);
@@ -58,7 +57,7 @@ visit(
 
 visit(
   'the tour is played by keyboard or in the picture, and moves between clicks unless the reader wants less motion',
-  'tour.html#election',
+  { address: 'tour.html#election', moves: true },
   async (t, live, page) => {
     await live.locator('.picture').getByText('heartbeat').first().waitFor();
     await tabTo(page, 'Crash B');
@@ -80,8 +79,7 @@ visit(
 visit(
   'a menu closes when the reader presses a button outside of the picture',
   'tour.html#election',
-  async (t, live, page) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
+  async (t, live) => {
     for (const name of ['Show me', 'Continue']) await press(live, name);
     await live.locator('.node[data-target="A"]').click();
     t.equal(await live.locator('.menu').count(), 1);
@@ -93,8 +91,7 @@ visit(
 visit(
   'the stop about who may lead ends by drawing its two majorities',
   'tour.html#restriction',
-  async (t, live, page) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
+  async (t, live) => {
     for (const name of ['Show me', 'Continue', 'Show me', 'Continue', 'Continue'])
       await press(live, name);
     t.match(

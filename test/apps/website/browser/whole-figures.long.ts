@@ -1,8 +1,7 @@
 // Goes through every figure of every lesson on a laptop and on a phone, as a reader does.
 
-import type { Locator } from 'playwright-core';
 import { chapters } from '../../../../chapters/chapters.ts';
-import { screens, visit } from './in-browser.ts';
+import { figuresShown, newPage, screens, visit } from './in-browser.ts';
 
 /** Runs in the browser. Presses Next to the end, once for each place of an answer, and flips the switch. Says what is wrong on the way. */
 async function faultsIn(figure: HTMLElement) {
@@ -54,33 +53,26 @@ async function faultsIn(figure: HTMLElement) {
   return [...faults];
 }
 
-/** The test's compiler names functions with a helper that the page lacks. */
-const inPage = (figure: Locator) =>
-  figure
-    .page()
-    .evaluate('globalThis.__name = (named) => named')
-    .then(() => figure.evaluate(faultsIn));
-
-for (const { name } of chapters) {
-  const lesson = `chapters/${name}/index.html`;
-  visit(
-    `every figure of ${name} is seen whole, or on a phone at least its caption and its controls`,
-    'about.html',
-    async (t, _, __, { address, browser }) => {
-      // Both at once, because most of the time goes into waiting for frames.
-      const readings = screens.map(async (screen) => {
-        const page = await browser.newPage({ viewport: screen, reducedMotion: 'reduce' });
-        t.teardown(() => page.close());
-        const faults = [];
-        page.on('pageerror', ({ message }) => faults.push(message));
-        page.on('console', (said) => said.type() === 'error' && faults.push(said.text()));
-        await page.goto(address + lesson);
-        await page.locator('main img[src*=".step-"]').first().waitFor({ state: 'detached' });
+visit(
+  'every figure is seen whole, or on a phone at least its caption and its controls',
+  'about:blank',
+  async (t, _, __, notebook) => {
+    // Both at once, because much of the time goes into waiting for frames.
+    const readings = screens.map(async (screen) => {
+      const page = await newPage(notebook);
+      t.teardown(() => page.context().close());
+      await page.setViewportSize(screen);
+      // The test's compiler names functions with a helper that the page lacks.
+      await page.addInitScript('globalThis.__name = (named) => named');
+      for (const { name } of chapters) {
+        await page.goto(`${notebook.address}chapters/${name}/index.html`);
+        await figuresShown(page);
+        // A transparent page has the same layout, and no pixels to draw.
+        await page.addStyleTag({ content: 'html { opacity: 0 }' });
         for (const figure of await page.locator('.live.figure').all())
-          faults.push(...(await inPage(figure)));
-        t.deepEqual(faults, [], `at ${screen.width}×${screen.height}`);
-      });
-      await Promise.all(readings);
-    },
-  );
-}
+          t.deepEqual(await figure.evaluate(faultsIn), [], `${name} at ${screen.width}`);
+      }
+    });
+    await Promise.all(readings);
+  },
+);

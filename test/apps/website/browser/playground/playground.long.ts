@@ -16,26 +16,30 @@ import {
 const paused = 'playground.html#chapter=08-persistence&nodes=5&step=0&time=130&rules=3';
 const stepIn = (page) => page.getByRole('slider', { name: 'Step' });
 
-visit('the playground rewinds, and goes on differently', 'playground.html', async (t, _, page) => {
-  await page.getByLabel('Speed').selectOption('20');
-  await page.locator('.target.leader').waitFor();
-  await press(page, 'Pause');
-  await click(page, 'crash A');
-  const [last, crashed] = [await stepIn(page).inputValue(), await nodesIn(page)];
-  await press(page, 'One step back');
-  t.equal(await page.locator('.target.down').count(), 0);
-  await stepIn(page).fill('0');
-  t.equal(await page.locator('.target.leader').count(), 0);
-  await stepIn(page).fill(last);
-  t.deepEqual(await nodesIn(page), crashed);
-  await stepIn(page).fill('2');
-  await click(page, 'crash B');
-  t.equal(await stepIn(page).getAttribute('max'), '3');
-});
+visit(
+  'the playground rewinds, and goes on differently',
+  { address: 'playground.html', moves: true },
+  async (t, _, page) => {
+    await page.getByLabel('Speed').selectOption('20');
+    await page.locator('.target.leader').waitFor();
+    await press(page, 'Pause');
+    await click(page, 'crash A');
+    const [last, crashed] = [await stepIn(page).inputValue(), await nodesIn(page)];
+    await press(page, 'One step back');
+    t.equal(await page.locator('.target.down').count(), 0);
+    await stepIn(page).fill('0');
+    t.equal(await page.locator('.target.leader').count(), 0);
+    await stepIn(page).fill(last);
+    t.deepEqual(await nodesIn(page), crashed);
+    await stepIn(page).fill('2');
+    await click(page, 'crash B');
+    t.equal(await stepIn(page).getAttribute('max'), '3');
+  },
+);
 
 visit(
   'the slider marks crashes and elections, and a mark leads to its moment',
-  paused,
+  { address: paused, moves: true },
   async (t, _, page) => {
     const marks = page.locator('.slider button');
     const untilMarks = async (count: number) => {
@@ -67,27 +71,31 @@ visit(
   },
 );
 
-visit('a keyboard cuts one link, steps, and mends the link', paused, async (t, _, page) => {
-  const use = async (name) => {
-    await tabTo(page, name);
-    await page.keyboard.press('Enter');
-  };
-  await use('A');
-  await use('Cut link to B');
-  t.equal(await page.locator('.picture .cut:not(.part)').count(), 1);
-  await use('One step forward');
-  t.match(await page.locator('.rewind p').innerText(), /^Step 2\. .*runs out\. Cut: A to B\.$/);
-  t.deepEqual(await barriersIn(page), []);
-  await page.locator('[data-target="A"]').press('Enter');
-  await use('Mend link to B');
-  t.equal(await page.locator('.picture .cut:not(.part)').count(), 0);
-  await stepIn(page).press('ArrowLeft');
-  t.equal(await page.locator('.picture .cut:not(.part)').count(), 1);
-});
+visit(
+  'a keyboard cuts one link, steps, and mends the link',
+  { address: paused, moves: true },
+  async (t, _, page) => {
+    const use = async (name) => {
+      await tabTo(page, name);
+      await page.keyboard.press('Enter');
+    };
+    await use('A');
+    await use('Cut link to B');
+    t.equal(await page.locator('.picture .cut:not(.part)').count(), 1);
+    await use('One step forward');
+    t.match(await page.locator('.rewind p').innerText(), /^Step 2\. .*runs out\. Cut: A to B\.$/);
+    t.deepEqual(await barriersIn(page), []);
+    await page.locator('[data-target="A"]').press('Enter');
+    await use('Mend link to B');
+    t.equal(await page.locator('.picture .cut:not(.part)').count(), 0);
+    await stepIn(page).press('ArrowLeft');
+    t.equal(await page.locator('.picture .cut:not(.part)').count(), 1);
+  },
+);
 
 visit(
   'a link to the playground opens the same rules and moment, with all controls in sight',
-  'playground.html',
+  { address: 'playground.html', moves: true },
   async (t, _, page, { browser }) => {
     await page.getByLabel('Rules', { exact: true }).selectOption('04-replication');
     await page.getByLabel('Nodes', { exact: true }).selectOption('4');
@@ -111,7 +119,7 @@ visit(
 
 visit(
   'the playground says that a link is cut off or huge, and still runs',
-  paused.slice(0, -12),
+  { address: paused.slice(0, -12), moves: true },
   async (t, _, page, { address }) => {
     t.match(await page.getByRole('alert').innerText(), /incomplete or damaged/);
     await page.goto(address + paused.replace('step=0', 'step=999999999'));
