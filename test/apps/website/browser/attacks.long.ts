@@ -13,9 +13,11 @@ import {
   outOfSight,
   press,
   screens,
+  stay,
   stepOf,
   verdictOf,
   visit,
+  write,
 } from './in-browser.ts';
 
 const voting = chapterNamed('03-voting');
@@ -37,10 +39,8 @@ const counting = (...some: string[]) =>
   ).replace("todo('count-vote')", ['reply.voteGranted', ...some].join(' && '));
 
 /** Replaces all that is in the editor, and waits for the final verdict. */
-async function write(page: Page, text: string): Promise<void> {
-  await verdictOf(page).filter({ hasNotText: 'Loading' }).waitFor({ timeout: 300_000 });
-  await page.locator('.cm-content').press('ControlOrMeta+a');
-  await page.keyboard.insertText(text);
+async function submit(page: Page, text: string): Promise<void> {
+  await write(page, text);
   await verdictOf(page).filter({ hasText: 'Checking' }).waitFor();
   await verdictOf(page).filter({ hasNotText: 'Checking' }).waitFor({ timeout: 300_000 });
 }
@@ -50,11 +50,35 @@ async function nextHint(page: Page): Promise<string> {
   return verdictOf(page).locator('.hint').innerText();
 }
 
+const saved = filesOf('0f9dca37')
+  .stored(`solved/${exerciseFile(voting)}.gz`)
+  .replaceAll("'raft-notebook/", "'../../")
+  .replace(guards[twice.name], 'true');
+
 visit(
+  'work from an earlier release is judged and has hints, in view on a laptop and a phone',
+  { address: third, saved: { '03-voting': saved } },
+  async (t, _, page) => {
+    await verdictOf(page)
+      .filter({ hasText: twice.name, hasNotText: 'Checking' })
+      .waitFor({ timeout: 300_000 });
+    for (const [level, screen] of screens.entries()) {
+      await page.setViewportSize(screen);
+      if (screen.width < 1000)
+        await page.getByRole('button', { name: 'Code', exact: true }).click();
+      const parts = ['h2', '.hints button', '.hint'].map((each) => verdictOf(page).locator(each));
+      t.ok((await nextHint(page)).includes(twice.hints[level]));
+      t.deepEqual(await outOfSight(...parts), []);
+    }
+    t.deepEqual(await barriersIn(page), []);
+    for (const name of ['Next hint', 'Hide hint']) await press(verdictOf(page), name);
+  },
+);
+
+stay(
   'nothing gives a repair away before a hint does, and the hints start over with a new problem',
-  third,
   async (t, live, page) => {
-    await write(page, counting(guards[earlier.name]));
+    await submit(page, counting(guards[earlier.name]));
     await page.getByRole('navigation', { name: 'Rules' }).getByTitle('count-vote').click();
     await openDetails(live);
     const { says } = voting.node.rules.find(({ name }) => name === twice.rule);
@@ -67,11 +91,11 @@ visit(
     t.equal(await page.getByRole('button', { name: 'Hint' }).count(), 1);
 
     t.ok((await nextHint(page)).includes(twice.hints[0]));
-    await write(page, `${counting(guards[earlier.name])}// Hmm.\n`);
+    await submit(page, `${counting(guards[earlier.name])}// Hmm.\n`);
     t.ok((await nextHint(page)).includes(twice.hints[1]));
     t.ok((await nextHint(page)).includes(guards[twice.name]));
 
-    await write(page, counting(guards[twice.name]));
+    await submit(page, counting(guards[twice.name]));
     t.match(
       await verdictOf(page).textContent(),
       /^5 of 6 attacks.*now survives a vote that arrives twice.*no longer survives a vote from an earlier election.*Attack 5/,
@@ -82,28 +106,33 @@ visit(
     await verdictOf(page).getByText('The full verdict').click();
     await verdictOf(page).getByText('The cause is in count-vote').waitFor();
 
-    await write(page, counting(...Object.values(guards)));
+    await submit(page, counting(...Object.values(guards)));
     t.deepEqual(
       await verdictOf(page).getByRole('listitem').allTextContents(),
       voting.attacks.map(({ name }) => name),
     );
-    await verdictOf(page).getByRole('link', { name: 'Play the challenge' }).click();
-    await page.getByRole('heading', { name: voting.challenges[0].title }).first().waitFor();
+    const link = verdictOf(page).getByRole('link', { name: 'Play the challenge' });
+    const tab = await page.context().newPage();
+    await tab.goto(await link.evaluate(({ href }) => href));
+    await tab.getByRole('heading', { name: voting.challenges[0].title }).first().waitFor();
+    await tab.close();
   },
 );
 
+stay('what a rule prints in a lost attack is shown once', async (t, _, page) => {
+  await submit(page, counting("(console.log('from', reply.from), true)"));
+  const printed = await page.getByRole('group', { name: 'Console' }).textContent();
+  t.match(printed, /^step \d+, A: from B\nstep \d+, A: from B$/);
+});
+
 for (const screen of screens) {
-  visit(
+  stay(
     `at a width of ${screen.width}, an attack leaves the edited line in view, and its run can be stepped`,
-    third,
     async (t, live, page) => {
       await page.setViewportSize(screen);
       const isPhone = screen.width < 1000;
       if (isPhone) await page.getByRole('button', { name: 'Code', exact: true }).click();
-      await page.locator('.cm-content').press('ControlOrMeta+a');
-      await page.keyboard.insertText(
-        counting().replace('=> reply.voteGranted', "=> todo('count-vote')"),
-      );
+      await write(page, counting().replace('=> reply.voteGranted', "=> todo('count-vote')"));
       await verdictOf(page).getByText('3 of 6 attacks').waitFor({ timeout: 300_000 });
       if (isPhone) await page.getByRole('button', { name: 'Task', exact: true }).click();
       await page.getByTitle('count-vote').click();
@@ -125,42 +154,15 @@ for (const screen of screens) {
   );
 }
 
-visit('what a rule prints in a lost attack is shown once', third, async (t, _, page) => {
-  await write(page, counting("(console.log('from', reply.from), true)"));
-  const printed = await page.getByRole('group', { name: 'Console' }).textContent();
-  t.match(printed, /^step \d+, A: from B\nstep \d+, A: from B$/);
-});
-
 visit(
-  'work from an earlier release is judged and has hints, in view on a laptop and a phone',
-  third,
-  async (t, _, page) => {
-    const saved = filesOf('0f9dca37')
-      .stored(`solved/${exerciseFile(voting)}.gz`)
-      .replaceAll("'raft-notebook/", "'../../")
-      .replace(guards[twice.name], 'true');
-    await page.evaluate((text) => localStorage.setItem('exercise:03-voting', text), saved);
-    await page.reload();
-    await verdictOf(page)
-      .filter({ hasText: twice.name, hasNotText: 'Checking' })
-      .waitFor({ timeout: 300_000 });
-    for (const [level, screen] of screens.entries()) {
-      await page.setViewportSize(screen);
-      if (screen.width < 1000)
-        await page.getByRole('button', { name: 'Code', exact: true }).click();
-      const parts = ['h2', '.hints button', '.hint'].map((each) => verdictOf(page).locator(each));
-      t.ok((await nextHint(page)).includes(twice.hints[level]));
-      t.deepEqual(await outOfSight(...parts), []);
+  'each page that is offered after chapter 8 is there',
+  'about.html',
+  async (t, _, page, notebook) => {
+    for (const offer of offersAfter(chapterNamed('08-persistence'), false)) {
+      const response = await page.request.get(notebook.address + offer.page);
+      const [, anchor] = offer.page.split('#');
+      t.ok(response.ok(), offer.page);
+      if (anchor) t.ok((await response.text()).includes(`id="${anchor}"`), anchor);
     }
-    t.deepEqual(await barriersIn(page), []);
   },
 );
-
-visit('each page that is offered after chapter 8 is there', third, async (t, _, page, notebook) => {
-  for (const offer of offersAfter(chapterNamed('08-persistence'), false)) {
-    const response = await page.request.get(notebook.address + offer.page);
-    const [, anchor] = offer.page.split('#');
-    t.ok(response.ok(), offer.page);
-    if (anchor) t.ok((await response.text()).includes(`id="${anchor}"`), anchor);
-  }
-});

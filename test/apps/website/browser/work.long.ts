@@ -6,7 +6,7 @@ import { chapter as voting } from '../../../../chapters/03-voting/teaching/chapt
 import { chapter as replication } from '../../../../chapters/04-replication/teaching/chapter.ts';
 import { graded, solutionText } from '../../cli/solutions.ts';
 import { emptyFolder } from '../../database/folders.ts';
-import { verdictOf, visit } from './in-browser.ts';
+import { editorBeside, verdictOf, visit, write } from './in-browser.ts';
 import { changesState, typeError } from '../../../phrases.ts';
 
 const pageOf = ({ name }) => `chapters/${name}/exercise.ts.html`;
@@ -18,12 +18,11 @@ const asInThePaper = solutionText(replication).replace(
   'me.$1$2 = $3;',
 );
 
-/** Doesn't wait for the check with earlier chapters, which `grade` doesn't make. */
 async function verdictIn(page) {
-  const final = verdictOf(page).filter({ hasNotText: /Checking(…| the rest)|Loading|Trying/ });
+  const final = verdictOf(page).filter({ hasNotText: /Checking|Loading|Trying/ });
   await final.locator('h2').waitFor({ timeout: 300_000 });
   const texts = await final.locator('.attack-progress, h2, .details > p').allTextContents();
-  return texts.join('\n').replace(/^(Solved|This chapter passes)\..*/ms, 'Solved');
+  return texts.join('\n').replace(/^Solved\..*/ms, 'Solved');
 }
 
 async function load(page, file, said) {
@@ -37,22 +36,22 @@ async function load(page, file, said) {
 
 visit(
   'grade says of a download what the workshop has said, and it loads into an empty browser',
-  pageOf(roles),
+  { address: 'about:blank', hasOwnPage: true },
   async (t, _, page, { address }) => {
+    // In this order, no chapter has earlier work to be tried with, and the cheapest is the one that is graded twice.
     const work = new Map([
-      [roles, solutionText(roles)],
-      [voting, solutionText(voting).replace('me.votedFor = request.from;', '')],
       [replication, asInThePaper],
+      [voting, solutionText(voting).replace('me.votedFor = request.from;', '')],
+      [roles, solutionText(roles)],
     ]);
     t.match(asInThePaper, /me\.matchIndex\[reply\.from\] = /);
     const verdicts = [];
     for (const [chapter, text] of work) {
       await page.goto(address + pageOf(chapter));
-      await page.locator('.cm-content').press('ControlOrMeta+a');
-      await page.keyboard.insertText(text);
+      await write(page, text);
       verdicts.push(await verdictIn(page));
+      t.equal(await page.locator('.mistake').count(), 0);
     }
-    t.equal(await page.locator('.mistake').count(), 0);
     const hasLibrary = () =>
       page.evaluate(
         `performance.getEntriesByType('resource').some(({ name }) => name.includes('work-zip'))`,
@@ -91,12 +90,10 @@ visit(
 
 visit(
   'loading asks before it replaces different work, also in another tab',
-  pageOf(roles),
-  async (t, _, first, { browser, address }) => {
-    const context = await browser.newContext({ reducedMotion: 'reduce' });
-    const [page, other] = [await context.newPage(), await context.newPage()];
-    await other.goto(address + pageOf(voting));
-    await page.goto(address + pageOf(roles));
+  { address: 'about:blank', hasOwnPage: true },
+  async (t, _, first, { address }) => {
+    const other = await editorBeside(first, address + pageOf(voting));
+    const page = await editorBeside(first, address + pageOf(roles));
     const answers = [false, true];
     const asked = [];
     page.on('dialog', (dialog) => {
@@ -118,6 +115,5 @@ visit(
     t.equal(await storedIn(page, voting), '// two');
     t.match(asked[0], /different code for chapter 3/);
     await other.locator('.cm-content').getByText('// two').waitFor();
-    await context.close();
   },
 );

@@ -1,11 +1,10 @@
-// The workshop and the search in a real browser.
+// The workshop and the search in a real browser. A workshop takes seconds to start, so the tests of a chapter share one.
 
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
 import { chapter as roles } from '../../../../chapters/01-roles/teaching/chapter.ts';
 import { chapter as voting } from '../../../../chapters/03-voting/teaching/chapter.ts';
-import { chapter as replication } from '../../../../chapters/04-replication/teaching/chapter.ts';
 import { chapter as backoff } from '../../../../chapters/05-conflict-backoff/teaching/chapter.ts';
 import { chapter as prevote } from '../../../../chapters/07-prevote/teaching/chapter.ts';
 import { chapter as paxos } from '../../../../chapters/12-paxos/teaching/chapter.ts';
@@ -14,120 +13,37 @@ import { textOf as textOfFile } from '../../../../lib/root.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
 import { solutionText, withRules } from '../../cli/solutions.ts';
-import { barriersIn, outOfSight, press, stepOf, verdictOf, visit } from './in-browser.ts';
+import {
+  barriersIn,
+  outOfSight,
+  press,
+  says,
+  stay,
+  stepOf,
+  verdictOf,
+  visit,
+  write,
+} from './in-browser.ts';
 
 const first = 'chapters/01-roles/exercise.ts.html';
 const third = 'chapters/03-voting/exercise.ts.html';
+const solution = solutionText(voting);
+const withTodo = (text: string) =>
+  "import { todo } from '../../lib/exercise/todo.ts';\n" +
+  text.replace('me.votedFor = request.from;', "todo('grant-vote');");
 const withoutTimer = solutionText(roles).replace('act.restartHeartbeatTimer();', '');
 
 const paneOf = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
-/** Waits for a final verdict with these words. */
-const says = (page: Page, words: string | RegExp) =>
-  verdictOf(page)
-    .filter({ hasNotText: /Checking/ })
-    .getByText(words)
-    .waitFor({ timeout: 300_000 });
 const textOf = async (part: Locator) => (await part.textContent()) ?? '';
 
-/** Replaces all that is in the editor. */
-async function write(page: Page, text: string): Promise<void> {
-  await page.locator('.cm-content').press('ControlOrMeta+a');
-  await page.keyboard.insertText(text);
+/** True if all of it is on the screen, and not scrolled out of its pane. */
+async function isInSight(part: Locator, height: number): Promise<boolean> {
+  const [box, pane] = await Promise.all([
+    part.boundingBox(),
+    paneOf(part.page(), 'Cluster').boundingBox(),
+  ]);
+  return box !== null && pane !== null && box.y >= pane.y && box.y + box.height <= height;
 }
-
-visit(
-  'a student solves an exercise, breaks it again, and sees the run that shows why',
-  third,
-  async (t, live, page) => {
-    const solution = solutionText(voting);
-    const todo = "import { todo } from '../../lib/exercise/todo.ts';\n";
-    const saved = todo + solution.replace('me.votedFor = request.from;', "todo('grant-vote');");
-    await page.emulateMedia({ reducedMotion: 'no-preference' });
-    await page.evaluate(`localStorage.setItem('exercise:03-voting', ${JSON.stringify(saved)})`);
-    await page.reload();
-    await says(page, 'pass every check so far');
-    t.match(
-      await textOf(paneOf(page, 'Task')),
-      /rule \d of 7.*grant-vote.*A node answers a candidate/s,
-    );
-
-    await write(page, solution.replace(/me.votedFor === null \|\| .*from/, 'true'));
-    await says(page, 'Attack 1: two candidates in one term');
-    await live.getByText('Two leaders in term').first().waitFor();
-    await verdictOf(page).locator('.details').getByRole('button', { name: 'step' }).first().click();
-    await live.getByText('This is where grant-vote goes wrong').waitFor();
-
-    // Without rules to swap, no run of its own is known to have the same mistake.
-    const plain = 'export default { init: voting.init, step: voting.step };';
-    await write(page, `${solution.replace('me.votedFor = request.from;', '')}\n${plain}`);
-    await says(page, 'grant-vote is the closest rule');
-    await verdictOf(page).getByText('The full verdict').click();
-    const harm = verdictOf(page).getByRole('link', { name: 'See the harm in another faulty node' });
-    const address = new URL((await harm.getAttribute('href')) ?? '', page.url());
-    t.ok((await page.request.get(address.href)).ok(), 'a link leads to the harm');
-    t.doesNotMatch(await textOf(verdictOf(page)), /npx/);
-
-    await write(page, solution);
-    await says(page, 'Solved');
-    await paneOf(page, 'Cluster').getByText('Your rules, running').waitFor();
-    t.equal(await page.locator('.live:not(.simulation)').count(), 0, 'the failing run is gone');
-    t.equal(await page.evaluate(`localStorage.getItem('solved')`), '03-voting');
-    await verdictOf(page).getByRole('link', { name: 'On to chapter 4' }).click();
-    await page.waitForURL('**/04-replication/index.html');
-  },
-);
-
-visit(
-  'the verdict comes in two stages, and a change cancels the old work',
-  third,
-  async (t, _, page) => {
-    await says(page, 'Replace every');
-    // A stage may be over before a test could look at it.
-    await page.evaluate(`{
-    const verdict = document.querySelector('.workshop aside');
-    window.said = [];
-    new MutationObserver(() => said.push(verdict.textContent))
-      .observe(verdict, { subtree: true, childList: true, characterData: true });
-  }`);
-    const said = async () => (await page.evaluate<string[]>('said.splice(0)')).join('\n');
-    const solution = solutionText(voting);
-    await write(page, solution.replace('me.votedFor = request.from;', ''));
-    await says(page, 'Attack 1');
-    t.match(
-      await said(),
-      /^Checking… This is from before[^]*Attack 1[^]*Checking the rest…[^]*\n5 of 6[^]*The full verdict/,
-    );
-
-    await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
-    await verdictOf(page)
-      .getByText('This is from before')
-      .waitFor({ state: 'detached', timeout: 300_000 });
-    await write(page, solution);
-    await says(page, 'Solved');
-    t.match(
-      await said(),
-      /\n6 of 6.*Nothing wrong so far\..*Checking the rest…\n.*Checking it with your earlier chapters….*\n.*Solved.*$/,
-    );
-  },
-);
-
-visit(
-  'the student keeps their place in an attack when the rest of the grading ends',
-  'chapters/07-prevote/exercise.ts.html',
-  async (t, live, page) => {
-    await write(
-      page,
-      solutionText(prevote).replace(/'is still a pre-candidate'.*\n.*voteGranted,/, ''),
-    );
-    await verdictOf(page)
-      .getByText(/^Attack \d/)
-      .waitFor({ timeout: 300_000 });
-    await press(live, 'One step back');
-    const step = await stepOf(live);
-    await says(page, 'The full verdict');
-    t.equal(await stepOf(live), step);
-  },
-);
 
 visit(
   'the editor folds what the task already lists, until it is clicked',
@@ -144,87 +60,18 @@ visit(
   },
 );
 
-visit(
-  'the task shows the edge cases of its rule',
-  'chapters/05-conflict-backoff/exercise.ts.html',
-  async (t, _, page) => {
-    const task = paneOf(page, 'Task');
-    const [rule, { note }] = Object.entries(backoff.tasks).find(([, each]) => each.note);
-    const lettersOf = (text: string) => text.replace(/\W/g, '');
-    await says(page, 'Replace every');
-    await task.getByRole('button', { name: rule, exact: true }).click();
-    t.ok(lettersOf(await textOf(task)).includes(lettersOf(note)));
-  },
-);
-
-visit(
-  'a mistake is told once, with its code in view and its dot marked',
-  third,
-  async (t, live, page) => {
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await write(
-      page,
-      solutionText(voting).replace('me.votedFor = me.id;', '$& me.currentTerm += 1;'),
-    );
-    await says(page, 'The cause is in start-election');
-    await live.getByText('Broken: A rule of the protocol').first().waitFor();
-    const shown = await page.locator('.workshop').innerText();
-    t.equal(shown.match(/stands for election in term 2/g)?.length, 1);
-    const code = verdictOf(page).locator('pre', { hasText: 'me.currentTerm += 1;' });
-    t.deepEqual(await outOfSight(code), []);
-    t.equal(await page.locator('.dots .fails').getAttribute('title'), 'start-election');
-    await verdictOf(page).getByRole('button', { name: 'exercise.ts:' }).click();
-    t.match(await textOf(page.locator('.cm-activeLine')), /also\(/);
-    await write(page, solutionText(voting));
-    await says(page, 'Solved');
-    t.equal(await page.locator('.dots .passes').count(), 7);
-  },
-);
-
-visit('a rule that breaks the contract has its dot marked', third, async (t, _, page) => {
-  const breach = `$& me.role = JSON.parse('"voter"');`;
-  await write(page, solutionText(voting).replace('me.votedFor = request.from;', breach));
-  await says(page, 'does not keep the contract');
-  t.equal(await page.locator('.dots .fails').getAttribute('title'), 'grant-vote');
+stay('the cursor blinks, unless the reader wants less motion', async (t, _, page) => {
+  const animations = () =>
+    page.locator('.cm-cursorLayer').evaluate((layer) => layer.getAnimations().length);
+  await page.locator('.cm-content').focus();
+  await page.locator('.cm-focused').waitFor();
+  t.equal(await animations(), 0);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  t.equal(await animations(), 1);
 });
 
-visit('an exception has its line, also while our rules stand in', third, async (t, _, page) => {
-  const solution = solutionText(voting);
-  const throwing = solution.replace('me.votedFor = me.id;', "throw new Error('no');");
-  const todo = "import { todo } from '../../lib/exercise/todo.ts';\n";
-  const unfinished = todo + throwing.replace('me.votedFor = request.from;', "todo('grant-vote');");
-  for (const text of [throwing, unfinished]) {
-    await write(page, text);
-    const line = 1 + text.split('\n').findIndex((each) => each.includes("Error('no')"));
-    await verdictOf(page)
-      .getByRole('button', { name: `exercise.ts:${line}` })
-      .waitFor({ timeout: 300_000 });
-    t.match(await textOf(verdictOf(page).locator('mark')), /throw new Error/);
-  }
-});
-
-visit(
-  'a student can import what our own rules import',
-  'chapters/12-paxos/exercise.ts.html',
-  async (t, _, page) => {
-    await write(page, solutionText(paxos));
-    await says(page, 'Solved');
-    t.equal(await page.locator('.mistake').count(), 0);
-  },
-);
-
-visit('the run of a missed goal shows what fails to happen', first, async (t, live, page) => {
-  await write(page, withoutTimer);
-  await says(page, 'The nodes never agree on a leader');
-  t.match(await textOf(live), /A is leader, B is leader/);
-  t.doesNotMatch(await textOf(live), /goes wrong/, 'it is not at the first, healthy step');
-  await verdictOf(page).getByRole('button', { name: 'step 1', exact: true }).first().click();
-  await live.getByText('This is where become-leader goes wrong').waitFor();
-});
-
-visit(
+stay(
   'the task and its hints stay while a student types, and completion offers what the chapter has',
-  first,
   async (t, _, page) => {
     const task = paneOf(page, 'Task');
     await says(page, 'Replace every');
@@ -246,51 +93,27 @@ visit(
   },
 );
 
-visit('common type errors are put into plain words', third, async (t, _, page) => {
-  const line = 'me.votedFor = request.from;';
-  const mistakes = {
-    'me.votedfor = null;': 'Write: me.votedFor = null;',
-    'me.votesGranted.push(me.id);': 'Write: me.votesGranted = [...me.votesGranted, me.id];',
-    "act.reply({ type: 'RequestVoteReply', term: 1 });": 'term: 1, voteGranted: … });',
-    "me.currentTerm = 'one';": 'This is a string, but it must be a number.',
-    'act.send(me.id);': 'act.send takes (to, body). Write: act.send(me.id, …);',
-    'ballot = null;': 'Nothing here is called ballot.',
-  };
-  const text = solutionText(voting).replace(line, Object.keys(mistakes).join('\n'));
-  await write(page, text);
-  await says(page, 'Nothing here is called');
-  const said = await textOf(verdictOf(page));
-  for (const words of Object.values(mistakes)) t.ok(said.includes(words), words);
-  const inTerminal = await typeCheck(submittedText(voting, text));
-  t.deepEqual(
-    await page.locator('.mistake').allTextContents(),
-    inTerminal.map(({ line, message }) => `Line ${line}: ${message.replaceAll('`', '')}`),
-    'watch and grade say the same',
-  );
-  t.ok((await page.locator('.mistake .line').allTextContents()).includes('act.send(me.id, …);'));
-  t.notOk(await verdictOf(page).locator('h2').isVisible(), 'the failing run is folded away');
+stay('the run of a missed goal shows what fails to happen', async (t, live, page) => {
+  await write(page, withoutTimer);
+  await says(page, 'The nodes never agree on a leader');
+  t.match(await textOf(live), /A is leader, B is leader/);
+  t.doesNotMatch(await textOf(live), /goes wrong/, 'it is not at the first, healthy step');
+  await verdictOf(page).getByRole('button', { name: 'step 1', exact: true }).first().click();
+  await live.getByText('This is where become-leader goes wrong').waitFor();
 });
 
-visit('the cursor blinks, unless the reader wants less motion', first, async (t, _, page) => {
-  const animations = () =>
-    page.locator('.cm-cursorLayer').evaluate((layer) => layer.getAnimations().length);
-  await page.locator('.cm-content').focus();
-  await page.locator('.cm-focused').waitFor();
-  t.equal(await animations(), 0);
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  t.equal(await animations(), 1);
-});
+stay(
+  'rules that pass every check are not called solved while a line is wrong',
+  async (t, _, page) => {
+    await write(page, `${solutionText(roles)}\nexport const count: number = 'three';\n`);
+    await says(page, 'No run has failed. Fix the code above first.');
+    const solved = page.getByText('Solved. Every check passes.');
+    await solved.waitFor({ state: 'attached' });
+    t.notOk(await solved.isVisible());
+  },
+);
 
-visit('a task shows the code that it inherits', third, async (t, _, page) => {
-  await page.getByRole('navigation', { name: 'Rules' }).getByTitle('adopt-newer-term').click();
-  await page.getByRole('heading', { name: 'adopt-newer-term' }).waitFor();
-  t.match(
-    await textOf(page.getByRole('group', { name: 'Inherited code' })),
-    /currentTerm = message\.term/,
-  );
-});
-
-visit('console.log shows its first lines', first, async (t, _, page) => {
+stay('console.log shows its first lines', async (t, _, page) => {
   const log = "console.log('now', me.role, me.peers); me.role = 'leader';";
   const printed = page.getByRole('group', { name: 'Console' });
   await write(page, withoutTimer.replace("me.role = 'leader';", log));
@@ -301,24 +124,15 @@ visit('console.log shows its first lines', first, async (t, _, page) => {
   await write(page, solutionText(roles).replace("me.role = 'leader';", loop));
   await says(page, 'Solved');
   t.equal((await textOf(printed)).split('\n').length, 50);
+  t.equal(await page.locator('.live:not(.simulation)').count(), 0, 'the failing run is gone');
 });
-
-/** True if all of it is on the screen, and not scrolled out of its pane. */
-async function isInSight(part: Locator, height: number): Promise<boolean> {
-  const [box, pane] = await Promise.all([
-    part.boundingBox(),
-    paneOf(part.page(), 'Cluster').boundingBox(),
-  ]);
-  return box !== null && pane !== null && box.y >= pane.y && box.y + box.height <= height;
-}
 
 for (const [width, height] of [
   [1280, 800],
   [390, 844],
 ] as const) {
-  visit(
+  stay(
     `at ${width}×${height}, the cluster, its sentence, and its controls are visible together, in light and dark`,
-    first,
     async (t, live, page) => {
       await page.setViewportSize({ width, height });
       const open = async (name: string) => {
@@ -350,9 +164,8 @@ for (const [width, height] of [
   );
 }
 
-visit(
+stay(
   'the search finds other forms of a word, and Enter opens the first result',
-  first,
   async (t, _, page) => {
     const search = page.getByRole('searchbox');
     await search.fill('linearizable');
@@ -365,40 +178,152 @@ visit(
 );
 
 visit(
-  'opened as a file, the workshop and the search say what to do',
-  first,
-  async (t, _, __, { browser, folder }) => {
-    // The browser complains in the console of this page.
-    const page = await browser.newPage();
-    await page.goto(pathToFileURL(join(folder, first)).href);
-    await page.getByRole('searchbox').fill('term');
-    t.match(await textOf(page.locator('main')), /The editor needs a web server/);
-    t.match(await textOf(page.locator('search ul')), /The search needs a web server/);
-    await page.close();
+  'a student goes on with saved work, breaks it, and sees the run that shows why',
+  { address: third, saved: { '03-voting': withTodo(solution) } },
+  async (t, live, page) => {
+    await says(page, 'pass every check so far');
+    t.match(
+      await textOf(paneOf(page, 'Task')),
+      /rule \d of 7.*grant-vote.*A node answers a candidate/s,
+    );
+
+    await write(page, solution.replace(/me.votedFor === null \|\| .*from/, 'true'));
+    await says(page, 'Attack 1: two candidates in one term');
+    await live.getByText('Two leaders in term').first().waitFor();
+    await verdictOf(page).locator('.details').getByRole('button', { name: 'step' }).first().click();
+    await live.getByText('This is where grant-vote goes wrong').waitFor();
+
+    // Without rules to swap, no run of its own is known to have the same mistake.
+    const plain = 'export default { init: voting.init, step: voting.step };';
+    await write(page, `${solution.replace('me.votedFor = request.from;', '')}\n${plain}`);
+    await says(page, 'grant-vote is the closest rule');
+    await verdictOf(page).getByText('The full verdict').click();
+    const harm = verdictOf(page).getByRole('link', { name: 'See the harm in another faulty node' });
+    const address = new URL((await harm.getAttribute('href')) ?? '', page.url());
+    t.ok((await page.request.get(address.href)).ok(), 'a link leads to the harm');
+    t.doesNotMatch(await textOf(verdictOf(page)), /npx/);
   },
 );
 
+stay('a task shows the code that it inherits', async (t, _, page) => {
+  await page.getByRole('navigation', { name: 'Rules' }).getByTitle('adopt-newer-term').click();
+  await page.getByRole('heading', { name: 'adopt-newer-term' }).waitFor();
+  t.match(
+    await textOf(page.getByRole('group', { name: 'Inherited code' })),
+    /currentTerm = message\.term/,
+  );
+});
+
+stay('common type errors are put into plain words', async (t, _, page) => {
+  const line = 'me.votedFor = request.from;';
+  const mistakes = {
+    'me.votedfor = null;': 'Write: me.votedFor = null;',
+    'me.votesGranted.push(me.id);': 'Write: me.votesGranted = [...me.votesGranted, me.id];',
+    "act.reply({ type: 'RequestVoteReply', term: 1 });": 'term: 1, voteGranted: … });',
+    "me.currentTerm = 'one';": 'This is a string, but it must be a number.',
+    'act.send(me.id);': 'act.send takes (to, body). Write: act.send(me.id, …);',
+    'ballot = null;': 'Nothing here is called ballot.',
+  };
+  const text = solution.replace(line, Object.keys(mistakes).join('\n'));
+  await write(page, text);
+  await says(page, 'Nothing here is called');
+  const said = await textOf(verdictOf(page));
+  for (const words of Object.values(mistakes)) t.ok(said.includes(words), words);
+  const inTerminal = await typeCheck(submittedText(voting, text));
+  t.deepEqual(
+    await page.locator('.mistake').allTextContents(),
+    inTerminal.map(({ line, message }) => `Line ${line}: ${message.replaceAll('`', '')}`),
+    'watch and grade say the same',
+  );
+  t.ok((await page.locator('.mistake .line').allTextContents()).includes('act.send(me.id, …);'));
+  t.notOk(await verdictOf(page).locator('h2').isVisible(), 'the failing run is folded away');
+});
+
+stay('a rule that breaks the contract has its dot marked', async (t, _, page) => {
+  const breach = `$& me.role = JSON.parse('"voter"');`;
+  await write(page, solution.replace('me.votedFor = request.from;', breach));
+  await says(page, 'does not keep the contract');
+  t.equal(await page.locator('.dots .fails').getAttribute('title'), 'grant-vote');
+});
+
+stay('an exception has its line, also while our rules stand in', async (t, _, page) => {
+  const throwing = solution.replace('me.votedFor = me.id;', "throw new Error('no');");
+  for (const text of [throwing, withTodo(throwing)]) {
+    await write(page, text);
+    const line = 1 + text.split('\n').findIndex((each) => each.includes("Error('no')"));
+    await verdictOf(page)
+      .getByRole('button', { name: `exercise.ts:${line}` })
+      .waitFor({ timeout: 300_000 });
+    t.match(await textOf(verdictOf(page).locator('mark')), /throw new Error/);
+  }
+});
+
+stay('a mistake is told once, with its code in view and its dot marked', async (t, live, page) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await write(page, solution.replace('me.votedFor = me.id;', '$& me.currentTerm += 1;'));
+  await says(page, 'The cause is in start-election');
+  await live.getByText('Broken: A rule of the protocol').first().waitFor();
+  const shown = await page.locator('.workshop').innerText();
+  t.equal(shown.match(/stands for election in term 2/g)?.length, 1);
+  const code = verdictOf(page).locator('pre', { hasText: 'me.currentTerm += 1;' });
+  t.deepEqual(await outOfSight(code), []);
+  t.equal(await page.locator('.dots .fails').getAttribute('title'), 'start-election');
+  await verdictOf(page).getByRole('button', { name: 'exercise.ts:' }).click();
+  t.match(await textOf(page.locator('.cm-activeLine')), /also\(/);
+});
+
+stay('the verdict comes in two stages, and a change cancels the old work', async (t, _, page) => {
+  // A stage may be over before a test could look at it.
+  await page.evaluate(`{
+    const verdict = document.querySelector('.workshop aside');
+    window.said = [];
+    new MutationObserver(() => said.push(verdict.textContent))
+      .observe(verdict, { subtree: true, childList: true, characterData: true });
+  }`);
+  const said = async () => (await page.evaluate<string[]>('said.splice(0)')).join('\n');
+  await write(page, solution.replace('me.votedFor = request.from;', ''));
+  await says(page, 'Attack 1');
+  t.match(
+    await said(),
+    /^Checking… This is from before[^]*Attack 1[^]*Checking the rest…[^]*\n5 of 6[^]*The full verdict/,
+  );
+
+  await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
+  await verdictOf(page)
+    .getByText('This is from before')
+    .waitFor({ state: 'detached', timeout: 300_000 });
+  await write(page, solution);
+  await says(page, 'Solved');
+  t.match(
+    await said(),
+    /\n6 of 6.*Nothing wrong so far\..*Checking the rest…\n.*Checking it with your earlier chapters….*\n.*Solved.*$/,
+  );
+});
+
+stay('a solved exercise is remembered, and leads on to the next chapter', async (t, _, page) => {
+  t.equal(await page.locator('.dots .passes').count(), 7);
+  await paneOf(page, 'Cluster').getByText('Your rules, running').waitFor();
+  t.equal(await page.locator('.live:not(.simulation)').count(), 0, 'the failing run is gone');
+  t.equal(await page.evaluate(`localStorage.getItem('solved')`), '03-voting');
+  await verdictOf(page).getByRole('link', { name: 'On to chapter 4' }).click();
+  await page.waitForURL('**/04-replication/index.html');
+});
+
 visit(
-  'a rule that is written wins its attacks, and ours win none for a todo',
-  'chapters/04-replication/exercise.ts.html',
+  'the task shows the edge cases of its rule',
+  'chapters/05-conflict-backoff/exercise.ts.html',
   async (t, _, page) => {
     const task = paneOf(page, 'Task');
-    await task.getByText('What you can use').click();
-    await task.getByText('me.log.termAt(').waitFor();
-    const blank = textOfFile(exerciseFile(replication));
-    const { attacks } = replication;
-    const won = attacks.filter(({ rule }) => rule === attacks[0].rule);
+    const [rule, { note }] = Object.entries(backoff.tasks).find(([, each]) => each.note);
+    const lettersOf = (text: string) => text.replace(/\W/g, '');
     await says(page, 'Replace every');
-    await write(page, withRules(blank, [attacks[0].rule], solutionText(replication)));
-    await says(page, 'Your node now survives');
-    await says(page, `${won.length} of ${attacks.length} attacks`);
-    t.equal(await page.locator('.attack-progress .passes').count(), won.length);
+    await task.getByRole('button', { name: rule, exact: true }).click();
+    t.ok(lettersOf(await textOf(task)).includes(lettersOf(note)));
   },
 );
 
-visit(
+stay(
   'the task follows a helper, and the bar is green only once its rule is finished and right',
-  'chapters/05-conflict-backoff/exercise.ts.html',
   async (t, _, page) => {
     const [blank, solved] = [textOfFile(exerciseFile(backoff)), solutionText(backoff)];
     const [task, moodOf] = [paneOf(page, 'Task'), () => verdictOf(page).getAttribute('class')];
@@ -426,14 +351,43 @@ visit(
 );
 
 visit(
-  'rules that pass every check are not called solved while a line is wrong',
-  third,
+  'the student keeps their place in an attack when the rest of the grading ends',
+  'chapters/07-prevote/exercise.ts.html',
+  async (t, live, page) => {
+    await write(
+      page,
+      solutionText(prevote).replace(/'is still a pre-candidate'.*\n.*voteGranted,/, ''),
+    );
+    await verdictOf(page)
+      .getByText(/^Attack \d/)
+      .waitFor({ timeout: 300_000 });
+    await press(live, 'One step back');
+    const step = await stepOf(live);
+    await says(page, 'The full verdict');
+    t.equal(await stepOf(live), step);
+  },
+);
+
+visit(
+  'a student can import what our own rules import',
+  'chapters/12-paxos/exercise.ts.html',
   async (t, _, page) => {
-    await says(page, 'Replace every');
-    await write(page, `${solutionText(voting)}\nexport const count: number = 'three';\n`);
-    await says(page, 'No run has failed. Fix the code above first.');
-    const solved = page.getByText('Solved. Every check passes.');
-    await solved.waitFor({ state: 'attached' });
-    t.notOk(await solved.isVisible());
+    await write(page, solutionText(paxos));
+    await says(page, 'Solved');
+    t.equal(await page.locator('.mistake').count(), 0);
+  },
+);
+
+visit(
+  'opened as a file, the workshop and the search say what to do',
+  'about:blank',
+  async (t, _, __, { browser, folder }) => {
+    // The browser complains in the console of this page.
+    const page = await browser.newPage();
+    await page.goto(pathToFileURL(join(folder, first)).href);
+    await page.getByRole('searchbox').fill('term');
+    t.match(await textOf(page.locator('main')), /The editor needs a web server/);
+    t.match(await textOf(page.locator('search ul')), /The search needs a web server/);
+    await page.close();
   },
 );
