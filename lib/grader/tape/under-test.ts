@@ -3,24 +3,19 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Test } from 'tape';
 import type { Check } from '../../checks/stakes.ts';
-import { isAboutSafety } from '../../checks/stakes.ts';
-import { describeViolation } from '../../checks/property.ts';
 import type { NodeId } from '../../node/contract.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Attack } from '../../chapter/attack.ts';
 import { named } from '../../terminal/flags.ts';
 import type { Trial } from '../../trials/trial.ts';
-import { Missed } from '../../trials/trial.ts';
 import { AttackTests } from './attack-tests.ts';
 import type { RunDiagnosis } from './diagnose-run.ts';
 import { diagnoseRun } from './diagnose-run.ts';
-import { planRuns } from '../judge/plans.ts';
-import type { Plan } from '../judge/plans.ts';
-import type { RunOutcome } from '../judge/play.ts';
-import { selectChecksForNode, play } from '../judge/play.ts';
 import { cleanLine } from '../report/clean.ts';
 import { formatYamlCause } from '../report/tap.ts';
 import type { TestSubject } from './test-run.ts';
+import type { FailingRun } from './rubric-runs.ts';
+import { RubricRuns } from './rubric-runs.ts';
 import { TestRun, withStackLimit } from './test-run.ts';
 
 export interface UnderTest {
@@ -69,36 +64,18 @@ export class UnmetExpectation {
   }
 }
 
-/** A run that misses a goal, or in which a check is not kept. */
-interface FailingRun {
-  readonly plan: Plan;
-  readonly acts: RunOutcome['acts'];
-  readonly says: string;
-  readonly check?: Check | undefined;
-}
-
-/** What all of our runs show about the checks. */
-interface CheckResults {
-  readonly found: FailingRun[];
-  /** Why a run was not checked to its end. */
-  cutShort?: string | undefined;
-}
-
 /** Builds the helpers that `underTest` returns. `subject` is called only once a test runs, because a submission is slow to load. */
 export function createSuiteHelpers(assignment: Assignment, subject: () => SuiteSubject): UnderTest {
   const { rubric } = assignment;
   const properties = rubric.checks.map(({ property }) => property);
-  const misses = new Map<Trial, FailingRun | undefined>();
   const diagnoses = new Map<FailingRun, RunDiagnosis | undefined>();
-  let breaches: CheckResults | undefined;
+  let runs: RubricRuns | undefined;
+  const rubricRuns = () => (runs ??= new RubricRuns(assignment, subject()));
   let attacks: AttackTests | undefined;
   const attackTests = () => (attacks ??= new AttackTests(assignment, subject()));
 
-  const missOf = (goal: Trial) => {
-    if (!misses.has(goal)) misses.set(goal, findMissedRun(assignment, subject(), goal));
-    return misses.get(goal);
-  };
-  const allBreaches = () => (breaches ??= runChecks(assignment, subject()));
+  const missOf = (goal: Trial) => rubricRuns().missOf(goal);
+  const allBreaches = () => rubricRuns().breaches;
   // An exception has no `check`, and counts against every check.
   const breachOf = (wanted: Check['property']) =>
     allBreaches().found.find(({ check }) => !check || check.property === wanted);
@@ -177,43 +154,6 @@ export function createSuiteHelpers(assignment: Assignment, subject: () => SuiteS
       fail(t, claim, failure.says, failure.isOnlySlower && !isScored ? 'only slower' : undefined);
     },
   };
-}
-
-function findMissedRun(
-  assignment: Assignment,
-  { node, seed }: TestSubject,
-  goal: Trial,
-): FailingRun | undefined {
-  for (const plan of planRuns(assignment, seed).filter((each) => each.goal === goal)) {
-    const { acts, stopped } = play(plan, node, assignment.rubric, { checks: [], maxThrows: 100 });
-    if (stopped) return { plan, acts, says: stopped.message };
-  }
-  return undefined;
-}
-
-function runChecks(assignment: Assignment, { node, seed }: TestSubject): CheckResults {
-  const watching = { checks: selectChecksForNode(node, assignment.rubric), maxThrows: 1 };
-  const breaches: CheckResults = { found: [] };
-  for (const plan of planRuns(assignment, seed)) {
-    const played = play(plan, node, assignment.rubric, watching);
-    const { broken, threw } = played;
-    const all = [...broken, ...(threw ? [[undefined, threw.violation] as const] : [])];
-    for (const [check, violation] of all) {
-      const acts = played.acts.slice(0, violation.later.step);
-      breaches.found.push({ plan, check, acts, says: describeViolation(violation) });
-    }
-    breaches.cutShort ??= whyCutShort(played);
-  }
-  return breaches;
-}
-
-function whyCutShort({ broken, unread, stopped }: RunOutcome): string | undefined {
-  const unsafe = [...broken.keys()].find(isAboutSafety);
-  if (unsafe) return `a run was cut short when it broke "${unsafe.property.name}"`;
-  if (unread) return `our check "${unread.property.name}" cannot read the node's state`;
-  // A run that misses its goal has been checked up to the deadline.
-  if (!stopped || stopped instanceof Missed) return undefined;
-  return `a run was cut short: ${cleanLine(stopped.message)}`;
 }
 
 function fail(t: Test, claim: string, why: string, todo?: string): void {

@@ -1,0 +1,98 @@
+// Plays the runs of a rubric as the tests of a suite ask for them. A run that passes serves both its goal and the checks.
+
+import type { Assignment } from '../../chapter/assignment.ts';
+import type { Rubric } from '../../chapter/rubric.ts';
+import { describeViolation } from '../../checks/property.ts';
+import type { Check } from '../../checks/stakes.ts';
+import { isAboutSafety } from '../../checks/stakes.ts';
+import type { RaftNode } from '../../node/contract.ts';
+import type { Trial } from '../../trials/trial.ts';
+import { Missed } from '../../trials/trial.ts';
+import type { Plan } from '../judge/plans.ts';
+import { planRuns } from '../judge/plans.ts';
+import type { RunOutcome } from '../judge/play.ts';
+import { play, selectChecksForNode } from '../judge/play.ts';
+import { cleanLine } from '../report/clean.ts';
+import type { TestSubject } from './test-run.ts';
+
+/** A run that misses a goal, or in which a check is not kept. */
+export interface FailingRun {
+  readonly plan: Plan;
+  readonly acts: RunOutcome['acts'];
+  readonly says: string;
+  readonly check?: Check | undefined;
+}
+
+/** What all of our runs show about the checks. */
+interface CheckResults {
+  readonly found: FailingRun[];
+  /** Why a run was not checked to its end. */
+  cutShort?: string | undefined;
+}
+
+export class RubricRuns {
+  private readonly rubric: Rubric;
+  private readonly node: RaftNode;
+  private readonly plans: readonly Plan[];
+  private readonly checks: readonly Check[];
+  private readonly outcomes = new Map<Plan, RunOutcome>();
+  private readonly misses = new Map<Trial, FailingRun | undefined>();
+  private checkResults: CheckResults | undefined;
+
+  constructor(assignment: Assignment, { node, seed }: TestSubject) {
+    this.rubric = assignment.rubric;
+    this.node = node;
+    this.plans = planRuns(assignment, seed);
+    this.checks = selectChecksForNode(node, assignment.rubric);
+  }
+
+  missOf(goal: Trial): FailingRun | undefined {
+    if (!this.misses.has(goal)) this.misses.set(goal, this.findMissedRun(goal));
+    return this.misses.get(goal);
+  }
+
+  get breaches(): CheckResults {
+    return (this.checkResults ??= this.runChecks());
+  }
+
+  private playChecked(plan: Plan): RunOutcome {
+    const { node, rubric, checks, outcomes } = this;
+    const played = outcomes.get(plan) ?? play(plan, node, rubric, { checks, maxThrows: 1 });
+    outcomes.set(plan, played);
+    return played;
+  }
+
+  private findMissedRun(goal: Trial): FailingRun | undefined {
+    for (const plan of this.plans) {
+      if (plan.goal !== goal || this.playChecked(plan).isComplete) continue;
+      // A checked run ends at the first exception, but the nodes may still reach the goal after it.
+      const { acts, stopped } = play(plan, this.node, this.rubric, { checks: [], maxThrows: 100 });
+      if (stopped) return { plan, acts, says: stopped.message };
+    }
+    return undefined;
+  }
+
+  private runChecks(): CheckResults {
+    const breaches: CheckResults = { found: [] };
+    for (const plan of this.plans) {
+      const played = this.playChecked(plan);
+      const { broken, threw } = played;
+      const all = [...broken, ...(threw ? [[undefined, threw.violation] as const] : [])];
+      for (const [check, violation] of all) {
+        const acts = played.acts.slice(0, violation.later.step);
+        breaches.found.push({ plan, check, acts, says: describeViolation(violation) });
+      }
+      breaches.cutShort ??= whyCutShort(played);
+    }
+    return breaches;
+  }
+}
+
+function whyCutShort({ broken, unread, stopped }: RunOutcome): string | undefined {
+  const unsafe = [...broken.keys()].find(isAboutSafety);
+  if (unsafe) return `a run was cut short when it broke "${unsafe.property.name}"`;
+  if (unread) return `our check "${unread.property.name}" cannot read the node's state`;
+  // A run that misses its goal has been checked up to the deadline.
+  if (!stopped || stopped instanceof Missed) return undefined;
+  return `a run was cut short: ${cleanLine(stopped.message)}`;
+}
