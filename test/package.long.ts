@@ -191,7 +191,8 @@ test("installed from a tarball, it runs a chapter, grades a student's project, s
   t.match(node(folder, bin, 'run', 'longest-log-leads', '--print').stdout, /Outcome/);
   t.equal(node(folder, bin, 'watch', '3').status, 2, 'there are no exercises yet');
 
-  node(folder, bin, 'init', 'my raft');
+  // This project and the course are never installed, so they need no tarball.
+  node(folder, bin, 'init', 'my raft', '--from', '0.0.0');
   const project = join(folder, 'my raft');
   const exercise = join(project, 'chapters/03-voting/exercise.ts');
   t.match(node(project, bin, 'watch', '3', '--once').stdout, /Hint: npx raft-notebook hint 3/);
@@ -210,9 +211,11 @@ test("installed from a tarball, it runs a chapter, grades a student's project, s
   const tsc = join(folder, 'node_modules/typescript/bin/tsc');
   t.equal(node(project, tsc).stdout, '', 'an editor finds all types');
 
-  const server = spawn(process.execPath, [bin, 'notebook'], { cwd: folder, env });
+  const port = String(24_000 + (process.pid % 1000));
+  const server = spawn(process.execPath, [bin, 'notebook', '--port', port], { cwd: folder, env });
   t.teardown(() => server.kill());
   const [address] = /http\S+/.exec(String(await once(server.stdout, 'data')));
+  t.equal(new URL(address).port, port);
   for (const page of [
     'chapters/03-voting/index.html',
     'notebook/notebook.js',
@@ -225,7 +228,7 @@ test("installed from a tarball, it runs a chapter, grades a student's project, s
   // This also waits for its children, which have the same pipes.
   await once(server, 'close');
 
-  node(folder, bin, 'init', 'my course', '--course');
+  node(folder, bin, 'init', 'my course', '--course', '--from', '0.0.0');
   const course = ['grade', exercise, '--course', 'my course'];
   t.match(node(folder, bin, ...course).stdout, /35 of 35 points/);
   const tape = join(folder, 'node_modules/tape/bin/tape');

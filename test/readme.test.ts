@@ -150,6 +150,7 @@ longTest("the commands on the README's first screen work", async (t) => {
   await server.shows(announced);
   const [, address] = announced.exec(stripVTControlCharacters(server.sent()));
   t.match(await (await fetch(address)).text(), /tour/i);
+  t.match(await (await fetch(`${address}chapters/03-voting/index.html`)).text(), /<h1.*Voting/);
   server.terminal.write('\u0003');
 });
 

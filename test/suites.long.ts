@@ -64,8 +64,15 @@ const cwd = holding({
     test('throws', () => { throw new Error('one\\n\\ntwo'); });
     test('late', async (t) => underTest(3).keeps(t, 'A vote counts for one candidate'));`,
 });
-const ran = (args: string[], env = {}) =>
-  spawnSync(process.execPath, args, { cwd, env: { ...outsideNpm, ...env }, encoding: 'utf8' });
+const outputs = new Map();
+
+/** Tests that type the same command share its output. */
+function ran(args: string[], more = {}) {
+  const [key, env] = [JSON.stringify([args, more]), { ...outsideNpm, ...more }];
+  if (!outputs.has(key))
+    outputs.set(key, spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' }));
+  return outputs.get(key);
+}
 
 test('the guide to grading shows what its commands print', (t) => {
   const [grade, story, suite] = [
@@ -248,7 +255,7 @@ if (process.platform !== 'win32') {
       ran([tsx, voting], { SUBMISSION: 'ada.ts' }).stdout,
       ran([bin, 'test', '3', exercise]).stdout,
       ran([bin, 'test', '03-voting/course.ts', 'ada.ts']).stdout,
-      ran([bin, 'grade', 'ada.ts', '--chapter', '3', '--seed', '1', '--format', 'tap']).stdout,
+      typedIn(cwd, ['grade', 'ada.ts', '--chapter', '3', '--seed', '1', '--format', 'tap']).stdout,
       ...everyReport.flatMap(([, report]) => (report.tests.length > 0 ? writeTap(report) : [])),
     ]) {
       const [, { ok, count }] = Parser.parse(tap).find(([type]) => type === 'complete');

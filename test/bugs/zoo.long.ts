@@ -12,7 +12,8 @@ import { mistakesToBlame, recordOf, rowOf, variantsToRegrade } from './results.t
 import { variants } from './variants/variants.ts';
 
 test('the witnesses of each mistake cost it what the results say; if runs have changed, npm run zoo', (t) => {
-  for (const bug of bugs) {
+  // The next test compares the whole row of the others.
+  for (const bug of bugs.filter((each) => !mistakesToBlame.includes(each))) {
     const { cost, witnesses } = recordOf(bug);
     t.deepEqual(costOf(graded(bug, 1, witnesses)), cost, bug.name);
   }

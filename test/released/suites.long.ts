@@ -8,6 +8,7 @@ import { suiteFileAt } from '../../apps/grader/suite-file.ts';
 import { assignmentNamed } from '../../chapters/assignments.ts';
 import { runSuite } from '../../lib/grader/suite.ts';
 import { textOf } from '../../lib/root.ts';
+import { briefly } from '../apps/cli/short-gradings.ts';
 import { releasedFolder } from '../apps/database/folders.ts';
 import { isNightly } from '../tiers.ts';
 import { filesOf } from './files.ts';
@@ -29,7 +30,8 @@ for (const release of ['0f9dca37', '957ba086', '5a701095', '710965f8', '37762a6f
       }
       const assignment = assignmentNamed(chapter);
       const suite = await suiteFileAt(join(folder, `${chapter}.ts`));
-      const results = await runSuite(assignment, suite, assignment.node, 1);
+      // What can break here is a name in the suite. test/suites.long.ts plays all runs with this node.
+      const results = await briefly(() => runSuite(assignment, suite, assignment.node, 1));
       const failed = results.filter(({ status }) => status !== 'passed');
       t.deepEqual([results.length, failed], [text.match(/^test\(/gm).length, []], chapter);
     }

@@ -84,6 +84,7 @@ export const triedElsewhere = {
   test: '.ci/run, and `check` below',
   lint: '`check` below',
   site: 'test/apps/website/built.ts, for all tests of the website',
+  notebook: "test/readme.test.ts, which types the README's first commands",
   prepare: 'test/package.long.ts, which packs the package and uses it',
 };
 
@@ -166,12 +167,6 @@ export const tries: Record<string, (t: Test, copy: string) => Promise<unknown>> 
       ['replay', '--print', '--data', releasedFolder(t, '6ed37a5d/single-node')],
       /The rules do the same in all \d+ steps/,
     ),
-
-  async notebook(t, copy) {
-    await serve(t, copy, 'notebook', '--port', `${port}`).says(/The notebook is at/);
-    const page = await fetch(`http://127.0.0.1:${port}/chapters/03-voting/index.html`);
-    t.match(await page.text(), /<h1.*Voting/);
-  },
 
   async cluster(t, copy) {
     const flags = ['--port', `${port + 1}`];

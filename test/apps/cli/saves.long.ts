@@ -33,5 +33,7 @@ for (const [file, redirect] of [
         t.equal(checks(), saves);
         writeFileSync(join(folder, 'exercise.ts'), solution);
       }
+      const [first, second] = readFileSync(join(folder, file), 'utf8').match(/--seed \d+/g);
+      t.equal(second, first, 'all saves have one seed');
     },
   );

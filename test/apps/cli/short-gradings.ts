@@ -19,7 +19,10 @@ export const watchIn: typeof whole.watchIn = (t, cwd, args) =>
 const plans = require('../../../lib/grader/judge/plans.ts');
 const { planRuns } = plans;
 
-export function graded(...args: string[]) {
+/** Shortens the gradings in this process until the work is done. */
+export function briefly<T>(work: () => Promise<T>): Promise<T> {
   plans.planRuns = shortened(planRuns);
-  return gradedWhole(...args).finally(() => (plans.planRuns = planRuns));
+  return work().finally(() => (plans.planRuns = planRuns));
 }
+
+export const graded = (...args: string[]) => briefly(() => gradedWhole(...args));

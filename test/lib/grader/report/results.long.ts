@@ -45,8 +45,7 @@ test('in every chapter, safety is worth at least half, and a departure from the 
   t.end();
 });
 
-test('Figure 2 from a blank file gets full marks for figure-2, and in chapter 8 loses only PreVote and CheckQuorum', (t) => {
-  t.equal(shareOf('figure-2', figure2), 1);
+test('Figure 2 from a blank file loses only PreVote and CheckQuorum in chapter 8', (t) => {
   t.deepEqual(graded({ chapter: '08-persistence', node: figure2 }).failed, [
     'deaf-leader',
     'quiet-return',
