@@ -77,7 +77,8 @@ async function gradeChapter(
   const { skipsSandbox = false, hasSpareThread = false, stages } = grading;
   const { name: chapter } = assignment;
   const isScript = !('command' in submitted);
-  const takesLong = assignment.rubric.checks.length >= minChecksForPrecheck;
+  const hasLaterStages = (stages?.later.length ?? 0) > 0;
+  const takesLong = assignment.rubric.checks.length >= minChecksForPrecheck || hasLaterStages;
   const shared = hasSpareThread && isScript && takesLong ? newPrecheckMemory() : undefined;
   const precheck = shared && new Precheck({ memory: shared });
   const worth = [...(course.points.chapters.get(chapter) ?? [])];

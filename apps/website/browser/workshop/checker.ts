@@ -192,8 +192,8 @@ export class Checker {
       };
       const last = await this.tried(stage, { ...checked, ...shared, text }, signal, (first) => {
         tell(verdictOn(first));
-        // Most programs that pass the smoke test are solved, so a second worker begins the last check now.
-        if (first.passed && !first.failed && todos === 0) void inNextChapter();
+        // The last check takes as long as all others, so a second worker begins it once the attacks are survived.
+        if (todos === 0 && mistakes.length === 0 && !firstLost(first.attacks)) void inNextChapter();
       });
       const verdict = verdictOn(last);
       if (!last.isReached) return verdict;
