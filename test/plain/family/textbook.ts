@@ -1,4 +1,4 @@
-// The member of the family that makes the paper's own choices, for tests that need any correct node with certain features.
+// A member of the family that replicates simply and promptly, for tests that need any correct node with certain features.
 
 import type { Design, Feature } from './design.ts';
 import { designOf } from './design.ts';
@@ -19,6 +19,7 @@ export const textbookNode = (features: readonly Feature[], choices: Partial<Desi
     catchUp: 'onProgress',
     backoff: 'logLength',
     rejections: 'latest',
+    staysAboveMatchIndex: true,
     retry: 'always',
     commitsAt: 'reply',
     announcesCommit: false,
