@@ -192,3 +192,8 @@ test("Attack: a vote from an earlier election", async (t) => {
 test("Attack: a cluster that splits in half", async (t) => {
   survives(t, "a cluster that splits in half");
 });
+
+// It tests the rule become-leader. Its script is listed in chapters/03-voting/teaching/attacks.ts.
+test("Attack: a cluster of seven", async (t) => {
+  survives(t, "a cluster of seven");
+});

@@ -229,4 +229,51 @@ const evenSplit: Attack = {
   ],
 };
 
-export const attacks = [twoCandidates, splitVote, refusal, duplicateVote, lateVote, evenSplit];
+/** Three votes are the majority of both four and five nodes, so a `majority` can be right for those by accident. */
+const sevenNodes: Attack = {
+  name: 'a cluster of seven',
+  rule: 'become-leader',
+  nodes: [...five, 'F', 'G'],
+  targets: ['A', 'D'],
+  play(run) {
+    run.partition(three, ['D', 'E', 'F', 'G']);
+    campaign(run, 'A', 'B', 'C');
+    if (leads(run, 'A'))
+      beaten({
+        network: 'The network cuts A, B, and C off from the other four nodes.',
+        node: 'Your A takes the lead.',
+        risk: 'Those four can still elect a second leader.',
+        harm() {
+          campaign(run, 'D', 'E', 'F', 'G');
+          return leads(run, 'A', 'D') && 'So does your D, and term 1 has two leaders.';
+        },
+      });
+    campaign(run, 'D', 'E', 'F', 'G');
+    if (!leads(run, 'D'))
+      failsJob({
+        network: 'Four of the seven nodes vote for D, and the other three are cut off.',
+        node: 'Your D does not take the lead.',
+        risk: 'The rule is too strict, and the cluster has no leader.',
+      });
+  },
+  hints: [
+    'What does your `majority` return for seven nodes? How many nodes does that leave to vote for somebody else?',
+    'A majority is more than half of the cluster, whatever its size, so that any two majorities share a node (§5.2). That is 3 of 5, but 4 of 7.',
+    '`majority` returns `Math.floor((peers.length + 1) / 2) + 1`.',
+  ],
+  jobHints: [
+    'What does your `majority` return for seven nodes? Could a rival of D get four votes, too?',
+    'More than half of the votes are enough (§5.2). A cluster of seven needs four, so it can elect a leader while any three nodes are down.',
+    '`majority` returns `Math.floor((peers.length + 1) / 2) + 1`.',
+  ],
+};
+
+export const attacks = [
+  twoCandidates,
+  splitVote,
+  refusal,
+  duplicateVote,
+  lateVote,
+  evenSplit,
+  sevenNodes,
+];

@@ -26,5 +26,6 @@ export const tasks: Readonly<Record<string, Task>> = {
   'become-leader': {
     purpose: 'A candidate that has won the election becomes leader.',
     writes: ['majority'],
+    note: 'A cluster has one to seven nodes, and `majority` must be right for each size.',
   },
 };

@@ -41,7 +41,7 @@ const withGaps = (...rules: [name: string, rule: string][]) =>
 test('an unfinished exercise earns by the attacks on its written rules', async (t) => {
   const text = withGaps(['countVote', 'count-vote'], ['grantVote', 'grant-vote']);
   const result = await gradedText(text);
-  t.equal(result.points, 4.26, '2/7 of each test but safety');
+  t.equal(result.points, 5.61, '3/8 of each test but safety');
   t.match(result.text, /Still to be written: grant-vote, count-vote\./);
   t.notOk(result.ok);
 });

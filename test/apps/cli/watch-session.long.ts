@@ -74,7 +74,7 @@ test('the screen and the stepper show the attack, and a repair is news', { skip 
   const { sent, shows, press } = watching(t, '3');
   await shows(/l list all tests/);
   const told = stripVTControlCharacters(sent());
-  t.match(told, /✓ ✓ ✓ ✗ ✓ ✓ +5 of 6 attacks +still running the tests.*✗ Attack 4: a vote that/s);
+  t.match(told, /✓ ✓ ✓ ✗ ✓ ✓ ✓ +6 of 7 attacks +still running the tests.*✗ Attack 4: a vote that/s);
   t.doesNotMatch(told, /The cause is in/, 'the first answer stays');
   await press('s', /Step 5 of \d+/);
   await press('q', /Attack 4/);

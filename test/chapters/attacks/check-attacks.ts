@@ -22,7 +22,7 @@ export const slipsOf =
 const outcomesOf = (chapter, node, rules = byRule(node)) =>
   chapter.attacks.map((attack) => judgeAttack(chapter, attack, node, rules));
 
-function storyOf({ attack, status, loss }) {
+export function storyOf({ attack, status, loss }) {
   const text = loss ? `${loss.story.network} ${loss.story.node} ${loss.story.risk}` : '';
   if (process.env.SHOW_STORIES)
     console.log(
@@ -34,12 +34,15 @@ function storyOf({ attack, status, loss }) {
 /** Four rows of a screen. */
 const maxCharactersOfStory = 290;
 
+/** The attacks that an exercise with this code does not survive. */
+export async function lossesIn(chapter: Chapter, code: ReturnType<Student>) {
+  const node = await loadExercise(chapter, writeExercise(chapter, code));
+  return outcomesOf(chapter, node, node.byRule()).filter(({ status }) => status !== 'survived');
+}
+
 export function checkAttacks(chapter: Chapter, student: Student, mistakes: Mistake[]): void {
   const { name, attacks } = chapter;
-  async function lossesOf(code) {
-    const node = await loadExercise(chapter, writeExercise(chapter, code));
-    return outcomesOf(chapter, node, node.byRule()).filter(({ status }) => status !== 'survived');
-  }
+  const lossesOf = (code: ReturnType<Student>) => lossesIn(chapter, code);
 
   test(`every rule that ${name} asks for is attacked, and loses if it never fires`, async (t) => {
     t.deepEqual(

@@ -98,7 +98,7 @@ stay(
     await submit(page, counting(guards[twice.name]));
     t.match(
       await verdictOf(page).textContent(),
-      /^5 of 6 attacks.*now survives a vote that arrives twice.*no longer survives a vote from an earlier election.*Attack 5/,
+      /^6 of 7 attacks.*now survives a vote that arrives twice.*no longer survives a vote from an earlier election.*Attack 5/,
     );
     t.equal(await page.locator('.hint').count(), 0);
     t.ok((await nextHint(page)).includes(earlier.hints[0]));
@@ -133,7 +133,7 @@ for (const screen of screens) {
       const isPhone = screen.width < 1000;
       if (isPhone) await page.getByRole('button', { name: 'Code', exact: true }).click();
       await write(page, counting().replace('=> reply.voteGranted', "=> todo('count-vote')"));
-      await verdictOf(page).getByText('3 of 6 attacks').waitFor({ timeout: 300_000 });
+      await verdictOf(page).getByText('4 of 7 attacks').waitFor({ timeout: 300_000 });
       if (isPhone) await page.getByRole('button', { name: 'Task', exact: true }).click();
       await page.getByTitle('count-vote').click();
       if (isPhone) await page.getByRole('button', { name: 'Code', exact: true }).click();

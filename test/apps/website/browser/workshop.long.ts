@@ -285,7 +285,7 @@ stay('the verdict comes in two stages, and a change cancels the old work', async
   await says(page, 'Attack 1');
   t.match(
     await said(),
-    /^Checking… This is from before[^]*Attack 1[^]*Checking the rest…[^]*\n5 of 6[^]*The full verdict/,
+    /^Checking… This is from before[^]*Attack 1[^]*Checking the rest…[^]*\n6 of 7[^]*The full verdict/,
   );
 
   await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
@@ -296,7 +296,7 @@ stay('the verdict comes in two stages, and a change cancels the old work', async
   await says(page, 'Solved');
   t.match(
     await said(),
-    /\n6 of 6.*Nothing wrong so far\..*Checking the rest…\n.*Checking it with your earlier chapters….*\n.*Solved.*$/,
+    /\n7 of 7.*Nothing wrong so far\..*Checking the rest…\n.*Checking it with your earlier chapters….*\n.*Solved.*$/,
   );
 });
 

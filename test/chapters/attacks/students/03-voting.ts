@@ -3,12 +3,25 @@
 import type { Student } from '../student.ts';
 import { all } from '../student.ts';
 
-export const student: Student = (knows) => ({
-  'become-leader': [
-    knows('a cluster that splits in half')
-      ? 'Math.floor((peers.length + 1) / 2) + 1'
-      : 'Math.floor(peers.length / 2) + 1',
+function majority(knows: (attack: string) => boolean): string {
+  const formula = knows('a cluster that splits in half')
+    ? 'Math.floor((peers.length + 1) / 2) + 1'
+    : 'Math.floor(peers.length / 2) + 1';
+  return knows('a cluster of seven') ? formula : `Math.min(${formula}, 3)`;
+}
+
+/** Each of these is right for four nodes. */
+export const wrongForSeven = {
+  tooSmall: ['peers.length > 2 ? 3 : 2', '3', 'Math.min(peers.length, 3)'],
+  tooLarge: [
+    'peers.length',
+    'Math.round((2 * (peers.length + 1)) / 3)',
+    'Math.ceil((peers.length + 1) / 2) + 1',
   ],
+};
+
+export const student: Student = (knows) => ({
+  'become-leader': [majority(knows)],
   'adopt-newer-term': [knows('an election that nobody wins') ? 'me.votedFor = null' : ''],
   'grant-vote': [
     all(knows('two candidates in one term') && 'me.votedFor === null'),

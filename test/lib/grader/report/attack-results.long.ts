@@ -31,10 +31,10 @@ const counting = (code?: string) =>
 test('an attempt earns at least as much as a todo, and the same from the command and the API', async (t) => {
   const folder = holding({});
   for (const [code, points] of [
-    [undefined, 6.39],
-    ['false', 6.39],
-    ['reply.no.such', 6.39],
-    ['reply.voteGranted', 8.55],
+    [undefined, 7.5],
+    ['false', 7.5],
+    ['reply.no.such', 7.5],
+    ['reply.voteGranted', 9.36],
   ] as const) {
     const file = join(folder, 'exercise.ts');
     writeFileSync(file, counting(code));
@@ -51,7 +51,7 @@ test('every format says how partial points came about', (t) => {
   );
   const report = grade(generous, 3);
   for (const [name, { write }] of Object.entries(formats))
-    t.match(write(report), /survives 5 of 6 attacks[^]*5\/7/, name);
+    t.match(write(report), /survives 6 of 7 attacks[^]*6\/8/, name);
   t.end();
 });
 
@@ -115,7 +115,7 @@ test('a correct node keeps full marks if a script cannot go on, or a rule is ren
     t.equal(points, 30);
     t.deepEqual(
       tests.at(-1).attacks.map(({ status }) => status),
-      Array(6).fill('survived'),
+      Array(7).fill('survived'),
     );
   }
   t.end();
