@@ -4,7 +4,6 @@
 /** By chapter, and by rule. */
 export const unchecked: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   '01-roles': { 'start-election': ['is not the leader'] },
-  '10-snapshots': { 'compact-log': ['the log has enough applied entries'] },
   '11-membership': { 'leave-joint': ['an entry of its own term is committed'] },
   '12-paxos': {
     'note-request': ['wants no value yet'],

@@ -1,8 +1,11 @@
 // The attacks of chapter 10.
 
+import test from 'tape';
 import { chapter } from '../../../chapters/10-snapshots/teaching/chapter.ts';
-import { checkAttacks, slipsOf } from './check-attacks.ts';
-import { student } from './students/10-snapshots.ts';
+import { judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
+import { snapshots as variants } from '../../bugs/variants/snapshots.ts';
+import { checkAttacks, lossesIn, slipsOf, storyOf } from './check-attacks.ts';
+import { student, thresholds } from './students/10-snapshots.ts';
 
 const slip = slipsOf(student);
 
@@ -36,3 +39,38 @@ checkAttacks(chapter, student, [
   [{ 'skip-old-snapshot': ['true'] }, 'a long log of the wrong entries', /skips it/],
   [slip('skip-old-snapshot', '<=', '==='), 'a long log of the wrong entries', /from 5 back to 4/],
 ]);
+
+const lossesIf = (condition: string) =>
+  lossesIn(chapter, {
+    ...student(() => true),
+    ...slip('compact-log', /.*>= compactAfter/, condition),
+  });
+
+test('a rule that ignores the threshold for snapshots loses, but is only slower', async (t) => {
+  for (const condition of thresholds.ignored) {
+    const losses = await lossesIf(condition);
+    t.deepEqual(
+      losses.map(({ attack, wholeLoss }) => [attack.name, wholeLoss?.story.isOnlySlower]),
+      [[unapplied, true]],
+      `${condition}: ${losses.map(storyOf).join()}`,
+    );
+  }
+});
+
+test('a rule may measure its log in another way, wait longer, or keep the last entries', async (t) => {
+  for (const condition of thresholds.kept)
+    t.deepEqual((await lossesIf(condition)).map(storyOf), [], condition);
+  for (const { name, node } of variants.filter((each) => each.chapter === chapter.name)) {
+    const outcome = judgeAttacks(chapter, node).find(({ attack }) => attack.name === unapplied);
+    t.notEqual(outcome?.status, 'lost', name);
+  }
+});
+
+test('a snapshot that is early does not hide that it is wrong', async (t) => {
+  const [, action] = slip('compact-log', 'snapshot: me.snapshot,', '')['compact-log'];
+  const losses = await lossesIn(chapter, {
+    ...student(() => true),
+    'compact-log': ['me.lastApplied > me.log.lastIncludedIndex', action],
+  });
+  t.match(losses.map(storyOf).join(), /restarts.*no snapshot/);
+});

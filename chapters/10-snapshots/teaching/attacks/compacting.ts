@@ -1,12 +1,20 @@
-// The attack on compaction: a snapshot must hold exactly what the discarded entries did.
+// The attack on compaction: a snapshot must hold exactly what the discarded entries did, and be worth its cost.
 
-import { campaign, deliverNewest, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
+import {
+  campaign,
+  deliverNewest,
+  reboot,
+  three,
+  timeOut,
+} from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
+import type { Hint } from '../../../../lib/chapter/task.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { valueAt } from '../../../09-clients/teaching/attacks/moves.ts';
+import { compactAfter } from '../../state.ts';
 
 /** Clients append these to x, one in each entry after the no-op. */
 const letters = 'abcdefghijkl';
@@ -58,6 +66,59 @@ function expectSnapshot(run: Run, network: string, step: number): void {
     });
 }
 
+const thresholdHints: Hint = [
+  'What does your condition count? Does that number start over once the log is compacted?',
+  'A node takes a snapshot whenever its log reaches a fixed size. Doing so too often wastes disk bandwidth, and too rarely fills the disk (§7). Our limit is compactAfter.',
+  'The condition is `me.lastApplied - me.log.lastIncludedIndex >= compactAfter`.',
+];
+
+/** Ends the attack if A takes a needless snapshot. Unapplied entries count toward the threshold, since §7 only speaks of the log's size. */
+function watchForWaste(run: Run): void {
+  let before = run.stateOf('A');
+  run.listen(({ node, effects = [] }) => {
+    if (node !== 'A') return;
+    const after = run.stateOf('A');
+    const earlier = before.snapshot?.lastIncludedIndex;
+    const size = logOf(after).lastIndex - logOf(before).lastIncludedIndex;
+    before = after;
+    if (!effects.some((effect) => effect.type === 'persist' && 'snapshot' in effect.fields)) return;
+    const isSame = after.snapshot?.lastIncludedIndex === earlier;
+    if (isSame || size < compactAfter)
+      failsJob({
+        network: `A has a snapshot up to index ${earlier}, and ${size} ${size === 1 ? 'entry' : 'entries'} in its log.`,
+        node: isSame
+          ? 'Your A writes a snapshot for that index again.'
+          : `Your A already writes the next snapshot, although compactAfter is ${compactAfter}.`,
+        risk: 'Nothing is lost, but each snapshot writes the whole state machine to disk.',
+        isOnlySlower: true,
+        hints: thresholdHints,
+      });
+  });
+}
+
+/** A leads again, until its next snapshot. That one shows whether the rule counts from the start of the log, or from index 0. */
+function expectThreshold(run: Run): void {
+  const first = discardedBy(run, 'A');
+  watchForWaste(run);
+  run.dropAll();
+  for (const node of three) run.attempt({ type: 'timeout', node, timer: 'contact' });
+  timeOut(run, 'A');
+  for (const letter of letters) {
+    if (discardedBy(run, 'A') > first) return;
+    run.request('A', `y=${letter}`);
+    run.settle();
+  }
+  const applied = (run.stateOf('A').lastApplied ?? 0) - first;
+  if (discardedBy(run, 'A') === first && applied > letters.length)
+    failsJob({
+      network: `A has compacted its log once, and applies ${applied} more entries.`,
+      node: 'Your A still has all of them in its log.',
+      risk: 'Nothing is lost, but the log keeps growing.',
+      isOnlySlower: true,
+      hints: thresholdHints,
+    });
+}
+
 export const unappliedEntry: Attack = {
   name: 'an entry that is not applied yet',
   rule: 'compact-log',
@@ -105,6 +166,8 @@ export const unappliedEntry: Attack = {
         step,
       });
     expectSnapshot(run, afterCrash, step);
+    // This comes last, so that a rule that is only slower can't hide one that does harm.
+    expectThreshold(run);
   },
   hints: [
     'Which entries have left their mark on me.machine? What becomes of the others, once the log has discarded them?',

@@ -33,3 +33,23 @@ export const student: Student = (knows) => {
     'skip-old-snapshot': [`install.lastIncludedIndex <= ${has}`],
   };
 };
+
+/** Other conditions for compact-log. */
+export const thresholds = {
+  ignored: [
+    'true',
+    'me.lastApplied >= compactAfter',
+    'me.log.lastIndex >= compactAfter',
+    'me.lastApplied > me.log.lastIncludedIndex',
+    'me.lastApplied >= compactAfter && me.lastApplied > me.log.lastIncludedIndex',
+    'me.lastApplied % compactAfter === 0',
+    'me.lastApplied >= compactAfter && me.snapshot === null',
+  ],
+  kept: [
+    'me.lastApplied - me.log.lastIncludedIndex > compactAfter',
+    'me.lastApplied - me.log.lastIncludedIndex >= 2 * compactAfter',
+    'me.lastApplied - (me.snapshot?.lastIncludedIndex ?? 0) >= compactAfter',
+    'me.commitIndex - me.log.lastIncludedIndex >= compactAfter',
+    'me.log.lastIndex - me.log.lastIncludedIndex >= compactAfter && me.lastApplied > me.log.lastIncludedIndex',
+  ],
+};
