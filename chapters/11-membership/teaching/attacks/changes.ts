@@ -12,9 +12,15 @@ import {
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
-import type { NodeId } from '../../../../lib/node/contract.ts';
 import { foundedBy } from '../../state.ts';
-import { four, hasVoters, loseLeader, replaceUnreachable } from './moves.ts';
+import {
+  changeTo,
+  four,
+  hasVoters,
+  loseLeader,
+  removeTwoWhileBusy,
+  replaceUnreachable,
+} from './moves.ts';
 
 /** The harm, if A decides without B and C, which are cut off from it. */
 function splitBrain(run: Run): string | false {
@@ -31,32 +37,15 @@ function splitBrain(run: Run): string | false {
   );
 }
 
-/** The ordinary job of begin-change, for a leader whose whole log is committed. */
-function changeTo(run: Run, leader: NodeId, ...voters: NodeId[]): void {
-  run.change(leader, ...voters);
-  run.settle();
-  if (!hasVoters(run, leader, ...voters))
-    failsJob({
-      network: `${leader} leads, and its whole log is committed. An administrator asks for the voters [${voters.join(', ')}].`,
-      node: `Your ${leader} does not make that change.`,
-      risk: 'The rule is too strict, because there is nothing left to wait for.',
-      hints: [
-        'Which part of your condition is false here? What would the leader be waiting for?',
-        'A leader whose whole log is committed may begin a change (thesis §4.1). The entry at commitIndex is itself committed.',
-        'The condition must hold if `latestConfiguration(me).index <= me.commitIndex` and `me.log.termAt(me.commitIndex) === me.currentTerm`.',
-      ],
-    });
-}
-
 export const secondChange: Attack = {
   name: 'a second change before the first is committed',
   rule: 'begin-change',
-  nodes: four,
-  start: foundedBy(three, four),
+  nodes: five,
+  start: foundedBy(three, five),
   targets: ['A'],
   play(run) {
     electA(run);
-    run.partition(['A'], ['B', 'C', 'D']);
+    run.partition(['A'], ['B', 'C', 'D', 'E']);
     changeTo(run, 'A', 'A', 'B');
     run.change('A', 'A');
     if (hasVoters(run, 'A', 'A'))
@@ -69,6 +58,16 @@ export const secondChange: Attack = {
     run.heal();
     timeOut(run, 'A', 'heartbeat');
     changeTo(run, 'A', 'A', 'B', 'D');
+    removeTwoWhileBusy(
+      run,
+      'A',
+      ['D', 'E'],
+      [
+        'While clients keep writing, is your condition ever true? Which entries does a change really have to wait for?',
+        'A change has to wait until the previous one is committed, but not for the writes of clients. The cluster goes on serving them throughout (§6, thesis §4.1).',
+        'Do not wait for the end of the log. The previous change is committed if `latestConfiguration(me).index <= me.commitIndex`.',
+      ],
+    );
   },
   hints: [
     'Which configurations may be in use on some node right now? Does every majority of the oldest overlap every majority of the newest?',
@@ -150,6 +149,16 @@ export const unawareVoters: Attack = {
         node: 'Your A does not go on to the new one.',
         risk: 'The rule is too strict, and the cluster still depends on the old voters.',
       });
+    removeTwoWhileBusy(
+      run,
+      'A',
+      ['D', 'E'],
+      [
+        'While clients keep writing, is your condition ever true? Which entry do the old voters really have to store?',
+        'Once the joint configuration is committed, the leader can append the new one (§6). It need not wait for the writes that came after it.',
+        'The condition is `latestConfiguration(me).index <= me.commitIndex`.',
+      ],
+    );
   },
   hints: [
     'From here on, the new voters decide alone. What keeps the old voters from doing so, too?',
@@ -166,8 +175,9 @@ export const unawareVoters: Attack = {
 export const unknownRemoval: Attack = {
   name: 'a removal that only the leader knows of',
   rule: 'resign',
-  nodes: three,
-  targets: ['A'],
+  nodes: five,
+  start: foundedBy(three, five),
+  targets: ['A', 'C'],
   play(run) {
     run.prologue(() => campaign(run, 'A', 'B'));
     if (leads(run, 'A')) run.prologue(() => run.settle());
@@ -206,6 +216,20 @@ export const unknownRemoval: Attack = {
         node: 'Your A keeps leading.',
         risk: 'The rule is too strict: the cluster depends on a machine that is about to be shut down.',
       });
+    run.prologue(() => {
+      loseLeader(run, 'B', 'C');
+      timeOut(run, 'C');
+    });
+    removeTwoWhileBusy(
+      run,
+      'C',
+      ['A', 'C'],
+      [
+        'While clients keep writing, is your condition ever true? Which entry do the others need before they can do without this leader?',
+        'A removed leader steps down once its removal is committed (§6, thesis §4.2.2). It need not wait for later writes: a client that gets no answer tries again with the next leader.',
+        'The condition is `!isVoter(me.configuration, me.id) && latestConfiguration(me).index <= me.commitIndex`.',
+      ],
+    );
   },
   hints: [
     'Who else has the entry that removes the leader? Who is left to replicate it?',

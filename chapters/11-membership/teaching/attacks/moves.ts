@@ -1,6 +1,15 @@
 // The moves and questions that the attacks of chapter 11 share.
 
-import { electA, leads, three } from '../../../../lib/chapter/attack-moves.ts';
+import {
+  countInFlight,
+  electA,
+  five,
+  leads,
+  three,
+  timeOut,
+} from '../../../../lib/chapter/attack-moves.ts';
+import { failsJob } from '../../../../lib/chapter/attack.ts';
+import type { Hint } from '../../../../lib/chapter/task.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import { commandOf } from '../../state.ts';
@@ -26,4 +35,92 @@ export function replaceUnreachable(run: Run): void {
   run.partition(['A', 'D', 'E'], ['B', 'C']);
   run.change('A', 'A', 'D', 'E');
   run.settle();
+}
+
+/** The ordinary job of begin-change, for a leader whose whole log is committed. */
+export function changeTo(run: Run, leader: NodeId, ...voters: NodeId[]): void {
+  run.change(leader, ...voters);
+  run.settle();
+  if (!hasVoters(run, leader, ...voters))
+    failsJob({
+      network: `${leader} leads, and its whole log is committed. An administrator asks for the voters [${voters.join(', ')}].`,
+      node: `Your ${leader} does not make that change.`,
+      risk: 'The rule is too strict, because there is nothing left to wait for.',
+      hints: [
+        'Which part of your condition is false here? What would the leader be waiting for?',
+        'A leader whose whole log is committed may begin a change (thesis §4.1). The entry at commitIndex is itself committed.',
+        'The condition must hold if `latestConfiguration(me).index <= me.commitIndex` and `me.log.termAt(me.commitIndex) === me.currentTerm`.',
+      ],
+    });
+}
+
+const votersOf = (run: Run, id: NodeId) => run.stateOf(id).configuration?.flat() ?? [];
+
+/** Makes all five nodes voters, one at a time. A refused request is repeated after a write and a heartbeat. */
+function growToFive(run: Run, leader: NodeId): void {
+  for (const node of five) {
+    const voters = five.filter((id) => id === node || votersOf(run, leader).includes(id));
+    const isOver = () => hasVoters(run, leader, ...voters) || !leads(run, leader);
+    for (let tries = 0; tries < 2 && !isOver(); tries++) {
+      run.change(leader, ...voters);
+      run.settle();
+      if (!isOver()) run.request(leader, 'x=0');
+      if (!isOver()) timeOut(run, leader, 'heartbeat');
+    }
+    if (!isOver()) changeTo(run, leader, ...voters);
+  }
+}
+
+/** Keeps only the newest message of each type on each link. A reply may cause another request, so they would pile up otherwise. */
+function dropOvertaken(run: Run): void {
+  const messages = run.cluster.inFlight.map(({ message }) => message);
+  for (const { type, from, to } of messages)
+    if (countInFlight(run, type, from, to) > 1) run.drop(type, from, to);
+}
+
+/** Our rules need at most four. The rest are for a rule that waits for a heartbeat, a snapshot, or another request. */
+const roundsOfWrites = 15;
+
+/**
+ * The cluster grows to five voters, and two of them are removed while clients write. Each write reaches the leader before the
+ * replies to the one before it, so its log always ends in an uncommitted entry. `hints` are for a rule that waits for that to end.
+ */
+export function removeTwoWhileBusy(
+  run: Run,
+  leader: NodeId,
+  leaving: readonly [NodeId, NodeId],
+  hints: Hint,
+): void {
+  run.prologue(() => growToFive(run, leader));
+  const staying = five.filter((id) => !leaving.includes(id));
+  const isOver = () =>
+    !leads(run, leader) || (hasVoters(run, leader, ...staying) && staying.includes(leader));
+  for (let round = 0; round < roundsOfWrites && !isOver(); round++) {
+    run.request(leader, `x=${round + 1}`);
+    const voters = votersOf(run, leader);
+    const next = leaving.find((id) => voters.includes(id));
+    // A leader may take only single-server changes (thesis §4.1), so every other request is one.
+    const wanted =
+      round % 2 === 0 ? staying : five.filter((id) => id !== next && voters.includes(id));
+    const isJoint = !hasVoters(run, leader, ...voters);
+    if (next && !isJoint) run.change(leader, ...wanted);
+    if (round % 3 === 2) run.timeout(leader, 'heartbeat');
+    dropOvertaken(run);
+    run.deliverAll();
+  }
+  if (isOver()) return;
+  failsJob({
+    network: `Clients keep writing. An administrator asks ${leader} to remove ${leaving.join(' and ')}, two of five voters, and retries if it refuses.`,
+    node: `After ${roundsOfWrites} writes, your ${leader} ${phaseOf(run, leader)}.`,
+    risk: 'The rule is too strict: the busy cluster still depends on a machine that has to go.',
+    hints,
+  });
+}
+
+function phaseOf(run: Run, leader: NodeId): string {
+  const voters = votersOf(run, leader);
+  if (!voters.includes(leader)) return 'still leads, although it is no longer a voter';
+  return hasVoters(run, leader, ...voters)
+    ? `still has the voters [${voters.join(', ')}]`
+    : 'is still in joint consensus';
 }

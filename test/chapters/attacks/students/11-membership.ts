@@ -31,3 +31,17 @@ export const student: Student = (knows) => ({
       : '!isVoter(me.configuration, request.from)',
   ],
 });
+
+/** Conditions that a leader never meets while clients keep writing. */
+export const idleness = [
+  'me.commitIndex === me.log.lastIndex',
+  'me.lastApplied === me.log.lastIndex',
+  'me.peers.some((peer) => me.matchIndex[peer] === me.log.lastIndex) || me.peers.length === 0',
+];
+
+/** Conditions that delay a change, but don't starve it. */
+export const hesitations = [
+  ['begin-change', 'me.log.lastIndex < 6 || me.log.entryAt(me.commitIndex) !== undefined'],
+  ['leave-joint', "event.type === 'HeartbeatTimeout'"],
+  ['leave-joint', 'latestConfiguration(me).index === me.commitIndex'],
+] as const;
