@@ -3,7 +3,6 @@
 
 import type { NodeId } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
-import { list } from '../trace/words.ts';
 import { messagesIn, resetsElectionTimer, startedTermOf } from './effects.ts';
 import type { NodeStep } from './property.ts';
 import { agreement, everyStep, ifCompleted } from './property.ts';
@@ -15,6 +14,7 @@ import {
   isPreVote,
   isVote,
   ledBefore,
+  termIn,
   termOf,
   transfers,
 } from './steps.ts';
@@ -105,18 +105,27 @@ export const oneVotePerTerm = agreement({
     (now.currentTerm ?? 0) > (before.currentTerm ?? 0),
 });
 
+/** Tells whether a node has asked for pre-votes in its current term. Then it is no real candidate, even if it calls itself one. */
+function preVoteRounds(): (now: NodeStep) => boolean {
+  const askedIn = new Map<NodeId, number>();
+  return ({ node, state, effects }) => {
+    if (messagesIn(effects).some((each) => isPreVote(each) && !isReply(each)))
+      askedIn.set(node, termOf(state));
+    return askedIn.get(node) === termOf(state);
+  };
+}
+
 export const candidateVotesForItself = everyStep({
   name: 'A candidate votes for itself',
   paper: '§5.2, Fig. 2 Candidates 1',
   says: 'A candidate or a leader has voted for itself in its term.',
   watch() {
-    /** The term in which each node last asked for pre-votes. That needs no vote, even if the node calls itself a candidate. */
-    const asked = new Map<NodeId, number>();
-    return ({ node, state: { role, votedFor, currentTerm: term = 0 }, effects }) => {
+    const asksForPreVotes = preVoteRounds();
+    return (now) => {
+      const { node } = now;
+      const { role, votedFor, currentTerm: term = 0 } = now.state;
       if ((role !== 'candidate' && role !== 'leader') || votedFor === node) return undefined;
-      if (messagesIn(effects).some((each) => isPreVote(each) && !isReply(each)))
-        asked.set(node, term);
-      if (role === 'candidate' && asked.get(node) === term) return undefined;
+      if (asksForPreVotes(now) && role === 'candidate') return undefined;
       return [`${node} is ${role} in term ${term}`, `${node} has votedFor ${votedFor ?? 'none'}`];
     };
   },
@@ -137,22 +146,30 @@ export const voteIsKept = everyStep({
 export const candidatesWait = everyStep({
   name: 'A candidate waits while it can still win',
   paper: '§5.2',
-  says: 'A candidate that is refused a vote goes on until it wins, somebody else does, or its election timer runs out.',
+  says: 'A candidate goes on until it wins, somebody else does, or its election timer runs out, even if a voter refuses or a rival asks for its vote.',
   watch() {
-    const refused = new Map<string, Set<NodeId>>();
-    return ({ node, state, event }, before) => {
-      const { role, currentTerm: term = 0, peers } = state;
-      const isVoteReply = event?.type === 'RequestVoteReply' && isMessage(event);
-      const wasCandidate = before?.state.role === 'candidate' && termOf(before.state) === term;
-      if (!isVoteReply || !wasCandidate || field(event, 'voteGranted') !== false) return undefined;
+    /** By candidate and term: the nodes that have refused, or that stand in that term themselves. */
+    const opposed = new Map<string, Set<NodeId>>();
+    const asksForPreVotes = preVoteRounds();
+    return (now, before) => {
+      const { node, state, event } = now;
+      const term = termOf(state);
+      const isPreCandidate = asksForPreVotes(now);
+      if (!event || !isMessage(event) || isPreVote(event) || isPreCandidate) return undefined;
+      if (before?.state.role !== 'candidate' || termOf(before.state) !== term) return undefined;
+      const isRefusal = event.type === 'RequestVoteReply' && field(event, 'voteGranted') === false;
+      const isRival = event.type === 'RequestVote' && before.state.votedFor === node;
+      if (!isRefusal && !isRival) return undefined;
       const key = `${node} ${term}`;
-      const refusers = (refused.get(key) ?? new Set()).add(event.from);
-      refused.set(key, refusers);
-      const others = new Set([node, ...peers].filter((id) => !refusers.has(id)));
-      const groups = groupsOf(state);
-      if (role !== 'follower' || !isMajority(groups, others)) return undefined;
-      const says = `${node} has received a refusal only from ${list([...refusers].sort())}, and can still win term ${term}`;
-      return [says, `${node} gives up`];
+      const opponents = opposed.get(key) ?? new Set<NodeId>();
+      opposed.set(key, opponents);
+      if (isRefusal || termIn(event, state) >= term) opponents.add(event.from);
+      const others = new Set([node, ...state.peers].filter((id) => !opponents.has(id)));
+      if (state.role !== 'follower' || !isMajority(groupsOf(state), others)) return undefined;
+      if (isRival && (termIn(event, state) > term || hasResigned(before.state, state)))
+        return undefined;
+      const receives = `${node} receives ${isRival ? 'a RequestVote' : 'a refusal'} from ${event.from}`;
+      return [`${receives}, and can still win term ${term}`, `${node} gives up`];
     };
   },
 });

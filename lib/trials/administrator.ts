@@ -106,7 +106,7 @@ export const changeTo = (
   });
 
 /** The voters with one that is missing, or else without one that should go. */
-function oneStep(now: readonly NodeId[], goal: readonly NodeId[]): readonly NodeId[] {
+export function oneStep(now: readonly NodeId[], goal: readonly NodeId[]): readonly NodeId[] {
   const missing = goal.find((id) => !now.includes(id));
   const extra = now.find((id) => !goal.includes(id));
   return missing === undefined ? now.filter((id) => id !== extra) : [...now, missing];

@@ -1,5 +1,5 @@
-// Runs in which only two of three nodes are up, so that no other follower makes up for a stall: with a single fault at each
-// message of a write, and with writes that keep coming.
+// Runs in which only a bare majority is up, so that no spare follower hides a mistake: in a cluster of each size, with a single
+// fault at each message of a write, and with writes that keep coming.
 
 import type { Timing } from '../cluster/random.ts';
 import {
@@ -10,6 +10,7 @@ import {
 } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import type { Envelope } from '../cluster/step.ts';
+import type { NodeId } from '../node/contract.ts';
 import type { Leader } from './expectations.ts';
 import {
   appliedWithinMs,
@@ -24,7 +25,7 @@ import {
 } from './expectations.ts';
 import { symptoms } from './symptoms.ts';
 import type { ShortRun } from './trial.ts';
-import { expect, logAt, miss, missedIn, nodesNamed } from './trial.ts';
+import { expect, logAt, miss, missedIn, nodesNamed, others } from './trial.ts';
 
 /** With scripted timing, a request and its reply take this long. */
 const roundTripMs = 20;
@@ -49,10 +50,20 @@ const setting = {
 } as const;
 
 /** Takes fewer steps than `elect`, which also waits to see whether the leader lasts. */
-function electWithoutC(run: Run): void {
-  run.crash('C');
+function awaitLeader(run: Run): void {
   waitFor(run, leaderWithinMs, () => leaderOf(run));
   run.runFor(roundTripMs);
+}
+
+/** Leaves a bare majority up: `kept`, and the last of the others, which a smaller cluster lacks. Of seven, that is A, E, F, and G. */
+function crashMinority(run: Run, kept: NodeId): void {
+  const followersNeeded = Math.floor(run.cluster.nodes.length / 2);
+  for (const id of others(run, kept).slice(0, -followersNeeded)) run.crash(id);
+}
+
+function electWithoutC(run: Run): void {
+  run.crash('C');
+  awaitLeader(run);
 }
 
 const expectToLead = (run: Run, leader: Leader) =>
@@ -63,13 +74,74 @@ const expectToLead = (run: Run, leader: Leader) =>
 /** Plays `check` as one expectation. What it misses is told after the circumstances. */
 function expectGiven(run: Run, check: (run: Run, circumstances: string[]) => void): void {
   asWhole(run, (run) => {
-    const circumstances = ['C is down'];
+    const { nodes } = run.cluster;
+    const up = nodes.filter((id) => run.cluster.isUp(id));
+    const circumstances = [`${up.length} of ${nodes.length} nodes are up`];
     const missed = missedIn(() => check(run, circumstances));
     if (!missed) return;
     missed.message = `${circumstances.join(', and ')}; ${missed.message}`;
     throw missed;
   });
 }
+
+/** The smallest come first, because the first failure is the one that is shown. A storm plays a single node, from chapter 8 on. */
+const sizes = [3, 2, 4, 5, 6, 7];
+
+const atEverySize = {
+  runs: sizes.length,
+  nodes: (seed: number) => nodesNamed(sizes[seed % sizes.length] ?? 3),
+  namesCircumstances: true,
+} as const;
+
+/** A bare majority must elect a leader. Then that one crashes, and the checks see to it that the rest, one too few, elect nobody. */
+export const electionQuorums: ShortRun = {
+  ...atEverySize,
+  name: 'election-quorums',
+  ignoresAbilities: true,
+  play(run) {
+    crashMinority(run, 'A');
+    expectGiven(run, (run) => {
+      waitFor(run, leaderWithinMs, () => leaderOf(run));
+      currentLeader(run);
+    });
+    run.crash(currentLeader(run).id);
+    run.runFor(electionTimeout.high + 2 * roundTripMs);
+  },
+};
+
+/** Longer than the four election timeouts for which CheckQuorum lets a leader go on without a majority. */
+const resignsWithinMs = 5 * electionTimeout.high;
+
+const readBy = (read: 'index' | 'lease', sequence: number) =>
+  ({ client: read, sequence, command: 'x?', read }) as const;
+
+/**
+ * A leader with a bare majority must commit, answer reads, and stay. Then one more follower crashes, and the checks see to it that
+ * the leader commits nothing, confirms no read, and steps down.
+ */
+export const leaderQuorums: ShortRun = {
+  ...atEverySize,
+  name: 'leader-quorums',
+  play(run, seed, { checkQuorum, clients }) {
+    awaitLeader(run);
+    const leader = currentLeader(run);
+    crashMinority(run, leader.id);
+    expectGiven(run, (run) => {
+      const leader = currentLeader(run);
+      serve(run, 'x=1');
+      if (clients) for (const read of ['index', 'lease'] as const) serve(run, readBy(read, 1));
+      // The first check of the quorum may still count replies from before the crashes.
+      if (checkQuorum) run.runFor(2 * electionTimeout.high);
+      expectToLead(run, leader);
+    });
+    run.crash(others(run, leader.id).at(-1) ?? 'B');
+    run.request(leader.id, 'x=2');
+    if (clients) run.request(leader.id, readBy('index', 2));
+    // Some leaders send at one heartbeat, and count the replies at the next.
+    run.runFor(2 * heartbeatInterval + roundTripMs);
+    if (checkQuorum) waitFor(run, resignsWithinMs, () => !stillLeads(run, leader));
+  },
+};
 
 interface Fault {
   readonly says: string;

@@ -10,7 +10,7 @@ import { Command, currentLeader, elect, leaderOf, serve, waitFor } from './expec
 import { leadAgainAfterRead } from './interrupted-reads.ts';
 import { crashBeforeCommit } from './logs.ts';
 import type { ShortRun, Trial } from './trial.ts';
-import { expect, isolate, leads, miss, missedIn, nodesNamed, others, restartAll } from './trial.ts';
+import { expect, leads, miss, missedIn, nodesNamed, others, restartAll } from './trial.ts';
 import { symptoms } from './symptoms.ts';
 
 const append = { client: 'Ann', sequence: 1, command: 'x+=a' };
@@ -81,15 +81,33 @@ function readAtOldLeader(run: Run, old: NodeId): void {
   run.runFor(100);
 }
 
+/** Waits until the leader has heard from its followers since its last check of the quorum, so that it takes two more to depose it. */
+const passQuorumCheck = (run: Run, leader: NodeId): void =>
+  run.runFor(
+    (run.cluster.timerDue(leader, 'election') ?? 0) - run.cluster.now + heartbeatInterval + 10,
+  );
+
+const sizes = [3, 3, 3, 4, 5, 6, 7];
+
+/** The leader is cut off with as many followers as the others can spare and still elect a new one: two, in a cluster of seven. */
 export const readsAtOldLeader: ShortRun = {
   name: 'reads-at-old-leader',
-  runs: 3,
-  nodes: () => nodesNamed(3),
+  runs: sizes.length,
+  nodes: (seed) => nodesNamed(sizes[seed % sizes.length] ?? 3),
   timing: hastyElections,
   play(run) {
     serve(run, { client: 'Ben', sequence: 1, command: 'x=1' });
     const old = elect(run).id;
-    isolate(run, old);
+    const minority = [old, ...others(run, old).toReversed()].slice(
+      0,
+      (run.cluster.nodes.length - 1) / 2,
+    );
+    const majority = others(run, ...minority);
+    passQuorumCheck(run, old);
+    run.partition(minority, majority);
+    // Only the first of them can win, because after a split vote, the old leader would have stepped down.
+    const voters = majority.slice(1);
+    for (const from of voters) for (const to of voters) if (from !== to) run.cut(from, to);
     readAtOldLeader(run, old);
     // It learns that it was replaced while the reads still wait.
     run.heal();
@@ -110,10 +128,7 @@ export const leaseWithLearners: ShortRun = {
     changeTo(run, [old, second, third]);
     serve(run, { client: 'Ben', sequence: 1, command: 'x=1' });
     if (elect(run).id !== old) return;
-    // The leader has heard from the voters since its last check of the quorum, so it takes two more to depose it.
-    run.runFor(
-      (run.cluster.timerDue(old, 'election') ?? 0) - run.cluster.now + heartbeatInterval + 10,
-    );
+    passQuorumCheck(run, old);
     restartAll(run);
     // One new node never catches up, so the others stay learners. With the leader, they are most of the nodes.
     run.partition([old, ...learners], [second, third], [slow]);

@@ -2,9 +2,9 @@
 
 import type { Run } from '../cluster/run.ts';
 import type { NodeId } from '../node/contract.ts';
-import { beat } from './exchange.ts';
+import { beat, converse, holdBack, startElection, winElection, write } from './exchange.ts';
 import { elect, keepLeader, leaderWithinMs, stillLeads, waitFor } from './expectations.ts';
-import type { Trial } from './trial.ts';
+import type { ShortRun, Trial } from './trial.ts';
 import { expect, isolate, leads, miss, missedIn, nodesNamed, others } from './trial.ts';
 import { symptoms } from './symptoms.ts';
 
@@ -116,5 +116,38 @@ export const scatteredTerms: Trial = {
     run.heal();
     elect(run, undefined, 2 * leaderWithinMs);
     keepLeader(run, 400);
+  },
+};
+
+/**
+ * Leaders take turns until one of a one-digit term misses the election of its successor, and then stands itself. That exposes terms
+ * that are compared as text, where "9" comes after "10". With PreVote, other runs seldom get that far.
+ */
+export const twoDigitTerms: ShortRun = {
+  name: 'two-digit-terms',
+  runs: 1,
+  nodes: () => nodesNamed(3),
+  play(run, seed, { commands }) {
+    const late = new Set<number>();
+    const lead = (leader: NodeId, ...voters: NodeId[]) =>
+      winElection(run, leader, voters, () => converse(run, [leader, ...voters], { late }));
+    const append = (leader: NodeId, ...followers: NodeId[]) => {
+      if (commands) write(run, leader);
+      beat(run, leader);
+      converse(run, [leader, ...followers], { late });
+    };
+    let [old, next, voter] = ['C', 'A', 'B'];
+    for (let turn = 0; turn < 9 && (run.stateOf(old).currentTerm ?? 0) < 9; turn++) {
+      lead(next, voter, old);
+      [old, next, voter] = [next, voter, old];
+    }
+    append(old, next, voter);
+    lead(next, voter);
+    append(next, voter);
+    // The old leader learns of the new term from a reply, so its log stays as it is.
+    holdBack(run, late);
+    append(old, voter);
+    startElection(run, [old, voter], old);
+    converse(run, [old, voter], { late });
   },
 };

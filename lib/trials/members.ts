@@ -53,7 +53,7 @@ export const changesOfMembers: Trial = {
   says:
     'Members are removed, added, and replaced, even the leader, and the cluster keeps working. If the first messages of a change ' +
     'are lost, the change is finished anyway. If nodes crash in the middle of it, a majority of each group of voters is enough. ' +
-    'A node is added even while clients keep writing. With CheckQuorum, a leader that removes itself steps down if it hears from too few voters. ' +
+    'Nodes are added and removed even while clients keep writing. With CheckQuorum, a leader that removes itself steps down if it hears from too few voters. ' +
     'A change needs no commands, and an administrator is told if a request is refused or given up.',
   runs: 4,
   nodes: (seed) => nodesNamed(mayStall(seed) ? 3 : 5),

@@ -1,9 +1,11 @@
-// The trial of a power failure: all nodes crash at once and restart, and everything that clients were told is still true.
+// Runs in which nodes restart: a power failure must lose nothing that clients were told, and a follower's restart must not depose
+// the leader.
 
+import { electionTimeout } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
-import { Command, currentLeader, replicate } from './expectations.ts';
-import type { Trial } from './trial.ts';
-import { expect, logAt, miss, nodesNamed } from './trial.ts';
+import { Command, currentLeader, elect, replicate, stillLeads, waitFor } from './expectations.ts';
+import type { ShortRun, Trial } from './trial.ts';
+import { expect, logAt, miss, nodesNamed, others } from './trial.ts';
 import { symptoms } from './symptoms.ts';
 
 export const powerFailure: Trial = {
@@ -46,3 +48,28 @@ const survive = (run: Run, key: string) =>
       );
     }
   });
+
+const downtimeMs = 1000;
+
+/** A leader that sends ever fewer heartbeats to a silent follower reaches it only after it has timed out and begun a newer term. */
+export const followerRestarts: ShortRun = {
+  name: 'follower-restarts',
+  runs: 1,
+  ignoresAbilities: true,
+  namesCircumstances: true,
+  nodes: () => nodesNamed(3),
+  play: (run) =>
+    expect(run, symptoms.leaderDeposed, (run) => {
+      const leader = elect(run);
+      const [follower = 'B'] = others(run, leader.id);
+      run.crash(follower);
+      run.runFor(downtimeMs);
+      const ledOn = stillLeads(run, leader);
+      run.restart(follower);
+      if (!waitFor(run, 2 * electionTimeout.high, () => !stillLeads(run, leader))) return;
+      miss(
+        `${follower} restarts after ${downtimeMs} ms, and no message is lost; ` +
+          `${leader.id} stops leading term ${leader.term} ${ledOn ? 'after' : 'even before'} that`,
+      );
+    }),
+};

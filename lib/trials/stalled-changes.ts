@@ -1,10 +1,11 @@
-// Two changes of members that can stall although every node is up: one under steady writes, and one whose leader can't finish it.
+// Changes of members that can stall although a quorum is up: two under steady writes, and one whose leader can't finish it.
 
 import { heartbeatInterval } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import { sameContent } from '../node/canonical.ts';
+import type { NodeId } from '../node/contract.ts';
 import { list } from '../trace/words.ts';
-import { areVoters, changeTo, stopOthers, votersOf } from './administrator.ts';
+import { areVoters, changeTo, isChanging, oneStep, stopOthers, votersOf } from './administrator.ts';
 import {
   appliedWithinMs,
   currentLeader,
@@ -13,8 +14,8 @@ import {
   stillLeads,
   waitFor,
 } from './expectations.ts';
-import type { Abilities } from './trial.ts';
-import { expect, logAt, miss, others } from './trial.ts';
+import type { Abilities, ShortRun } from './trial.ts';
+import { expect, logAt, miss, nodesNamed, others } from './trial.ts';
 import { symptoms } from './symptoms.ts';
 
 /** One of three nodes is removed and added again. Then the leader removes itself. */
@@ -35,9 +36,39 @@ const patience = { waitMs: 1000, writes: 30 };
 const askAgainEveryMs = 100;
 
 /**
- * A client writes whenever the new node has stored the leader's last entry, before the leader hears of that. So the load adapts
- * to the speed of any design: the new node lacks one entry at most, but the leader never sees it with the whole log.
+ * A client that writes whenever one of some followers has stored the leader's last entry, before the leader hears of that. So the
+ * load adapts to the speed of any design: they lack hardly any entry, but the leader never sees one of them with the whole log.
  */
+class BusyClient {
+  writes = 0;
+  private readonly run: Run;
+  private readonly leader: NodeId;
+  private readonly followers: readonly NodeId[];
+  private lastIndexAtWrite = -1;
+
+  constructor(run: Run, leader: NodeId, followers: readonly NodeId[]) {
+    this.run = run;
+    this.leader = leader;
+    this.followers = followers;
+  }
+
+  writeIfCaughtUp(): void {
+    const { run, leader, followers } = this;
+    const { lastIndex } = logAt(run, leader);
+    const isStored = followers.some((id) => logAt(run, id).lastIndex >= lastIndex);
+    // A leader may collect commands until its next heartbeat.
+    if (!isStored || lastIndex === this.lastIndexAtWrite) return;
+    this.lastIndexAtWrite = lastIndex;
+    run.request(leader, `x=${++this.writes}`);
+  }
+}
+
+/** Calls back whenever a node refuses a request. */
+const onRefusal = (run: Run, then: () => void): void =>
+  run.listen(({ effects = [] }) => {
+    if (effects.some((effect) => effect.type === 'answer' && !effect.applied)) then();
+  });
+
 const addUnderWrites = (run: Run): void =>
   expect(run, symptoms.neverPromoted, (run) => {
     replicate(run, 'before-writes=1');
@@ -47,10 +78,8 @@ const addUnderWrites = (run: Run): void =>
     if (added === undefined) return;
     run.attempt({ type: 'restart', node: added });
     let mustAsk = true;
-    run.listen(({ effects = [] }) => {
-      mustAsk ||= effects.some((effect) => effect.type === 'answer' && !effect.applied);
-    });
-    const reached = new Set<number>();
+    onRefusal(run, () => (mustAsk = true));
+    const client = new BusyClient(run, leader.id, [added]);
     const isVoter = () => votersOf(run, leader.id).includes(added);
     for (let waitedMs = 0; waitedMs < patience.waitMs; waitedMs++) {
       if (mustAsk && waitedMs % askAgainEveryMs === 0) {
@@ -60,19 +89,64 @@ const addUnderWrites = (run: Run): void =>
       run.runFor(1);
       dropCopies(run);
       if (!stillLeads(run, leader) || isVoter()) return;
-      const { lastIndex } = logAt(run, leader.id);
-      if (logAt(run, added).lastIndex < lastIndex || reached.has(lastIndex)) continue;
-      reached.add(lastIndex);
-      run.request(leader.id, `x=${reached.size}`);
+      client.writeIfCaughtUp();
     }
     // Raft sets no minimum speed, so it is blamed only if the end of the writes is what it was waiting for.
-    if (reached.size < patience.writes || !waitFor(run, 2 * heartbeatInterval, isVoter)) return;
+    if (client.writes < patience.writes || !waitFor(run, 2 * heartbeatInterval, isVoter)) return;
     miss(
-      `in ${patience.waitMs} ms, ${added} reached the end of ${leader.id}'s log ${reached.size} times, but ${leader.id} made it a voter only when the writes stopped. ` +
+      `in ${patience.waitMs} ms, ${added} reached the end of ${leader.id}'s log ${client.writes} times, but ${leader.id} made it a voter only when the writes stopped. ` +
         `Each time, a new command arrived before ${added}'s reply. A new node has caught up if it takes less than an election ` +
         'timeout to get the entries that the leader had when the catch-up round began (thesis §4.2.1)',
     );
   });
+
+/** No node has to catch up for a removal, so each of its phases takes only a few heartbeats, even in a slow design. */
+const removedWithinMs = 2000;
+
+/**
+ * Two of five voters crash and are removed, while the leader always has an uncommitted entry. Removing only one would never make a
+ * configuration joint. After a refusal, the administrator asks again, alternately for one voter at a time (thesis §4.1) and for both.
+ */
+export const removalUnderWrites: ShortRun = {
+  name: 'removal-under-writes',
+  runs: 1,
+  ignoresAbilities: true,
+  namesCircumstances: true,
+  nodes: () => nodesNamed(5),
+  play: (run) =>
+    expect(run, symptoms.changeStarves, (run) => {
+      replicate(run, 'before-writes=1');
+      const leader = currentLeader(run);
+      const followers = others(run, leader.id).slice(0, 2);
+      const goal = [leader.id, ...followers];
+      stopOthers(run, goal);
+      const client = new BusyClient(run, leader.id, followers);
+      let refusals = 0;
+      let wanted: readonly NodeId[] | undefined;
+      onRefusal(run, () => {
+        refusals++;
+        wanted = undefined;
+      });
+      for (let waitedMs = 0; waitedMs < removedWithinMs; waitedMs++) {
+        client.writeIfCaughtUp();
+        if (!wanted && waitedMs % askAgainEveryMs === 0) {
+          wanted = refusals % 2 === 0 ? goal : oneStep(votersOf(run, leader.id), goal);
+          run.change(leader.id, ...wanted);
+        }
+        run.runFor(1);
+        dropCopies(run);
+        if (!stillLeads(run, leader)) return;
+        if (!wanted || isChanging(run) || !areVoters(run, wanted)) continue;
+        if (wanted.length === goal.length) return;
+        wanted = undefined;
+      }
+      const groups = run.stateOf(leader.id).configuration?.map((group) => group.join(' '));
+      miss(
+        `${list(others(run, ...goal))} are down, and ${leader.id} is asked to remove them while a client keeps writing; ` +
+          `after ${removedWithinMs} ms, ${refusals > 2 ? `it has refused ${refusals} times, and ` : ''}its voters are ${groups?.join(' and ') ?? 'unknown'}`,
+      );
+    }),
+};
 
 /** A leader that answers every reply sends more copies of a request with each write. That flood would hide the cause. */
 function dropCopies(run: Run): void {

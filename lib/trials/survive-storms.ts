@@ -1,11 +1,11 @@
 // The goal of surviving storms (storm.ts) and big moves (big-moves.ts). It has a name for each set of abilities that a chapter adds,
 // because lists of points use them.
 
-import { seededTiming } from '../cluster/random.ts';
+import { electionTimeout, seededTiming } from '../cluster/random.ts';
 import type { Run } from '../cluster/run.ts';
 import { crashBetweenWrites } from './between-writes.ts';
 import { BigMoves } from './big-moves.ts';
-import { replicate, serve } from './expectations.ts';
+import { keepLeader, replicate, serve } from './expectations.ts';
 import type { Workload } from './mixes.ts';
 import { gradedWorkloads, mixesOf } from './mixes.ts';
 import { Storm } from './storm.ts';
@@ -35,9 +35,10 @@ export function stormsOf(workloads: readonly Workload[]): Omit<ShortRun, 'name'>
   };
 }
 
-/** A single node is a majority. It gets no replies, so it must count its own vote and its own log without waiting for one. */
+/** A single node is a majority. It gets no replies, so it must count itself in an election, a commit, and a check of the quorum. */
 function beAlone(run: Run, { clients }: Abilities): void {
   serve(run, 'alone=1');
+  keepLeader(run, 2 * electionTimeout.high);
   run.crash('A');
   run.restart('A');
   replicate(run, 'alone=2');

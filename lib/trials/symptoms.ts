@@ -40,6 +40,7 @@ export const symptoms = {
   },
   commandLost: { harm: 'A finished command is lost in a power failure.' },
   neverPromoted: { harm: 'While clients keep writing, a new node never becomes a voter.' },
+  changeStarves: { harm: 'While clients keep writing, a change of members never ends.' },
   removalBlocks: { harm: 'A leader that cannot commit its own removal blocks the cluster.' },
   commandStuckAfterLoss: { harm: 'After one lost message, a command is never finished.' },
   followerIgnoresClient: { harm: 'A client that asks a follower never gets an answer.' },

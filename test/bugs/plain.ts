@@ -181,6 +181,27 @@ const mistakes: readonly (readonly [
     "node.role === 'leader' && term === node.currentTerm) {",
     'false) {',
   ],
+  [
+    'yields-to-a-rival',
+    'grant-vote',
+    'A candidate becomes a follower when a rival of its own term asks for its vote.',
+    '  const isFree =',
+    "  if (node.role === 'candidate') node.role = 'follower';\n  const isFree =",
+  ],
+  [
+    'heartbeats-back-off',
+    'send-heartbeats',
+    'It sends ever fewer heartbeats to a follower that is silent.',
+    'for (const peer of node.peers) sendEntries(node, out, peer);\n  out.push',
+    `for (const peer of node.peers) {
+      const count = (node.unanswered?.[peer] ?? 0) + 1;
+      node.unanswered = { ...node.unanswered, [peer]: count };
+      if (count <= 5 || Number.isInteger(Math.log2(count))) sendEntries(node, out, peer);
+    }
+    out.push`,
+    ['  const known =', '  node.unanswered = { ...node.unanswered, [from]: 0 };\n  const known ='],
+    ["node.role = 'leader';", "node.role = 'leader';\n  node.unanswered = {};"],
+  ],
   ['forgets-its-vote', 'init', 'It restarts without its vote.', 'saved?.votedFor ?? null', 'null'],
 ];
 

@@ -98,4 +98,17 @@ export const preVote: readonly Bug[] = [
       },
     }),
   },
+  {
+    name: 'last-terms-compared-as-text',
+    wrong: 'A pre-vote compares the last terms of two logs as text, where 9 comes after 10.',
+    origin: '§5.4.1, thesis §9.6',
+    ...inChapter7(chapter7.grantPreVote, {
+      when: {
+        "the candidate's log is at least as up to date": ({ log }, { lastLogTerm, lastLogIndex }) =>
+          lastLogTerm === log.lastTerm
+            ? lastLogIndex >= log.lastIndex
+            : String(lastLogTerm) > String(log.lastTerm),
+      },
+    }),
+  },
 ];

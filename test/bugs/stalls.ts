@@ -6,6 +6,7 @@ import * as chapter6 from '../../chapters/06-partitions/partitions.ts';
 import * as chapter9 from '../../chapters/09-clients/clients.ts';
 import type { Clients } from '../../chapters/09-clients/state.ts';
 import { confirmedRound } from '../../chapters/09-clients/state.ts';
+import * as changes from '../../chapters/11-membership/changes.ts';
 import * as elections from '../../chapters/11-membership/elections.ts';
 import * as majorities from '../../chapters/11-membership/majorities.ts';
 import { isMajority } from '../../chapters/11-membership/state.ts';
@@ -204,5 +205,15 @@ export const stalls: readonly Bug[] = [
           rule.then(me, timeout, act);
         },
       })),
+  },
+  {
+    name: 'joint-left-only-when-idle',
+    wrong: 'A leader leaves a joint configuration only when its whole log is committed.',
+    origin: '§6, thesis §4.3',
+    ...inChapter11(changes.leaveJoint, {
+      when: {
+        'the latest configuration is committed': (me) => me.commitIndex === me.log.lastIndex,
+      },
+    }),
   },
 ];

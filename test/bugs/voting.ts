@@ -73,4 +73,15 @@ export const voting: readonly Bug[] = [
       },
     }),
   },
+  {
+    name: 'majority-from-a-table',
+    wrong: 'A majority is two of up to three nodes, and three of any more.',
+    origin: '§5.2',
+    ...inChapter3(chapter3.becomeLeader, {
+      when: {
+        'has votes from a majority': (me) =>
+          me.votesGranted.length >= (me.peers.length > 2 ? 3 : 2),
+      },
+    }),
+  },
 ];

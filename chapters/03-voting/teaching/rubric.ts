@@ -19,7 +19,8 @@ import { departure, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
 import { leadersAreElected, voteCountsOnce } from '../../../lib/checks/vote-properties.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { evenSplit, majorityElects } from '../../../lib/trials/elections.ts';
+import { electionQuorums } from '../../../lib/trials/bare-majority.ts';
+import { evenSplit, majorityElects, twoDigitTerms } from '../../../lib/trials/elections.ts';
 import { rivals } from '../../../lib/trials/rivals.ts';
 import { steadyLeader } from '../../../lib/trials/steady.ts';
 import { rubric as before } from '../../02-terms/teaching/rubric.ts';
@@ -43,6 +44,7 @@ const voting: Feature = {
     departure(votesGoToCurrentTerms, 'A vote goes to a candidate that cannot use it.'),
   ],
   goals: [steadyLeader, evenSplit],
+  furtherRuns: [{ goal: steadyLeader, script: electionQuorums }, { script: twoDigitTerms }],
   shortRuns: [rivals],
 };
 

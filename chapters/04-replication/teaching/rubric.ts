@@ -58,7 +58,7 @@ import { departure, difference, guarantee, unsafe } from '../../../lib/checks/st
 import { finishesAtOnce } from '../../../lib/checks/task-properties.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { constantWrites, singleFaults } from '../../../lib/trials/bare-majority.ts';
+import { constantWrites, leaderQuorums, singleFaults } from '../../../lib/trials/bare-majority.ts';
 import { farBehind } from '../../../lib/trials/far-behind.ts';
 import { lateRejections, sentTooFarBack } from '../../../lib/trials/late-rejections.ts';
 import { longerButOlder, replicates, successor } from '../../../lib/trials/logs.ts';
@@ -120,7 +120,10 @@ const replication: Feature = {
     difference(onlyOwnClientsAreAnswered, 'A node answers a client that has not asked it.'),
   ],
   goals: [longerButOlder],
-  furtherRuns: [singleFaults, constantWrites].map((script) => ({ goal: steadyLeader, script })),
+  furtherRuns: [singleFaults, constantWrites, leaderQuorums].map((script) => ({
+    goal: steadyLeader,
+    script,
+  })),
   smallCases: [smallCommits],
   shortRuns: [oldTail, lateRejections, sentTooFarBack, farBehind],
 };

@@ -25,7 +25,8 @@ import {
 } from '../../../lib/checks/task-properties.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { powerFailure } from '../../../lib/trials/restarts.ts';
+import { followerRestarts, powerFailure } from '../../../lib/trials/restarts.ts';
+import { steadyLeader } from '../../../lib/trials/steady.ts';
 import { stormsWithRestarts } from '../../../lib/trials/survive-storms.ts';
 import { rubric as before } from '../../07-prevote/teaching/rubric.ts';
 
@@ -49,6 +50,7 @@ export const persistence: Feature = {
     unsafe(logOnDiskIsInOrder, differentLogs),
   ],
   goals: [powerFailure],
+  furtherRuns: [{ goal: steadyLeader, script: followerRestarts }],
 };
 
 export const rubric = rubricOf([...before.features, persistence], {

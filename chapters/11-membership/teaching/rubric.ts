@@ -34,6 +34,7 @@ import {
   removeAndAdd,
   unreachableNode,
 } from '../../../lib/trials/members.ts';
+import { removalUnderWrites } from '../../../lib/trials/stalled-changes.ts';
 import { stormsWithChanges } from '../../../lib/trials/survive-storms.ts';
 import { underLoad } from '../../../lib/trials/transfers.ts';
 import { rivalOfSuccessor } from '../../../lib/trials/rivals.ts';
@@ -63,6 +64,7 @@ export const membership: Feature = {
     stormsWithChanges,
     constantChanges,
   ],
+  furtherRuns: [{ goal: changesOfMembers, script: removalUnderWrites }],
   shortRuns: [leaseWithLearners],
 };
 

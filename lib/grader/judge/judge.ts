@@ -80,7 +80,7 @@ export function judge(
   const canBeJudged = keepsContract() && !node.limit?.isFinal;
   const hadNoStop = !node.limit;
   const noProgress =
-    canBeJudged && !chosen && checkLiveness(node, assignment, plans, seed, throwsPerRun());
+    canBeJudged && !chosen && checkLiveness(node, assignment, seed, throwsPerRun());
   const settled: Partial<Verdict> = {
     ...(node.gap === undefined
       ? node.broken !== undefined && { contract: node.broken, ...(breach && { breach }) }

@@ -9,13 +9,20 @@ import { logOf } from '../../node/log.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { leaderWithinMs, waitFor } from '../../trials/expectations.ts';
 import type { Trial } from '../../trials/trial.ts';
-import { miss, Missed, others } from '../../trials/trial.ts';
+import { miss, Missed, nodesNamed, others } from '../../trials/trial.ts';
 import type { Plan } from './plans.ts';
 import { play } from './play.ts';
 import type { LivenessFailure } from './verdict.ts';
 
 /** How many runs a node gets for each task. One success is enough, because even a correct cluster can be unlucky. */
 const attempts = 4;
+
+/**
+ * No other run lists its nodes in this order, so a node that has memorized the states of the others knows none with
+ * these peers. Other names would be unfair to a node that takes a letter for an index. There are five, as in the goals that
+ * `safety` requires, so that a quorum that is too strict only in larger clusters doesn't count as stopping.
+ */
+const nodes = nodesNamed(5).toReversed();
 
 /** How many leaders a cluster must elect in a row, each while the previous one is cut off. */
 const leadersInARow = 4;
@@ -27,11 +34,9 @@ const pauseMs = 100;
 export function checkLiveness(
   node: RaftNode,
   { rubric, node: ours }: Assignment,
-  known: readonly Plan[],
   seed: number,
   maxThrows: number,
 ): LivenessFailure | undefined {
-  const nodes = unknownCluster(known);
   const random = randomFrom(seed);
   const seeds = Array.from({ length: attempts }, () => random.between(1000, 1_000_000));
   const leading = new Set<RaftNode>();
@@ -63,14 +68,6 @@ export function checkLiveness(
     };
   }
   return undefined;
-}
-
-/** Picks a cluster size that no other run has, so that a node can't pass by memorizing the states of those runs. */
-function unknownCluster(known: readonly Plan[]): NodeId[] {
-  const sizes = new Set(known.map(({ script, seed }) => script.nodes(seed).length));
-  let size = 3;
-  while (sizes.has(size)) size++;
-  return Array.from({ length: size }, (_, place) => String.fromCharCode(65 + place));
 }
 
 const leadersIn = (run: Run): NodeId[] =>

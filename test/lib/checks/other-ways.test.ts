@@ -3,6 +3,7 @@
 import test from 'tape';
 import { appliesInOrder } from '../../../lib/checks/apply-properties.ts';
 import { votersKeepQuiet } from '../../../lib/checks/client-properties.ts';
+import { candidatesWait } from '../../../lib/checks/election-properties.ts';
 import {
   followersOnlyLearn,
   onlyConflictsDelete,
@@ -66,5 +67,20 @@ test('an entry without a command may be applied as a no-op, but not as a write',
     );
   t.notOk(applies('no-op'));
   t.ok(applies('x=1'));
+  t.end();
+});
+
+test('a candidate may yield to a rival only if it cannot win, or only asks for pre-votes', (t) => {
+  const yields = (peers, term, ...effects) =>
+    isBroken(
+      candidatesWait,
+      step('A', { role: 'candidate', votedFor: 'A', peers }, tick, ...effects),
+      step('A', { votedFor: 'A', peers }, { type: 'RequestVote', from: 'B', to: 'A', term }),
+    );
+  t.ok(yields(['B', 'C'], 2));
+  t.notOk(yields(['B'], 2), 'its only voter has voted for itself');
+  t.ok(yields(['B'], 1), 'but that was in an older term');
+  for (const asks of [{ type: 'PreVote' }, { type: 'RequestVote', preVote: true }])
+    t.notOk(yields(['B', 'C'], 2, send({ ...asks, from: 'A', to: 'B' })));
   t.end();
 });

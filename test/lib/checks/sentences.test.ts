@@ -42,7 +42,7 @@ test('a vote or a refusal that is still in flight is not denied', (t) => {
       ...start(vote('B', false)),
       step('A', { peers: ['B', 'C'] }, vote('C', false)),
     ),
-    'A has received a refusal only from C, and can still win term 2, but A gives up.',
+    'A receives a refusal from C, and can still win term 2, but A gives up.',
   );
   t.end();
 });

@@ -9,7 +9,8 @@ import { withFeatures } from '../../../chapters/features.ts';
 import { featureNames } from '../../../chapters/names.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { selectChecksForNode, play } from '../../../lib/grader/judge/play.ts';
-import { Missed } from '../../../lib/trials/trial.ts';
+import { twoDigitTerms } from '../../../lib/trials/elections.ts';
+import { Missed, tryOut } from '../../../lib/trials/trial.ts';
 import { bugs } from '../../bugs/bugs.ts';
 import { hosts } from '../../plain/family/hosts.ts';
 import { nodeWith } from '../../plain/family/node.ts';
@@ -44,7 +45,14 @@ const failedBy = {
   'batched-writes': unbatched,
   'batched-reads': unbatched,
   'large-messages': unbatched,
+  'election-quorums': inZoo('own-vote-not-counted'),
+  'leader-quorums': inZoo('own-log-not-counted'),
+  'single-faults': inZoo('prev-term-compared-with-last-term'),
+  'constant-writes': inZoo('commits-only-the-whole-log'),
+  'follower-restarts': inZoo('plain-heartbeats-back-off'),
+  'removal-under-writes': inZoo('joint-left-only-when-idle'),
   // The others have no goal.
+  'two-digit-terms': inZoo('last-terms-compared-as-text'),
   'small-commits': inZoo('one-follower-commits'),
   'small-votes': inZoo('vote-without-comparing-logs'),
   'small-repairs': inZoo('prev-term-not-compared'),
@@ -88,8 +96,8 @@ function fails(plan, node, rubric) {
 
 test('no trial is left without a node that fails it', (t) => {
   const names = [...chapters, ...milestones, withFeatures(featureNames)]
-    .flatMap(({ rubric }) =>
-      [rubric.goals, rubric.smallCases, rubric.shortRuns, rubric.heavyRuns].flat(),
+    .flatMap(({ rubric: { goals, smallCases, shortRuns, heavyRuns, furtherRuns } }) =>
+      [goals, smallCases, shortRuns, heavyRuns, furtherRuns.map(({ script }) => script)].flat(),
     )
     .map(({ name }) => name);
   const leftOut = names.filter((name) => !(name in failedBy) && !failedWithoutPart.includes(name));
@@ -108,6 +116,17 @@ test('each of these nodes fails its trial, in a run that our own node passes', (
       plans.some((plan) => fails(plan, node, rubric) && !fails(plan, ours, rubric)),
       `${trial}: ${name}`,
     );
+  }
+  t.end();
+});
+
+test('from chapter 3 on, our node gets to a term of two digits', (t) => {
+  const all = [...chapters, ...milestones, withFeatures([])];
+  for (const { name, node, rubric } of all.filter(({ name }) => !/^(01|02|12)/.test(name))) {
+    const { script } = rubric.furtherRuns.find((each) => each.script === twoDigitTerms);
+    const { run, problem } = tryOut(script, node, 0, [], rubric.abilities);
+    t.equal(problem, undefined);
+    t.ok(run.stateOf('A').currentTerm >= 10, name);
   }
   t.end();
 });

@@ -2,6 +2,7 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { startElection, voting } from '../../../../chapters/03-voting/voting.ts';
 import { checkLiveness } from '../../../../lib/grader/judge/liveness.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
@@ -31,7 +32,7 @@ test('a node that throws in every election after the first fails paper and safet
     node: replacing(voting, throwing),
   });
   t.deepEqual(failed.slice(-2), ['paper', 'safety']);
-  t.deepEqual([points, maxPoints], [12.84, 30], 'its other rules earn by their attacks');
+  t.deepEqual([points, maxPoints], [13.11, 30], 'its other rules earn by their attacks');
   t.end();
 });
 
@@ -39,7 +40,19 @@ test('an ordinary mistake that slows a cluster down is not taken for stopping', 
   for (const name of ['client-never-answered', 'heartbeats-too-rare']) {
     const { chapter, node } = bugs.find((each) => each.name === name);
     const assignment = assignmentNamed(chapter);
-    t.equal(checkLiveness(node, assignment, planRuns(assignment, 1), 1, 1), undefined, name);
+    t.equal(checkLiveness(node, assignment, 1, 1), undefined, name);
+  }
+  t.end();
+});
+
+longTest('no fixed run lists its nodes in the order that the runs for progress have', (t) => {
+  for (const chapter of gradedChapters) {
+    const orders = planRuns(chapter, 1).map(({ script, seed }) => script.nodes(seed).join(''));
+    t.notOk(orders.includes('EDCBA'), chapter.name);
+    t.ok(
+      orders.every(({ length }) => length <= 7),
+      'and none has more than seven',
+    );
   }
   t.end();
 });
