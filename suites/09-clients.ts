@@ -25,7 +25,7 @@ test("Goal: Nodes in different terms elect a leader", async (t) => {
   reaches(t, 'scattered-terms');
 });
 
-// A leader is elected and stays. When it crashes, the next one stays, too. Every client gets an answer without asking again, even if many ask at once, or ask a follower. Once there is a log, neither constant writes nor one lost, duplicated, or late message stalls the cluster or deposes the leader. (§5.2, §5.3, §5.6)
+// A leader is elected and stays. When it crashes, the next one stays, too. A bare majority is enough, in a cluster of up to seven nodes. Every client gets an answer without asking again, even if many ask at once, or ask a follower. Once there is a log, neither constant writes nor one lost, duplicated, or late message stalls the cluster or deposes the leader. Nor does a follower that restarts, once there is a disk. (§5.2, §5.3, §5.6)
 // Its code is in lib/trials/steady.ts.
 test("Goal: A leader stays", async (t) => {
   reaches(t, 'steady-leader');
@@ -163,7 +163,7 @@ test("Paper: A vote is kept", async (t) => {
   keeps(t, 'A vote is kept');
 });
 
-// A candidate that is refused a vote goes on until it wins, somebody else does, or its election timer runs out. (§5.2)
+// A candidate goes on until it wins, somebody else does, or its election timer runs out, even if a voter refuses or a rival asks for its vote. (§5.2)
 // Its code is in lib/checks/election-properties.ts.
 test("Paper: A candidate waits while it can still win", async (t) => {
   keeps(t, 'A candidate waits while it can still win');
