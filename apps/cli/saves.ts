@@ -1,7 +1,7 @@
 // Checks something now and after each save. A save cancels the check before it.
 
-import { fstatSync, statSync, watch } from 'node:fs';
-import { join } from 'node:path';
+import { fstatSync, readdirSync, statSync, watch } from 'node:fs';
+import { join, resolve as resolvePath } from 'node:path';
 
 /** What a compiler makes of a program, and what the program itself or `tee` may write during each check. */
 const byproduct = /\.(class|exe|o|pyc|log|out|err|jsonl)$|(?<!^CMakeLists)\.txt$/;
@@ -22,8 +22,74 @@ function isOutput(file: string): boolean {
   }
 }
 
+/** A file or a folder may vanish at any moment. That is a change like any other, and no error. */
+function ifPossible<T>(act: () => T): T | undefined {
+  try {
+    return act();
+  } catch {
+    return undefined;
+  }
+}
+
+/** The names, sizes, and times of the sources. It never enters a subfolder, so node_modules or .venv costs nothing. */
+function snapshotOf(folders: readonly string[]): string {
+  const stampOf = (file: string) => {
+    const stats = ifPossible(() => statSync(file));
+    return stats?.isFile() && !isOutput(file)
+      ? [[file, stats.size, stats.mtimeMs, stats.ctimeMs]]
+      : [];
+  };
+  const stampsIn = (folder: string) =>
+    ifPossible(() => readdirSync(folder))
+      ?.filter(isSource)
+      .toSorted()
+      .flatMap((name) => stampOf(join(folder, name)));
+  return JSON.stringify(folders.map(stampsIn));
+}
+
 /** An editor does several things in one save. After this time without one, it is done. */
 const quietMs = 30;
+
+/** How long a save can go unnoticed if no event tells of it. */
+const pollMs = 250;
+
+/**
+ * Calls `onSave` once for each save, until the returned function is called.
+ *
+ * Only a new snapshot counts as a save. An event just makes us look sooner, because events are unreliable: a watcher stays with
+ * a folder that was deleted or moved away, and a Windows drive under WSL sends none.
+ */
+function watchSaves(folders: readonly string[], onSave: () => void): () => void {
+  let saved = snapshotOf(folders);
+  let timer: NodeJS.Timeout | undefined;
+  /** If the folders then differ from `expected`, the editor may still be writing. */
+  const lookIn = (delayMs: number, expected?: string) => {
+    clearTimeout(timer);
+    timer = setTimeout(() => {
+      const now = snapshotOf(folders);
+      if (now === saved) return lookIn(pollMs, saved);
+      if (expected !== undefined && now !== expected) return lookIn(quietMs, now);
+      saved = now;
+      // The change may have replaced a folder.
+      closeWatchers();
+      watchers = openWatchers();
+      lookIn(pollMs, saved);
+      onSave();
+    }, delayMs);
+  };
+  const openWatcher = (folder: string) =>
+    watch(folder, (_, name) => {
+      if (name === null || (isSource(name) && !isOutput(join(folder, name)))) lookIn(quietMs);
+    }).on('error', () => lookIn(pollMs, saved));
+  const openWatchers = () => folders.map((folder) => ifPossible(() => openWatcher(folder)));
+  const closeWatchers = () => watchers.forEach((watcher) => watcher?.close());
+  let watchers = openWatchers();
+  lookIn(pollMs, saved);
+  return () => {
+    clearTimeout(timer);
+    closeWatchers();
+  };
+}
 
 /** Is called at once after a save, and returns the work itself, which begins when the work before it has ended. */
 type Check = (signal: AbortSignal) => () => Promise<unknown>;
@@ -37,8 +103,10 @@ export function checkEachSave(
   return new Promise((resolve, reject) => {
     let latest = new AbortController();
     let checking: Promise<unknown> = Promise.resolve();
-    let timer: NodeJS.Timeout | undefined;
+    const cwd = process.cwd();
     const begin = () => {
+      // If our working folder was replaced, relative paths would still lead into the old one.
+      ifPossible(() => process.chdir(cwd));
       latest.abort();
       latest = new AbortController();
       const { signal } = latest;
@@ -52,16 +120,13 @@ export function checkEachSave(
           reject(error);
         });
     };
-    const onChange = (folder: string, name: string | null) => {
-      if (name !== null && (!isSource(name) || isOutput(join(folder, name)))) return;
-      clearTimeout(timer);
-      timer = setTimeout(begin, quietMs);
-    };
-    const watchers = folders.map((folder) => watch(folder, (_, name) => onChange(folder, name)));
+    const stopWatching = watchSaves(
+      folders.map((folder) => resolvePath(folder)),
+      begin,
+    );
     const end = () => {
       latest.abort();
-      clearTimeout(timer);
-      for (const watcher of watchers) watcher.close();
+      stopWatching();
     };
     stop?.addEventListener('abort', () => {
       end();

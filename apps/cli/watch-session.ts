@@ -1,9 +1,11 @@
 // Keeps the answer of `watch` up to date with each save, and obeys its keys.
 
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { ShownHint } from '../../lib/exercise/hints.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
 import { cleanLine } from '../../lib/grader/report/clean.ts';
-import { UsageError } from '../../lib/terminal/flags.ts';
+import { isSystemError, UsageError } from '../../lib/terminal/flags.ts';
 import type { FullScreen, Size } from '../../lib/terminal/full-screen.ts';
 import { fullScreen, hasTerminal } from '../../lib/terminal/full-screen.ts';
 import { checkEachSave } from './saves.ts';
@@ -72,6 +74,14 @@ export function earlyAnswers(name: string, show: Show): Required<Omit<Listener, 
   };
 }
 
+/** Without its folder, nothing is graded, because writing the runs could create a folder that somebody is about to restore. */
+async function checkIfPresent(watched: Watched, listener: Listener): Promise<Answer> {
+  if (existsSync(resolve(watched.folder))) return watched.check(listener);
+  throw new UsageError(
+    `The folder ${cleanLine(watched.folder)} is gone. Waiting for it to come back.`,
+  );
+}
+
 const answerEachSave = (
   watched: Watched,
   show: Show,
@@ -88,15 +98,17 @@ const answerEachSave = (
       if (answer.afterward && !signal.aborted) add(more);
     };
     return () =>
-      watched.check(listener).then(showAll, (error: unknown) => {
-        if (!(error instanceof UsageError)) throw error;
-        // The next save may put it right, so the watch goes on.
-        showIfLatest({
-          progress: cleanLine(watched.name),
-          kind: 'wrong',
-          problem: saying(error.message),
+      checkIfPresent(watched, listener)
+        .then(showAll)
+        .catch((error: unknown) => {
+          if (!(error instanceof UsageError || isSystemError(error))) throw error;
+          // The next save may put it right, so the watch goes on.
+          showIfLatest({
+            progress: cleanLine(watched.name),
+            kind: 'wrong',
+            problem: saying(error.message),
+          });
         });
-      });
   });
 
 const scrollKeys: Readonly<Record<string, number>> = {

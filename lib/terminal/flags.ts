@@ -50,7 +50,7 @@ export async function run(command: Command, args: readonly string[]): Promise<vo
 }
 
 /** True if a file cannot be read or written. */
-const isSystemError = (error: unknown): error is Error =>
+export const isSystemError = (error: unknown): error is Error =>
   error instanceof Error && 'syscall' in error;
 
 /** Commander puts its suggestion on a second line: `(Did you mean --format?)`. */
@@ -70,10 +70,11 @@ function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
   if (error.code !== 'EPIPE') throw error;
 }
 
-/** Runs a command as the whole program, with exit code 2 after a mistake. */
+/** Runs a command as the whole program, with exit code 2 after a mistake. `onMistake` gets its message, too. */
 export async function main(
   command: Command,
   args: readonly string[] = process.argv.slice(2),
+  onMistake?: (message: string) => void,
 ): Promise<void> {
   outliveReaders();
   try {
@@ -81,6 +82,7 @@ export async function main(
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     process.stderr.write(`${error.message}\n`);
+    onMistake?.(error.message);
     process.exitCode = 2;
   }
 }

@@ -1,13 +1,13 @@
-// What a check writes into the watched folder is no save.
+// What a check writes into the watched folder is no save, and a watch outlives its folder.
 
 import { spawn } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { chapterNamed } from '../../support.ts';
 import { holding } from '../grader/handed-in.ts';
-import { bin, outsideNpm } from './command.ts';
+import { bin, outsideNpm, watchIn } from './command.ts';
 import { solutionText } from './solutions.ts';
 
 for (const [file, redirect] of [
@@ -37,3 +37,18 @@ for (const [file, redirect] of [
       t.equal(second, first, 'all saves have one seed');
     },
   );
+
+test(
+  'watch goes on after the folder that it runs in was deleted and restored',
+  { skip: process.platform === 'win32' },
+  async (t) => {
+    const folder = holding({ 'exercise.ts': 'export const (' });
+    const { until } = watchIn(t, folder, ['1', 'exercise.ts']);
+    await until('export const (');
+    rmSync(folder, { recursive: true });
+    await until('is gone');
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'exercise.ts'), solutionText(chapterNamed('01-roles')));
+    t.match(await until('is solved'), /is gone.*is solved/s);
+  },
+);
