@@ -7,6 +7,7 @@ import { main, nearestTo, outliveReaders } from '../../lib/terminal/flags.ts';
 import { folderMeant } from '../../lib/terminal/folder-meant.ts';
 import { isScript } from '../../lib/terminal/typed.ts';
 import { lateOptimizationFlags } from '../../lib/v8-flags.ts';
+import { printsTap, withErrorsAsTap } from './tap-errors.ts';
 
 type Loaded = Promise<{ readonly command: Command }>;
 
@@ -53,10 +54,21 @@ async function start([name = '--help', ...args]: readonly string[]): Promise<voi
   if (['--version', '-v'].includes(name)) {
     return console.log((JSON.parse(textOf('package.json')) as { version: string }).version);
   }
+  if (process.stdout.isTTY || !printsTap(name, args)) return runCommand(name, args);
+  return withErrorsAsTap((fail) => runCommand(name, args, fail));
+}
+
+async function runCommand(
+  name: string,
+  args: readonly string[],
+  onMistake?: (message: string) => void,
+): Promise<void> {
   const [, load] = (Object.hasOwn(commands, name) && commands[name]) || [];
   if (!load) {
     const meant = /^\d+$/.test(name) ? `run ${name}` : nearestTo(name, Object.keys(commands));
-    console.error(`There is no command '${name}'. Did you mean ${meant}?`);
+    const message = `There is no command '${name}'. Did you mean ${meant}?`;
+    console.error(message);
+    onMistake?.(message);
     process.exitCode = 2;
     return;
   }
@@ -64,7 +76,7 @@ async function start([name = '--help', ...args]: readonly string[]): Promise<voi
     process.chdir(folderMeant(args, process.env.INIT_CWD, process.cwd()));
   if (gradingCommands.includes(name))
     for (const flag of lateOptimizationFlags) setFlagsFromString(flag);
-  await main((await load()).command, args);
+  await main((await load()).command, args, onMistake);
 }
 
 outliveReaders();

@@ -17,7 +17,7 @@ import { suiteFileAt } from '../grader/suite-file.ts';
 import { writeRun } from '../grader/write-run.ts';
 import { assignmentAskedBy, runSuite } from '../../lib/grader/suite.ts';
 import { isPassed } from '../../lib/grader/report/report.ts';
-import { formatStartupFailure, withTotalsLast } from '../../lib/grader/report/tap.ts';
+import { withTotalsLast } from '../../lib/grader/report/tap.ts';
 import { root } from '../../lib/root.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { seedFrom, subcommand, UsageError } from '../../lib/terminal/flags.ts';
@@ -158,16 +158,10 @@ export const command = subcommand(
   .option('--build <command>', 'compile the program first')
   .allowExcessArguments()
   .action(async (suite: string, path: string | undefined, flags: Flags, { args }: Command) => {
-    try {
-      if (!isTraceName(suite)) refuseSeveralSuites(args, process.argv.slice(3));
-      if (args.length > 2)
-        throw new UsageError(
-          `Name one suite or trace, and at most one submission, but not ${args.length} arguments.`,
-        );
-      await runTest(suite, path, flags);
-    } catch (error) {
-      if (!process.stdout.isTTY && error instanceof Error)
-        console.log(formatStartupFailure(error.message));
-      throw error;
-    }
+    if (!isTraceName(suite)) refuseSeveralSuites(args, process.argv.slice(3));
+    if (args.length > 2)
+      throw new UsageError(
+        `Name one suite or trace, and at most one submission, but not ${args.length} arguments.`,
+      );
+    await runTest(suite, path, flags);
   });
