@@ -52,6 +52,7 @@ Run \`npm install\` once. Then, with chapter 3 as the assignment:
 | \`npx raft-notebook grade late --all --chapter 3 --course . --out graded --continue\` | adds the late or repaired submissions in the folder \`late\` to those results |
 
 Everybody's points are in \`graded/summary.csv\`. If the output has a list under "Please check", read it before you return the grades.
+When you grade again, also read the list of grades that changed.
 
 The whole guide is in \`node_modules/raft-notebook/docs/teaching.md\`.
 `;

@@ -50,18 +50,27 @@ async function hashSuite(file: string | undefined): Promise<string[]> {
   return (await listImportedFiles(file)).map((each) => sha256(readFileSync(each)));
 }
 
-/** Hashes names and bytes. What is too large or can't be read gets a random hash, so its result is never kept. */
+/**
+ * Hashes the names and bytes of files, so a zip file and the folder that it unpacks to have the same hash.
+ * What is too large or can't be read gets a random hash, so its result is never kept.
+ */
 export async function hashContent(submissions: readonly HandedIn[]): Promise<string> {
   const hash = createHash('sha256');
   const left = { files: limits.files, bytes: limits.unpackedBytes };
+  // An empty folder doesn't count, because zipping may drop it. So a folder waits here for its first file.
+  const waiting: string[] = [];
   const add = async (item: Item, depth: number): Promise<void> => {
     const bytes = item.kind === 'file' ? item.bytes : 0;
     left.bytes -= bytes;
     if (--left.files < 0 || left.bytes < 0 || depth > limits.folderDepth) throw new RangeError();
-    hash.update(JSON.stringify([depth, item.kind, item.name, bytes]));
-    if (item.kind === 'file') hash.update(await item.read());
-    if (item.kind === 'folder')
+    waiting.push(JSON.stringify([depth, item.kind, item.name, bytes]));
+    if (item.kind === 'folder') {
       for (const each of item.items()) if (!isLitter(each)) await add(each, depth + 1);
+      waiting.pop();
+      return;
+    }
+    hash.update(waiting.splice(0).join(''));
+    if (item.kind === 'file') hash.update(await item.read());
   };
   try {
     for (const { folder, originals } of submissions) {

@@ -6,10 +6,12 @@ import { gradeHandedIn } from './capstone.ts';
 import { NotRun } from './confined.ts';
 import { inClass, notesOn } from './doubts.ts';
 import type { GradingSettings } from './fingerprints.ts';
+import { changesBetween, sayChanges } from './grade-changes.ts';
 import type { Class, HandedIn } from './intake/class.ts';
 import { byName, NoWork, Refused } from './intake/items.ts';
+import type { Hashed } from './latest-work.ts';
 import { programIn } from './programs.ts';
-import type { Hashed, RegradingPlan } from './regrading.ts';
+import type { RegradingPlan } from './regrading.ts';
 import { planRegrading } from './regrading.ts';
 import type { ResultsFolder, StoredRow } from './results-folder.ts';
 import { emptySubmission, submissionIn } from './submissions.ts';
@@ -42,30 +44,34 @@ export async function gradeAll(download: Class, batch: Batch): Promise<Outcome> 
   const { results, course, isContinued } = batch;
   const plan = await planRegrading(download, results, batch, isContinued);
   results.mustLoseNothing(plan.toGrade.map(({ name }) => name));
-  const lines = withWhoseItIs(await updateResults(plan, batch));
+  results.beginGrading();
+  const stored = await updateResults(plan, batch);
+  const changes = changesBetween(results.finishedRows, stored);
+  const previous = changes.some(({ isOtherGrade }) => isOtherGrade) && results.keepSummary();
+  const lines = withWhoseItIs(stored);
   const toUpload = await results.replaceGradebooks(lines);
+  results.finishGrading();
   const rows = lines.map(([, row]) => row);
-  const leftOut = [
-    ...download.leftOut,
-    ...plan.superseded.map(
-      ({ name }) =>
-        `${name}: a later submission has replaced it. To count this one instead, copy it into a new folder, and grade that with --continue.`,
-    ),
+  const leftOut = [...download.leftOut, ...plan.superseded];
+  const text = [
+    tableOf(rows, leftOut, [...course.warnings, ...plan.withoutWork]),
+    isContinued || results.earlierRows.length > 0 ? sayCounts(plan) : '',
+    results.finishedRows.length > 0 ? sayChanges(changes) : '',
+    previous ? `The previous summary is now ${previous}.\n` : '',
+    plan.removed.length > 0
+      ? 'To get back those who were removed, grade their submissions with --continue.\n'
+      : '',
+    toUpload,
   ];
-  const changes = isContinued || results.earlierRows.length > 0 ? describeChanges(plan) : '';
   return {
-    text: tableOf(rows, leftOut, course.warnings) + changes + toUpload,
+    text: text.join(''),
     ok: rows.every(({ passed, tests }) => passed === tests && Boolean(tests)),
     isIncomplete: rows.some(({ hasGraderFailed }) => hasGraderFailed),
   };
 }
 
-function describeChanges({ kept, toGrade, removed }: RegradingPlan): string {
-  const counts = `\nResults: ${kept.length} kept, ${toGrade.length} graded, ${removed.length} removed.\n`;
-  if (removed.length === 0) return counts;
-  const names = removed.map(({ name }) => name).join(', ');
-  return `${counts}Removed, because they are not in this download: ${names}. To get them back, grade their submissions with --continue.\n`;
-}
+const sayCounts = ({ kept, toGrade, removed }: RegradingPlan): string =>
+  `\nResults: ${kept.length} kept, ${toGrade.length} graded, ${removed.length} removed.\n`;
 
 /** Carries out the plan, and returns the class's rows. It can be killed at any point: the saved rows say what is still to do. */
 async function updateResults(plan: RegradingPlan, batch: Batch): Promise<StoredRow[]> {

@@ -1,25 +1,23 @@
 // Compares a download with the results that a class already has, and decides which to keep, to grade, and to remove.
 
 import { randomInt } from 'node:crypto';
+import { cleanLine } from '../../lib/grader/report/clean.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { GradingSettings } from './fingerprints.ts';
-import { hashContent, hashGrading } from './fingerprints.ts';
+import { hashGrading } from './fingerprints.ts';
 import { go, python, versionIn } from './installed.ts';
-import type { Class, HandedIn } from './intake/class.ts';
+import type { Class } from './intake/class.ts';
+import type { Hashed, LatestWork } from './latest-work.ts';
+import { findLatestWork, isSameStudent } from './latest-work.ts';
 import type { ResultsFolder, StoredRow } from './results-folder.ts';
 
-/** A submission at hand, with what its row will say about its content. */
-export type Hashed = HandedIn & Required<Pick<StoredRow, 'contentHash' | 'seenIn'>>;
-
-export interface RegradingPlan {
+export interface RegradingPlan extends Omit<LatestWork, 'latest'> {
   readonly seed: number;
   readonly gradingHash: string;
   readonly kept: readonly StoredRow[];
   readonly toGrade: readonly Hashed[];
   /** The results of students who are no longer in the class. */
   readonly removed: readonly StoredRow[];
-  /** Submissions in this download that one from another download has replaced. */
-  readonly superseded: readonly HandedIn[];
 }
 
 /** Changes nothing. Throws UsageError if a result is out of date, and can be neither graded again nor removed. */
@@ -29,8 +27,8 @@ export async function planRegrading(
   settings: GradingSettings,
   isContinued: boolean,
 ): Promise<RegradingPlan> {
-  const earlier = isContinued ? results.earlierRows : [];
-  const { latest, superseded } = await findLatest(download, earlier);
+  const earlier = isContinued ? withoutLeftovers(results.earlierRows) : [];
+  const { latest, ...setAside } = await findLatestWork(download, earlier, settings);
   const isAbsent = (row: StoredRow) => !latest.some((each) => isSameStudent(row, each));
   const absent = earlier.filter(isAbsent);
   const seed = settings.course.seed ?? (absent[0] ?? earlier[0])?.seed ?? randomInt(1_000_000);
@@ -47,41 +45,22 @@ export async function planRegrading(
   const kept = [...absent];
   const toGrade: Hashed[] = [];
   for (const each of withUnusedNames(latest, absent)) {
-    const { name, owner, student, contentHash, seenIn } = each;
+    const { name, owner, student, contentHash, replaced } = each;
     const row = earlier.find((other) => other.name === name);
     const isUnchanged = row?.contentHash === contentHash && row.student?.name === student?.name;
     if (isUnchanged && isCurrent(row) && !row.needsRetry)
-      kept.push({ ...row, owner, student, seenIn });
+      kept.push({ ...row, owner, student, replaced });
     else toGrade.push(each);
   }
   const removed = isContinued ? [] : results.earlierRows.filter(isAbsent);
-  return { seed, gradingHash, kept, toGrade, removed, superseded };
+  return { seed, gradingHash, kept, toGrade, removed, ...setAside };
 }
 
-/** The rows of earlier releases have no owner, and the oldest have only a name. */
-const isSameStudent = (row: StoredRow, { owner, originals, name }: HandedIn): boolean =>
-  row.owner === owner ||
-  (row.originals?.some((each) => originals.includes(each)) ?? row.name === name);
-
-/**
- * Say that Bob's repair came in the folder `late`, and now the original download is graded again. Bob's file in there hasn't
- * changed since we last saw it, so it is older than the repair, and must not replace it.
- */
-async function findLatest({ handedIn, path }: Class, earlier: readonly StoredRow[]) {
-  const latest: Hashed[] = [];
-  const superseded: HandedIn[] = [];
-  for (const each of handedIn) {
-    const contentHash = await hashContent(handedIn.filter(({ owner }) => owner === each.owner));
-    const row = earlier.find((other) => isSameStudent(other, each));
-    // A folder that is copied out of Gradescope's export no longer says whose it is.
-    const { student, owner = each.owner } = !each.student && row?.student ? row : each;
-    const seenIn = { ...row?.seenIn, [path]: contentHash };
-    if (row?.seenIn?.[path] === contentHash && row.contentHash !== contentHash)
-      superseded.push(each);
-    else latest.push({ ...each, student, owner, contentHash, seenIn });
-  }
-  return { latest, superseded };
-}
+/** After an interruption, the row of a student's new work is followed by that of the old, whose files are still to be removed. */
+const withoutLeftovers = (rows: readonly StoredRow[]): StoredRow[] =>
+  rows.filter(
+    (row) => rows.find(({ owner }) => owner === row.owner)?.contentHash === row.contentHash,
+  );
 
 /** Names are unique only within a download. On some disks, a late `Ada` would overwrite the result of `ada`. */
 function withUnusedNames(submissions: readonly Hashed[], others: readonly StoredRow[]): Hashed[] {
@@ -95,11 +74,15 @@ function withUnusedNames(submissions: readonly Hashed[], others: readonly Stored
 }
 
 function staleError(stale: readonly StoredRow[], out: string): UsageError {
-  const names = stale.slice(0, 5).map(({ name }) => name);
-  const more = stale.length > names.length ? `, and ${stale.length - names.length} more` : '';
+  const files = stale.flatMap(({ name, originals = [name] }) => originals);
   return new UsageError(
-    `${out} has results that are out of date, and their latest submissions are not in this download: ${names.join(', ')}${more}. ` +
-      'They are incomplete, or were graded with another course, seed, chapter, flag, or version. Nothing was changed. ' +
-      "Put everybody's latest submission into one folder, and grade that.",
+    [
+      `${out} has results that are out of date: they are unfinished, or were graded with another course, seed, chapter, flag, or version. ` +
+        'Nothing was changed. To grade them again, this download also needs:',
+      ...files.map((file) => `  ${cleanLine(file, Infinity)}`),
+      'Copy these into the unzipped download, in place of any with the same name, and repeat this command. ' +
+        'Or start over: grade the first download without --continue, and then each folder of late work with it, oldest first. ' +
+        'That also drops students who are in none of them.',
+    ].join('\n'),
   );
 }

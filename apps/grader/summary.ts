@@ -35,7 +35,7 @@ export function rowOf(name: string, seed: number, report: Report, notes: readonl
   if (error !== undefined) return ungradedRow(name, seed, error);
   const failed = tests.filter((test) => !isPassed(test));
   const problem = cleanLine((mainFailureIn(report) ?? failed[0])?.verdict ?? '', 200);
-  const doubts = failed.flatMap(({ doubt }) => doubt ?? []);
+  const doubts = tests.flatMap(({ doubt }) => doubt ?? []);
   const byTest = Object.fromEntries(tests.map(({ id, points }) => [id, points]));
   return {
     name,
@@ -113,7 +113,7 @@ export function csvOf(lines: readonly Line[]): string {
   return `\uFEFF${csvText([head, ...rows])}`;
 }
 
-/** `doubts` are about the whole class. */
+/** `doubts` belong to no row. */
 export function tableOf(
   rows: readonly Row[],
   leftOut: readonly string[],

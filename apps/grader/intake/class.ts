@@ -1,7 +1,7 @@
 // Splits the folder or the zip file of a whole class into submissions.
 
 import { existsSync } from 'node:fs';
-import { parse, relative, resolve } from 'node:path';
+import { parse, resolve } from 'node:path';
 import { sourceExtension } from '../../../lib/exercise/imports.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { namedBy } from './choose.ts';
@@ -26,11 +26,11 @@ export interface HandedIn {
 }
 
 export interface Class {
-  /** Where the download is, from the folder for the results. */
-  readonly path: string;
   readonly handedIn: readonly HandedIn[];
   /** What is no submission, each with the reason. */
   readonly leftOut: readonly string[];
+  /** The submissions that there would be if the download had only these of its `originals`. */
+  only(originals: readonly string[]): Promise<HandedIn[]>;
   close(): void;
 }
 
@@ -54,6 +54,21 @@ export async function classAt(
       ? { folder: item, close: () => {} }
       : await (await import('./zip.ts')).unzip(path, path, maxFilesInClass);
   const items = topOf(folder, item.kind === 'folder' ? 0 : 3);
+  const { handedIn, leftOut } = await split(items, out, classmates);
+  if (handedIn.length === 0) {
+    close();
+    throw new UsageError(`${path} holds no submissions.`);
+  }
+  const everybody = [...new Set([...items.map(({ name }) => name), ...classmates])];
+  const only = async (originals: readonly string[]) => {
+    const wanted = new Set([...originals, gradescopeMetadata]);
+    const some = items.filter(({ name }) => wanted.has(name));
+    return (await split(some, out, everybody)).handedIn;
+  };
+  return { handedIn, leftOut, only, close };
+}
+
+async function split(items: readonly Item[], out: string, classmates: readonly string[]) {
   const originOf = await originsOf(items, classmates);
   const groups = new Map<string, [Item, Origin][]>();
   const leftOut: string[] = [];
@@ -63,17 +78,8 @@ export async function classAt(
     if (reason !== undefined) leftOut.push(`${each.name}: ${reason}`);
     else groups.set(origin.key, [...(groups.get(origin.key) ?? []), [each, origin]]);
   }
-  if (groups.size === 0) {
-    close();
-    throw new UsageError(`${path} holds no submissions.`);
-  }
   const taken = new Set<string>();
-  return {
-    path: relative(out, path),
-    handedIn: [...groups.values()].map((group) => handedInOf(group, taken)),
-    leftOut,
-    close,
-  };
+  return { handedIn: [...groups.values()].map((group) => handedInOf(group, taken)), leftOut };
 }
 
 /** People zip the folder with the submissions as often as its content, and Gradescope always does. */

@@ -30,7 +30,7 @@ export interface Contents {
 const askAgain = 'Hand it in again, as a new zip file.';
 
 /** Archives for which we have no library. */
-const otherArchive = /\.(rar|7z|zipx|gz|bz2|tbz2?|xz|txz|zst)$/i;
+export const otherArchive = /\.(rar|7z|zipx|gz|bz2|tbz2?|xz|txz|zst)$/i;
 
 const megabytes = (bytes: number) => `${bytes / 1_000_000} MB`;
 

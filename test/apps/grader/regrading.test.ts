@@ -1,9 +1,23 @@
 // `grade --all --continue` gives what a fresh grading of everybody's latest submission would give.
 
-import fs, { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import fs, {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
+import { TextReader, Uint8ArrayWriter, ZipWriter } from '@zip.js/zip.js';
 import test from 'tape';
+import { changesBetween, sayChanges } from '../../../apps/grader/grade-changes.ts';
+import { classAt } from '../../../apps/grader/intake/class.ts';
+import { findLatestWork } from '../../../apps/grader/latest-work.ts';
+import { ResultsFolder } from '../../../apps/grader/results-folder.ts';
 import { Workers } from '../../../apps/grader/workers.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import { root } from '../../../lib/root.ts';
@@ -40,15 +54,36 @@ async function grade(download, out, ...flags) {
 const code = (version) => `export const version = ${version};`;
 const classOf = (...names) => holding(Object.fromEntries(names.map((name) => [name, code(0)])));
 
-/** The texts of the pages and gradebooks, by name. */
+const isPrevious = (name) => name.startsWith('summary-previous-');
+const previousIn = (out) =>
+  readdirSync(out)
+    .filter(isPrevious)
+    .map((name) => readFileSync(join(out, name), 'utf8'));
+
+/** The texts of the current pages and gradebooks, by name. */
 const filesIn = (out) =>
   Object.fromEntries(
     readdirSync(out)
-      .filter((name) => /^[^.].*\.(txt|html|xml|csv)$/.test(name))
+      .filter((name) => /^[^.].*\.(txt|html|xml|csv)$/.test(name) && !isPrevious(name))
       .map((name) => [name, readFileSync(join(out, name), 'utf8')]),
   );
 
 const pagesIn = (out) => readdirSync(out).filter((name) => name.endsWith('.html'));
+
+/** Each student's points and the maximum, as Canvas gets them. */
+function gradesIn(files) {
+  const [, most, ...rows] = files['canvas.csv']
+    .trim()
+    .split('\r\n')
+    .map((row) => row.split(','));
+  return new Map(rows.map(([name, , , points]) => [JSON.parse(name), `${points} / ${most[3]}`]));
+}
+
+function copyOf(...folders) {
+  const copy = holding({});
+  for (const folder of folders) cpSync(folder, copy, { recursive: true });
+  return copy;
+}
 
 const pointsWith = (safety) =>
   JSON.stringify({ '01-roles': { 'leader-crashes': 1, recovery: 1, paper: 1, safety, own: 1 } });
@@ -80,7 +115,7 @@ async function isKilledAfter(changes, grading) {
   return changes < 0;
 }
 
-test('after any edits, late arrivals, changes of the course, and interruptions, continuing equals grading afresh', async (t) => {
+test('after any edits, late arrivals, notes, old downloads, changes of the course, and interruptions, continuing equals grading afresh, and says what changed', async (t) => {
   const outcomes = new Set();
   for (let seed = 1; seed <= (isLong ? 8 : 1); seed++) {
     const random = randomFrom(seed);
@@ -96,13 +131,31 @@ test('after any edits, late arrivals, changes of the course, and interruptions, 
       const name = old && random.chance(0.5) ? old : `${student}_${90_000 + ++version}_exercise.ts`;
       if (old) rmSync(join(everybody, old));
       fileNames.set(student, name);
-      const text = code(random.between(0, 2));
+      // Under a new name, it may be what the student had before.
+      const text = code(name === old ? ++version + 2 : random.between(0, 2));
       writeFileSync(join(everybody, name), text);
       return holding({ [name]: text });
     };
     const students = ['ada_4001', 'bob_4002', 'cy_4003', 'di_4004'];
     for (const student of students.slice(1, 3)) handIn(student);
-    await gradeNow(everybody, out);
+    const downloads = [copyOf(everybody)];
+    await gradeNow(downloads[0], out);
+    /** Returns a download that must change nothing. */
+    const again = (kind) => {
+      const index = random.between(0, downloads.length - 1);
+      if (kind === 'repeated') return downloads[index];
+      if (kind === 'copied') return copyOf(downloads[index]);
+      if (kind === 'merged') return copyOf(...downloads);
+      if (kind === 'note') {
+        const student = random
+          .pick([...fileNames.keys()])
+          .replace('_', random.pick(['_', '_LATE_']));
+        return holding({ [`${student}_${90_000 + ++version}_note.txt`]: 'Sorry.' });
+      }
+      const renamed = join(holding({}), 'renamed');
+      renameSync(downloads[index], renamed);
+      return (downloads[index] = renamed);
+    };
     for (let round = 1; round <= 10; round++) {
       const label = `seed ${seed}, round ${round}`;
       if (random.chance(0.5))
@@ -114,20 +167,26 @@ test('after any edits, late arrivals, changes of the course, and interruptions, 
           () => (flags['--format'] = random.pick(['text', 'junit'])),
         ])();
       const late = handIn(random.pick(students));
-      const whole = holding({});
-      cpSync(everybody, whole, { recursive: true });
+      const whole = copyOf(everybody);
+      downloads.push(late);
       const fresh = holding({});
       await gradeNow(whole, fresh);
       const [before, expected] = [filesIn(out), filesIn(fresh)];
-      // The first change to a file records the arrival.
-      const isKilled = await isKilledAfter(random.between(1, 24), () =>
-        gradeNow(random.pick([late, whole]), out, '--continue').catch((error) => {
+      const keptBefore = previousIn(out);
+      let download = random.pick([late, late, whole]);
+      let text = '';
+      const finish = async () => {
+        text = await gradeNow(download, out, '--continue').catch((error) => {
           if (!/out of date/.test(error.message)) throw error;
           outcomes.add('refused');
           t.deepEqual(filesIn(out), before, `${label}: a refusal changes nothing`);
-          return gradeNow(whole, out, '--continue');
-        }),
-      );
+          download = copyOf(download);
+          for (const [, name] of error.message.matchAll(/^ {2}(.*)$/gm))
+            cpSync(join(whole, name), join(download, name));
+          return gradeNow(download, out, '--continue');
+        });
+      };
+      const isKilled = await isKilledAfter(random.between(0, 30), finish);
       outcomes.add(isKilled ? 'killed' : 'finished');
       const after = filesIn(out);
       const gradebooks = Object.keys(after).filter((name) => name.endsWith('.csv'));
@@ -139,7 +198,23 @@ test('after any edits, late arrivals, changes of the course, and interruptions, 
             students.every((student) => hasPage(after, student) || !hasPage(before, student)),
           `${label}: the gradebooks are of one grading, and no result is lost`,
         );
-      else t.deepEqual(after, expected, label);
+      if (isKilled) await finish();
+      t.deepEqual(filesIn(out), expected, label);
+      const [old, now] = [gradesIn(before), gradesIn(expected)];
+      const changed = [...now.keys()].filter((name) => old.get(name) !== now.get(name));
+      const listed = [...text.matchAll(/^ {2}(\w+): .* → /gm)].map(([, name]) => name);
+      t.deepEqual(listed.sort(), changed.sort(), `${label}: the changes are listed`);
+      const kept = previousIn(out);
+      t.ok(
+        changed.length > 0
+          ? kept.includes(before['summary.csv'])
+          : kept.length === keptBefore.length,
+        `${label}: the previous summary is kept if a grade changed`,
+      );
+      const kinds = ['repeated', 'copied', 'renamed', 'merged', 'note'];
+      const kind = kinds[(seed + round) % kinds.length];
+      t.match(await gradeNow(again(kind), out, '--continue'), /0 graded.*\nNo grade changed/);
+      t.deepEqual([filesIn(out), previousIn(out)], [expected, kept], `${label}: ${kind}`);
     }
   }
   t.deepEqual([...outcomes].sort(), ['finished', 'killed', 'refused']);
@@ -192,23 +267,97 @@ test('a late submission replaces that of its own student, and nobody else', asyn
   }
 });
 
-test('the original download does not undo a repair, but a copy of the old file does', async (t) => {
-  const [download, out] = [classOf('ada.ts', 'bob.ts'), holding({})];
+test('replaced work does not come back, zipped or not, until it has a new file name', async (t) => {
+  const [download, out] = [classOf('ada.ts', 'bob/exercise.ts'), holding({})];
+  mkdirSync(join(download, 'bob/empty'));
   await grade(download, out);
-  const original = filesIn(out);
-  await grade(holding({ 'bob.ts': code(1) }), out, '--continue');
+  await grade(holding({ 'bob/exercise.ts': code(1) }), out, '--continue');
   const repaired = filesIn(out);
-  t.notDeepEqual(repaired, original);
-  t.match(await grade(download, out, '--continue'), /bob: a later submission has replaced it/);
-  t.deepEqual(filesIn(out), repaired);
-  await grade(classOf('bob.ts'), out, '--continue');
-  t.deepEqual(filesIn(out), original);
+  const zip = new ZipWriter(new Uint8ArrayWriter(), { useWebWorkers: false });
+  for (const name of ['ada.ts', 'bob/exercise.ts']) await zip.add(name, new TextReader(code(0)));
+  const zipped = join(holding({}), 'class.zip');
+  writeFileSync(zipped, await zip.close());
+  for (const each of [download, zipped]) {
+    t.match(await grade(each, out, '--continue'), /Left out:\n {2}bob: it was graded before/);
+    t.deepEqual(filesIn(out), repaired);
+  }
+  t.match(await grade(classOf('bob/exercise-1.ts'), out, '--continue'), /New work: bob\n/);
+});
+
+test('old and new work in one folder are told apart, also if Canvas would take them for one submission', async (t) => {
+  for (const name of ['bob_4002_90004_exercise-1.ts', 'bob_LATE_4002_90004_exercise-1.ts']) {
+    const download = classOf('ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts');
+    const [late, out, fresh] = [holding({ [name]: code(1) }), holding({}), holding({})];
+    await grade(download, out, '--seed', '1');
+    await grade(late, out, '--continue');
+    await grade(copyOf(download, late), out, '--continue', '--seed', '2');
+    await grade(copyOf(classOf('ada_4001_90001_exercise.ts'), late), fresh, '--seed', '2');
+    t.deepEqual(filesIn(out), filesIn(fresh), name);
+  }
+});
+
+test('a note replaces no work, in either order or in one folder, and also with --exec', async (t) => {
+  const work = classOf('ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts');
+  const note = holding({ 'ada_LATE_4001_90009_note.txt': 'Sorry.' });
+  const said =
+    /Please check:\n {2}ada_LATE.* It does not replace the work in ada_4001_90001_exercise\.ts\./;
+  const [first, second, together] = [holding({}), holding({}), holding({})];
+  await grade(work, first, '--seed', '1');
+  t.match(await grade(note, first, '--continue'), said);
+  await grade(note, second, '--seed', '1');
+  await grade(work, second, '--continue');
+  t.match(await grade(copyOf(work, note), together, '--seed', '1'), said);
+  t.deepEqual([filesIn(second), filesIn(together)], [filesIn(first), filesIn(first)]);
+  const settings = { commands: { command: 'true' } };
+  const rows = new ResultsFolder(first, 'text').earlierRows;
+  const { latest, withoutWork } = await findLatestWork(await classAt(note, first), rows, settings);
+  t.deepEqual([latest.length, withoutWork.length], [0, 1]);
+});
+
+test('removals and falls come first, each with its cause', (t) => {
+  const row = (name, points, more = {}) => ({
+    ...{ name, points, maxPoints: 30, originals: [`${name}.ts`], owner: name },
+    ...{ contentHash: 'a', gradingHash: 'a', ...more },
+  });
+  const before = ['ada', 'bob', 'cy', 'di', 'eve', 'flo', 'gus'].map((name) => row(name, 10));
+  const after = [
+    row('abe', 5),
+    row('ada', 30, { contentHash: 'b', gradingHash: 'b' }),
+    row('bob', 10, { contentHash: 'b' }),
+    row('cy', 10, { maxPoints: 40, gradingHash: 'b' }),
+    row('di', null, { maxPoints: null }),
+    row('flo', 10, { gradingHash: 'b' }),
+    row('gus', 0, { contentHash: 'b' }),
+  ];
+  t.deepEqual(sayChanges(changesBetween(before, after)).split('\n'), [
+    'Grades that changed:',
+    '  eve: 10 → removed, because this download has nothing of theirs',
+    '  di: 10 → no grade, although the work and the settings are the same',
+    '  cy: 10 / 30 → 10 / 40, because the settings changed',
+    '  gus: 10 → 0, because the work changed. New work: gus.ts',
+    '  ada: 10 → 30, because the work and the settings changed. New work: ada.ts',
+    '  abe: no grade → 5. New work: abe.ts',
+    'Grades that stay the same:',
+    '  bob: 10. New work: bob.ts',
+    '',
+  ]);
+  t.end();
+});
+
+test('a refusal names every file that it needs', async (t) => {
+  const [names, out] = [[...'abcdefg'].map((name) => `${name}.ts`), holding({})];
+  await grade(classOf(...names), out, '--seed', '1');
+  const refusal = await grade(classOf('z.ts'), out, '--continue', '--seed', '2').catch(String);
+  t.deepEqual(refusal.match(/(?<=^ {2}).*/gm), names);
 });
 
 test('without --continue, those who are removed are named, and can be brought back', async (t) => {
   const [download, out] = [classOf('ada.ts', 'rows.ts'), holding({})];
   await grade(download, out);
-  t.match(await grade(classOf('cy.ts'), out), /1 graded, 2 removed\.\nRemoved.*: ada, rows\./);
+  t.match(
+    await grade(classOf('cy.ts'), out),
+    /1 graded, 2 removed\.\n.*\n {2}ada: \S+ → removed.*\n {2}rows: \S+ → removed/,
+  );
   t.deepEqual(pagesIn(out), ['cy.html']);
   t.match(await grade(download, out, '--continue'), /1 kept, 2 graded/);
 });
@@ -220,7 +369,7 @@ test('the results of 0.7.0 open, and count as out of date', async (t) => {
   const [ada, bob] = ['ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts'];
   t.match(
     await grade(classOf(bob), out, '--continue').catch(String),
-    /out of date.*: ada_4001_90001_exercise\./,
+    /out of date.*\n {2}ada_4001_90001_exercise\.ts\n/,
   );
   t.deepEqual(filesIn(out), before);
   t.match(await grade(classOf(ada, bob), out, '--continue'), /0 kept, 2 graded, 0 removed/);
@@ -235,8 +384,21 @@ test('the results of 0.8.0 open, with their seed and their students', async (t) 
   t.match(filesIn(out)['summary.csv'], /,392387,/);
 });
 
+test('work that was replaced under 0.8.0 stays replaced', async (t) => {
+  const [download, out] = [classOf('bob.ts'), holding({})];
+  const read = () => JSON.parse(readFileSync(join(out, '.rows.json'), 'utf8'));
+  await grade(download, out);
+  const seenIn = { '../old': read()[0].contentHash };
+  await grade(holding({ 'bob.ts': code(1) }), out, '--continue');
+  writeFileSync(
+    join(out, '.rows.json'),
+    JSON.stringify([{ ...read()[0], replaced: undefined, seenIn }]),
+  );
+  t.match(await grade(download, out, '--continue'), /bob\.ts: it was graded before/);
+});
+
 test('damaged rows are refused', async (t) => {
-  for (const rows of ['{}', '[null]', '[{"name":".."}]'])
+  for (const rows of ['{}', '[null]', '[{"name":".."}]', '[{"name":"a","replaced":[1]}]'])
     t.match(
       await grade(classOf('ada.ts'), holding({ '.rows.json': rows })).catch(String),
       /is damaged/,
