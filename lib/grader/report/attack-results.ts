@@ -11,6 +11,7 @@ import { isHarmful, settleForSafeNode, shareByAttacks } from '../score/attack-cr
 import type { Test } from '../score/score.ts';
 import { paperTest, safetyTest } from '../score/score.ts';
 import type { UnscoredResult } from './manifest.ts';
+import { sayPartialCredit } from './partial-credit.ts';
 import { isPassed } from './report.ts';
 import type { ResultContext } from './results.ts';
 import { waitingForTodo, withNotes } from './results.ts';
@@ -110,16 +111,10 @@ function withCredit(
   unwritten: readonly string[],
 ): UnscoredResult[] {
   const share = shareByAttacks(attacks);
-  const survived = countSurvived(attacks);
-  const fraction = `${survived}/${attacks.length + 1}`;
-  const count = `The node survives ${survived} of ${attacks.length} attacks`;
-  const note = `${count}. Until this test passes, each goal and "${paperTest.title}" earn ${fraction} of their points, whether they pass or fail: one part for each attack, and the last part for all other runs.`;
-  const details = `${count}, which earns ${fraction} of these points until it passes the test of safety.`;
-  const changesPoints = survived > 0 || results.some(isPassed);
+  const changesPoints = countSurvived(attacks) > 0 || results.some(isPassed);
   return results.map((result) => {
-    if (!isOf(safetyTest, result))
-      return { ...result, share, ...(isPassed(result) && { details }) };
+    if (!isOf(safetyTest, result)) return { ...result, share };
     const failed = isPassed(result) ? waitingForTodo(result, unwritten) : result;
-    return withNotes({ ...failed, attacks }, changesPoints ? [note] : []);
+    return withNotes({ ...failed, attacks }, changesPoints ? [sayPartialCredit(attacks)] : []);
   });
 }

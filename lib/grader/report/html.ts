@@ -13,6 +13,7 @@ import {
 import { explainTest, nameWithPoints, formatNotes, cleanLine, cleanLines } from './clean.ts';
 import { escapeXml } from './junit.ts';
 import { formatChapterName } from './manifest.ts';
+import { splitOffPartialCredit } from './partial-credit.ts';
 
 const style = `body { font: 1rem/1.5 sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
 pre { white-space: pre-wrap; background: #f6f6f6; padding: 1rem }
@@ -67,7 +68,8 @@ const repeats = (test: TestResult, main: TestResult): boolean =>
     (test.line !== undefined && test.line === main.line && test.file === main.file));
 
 /** The main failure, the other failures, and then what passed. Tests that fail for one reason share its explanation. */
-function chapterLines(tests: readonly TestResult[]): string[] {
+function chapterLines(ofChapter: readonly TestResult[]): string[] {
+  const { credit, tests } = splitOffPartialCredit(ofChapter);
   const main = mainFailureOf(tests);
   const failed = tests
     .filter((test) => test !== main && !isPassed(test))
@@ -82,6 +84,7 @@ function chapterLines(tests: readonly TestResult[]): string[] {
     if (!byReason.get(reason)?.push(test)) byReason.set(reason, [test]);
   }
   return [
+    ...credit.map((sentence) => `<p>${escapeXml(sentence)}</p>`),
     ...[...byReason.values()].flatMap(failureLines),
     ...tests
       .filter(isPassed)

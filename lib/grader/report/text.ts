@@ -11,6 +11,7 @@ import {
   splitChaptersByRan,
 } from './report.ts';
 import { explainTest, nameWithPoints, formatNotes, cleanLine, cleanLines } from './clean.ts';
+import { splitOffPartialCredit } from './partial-credit.ts';
 
 const marks: Readonly<Record<Status, { mark: string; style: Style }>> = {
   passed: { mark: '✓', style: 'good' },
@@ -54,10 +55,7 @@ export function writeText(report: Report, { color = false, only, isList }: Optio
     ],
     ...shown.map(([chapter, tests]) => [
       styled('strong', `${cleanLine(chapter)}: ${formatScore(tests)}`),
-      ...tests.flatMap((test) => [
-        ...testLines(test, printed),
-        ...formatNotes(test).flatMap((note) => wrapInMargin(note, '    │ ')),
-      ]),
+      ...listLines(tests, printed),
     ]),
   ];
   const explained = [
@@ -102,6 +100,17 @@ const neverRanLines = (line: string): string[] =>
   wrap(cleanLine(line, 1000), columns - 2).map(
     (row, place) => `${place === 0 ? styled(marks.missing.style, marks.missing.mark) : ' '} ${row}`,
   );
+
+function listLines(ofChapter: readonly TestResult[], printed: Set<string>): string[] {
+  const { credit, tests } = splitOffPartialCredit(ofChapter);
+  return [
+    ...credit.flatMap((sentence) => wrapInMargin(sentence, '  ')),
+    ...tests.flatMap((test) => [
+      ...testLines(test, printed),
+      ...formatNotes(test).flatMap((note) => wrapInMargin(note, '    │ ')),
+    ]),
+  ];
+}
 
 /** A test's line in the list, with its verdict, or what a pass covers, unless `printed` has that text already. */
 function testLines(test: TestResult, printed: Set<string>): string[] {

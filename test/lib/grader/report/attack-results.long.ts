@@ -44,14 +44,19 @@ test('an attempt earns at least as much as a todo, and the same from the command
   }
 });
 
-test('every format says how partial points came about', (t) => {
+test('every format says how partial points came about, in one sentence', (t) => {
   const generous = voting.node.without(
     'grant-vote',
     'has not voted for another candidate this term',
   );
   const report = grade(generous, 3);
-  for (const [name, { write }] of Object.entries(formats))
-    t.match(write(report), /survives 6 of 7 attacks[^]*6\/8/, name);
+  for (const [name, { write }] of Object.entries(formats)) {
+    t.match(write(report), /survives 6 of 7 attacks[^.]* 75% of its points, pass or fail/, name);
+    // TAP repeats a chapter's main failure for the reporters that skip subtests.
+    if (name !== 'tap') t.equal(write(report).match(/of 7 attacks/g).length, 1, name);
+  }
+  for (const { write } of [formats.text, formats.html])
+    t.match(write(report), /^[^✓✗]*75%/, 'it comes before the points that it explains');
   t.end();
 });
 

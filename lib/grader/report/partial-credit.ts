@@ -1,0 +1,28 @@
+// The one sentence that tells a student how attacks have earned partial credit.
+
+import type { AttackResult } from '../../exercise/attack-progress.ts';
+import { countSurvived } from '../../exercise/attack-progress.ts';
+import { shareByAttacks } from '../score/attack-credit.ts';
+import type { TestResult } from './report.ts';
+
+/** It says "built-in" because a course's own tests earn all or nothing. */
+export function sayPartialCredit(attacks: readonly AttackResult[]): string {
+  const percent = Math.round(1000 * shareByAttacks(attacks)) / 10;
+  return `The node survives ${countSurvived(attacks)} of ${attacks.length} attacks, so until it passes the safety test, every other built-in test earns ${percent}% of its points, pass or fail.`;
+}
+
+/** Takes that sentence out of the notes on `safety`, for a format that can show it above the points that it explains. */
+export function splitOffPartialCredit(tests: readonly TestResult[]): {
+  readonly credit: readonly string[];
+  readonly tests: readonly TestResult[];
+} {
+  const credit = tests.flatMap(({ attacks, notes = [] }) =>
+    attacks ? notes.filter((note) => note === sayPartialCredit(attacks)) : [],
+  );
+  return {
+    credit,
+    tests: tests.map((test) =>
+      test.notes ? { ...test, notes: test.notes.filter((note) => !credit.includes(note)) } : test,
+    ),
+  };
+}
