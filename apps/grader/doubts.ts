@@ -1,8 +1,11 @@
-// Finds what an instructor must know about a result in a class: what could not be read, what was not looked at, and what is copied.
+// Finds what an instructor must know about a result in a class: what could not be read, what was not looked at, what is copied,
+// and what the points don't say about the attacks.
 
 import { chapterOf } from '../../lib/chapter/assignment.ts';
-import type { Report } from '../../lib/grader/report/report.ts';
-import { scoreOf } from '../../lib/grader/report/report.ts';
+import { hasAttacks } from '../../lib/grader/judge/attacks.ts';
+import type { Report, TestResult } from '../../lib/grader/report/report.ts';
+import { isPassed, scoreOf } from '../../lib/grader/report/report.ts';
+import { safetyTest } from '../../lib/grader/score/score.ts';
 import { list } from '../../lib/trace/words.ts';
 import { sayCopies } from './copies.ts';
 import type { HandedIn } from './intake/class.ts';
@@ -20,7 +23,38 @@ export async function inClass(
 ): Promise<Report> {
   const error = await whyUngraded(report, submission, handedIn);
   const student = handedIn.student?.name || handedIn.name;
-  return { ...report, student, ...(error !== undefined && { error, isUngraded: true }) };
+  const tests = withDoubtsOnAttacks(report.tests, submission);
+  return { ...report, tests, student, ...(error !== undefined && { error, isUngraded: true }) };
+}
+
+function withDoubtsOnAttacks(tests: readonly TestResult[], { exercises }: Submission) {
+  const doubts = new Map<string, string | undefined>();
+  for (const [assignment, { submitted }] of exercises) {
+    if (!hasAttacks(assignment) || 'command' in submitted) continue;
+    const { name } = assignment;
+    const ofChapter = tests.filter(({ chapter }) => chapter === name);
+    doubts.set(`${name}/${safetyTest.name}`, doubtOnAttacks(name, ofChapter));
+  }
+  return tests.map((test) => {
+    const doubt = doubts.get(test.id);
+    return doubt === undefined ? test : { ...test, doubt };
+  });
+}
+
+const howToCount = 'See "Make the attacks count" in node_modules/raft-notebook/docs/grader.md.';
+
+function doubtOnAttacks(chapter: string, tests: readonly TestResult[]): string | undefined {
+  // Another chapter's file faces no attacks either, but it is listed already.
+  if (tests.some(({ doubt }) => doubt !== undefined)) return undefined;
+  const attacks = tests.flatMap((test) => test.attacks ?? []);
+  const hasRun = tests.some((test) => isPassed(test) || test.isMain || test.waitsForTodo);
+  if (attacks.length === 0 && hasRun)
+    return `It faces no attacks in ${chapter}, because the node that it exports shows none of the rules that they test. So its points don't compare with the others'. ${howToCount}`;
+  const lost = attacks.filter(({ status }) => status === 'lost');
+  const { points, maxPoints } = scoreOf(tests);
+  if (lost.length === 0 || points < maxPoints) return undefined;
+  const rules = list([...new Set(lost.map(({ rule }) => rule))]);
+  return `It has full marks in ${chapter}, but loses ${lost.length} of ${attacks.length} attacks, in ${rules}. ${howToCount}`;
 }
 
 async function whyUngraded(

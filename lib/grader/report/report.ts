@@ -49,7 +49,7 @@ export interface TestResult {
   readonly printed?: readonly string[];
   /** Whether a program was stopped by the clock, so that a faster machine might give another result. */
   readonly wasTooSlow?: true;
-  /** Why an instructor should look at a failure: the file may be the wrong one, or not load, or this computer may be to blame. */
+  /** Why an instructor should look at a result: the file may be the wrong one, or not load, the points may be too high, or this computer may be to blame. */
   readonly doubt?: string;
   /** Remarks for the student that cost no points, such as a type error. */
   readonly notes?: readonly string[];
