@@ -5,8 +5,8 @@ import {
   leaderCompleteness,
   logMatching,
   stateMachineSafety,
-} from '../lib/checks/log-properties.ts';
-import { electionSafety } from '../lib/checks/election-properties.ts';
+} from '../lib/checks/properties/log.ts';
+import { electionSafety } from '../lib/checks/properties/election.ts';
 import type { Property } from '../lib/checks/property.ts';
 import { Run } from '../lib/cluster/run.ts';
 import type { Act, Step } from '../lib/cluster/step.ts';

@@ -8,31 +8,31 @@ import { underTest } from 'raft-notebook';
 const { reaches, keeps } = underTest(1);
 
 // The leader crashes, and so does the next one. Each time, the others soon follow a new leader, which stays. (§5.2)
-// Its code is in lib/trials/elections.ts.
+// Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Another node replaces a leader that crashes", async (t) => {
   reaches(t, 'leader-crashes');
 });
 
 // Leaders come and go, and each reaches only some of the others. When the faults stop, the nodes follow one leader. If they repair their logs, it serves its clients and every node catches up. (§5.2, §5.3, §5.6)
-// Its code is in lib/trials/rounds.ts.
+// Its code is in lib/trials/safety/election-rounds.ts.
 test("Goal: Recovers after many leaders", async (t) => {
   reaches(t, 'recovery');
 });
 
 // A leader has its heartbeat timer running, and every other node its election timer. (§5.2, Fig. 2 Followers 2, Leaders 1)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: Nobody waits forever", async (t) => {
   keeps(t, 'Nobody waits forever');
 });
 
 // A node that hears from the current leader is a follower and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A node follows the leader", async (t) => {
   keeps(t, 'A node follows the leader');
 });
 
 // A leader sends a heartbeat to every other node as soon as it is elected. (§5.2, Fig. 2 Leaders 1)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A new leader speaks up", async (t) => {
   keeps(t, 'A new leader speaks up');
 });

@@ -8,85 +8,85 @@ import { underTest } from 'raft-notebook';
 const { reaches, keeps } = underTest(2);
 
 // A leader is cut off, and the others elect one in a newer term. When the old one comes back, it is the one that steps down. (§5.1)
-// Its code is in lib/trials/elections.ts.
+// Its code is in lib/trials/liveness/elections.ts.
 test("Goal: The leader of a newer term wins", async (t) => {
   reaches(t, 'old-leader');
 });
 
 // Leaders come and go, and each reaches only some of the others. When the faults stop, the nodes follow one leader. If they repair their logs, it serves its clients and every node catches up. (§5.2, §5.3, §5.6)
-// Its code is in lib/trials/rounds.ts.
+// Its code is in lib/trials/safety/election-rounds.ts.
 test("Goal: Recovers after many leaders", async (t) => {
   reaches(t, 'recovery');
 });
 
 // Two of five nodes crash while they lead. One of the other three was cut off and has missed an election. These three elect a leader. (§5.1, §5.2)
-// Its code is in lib/trials/elections.ts.
+// Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Nodes in different terms elect a leader", async (t) => {
   reaches(t, 'scattered-terms');
 });
 
 // The leader crashes, and so does the next one. Each time, the others soon follow a new leader, which stays. (§5.2)
-// Its code is in lib/trials/elections.ts.
+// Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Another node replaces a leader that crashes", async (t) => {
   reaches(t, 'leader-crashes');
 });
 
 // A leader has its heartbeat timer running, and every other node its election timer. (§5.2, Fig. 2 Followers 2, Leaders 1)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: Nobody waits forever", async (t) => {
   keeps(t, 'Nobody waits forever');
 });
 
 // A node that hears from the current leader is a follower and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A node follows the leader", async (t) => {
   keeps(t, 'A node follows the leader');
 });
 
 // A leader sends a heartbeat to every other node as soon as it is elected. (§5.2, Fig. 2 Leaders 1)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A new leader speaks up", async (t) => {
   keeps(t, 'A new leader speaks up');
 });
 
 // A node's currentTerm never goes back. (§5.1, Fig. 2 currentTerm)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Safety: Terms never decrease", async (t) => {
   keeps(t, 'Terms never decrease');
 });
 
 // A node that stands for election starts a new term. A rejected message is no reason to stand. (§5.2, Fig. 2 Followers 2, Candidates 1)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: An election starts a new term", async (t) => {
   keeps(t, 'An election starts a new term');
 });
 
 // A node that receives a message from a newer term adopts that term. Only a candidate may be ignored, by a node that hears from a leader. (§5.1, §6, Fig. 2 All Servers 2)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: A newer term is adopted", async (t) => {
   keeps(t, 'A newer term is adopted');
 });
 
 // A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term. (§5.1, Fig. 2 All Servers 2, nextIndex)
-// Its code is in lib/checks/reply-properties.ts.
+// Its code is in lib/checks/properties/append-replies.ts.
 test("Paper: A leader survives a late rejection", async (t) => {
   keeps(t, 'A leader survives a late rejection');
 });
 
 // A node replies with its own term, so that a leader or a candidate of an older term learns of the newer one. (§5.1, Fig. 2 Results)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A reply tells the current term", async (t) => {
   keeps(t, 'A reply tells the current term');
 });
 
 // A node rejects what a leader sends if the term of that message is older than its own. (§5.1, Fig. 2 AppendEntries 1)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A leader of an older term changes nothing", async (t) => {
   keeps(t, 'A leader of an older term changes nothing');
 });
 
 // A node replies with its own term to a leader of an older one. (§5.1, Fig. 2 AppendEntries 1)
-// Its code is in lib/checks/pre-vote-properties.ts.
+// Its code is in lib/checks/properties/pre-vote.ts.
 test("Paper: A node in an older term is told the newer one", async (t) => {
   keeps(t, 'A node in an older term is told the newer one');
 });

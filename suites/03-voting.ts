@@ -8,157 +8,157 @@ import { underTest } from 'raft-notebook';
 const { reaches, keeps, survives } = underTest(3);
 
 // Five nodes are split into three and two. The three elect a leader, and the two do not. (§5.2)
-// Its code is in lib/trials/elections.ts.
+// Its code is in lib/trials/liveness/elections.ts.
 test("Goal: A majority elects a leader, and a minority does not", async (t) => {
   reaches(t, 'majority-elects');
 });
 
 // Leaders come and go, and each reaches only some of the others. When the faults stop, the nodes follow one leader. If they repair their logs, it serves its clients and every node catches up. (§5.2, §5.3, §5.6)
-// Its code is in lib/trials/rounds.ts.
+// Its code is in lib/trials/safety/election-rounds.ts.
 test("Goal: Recovers after many leaders", async (t) => {
   reaches(t, 'recovery');
 });
 
 // Two of five nodes crash while they lead. One of the other three was cut off and has missed an election. These three elect a leader. (§5.1, §5.2)
-// Its code is in lib/trials/elections.ts.
+// Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Nodes in different terms elect a leader", async (t) => {
   reaches(t, 'scattered-terms');
 });
 
 // A leader is elected and stays. When it crashes, the next one stays, too. A bare majority is enough, in a cluster of up to seven nodes. Every client gets an answer without asking again, even if many ask at once, or ask a follower. Once there is a log, neither constant writes nor one lost, duplicated, or late message stalls the cluster or deposes the leader. Nor does a follower that restarts, once there is a disk. (§5.2, §5.3, §5.6)
-// Its code is in lib/trials/steady.ts.
+// Its code is in lib/trials/liveness/steady-leader.ts.
 test("Goal: A leader stays", async (t) => {
   reaches(t, 'steady-leader');
 });
 
 // Four nodes are split into two halves, so nobody can win. When the network heals, somebody does. (§5.2, Fig. 2 Candidates 2)
-// Its code is in lib/trials/elections.ts.
+// Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Half is not a majority", async (t) => {
   reaches(t, 'even-split');
 });
 
 // A leader has its heartbeat timer running, and every other node its election timer. (§5.2, Fig. 2 Followers 2, Leaders 1)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: Nobody waits forever", async (t) => {
   keeps(t, 'Nobody waits forever');
 });
 
 // A node that hears from the current leader is a follower and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A node follows the leader", async (t) => {
   keeps(t, 'A node follows the leader');
 });
 
 // A leader sends a heartbeat to every other node as soon as it is elected. (§5.2, Fig. 2 Leaders 1)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A new leader speaks up", async (t) => {
   keeps(t, 'A new leader speaks up');
 });
 
 // A node's currentTerm never goes back. (§5.1, Fig. 2 currentTerm)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Safety: Terms never decrease", async (t) => {
   keeps(t, 'Terms never decrease');
 });
 
 // A node that stands for election starts a new term. A rejected message is no reason to stand. (§5.2, Fig. 2 Followers 2, Candidates 1)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: An election starts a new term", async (t) => {
   keeps(t, 'An election starts a new term');
 });
 
 // A node that receives a message from a newer term adopts that term. Only a candidate may be ignored, by a node that hears from a leader. (§5.1, §6, Fig. 2 All Servers 2)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: A newer term is adopted", async (t) => {
   keeps(t, 'A newer term is adopted');
 });
 
 // A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term. (§5.1, Fig. 2 All Servers 2, nextIndex)
-// Its code is in lib/checks/reply-properties.ts.
+// Its code is in lib/checks/properties/append-replies.ts.
 test("Paper: A leader survives a late rejection", async (t) => {
   keeps(t, 'A leader survives a late rejection');
 });
 
 // A node replies with its own term, so that a leader or a candidate of an older term learns of the newer one. (§5.1, Fig. 2 Results)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A reply tells the current term", async (t) => {
   keeps(t, 'A reply tells the current term');
 });
 
 // A node rejects what a leader sends if the term of that message is older than its own. (§5.1, Fig. 2 AppendEntries 1)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A leader of an older term changes nothing", async (t) => {
   keeps(t, 'A leader of an older term changes nothing');
 });
 
 // At most one leader is elected in a term. (§5.2, Fig. 3)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Safety: Election Safety", async (t) => {
   keeps(t, 'Election Safety');
 });
 
 // A candidate leads only when it has received the votes of a quorum in its term. (§5.2, §6, Fig. 2 Candidates 2)
-// Its code is in lib/checks/vote-properties.ts.
+// Its code is in lib/checks/properties/vote-counting.ts.
 test("Safety: A leader has a majority", async (t) => {
   keeps(t, 'A leader has a majority');
 });
 
 // In each term, at most one candidate can count the vote of a node. (§5.2, Fig. 2 RequestVote 2)
-// Its code is in lib/checks/vote-properties.ts.
+// Its code is in lib/checks/properties/vote-counting.ts.
 test("Safety: A vote counts for one candidate", async (t) => {
   keeps(t, 'A vote counts for one candidate');
 });
 
 // A node votes for at most one candidate in a term, itself included. (§5.2, Fig. 2 votedFor)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: One vote per term", async (t) => {
   keeps(t, 'One vote per term');
 });
 
 // A candidate or a leader has voted for itself in its term. (§5.2, Fig. 2 Candidates 1)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: A candidate votes for itself", async (t) => {
   keeps(t, 'A candidate votes for itself');
 });
 
 // A node remembers its vote until the next term. (§5.2, Fig. 2 votedFor)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: A vote is kept", async (t) => {
   keeps(t, 'A vote is kept');
 });
 
 // A candidate goes on until it wins, somebody else does, or its election timer runs out, even if a voter refuses or a rival asks for its vote. (§5.2)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: A candidate waits while it can still win", async (t) => {
   keeps(t, 'A candidate waits while it can still win');
 });
 
 // A node that votes for another gives it a whole election timeout to win. (§5.2, Fig. 2 Followers 2)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: A voter resets its election timer", async (t) => {
   keeps(t, 'A voter resets its election timer');
 });
 
 // A node that says no to a candidate keeps waiting as before. (§5.2, Fig. 2 Followers 2)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: A refusal does not reset the election timer", async (t) => {
   keeps(t, 'A refusal does not reset the election timer');
 });
 
 // A node whose election timer runs out restarts it, and asks all other voters for their support, unless it has no vote itself. If it stands for election, it does so in the next term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: An election timeout starts an election", async (t) => {
   keeps(t, 'An election timeout starts an election');
 });
 
 // A node that can vote for a candidate does so, unless it hears from a leader. (§5.2, §5.4.1, §6, Fig. 2 RequestVote 2)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A vote is refused only for a reason", async (t) => {
   keeps(t, 'A vote is refused only for a reason');
 });
 
 // A node rejects a request for a vote if its term is older than its own. (§5.1, Fig. 2 RequestVote 1)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A candidate of an older term gets no vote", async (t) => {
   keeps(t, 'A candidate of an older term gets no vote');
 });

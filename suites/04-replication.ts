@@ -8,349 +8,349 @@ import { underTest } from 'raft-notebook';
 const { reaches, keeps, survives } = underTest(4);
 
 // Nothing goes wrong. Clients send commands, one after the other, and every node applies them. (§5.3)
-// Its code is in lib/trials/logs.ts.
+// Its code is in lib/trials/liveness/replication.ts.
 test("Goal: Every node applies a command", async (t) => {
   reaches(t, 'replicates');
 });
 
 // Leaders come and go, and each reaches only some of the others. When the faults stop, the nodes follow one leader. If they repair their logs, it serves its clients and every node catches up. (§5.2, §5.3, §5.6)
-// Its code is in lib/trials/rounds.ts.
+// Its code is in lib/trials/safety/election-rounds.ts.
 test("Goal: Recovers after many leaders", async (t) => {
   reaches(t, 'recovery');
 });
 
 // Two of five nodes crash while they lead. One of the other three was cut off and has missed an election. These three elect a leader. (§5.1, §5.2)
-// Its code is in lib/trials/elections.ts.
+// Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Nodes in different terms elect a leader", async (t) => {
   reaches(t, 'scattered-terms');
 });
 
 // A leader is elected and stays. When it crashes, the next one stays, too. A bare majority is enough, in a cluster of up to seven nodes. Every client gets an answer without asking again, even if many ask at once, or ask a follower. Once there is a log, neither constant writes nor one lost, duplicated, or late message stalls the cluster or deposes the leader. Nor does a follower that restarts, once there is a disk. (§5.2, §5.3, §5.6)
-// Its code is in lib/trials/steady.ts.
+// Its code is in lib/trials/liveness/steady-leader.ts.
 test("Goal: A leader stays", async (t) => {
   reaches(t, 'steady-leader');
 });
 
 // Four nodes are split into two halves, so nobody can win. When the network heals, somebody does. (§5.2, Fig. 2 Candidates 2)
-// Its code is in lib/trials/elections.ts.
+// Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Half is not a majority", async (t) => {
   reaches(t, 'even-split');
 });
 
 // One node has the longer log, and the other the newer one. The node with the newer log is elected. The better log also wins if the other node is in a newer term. (§5.4.1)
-// Its code is in lib/trials/logs.ts.
+// Its code is in lib/trials/liveness/replication.ts.
 test("Goal: A newer log wins over a longer one", async (t) => {
   reaches(t, 'longer-but-older');
 });
 
 // The leader crashes after all others have stored an entry, but before they can tell it. The next leader commits that entry together with a new one. (§5.3, §5.4.2)
-// Its code is in lib/trials/logs.ts.
+// Its code is in lib/trials/liveness/replication.ts.
 test("Goal: A new leader goes on where the old one stopped", async (t) => {
   reaches(t, 'successor');
 });
 
 // A leader has its heartbeat timer running, and every other node its election timer. (§5.2, Fig. 2 Followers 2, Leaders 1)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: Nobody waits forever", async (t) => {
   keeps(t, 'Nobody waits forever');
 });
 
 // A node that hears from the current leader is a follower and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A node follows the leader", async (t) => {
   keeps(t, 'A node follows the leader');
 });
 
 // A leader sends a heartbeat to every other node as soon as it is elected. (§5.2, Fig. 2 Leaders 1)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A new leader speaks up", async (t) => {
   keeps(t, 'A new leader speaks up');
 });
 
 // A node's currentTerm never goes back. (§5.1, Fig. 2 currentTerm)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Safety: Terms never decrease", async (t) => {
   keeps(t, 'Terms never decrease');
 });
 
 // A node that stands for election starts a new term. A rejected message is no reason to stand. (§5.2, Fig. 2 Followers 2, Candidates 1)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: An election starts a new term", async (t) => {
   keeps(t, 'An election starts a new term');
 });
 
 // A node that receives a message from a newer term adopts that term. Only a candidate may be ignored, by a node that hears from a leader. (§5.1, §6, Fig. 2 All Servers 2)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: A newer term is adopted", async (t) => {
   keeps(t, 'A newer term is adopted');
 });
 
 // A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term. (§5.1, Fig. 2 All Servers 2, nextIndex)
-// Its code is in lib/checks/reply-properties.ts.
+// Its code is in lib/checks/properties/append-replies.ts.
 test("Paper: A leader survives a late rejection", async (t) => {
   keeps(t, 'A leader survives a late rejection');
 });
 
 // A node replies with its own term, so that a leader or a candidate of an older term learns of the newer one. (§5.1, Fig. 2 Results)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A reply tells the current term", async (t) => {
   keeps(t, 'A reply tells the current term');
 });
 
 // A node rejects what a leader sends if the term of that message is older than its own. (§5.1, Fig. 2 AppendEntries 1)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A leader of an older term changes nothing", async (t) => {
   keeps(t, 'A leader of an older term changes nothing');
 });
 
 // At most one leader is elected in a term. (§5.2, Fig. 3)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Safety: Election Safety", async (t) => {
   keeps(t, 'Election Safety');
 });
 
 // A candidate leads only when it has received the votes of a quorum in its term. (§5.2, §6, Fig. 2 Candidates 2)
-// Its code is in lib/checks/vote-properties.ts.
+// Its code is in lib/checks/properties/vote-counting.ts.
 test("Safety: A leader has a majority", async (t) => {
   keeps(t, 'A leader has a majority');
 });
 
 // In each term, at most one candidate can count the vote of a node. (§5.2, Fig. 2 RequestVote 2)
-// Its code is in lib/checks/vote-properties.ts.
+// Its code is in lib/checks/properties/vote-counting.ts.
 test("Safety: A vote counts for one candidate", async (t) => {
   keeps(t, 'A vote counts for one candidate');
 });
 
 // A node votes for at most one candidate in a term, itself included. (§5.2, Fig. 2 votedFor)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: One vote per term", async (t) => {
   keeps(t, 'One vote per term');
 });
 
 // A candidate or a leader has voted for itself in its term. (§5.2, Fig. 2 Candidates 1)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: A candidate votes for itself", async (t) => {
   keeps(t, 'A candidate votes for itself');
 });
 
 // A node remembers its vote until the next term. (§5.2, Fig. 2 votedFor)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: A vote is kept", async (t) => {
   keeps(t, 'A vote is kept');
 });
 
 // A candidate goes on until it wins, somebody else does, or its election timer runs out, even if a voter refuses or a rival asks for its vote. (§5.2)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: A candidate waits while it can still win", async (t) => {
   keeps(t, 'A candidate waits while it can still win');
 });
 
 // A node that votes for another gives it a whole election timeout to win. (§5.2, Fig. 2 Followers 2)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: A voter resets its election timer", async (t) => {
   keeps(t, 'A voter resets its election timer');
 });
 
 // A node that says no to a candidate keeps waiting as before. (§5.2, Fig. 2 Followers 2)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Paper: A refusal does not reset the election timer", async (t) => {
   keeps(t, 'A refusal does not reset the election timer');
 });
 
 // A node whose election timer runs out restarts it, and asks all other voters for their support, unless it has no vote itself. If it stands for election, it does so in the next term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: An election timeout starts an election", async (t) => {
   keeps(t, 'An election timeout starts an election');
 });
 
 // A node that can vote for a candidate does so, unless it hears from a leader. (§5.2, §5.4.1, §6, Fig. 2 RequestVote 2)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A vote is refused only for a reason", async (t) => {
   keeps(t, 'A vote is refused only for a reason');
 });
 
 // A node rejects a request for a vote if its term is older than its own. (§5.1, Fig. 2 RequestVote 1)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A candidate of an older term gets no vote", async (t) => {
   keeps(t, 'A candidate of an older term gets no vote');
 });
 
 // A leader never overwrites or deletes entries in its log; it only appends. (§5.3, Fig. 3)
-// Its code is in lib/checks/log-properties.ts.
+// Its code is in lib/checks/properties/log.ts.
 test("Safety: Leader Append-Only", async (t) => {
   keeps(t, 'Leader Append-Only');
 });
 
 // If two logs have an entry with the same index and term, they are identical up to there. (§5.3, Fig. 3)
-// Its code is in lib/checks/log-properties.ts.
+// Its code is in lib/checks/properties/log.ts.
 test("Safety: Log Matching", async (t) => {
   keeps(t, 'Log Matching');
 });
 
 // If an entry is committed in a term, the leaders of all later terms have it. (§5.4, Fig. 3)
-// Its code is in lib/checks/log-properties.ts.
+// Its code is in lib/checks/properties/log.ts.
 test("Safety: Leader Completeness", async (t) => {
   keeps(t, 'Leader Completeness');
 });
 
 // No two nodes ever apply different entries at the same index. (§5.4.3, Fig. 3)
-// Its code is in lib/checks/log-properties.ts.
+// Its code is in lib/checks/properties/log.ts.
 test("Safety: State Machine Safety", async (t) => {
   keeps(t, 'State Machine Safety');
 });
 
 // A node votes only for a candidate whose log is at least as up to date as its own. (§5.4.1, Fig. 2 RequestVote 2)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Safety: Only an up-to-date candidate gets a vote", async (t) => {
   keeps(t, 'Only an up-to-date candidate gets a vote');
 });
 
 // A leader whose term is over cannot change the log of a node that knows a newer term. (§5.1, §5.4.3, Fig. 2 AppendEntries 1)
-// Its code is in lib/checks/message-properties.ts.
+// Its code is in lib/checks/properties/rpc-handling.ts.
 test("Safety: Entries from an older term are rejected", async (t) => {
   keeps(t, 'Entries from an older term are rejected');
 });
 
 // A leader does not trust what it knew in an earlier term, because another leader may have replaced those entries. (Fig. 2 Volatile state on leaders)
-// Its code is in lib/checks/leader-properties.ts.
+// Its code is in lib/checks/properties/leader.ts.
 test("Safety: matchIndex starts over in each term", async (t) => {
   keeps(t, 'matchIndex starts over in each term');
 });
 
 // A follower stores everything that its leader counts as stored by it. (§5.3, Fig. 2 matchIndex)
-// Its code is in lib/checks/leader-properties.ts.
+// Its code is in lib/checks/properties/leader.ts.
 test("Safety: matchIndex is true", async (t) => {
   keeps(t, 'matchIndex is true');
 });
 
 // A leader learns nothing about a log from a reply to something that it sent in an earlier term. (§5.1, §5.3, Fig. 2 matchIndex)
-// Its code is in lib/checks/leader-properties.ts.
+// Its code is in lib/checks/properties/leader.ts.
 test("Safety: A reply counts only in the term of its request", async (t) => {
   keeps(t, 'A reply counts only in the term of its request');
 });
 
 // A leader commits an entry only when every quorum contains a node that has stored it. (§5.3, Fig. 2 Leaders 4)
-// Its code is in lib/checks/leader-properties.ts.
+// Its code is in lib/checks/properties/leader.ts.
 test("Safety: A committed entry is stored", async (t) => {
   keeps(t, 'A committed entry is stored');
 });
 
 // A node deletes entries only if its leader sends others. Otherwise, it could delete one that is committed. (§5.3, Fig. 2 AppendEntries 3)
-// Its code is in lib/checks/follower-properties.ts.
+// Its code is in lib/checks/properties/follower.ts.
 test("Safety: Only a conflict deletes entries", async (t) => {
   keeps(t, 'Only a conflict deletes entries');
 });
 
 // A node never deletes or changes an entry that it knows to be committed. (§5.3, §5.4)
-// Its code is in lib/checks/apply-properties.ts.
+// Its code is in lib/checks/properties/state-machine.ts.
 test("Safety: A committed entry stays", async (t) => {
   keeps(t, 'A committed entry stays');
 });
 
 // The log of a node that doesn’t lead grows only by what a leader sends. (§5.3, Fig. 2 Leaders 2)
-// Its code is in lib/checks/follower-properties.ts.
+// Its code is in lib/checks/properties/follower.ts.
 test("Safety: Only a leader creates entries", async (t) => {
   keeps(t, 'Only a leader creates entries');
 });
 
 // A node sends entries only in a term in which it was elected. (§5.1, §5.3)
-// Its code is in lib/checks/follower-properties.ts.
+// Its code is in lib/checks/properties/follower.ts.
 test("Safety: Entries come from the leader of their term", async (t) => {
   keeps(t, 'Entries come from the leader of their term');
 });
 
 // A node that does not lead raises its commitIndex no further than the commitIndex of a leader whose message it has received. (§5.3, Fig. 2 AppendEntries 5)
-// Its code is in lib/checks/follower-properties.ts.
+// Its code is in lib/checks/properties/follower.ts.
 test("Safety: A follower commits only what its leader has committed", async (t) => {
   keeps(t, 'A follower commits only what its leader has committed');
 });
 
 // The commitIndex of a node is never beyond the end of its log. (§5.3, Fig. 2 AppendEntries 5)
-// Its code is in lib/checks/follower-properties.ts.
+// Its code is in lib/checks/properties/follower.ts.
 test("Safety: A committed entry is in the log", async (t) => {
   keeps(t, 'A committed entry is in the log');
 });
 
 // After a message of its leader, a follower commits only entries that the leader has, too. (§5.3, Fig. 2 AppendEntries 2 and 5)
-// Its code is in lib/checks/heartbeat-properties.ts.
+// Its code is in lib/checks/properties/heartbeat.ts.
 test("Safety: Only entries that match the leader count", async (t) => {
   keeps(t, 'Only entries that match the leader count');
 });
 
 // A node applies the committed entries of its log one after the other, each once. (§5.3, Fig. 2 All Servers 1)
-// Its code is in lib/checks/apply-properties.ts.
+// Its code is in lib/checks/properties/state-machine.ts.
 test("Safety: Each entry is applied once, in order", async (t) => {
   keeps(t, 'Each entry is applied once, in order');
 });
 
 // The state machine holds the result of the applied entries. (§2, §5.3, §8, thesis §6.3)
-// Its code is in lib/checks/client-properties.ts.
+// Its code is in lib/checks/properties/client.ts.
 test("Safety: The state machine follows the log", async (t) => {
   keeps(t, 'The state machine follows the log');
 });
 
 // Two nodes that have applied the same entries are in the same state. (§5.4.3, §2)
-// Its code is in lib/checks/apply-properties.ts.
+// Its code is in lib/checks/properties/state-machine.ts.
 test("Safety: State machines agree", async (t) => {
   keeps(t, 'State machines agree');
 });
 
 // A node tells a client that a command was applied only if it is committed. (§5.3, §8, Fig. 2 Leaders 2)
-// Its code is in lib/checks/apply-properties.ts.
+// Its code is in lib/checks/properties/state-machine.ts.
 test("Safety: A client hears only of committed commands", async (t) => {
   keeps(t, 'A client hears only of committed commands');
 });
 
 // A follower accepts a heartbeat only if its log matches at prevLogIndex. (§5.3, Fig. 2 AppendEntries 2)
-// Its code is in lib/checks/heartbeat-properties.ts.
+// Its code is in lib/checks/properties/heartbeat.ts.
 test("Paper: A heartbeat is checked like entries", async (t) => {
   keeps(t, 'A heartbeat is checked like entries');
 });
 
 // Followers are passive. A node replicates its log and sends heartbeats only while it leads. (§5.1, §5.2)
-// Its code is in lib/checks/follower-properties.ts.
+// Its code is in lib/checks/properties/follower.ts.
 test("Paper: Only a leader sends entries", async (t) => {
   keeps(t, 'Only a leader sends entries');
 });
 
 // A leader begins its term without knowing what any follower stores. (Fig. 2 matchIndex)
-// Its code is in lib/checks/leader-properties.ts.
+// Its code is in lib/checks/properties/leader.ts.
 test("Paper: A new leader knows nothing yet", async (t) => {
   keeps(t, 'A new leader knows nothing yet');
 });
 
 // While it leads a term, a leader never forgets how much a follower stores. (Fig. 2 matchIndex)
-// Its code is in lib/checks/leader-properties.ts.
+// Its code is in lib/checks/properties/leader.ts.
 test("Paper: matchIndex only grows", async (t) => {
   keeps(t, 'matchIndex only grows');
 });
 
 // When a leader learns that a follower stores more, it sends the entries after that next. Otherwise, it would send them forever. (§5.3, Fig. 2 Leaders 3)
-// Its code is in lib/checks/leader-properties.ts.
+// Its code is in lib/checks/properties/leader.ts.
 test("Paper: An acknowledgment moves nextIndex on", async (t) => {
   keeps(t, 'An acknowledgment moves nextIndex on');
 });
 
 // nextIndex is at least 1, and at most one more than the last index of the leader. (§5.3, Fig. 2 nextIndex)
-// Its code is in lib/checks/reply-properties.ts.
+// Its code is in lib/checks/properties/append-replies.ts.
 test("Paper: nextIndex is an index to send from", async (t) => {
   keeps(t, 'nextIndex is an index to send from');
 });
 
 // A running node does not lower its commitIndex because a message has a lower one. (Fig. 2 commitIndex, AppendEntries 5)
-// Its code is in lib/checks/follower-properties.ts.
+// Its code is in lib/checks/properties/follower.ts.
 test("Paper: commitIndex only grows", async (t) => {
   keeps(t, 'commitIndex only grows');
 });
 
 // A node tells a client that a command was applied only after it applied it. (Fig. 2 Leaders 2)
-// Its code is in lib/checks/apply-properties.ts.
+// Its code is in lib/checks/properties/state-machine.ts.
 test("Paper: A command is applied before it is answered", async (t) => {
   keeps(t, 'A command is applied before it is answered');
 });
 
 // A node that is not the leader sends its clients to the leader that it hears from. Otherwise, it names an earlier leader, or none. (§5.1, §8)
-// Its code is in lib/checks/apply-properties.ts.
+// Its code is in lib/checks/properties/state-machine.ts.
 test("Paper: Clients are sent to a leader", async (t) => {
   keeps(t, 'Clients are sent to a leader');
 });

@@ -26,13 +26,13 @@ test("Safety: What is learned is chosen", async (t) => {
 });
 
 // At most one leader is elected in a term. (§5.2, Fig. 3)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Safety: Election Safety", async (t) => {
   keeps(t, 'Election Safety');
 });
 
 // A node's currentTerm never goes back. (§5.1, Fig. 2 currentTerm)
-// Its code is in lib/checks/election-properties.ts.
+// Its code is in lib/checks/properties/election.ts.
 test("Safety: Terms never decrease", async (t) => {
   keeps(t, 'Terms never decrease');
 });
@@ -44,25 +44,25 @@ test("Safety: An accepted value is on disk", async (t) => {
 });
 
 // A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are durable on its disk. (§5, Fig. 2 Persistent state)
-// Its code is in lib/checks/persistence-properties.ts.
+// Its code is in lib/checks/properties/persistence.ts.
 test("Safety: Nothing is promised before it is written", async (t) => {
   keeps(t, 'Nothing is promised before it is written');
 });
 
 // After a crash, a node has the term, the vote, and the log that are on its disk. (§5.2, Fig. 2 Persistent state, thesis §3.8)
-// Its code is in lib/checks/persistence-properties.ts.
+// Its code is in lib/checks/properties/persistence.ts.
 test("Safety: A node restarts from its disk", async (t) => {
   keeps(t, 'A node restarts from its disk');
 });
 
 // A node persists its term before it replies to a request, even if it refuses. (Fig. 2 Persistent state, thesis §3.8)
-// Its code is in lib/checks/persistence-properties.ts.
+// Its code is in lib/checks/properties/persistence.ts.
 test("Paper: A term is written before it is sent", async (t) => {
   keeps(t, 'A term is written before it is sent');
 });
 
 // A node is a follower when it starts, also after a crash. (§5.2, Fig. 4)
-// Its code is in lib/checks/persistence-properties.ts.
+// Its code is in lib/checks/properties/persistence.ts.
 test("Paper: A node restarts as a follower", async (t) => {
   keeps(t, 'A node restarts as a follower');
 });

@@ -22,7 +22,7 @@ import { benchStress } from './bench/stress.ts';
 import { benchVirtualTime } from './bench/virtual-time.ts';
 import { benchWaits } from './bench/waits.ts';
 import { benchWatch } from './bench/watch.ts';
-import { chapterFrom } from '../apps/cli/choose-chapter.ts';
+import { chapterFrom } from '../apps/cli/common/choose-chapter.ts';
 
 const nodes = ['A', 'B', 'C', 'D', 'E'];
 const usualRounds = 7;

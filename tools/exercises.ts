@@ -5,9 +5,9 @@ import { posix } from 'node:path';
 import { format } from 'oxfmt';
 import type { Files } from '../apps/website/markdown/files.ts';
 import { gradedChapters as chapters } from '../chapters/chapters.ts';
-import { unformattedBugHunt } from '../apps/grader/bug-hunts.ts';
-import { isBegun, unformattedExercise } from '../apps/grader/exercises.ts';
-import { needsIn } from '../apps/grader/rule-needs.ts';
+import { unformattedBugHunt } from '../apps/grader/exercises/bug-hunts.ts';
+import { isBegun, unformattedExercise } from '../apps/grader/exercises/exercises.ts';
+import { needsIn } from '../apps/grader/exercises/rule-needs.ts';
 import { root, textOf } from '../lib/root.ts';
 import { bugFile, exerciseFile } from '../lib/chapter/files.ts';
 

@@ -16,7 +16,7 @@ export const kinds = {
   exercises: async () => (await import('./exercises.ts')).exerciseFiles(),
   myths: async () => (await import('../apps/website/markdown/myth-traces.ts')).mythTraceFiles(),
   harm: async () => (await import('./harm.ts')).harmFiles(),
-  points: async () => (await import('../apps/grader/points.ts')).pointsFiles(),
+  points: async () => (await import('../apps/grader/course/points.ts')).pointsFiles(),
   suites: async () => (await import('./suites.ts')).suiteFiles(),
   'what-breaks': async () =>
     (await import('../apps/website/markdown/known-findings.ts')).whatBreaksFiles(),

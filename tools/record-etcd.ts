@@ -3,7 +3,7 @@
 
 import { join } from 'node:path';
 import { etcdTraceFile } from '../apps/website/markdown/etcd-page.ts';
-import { stateMachineSafety } from '../lib/checks/log-properties.ts';
+import { stateMachineSafety } from '../lib/checks/properties/log.ts';
 import type { Run } from '../lib/cluster/run.ts';
 import { root } from '../lib/root.ts';
 import { ProcessNode } from '../lib/grader/sandbox/process-node.ts';

@@ -27,8 +27,8 @@ export const nightlyParts: Readonly<Record<string, number>> = {
   'test/apps/stress/planted-bugs.nightly.ts': 2,
   'test/lib/grader/judge/stopping.long.ts': 4,
   'test/plain/family/mistakes.long.ts': 3,
-  'test/lib/trials/storms.long.ts': 3,
-  'test/chapters/unchecked.nightly.ts': 2,
+  'test/lib/trials/nemesis/storm.long.ts': 3,
+  'test/chapters/teaching/exercises/unchecked.nightly.ts': 2,
 };
 
 /** These take minutes in every tier. If one of them started last, the other cores would idle meanwhile. */

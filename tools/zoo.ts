@@ -5,7 +5,7 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { assignmentNamed } from '../chapters/assignments.ts';
+import { assignmentNamed } from '../chapters/teaching/assignments.ts';
 import { diagnose } from '../lib/grader/diagnose/diagnose.ts';
 import type { Plan } from '../lib/grader/judge/plans.ts';
 import { planRuns } from '../lib/grader/judge/plans.ts';
@@ -23,7 +23,7 @@ import { writeWhole } from '../lib/trace/files.ts';
 import type { Bug, Variant } from '../test/bugs/bug.ts';
 import { bugs } from '../test/bugs/bugs.ts';
 import { variants } from '../test/bugs/variants/variants.ts';
-import { pointsFor } from '../apps/grader/points.ts';
+import { pointsFor } from '../apps/grader/course/points.ts';
 import { root } from '../lib/root.ts';
 
 export const resultsFile = 'docs/zoo.md';

@@ -1,18 +1,18 @@
 // Judges a node or a file from a program, by a chapter or by features.
 
-import { assignmentNamed } from '../../chapters/assignments.ts';
+import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
 import { milestones } from '../../chapters/capstone/teaching/milestones.ts';
 import { inStages, isReached } from '../../chapters/capstone/teaching/reached.ts';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { isFeatureName } from '../../chapters/features.ts';
-import { featureNames } from '../../chapters/names.ts';
-import { pointsFor } from '../grader/points.ts';
+import { isFeatureName } from '../../chapters/teaching/features.ts';
+import { featureNames } from '../../chapters/teaching/feature-names.ts';
+import { pointsFor } from '../grader/course/points.ts';
 import type { Property } from '../../lib/checks/property.ts';
 import { assess } from '../../lib/grader/assess.ts';
 import type { PassedRuns } from '../../lib/grader/judge/lookahead.ts';
 import { Lookahead } from '../../lib/grader/judge/lookahead.ts';
 import { Precheck } from '../../lib/grader/judge/precheck.ts';
-import type { Solution } from '../../lib/trials/waiting-run.ts';
+import type { Solution } from '../../lib/trials/drivers/waiting-run.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import { assignPoints } from '../../lib/grader/report/manifest.ts';
@@ -115,9 +115,9 @@ export async function gradeFile(
 ): Promise<Grade> {
   const [{ gradeHandedIn }, { courseAt }, { submissionAt }, { Workers }] = await Promise.all([
     import('../grader/capstone.ts'),
-    import('../grader/course.ts'),
-    import('../grader/submissions.ts'),
-    import('../grader/workers.ts'),
+    import('../grader/course/course.ts'),
+    import('../grader/submission/submissions.ts'),
+    import('../grader/jobs/workers.ts'),
   ]);
   const asked = { chapters: stagesOf(against), isCapstone: against === capstone };
   const course = await courseAt(folder, asked.chapters, seed);

@@ -9,7 +9,7 @@ import type { ClientsState } from '../../chapters/09-clients/state.ts';
 import type { SnapshotsState } from '../../chapters/10-snapshots/state.ts';
 import type { MembershipState } from '../../chapters/11-membership/state.ts';
 import type { PaxosState } from '../../chapters/12-paxos/state.ts';
-import type { FeatureName } from '../../chapters/names.ts';
+import type { FeatureName } from '../../chapters/teaching/feature-names.ts';
 import type { NodeState } from '../../lib/node/contract.ts';
 
 interface ByFolder {

@@ -32,7 +32,7 @@ export function underTest(against: Against): UnderTest {
   // The sandbox loads asynchronously, and tape runs one test after the other.
   test(`Testing ${whose}`, async (t) => {
     if (path === undefined) return;
-    const { nodeAt } = await import('../grader/load.ts');
+    const { nodeAt } = await import('../grader/submission/load.ts');
     const loaded = await nodeAt(path, assignment).catch((error: unknown) => {
       const why = error instanceof Error ? error.message : String(error);
       // tape copies the operator into the YAML as it is.

@@ -18,9 +18,9 @@ import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
 import { mustBeReplaceable } from '../../lib/terminal/output.ts';
 import { openTrace } from '../../lib/stepper/open.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
-import { addressOf, commandFor } from './lesson-links.ts';
-import type { Summary } from './log-files.ts';
-import { filesMatching, printSummary, sourceOf } from './log-files.ts';
+import { addressOf, commandFor } from './common/lesson-links.ts';
+import type { Summary } from './common/log-files.ts';
+import { filesMatching, printSummary, sourceOf } from './common/log-files.ts';
 
 /** What logs show. */
 export interface Result extends Required<Summary> {

@@ -16,8 +16,8 @@ import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { typed } from '../../lib/terminal/typed.ts';
 import { subcommand, named, UsageError } from '../../lib/terminal/flags.ts';
 import { beside, wrap } from '../../lib/terminal/text.ts';
-import { aboutChapter, gradedChapterFrom } from './choose-chapter.ts';
-import { inProject } from './project.ts';
+import { aboutChapter, gradedChapterFrom } from './common/choose-chapter.ts';
+import { inProject } from './common/project.ts';
 
 const levels = ['1', '2', '3'];
 

@@ -7,7 +7,7 @@ import { main, nearestTo, outliveReaders } from '../../lib/terminal/flags.ts';
 import { folderMeant } from '../../lib/terminal/folder-meant.ts';
 import { isScript } from '../../lib/terminal/typed.ts';
 import { lateOptimizationFlags } from '../../lib/v8-flags.ts';
-import { printsTap, withErrorsAsTap } from './tap-errors.ts';
+import { printsTap, withErrorsAsTap } from './common/tap-errors.ts';
 
 type Loaded = Promise<{ readonly command: Command }>;
 
@@ -17,17 +17,20 @@ const commands: Readonly<Record<string, readonly [does: string, load: () => Load
     () => import('./notebook.ts'),
   ],
   run: ['step through a chapter or a recorded run in the terminal', () => import('./run.ts')],
-  init: ['make a folder with your own exercises', () => import('./init.ts')],
-  watch: ['check an exercise each time you save it', () => import('./watch.ts')],
+  init: ['make a folder with your own exercises', () => import('./init/init.ts')],
+  watch: ['check an exercise each time you save it', () => import('./watch/watch.ts')],
   hint: ['get help with a rule', () => import('./hint.ts')],
   progress: ['see how far you are', () => import('./progress.ts')],
-  grade: ['grade an exercise, any Raft, or a whole class', () => import('./grade.ts')],
-  test: ['run a tape suite on a submission', () => import('./test.ts')],
-  stress: ['find the bug in a Raft for Maelstrom or MIT 6.5840', () => import('./stress.ts')],
+  grade: ['grade an exercise, any Raft, or a whole class', () => import('./grade/grade.ts')],
+  test: ['run a tape suite on a submission', () => import('./grade/test.ts')],
+  stress: [
+    'find the bug in a Raft for Maelstrom or MIT 6.5840',
+    () => import('./stress/stress.ts'),
+  ],
   search: ['look for a run that breaks a property', () => import('./search.ts')],
-  cluster: ['run a real database on this computer', () => import('./cluster.ts')],
-  node: ['run one node of that database', () => import('./node.ts')],
-  replay: ['replay what that database did', () => import('./replay.ts')],
+  cluster: ['run a real database on this computer', () => import('./database/cluster.ts')],
+  node: ['run one node of that database', () => import('./database/node.ts')],
+  replay: ['replay what that database did', () => import('./database/replay.ts')],
   'check-log': ["check etcd's logs, or traces of its Raft library", () => import('./check-log.ts')],
 };
 

@@ -23,8 +23,8 @@ import { headerOf } from '../stress/judge/recording.ts';
 import { root } from '../../lib/root.ts';
 import { subcommand, UsageError, wholeNumber } from '../../lib/terminal/flags.ts';
 import { readJson } from '../../lib/terminal/json-file.ts';
-import { nameMeantBy } from './chapter-names.ts';
-import { sourceOf } from './log-files.ts';
+import { nameMeantBy } from './common/chapter-names.ts';
+import { sourceOf } from './common/log-files.ts';
 
 const host = '127.0.0.1';
 

@@ -3,23 +3,23 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { nextChapterCheckFor } from '../../chapters/next-chapter.ts';
+import { nextChapterCheckFor } from '../../chapters/teaching/exercises/next-chapter.ts';
 import { gapsOf, findTodoLines } from '../../lib/exercise/gaps.ts';
 import { cleanLine } from '../../lib/grader/report/clean.ts';
 import { isPassed } from '../../lib/grader/report/report.ts';
 import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { pageCommand, quoted, typed } from '../../lib/terminal/typed.ts';
-import { capstone, capstoneProgress } from './capstone.ts';
-import { inProject, ownWork } from './project.ts';
-import { attacksIn } from './watch-attacks.ts';
+import { capstone, capstoneProgress } from './grade/capstone.ts';
+import { inProject, ownWork } from './common/project.ts';
+import { attacksIn } from './watch/attacks.ts';
 import { countSurvived, firstLost } from '../../lib/exercise/attack-progress.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
 import { grade } from '../grader/grade.ts';
-import { courseAt } from '../grader/course.ts';
+import { courseAt } from '../grader/course/course.ts';
 import { tryInNextChapter } from '../grader/next-chapter.ts';
-import { submissionAt, textIn } from '../grader/submissions.ts';
-import { Workers } from '../grader/workers.ts';
+import { submissionAt, textIn } from '../grader/submission/submissions.ts';
+import { Workers } from '../grader/jobs/workers.ts';
 
 export const command = subcommand(
   'progress',

@@ -2,9 +2,9 @@
 
 import { chapterCommand } from '../../lib/stepper/open.ts';
 import { main } from '../../lib/terminal/flags.ts';
-import { chapterNamed, chapterNameFrom } from './chapter-names.ts';
-import type { ChapterFlags } from './open-chapter.ts';
-import { openWithFlags, withChapterFlags } from './open-chapter.ts';
+import { chapterNamed, chapterNameFrom } from './common/chapter-names.ts';
+import type { ChapterFlags } from './common/open-chapter.ts';
+import { openWithFlags, withChapterFlags } from './common/open-chapter.ts';
 
 /** Opens a chapter, such as `03-voting`, with the flags on this process's command line. */
 export const runChapter = (name: string): Promise<void> =>

@@ -6,9 +6,9 @@ import { root } from '../../lib/root.ts';
 import type { StepperFlags } from '../../lib/stepper/open.ts';
 import { open, withStepperFlags } from '../../lib/stepper/open.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
-import { chapterNamed, chapterNameFrom } from './chapter-names.ts';
-import type { ChapterFlags } from './open-chapter.ts';
-import { openWithFlags, refuseChallengeAndLogs, withChapterFlags } from './open-chapter.ts';
+import { chapterNamed, chapterNameFrom } from './common/chapter-names.ts';
+import type { ChapterFlags } from './common/open-chapter.ts';
+import { openWithFlags, refuseChallengeAndLogs, withChapterFlags } from './common/open-chapter.ts';
 
 const stepper = withStepperFlags(
   subcommand(

@@ -20,7 +20,7 @@ import { subcommand, named, UsageError } from '../../lib/terminal/flags.ts';
 import { writeTrace } from '../../lib/trace/files.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
 import { nodesNamed, tryOut } from '../../lib/trials/trial.ts';
-import { aboutChapter, chapterFrom } from './choose-chapter.ts';
+import { aboutChapter, chapterFrom } from './common/choose-chapter.ts';
 
 interface Flags {
   readonly without?: readonly string[];

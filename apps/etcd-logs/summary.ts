@@ -1,6 +1,6 @@
 // Says in a few lines what a log shows: what is broken, who led when, and how much of each property was checked.
 
-import { electionSafety } from '../../lib/checks/election-properties.ts';
+import { electionSafety } from '../../lib/checks/properties/election.ts';
 import type { Violation } from '../../lib/checks/property.ts';
 import type { Section } from '../../lib/terminal/section.ts';
 import { onlyTerms } from './check.ts';

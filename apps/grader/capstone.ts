@@ -10,15 +10,15 @@ import { UsageError } from '../../lib/terminal/flags.ts';
 import { quoted } from '../../lib/terminal/typed.ts';
 import type { Grading } from './grade.ts';
 import { grade } from './grade.ts';
-import { executable, python, pythonNames } from './installed.ts';
+import { executable, python, pythonNames } from './submission/toolchains.ts';
 import { Refused } from './intake/items.ts';
 import { blankFiles } from './intake/own-program.ts';
-import type { PassedByProgram } from './job.ts';
-import type { ProgramFlags } from './programs.ts';
-import { commandsFrom, programAt } from './programs.ts';
-import { fileStartedBy } from './single-file.ts';
-import type { Asked, Submission } from './submissions.ts';
-import { emptySubmission, shownPath, submissionAt } from './submissions.ts';
+import type { PassedByProgram } from './jobs/job.ts';
+import type { ProgramFlags } from './submission/programs.ts';
+import { commandsFrom, programAt } from './submission/programs.ts';
+import { fileStartedBy } from './submission/single-file.ts';
+import type { Asked, Submission } from './submission/submissions.ts';
+import { emptySubmission, shownPath, submissionAt } from './submission/submissions.ts';
 
 /** An editor or git may change the ends of lines. */
 const words = (text: string) => text.replace(/\s+/g, ' ').trim();

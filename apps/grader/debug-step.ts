@@ -34,7 +34,7 @@ function stopIn(functions: readonly unknown[]): void {
 
 async function answer(program: string, file: string, { place }: Graded): Promise<void> {
   const { init, step } = JSON.parse(readFileSync(file, 'utf8')) as Request;
-  const { debuggedAt } = await import('./debugged.ts');
+  const { debuggedAt } = await import('./debug/load-for-debugger.ts');
   const { node, stops } = await debuggedAt(program, place);
   const ask = inside({ node });
   const name = step ? 'step' : 'init';

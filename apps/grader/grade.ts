@@ -10,13 +10,13 @@ import type { Report } from '../../lib/grader/report/report.ts';
 import { timeLimitNote } from '../../lib/grader/report/report.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
-import type { Course } from './course.ts';
-import type { JobResult, PassedByProgram } from './job.ts';
-import { wasTooSlow } from './job.ts';
-import { pointsFor } from './points.ts';
-import type { Exercise, Submission } from './submissions.ts';
-import type { Following, Workers } from './workers.ts';
-import type { Runs } from './write-run.ts';
+import type { Course } from './course/course.ts';
+import type { JobResult, PassedByProgram } from './jobs/job.ts';
+import { wasTooSlow } from './jobs/job.ts';
+import { pointsFor } from './course/points.ts';
+import type { Exercise, Submission } from './submission/submissions.ts';
+import type { Following, Workers } from './jobs/workers.ts';
+import type { Runs } from './debug/write-run.ts';
 
 export interface Grading extends Following {
   readonly course: Course;

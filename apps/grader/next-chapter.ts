@@ -1,17 +1,20 @@
 // Grades our next chapter on top of a student's exercise, for `watch` and `progress`.
 
-import type { NextChapterCheck } from '../../chapters/next-chapter.ts';
-import { describeNextChapterFailure, isCarriedWhole } from '../../chapters/next-chapter.ts';
+import type { NextChapterCheck } from '../../chapters/teaching/exercises/next-chapter.ts';
+import {
+  describeNextChapterFailure,
+  isCarriedWhole,
+} from '../../chapters/teaching/exercises/next-chapter.ts';
 import { topicFile } from '../../lib/chapter/files.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
 import { mainFailureOf } from '../../lib/grader/report/report.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import { fileAt, linkSubmittedSource } from '../../lib/grader/sandbox/submitted.ts';
-import { courseAt } from './course.ts';
+import { courseAt } from './course/course.ts';
 import type { Grading } from './grade.ts';
 import { grade } from './grade.ts';
 import { submittedText } from './intake/imports.ts';
-import type { Submission } from './submissions.ts';
+import type { Submission } from './submission/submissions.ts';
 
 /** Undefined if the exercise can't be carried there. */
 export function carryIntoNextChapter(

@@ -15,11 +15,11 @@ import { describeViolation } from '../../lib/checks/property.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { quoted, typed } from '../../lib/terminal/typed.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
-import { withEarlierWork } from './carried.ts';
+import { withEarlierWork } from './submission/earlier-exercises.ts';
 import { Refused } from './intake/items.ts';
-import { namedNode } from './load.ts';
-import type { Submission } from './submissions.ts';
-import { submissionAt, textIn } from './submissions.ts';
+import { namedNode } from './submission/load.ts';
+import type { Submission } from './submission/submissions.ts';
+import { submissionAt, textIn } from './submission/submissions.ts';
 
 /** With `own`, the exercise in the file builds on the student's earlier ones. */
 export async function openingFor(chapter: Chapter, file: string, { own = false } = {}) {
@@ -97,7 +97,7 @@ async function sandboxOf(chapter: Chapter, submission: Submission) {
       unwritten: [],
       loaded: submitted,
     };
-  const { filledInExercise } = await import('./exercises.ts');
+  const { filledInExercise } = await import('./exercises/exercises.ts');
   const { text, unwritten } = filledInExercise(chapter, written);
   const loaded = withExerciseText(submitted, text);
   return { sandbox: await namedNode(loaded, submission.title), unwritten, loaded };

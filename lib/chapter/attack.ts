@@ -4,7 +4,7 @@
 import type { ClusterOptions } from '../cluster/cluster.ts';
 import type { NodeId } from '../node/contract.ts';
 import type { Shows } from '../trace/trace.ts';
-import type { WaitingRun } from '../trials/waiting-run.ts';
+import type { WaitingRun } from '../trials/drivers/waiting-run.ts';
 import type { Hint } from './task.ts';
 
 export interface Attack extends ClusterOptions {

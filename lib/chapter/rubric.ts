@@ -1,6 +1,6 @@
 // How a chapter is graded. A rubric is made of features, so that a node can also be graded by any choice of them.
 
-import type { Line } from '../checks/explaining/line.ts';
+import type { Line } from '../checks/requirements/requirement.ts';
 import type { Property } from '../checks/property.ts';
 import type { Check } from '../checks/stakes.ts';
 import { isAboutSafety } from '../checks/stakes.ts';

@@ -4,7 +4,7 @@ import type { Effect, Message, NodeEvent, NodeState, Saved } from '../node/contr
 import { afterWrite } from '../node/disk.ts';
 import { logOf } from '../node/log.ts';
 import { sayMessage } from '../trace/words.ts';
-import { nameOf, requestIn } from './linearizability/operation.ts';
+import { nameOf, requestIn } from './operation.ts';
 import type { NodeStep, Watch } from './property.ts';
 
 /** The messages that a node sends, in order. This is a hot path, and a plain loop is fastest. */

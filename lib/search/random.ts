@@ -3,7 +3,7 @@
 import type { Property } from '../checks/property.ts';
 import type { Run } from '../cluster/run.ts';
 import type { RaftNode } from '../node/contract.ts';
-import { rough } from '../trials/rough.ts';
+import { rough } from '../trials/safety/extreme-timing.ts';
 import type { Abilities } from '../trials/trial.ts';
 import { nodesNamed, tryOut } from '../trials/trial.ts';
 import type { FailingRun } from './shorten.ts';

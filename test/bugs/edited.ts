@@ -1,7 +1,7 @@
 // Faulty exercises as a student would hand them in, each kept as a few edits of our solution.
 
 import { submittedText } from '../../apps/grader/intake/imports.ts';
-import { solutionText } from '../../apps/grader/exercises.ts';
+import { solutionText } from '../../apps/grader/exercises/exercises.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { DirectNode } from '../../lib/grader/sandbox/direct-node.ts';
 import { bundleSubmission } from '../../lib/grader/sandbox/program.ts';

@@ -1,7 +1,7 @@
 // The grader and the zoo: the committed results are what the grader says today. zoo.long.ts checks every mistake.
 
 import test from 'tape';
-import { assignmentNamed } from '../../chapters/assignments.ts';
+import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
 import { byRule } from '../../lib/rules/by-rule.ts';
 import { resultOf } from '../../tools/zoo.ts';
 import { bugs } from './bugs.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import test from 'tape';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { exercisePlans } from '../../chapters/exercise-plans.ts';
+import { exercisePlans } from '../../chapters/teaching/exercises/exercise-plans.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
 import { gapsOf, toRuleIdentifier, todoCount } from '../../lib/exercise/gaps.ts';
 import { StepActions } from '../../lib/rules/step.ts';
@@ -16,7 +16,7 @@ import {
   isBegun,
   solutionOf,
   solutionText,
-} from '../../apps/grader/exercises.ts';
+} from '../../apps/grader/exercises/exercises.ts';
 import { root } from '../../lib/root.ts';
 import { chapterNamed } from '../support.ts';
 

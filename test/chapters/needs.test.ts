@@ -1,7 +1,7 @@
 // What a solution needs is imported in its exercise, and described there in words that a student knows.
 
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { needsIn } from '../../apps/grader/rule-needs.ts';
+import { needsIn } from '../../apps/grader/exercises/rule-needs.ts';
 import { namesDeclared, parse } from '../../lib/exercise/syntax.ts';
 import { textOf } from '../../lib/root.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';

@@ -1,8 +1,8 @@
 // An old link to a run that has been revised leads to that run as it was, and a new link to today's.
 
-import { addressOf, correctionIn, placeIn } from '../../apps/website/browser/address.ts';
-import { asRecorded, play } from '../../apps/website/browser/live-run.ts';
-import { mythRunIn } from '../../apps/website/browser/myth.ts';
+import { addressOf, correctionIn, placeIn } from '../../apps/website/browser/run/address.ts';
+import { asRecorded, play } from '../../apps/website/browser/run/live-run.ts';
+import { mythRunIn } from '../../apps/website/browser/run/myth.ts';
 import { mythTraceFile } from '../../apps/website/markdown/myth-pages.ts';
 import { formerRuns } from '../../compat/former-runs/runs.ts';
 import { scenarioOf } from '../../lib/chapter/scenario.ts';

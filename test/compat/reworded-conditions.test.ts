@@ -2,12 +2,12 @@
 
 import test from 'tape';
 import { command as search } from '../../apps/cli/search.ts';
-import { linkedIn, placeIn } from '../../apps/website/browser/address.ts';
-import { brokenRun, resolveLink, runNameOf } from '../../apps/website/browser/broken-run.ts';
+import { linkedIn, placeIn } from '../../apps/website/browser/run/address.ts';
+import { brokenRun, resolveLink, runNameOf } from '../../apps/website/browser/run/broken-run.ts';
 import { open } from '../../apps/website/browser/playground/address.ts';
 import { knownFindings } from '../../apps/website/markdown/known-findings.ts';
 import { chapters } from '../../chapters/chapters.ts';
-import { unchecked } from '../../chapters/unchecked.ts';
+import { unchecked } from '../../chapters/teaching/exercises/unchecked.ts';
 import { additions, latestRevision, partsAddedTo } from '../../compat/revisions.ts';
 import { conditionAliases, resolveCondition } from '../../compat/reworded-conditions.ts';
 import { findDeclarationLine } from '../../lib/exercise/gaps.ts';

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { record, render, writeWalkthrough } from '../../apps/api/traces.ts';
-import { writeRun } from '../../apps/grader/write-run.ts';
+import { writeRun } from '../../apps/grader/debug/write-run.ts';
 import type { NodeOutput } from '../../lib/grader/sandbox/json-node.ts';
 import { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
 import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';

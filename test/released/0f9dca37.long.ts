@@ -3,12 +3,12 @@
 import { join } from 'node:path';
 import test from 'tape';
 import '../../bin/refresh.js';
-import { placeIn } from '../../apps/website/browser/address.ts';
-import { play } from '../../apps/website/browser/live-run.ts';
-import { mythRunIn } from '../../apps/website/browser/myth.ts';
-import { runIn } from '../../apps/website/browser/opened.ts';
+import { placeIn } from '../../apps/website/browser/run/address.ts';
+import { play } from '../../apps/website/browser/run/live-run.ts';
+import { mythRunIn } from '../../apps/website/browser/run/myth.ts';
+import { runIn } from '../../apps/website/browser/run/open-trace.ts';
 import { mythTraceFile } from '../../apps/website/markdown/myth-pages.ts';
-import { assignmentNamed } from '../../chapters/assignments.ts';
+import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
 import { chapters } from '../../chapters/chapters.ts';
 import { passingResult } from '../../lib/grader/report/results.ts';
 import { testsOf } from '../../lib/grader/score/score.ts';

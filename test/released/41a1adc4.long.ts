@@ -3,10 +3,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { replayRecords } from '../../apps/cli/replay.ts';
-import { correctionIn, isDamaged, placeIn } from '../../apps/website/browser/address.ts';
-import { play } from '../../apps/website/browser/live-run.ts';
-import { runIn } from '../../apps/website/browser/opened.ts';
+import { replayRecords } from '../../apps/cli/database/replay.ts';
+import { correctionIn, isDamaged, placeIn } from '../../apps/website/browser/run/address.ts';
+import { play } from '../../apps/website/browser/run/live-run.ts';
+import { runIn } from '../../apps/website/browser/run/open-trace.ts';
 import { chapters } from '../../chapters/chapters.ts';
 import { withRules } from '../apps/cli/solutions.ts';
 import { graded, gradedInSandbox } from '../apps/cli/in-process.ts';

@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import test from 'tape';
 import '../../bin/refresh.js';
-import { placeIn } from '../../apps/website/browser/address.ts';
-import { play } from '../../apps/website/browser/live-run.ts';
+import { placeIn } from '../../apps/website/browser/run/address.ts';
+import { play } from '../../apps/website/browser/run/live-run.ts';
 import { logsIn } from '../../apps/website/browser/logs/link.tsx';
 import { releasedFolder } from '../apps/database/folders.ts';
 import { chapterNamed } from '../support.ts';

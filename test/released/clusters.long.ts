@@ -1,7 +1,7 @@
 // The folder of a cluster whose records have `rules: 4` still opens.
 
 import test from 'tape';
-import { replayRecords } from '../../apps/cli/replay.ts';
+import { replayRecords } from '../../apps/cli/database/replay.ts';
 import { withCluster } from '../apps/database/clusters.ts';
 import { releasedFolder } from '../apps/database/folders.ts';
 

@@ -2,8 +2,8 @@
 
 import test from 'tape';
 import { Run } from '../../apps/api/index.ts';
-import { correctionIn, placeIn, revisedRun } from '../../apps/website/browser/address.ts';
-import { play } from '../../apps/website/browser/live-run.ts';
+import { correctionIn, placeIn, revisedRun } from '../../apps/website/browser/run/address.ts';
+import { play } from '../../apps/website/browser/run/live-run.ts';
 import { open, setupOf } from '../../apps/website/browser/playground/address.ts';
 import { parser } from '../../apps/website/html/markdown.ts';
 import { isFormer } from '../../compat/former-runs/as-of.ts';

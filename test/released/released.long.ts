@@ -17,8 +17,8 @@ import test from 'tape';
 import '../../bin/refresh.js';
 import { root, textOf } from '../../lib/root.ts';
 import { parseTrace, traceText } from '../../lib/trace/format.ts';
-import { placeIn } from '../../apps/website/browser/address.ts';
-import { play } from '../../apps/website/browser/live-run.ts';
+import { placeIn } from '../../apps/website/browser/run/address.ts';
+import { play } from '../../apps/website/browser/run/live-run.ts';
 import { chapterNamed } from '../support.ts';
 import { typed } from './files.ts';
 

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { command as init } from '../../apps/cli/init.ts';
+import { command as init } from '../../apps/cli/init/init.ts';
 import { filesUnder } from '../../apps/website/markdown/files.ts';
 import { diffFile, hasOneFile, oneFile, protocolFile } from '../../apps/website/markdown/links.ts';
 import { chapters } from '../../chapters/chapters.ts';

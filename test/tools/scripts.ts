@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Test } from 'tape';
 import { filesUnder, pageFiles } from '../../apps/website/markdown/files.ts';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { newCluster } from '../../apps/cli/cluster.ts';
+import { newCluster } from '../../apps/cli/database/cluster.ts';
 import { Client } from '../../apps/database/client.ts';
 import { root, textOf } from '../../lib/root.ts';
 import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';

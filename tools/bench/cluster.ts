@@ -10,7 +10,7 @@ import { setTimeout } from 'node:timers/promises';
 import { Client } from '../../apps/database/client.ts';
 import { Processes } from '../../apps/database/processes.ts';
 import { maxStoreBytes } from '../../apps/database/store.ts';
-import { newCluster } from '../../apps/cli/cluster.ts';
+import { newCluster } from '../../apps/cli/database/cluster.ts';
 
 const nodes = ['A', 'B', 'C'];
 const loadMs = 5000;

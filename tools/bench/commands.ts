@@ -3,8 +3,8 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { chapterFrom } from '../../apps/cli/choose-chapter.ts';
-import { solutionText } from '../../apps/grader/exercises.ts';
+import { chapterFrom } from '../../apps/cli/common/choose-chapter.ts';
+import { solutionText } from '../../apps/grader/exercises/exercises.ts';
 import { root, textOf } from '../../lib/root.ts';
 import { nodeAfter } from '../../test/chapters/capstone/partial.ts';
 import type { Cost } from './process.ts';

@@ -1,7 +1,7 @@
 // Measures how fast the recording of a stress run is judged, beside how fast it can be read at all.
 
 import { join } from 'node:path';
-import { sourceOf } from '../../apps/cli/log-files.ts';
+import { sourceOf } from '../../apps/cli/common/log-files.ts';
 import type * as Judging from '../../apps/stress/judge/groups.ts';
 import type * as Recording from '../../apps/stress/judge/recording.ts';
 import { root } from '../../lib/root.ts';

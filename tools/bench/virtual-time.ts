@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { usualRuns, usualSeconds } from '../../apps/cli/stress-flags.ts';
+import { usualRuns, usualSeconds } from '../../apps/cli/stress/flags.ts';
 import { root } from '../../lib/root.ts';
 import { costOf } from './process.ts';
 import { inScratchFolder } from './support.ts';

@@ -1,12 +1,12 @@
 // Checks what leaders and followers commit, as far as a log shows it.
 
-import { followersOnlyLearn } from '../../../lib/checks/follower-properties.ts';
-import { commitNeedsMajority, commitNeedsOwnTerm } from '../../../lib/checks/leader-properties.ts';
+import { followersOnlyLearn } from '../../../lib/checks/properties/follower.ts';
+import { commitNeedsMajority, commitNeedsOwnTerm } from '../../../lib/checks/properties/leader.ts';
 import {
   commitIndexNeverDecreases,
   leaderCompleteness,
   stateMachineSafety,
-} from '../../../lib/checks/log-properties.ts';
+} from '../../../lib/checks/properties/log.ts';
 import { isMajority, sayShare } from '../../../lib/checks/quorums.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { LogCheck } from '../check.ts';

@@ -7,14 +7,14 @@ import {
   oneVotePerTerm,
   termsNeverDecrease,
   voteIsKept,
-} from '../../../lib/checks/election-properties.ts';
+} from '../../../lib/checks/properties/election.ts';
 import { isMajority, sayShare } from '../../../lib/checks/quorums.ts';
 import {
   staleLeadersChangeNothing,
   timeoutsStartElections,
   votesGoToCurrentTerms,
-} from '../../../lib/checks/message-properties.ts';
-import { leadersAreElected } from '../../../lib/checks/vote-properties.ts';
+} from '../../../lib/checks/properties/rpc-handling.ts';
+import { leadersAreElected } from '../../../lib/checks/properties/vote-counting.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { LogCheck } from '../check.ts';
 import { betweenRestarts, stepOf } from '../check.ts';

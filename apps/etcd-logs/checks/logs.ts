@@ -1,13 +1,13 @@
 // Checks how logs grow, and what nodes say about them, as far as a log of events shows it.
 
-import { matchIndexIsTrue } from '../../../lib/checks/leader-properties.ts';
-import { leaderAppendOnly, logMatching } from '../../../lib/checks/log-properties.ts';
-import { changesOverlap } from '../../../lib/checks/membership-properties.ts';
-import { startsFromDisk } from '../../../lib/checks/persistence-properties.ts';
+import { matchIndexIsTrue } from '../../../lib/checks/properties/leader.ts';
+import { leaderAppendOnly, logMatching } from '../../../lib/checks/properties/log.ts';
+import { changesOverlap } from '../../../lib/checks/properties/membership.ts';
+import { startsFromDisk } from '../../../lib/checks/properties/persistence.ts';
 import type { Contradiction } from '../../../lib/checks/property.ts';
 import { follows, isSame } from '../../../lib/checks/quorums.ts';
 import { sayVoters } from '../../../lib/trace/words.ts';
-import { votesGoToGoodLogs } from '../../../lib/checks/message-properties.ts';
+import { votesGoToGoodLogs } from '../../../lib/checks/properties/rpc-handling.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { LogCheck } from '../check.ts';
 import { onlyTerms } from '../check.ts';

@@ -1,6 +1,6 @@
 // Says what etcd's ordinary logs show: who led when, what triggered each change, and how long nobody led.
 
-import { electionSafety } from '../../../lib/checks/election-properties.ts';
+import { electionSafety } from '../../../lib/checks/properties/election.ts';
 import type { Line, Section } from '../../../lib/terminal/section.ts';
 import { firstWhere } from '../search.ts';
 import { between, sayDuration } from '../times.ts';

@@ -1,19 +1,19 @@
 // The rules of Raft that show in messages, what each needs to understand, and what a proof against one is.
 
-import { appliesInOrder } from '../../../lib/checks/apply-properties.ts';
-import { linearizability } from '../../../lib/checks/client-properties.ts';
-import { electionSafety, oneVotePerTerm } from '../../../lib/checks/election-properties.ts';
-import { onlyLeadersReplicate } from '../../../lib/checks/follower-properties.ts';
-import { commitNeedsOwnTerm } from '../../../lib/checks/leader-properties.ts';
+import { appliesInOrder } from '../../../lib/checks/properties/state-machine.ts';
+import { linearizability } from '../../../lib/checks/properties/client.ts';
+import { electionSafety, oneVotePerTerm } from '../../../lib/checks/properties/election.ts';
+import { onlyLeadersReplicate } from '../../../lib/checks/properties/follower.ts';
+import { commitNeedsOwnTerm } from '../../../lib/checks/properties/leader.ts';
 import {
   leaderAppendOnly,
   leaderCompleteness,
   logMatching,
   stateMachineSafety,
-} from '../../../lib/checks/log-properties.ts';
-import { votesGoToGoodLogs } from '../../../lib/checks/message-properties.ts';
+} from '../../../lib/checks/properties/log.ts';
+import { votesGoToGoodLogs } from '../../../lib/checks/properties/rpc-handling.ts';
 import type { Property } from '../../../lib/checks/property.ts';
-import { leadersAreElected } from '../../../lib/checks/vote-properties.ts';
+import { leadersAreElected } from '../../../lib/checks/properties/vote-counting.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { Sent } from './message.ts';
 

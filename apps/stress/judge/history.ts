@@ -1,10 +1,10 @@
 // Checks that what the clients of Maelstrom's lin-kv workload were told is linearizable.
 
 import { KeyHistory } from '../../../lib/checks/linearizability/history.ts';
-import type { Operation } from '../../../lib/checks/linearizability/operation.ts';
-import type { Budget } from '../../../lib/checks/linearizability/order.ts';
-import { Undecided } from '../../../lib/checks/linearizability/order.ts';
-import { smallestPart } from '../../../lib/checks/linearizability/part.ts';
+import type { Operation } from '../../../lib/checks/operation.ts';
+import type { Budget } from '../../../lib/checks/linearizability/search.ts';
+import { Undecided } from '../../../lib/checks/linearizability/search.ts';
+import { smallestPart } from '../../../lib/checks/linearizability/counterexample.ts';
 import type { Sent } from './message.ts';
 import type { Body } from './recording.ts';
 import type { Exhibit, Proof } from './checks.ts';

@@ -3,12 +3,12 @@
 import { render } from 'preact';
 import { isEmbedded } from './lecture/embed.ts';
 import { OfflineChoice } from './offline-choice.tsx';
-import { PageSearch } from './page-search.tsx';
-import { showPassage } from './passage.ts';
-import { bestOf, continueAt, placeToContinue } from './progress.ts';
-import { solved } from './solved.ts';
-import { isWebsiteStored, stored } from './storage.ts';
-import { explainMissingWorkshop } from './workshop/from-disk.tsx';
+import { PageSearch } from './site-search/page-search.tsx';
+import { showPassage } from './site-search/passage.ts';
+import { bestOf, continueAt, placeToContinue } from './platform/progress.ts';
+import { solved } from './platform/solved.ts';
+import { isWebsiteStored, stored } from './platform/storage.ts';
+import { explainMissingWorkshop } from './platform/from-disk.tsx';
 
 const search = document.querySelector<HTMLElement>('#search');
 if (search) render(<PageSearch />, search);

@@ -6,9 +6,9 @@ import type { Finding } from '../../../lib/search/missing-part.ts';
 import { markWaysBack, showWayBack } from './challenges/way-back.ts';
 import { startFigures } from './figure/start.tsx';
 import { isEmbedded, showWholePage } from './lecture/embed.ts';
-import { challengesIn } from './runs.ts';
-import { answerSearch } from './violation-search.ts';
-import { startWhatBreaks } from './what-breaks.tsx';
+import { challengesIn } from './run/runs.ts';
+import { answerSearch } from './run/violation-search.ts';
+import { startWhatBreaks } from './figure/what-breaks.tsx';
 
 /** A file that is dropped beside a run opens in the first one, instead of leaving the page. */
 function openDroppedFiles(): void {

@@ -1,7 +1,7 @@
 // Lets the reader store the whole website for use without a network, and remove it again.
 
 import { useState } from 'preact/hooks';
-import { forgetWebsite, storeWebsite } from './storage.ts';
+import { forgetWebsite, storeWebsite } from './platform/storage.ts';
 
 const says = {
   absent: 'This stores the whole website in this browser: about 30 MB.',

@@ -1,6 +1,6 @@
 // Cuts a page into the sections and passages that the search finds.
 
-import type { Section } from '../browser/find-sections.ts';
+import type { Section } from '../browser/site-search/find-sections.ts';
 import type { Token } from './markdown.ts';
 import { textOf, titleOf } from './markdown.ts';
 

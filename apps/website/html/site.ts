@@ -26,7 +26,7 @@ import { parser, rewriteAddresses, sectionsOf, titleOf } from './markdown.ts';
 import { pageFiles, within } from '../markdown/files.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { knownFindings } from '../markdown/known-findings.ts';
-import type { Section } from '../browser/find-sections.ts';
+import type { Section } from '../browser/site-search/find-sections.ts';
 import { coverFiles, frontPage } from './front-page.ts';
 import { withLeastWidths, withPhonePictures } from './phone-pictures.ts';
 import { playPages, recordingPage } from './play-pages.ts';

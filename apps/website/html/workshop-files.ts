@@ -3,10 +3,10 @@
 
 import { posix } from 'node:path';
 import ts from 'typescript';
-import { noteOf } from '../../grader/exercise-comments.ts';
-import { fillingOf } from '../../grader/exercises.ts';
-import { inheritedIn } from '../../grader/inherited.ts';
-import { needsIn } from '../../grader/rule-needs.ts';
+import { noteOf } from '../../grader/exercises/exercise-comments.ts';
+import { fillingOf } from '../../grader/exercises/exercises.ts';
+import { inheritedIn } from '../../grader/exercises/inherited.ts';
+import { needsIn } from '../../grader/exercises/rule-needs.ts';
 import { listRulesWithHints } from '../../../lib/exercise/gaps.ts';
 import type { SourceText, TextsByPath } from '../../../lib/exercise/rule-code.ts';
 import { textOf } from '../../../lib/root.ts';

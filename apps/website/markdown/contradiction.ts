@@ -1,7 +1,7 @@
 // Draws what clients were told in a run, if no order of their commands explains it.
 
-import type { Part } from '../../../lib/checks/linearizability/part.ts';
-import { Watch } from '../../../lib/checks/linearizability/watch.ts';
+import type { Part } from '../../../lib/checks/linearizability/counterexample.ts';
+import { Watch } from '../../../lib/checks/linearizability/monitor.ts';
 import type { Trace, TraceStep } from '../../../lib/trace/trace.ts';
 import { crashesWithin, effectOf, onceForEach } from '../../../lib/trace/trace.ts';
 import { historyPicture } from '../../../lib/story/diagram/history.ts';

@@ -1,7 +1,7 @@
 // Writes the walkthrough of etcd's Raft from the run that tools/record-etcd.ts has recorded.
 
 import { basename, join } from 'node:path';
-import { stateMachineSafety } from '../../../lib/checks/log-properties.ts';
+import { stateMachineSafety } from '../../../lib/checks/properties/log.ts';
 import { root } from '../../../lib/root.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { harmOf } from '../../../lib/chapter/rubric.ts';

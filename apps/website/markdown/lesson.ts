@@ -1,6 +1,6 @@
 // Fills the marked regions of a lesson: its rules, its runs, and links to the other lessons.
 
-import { exercisePlans } from '../../../chapters/exercise-plans.ts';
+import { exercisePlans } from '../../../chapters/teaching/exercises/exercise-plans.ts';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { indexFile, pathBetween, ruleLink, safetyPage, whatBreaksFile } from './links.ts';

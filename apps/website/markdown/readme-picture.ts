@@ -6,7 +6,7 @@ import { raft } from '../../../chapters/tour/rules.ts';
 import { svgFile } from '../../../lib/story/picture/file.ts';
 import { heightOf, pictureOf } from '../../../lib/story/picture/picture.ts';
 import { group, text } from '../../../lib/story/picture/shapes.ts';
-import { plainScene } from '../browser/plain.ts';
+import { plainScene } from '../browser/stage/beginner-scene.ts';
 
 const width = 736;
 const captionPx = 44;

@@ -1,6 +1,6 @@
 // Fills in the part of the teacher's guide that lists the conditions that no run checks.
 
-import { unchecked } from '../../../chapters/unchecked.ts';
+import { unchecked } from '../../../chapters/teaching/exercises/unchecked.ts';
 import { chapterNumber } from '../../../lib/chapter/files.ts';
 import { textOf } from '../../../lib/root.ts';
 import { list } from '../../../lib/trace/words.ts';

@@ -1,6 +1,6 @@
 // Writes the page that says what breaks without each part of a chapter's rules.
 
-import { commitIndexNeverDecreases } from '../../../lib/checks/log-properties.ts';
+import { commitIndexNeverDecreases } from '../../../lib/checks/properties/log.ts';
 import { nodeError, Run } from '../../../lib/cluster/run.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { FailedTrial, Finding, ViolatingRun } from '../../../lib/search/missing-part.ts';

@@ -1,15 +1,22 @@
 // How chapter 1 is graded. It guarantees nothing yet, so a node earns the points for safety by replacing a leader that crashes.
 
-import { someTimerRuns } from '../../../lib/checks/election-properties.ts';
+import { someTimerRuns } from '../../../lib/checks/properties/election.ts';
 import { needlessElections } from '../../../lib/checks/harms.ts';
-import { leadersAreFollowed, leadersSpeakAtOnce } from '../../../lib/checks/message-properties.ts';
+import {
+  leadersAreFollowed,
+  leadersSpeakAtOnce,
+} from '../../../lib/checks/properties/rpc-handling.ts';
 import { departure } from '../../../lib/checks/stakes.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { leaderCrashes } from '../../../lib/trials/elections.ts';
-import { rough } from '../../../lib/trials/rough.ts';
-import { recovery, roundsOfFive, roundsOfThree } from '../../../lib/trials/rounds.ts';
-import { lines } from '../../lines.ts';
+import { leaderCrashes } from '../../../lib/trials/liveness/elections.ts';
+import { rough } from '../../../lib/trials/safety/extreme-timing.ts';
+import {
+  recovery,
+  roundsOfFive,
+  roundsOfThree,
+} from '../../../lib/trials/safety/election-rounds.ts';
+import { lines } from '../../teaching/requirements.ts';
 
 const roles: Feature = {
   messages: { AppendEntries: [] },

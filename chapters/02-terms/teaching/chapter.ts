@@ -1,6 +1,6 @@
 // Chapter 2 as the tools see it.
 
-import { termsNeverDecrease } from '../../../lib/checks/election-properties.ts';
+import { termsNeverDecrease } from '../../../lib/checks/properties/election.ts';
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { challenges } from '../scenarios/challenges.ts';

@@ -4,19 +4,23 @@ import {
   electionsStartTerms,
   newerTermIsAdopted,
   termIsKept,
-} from '../../../lib/checks/election-properties.ts';
+} from '../../../lib/checks/properties/election.ts';
 import { lingeringLeader, needlessElections, slowElections } from '../../../lib/checks/harms.ts';
 import {
   repliesTellTheTerm,
   staleLeadersChangeNothing,
-} from '../../../lib/checks/message-properties.ts';
-import { newerTermIsTold } from '../../../lib/checks/pre-vote-properties.ts';
-import { oldRepliesDoNoHarm } from '../../../lib/checks/reply-properties.ts';
+} from '../../../lib/checks/properties/rpc-handling.ts';
+import { newerTermIsTold } from '../../../lib/checks/properties/pre-vote.ts';
+import { oldRepliesDoNoHarm } from '../../../lib/checks/properties/append-replies.ts';
 import { departure, unsafe } from '../../../lib/checks/stakes.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { leaderCrashes, oldLeader, scatteredTerms } from '../../../lib/trials/elections.ts';
-import { lateHeartbeats } from '../../../lib/trials/late-rejections.ts';
+import {
+  leaderCrashes,
+  oldLeader,
+  scatteredTerms,
+} from '../../../lib/trials/liveness/elections.ts';
+import { lateHeartbeats } from '../../../lib/trials/safety/late-rejections.ts';
 import { rubric as before } from '../../01-roles/teaching/rubric.ts';
 
 const terms: Feature = {

@@ -1,6 +1,6 @@
 // The challenges of chapter 3.
 
-import { electionSafety } from '../../../lib/checks/election-properties.ts';
+import { electionSafety } from '../../../lib/checks/properties/election.ts';
 import type { World } from '../../../lib/cluster/world.ts';
 import type { Challenge, Goal } from '../../../lib/chapter/challenge.ts';
 import { justNow } from '../../../lib/chapter/goals.ts';

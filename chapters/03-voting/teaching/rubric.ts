@@ -8,21 +8,25 @@ import {
   refusalKeepsTimer,
   voteIsKept,
   voterResetsTimer,
-} from '../../../lib/checks/election-properties.ts';
+} from '../../../lib/checks/properties/election.ts';
 import { slowElections, twoLeaders } from '../../../lib/checks/harms.ts';
 import {
   timeoutsStartElections,
   votesAreNotRefused,
   votesGoToCurrentTerms,
-} from '../../../lib/checks/message-properties.ts';
+} from '../../../lib/checks/properties/rpc-handling.ts';
 import { departure, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
-import { leadersAreElected, voteCountsOnce } from '../../../lib/checks/vote-properties.ts';
+import { leadersAreElected, voteCountsOnce } from '../../../lib/checks/properties/vote-counting.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { electionQuorums } from '../../../lib/trials/bare-majority.ts';
-import { evenSplit, majorityElects, twoDigitTerms } from '../../../lib/trials/elections.ts';
-import { rivals } from '../../../lib/trials/rivals.ts';
-import { steadyLeader } from '../../../lib/trials/steady.ts';
+import { electionQuorums } from '../../../lib/trials/liveness/bare-majority.ts';
+import {
+  evenSplit,
+  majorityElects,
+  twoDigitTerms,
+} from '../../../lib/trials/liveness/elections.ts';
+import { rivals } from '../../../lib/trials/safety/rival-candidates.ts';
+import { steadyLeader } from '../../../lib/trials/liveness/steady-leader.ts';
 import { rubric as before } from '../../02-terms/teaching/rubric.ts';
 
 const forgottenVote = 'A node loses track of its vote.';

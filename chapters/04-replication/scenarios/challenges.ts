@@ -1,6 +1,6 @@
 // The challenges of chapter 4.
 
-import { stateMachineSafety } from '../../../lib/checks/log-properties.ts';
+import { stateMachineSafety } from '../../../lib/checks/properties/log.ts';
 import type { Challenge } from '../../../lib/chapter/challenge.ts';
 import {
   applying,

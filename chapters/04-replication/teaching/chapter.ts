@@ -6,7 +6,7 @@ import {
   leaderCompleteness,
   logMatching,
   stateMachineSafety,
-} from '../../../lib/checks/log-properties.ts';
+} from '../../../lib/checks/properties/log.ts';
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as voting } from '../../03-voting/teaching/chapter.ts';

@@ -8,9 +8,9 @@ import {
   committedStays,
   machinesAgree,
   onlyOwnClientsAreAnswered,
-} from '../../../lib/checks/apply-properties.ts';
-import { machineFollowsLog } from '../../../lib/checks/client-properties.ts';
-import { newerTermKeepsTimer } from '../../../lib/checks/election-properties.ts';
+} from '../../../lib/checks/properties/state-machine.ts';
+import { machineFollowsLog } from '../../../lib/checks/properties/client.ts';
+import { newerTermKeepsTimer } from '../../../lib/checks/properties/election.ts';
 import {
   commitIndexOnlyGrows,
   commitIsInLog,
@@ -19,7 +19,7 @@ import {
   onlyConflictsDelete,
   onlyLeadersCreate,
   onlyLeadersReplicate,
-} from '../../../lib/checks/follower-properties.ts';
+} from '../../../lib/checks/properties/follower.ts';
 import {
   differentCommands,
   differentLogs,
@@ -38,33 +38,37 @@ import {
   newLeaderKnowsNothing,
   nextIndexAfterMatchIndex,
   oldRepliesCountForNothing,
-} from '../../../lib/checks/leader-properties.ts';
+} from '../../../lib/checks/properties/leader.ts';
 import {
   leaderAppendOnly,
   leaderCompleteness,
   logMatching,
   stateMachineSafety,
-} from '../../../lib/checks/log-properties.ts';
+} from '../../../lib/checks/properties/log.ts';
 import {
   staleEntriesAreRejected,
   votesGoToGoodLogs,
-} from '../../../lib/checks/message-properties.ts';
+} from '../../../lib/checks/properties/rpc-handling.ts';
 import {
   heartbeatsAreChecked,
   onlyMatchingEntriesCount,
-} from '../../../lib/checks/heartbeat-properties.ts';
-import { exchangesEnd, nextIndexIsAnIndex } from '../../../lib/checks/reply-properties.ts';
+} from '../../../lib/checks/properties/heartbeat.ts';
+import { exchangesEnd, nextIndexIsAnIndex } from '../../../lib/checks/properties/append-replies.ts';
 import { departure, difference, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
-import { finishesAtOnce } from '../../../lib/checks/task-properties.ts';
+import { finishesAtOnce } from '../../../lib/checks/properties/advisory.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { constantWrites, leaderQuorums, singleFaults } from '../../../lib/trials/bare-majority.ts';
-import { farBehind } from '../../../lib/trials/far-behind.ts';
-import { lateRejections, sentTooFarBack } from '../../../lib/trials/late-rejections.ts';
-import { longerButOlder, replicates, successor } from '../../../lib/trials/logs.ts';
-import { oldTail } from '../../../lib/trials/old-tail.ts';
-import { smallCommits, smallVotes } from '../../../lib/trials/small-cases.ts';
-import { steadyLeader } from '../../../lib/trials/steady.ts';
+import {
+  constantWrites,
+  leaderQuorums,
+  singleFaults,
+} from '../../../lib/trials/liveness/bare-majority.ts';
+import { farBehind } from '../../../lib/trials/safety/far-behind.ts';
+import { lateRejections, sentTooFarBack } from '../../../lib/trials/safety/late-rejections.ts';
+import { longerButOlder, replicates, successor } from '../../../lib/trials/liveness/replication.ts';
+import { oldTail } from '../../../lib/trials/safety/divergent-tail.ts';
+import { smallCommits, smallVotes } from '../../../lib/trials/safety/small-cases.ts';
+import { steadyLeader } from '../../../lib/trials/liveness/steady-leader.ts';
 import { rubric as before } from '../../03-voting/teaching/rubric.ts';
 import { advanceCommitIndex, applyCommitted } from '../committing.ts';
 

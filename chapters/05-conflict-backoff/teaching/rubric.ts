@@ -1,20 +1,20 @@
 // How chapter 5 is graded.
 
-import { commitNeedsOwnTerm } from '../../../lib/checks/leader-properties.ts';
+import { commitNeedsOwnTerm } from '../../../lib/checks/properties/leader.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { awkwardRequests } from '../../../lib/trials/awkward-requests.ts';
-import { bursts } from '../../../lib/trials/bursts.ts';
-import { backByHint, backByOldRequests } from '../../../lib/trials/fitted.ts';
-import { repairsLogs } from '../../../lib/trials/logs.ts';
-import { leadsAgain } from '../../../lib/trials/leads-again.ts';
+import { awkwardRequests } from '../../../lib/trials/safety/delayed-vote-requests.ts';
+import { bursts } from '../../../lib/trials/safety/bursts.ts';
+import { backByHint, backByOldRequests } from '../../../lib/trials/safety/batch-boundaries.ts';
+import { repairsLogs } from '../../../lib/trials/liveness/replication.ts';
+import { leadsAgain } from '../../../lib/trials/safety/stale-match-index.ts';
 import {
   lateRival,
   repliesAfterRestart,
   rivalAfterRestart,
-} from '../../../lib/trials/stragglers.ts';
+} from '../../../lib/trials/safety/stragglers.ts';
 import { ifNodesRestart } from '../../../lib/trials/trial.ts';
-import { smallRepairs } from '../../../lib/trials/small-cases.ts';
+import { smallRepairs } from '../../../lib/trials/safety/small-cases.ts';
 import { rubric as before } from '../../04-replication/teaching/rubric.ts';
 
 const repair: Feature = {

@@ -1,6 +1,6 @@
 // The challenges of chapter 6.
 
-import { stateMachineSafety } from '../../../lib/checks/log-properties.ts';
+import { stateMachineSafety } from '../../../lib/checks/properties/log.ts';
 import type { Start } from '../../../lib/cluster/cluster.ts';
 import { islandsOf } from '../../../lib/cluster/world.ts';
 import { noOp } from '../../../lib/node/key-value.ts';

@@ -8,11 +8,11 @@ import {
   preVotesChangeNothing,
   refusalsEndWithContactTimer,
   stalePreVotesAreRefused,
-} from '../../../lib/checks/pre-vote-properties.ts';
+} from '../../../lib/checks/properties/pre-vote.ts';
 import { departure, difference } from '../../../lib/checks/stakes.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { quietReturn } from '../../../lib/trials/cut-off.ts';
+import { quietReturn } from '../../../lib/trials/liveness/partitions.ts';
 import { rubric as before } from '../../06-partitions/teaching/rubric.ts';
 
 export const preVote: Feature = {

@@ -1,7 +1,7 @@
 // The challenges of chapter 8.
 
-import { electionSafety } from '../../../lib/checks/election-properties.ts';
-import { stateMachineSafety } from '../../../lib/checks/log-properties.ts';
+import { electionSafety } from '../../../lib/checks/properties/election.ts';
+import { stateMachineSafety } from '../../../lib/checks/properties/log.ts';
 import type { Step } from '../../../lib/cluster/step.ts';
 import { logOf } from '../../../lib/node/log.ts';
 import type { Challenge, Goal } from '../../../lib/chapter/challenge.ts';

@@ -17,17 +17,17 @@ import {
   termIsWrittenFirst,
   voteStaysOnDisk,
   writtenBeforeSaid,
-} from '../../../lib/checks/persistence-properties.ts';
+} from '../../../lib/checks/properties/persistence.ts';
 import { departure, difference, unsafe } from '../../../lib/checks/stakes.ts';
 import {
   leaderWritesBeforeSending,
   oldVoteLeavesDisk,
-} from '../../../lib/checks/task-properties.ts';
+} from '../../../lib/checks/properties/advisory.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { followerRestarts, powerFailure } from '../../../lib/trials/restarts.ts';
-import { steadyLeader } from '../../../lib/trials/steady.ts';
-import { stormsWithRestarts } from '../../../lib/trials/survive-storms.ts';
+import { followerRestarts, powerFailure } from '../../../lib/trials/liveness/restarts.ts';
+import { steadyLeader } from '../../../lib/trials/liveness/steady-leader.ts';
+import { stormsWithRestarts } from '../../../lib/trials/liveness/survive-storms.ts';
 import { rubric as before } from '../../07-prevote/teaching/rubric.ts';
 
 /** Also for Paxos. */

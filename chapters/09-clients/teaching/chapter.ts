@@ -1,6 +1,6 @@
 // Chapter 9 as the tools see it.
 
-import { linearizability } from '../../../lib/checks/client-properties.ts';
+import { linearizability } from '../../../lib/checks/properties/client.ts';
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as persistence } from '../../08-persistence/teaching/chapter.ts';

@@ -5,17 +5,22 @@ import {
   linearizability,
   readsAreFresh,
   votersKeepQuiet,
-} from '../../../lib/checks/client-properties.ts';
+} from '../../../lib/checks/properties/client.ts';
 import { staleRead, wrongAnswer } from '../../../lib/checks/harms.ts';
-import { readsAreConfirmed, waitingReadsAreRefused } from '../../../lib/checks/read-properties.ts';
+import { readsAreConfirmed, waitingReadsAreRefused } from '../../../lib/checks/properties/read.ts';
 import { difference, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
-import { finishesAtOnce } from '../../../lib/checks/task-properties.ts';
+import { finishesAtOnce } from '../../../lib/checks/properties/advisory.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { exactlyOnce, readsAtOldLeader, retries, usesLeases } from '../../../lib/trials/clients.ts';
-import { readsAfterRestart } from '../../../lib/trials/interrupted-reads.ts';
-import { readsAfterElection } from '../../../lib/trials/re-election.ts';
-import { stormsWithClients } from '../../../lib/trials/survive-storms.ts';
+import {
+  exactlyOnce,
+  readsAtOldLeader,
+  retries,
+  usesLeases,
+} from '../../../lib/trials/liveness/clients.ts';
+import { readsAfterRestart } from '../../../lib/trials/safety/interrupted-reads.ts';
+import { readsAfterElection } from '../../../lib/trials/safety/reads-after-election.ts';
+import { stormsWithClients } from '../../../lib/trials/liveness/survive-storms.ts';
 import { appliesAtOnce } from '../../04-replication/teaching/rubric.ts';
 import { rubric as before } from '../../08-persistence/teaching/rubric.ts';
 import { answerReads } from '../clients.ts';

@@ -11,20 +11,25 @@ import {
   snapshotKeepsWhatFollows,
   snapshotsNameTheirEnd,
   snapshotsReplaceConflicts,
-} from '../../../lib/checks/snapshot-properties.ts';
+} from '../../../lib/checks/properties/snapshot.ts';
 import { departure, difference, unsafe } from '../../../lib/checks/stakes.ts';
-import { diskIsCompacted } from '../../../lib/checks/task-properties.ts';
+import { diskIsCompacted } from '../../../lib/checks/properties/advisory.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { crossedSnapshots } from '../../../lib/trials/crossed-snapshots.ts';
-import { interrupted, leftBehind, shortLogs, unheard } from '../../../lib/trials/falling-behind.ts';
+import { crossedSnapshots } from '../../../lib/trials/safety/crossed-snapshots.ts';
+import {
+  interrupted,
+  leftBehind,
+  shortLogs,
+  unheard,
+} from '../../../lib/trials/liveness/snapshots.ts';
 import {
   lateSnapshots,
   snapshotAgain,
   voteAfterSnapshot,
-} from '../../../lib/trials/late-snapshots.ts';
-import { relay } from '../../../lib/trials/relay.ts';
-import { stormsWithClients } from '../../../lib/trials/survive-storms.ts';
+} from '../../../lib/trials/safety/late-snapshots.ts';
+import { relay } from '../../../lib/trials/safety/snapshot-relay.ts';
+import { stormsWithClients } from '../../../lib/trials/liveness/survive-storms.ts';
 import { rubric as before } from '../../09-clients/teaching/rubric.ts';
 
 export const snapshots: Feature = {

@@ -1,6 +1,6 @@
 // The challenges of chapter 11.
 
-import { leaderCompleteness } from '../../../lib/checks/log-properties.ts';
+import { leaderCompleteness } from '../../../lib/checks/properties/log.ts';
 import type { NodeState } from '../../../lib/node/contract.ts';
 import type { Challenge, Goal } from '../../../lib/chapter/challenge.ts';
 import { justNow } from '../../../lib/chapter/goals.ts';

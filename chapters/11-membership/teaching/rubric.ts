@@ -11,7 +11,7 @@ import {
   oneChangeAtATime,
   removedLeaderLeaves,
   snapshotHoldsMembers,
-} from '../../../lib/checks/membership-properties.ts';
+} from '../../../lib/checks/properties/membership.ts';
 import { departure, difference, unsafe } from '../../../lib/checks/stakes.ts';
 import {
   noChangeDuringTransfer,
@@ -21,23 +21,23 @@ import {
   successorIsComplete,
   successorIsVoter,
   transferKeepsDeadline,
-} from '../../../lib/checks/transfer-properties.ts';
+} from '../../../lib/checks/properties/transfer.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { leaseWithLearners, usesLeases } from '../../../lib/trials/clients.ts';
-import { constantChanges } from '../../../lib/trials/constant-changes.ts';
-import { shortLogs } from '../../../lib/trials/falling-behind.ts';
+import { leaseWithLearners, usesLeases } from '../../../lib/trials/liveness/clients.ts';
+import { constantChanges } from '../../../lib/trials/liveness/constant-changes.ts';
+import { shortLogs } from '../../../lib/trials/liveness/snapshots.ts';
 import {
   changesOfMembers,
   lastOfTwo,
   newMemberLeads,
   removeAndAdd,
   unreachableNode,
-} from '../../../lib/trials/members.ts';
-import { removalUnderWrites } from '../../../lib/trials/stalled-changes.ts';
-import { stormsWithChanges } from '../../../lib/trials/survive-storms.ts';
-import { underLoad } from '../../../lib/trials/transfers.ts';
-import { rivalOfSuccessor } from '../../../lib/trials/rivals.ts';
+} from '../../../lib/trials/liveness/membership.ts';
+import { removalUnderWrites } from '../../../lib/trials/liveness/stalled-changes.ts';
+import { stormsWithChanges } from '../../../lib/trials/liveness/survive-storms.ts';
+import { underLoad } from '../../../lib/trials/liveness/transfers.ts';
+import { rivalOfSuccessor } from '../../../lib/trials/safety/rival-candidates.ts';
 import { compactsDisk, rubric as before } from '../../10-snapshots/teaching/rubric.ts';
 
 export const membership: Feature = {

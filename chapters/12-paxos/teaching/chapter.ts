@@ -1,6 +1,6 @@
 // Chapter 12 as the tools see it.
 
-import { electionSafety, termsNeverDecrease } from '../../../lib/checks/election-properties.ts';
+import { electionSafety, termsNeverDecrease } from '../../../lib/checks/properties/election.ts';
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { attacks } from './attacks.ts';

@@ -1,14 +1,14 @@
 // How chapter 12 is graded.
 
-import { electionSafety, termIsKept } from '../../../lib/checks/election-properties.ts';
+import { electionSafety, termIsKept } from '../../../lib/checks/properties/election.ts';
 import { twoLeaders } from '../../../lib/checks/harms.ts';
 import { guarantee, unsafe } from '../../../lib/checks/stakes.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { rough } from '../../../lib/trials/rough.ts';
-import { roundsOfFive, roundsOfThree } from '../../../lib/trials/rounds.ts';
+import { rough } from '../../../lib/trials/safety/extreme-timing.ts';
+import { roundsOfFive, roundsOfThree } from '../../../lib/trials/safety/election-rounds.ts';
 import { promisesOnDisk } from '../../08-persistence/teaching/rubric.ts';
-import { lines } from '../../lines.ts';
+import { lines } from '../../teaching/requirements.ts';
 import {
   acceptedIsOnDisk,
   learnedIsChosen,

@@ -1,8 +1,8 @@
 // The trials of Paxos: through the storms that Raft survives, and one value is chosen when they are over.
 
-import { exchange } from '../../../lib/trials/exchange.ts';
+import { exchange } from '../../../lib/trials/drivers/deliver.ts';
 import type { Faults } from '../../../lib/cluster/schedule.ts';
-import { stormyTiming } from '../../../lib/trials/mixes.ts';
+import { stormyTiming } from '../../../lib/trials/nemesis/fault-mixes.ts';
 import type { ShortRun, Trial } from '../../../lib/trials/trial.ts';
 import { expect, miss, nodesNamed } from '../../../lib/trials/trial.ts';
 

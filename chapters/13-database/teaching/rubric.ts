@@ -2,7 +2,11 @@
 // need not be short.
 
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { batchedReads, batchedWrites, largeMessages } from '../../../lib/trials/batches.ts';
+import {
+  batchedReads,
+  batchedWrites,
+  largeMessages,
+} from '../../../lib/trials/liveness/batching.ts';
 import { rubric as before } from '../../11-membership/teaching/rubric.ts';
 
 export const rubric = rubricOf(before.features, {

@@ -1,6 +1,6 @@
 // Runs in which what a node has stored is gone for good.
 
-import { leaderCompleteness } from '../../../lib/checks/log-properties.ts';
+import { leaderCompleteness } from '../../../lib/checks/properties/log.ts';
 import { leaderOfTerm } from '../../../lib/cluster/questions.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';

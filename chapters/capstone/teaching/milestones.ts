@@ -1,7 +1,7 @@
 // The five milestones on the way from a blank file to Figure 2. Each asks for all that the one before it does, and no more than the last.
 
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
-import { withFeatures } from '../../features.ts';
+import { withFeatures } from '../../teaching/features.ts';
 import { milestonesWithoutDisk } from './without-disk.ts';
 
 /** In order. */

@@ -3,8 +3,8 @@
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { gradedBy, rubricOf } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { majorityElects } from '../../../lib/trials/elections.ts';
-import { repairsLogs, replicates, successor } from '../../../lib/trials/logs.ts';
+import { majorityElects } from '../../../lib/trials/liveness/elections.ts';
+import { repairsLogs, replicates, successor } from '../../../lib/trials/liveness/replication.ts';
 import { chapter as voting } from '../../03-voting/teaching/chapter.ts';
 import { chapter as replication } from '../../04-replication/teaching/chapter.ts';
 import { chapter as backoff } from '../../05-conflict-backoff/teaching/chapter.ts';

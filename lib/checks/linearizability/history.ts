@@ -2,10 +2,10 @@
 
 import type { KeyValues } from '../../node/key-value.ts';
 import { execute } from '../../node/key-value.ts';
-import type { Operation } from './operation.ts';
-import { nameOf } from './operation.ts';
-import type { Budget } from './order.ts';
-import { explain, unlimited } from './order.ts';
+import type { Operation } from '../operation.ts';
+import { nameOf } from '../operation.ts';
+import type { Budget } from './search.ts';
+import { explain, unlimited } from './search.ts';
 
 /**
  * Most answers just extend the current linearization. Only one that doesn't starts a new search, which is slow if many operations

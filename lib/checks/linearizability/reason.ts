@@ -1,7 +1,7 @@
 // Explains in one sentence why a counterexample is not linearizable, and names its operations.
 
-import type { Operation } from './operation.ts';
-import { keyIn, nameOf, precedes, sayTold } from './operation.ts';
+import type { Operation } from '../operation.ts';
+import { keyIn, nameOf, precedes, sayTold } from '../operation.ts';
 
 /**
  * An operation of a part, and what of it the contradiction needs: its result; that it was answered, so that it happened by

@@ -2,7 +2,7 @@
 // missing one is reported only if the node fails, because the checks may then have misread it.
 
 import { messagesIn } from '../../checks/effects.ts';
-import { requestIn } from '../../checks/linearizability/operation.ts';
+import { requestIn } from '../../checks/operation.ts';
 import { field, isPreVote, termOf } from '../../checks/steps.ts';
 import { isRecord, sameContent } from '../../node/canonical.ts';
 import type { Effect, NodeEvent, NodeState, StepResult, Write } from '../../node/contract.ts';

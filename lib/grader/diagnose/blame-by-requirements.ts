@@ -6,7 +6,7 @@ import type { Rubric } from '../../chapter/rubric.ts';
 import { startingFrom } from '../../chapter/start.ts';
 import { checkerOf } from '../../checks/checker.ts';
 import { messagesIn } from '../../checks/effects.ts';
-import type { Line } from '../../checks/explaining/line.ts';
+import type { Line } from '../../checks/requirements/requirement.ts';
 import type { NodeStep, Violation } from '../../checks/property.ts';
 import { everyStep, factsOf } from '../../checks/property.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';

@@ -10,7 +10,7 @@ import type { AttackStatus } from '../../exercise/attack-progress.ts';
 import { gapsOf } from '../../exercise/gaps.ts';
 import type { NodeId, RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
-import { WaitingRun } from '../../trials/waiting-run.ts';
+import { WaitingRun } from '../../trials/drivers/waiting-run.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import { submittedRulesOf } from '../sandbox/json-node.ts';
 import type { RuleCall } from './isolated-rule.ts';

@@ -7,7 +7,7 @@ import type { Step } from '../../cluster/step.ts';
 import type { NodeId, RaftNode } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
-import { leaderWithinMs, waitFor } from '../../trials/expectations.ts';
+import { leaderWithinMs, waitFor } from '../../trials/drivers/expectations.ts';
 import type { Trial } from '../../trials/trial.ts';
 import { miss, Missed, nodesNamed, others } from '../../trials/trial.ts';
 import type { Plan } from './plans.ts';

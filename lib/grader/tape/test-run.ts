@@ -14,7 +14,7 @@ import type { RunDiagnosis } from './diagnose-run.ts';
 import { diagnoseRun } from './diagnose-run.ts';
 import { planReplay } from '../judge/plans.ts';
 import { cleanLines } from '../report/clean.ts';
-import { WaitingRun } from '../../trials/waiting-run.ts';
+import { WaitingRun } from '../../trials/drivers/waiting-run.ts';
 import type { Source } from '../describe/source.ts';
 
 /** The node that a suite tests, and how its failures are reported. */

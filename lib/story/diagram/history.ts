@@ -1,7 +1,7 @@
 // Draws answers that contradict each other: a bar for each command, from the request to the answer.
 
-import type { Operation } from '../../checks/linearizability/operation.ts';
-import type { Part } from '../../checks/linearizability/part.ts';
+import type { Operation } from '../../checks/operation.ts';
+import type { Part } from '../../checks/linearizability/counterexample.ts';
 import { sayResult } from '../../trace/words.ts';
 import { drawKey } from './key.ts';
 import { colors, style } from './style.ts';

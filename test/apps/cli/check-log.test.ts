@@ -8,7 +8,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import test from 'tape';
 import { checkLogs, headings } from '../../../apps/cli/check-log.ts';
-import { print } from '../../../apps/cli/log-files.ts';
+import { print } from '../../../apps/cli/common/log-files.ts';
 import { logPage } from '../../../apps/etcd-logs/page.ts';
 import { root } from '../../../lib/root.ts';
 import { linesIn } from '../etcd-logs/logs.ts';

@@ -1,7 +1,7 @@
 // Grades in the process of the test, because a new thread takes longer to warm up than to grade a small chapter.
 
-import { work } from '../../../apps/grader/worker.ts';
-import { Workers } from '../../../apps/grader/workers.ts';
+import { work } from '../../../apps/grader/jobs/worker.ts';
+import { Workers } from '../../../apps/grader/jobs/workers.ts';
 import { outcomeOf } from './solutions.ts';
 
 /** One job at a time, because a job blocks the process, and the limits of the others would run out meanwhile. */

@@ -11,7 +11,7 @@ import {
   npmSettings,
   outsidePath,
   sourceFor,
-} from '../../../apps/cli/package-source.ts';
+} from '../../../apps/cli/init/package-source.ts';
 import { contentsOf } from '../../../apps/grader/intake/contents.ts';
 import type { Folder } from '../../../apps/grader/intake/items.ts';
 import { itemAt } from '../../../apps/grader/intake/items.ts';

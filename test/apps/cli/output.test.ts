@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { command as checkLog } from '../../../apps/cli/check-log.ts';
 import { command as search } from '../../../apps/cli/search.ts';
-import { command as stress } from '../../../apps/cli/stress.ts';
+import { command as stress } from '../../../apps/cli/stress/stress.ts';
 import { logPage } from '../../../apps/etcd-logs/page.ts';
 import { formats } from '../../../lib/grader/report/formats.ts';
 import { stepper } from '../../../lib/stepper/open.ts';

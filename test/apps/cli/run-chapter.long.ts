@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { chapterNames } from '../../../apps/cli/chapter-names.ts';
+import { chapterNames } from '../../../apps/cli/common/chapter-names.ts';
 import { root } from '../../../lib/root.ts';
 import { holding } from '../grader/handed-in.ts';
 import { outsideNpm, typedIn } from './command.ts';

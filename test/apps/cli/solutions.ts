@@ -4,10 +4,10 @@ import '../../../bin/refresh.js';
 import { namesDeclared, parse } from '../../../lib/exercise/syntax.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { run } from '../../../lib/terminal/flags.ts';
-import { solutionText as joined } from '../../../apps/grader/exercises.ts';
-import type { Outcome } from '../../../apps/grader/grade-all.ts';
-import type { Workers } from '../../../apps/grader/workers.ts';
-import { gradeCommand } from '../../../apps/cli/grade.ts';
+import { solutionText as joined } from '../../../apps/grader/exercises/exercises.ts';
+import type { Outcome } from '../../../apps/grader/gradebook/grade-all.ts';
+import type { Workers } from '../../../apps/grader/jobs/workers.ts';
+import { gradeCommand } from '../../../apps/cli/grade/grade.ts';
 
 /** The text of a chapter's solution. */
 export function solutionText(chapter: Chapter): string {

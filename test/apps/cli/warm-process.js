@@ -12,7 +12,7 @@ threads.Worker = class extends threads.Worker {
   }
 };
 
-const { Workers } = require('../../../dist/apps/grader/workers.js');
+const { Workers } = require('../../../dist/apps/grader/jobs/workers.js');
 
 const [requests, replies] = process.argv.slice(2);
 const commands = join(__dirname, '../../../dist/apps/cli');

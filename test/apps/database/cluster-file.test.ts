@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import { mock } from 'node:test';
 import test from 'tape';
-import { newCluster } from '../../../apps/cli/cluster.ts';
+import { newCluster } from '../../../apps/cli/database/cluster.ts';
 import { readCluster, writeCluster } from '../../../apps/database/cluster-file.ts';
 import { emptyFolder } from './folders.ts';
 

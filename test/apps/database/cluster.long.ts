@@ -9,8 +9,8 @@ import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
 import { replayBehavior } from '../../../lib/chapter/replay.ts';
-import { newCluster } from '../../../apps/cli/cluster.ts';
-import { replayRecords } from '../../../apps/cli/replay.ts';
+import { newCluster } from '../../../apps/cli/database/cluster.ts';
+import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { port, processesOf, withProcesses } from './clusters.ts';
 
 const data = mkdtempSync(join(tmpdir(), 'cluster-'));

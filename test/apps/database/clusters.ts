@@ -2,7 +2,7 @@
 
 import fs from 'node:fs';
 import { join } from 'node:path';
-import { newCluster } from '../../../apps/cli/cluster.ts';
+import { newCluster } from '../../../apps/cli/database/cluster.ts';
 import { Client } from '../../../apps/database/client.ts';
 import type { ClusterFile } from '../../../apps/database/cluster-file.ts';
 import { readCluster } from '../../../apps/database/cluster-file.ts';

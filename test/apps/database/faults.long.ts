@@ -8,12 +8,12 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import test from 'tape';
-import type { Operation } from '../../../lib/checks/linearizability/operation.ts';
-import { explain } from '../../../lib/checks/linearizability/order.ts';
+import type { Operation } from '../../../lib/checks/operation.ts';
+import { explain } from '../../../lib/checks/linearizability/search.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import { Client } from '../../../apps/database/client.ts';
-import { newCluster } from '../../../apps/cli/cluster.ts';
-import { replayRecords } from '../../../apps/cli/replay.ts';
+import { newCluster } from '../../../apps/cli/database/cluster.ts';
+import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { isNightly } from '../../tiers.ts';
 import { nodeProgram, processesOf } from './clusters.ts';
 

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import { mock } from 'node:test';
 import test from 'tape';
-import { newCluster } from '../../../apps/cli/cluster.ts';
+import { newCluster } from '../../../apps/cli/database/cluster.ts';
 import { lineOf, readDisk } from '../../../apps/database/disk-format.ts';
 import { openFolder, ownerOf } from '../../../apps/database/folder.ts';
 import { Recorder } from '../../../apps/database/record.ts';

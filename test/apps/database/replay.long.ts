@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { clients } from '../../../chapters/09-clients/clients.ts';
-import { replayRecords } from '../../../apps/cli/replay.ts';
+import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { root } from '../../../lib/root.ts';
 import { withCluster } from './clusters.ts';
 import { emptyFolder, releasedFolder } from './folders.ts';

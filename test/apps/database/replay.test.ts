@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { latestRulesRevision } from '../../../compat/revisions.ts';
-import { replayRecords } from '../../../apps/cli/replay.ts';
+import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { limitedDatabase } from '../../../apps/database/limits.ts';
 import { maxRecordBytes, Recorder } from '../../../apps/database/record.ts';
 import { emptyFolder, releasedFolder } from './folders.ts';

@@ -3,8 +3,8 @@
 import fs from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { newCluster } from '../../../apps/cli/cluster.ts';
-import { replayRecords } from '../../../apps/cli/replay.ts';
+import { newCluster } from '../../../apps/cli/database/cluster.ts';
+import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { lineOf } from '../../../apps/database/disk-format.ts';
 import { ownerOf } from '../../../apps/database/folder.ts';
 import { port, processesOf, withProcesses } from './clusters.ts';

@@ -13,9 +13,9 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import type { Row } from '../../../apps/grader/summary.ts';
+import type { Row } from '../../../apps/grader/gradebook/summary.ts';
 import { hostileNode, inFile, inStep } from '../cli/hostile.ts';
-import { Workers } from '../../../apps/grader/workers.ts';
+import { Workers } from '../../../apps/grader/jobs/workers.ts';
 import { isNightly } from '../../tiers.ts';
 import { graded, outcomeOf, solutionText } from '../cli/solutions.ts';
 import { chapterNamed } from '../../support.ts';

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { checkFlagsOfRun } from '../../../apps/cli/stress-flags.ts';
+import { checkFlagsOfRun } from '../../../apps/cli/stress/flags.ts';
 import { root } from '../../../lib/root.ts';
 import { runStress } from './command.ts';
 import { longTest } from '../../tiers.ts';

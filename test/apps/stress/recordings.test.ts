@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import GithubSlugger from 'github-slugger';
 import test from 'tape';
 import { placeOf } from '../../../apps/stress/report/lessons.ts';
-import { sourceOf } from '../../../apps/cli/log-files.ts';
+import { sourceOf } from '../../../apps/cli/common/log-files.ts';
 import { judgeRecording } from '../../../apps/stress/judge/groups.ts';
 import { headerOf } from '../../../apps/stress/judge/recording.ts';
 import { checks } from '../../../apps/stress/judge/checks.ts';

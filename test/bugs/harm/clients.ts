@@ -8,13 +8,13 @@ import {
   answersAreTrue,
   appliesInOrder,
   machinesAgree,
-} from '../../../lib/checks/apply-properties.ts';
+} from '../../../lib/checks/properties/state-machine.ts';
 import {
   answersAreResults,
   machineFollowsLog,
   readsAreFresh,
-} from '../../../lib/checks/client-properties.ts';
-import { readsAreConfirmed } from '../../../lib/checks/read-properties.ts';
+} from '../../../lib/checks/properties/client.ts';
+import { readsAreConfirmed } from '../../../lib/checks/properties/read.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import { execute } from '../../../lib/node/key-value.ts';
 import { replacing } from '../../../lib/rules/node.ts';

@@ -12,7 +12,7 @@ import {
   startsFromDisk,
   voteStaysOnDisk,
   writtenBeforeSaid,
-} from '../../../lib/checks/persistence-properties.ts';
+} from '../../../lib/checks/properties/persistence.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import { replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';

@@ -3,17 +3,17 @@
 import * as chapter4 from '../../../chapters/04-replication/replication.ts';
 import type { Replication } from '../../../chapters/04-replication/state.ts';
 import { lastIndexOf } from '../../../chapters/04-replication/state.ts';
-import { committedStays } from '../../../lib/checks/apply-properties.ts';
+import { committedStays } from '../../../lib/checks/properties/state-machine.ts';
 import {
   commitIsInLog,
   entriesComeFromLeaders,
   followersOnlyLearn,
   onlyConflictsDelete,
   onlyLeadersCreate,
-} from '../../../lib/checks/follower-properties.ts';
-import { matchIndexIsTrue } from '../../../lib/checks/leader-properties.ts';
-import { staleEntriesAreRejected } from '../../../lib/checks/message-properties.ts';
-import { onlyMatchingEntriesCount } from '../../../lib/checks/heartbeat-properties.ts';
+} from '../../../lib/checks/properties/follower.ts';
+import { matchIndexIsTrue } from '../../../lib/checks/properties/leader.ts';
+import { staleEntriesAreRejected } from '../../../lib/checks/properties/rpc-handling.ts';
+import { onlyMatchingEntriesCount } from '../../../lib/checks/properties/heartbeat.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import { replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';

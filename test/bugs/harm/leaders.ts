@@ -7,7 +7,7 @@ import {
   commitNeedsOwnTerm,
   matchIndexIsReset,
   oldRepliesCountForNothing,
-} from '../../../lib/checks/leader-properties.ts';
+} from '../../../lib/checks/properties/leader.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import { replacing } from '../../../lib/rules/node.ts';
 import type { Rule } from '../../../lib/rules/rule.ts';

@@ -2,11 +2,11 @@
 // a slow clock breaks a lease without any mistake.
 
 import { setByBen } from '../../../chapters/09-clients/scenarios/requests.ts';
-import { votersKeepQuiet } from '../../../lib/checks/client-properties.ts';
+import { votersKeepQuiet } from '../../../lib/checks/properties/client.ts';
 import {
   noLeaseAfterTransfer,
   obeysCurrentLeader,
-} from '../../../lib/checks/transfer-properties.ts';
+} from '../../../lib/checks/properties/transfer.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Harm } from './harm.ts';
 import { fromZoo, leavingOut } from './harm.ts';

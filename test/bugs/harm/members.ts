@@ -7,7 +7,7 @@ import {
   everyGroupCommits,
   oneChangeAtATime,
   snapshotHoldsMembers,
-} from '../../../lib/checks/membership-properties.ts';
+} from '../../../lib/checks/properties/membership.ts';
 import type { Harm } from './harm.ts';
 import { fromLesson, fromZoo } from './harm.ts';
 import {

@@ -1,14 +1,14 @@
 // What comes of mistakes in taking a snapshot, and in installing one.
 
 import { readByAnn, setByAnn } from '../../../chapters/09-clients/scenarios/requests.ts';
-import { oldSnapshotsChangeNothing } from '../../../lib/checks/snapshot-properties.ts';
+import { oldSnapshotsChangeNothing } from '../../../lib/checks/properties/snapshot.ts';
 import {
   snapshotCoversLog,
   snapshotIsTrue,
   snapshotKeepsWhatFollows,
   snapshotsNameTheirEnd,
   snapshotsReplaceConflicts,
-} from '../../../lib/checks/snapshot-properties.ts';
+} from '../../../lib/checks/properties/snapshot.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Harm } from './harm.ts';
 import { fromLesson, fromZoo, leavingOut } from './harm.ts';

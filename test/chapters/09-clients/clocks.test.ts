@@ -4,7 +4,7 @@ import test from 'tape';
 import { lead } from '../../../chapters/08-persistence/scenarios/lead.ts';
 import { chapter } from '../../../chapters/09-clients/teaching/chapter.ts';
 import { leaseRounds } from '../../../chapters/09-clients/clients.ts';
-import { linearizability, readsAreFresh } from '../../../lib/checks/client-properties.ts';
+import { linearizability, readsAreFresh } from '../../../lib/checks/properties/client.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { electionTimeout, heartbeatInterval } from '../../../lib/cluster/random.ts';
 import { longTest } from '../../tiers.ts';

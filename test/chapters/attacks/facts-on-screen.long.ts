@@ -5,7 +5,7 @@ import { chapter as partitions } from '../../../chapters/06-partitions/teaching/
 import { chapter as preVote } from '../../../chapters/07-prevote/teaching/chapter.ts';
 import { chapter as persistence } from '../../../chapters/08-persistence/teaching/chapter.ts';
 import { chapter as clients } from '../../../chapters/09-clients/teaching/chapter.ts';
-import { entriesStayOnDisk } from '../../../lib/checks/persistence-properties.ts';
+import { entriesStayOnDisk } from '../../../lib/checks/properties/persistence.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { screenAfter } from './screens.ts';
 import { studentOf } from './student-of.ts';

@@ -1,7 +1,7 @@
 // What the screen says about common mistakes in chapters 3 to 5.
 
 import test from 'tape';
-import { solved } from '../../../apps/cli/watch-solved.ts';
+import { solved } from '../../../apps/cli/watch/solved.ts';
 import { chapter as voting } from '../../../chapters/03-voting/teaching/chapter.ts';
 import { chapter as replication } from '../../../chapters/04-replication/teaching/chapter.ts';
 import { chapter as backoff } from '../../../chapters/05-conflict-backoff/teaching/chapter.ts';

@@ -1,7 +1,7 @@
 // Counts how often one more repair lowers, keeps, or raises the points of an exercise.
 
-import { pointsFor } from '../../../apps/grader/points.ts';
-import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { pointsFor } from '../../../apps/grader/course/points.ts';
+import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import { judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
 import { worstFailure } from '../../../lib/grader/judge/verdict.ts';

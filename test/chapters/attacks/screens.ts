@@ -1,7 +1,7 @@
 // Draws the screen of `watch` for a student who has just made one more repair.
 
-import { earlyAnswerTo } from '../../../apps/cli/watch-exercise.ts';
-import { screenOf } from '../../../apps/cli/watch-screen.ts';
+import { earlyAnswerTo } from '../../../apps/cli/watch/exercise.ts';
+import { screenOf } from '../../../apps/cli/watch/screen.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { judgeAttack } from '../../../lib/grader/judge/attacks.ts';
 import { renderAttacks } from '../../../lib/grader/render/attacks.ts';

@@ -2,9 +2,9 @@
 
 import test from 'tape';
 import { grade } from '../../../apps/api/grade.ts';
-import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
-import { withFeatures } from '../../../chapters/features.ts';
+import { withFeatures } from '../../../chapters/teaching/features.ts';
 import { isReached } from '../../../chapters/capstone/teaching/reached.ts';
 import { judge } from '../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';

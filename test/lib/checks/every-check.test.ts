@@ -1,7 +1,7 @@
 // A check that nothing fails may be checking nothing. Each one has a faulty node: in a run of test/bugs/harm, in the zoo, or here.
 
 import test from 'tape';
-import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { play } from '../../../lib/grader/judge/play.ts';

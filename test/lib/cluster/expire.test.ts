@@ -1,9 +1,9 @@
 // "Time out" times out one node alone, keeps leases safe, and survives links and traces.
 
 import test from 'tape';
-import { addressOf, linkedIn } from '../../../apps/website/browser/address.ts';
-import { asRecorded, play, withLeadUp } from '../../../apps/website/browser/live-run.ts';
-import { runIn } from '../../../apps/website/browser/opened.ts';
+import { addressOf, linkedIn } from '../../../apps/website/browser/run/address.ts';
+import { asRecorded, play, withLeadUp } from '../../../apps/website/browser/run/live-run.ts';
+import { runIn } from '../../../apps/website/browser/run/open-trace.ts';
 import * as playground from '../../../apps/website/browser/playground/address.ts';
 import { Simulation } from '../../../apps/website/browser/playground/simulation.ts';
 import { chapters } from '../../../chapters/chapters.ts';

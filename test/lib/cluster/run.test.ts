@@ -5,7 +5,7 @@ import { roles } from '../../../chapters/01-roles/roles.ts';
 import { voting } from '../../../chapters/03-voting/voting.ts';
 import { preVote } from '../../../chapters/07-prevote/prevote.ts';
 import { persistence } from '../../../chapters/08-persistence/persistence.ts';
-import { electionSafety } from '../../../lib/checks/election-properties.ts';
+import { electionSafety } from '../../../lib/checks/properties/election.ts';
 import { fieldOf, leaderOfTerm, noNode } from '../../../lib/cluster/questions.ts';
 import { nodeError, Run } from '../../../lib/cluster/run.ts';
 import { chapterNamed } from '../../support.ts';

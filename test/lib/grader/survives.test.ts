@@ -6,7 +6,7 @@ import test from 'tape';
 import { underTest } from '../../../apps/api/suite.ts';
 import { runSuite } from '../../../lib/grader/suite.ts';
 import { root, textOf } from '../../../lib/root.ts';
-import { suiteFileAt } from '../../../apps/grader/suite-file.ts';
+import { suiteFileAt } from '../../../apps/grader/course/suite-file.ts';
 import { outsideNpm, typedIn } from '../../apps/cli/command.ts';
 import { holding } from '../../apps/grader/handed-in.ts';
 import { writeExercise } from '../../chapters/attacks/student.ts';

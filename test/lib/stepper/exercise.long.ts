@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { solutionText, unformattedExercise } from '../../../apps/grader/exercises.ts';
+import { solutionText, unformattedExercise } from '../../../apps/grader/exercises/exercises.ts';
 import { openingFor } from '../../../apps/grader/own-runs.ts';
 import { forExercise } from '../../../lib/stepper/exercise.ts';
 import { open } from '../../../lib/stepper/open.ts';

@@ -1,6 +1,6 @@
 // A reader at a screen of 80×24, and a chapter with challenges that do not change when those of the book do.
 
-import { electionSafety } from '../../../lib/checks/election-properties.ts';
+import { electionSafety } from '../../../lib/checks/properties/election.ts';
 import type { Challenge } from '../../../lib/chapter/challenge.ts';
 import type { Session } from '../../../lib/stepper/session.ts';
 import { pressIn } from '../../../lib/stepper/session.ts';

@@ -1,6 +1,6 @@
 // Replays a scenario with a node that has a form of its own for one field, and shows that run in every way.
 
-import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import { diagramOf } from '../../../lib/story/diagram/diagram.ts';
 import { ValidatingNode } from '../../../lib/grader/contract/contract.ts';

@@ -2,14 +2,14 @@
 
 import test from 'tape';
 import { knownFindings } from '../../../apps/website/markdown/known-findings.ts';
-import { assignmentNamed } from '../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
-import { withFeatures } from '../../../chapters/features.ts';
-import { featureNames } from '../../../chapters/names.ts';
+import { withFeatures } from '../../../chapters/teaching/features.ts';
+import { featureNames } from '../../../chapters/teaching/feature-names.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { selectChecksForNode, play } from '../../../lib/grader/judge/play.ts';
-import { twoDigitTerms } from '../../../lib/trials/elections.ts';
+import { twoDigitTerms } from '../../../lib/trials/liveness/elections.ts';
 import { Missed, tryOut } from '../../../lib/trials/trial.ts';
 import { bugs } from '../../bugs/bugs.ts';
 import { hosts } from '../../plain/family/hosts.ts';

@@ -1,7 +1,7 @@
 // Grades a member of the family.
 
 import { chapter as chapter11 } from '../../../chapters/11-membership/teaching/chapter.ts';
-import { withFeatures } from '../../../chapters/features.ts';
+import { withFeatures } from '../../../chapters/teaching/features.ts';
 import { isAboutSafety } from '../../../lib/checks/stakes.ts';
 import { judge } from '../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';

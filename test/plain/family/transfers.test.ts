@@ -1,7 +1,7 @@
 // What the trial of handing over under load asks of members of the family.
 
 import test from 'tape';
-import { underLoad } from '../../../lib/trials/transfers.ts';
+import { underLoad } from '../../../lib/trials/liveness/transfers.ts';
 import { tryOut } from '../../../lib/trials/trial.ts';
 import { designOf } from './design.ts';
 import { nodeWith } from './node.ts';

@@ -7,7 +7,7 @@ import { momentsOfAttempt } from '../../../../lib/chapter/game/attempt.ts';
 import { sayMoves } from '../../../../lib/chapter/game/move-words.ts';
 import { sayConsequence } from '../../../../lib/story/narrator/consequence.ts';
 import { sayChanges } from '../../../../lib/story/narrator/outcome.ts';
-import { Sentence } from '../story.tsx';
+import { Sentence } from '../panels/story.tsx';
 
 interface Props {
   readonly played: Attempt;

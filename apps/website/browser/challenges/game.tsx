@@ -6,7 +6,7 @@ import type { Challenge } from '../../../../lib/chapter/challenge.ts';
 import { challengePage } from '../../../../lib/chapter/files.ts';
 import { isEmbedded } from '../lecture/embed.ts';
 import { usePresentation } from '../lecture/presentation.ts';
-import { continueAt, setWon } from '../progress.ts';
+import { continueAt, setWon } from '../platform/progress.ts';
 import { Play } from './play.tsx';
 import { RealRules, Solution } from './replays.tsx';
 import type { Subject } from './screen.tsx';

@@ -7,7 +7,7 @@ import type { Attempt } from '../../../../lib/chapter/game/attempt.ts';
 import { flawOf } from '../../../../lib/chapter/challenge.ts';
 import { hintsFor } from '../../../../lib/chapter/game/hints.ts';
 import { useClicker } from '../lecture/presentation.ts';
-import { prefersReducedMotion } from '../motion.ts';
+import { prefersReducedMotion } from '../platform/motion.ts';
 import { Caption } from './caption.tsx';
 import { Lesson, Task } from './panel.tsx';
 import { talkMs } from './playback.tsx';

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Attempt } from '../../../../lib/chapter/game/attempt.ts';
 import type { Direction } from '../lecture/presentation.ts';
 import { useClicker } from '../lecture/presentation.ts';
-import { prefersReducedMotion } from '../motion.ts';
+import { prefersReducedMotion } from '../platform/motion.ts';
 
 /** How long a step is shown while nodes talk. */
 export const talkMs = 320;

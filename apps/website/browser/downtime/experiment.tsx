@@ -12,7 +12,7 @@ import {
   sayRange,
   sayResult,
 } from '../../../../chapters/experiment/result.ts';
-import { prefersReducedMotion } from '../motion.ts';
+import { prefersReducedMotion } from '../platform/motion.ts';
 import { RangeSlider } from './range.tsx';
 import type { Measurement, Question } from './worker.ts';
 

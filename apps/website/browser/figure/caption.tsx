@@ -2,8 +2,8 @@
 
 import { reasonAgainst } from '../../../../lib/cluster/questions.ts';
 import { endTitle } from '../../../../lib/story/narrator/turning-points.ts';
-import { Question, verdicts } from '../question.tsx';
-import { Story } from '../story.tsx';
+import { Question, verdicts } from '../panels/question.tsx';
+import { Story } from '../panels/story.tsx';
 import type { Player } from './player.ts';
 
 interface Props {

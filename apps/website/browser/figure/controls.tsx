@@ -1,8 +1,8 @@
 // The slider of a figure with its turning points, and the buttons that move through the run.
 
 import type { ComponentChildren } from 'preact';
-import { Slider } from '../slider.tsx';
-import { Speed } from '../speed.tsx';
+import { Slider } from '../panels/slider.tsx';
+import { Speed } from '../panels/speed.tsx';
 import type { Player } from './player.ts';
 
 interface Props {

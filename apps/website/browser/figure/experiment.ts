@@ -1,10 +1,10 @@
 // How far a reader has come with the experiment that a figure invites.
 
 import { sameContent } from '../../../../lib/node/canonical.ts';
-import type { Place } from '../address.ts';
-import type { LiveRun } from '../live-run.ts';
-import { play } from '../live-run.ts';
-import { afterMove, movesAt } from '../moves.ts';
+import type { Place } from '../run/address.ts';
+import type { LiveRun } from '../run/live-run.ts';
+import { play } from '../run/live-run.ts';
+import { afterMove, movesAt } from '../run/moves.ts';
 import type { Figure } from './marker.ts';
 
 /** True for the figure's own scenario with all of its rules. */

@@ -2,7 +2,7 @@
 
 import type { Invitation } from '../../../../lib/chapter/invitation.ts';
 import type { Part } from '../../../../lib/rules/node.ts';
-import type { Place } from '../address.ts';
+import type { Place } from '../run/address.ts';
 
 export interface RuleSwitch {
   /** The rule in a few plain words. */

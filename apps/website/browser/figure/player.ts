@@ -2,10 +2,10 @@
 
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Act } from '../../../../lib/cluster/step.ts';
-import type { Place } from '../address.ts';
-import { play } from '../live-run.ts';
-import { prefersReducedMotion } from '../motion.ts';
-import { afterMove } from '../moves.ts';
+import type { Place } from '../run/address.ts';
+import { play } from '../run/live-run.ts';
+import { prefersReducedMotion } from '../platform/motion.ts';
+import { afterMove } from '../run/moves.ts';
 import type { Figure } from './marker.ts';
 import type { Position } from './position.ts';
 import { afterAnswer, afterNext, afterStep, isAtEnd, isRecorded, pointsIn } from './position.ts';

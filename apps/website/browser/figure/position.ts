@@ -2,11 +2,11 @@
 
 import { foundAfter } from '../../../../lib/story/narrator/turning-points.ts';
 import type { TurningPoint } from '../../../../lib/trace/trace.ts';
-import type { Place } from '../address.ts';
-import type { LiveRun } from '../live-run.ts';
-import { play } from '../live-run.ts';
-import { afterMove, endingOf, untilTurningPoint } from '../moves.ts';
-import type { Answered } from '../question.tsx';
+import type { Place } from '../run/address.ts';
+import type { LiveRun } from '../run/live-run.ts';
+import { play } from '../run/live-run.ts';
+import { afterMove, endingOf, untilTurningPoint } from '../run/moves.ts';
+import type { Answered } from '../panels/question.tsx';
 import { hasSameRules, resultStepIn } from './experiment.ts';
 import type { Figure } from './marker.ts';
 import { decisionIn, isOnlySwitchedOff } from './rule-switch.ts';

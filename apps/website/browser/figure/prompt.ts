@@ -1,8 +1,8 @@
 // What a figure says above its picture: what to do next, or what has come of it.
 
 import type { Move } from '../../../../lib/cluster/moves.ts';
-import { play } from '../live-run.ts';
-import { movesAt } from '../moves.ts';
+import { play } from '../run/live-run.ts';
+import { movesAt } from '../run/moves.ts';
 import { movesLeft, resultStepIn } from './experiment.ts';
 import type { Figure } from './marker.ts';
 import type { Position } from './position.ts';

@@ -5,10 +5,10 @@ import type { Moment } from '../../../../lib/story/moment/moment.ts';
 import { tell } from '../../../../lib/story/narrator/narrator.ts';
 import type { TurningPoint } from '../../../../lib/trace/trace.ts';
 import { list, midSentence } from '../../../../lib/trace/words.ts';
-import type { Place } from '../address.ts';
-import type { LiveRun } from '../live-run.ts';
-import { play } from '../live-run.ts';
-import { firstDifference } from '../moves.ts';
+import type { Place } from '../run/address.ts';
+import type { LiveRun } from '../run/live-run.ts';
+import { play } from '../run/live-run.ts';
+import { firstDifference } from '../run/moves.ts';
 import type { Figure } from './marker.ts';
 
 export const isSwitchedOff = ({ marker }: Figure, { without }: LiveRun): boolean =>

@@ -2,14 +2,14 @@
 
 import { render } from 'preact';
 import { chapters } from '../../../../chapters/chapters.ts';
-import { invitationsIn } from '../../../../chapters/invitations.ts';
+import { invitationsIn } from '../../../../chapters/teaching/invitations.ts';
 import { allScenarios } from '../../../../lib/chapter/scenario.ts';
 import { figureMarker } from './marker.ts';
-import { linkedIn } from '../address.ts';
+import { linkedIn } from '../run/address.ts';
 import { isEmbedded } from '../lecture/embed.ts';
-import { asRecorded, play } from '../live-run.ts';
-import { Live } from '../live.tsx';
-import { withRuns } from '../runs.ts';
+import { asRecorded, play } from '../run/live-run.ts';
+import { Live } from './live.tsx';
+import { withRuns } from '../run/runs.ts';
 
 /** `…/traces/03-voting/one-vote-a-term.step-8.svg` */
 const pictureOfRun = /traces\/([a-z0-9-]+\/[a-z0-9-]+)\.step-\d+\.svg$/;
@@ -33,7 +33,7 @@ function markerBefore(place: Element) {
 }
 
 async function runNamed(folder: string, name: string, linked: string | null) {
-  if (folder === 'myths') return (await import('../myth.ts')).mythRun(name);
+  if (folder === 'myths') return (await import('../run/myth.ts')).mythRun(name);
   const bare = chapters.find((each) => each.name === folder);
   const chapter = bare && (await withRuns(bare, linked));
   const scenario = chapter && allScenarios(chapter).find((each) => each.name === name);

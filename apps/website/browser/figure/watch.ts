@@ -1,7 +1,7 @@
 // Keeps a figure up to date with a real cluster, for as long as the reader only watches.
 
 import { useLayoutEffect } from 'preact/hooks';
-import { realCluster } from '../real-cluster.ts';
+import { realCluster } from '../run/real-cluster.ts';
 import type { Player } from './player.ts';
 
 /** How long a moment of a real cluster is shown before the next one. */

@@ -1,6 +1,6 @@
 // The two histories in chapter 9's figure of linearizability, and what follows from the instants that a reader chooses.
 
-import type { Operation } from '../../../../lib/checks/linearizability/operation.ts';
+import type { Operation } from '../../../../lib/checks/operation.ts';
 import type { KeyValues } from '../../../../lib/node/key-value.ts';
 import { execute, isRead } from '../../../../lib/node/key-value.ts';
 

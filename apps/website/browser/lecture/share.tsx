@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { svgOf } from '../../../../lib/story/picture/file.ts';
 import type { Scene } from '../../../../lib/story/picture/scene.ts';
-import { download } from '../saved.ts';
+import { download } from '../platform/download.ts';
 import { embedCode, linkTo } from './embed.ts';
 
 export interface Shared {

@@ -6,8 +6,8 @@ import { chapter } from '../../../../chapters/06-partitions/teaching/chapter.ts'
 import type { Grid } from '../../../../lib/logs/grid.ts';
 import type { Proof, Subject } from '../../../../lib/logs/words.ts';
 import { answerAbout } from '../../../../lib/logs/words.ts';
-import { asRecorded, play } from '../live-run.ts';
-import { Live } from '../live.tsx';
+import { asRecorded, play } from '../run/live-run.ts';
+import { Live } from '../figure/live.tsx';
 import { Crown } from './table.tsx';
 import type { Solution } from './worker.ts';
 

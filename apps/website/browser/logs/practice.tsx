@@ -6,7 +6,7 @@ import { mistakesIn } from '../../../../lib/logs/practice.ts';
 import type { Subject } from '../../../../lib/logs/words.ts';
 import { restarted } from '../../../../lib/logs/words.ts';
 import { list } from '../../../../lib/trace/words.ts';
-import { countIn } from '../address.ts';
+import { countIn } from '../run/address.ts';
 import { Explanation, Summary } from './answers.tsx';
 import { addressOfLogs, CopyLink, damagedLink, useLink } from './link.tsx';
 import { useSolution } from './solution.ts';

@@ -6,9 +6,9 @@ import { chapters } from '../../../../chapters/chapters.ts';
 import type { Part } from '../../../../lib/rules/node.ts';
 import { partName } from '../../../../lib/rules/node.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import { countIn, damagedLink, isPartOf, listIn, runAsShared } from '../address.ts';
-import { sizes } from '../fresh.ts';
-import { lackingAll } from '../live-run.ts';
+import { countIn, damagedLink, isPartOf, listIn, runAsShared } from '../run/address.ts';
+import { sizes } from '../run/fresh-cluster.ts';
+import { lackingAll } from '../run/live-run.ts';
 import type { Made, Setup } from './simulation.ts';
 import { Simulation } from './simulation.ts';
 

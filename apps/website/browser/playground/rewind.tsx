@@ -3,9 +3,9 @@
 import { worldOf } from '../../../../lib/cluster/world.ts';
 import { list } from '../../../../lib/trace/words.ts';
 import { Share } from '../lecture/share.tsx';
-import { singleCutsIn } from '../link-moves.ts';
+import { singleCutsIn } from '../run/link-moves.ts';
 import type { Player } from './simulation-view.tsx';
-import { Slider } from '../slider.tsx';
+import { Slider } from '../panels/slider.tsx';
 
 export function Rewind({
   simulation,

@@ -2,14 +2,14 @@
 
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { Speed } from '../speed.tsx';
+import { Speed } from '../panels/speed.tsx';
 import type { Setup } from './simulation.ts';
 import { Simulation } from './simulation.ts';
 import type { Caption } from '../../../../lib/story/narrator/caption.ts';
 import { nextCaption } from '../../../../lib/story/narrator/caption.ts';
 import { Stage } from '../stage/stage.tsx';
-import { plainScene, sayPlainly } from '../plain.ts';
-import { eachFrame, prefersReducedMotion } from '../motion.ts';
+import { plainScene, sayPlainly } from '../stage/beginner-scene.ts';
+import { eachFrame, prefersReducedMotion } from '../platform/motion.ts';
 
 /** What further controls can see and do. */
 export interface Player {

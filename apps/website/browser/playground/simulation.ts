@@ -22,8 +22,8 @@ import type { Topics } from '../../../../lib/story/picture/topics.ts';
 import { topicsIn } from '../../../../lib/story/picture/topics.ts';
 import type { RuleInfo } from '../../../../lib/rules/rule.ts';
 import { sayAct } from '../../../../lib/trace/words.ts';
-import type { LinkMove } from '../link-moves.ts';
-import { withLinkMoves, withLoneCuts } from '../link-moves.ts';
+import type { LinkMove } from '../run/link-moves.ts';
+import { withLinkMoves, withLoneCuts } from '../run/link-moves.ts';
 
 /** Slower than in the lessons' runs, so that the eye can follow a message without waiting long for a timeout. */
 const latency = { low: 15, high: 21 };

@@ -1,6 +1,6 @@
 // Hands a file to the script that shows recordings of stress runs and logs of real clusters. That one is loaded only now, because few readers need it.
 
-import { inSite } from '../in-site.ts';
+import { inSite } from '../platform/in-site.ts';
 
 export const openEvent = 'open-recording';
 

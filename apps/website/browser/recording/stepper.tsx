@@ -10,7 +10,7 @@ import { logsOf } from '../../../stress/report/page-logs.ts';
 import { momentStyle } from '../../../stress/report/page-style.ts';
 import { serverOf } from '../../../stress/report/servers.ts';
 import { saySeconds } from '../../../stress/report/words.ts';
-import { Slider } from '../slider.tsx';
+import { Slider } from '../panels/slider.tsx';
 import { Stage } from '../stage/stage.tsx';
 import { saySeen, sceneAfter } from './world.ts';
 

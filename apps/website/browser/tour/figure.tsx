@@ -5,7 +5,7 @@ import type { Choice, Stop } from '../../../../chapters/tour/stop.ts';
 import { labelOf, Visit } from '../../../../chapters/tour/stop.ts';
 import type { Move } from '../../../../lib/cluster/moves.ts';
 import type { Scene } from '../../../../lib/story/picture/scene.ts';
-import { prefersReducedMotion } from '../motion.ts';
+import { prefersReducedMotion } from '../platform/motion.ts';
 import { Stage } from '../stage/stage.tsx';
 import { useFilm } from './film.ts';
 import { sceneOf } from './scene.ts';

@@ -4,7 +4,7 @@ import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Frame } from '../../../../chapters/tour/play.ts';
 import { postponeTimers } from '../../../../chapters/tour/play.ts';
 import type { Visit } from '../../../../chapters/tour/stop.ts';
-import { eachFrame } from '../motion.ts';
+import { eachFrame } from '../platform/motion.ts';
 
 interface Reel {
   frames: Frame[];

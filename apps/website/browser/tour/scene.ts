@@ -8,7 +8,7 @@ import type { Contradiction, Mark } from '../../../../lib/story/moment/contradic
 import type { Moment } from '../../../../lib/story/moment/moment.ts';
 import { isHeartbeat } from '../../../../lib/story/narrator/messages.ts';
 import type { Scene } from '../../../../lib/story/picture/scene.ts';
-import { plainWordsOn, withoutTerms } from '../plain.ts';
+import { plainWordsOn, withoutTerms } from '../stage/beginner-scene.ts';
 
 /** The two disasters that the tour knows. */
 function alarmOf(moment: Moment): Contradiction | undefined {

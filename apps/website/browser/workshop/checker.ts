@@ -1,11 +1,11 @@
 // Takes what a student has written to the two workers, and makes a verdict of their answers.
 
-import type { NextChapterCheck } from '../../../../chapters/next-chapter.ts';
+import type { NextChapterCheck } from '../../../../chapters/teaching/exercises/next-chapter.ts';
 import {
   describeNextChapterFailure,
   isCarriedWhole,
   nextChapterCheckFor,
-} from '../../../../chapters/next-chapter.ts';
+} from '../../../../chapters/teaching/exercises/next-chapter.ts';
 import { chapterNumber, exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { StudentShare } from '../../../../lib/exercise/share.ts';
@@ -22,8 +22,8 @@ import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-err
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
-import { inSite } from '../in-site.ts';
-import { stored } from '../storage.ts';
+import { inSite } from '../platform/in-site.ts';
+import { stored } from '../platform/storage.ts';
 import { Asked } from './ask.ts';
 import type { Completion } from './completions.ts';
 import type { EarlierWork } from './earlier-work.ts';

@@ -2,7 +2,7 @@
 
 import type { ApiEntry } from '../../../../lib/exercise/api-reference.ts';
 import type { ExerciseTexts } from '../../../../lib/exercise/rule-code.ts';
-import type { Inherited } from '../../../grader/inherited.ts';
+import type { Inherited } from '../../../grader/exercises/inherited.ts';
 
 /** What a lesson says about one rule. */
 export interface Lesson {

@@ -1,7 +1,7 @@
 // Folds away what may give a repair away: the grader's full verdict, another failure, and a run of another node with the same mistake.
 
 import { useState } from 'preact/hooks';
-import { inSite } from '../in-site.ts';
+import { inSite } from '../platform/in-site.ts';
 import type { Failed } from './grading-worker.ts';
 
 interface Props {

@@ -1,6 +1,6 @@
 // A worker that judges an exercise as the grader does: in the same sandbox, with the same checks, in the same words.
 
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { isReached } from '../../../../chapters/capstone/teaching/reached.ts';
 import type { Violation } from '../../../../lib/checks/property.ts';
 import { harmPageOf } from '../../../../lib/checks/stakes.ts';

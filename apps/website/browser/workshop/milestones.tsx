@@ -1,7 +1,7 @@
 // The task of the capstone: its milestones, and how far the student has come.
 
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
-import { inSite } from '../in-site.ts';
+import { inSite } from '../platform/in-site.ts';
 import type { Tried } from './checker.ts';
 
 interface Props {

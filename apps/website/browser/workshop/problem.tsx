@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
-import { inSite } from '../in-site.ts';
+import { inSite } from '../platform/in-site.ts';
 import { openFile } from './earlier-work.ts';
 
 interface Props {

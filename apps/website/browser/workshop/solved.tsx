@@ -1,7 +1,10 @@
 // Says below a solved exercise which attacks the node has survived, and links to what to try next.
 
-import { offersAfter, survivedHeading } from '../../../../chapters/after-solving.ts';
-import { inSite } from '../in-site.ts';
+import {
+  offersAfter,
+  survivedHeading,
+} from '../../../../chapters/teaching/exercises/after-solving.ts';
+import { inSite } from '../platform/in-site.ts';
 import type { Tried } from './checker.ts';
 
 export function SolvedView({ tried: { assignment, attacks } }: { readonly tried: Tried }) {

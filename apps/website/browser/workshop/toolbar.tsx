@@ -2,8 +2,8 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { list } from '../../../../lib/trace/words.ts';
-import { download } from '../saved.ts';
-import { store, stored } from '../storage.ts';
+import { download } from '../platform/download.ts';
+import { store, stored } from '../platform/storage.ts';
 import { workIn } from './load-work.ts';
 import type { Work } from './work.ts';
 import { exerciseNames, folder, storageKey, titleOf, Unloadable } from './work.ts';

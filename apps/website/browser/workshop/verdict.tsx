@@ -6,7 +6,7 @@ import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { ruleNamed } from '../../../../lib/chapter/assignment.ts';
 import { chapterNumber } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import { inSite } from '../in-site.ts';
+import { inSite } from '../platform/in-site.ts';
 import { AttackProgress } from './attack-progress.tsx';
 import type { Verdict } from './checker.ts';
 import { FullVerdict } from './full-verdict.tsx';

@@ -10,8 +10,8 @@ import {
 import { ruleAt } from '../../../../lib/exercise/rule-at.ts';
 import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
-import { setSolved } from '../solved.ts';
-import { forget, onStored, store, stored } from '../storage.ts';
+import { setSolved } from '../platform/solved.ts';
+import { forget, onStored, store, stored } from '../platform/storage.ts';
 import type { Tried, Verdict } from './checker.ts';
 import { Checker } from './checker.ts';
 import { chaptersBefore } from './earlier-work.ts';

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import test from 'tape';
 import { classAt } from '../../../../apps/grader/intake/class.ts';
-import { csvOf } from '../../../../apps/grader/summary.ts';
+import { csvOf } from '../../../../apps/grader/gradebook/summary.ts';
 import { holding, zipped } from '../handed-in.ts';
 
 const empty = (...names) => Object.fromEntries(names.map((name) => [name, '']));

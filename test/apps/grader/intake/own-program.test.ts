@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import test from 'tape';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
-import { withFeatures } from '../../../../chapters/features.ts';
+import { withFeatures } from '../../../../chapters/teaching/features.ts';
 import { blankFiles, isBlank } from '../../../../apps/grader/intake/own-program.ts';
-import { submissionAt } from '../../../../apps/grader/submissions.ts';
+import { submissionAt } from '../../../../apps/grader/submission/submissions.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { holding, zipped } from '../handed-in.ts';
 

@@ -1,7 +1,7 @@
 // Tests what a moment knows of the logs, and how the page shows that.
 
 import test from 'tape';
-import { sourceOf } from '../../../../apps/cli/log-files.ts';
+import { sourceOf } from '../../../../apps/cli/common/log-files.ts';
 import { judgeRecording } from '../../../../apps/stress/judge/groups.ts';
 import { headerOf } from '../../../../apps/stress/judge/recording.ts';
 import { momentIn } from '../../../../apps/stress/report/moment.ts';

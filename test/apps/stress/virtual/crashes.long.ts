@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import test from 'tape';
-import { sourceOf } from '../../../../apps/cli/log-files.ts';
+import { sourceOf } from '../../../../apps/cli/common/log-files.ts';
 import { root } from '../../../../lib/root.ts';
 import { judgeRecording } from '../../../../apps/stress/judge/groups.ts';
 import { recordingFormat, recordingVersion } from '../../../../apps/stress/judge/recording.ts';

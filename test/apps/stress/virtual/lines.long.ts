@@ -3,7 +3,7 @@
 import { cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { print } from '../../../../apps/cli/log-files.ts';
+import { print } from '../../../../apps/cli/common/log-files.ts';
 import { root } from '../../../../lib/root.ts';
 import { allFaults } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';

@@ -5,8 +5,8 @@ import type { Locator, Page } from 'playwright-core';
 import type { Test } from 'tape';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { traceText } from '../../../../lib/trace/format.ts';
-import { placeIn } from '../../../../apps/website/browser/address.ts';
-import { play } from '../../../../apps/website/browser/live-run.ts';
+import { placeIn } from '../../../../apps/website/browser/run/address.ts';
+import { play } from '../../../../apps/website/browser/run/live-run.ts';
 import { isNightly } from '../../../tiers.ts';
 import { openDetails, press, roleOf, share, tabTo, visit } from './in-browser.ts';
 

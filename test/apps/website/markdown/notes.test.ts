@@ -1,7 +1,7 @@
 // The notes on rules, which a lesson shares with its exercise.
 
 import test from 'tape';
-import { exercisePlans } from '../../../../chapters/exercise-plans.ts';
+import { exercisePlans } from '../../../../chapters/teaching/exercises/exercise-plans.ts';
 import { lessonFile } from '../../../../lib/chapter/files.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { markdown } from '../../../../lib/story/walkthrough/markdown.ts';

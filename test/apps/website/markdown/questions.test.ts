@@ -6,7 +6,7 @@ import { currentText } from '../../../../apps/website/markdown/files.ts';
 import { parser } from '../../../../apps/website/html/markdown.ts';
 import { searchEntries } from '../../../../apps/website/html/site.ts';
 import { textOf } from '../../../../lib/root.ts';
-import { searchIn } from '../../../../apps/website/browser/find-sections.ts';
+import { searchIn } from '../../../../apps/website/browser/site-search/find-sections.ts';
 import { longTest } from '../../../tiers.ts';
 
 const entries = searchEntries();

@@ -1,7 +1,7 @@
 // The page "Why Raft is safe": its runs fail as it says, its examples are right, and readers find it.
 
 import test from 'tape';
-import { searchIn } from '../../../../apps/website/browser/find-sections.ts';
+import { searchIn } from '../../../../apps/website/browser/site-search/find-sections.ts';
 import { searchEntries } from '../../../../apps/website/html/site.ts';
 import { knownFindings } from '../../../../apps/website/markdown/known-findings.ts';
 import { safetyPage } from '../../../../apps/website/markdown/links.ts';

@@ -1,7 +1,7 @@
 // The definition of linearizability taken at its word: every order of every choice of operations is tried.
 
-import type { Operation } from '../../../../lib/checks/linearizability/operation.ts';
-import { precedes } from '../../../../lib/checks/linearizability/operation.ts';
+import type { Operation } from '../../../../lib/checks/operation.ts';
+import { precedes } from '../../../../lib/checks/operation.ts';
 import type { KeyValues } from '../../../../lib/node/key-value.ts';
 import { execute } from '../../../../lib/node/key-value.ts';
 

@@ -1,9 +1,9 @@
 // Histories written by hand, one line for each operation, and what the watch finds in a history.
 
-import type { Operation } from '../../../../lib/checks/linearizability/operation.ts';
-import { keyIn } from '../../../../lib/checks/linearizability/operation.ts';
-import type { Part } from '../../../../lib/checks/linearizability/part.ts';
-import { Watch } from '../../../../lib/checks/linearizability/watch.ts';
+import type { Operation } from '../../../../lib/checks/operation.ts';
+import { keyIn } from '../../../../lib/checks/operation.ts';
+import type { Part } from '../../../../lib/checks/linearizability/counterexample.ts';
+import { Watch } from '../../../../lib/checks/linearizability/monitor.ts';
 
 /**
  * Reads lines such as `K1 x? from 1 to 4 told 1`; without `to` the outcome is unknown, and `told none` is no value. A

@@ -1,7 +1,7 @@
 // The checker on histories whose verdict is known, and against brute force.
 
 import test from 'tape';
-import { explain } from '../../../../lib/checks/linearizability/order.ts';
+import { explain } from '../../../../lib/checks/linearizability/search.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
 import { explains, isLinearizable, isOrderOf } from './brute-force.ts';
 import { byKey, contradictionIn, historyOf } from './histories.ts';

@@ -3,7 +3,7 @@
 import type { Random } from '../../../../lib/cluster/random.ts';
 import type { KeyValues } from '../../../../lib/node/key-value.ts';
 import { execute } from '../../../../lib/node/key-value.ts';
-import type { Operation } from '../../../../lib/checks/linearizability/operation.ts';
+import type { Operation } from '../../../../lib/checks/operation.ts';
 
 export interface Clients {
   readonly clients: number;

@@ -1,8 +1,8 @@
 // Whatever a node returns, it gets a result. What the grader cannot read gets one sentence that says what to change.
 
 import test from 'tape';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
-import { writeRun } from '../../../../apps/grader/write-run.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
+import { writeRun } from '../../../../apps/grader/debug/write-run.ts';
 import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';

@@ -1,8 +1,8 @@
 // Draws nodes whose states and effects are malformed now and then, and takes each from judging to every format of a result.
 
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
-import { pointsFor } from '../../../../apps/grader/points.ts';
-import { writeRun } from '../../../../apps/grader/write-run.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
+import { pointsFor } from '../../../../apps/grader/course/points.ts';
+import { writeRun } from '../../../../apps/grader/debug/write-run.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
 import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';

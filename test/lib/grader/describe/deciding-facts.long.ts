@@ -1,24 +1,24 @@
 // What a student is told about mistakes in chapters 9 to 11, where one fact of the run decides whether the verdict makes sense.
 
 import test from 'tape';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { clients, readByIndex } from '../../../../chapters/09-clients/clients.ts';
 import type { Clients } from '../../../../chapters/09-clients/state.ts';
 import { whose } from '../../../../chapters/09-clients/state.ts';
-import { linearizability } from '../../../../lib/checks/client-properties.ts';
-import { commitNeedsMajority } from '../../../../lib/checks/leader-properties.ts';
-import { committedIsOnDisk } from '../../../../lib/checks/persistence-properties.ts';
+import { linearizability } from '../../../../lib/checks/properties/client.ts';
+import { commitNeedsMajority } from '../../../../lib/checks/properties/leader.ts';
+import { committedIsOnDisk } from '../../../../lib/checks/properties/persistence.ts';
 import { compactLog, snapshots } from '../../../../chapters/10-snapshots/snapshots.ts';
 import type { Snapshots } from '../../../../chapters/10-snapshots/state.ts';
 import { elect } from '../../../../chapters/08-persistence/scenarios/lead.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { leaderCompleteness } from '../../../../lib/checks/log-properties.ts';
+import { leaderCompleteness } from '../../../../lib/checks/properties/log.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { replacing } from '../../../../lib/rules/node.ts';
 import { rulesFor } from '../../../../lib/rules/rule.ts';
-import { readsAfterElection } from '../../../../lib/trials/re-election.ts';
+import { readsAfterElection } from '../../../../lib/trials/safety/reads-after-election.ts';
 import { tryOut } from '../../../../lib/trials/trial.ts';
-import { filledInExercise } from '../../../../apps/grader/exercises.ts';
+import { filledInExercise } from '../../../../apps/grader/exercises/exercises.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
 import { loadExercise } from '../../../bugs/edited.ts';

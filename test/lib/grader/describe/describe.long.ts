@@ -2,8 +2,8 @@
 
 import test from 'tape';
 import { submittedText } from '../../../../apps/grader/intake/imports.ts';
-import { judgeJob } from '../../../../apps/grader/judge-job.ts';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { renderProblem } from '../../../../lib/grader/render/render.ts';

@@ -1,10 +1,10 @@
 // Mistakes whose first symptom points away from their cause get a verdict that points to it.
 
 import test from 'tape';
-import { judgeJob } from '../../../../apps/grader/judge-job.ts';
-import { submissionAt } from '../../../../apps/grader/submissions.ts';
+import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
+import { submissionAt } from '../../../../apps/grader/submission/submissions.ts';
 import { appliesAtOnce } from '../../../../chapters/04-replication/teaching/rubric.ts';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { describeUncharged } from '../../../../lib/grader/describe/sentences.ts';
 import { describeSharedVariable } from '../../../../lib/grader/describe/variables.ts';

@@ -11,8 +11,8 @@ import { turningPointsOf } from '../../../../lib/story/narrator/turning-points.t
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { assignPoints } from '../../../../lib/grader/report/manifest.ts';
 import { writeText } from '../../../../lib/grader/report/text.ts';
-import { solutionText } from '../../../../apps/grader/exercises.ts';
-import { pointsFor } from '../../../../apps/grader/points.ts';
+import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
+import { pointsFor } from '../../../../apps/grader/course/points.ts';
 import { graded } from '../../../../tools/zoo.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { chapterNamed } from '../../../support.ts';

@@ -2,10 +2,10 @@
 
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
-import { withFeatures } from '../../../../chapters/features.ts';
-import { nodeOf } from '../../../../apps/grader/load.ts';
-import { refusalKeepsTimer } from '../../../../lib/checks/election-properties.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
+import { withFeatures } from '../../../../chapters/teaching/features.ts';
+import { nodeOf } from '../../../../apps/grader/submission/load.ts';
+import { refusalKeepsTimer } from '../../../../lib/checks/properties/election.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { designOf } from '../../../plain/family/design.ts';

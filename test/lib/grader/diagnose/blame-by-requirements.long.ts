@@ -1,7 +1,7 @@
 // For a node without rules, the cause is a step in which it differs from the correct node that it was made from.
 
 import test from 'tape';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { blameByRequirements } from '../../../../lib/grader/diagnose/blame-by-requirements.ts';
 import { replaySteps } from '../../../../lib/grader/diagnose/evidence.ts';
 import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';

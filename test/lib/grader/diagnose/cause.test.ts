@@ -1,7 +1,7 @@
 // The cause of a failure is a rule: by swapping for a list of rules, and by the lines of Figure 2 for any other node.
 
 import test from 'tape';
-import { leadersTellTheTruth } from '../../../../lib/checks/explaining/servers.ts';
+import { leadersTellTheTruth } from '../../../../lib/checks/requirements/servers.ts';
 import { FirstIndexValidator } from '../../../../lib/grader/contract/first-index.ts';
 import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';

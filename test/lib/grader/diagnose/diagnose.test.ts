@@ -1,7 +1,7 @@
 // Explaining a failure has a budget, and what it says is true however early that runs out.
 
 import test from 'tape';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { StepBudget } from '../../../../lib/grader/shrink/step-budget.ts';
 import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';

@@ -1,9 +1,9 @@
 // A student's prints come with the verdict.
 
 import test from 'tape';
-import { solutionText } from '../../../../apps/grader/exercises.ts';
+import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
 import { submittedText } from '../../../../apps/grader/intake/imports.ts';
-import { judgeJob } from '../../../../apps/grader/judge-job.ts';
+import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
 import { chapterNamed } from '../../../support.ts';
 
 const voting = chapterNamed('03-voting');

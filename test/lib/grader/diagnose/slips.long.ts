@@ -1,10 +1,10 @@
 // Slips in solutions that differ from ours, and slips that end a step, get their rule and their line.
 
 import test from 'tape';
-import { solutionText } from '../../../../apps/grader/exercises.ts';
+import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
 import { submittedText } from '../../../../apps/grader/intake/imports.ts';
-import { scriptRunner } from '../../../../apps/grader/runner.ts';
-import { Pulse } from '../../../../apps/grader/pulse.ts';
+import { scriptRunner } from '../../../../apps/grader/jobs/runner.ts';
+import { Pulse } from '../../../../apps/grader/jobs/job-signals.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
 import { bundleWithSourceMap } from '../../../../lib/grader/sandbox/program.ts';

@@ -1,7 +1,7 @@
 // The grader accepts the rules of every chapter, whichever runs it draws.
 
 import test from 'tape';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';

@@ -1,7 +1,7 @@
 // Nobody earns points by stopping. test/lib/grader/judge/stopping.long.ts tries the other chapters.
 
 import test from 'tape';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { startElection, voting } from '../../../../chapters/03-voting/voting.ts';
 import { checkLiveness } from '../../../../lib/grader/judge/liveness.ts';

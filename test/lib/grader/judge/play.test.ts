@@ -1,7 +1,7 @@
 // A run depends on what a node answers, and not on which objects it answers with. So `grade` and `watch` play the same runs.
 
 import test from 'tape';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { submittedText } from '../../../../apps/grader/intake/imports.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';

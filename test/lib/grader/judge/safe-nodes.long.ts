@@ -1,7 +1,7 @@
 // Safe nodes that do something in another way than ours, or later, keep the points for safety.
 
 import test from 'tape';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { transferWithPreVote } from '../../../bugs/edited.ts';

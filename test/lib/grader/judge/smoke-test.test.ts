@@ -1,7 +1,7 @@
 // A smoke test plays few runs, and says nothing that the whole grading would take back.
 
 import test from 'tape';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
 import { toSmokeTestResult } from '../../../../lib/grader/report/smoke-test-result.ts';

@@ -1,10 +1,10 @@
 // In no chapter, milestone, or choice of features does a node earn points by stopping.
 
 import test from 'tape';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
-import { featureNames } from '../../../../chapters/names.ts';
+import { featureNames } from '../../../../chapters/teaching/feature-names.ts';
 import { inThisPart, isNightly } from '../../../tiers.ts';
 import { rewardedIn } from './stopping.ts';
 

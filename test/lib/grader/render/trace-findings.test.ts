@@ -1,7 +1,7 @@
 // What the trace of a failure tells its pictures to show.
 
 import test from 'tape';
-import * as persistence from '../../../../lib/checks/persistence-properties.ts';
+import * as persistence from '../../../../lib/checks/properties/persistence.ts';
 import { describe } from '../../../../lib/grader/describe/describe.ts';
 import { renderFindings } from '../../../../lib/grader/render/render.ts';
 import { chapterNamed } from '../../../support.ts';

@@ -2,14 +2,14 @@
 
 import test from 'tape';
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { byRule } from '../../../../lib/rules/by-rule.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { testsOf } from '../../../../lib/grader/score/score.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { messagesIn } from '../../../../lib/checks/effects.ts';
-import { manifest } from '../../../../apps/grader/points.ts';
+import { manifest } from '../../../../apps/grader/course/points.ts';
 import { graded } from '../../../../tools/zoo.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { variants } from '../../../bugs/variants/variants.ts';

@@ -1,7 +1,7 @@
 // A replay counts only if it fails in the same way as the original run.
 
 import test from 'tape';
-import { assignmentNamed } from '../../../../chapters/assignments.ts';
+import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { failsInPlan } from '../../../../lib/grader/shrink/shrink.ts';
 import { miss, nodesNamed } from '../../../../lib/trials/trial.ts';

@@ -3,9 +3,9 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { addressOf, placeIn } from '../../../../apps/website/browser/address.ts';
-import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
-import { afterMove } from '../../../../apps/website/browser/moves.ts';
+import { addressOf, placeIn } from '../../../../apps/website/browser/run/address.ts';
+import { asRecorded, play } from '../../../../apps/website/browser/run/live-run.ts';
+import { afterMove } from '../../../../apps/website/browser/run/moves.ts';
 import { Visit } from '../../../../chapters/tour/stop.ts';
 import { stops } from '../../../../chapters/tour/stops.ts';
 import { firstMismatch } from '../../../../lib/chapter/replay.ts';

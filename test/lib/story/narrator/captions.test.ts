@@ -5,7 +5,7 @@ import { persistence } from '../../../../chapters/08-persistence/persistence.ts'
 import { chapters } from '../../../../chapters/chapters.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { worldOf } from '../../../../lib/cluster/world.ts';
-import { asRecorded, play } from '../../../../apps/website/browser/live-run.ts';
+import { asRecorded, play } from '../../../../apps/website/browser/run/live-run.ts';
 import { Simulation } from '../../../../apps/website/browser/playground/simulation.ts';
 import { nextCaption } from '../../../../lib/story/narrator/caption.ts';
 import { sayConsequence, sayObstacle } from '../../../../lib/story/narrator/consequence.ts';

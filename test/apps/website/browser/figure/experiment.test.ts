@@ -8,10 +8,10 @@ import {
   pointsIn,
 } from '../../../../../apps/website/browser/figure/position.ts';
 import { progressAt, promptAt } from '../../../../../apps/website/browser/figure/prompt.ts';
-import { play } from '../../../../../apps/website/browser/live-run.ts';
-import { afterMove, movesAt } from '../../../../../apps/website/browser/moves.ts';
+import { play } from '../../../../../apps/website/browser/run/live-run.ts';
+import { afterMove, movesAt } from '../../../../../apps/website/browser/run/moves.ts';
 import { chapters } from '../../../../../chapters/chapters.ts';
-import { invitationsIn } from '../../../../../chapters/invitations.ts';
+import { invitationsIn } from '../../../../../chapters/teaching/invitations.ts';
 import { lessonFile } from '../../../../../lib/chapter/files.ts';
 import { textOf } from '../../../../../lib/root.ts';
 import { allFigures, clickIn, figuresOf, mostPresses } from './figures.ts';

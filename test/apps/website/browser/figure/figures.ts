@@ -1,9 +1,9 @@
 // The figures of the lessons, as their pages set them up.
 
 import { figureMarker } from '../../../../../apps/website/browser/figure/marker.ts';
-import { asRecorded, play } from '../../../../../apps/website/browser/live-run.ts';
+import { asRecorded, play } from '../../../../../apps/website/browser/run/live-run.ts';
 import { chapters } from '../../../../../chapters/chapters.ts';
-import { invitationsIn } from '../../../../../chapters/invitations.ts';
+import { invitationsIn } from '../../../../../chapters/teaching/invitations.ts';
 import { lessonFile } from '../../../../../lib/chapter/files.ts';
 import { textOf } from '../../../../../lib/root.ts';
 

@@ -5,8 +5,8 @@ import { figureMarker } from '../../../../../apps/website/browser/figure/marker.
 import { afterNext, pointsIn } from '../../../../../apps/website/browser/figure/position.ts';
 import { promptAt } from '../../../../../apps/website/browser/figure/prompt.ts';
 import { flipped } from '../../../../../apps/website/browser/figure/rule-switch.ts';
-import { play } from '../../../../../apps/website/browser/live-run.ts';
-import { endingOf } from '../../../../../apps/website/browser/moves.ts';
+import { play } from '../../../../../apps/website/browser/run/live-run.ts';
+import { endingOf } from '../../../../../apps/website/browser/run/moves.ts';
 import { hasPart } from '../../../../../lib/rules/node.ts';
 import { allFigures, mostPresses } from './figures.ts';
 import { longTest } from '../../../../tiers.ts';

@@ -1,0 +1,39 @@
+// Opens a chapter with our node or the student's. `raft-notebook run` and each chapter's run.ts share these flags.
+
+import type { Command } from 'commander';
+import type { LogsFlags } from '../../../chapters/06-partitions/teaching/logs-flag.ts';
+import { openWithLogs, withLogsFlag } from '../../../chapters/06-partitions/teaching/logs-flag.ts';
+import { exerciseFile } from '../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { open } from '../../../lib/stepper/open.ts';
+import { UsageError } from '../../../lib/terminal/flags.ts';
+import { withExercise } from './chapter-names.ts';
+import { ownWork } from './project.ts';
+
+export interface ChapterFlags extends LogsFlags {
+  readonly exercise?: string | true;
+  readonly own?: true;
+}
+
+export const withChapterFlags = (stepper: Command): Command =>
+  withLogsFlag(stepper)
+    .option('--exercise [file]', "let your own node take the chapter's steps")
+    .option('--own', 'the same, and build it on your earlier exercises instead of our solutions');
+
+/** Throws UsageError if a flag needs the chapter's own rules, which `other` would replace. */
+export function refuseChallengeAndLogs(flags: LogsFlags, other: string): void {
+  const flag = (['challenge', 'logs'] as const).find((each) => flags[each] !== undefined);
+  if (flag) throw new UsageError(`--${flag} plays with the rules of a chapter, not with ${other}.`);
+}
+
+export async function openWithFlags(
+  chapter: Chapter,
+  { own, exercise = own, ...flags }: ChapterFlags,
+): Promise<void> {
+  if (!exercise) return openWithLogs(chapter, flags);
+  refuseChallengeAndLogs(flags, own ? '--own' : '--exercise');
+  withExercise(chapter);
+  const { openingFor } = await import('../../grader/own-runs.ts');
+  const file = exercise === true ? ownWork(exerciseFile(chapter)) : exercise;
+  return open(chapter, flags, await openingFor(chapter, file, { own: own ?? false }));
+}

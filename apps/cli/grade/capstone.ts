@@ -1,0 +1,268 @@
+// The capstone on the command line: what `watch`, `grade`, and `progress` say about it.
+
+import { randomInt } from 'node:crypto';
+import { existsSync, statSync } from 'node:fs';
+import { dirname, relative } from 'node:path';
+import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
+import { isFlawless, isReached, nextOf } from '../../../chapters/capstone/teaching/reached.ts';
+import { begunIn, gradeStages, stagesWith } from '../../grader/capstone.ts';
+import { courseAt } from '../../grader/course/course.ts';
+import type { ProgramFlags } from '../../grader/submission/programs.ts';
+import type { Workers } from '../../grader/jobs/workers.ts';
+import { testsOf } from '../../../lib/grader/score/score.ts';
+import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
+import {
+  isPassed,
+  redactHiddenTests,
+  mainFailureOf,
+  formatScore,
+} from '../../../lib/grader/report/report.ts';
+import { quoteBehindBar, writeFailure, writeText } from '../../../lib/grader/report/text.ts';
+import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import { UsageError } from '../../../lib/terminal/flags.ts';
+import { styled, wrap } from '../../../lib/terminal/text.ts';
+import { pageCommand, quoted, typed } from '../../../lib/terminal/typed.ts';
+import { list } from '../../../lib/trace/words.ts';
+import { afterCapstone } from '../common/choose-milestone.ts';
+import { inProject } from '../common/project.ts';
+import type { Answer, Checked, Finding, Watched } from '../watch/answer.ts';
+import {
+  aboutFailure,
+  problemOf,
+  progressBar,
+  saying,
+  withCompilerError,
+  withSample,
+} from '../watch/answer.ts';
+import { withSources } from '../watch/source.ts';
+
+/** What it is called on a command line, and its folder in a project. */
+export const capstone = 'capstone';
+
+/** Throws UsageError if the project has none. */
+export function capstoneFolder(): string {
+  const folder = inProject(capstone) || '.';
+  if (existsSync(folder)) return folder;
+  const project = quoted(inProject('') || '.');
+  throw new UsageError(`There is no folder ${folder}. Add it with: ${typed('init')} ${project}`);
+}
+
+/** The milestones that were chosen, in order, or else all stages. */
+export function stagesFor(
+  chosen: readonly Assignment[],
+  features: Assignment | undefined,
+): readonly Assignment[] {
+  if (chosen.length === 0) return stagesWith(features);
+  if (features)
+    throw new UsageError('--features adds a step to the whole capstone, not to one milestone.');
+  return milestones.filter((each) => chosen.includes(each));
+}
+
+const testsIn = ({ name }: Assignment, report: Report): TestResult[] =>
+  redactHiddenTests(report).tests.filter(({ chapter }) => chapter === name);
+
+/** A stage that is reached, and what has cost points in it. */
+function sayStage(stage: Assignment, report: Report): string {
+  if (isFlawless(stage, report.tests)) return `✓ ${stage.title}\n`;
+  const tests = testsIn(stage, report);
+  const head = `✓ ${stage.title}, but with ${formatScore(tests)}`;
+  return [head, ...quoteBehindBar(mainFailureOf(tests)?.verdict ?? ''), ''].join('\n');
+}
+
+/** The first failure in a stage that is reached, if the verdict is about a later one. */
+function sayEarlier(stages: readonly Assignment[], report: Report, color: boolean): string[] {
+  const first = stages.find((stage) => !isFlawless(stage, report.tests));
+  if (!first || first === nextOf(stages, report.tests)) return [];
+  const main = mainFailureOf(testsIn(first, report));
+  return main ? ['', writeFailure(main, color).trimEnd()] : [];
+}
+
+const titleOf = (stage: Assignment) =>
+  milestones.includes(stage)
+    ? `Milestone ${milestones.indexOf(stage) + 1}, ${stage.title}`
+    : stage.title;
+
+const sayLesson = () => `The lesson: ${pageCommand(capstone)}`;
+
+/** What a stage asks for, and where to read about it. */
+const taskOf = (stage: Assignment) => [
+  `${titleOf(stage)}: ${stage.adds}`,
+  `The names to use: ${pageCommand('figure-2')}`,
+  sayLesson(),
+];
+
+const sayDone = (stages: readonly Assignment[], { submission }: Report) =>
+  milestones.every((each) => stages.includes(each))
+    ? `${submission} passes every milestone. Now run it as a database.`
+    : `${submission} passes ${list(stages.map(({ title }) => title))}. No other milestone was checked.`;
+
+/** The verdict on the stage to work on. */
+function sayVerdict(stages: readonly Assignment[], report: Report, color: boolean): string {
+  const { tests } = redactHiddenTests(report);
+  const next = nextOf(stages, report.tests);
+  const notes = [...new Set(tests.flatMap((test) => test.notes ?? []))];
+  if (!next) {
+    const done = sayDone(stages, report);
+    return ['', ...notes.flatMap((note) => wrap(`Note: ${note}`, 80)), done, sayLesson(), ''].join(
+      '\n',
+    );
+  }
+  const own = tests.filter(({ chapter }) => chapter === next.name);
+  const noted = own.find(({ status }) => status === 'failed') ?? own[0];
+  const shown = tests.map((test) => ({
+    ...test,
+    notes: test === noted ? notes : [],
+  }));
+  const about = isReached(next, report.tests) ? 'the first test that fails, in' : 'the next step,';
+  const [task = '', ...pages] = taskOf(next);
+  const isFirstLine = !stages.some((stage) => isReached(stage, report.tests));
+  return [
+    ...sayEarlier(stages, report, color),
+    ...(isFirstLine ? [] : ['', `What follows is about ${about} ${next.title}.`, '']),
+    // The failure fills a small screen, so it comes last.
+    ...wrap(task, 80),
+    ...pages,
+    '',
+    writeText({ ...report, tests: shown }, { color, only: next.name }).trimEnd(),
+    '',
+  ].join('\n');
+}
+
+/** The course's own tests decide nothing about a stage, so their failures are told apart. */
+function sayCourseFailures(stages: readonly Assignment[], report: Report, color: boolean): string {
+  const next = nextOf(stages, report.tests);
+  const told = stages.filter((stage) => stage !== next && isReached(stage, report.tests));
+  const ours = told.flatMap((stage) => testsOf(stage).map(({ name }) => `${stage.name}/${name}`));
+  const tests = told
+    .flatMap((stage) => testsIn(stage, report))
+    .filter((test) => !isPassed(test) && !ours.includes(test.id));
+  if (tests.length === 0) return '';
+  return `\nThese tests of the course fail:\n${writeText({ ...report, tests }, { color })}`;
+}
+
+export const sayReached = (stages: readonly Assignment[], report: Report, color: boolean): string =>
+  stages
+    .filter((stage) => isReached(stage, report.tests))
+    .map((stage) => sayStage(stage, report))
+    .join('') +
+  sayCourseFailures(stages, report, color) +
+  sayVerdict(stages, report, color);
+
+const ownGrading = async (stages: readonly Assignment[], workers: Workers) => ({
+  course: await courseAt(undefined, stages),
+  workers,
+  runs: { folder: inProject('graded/runs/capstone') },
+  skipsSandbox: true,
+});
+
+/** The failure in the stage to work on, with what that stage asks for as its first hint. */
+function findingIn(stages: readonly Assignment[], report: Report): Finding {
+  const next = nextOf(stages, report.tests);
+  const test = next && mainFailureOf(testsIn(next, report));
+  if (!test)
+    return withSample(
+      { kind: 'solved', problem: saying(sayDone(stages, report), sayLesson()) },
+      report,
+    );
+  const task = taskOf(next);
+  const failure = aboutFailure(test);
+  // A node without a failing run or a faulty line has hardly begun this stage, so its author needs the task.
+  return test.isMain || test.line !== undefined
+    ? {
+        ...failure,
+        hints: [
+          { heading: 'The task.', text: task.join('\n'), answer: [] },
+          ...(failure.hints ?? []),
+        ],
+      }
+    : { ...failure, problem: { ...problemOf(test), background: task } };
+}
+
+function answerTo(stages: readonly Assignment[], { report, error }: Checked): Answer {
+  const next = nextOf(stages, report.tests);
+  const reached = stages.filter((stage) => isReached(stage, report.tests));
+  const progress = [
+    `${progressBar(reached.length, stages.length)} reached`,
+    ...(next ? [`${titleOf(next)}: ${formatScore(testsIn(next, report))}`] : []),
+  ];
+  return {
+    ...(error ?? findingIn(stages, report)),
+    progress: [styled('strong', 'Capstone'), ...(error ? [] : progress)].join(' · '),
+    tests:
+      reached.map((stage) => sayStage(stage, report)).join('') +
+      writeText(redactHiddenTests(report), {
+        color: true,
+        isList: true,
+        ...(next && { only: next.name }),
+      }),
+    passes: next === undefined,
+  };
+}
+
+export async function watchedCapstone(
+  given: string | undefined,
+  { features, ...flags }: ProgramFlags & { readonly features?: Assignment },
+  workers: Workers,
+): Promise<Watched> {
+  const { path = capstoneFolder(), milestone } = afterCapstone(given);
+  if (!existsSync(path)) throw new UsageError(`There is no file ${path}.`);
+  const folder = statSync(path).isDirectory() ? path : dirname(path);
+  const stages = stagesFor(milestone ? [milestone] : [], features);
+  const grading = await ownGrading(stages, workers);
+  const seed = randomInt(1_000_000);
+  /** The most stages that a save has passed. */
+  let best: number | undefined;
+  const check: Watched['check'] = async (listener) => {
+    const options = { ...grading, seed, skipTypes: false };
+    const work = { path, ...flags, offersDebugger: true };
+    const { report, error } = await withCompilerError(listener, (told) =>
+      gradeStages(work, stages, { ...options, ...told }, ({ title }) =>
+        told.onMilestone?.(title),
+      ).then((graded) => withSources(graded, folder)),
+    );
+    const next = nextOf(stages, report.tests);
+    const count = next
+      ? stages.findIndex((stage) => !isFlawless(stage, report.tests))
+      : stages.length;
+    const passed =
+      count > (best ?? count) && next === stages[count] ? stages[count - 1] : undefined;
+    const answer = answerTo(stages, { report, error });
+    if (listener.signal?.aborted || (passed && error)) return answer;
+    best = Math.max(best ?? 0, count);
+    if (!passed || !next) return answer;
+    // For the save that passes a stage, it is no news that the next one fails.
+    return {
+      progress: `${styled('strong', 'Capstone')} · ${progressBar(count, stages.length)} reached`,
+      ...withSample(
+        {
+          kind: 'solved',
+          problem: saying(
+            `Your node passes ${passed.title}.`,
+            `Next is ${next.title}. ${next.adds}`,
+          ),
+        },
+        report,
+      ),
+      commands: ['Save again to see what is still missing.'],
+      nextMilestone: answer,
+    };
+  };
+  return { name: path, folder, check };
+}
+
+/** A line for `progress`. Empty if there is no such folder. */
+export async function capstoneProgress(path: string, workers: Workers): Promise<string> {
+  if (!existsSync(path)) return '';
+  const argument = relative(path, inProject(capstone)) === '' ? '' : ` ${quoted(path)}`;
+  const watch = `${typed('watch')} ${capstone}${argument}`;
+  if (begunIn(path) === undefined) return `Capstone: not begun. After chapter 8: ${watch}\n`;
+  const grading = { ...(await ownGrading(milestones, workers)), seed: 1, skipTypes: true };
+  const { tests } = await gradeStages({ path }, milestones, grading);
+  const reached = milestones.filter((stage) => isReached(stage, tests));
+  const next = nextOf(milestones, tests);
+  const count = `Capstone: ${reached.length} of ${milestones.length} milestones`;
+  if (!next) return `${count} ✓ solved\n`;
+  return reached.includes(next)
+    ? `${count}, but a test of "${next.title}" fails: ${watch}\n`
+    : `${count}. For "${next.title}": ${watch}\n`;
+}

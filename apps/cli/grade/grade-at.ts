@@ -1,0 +1,205 @@
+// Does the work of `grade`: grades what is at a path, and writes the verdicts in the format that a course uses.
+
+import {
+  accessSync,
+  appendFileSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
+import { randomInt } from 'node:crypto';
+import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
+import { classroomOutput } from '../../../lib/grader/report/classroom.ts';
+import type { FormatName } from '../../../lib/grader/report/formats.ts';
+import { formats } from '../../../lib/grader/report/formats.ts';
+import { writeText } from '../../../lib/grader/report/text.ts';
+import { isStream, writeWhole } from '../../../lib/trace/files.ts';
+import { mustBeReplaceable } from '../../../lib/terminal/output.ts';
+import type { Report } from '../../../lib/grader/report/report.ts';
+import { isPassed, redactHiddenTests } from '../../../lib/grader/report/report.ts';
+import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import { typed } from '../../../lib/terminal/typed.ts';
+import type { Choice } from './grade-choice.ts';
+import { choiceOf } from './grade-choice.ts';
+import { inProject, ownWork } from '../common/project.ts';
+import { UsageError } from '../../../lib/terminal/flags.ts';
+import { capstone, capstoneFolder, sayReached } from './capstone.ts';
+import { featuresFrom } from '../common/choose-chapter.ts';
+import { gradeHandedIn, gradeStages } from '../../grader/capstone.ts';
+import { NotRun } from '../../grader/submission/process-limits.ts';
+import type { Outcome } from '../../grader/gradebook/grade-all.ts';
+import { gradeAll } from '../../grader/gradebook/grade-all.ts';
+import { courseAt, fileIn, settingsFile } from '../../grader/course/course.ts';
+import { classAt } from '../../grader/intake/class.ts';
+import { Refused } from '../../grader/intake/items.ts';
+import type { ProgramFlags } from '../../grader/submission/programs.ts';
+import { commandsFrom, programAt } from '../../grader/submission/programs.ts';
+import { ResultsFolder } from '../../grader/gradebook/results-folder.ts';
+import { singleFileAt } from '../../grader/submission/single-file.ts';
+import { emptySubmission, shownPath, submissionAt } from '../../grader/submission/submissions.ts';
+import { threadCount } from '../../grader/jobs/thread-count.ts';
+import { Workers } from '../../grader/jobs/workers.ts';
+
+interface Flags extends ProgramFlags {
+  readonly chapter?: readonly string[];
+  readonly allowUnsandboxed?: true;
+  readonly features?: Assignment;
+  readonly course?: string;
+  readonly format: FormatName;
+  readonly out?: string;
+  readonly runs?: string;
+  readonly all?: true;
+  readonly skipTypes?: true;
+  readonly seed?: number;
+  readonly continue?: true;
+}
+
+export type TypedFlags = Omit<Flags, 'features'> & { readonly features?: string };
+
+/** It stops its threads afterward, unless they are `borrowed`. */
+export async function gradeAsTyped(
+  [first, second]: readonly (string | undefined)[],
+  { features, ...others }: TypedFlags,
+  borrowed?: Workers,
+): Promise<Outcome> {
+  const flags = { ...others, ...(features !== undefined && { features: featuresFrom(features) }) };
+  const own = new Workers();
+  return gradeAt(choiceOf(first, second, flags), flags, borrowed ?? own).finally(() => own.stop());
+}
+
+async function gradeAt(choice: Choice, flags: Flags, workers: Workers): Promise<Outcome> {
+  const { path: given, asked, isOwn, isForAuthor } = choice;
+  if (isOwn) return gradeCapstone(choice, flags, workers);
+  if (asked.isCapstone && given === undefined)
+    throw new UsageError('Say which folder or zip file has the submissions.');
+  const { features, exec, format, out, runs, skipTypes = false } = flags;
+  if (features && given === undefined && exec === undefined) {
+    throw new UsageError(`Say which file to grade: ${typed('grade')} FILE --features figure-2`);
+  }
+  // A course's tests run without the sandbox, so they are never picked up by accident.
+  if (flags.course === undefined && existsSync(fileIn('.', settingsFile)) && given !== undefined)
+    throw new UsageError(`This folder has a ${settingsFile}. To grade with it, add --course .`);
+  const path = given ?? (exec === undefined ? ownWork('chapters') : '.');
+  const commands = commandsFrom(flags, asked);
+  if (flags.all) {
+    if (runs !== undefined) throw new UsageError('--runs cannot be used with --all.');
+    const course = await courseFor(flags, asked.chapters.length > 0 ? asked.chapters : chapters);
+    const folder = out ?? inProject('graded');
+    mustBeReplaceable(folder, 'result', [path]);
+    const results = new ResultsFolder(folder, format);
+    const isContinued = flags.continue ?? false;
+    const classmates = results.earlierRows.flatMap(({ originals = [] }) => originals);
+    const all = await classAt(path, folder, isContinued ? classmates : []);
+    return gradeAll(all, {
+      asked,
+      commands,
+      course,
+      format,
+      results,
+      skipTypes,
+      isContinued,
+      workers,
+    }).finally(all.close);
+  }
+  const runsFolder = runs ?? usualRuns(flags);
+  mustLoseNothing(out, runsFolder, path);
+  const scratch = join(runsFolder, '.unpacked');
+  const finding = commands ? programAt(path, asked, commands, scratch) : submissionAt(path, asked);
+  const submission = await finding.catch((error: unknown) => {
+    // Where a result is awaited, somebody who handed in nothing that can be graded gets one, too: no points, and why.
+    if (out === undefined || !(error instanceof Refused) || error instanceof NotRun) throw error;
+    return emptySubmission(shownPath(path), asked, error.message);
+  });
+  const course = await courseFor(flags, submission.chapters);
+  if (out !== undefined) mustBeWritable(out);
+  mustBeWritable(join(runsFolder, 'index.html'));
+  const program = isReadHere(flags) ? singleFileAt(path, submission, flags) : undefined;
+  const asksFirst = given !== undefined && !flags.allowUnsandboxed;
+  const report = await gradeHandedIn(submission, asked, {
+    course,
+    // Programs have their own processes and their own limits.
+    workers: commands ? new Workers(0) : workers,
+    seed: course.seed ?? randomInt(1_000_000),
+    skipTypes,
+    runs: { folder: runsFolder, program, asksFirst },
+    hasSpareThread:
+      (asked.isCapstone === true || submission.exercises.size === 1) && threadCount() > 1,
+  }).finally(() => rmSync(scratch, { recursive: true, force: true }));
+  return delivered(report, flags, runsFolder, (color) =>
+    isForAuthor && report.error === undefined
+      ? sayReached(asked.chapters, report, color)
+      : writeText(redactHiddenTests(report), { color }),
+  );
+}
+
+async function gradeCapstone(
+  { path = capstoneFolder(), asked }: Choice,
+  flags: Flags,
+  workers: Workers,
+): Promise<Outcome> {
+  const { out, runs = join(usualRuns(flags), capstone), skipTypes = false } = flags;
+  const work = { ...flags, path, offersDebugger: isReadHere(flags) };
+  const stages = asked.chapters;
+  mustLoseNothing(out, runs, path);
+  const course = await courseFor(flags, stages);
+  if (out !== undefined) mustBeWritable(out);
+  mustBeWritable(join(runs, 'index.html'));
+  const report = await gradeStages(work, stages, {
+    course,
+    workers,
+    seed: course.seed ?? randomInt(1_000_000),
+    skipTypes,
+    runs: { folder: runs },
+    hasSpareThread: threadCount() > 1,
+  });
+  return delivered(report, flags, runs, (color) => sayReached(stages, report, color));
+}
+
+async function courseFor(flags: Flags, counting: readonly Assignment[]) {
+  const course = await courseAt(flags.course, counting, flags.seed);
+  for (const warning of course.warnings) console.error(warning);
+  return course;
+}
+
+/** A result in a file or in another format goes to a platform, where a command for a debugger is of no use. */
+const isReadHere = ({ out, format }: Flags) => out === undefined && format === 'text';
+
+const usualRuns = ({ out }: Flags) =>
+  join(out === undefined || isStream(out) ? inProject('graded') : dirname(out), 'runs');
+
+/** Writes the files of a result. `say` puts it into words for a terminal. */
+function delivered(
+  report: Report,
+  { format, out }: Flags,
+  runsFolder: string,
+  say: (color: boolean) => string,
+): Outcome {
+  write(report, 'html', join(runsFolder, 'index.html'));
+  if (out !== undefined) write(report, format, out);
+  if (format === 'classroom' && process.env.GITHUB_OUTPUT) {
+    appendFileSync(process.env.GITHUB_OUTPUT, classroomOutput(redactHiddenTests(report)));
+  }
+  const color = format === 'text' && process.stdout.isTTY && process.env.NO_COLOR === undefined;
+  const text = out !== undefined || format === 'text' ? say(color) : formats[format].write(report);
+  return { text, ok: report.tests.length > 0 && report.tests.every(isPassed) };
+}
+
+function mustLoseNothing(out: string | undefined, runsFolder: string, input: string): void {
+  if (out !== undefined) mustBeReplaceable(out, 'result', [input]);
+  mustBeReplaceable(join(runsFolder, 'index.html'), 'result');
+}
+
+/** Nothing is written before the grading is over, because a result without points would look like a zero. */
+function mustBeWritable(file: string): void {
+  mkdirSync(dirname(file), { recursive: true });
+  if (isStream(file)) return;
+  accessSync(dirname(file), constants.W_OK);
+  if (statSync(file, { throwIfNoEntry: false })?.isDirectory())
+    throw new UsageError(`${file} is a folder. Without --all, --out names a file.`);
+}
+
+const write = (report: Report, format: FormatName, file: string): void =>
+  writeWhole(file, formats[format].write(report));

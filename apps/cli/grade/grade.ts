@@ -1,0 +1,61 @@
+// `raft-notebook grade [PATH]`: its arguments and flags. The grader is loaded only once there is something to grade.
+
+import { Option } from 'commander';
+import { featureNames, milestoneNames } from '../../../chapters/teaching/feature-names.ts';
+import { formatNames } from '../../../lib/grader/report/formats.ts';
+import { seedFrom, subcommand } from '../../../lib/terminal/flags.ts';
+import type { Outcome } from '../../grader/gradebook/grade-all.ts';
+import type { Workers } from '../../grader/jobs/workers.ts';
+import type { TypedFlags } from './grade-at.ts';
+
+export const aboutUnsandboxed =
+  'run a Python or Go program that is found in a submission, with all your rights';
+
+/** The command line; `tell` is given what it leads to. It uses threads of its own, unless they are `borrowed`. */
+export const gradeCommand = (tell: (outcome: Outcome) => void, borrowed?: Workers) =>
+  subcommand(
+    'grade',
+    'Grades exercises. The exit code is 0 if every test passed, 1 if one failed, 2 if the command line or the course is wrong, and 3 if the grader itself failed.',
+  )
+    .argument(
+      '[path]',
+      'a chapter of your own, capstone, an exercise, a folder, a zip file, or with --all a folder or zip file of submissions; without it, all of your own',
+    )
+    .argument('[what]', 'after capstone: the file to grade, or one milestone')
+    .option(
+      '--chapter <chapter>',
+      `grade only this chapter, the capstone, or this milestone of it (${milestoneNames.join(', ')}); may be repeated`,
+      (text, others: TypedFlags['chapter'] = []) => [...others, text],
+    )
+    .option(
+      '--features <names>',
+      `grade by features instead of a chapter, or add them to the capstone: ${featureNames.join(',')}`,
+    )
+    .option('--course <folder>', "use a course's own seed, points, and tests")
+    .option('--allow-unsandboxed', aboutUnsandboxed)
+    .option('--exec <command>', 'grade a program in any language, which this starts in the folder')
+    .option('--build <command>', 'compile the program first')
+    .addOption(
+      new Option('--format <name>', 'the format of the result')
+        .choices(formatNames)
+        .default('text'),
+    )
+    .option('--out <file>', 'write the result there; with --all, a folder for all results')
+    .option('--runs <folder>', 'write failing runs there instead of beside the result')
+    .option('--all', 'grade every submission in the folder')
+    .option(
+      '--continue',
+      'with --all, add these submissions to the class, and keep the results that are up to date',
+    )
+    .option('--seed <number>', 'repeat a grading with the number in its result', seedFrom)
+    .option('--skip-types', 'do not type-check')
+    .action(async (first: string | undefined, second: string | undefined, flags: TypedFlags) => {
+      if (!borrowed) (await import('../../grader/jobs/workers.ts')).startThreadEarly();
+      const { gradeAsTyped } = await import('./grade-at.ts');
+      tell(await gradeAsTyped([first, second], flags, borrowed));
+    });
+
+export const command = gradeCommand(({ text, ok, isIncomplete }) => {
+  process.stdout.write(text);
+  process.exitCode = isIncomplete ? 3 : Number(!ok);
+});

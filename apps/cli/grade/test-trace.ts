@@ -1,0 +1,79 @@
+// `raft-notebook test run.trace.jsonl`: replays a recorded run as a test, and words the result as TAP.
+
+import { firstMismatch } from '../../../lib/chapter/replay.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { nodeOf } from '../../../lib/chapter/scenario.ts';
+import { cleanLine } from '../../../lib/grader/report/clean.ts';
+import { formatYamlCause, yamlBlock } from '../../../lib/grader/report/tap.ts';
+import type { RaftNode } from '../../../lib/node/contract.ts';
+import { partName } from '../../../lib/rules/node.ts';
+import { UsageError } from '../../../lib/terminal/flags.ts';
+import { quoted, typed } from '../../../lib/terminal/typed.ts';
+import { readTrace } from '../../../lib/trace/files.ts';
+import { sayMismatch } from '../../../lib/trace/mismatch.ts';
+import type { Trace } from '../../../lib/trace/trace.ts';
+import { chapterIn } from '../../../myths/myths.ts';
+
+/** A node that replays a trace, and what to call it. */
+export interface Replayer {
+  readonly node: RaftNode;
+  readonly title: string;
+}
+
+interface StoredRun {
+  readonly file: string;
+  readonly trace: Trace;
+  readonly chapter: Chapter;
+  /** The rules that its header names. */
+  readonly rules: Replayer;
+}
+
+/** Throws if the file is no trace, or one that can't be replayed. */
+export function storedRunAt(file: string): StoredRun {
+  const trace = readTrace(file);
+  const { header } = trace;
+  const { log, myth, variant, without } = header;
+  if (log) throw new UsageError(`${file} is the log of a real system, so no node can replay it.`);
+  const title = [
+    `the rules of ${header.chapter}`,
+    myth && `as the myth ${myth} changes them`,
+    variant && `in the variant ${variant}`,
+    without && `without ${partName(without)}`,
+  ];
+  try {
+    const chapter = chapterIn(header);
+    const rules = { node: nodeOf(chapter, header), title: title.filter(Boolean).join(', ') };
+    return { file, trace, chapter, rules };
+  } catch (error) {
+    throw new UsageError(`${file}: ${error instanceof Error ? error.message : String(error)}.`);
+  }
+}
+
+/** Prints TAP, and returns whether the run repeats. */
+export function testTrace({ file, trace, rules }: StoredRun, { node, title } = rules): boolean {
+  const mismatch = firstMismatch(trace, node);
+  const { steps, violation, outcome } = trace.header;
+  const broken = violation?.property ?? outcome.violates;
+  const notes = mismatch
+    ? [
+        ...sayMismatch(trace, mismatch).split('\n'),
+        `See the recorded step: ${typed('run')} ${quoted(file)} --step ${mismatch.step}`,
+        'A correct node of another design may differ, too.',
+        node === rules.node
+          ? 'If another node recorded this run, name its file after the trace.'
+          : `To find out whether a node is correct, use ${typed('grade')}.`,
+      ]
+    : [
+        `${steps} ${steps === 1 ? 'step' : 'steps'} replayed, with the same states and effects. A replay doesn't check safety; a suite does.`,
+        ...(broken === undefined ? [] : [`The recording says that this run breaks "${broken}".`]),
+      ];
+  // In the name of a test, `# TODO` would turn a failure into a pass.
+  const name = cleanLine(`${file} repeats with ${title}`).replace(/[\\#]/g, '\\$&');
+  const lines = notes.map((note) => note.replace(/\p{Cc}/gu, ' '));
+  // tap-spec crashes at a failure that has no comment as its heading.
+  const result = mismatch
+    ? ['# Replay', `not ok 1 - ${name}`, ...yamlBlock(formatYamlCause(lines.join('\n')))]
+    : [`ok 1 - ${name}`, ...lines.map((line) => `# ${line}`)];
+  console.log(['TAP version 13', ...result, '1..1'].join('\n'));
+  return !mismatch;
+}

@@ -1,0 +1,162 @@
+// What `watch` has to say after a save, as plain data: a line of progress, one problem, and what the keys lead to.
+
+import type { Grading } from '../../grader/grade.ts';
+import type { ShownHint } from '../../../lib/exercise/hints.ts';
+import { chooseHints } from '../../../lib/exercise/hints.ts';
+import type { Problem } from '../../../lib/exercise/problem.ts';
+import type { SmokeTestResult } from '../../../lib/grader/report/smoke-test-result.ts';
+import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
+import { formatReplayCommands, writeFailure } from '../../../lib/grader/report/text.ts';
+import type { Exercise } from '../../../lib/stepper/exercise.ts';
+import { styled } from '../../../lib/terminal/text.ts';
+
+export interface Answer {
+  readonly progress: string;
+  /** Follows the progress: the points, or which check is still running. */
+  readonly status?: string;
+  /** The attacks that this save has won or lost. */
+  readonly news?: readonly string[];
+  /** Stands below the progress: whose rules have run. */
+  readonly note?: string;
+  readonly kind: 'waiting' | 'wrong' | 'task' | 'solved';
+  readonly problem?: Problem;
+  /** Draws the cluster that the problem's story is about. */
+  readonly draw?: (columns: number) => string[];
+  /** Whether the rule and the line at fault are for the student to find. */
+  readonly isBugHunt?: boolean | undefined;
+  /** Each says more than the one before. */
+  readonly hints?: readonly ShownHint[];
+  /** Shows the failing run in the stepper, until the student leaves it. */
+  readonly openRun?: () => Promise<void>;
+  /** The list of all tests, with the points. */
+  readonly tests?: string;
+  /** The full form of the verdict. */
+  readonly inFull?: string;
+  /** What to type where there are no keys. */
+  readonly commands?: readonly string[];
+  readonly nextChapter?: () => Promise<Watched>;
+  readonly nextMilestone?: Answer;
+  /** Looks for more to say, once this answer is shown. */
+  readonly afterward?: () => Promise<Finding | undefined>;
+  /** Decides the exit code of `--once`. */
+  readonly passes?: boolean;
+}
+
+/** Hears what is known before a check ends. */
+export interface Listener extends Pick<Grading, 'signal' | 'onSmokeTest' | 'onTypeError'> {
+  /** Hears the answer that the attacks alone give. */
+  readonly onEarlyAnswer?: (answer: Answer) => void;
+  /** Hears that the tests have passed, and that the rules are now tried inside this chapter. */
+  readonly onNextChapter?: (number: number) => void;
+  readonly onMilestone?: (title: string) => void;
+}
+
+/** An exercise, or the capstone. */
+export interface Watched extends Pick<Answer, 'isBugHunt'> {
+  readonly name: string;
+  readonly folder: string;
+  /** A save in one of these counts too. */
+  readonly earlierFolders?: readonly string[];
+  /** Grades what is saved now. */
+  check(listener: Listener): Promise<Answer>;
+}
+
+export const saying = (says: string, ...facts: string[]): Problem => ({ says, facts, code: [] });
+
+export const progressBar = (done: number, all: number): string =>
+  `${styled('good', '●'.repeat(done))}${'○'.repeat(all - done)} ${done} of ${all}`;
+
+/** Only what has happened. An error is no puzzle, so a problem with a marked line stays as it is. */
+export function withoutBlame(problem: Problem): Problem {
+  const { rules, code, ...rest } = problem;
+  const isError = code.some(({ markedLine }) => markedLine !== undefined);
+  return rules && !isError ? { ...rest, facts: [], code: [] } : problem;
+}
+
+/** A failure without a short form, such as a program that does not start, is told in full, with a fact for each line so that a screen can show some. */
+export function problemOf({ problem, verdict, details, file, line }: TestResult): Problem {
+  const says = verdict.replace(/^./, (first) => first.toUpperCase());
+  const code = file === undefined || line === undefined ? [] : [{ file, line, lines: [] }];
+  return problem ?? { says, facts: details.split('\n').filter(Boolean), code };
+}
+
+export type Finding = Omit<Answer, 'progress'>;
+
+export interface Checked {
+  readonly report: Report;
+  readonly error: Finding | undefined;
+  /** What the student was shown while the grading went on. */
+  readonly smokeTest?: SmokeTestResult | undefined;
+}
+
+/** The problem on the screen stays there, with its run, so that it doesn't change while the student is reading it. */
+export function withSmokeTestFailure({ report, smokeTest }: Checked): Report {
+  const { failure: problem, run } = smokeTest ?? {};
+  if (!problem || !run) return report;
+  const tests = report.tests.map((test) =>
+    test.isMain && test.trace !== undefined ? { ...test, problem, ...run } : test,
+  );
+  return { ...report, tests };
+}
+
+/**
+ * Grades, and also returns the error that keeps the code from loading, or else its first type error.
+ * Such an error comes first, because what a run makes of that line would send a student looking for a mistake about Raft.
+ */
+export async function withCompilerError(
+  listener: Listener,
+  grade: (listener: Listener) => Promise<Report>,
+): Promise<Checked> {
+  let typeError: Problem | undefined;
+  const onTypeError = (problem: Problem) => {
+    typeError = problem;
+    listener.onTypeError?.(problem);
+  };
+  let smokeTest: SmokeTestResult | undefined;
+  const onSmokeTest = (found: SmokeTestResult) => {
+    smokeTest = found;
+    listener.onSmokeTest?.(found);
+  };
+  const report = await grade({
+    ...listener,
+    onTypeError,
+    ...(listener.onSmokeTest && { onSmokeTest }),
+  });
+  const unloaded = report.tests.find(({ failsToLoad }) => failsToLoad);
+  const problem =
+    report.error === undefined ? (unloaded?.problem ?? typeError) : saying(report.error);
+  return { report, smokeTest, error: problem && { kind: 'wrong', problem } };
+}
+
+/** Adds a sample of what the node printed, for an answer without a failing step. */
+export function withSample(finding: Finding, { tests }: Report): Finding {
+  const printed = tests.findLast((test) => test.printed)?.printed;
+  return finding.problem && printed
+    ? { ...finding, problem: { ...finding.problem, printed } }
+    : finding;
+}
+
+/** With `exercise`, the stepper explains the run by the student's own rules. It tells only what `toTell` leaves of the problem. */
+export function aboutFailure(
+  test: TestResult,
+  exercise?: () => Promise<Exercise>,
+  toTell = (whole: Problem) => whole,
+): Finding {
+  const { trace, finding, debug } = test;
+  const problem = problemOf(test);
+  const told = toTell(problem);
+  return {
+    kind: 'wrong',
+    problem,
+    hints: chooseHints(problem),
+    inFull: writeFailure(test, true),
+    commands: formatReplayCommands(test, process.stdout.isTTY),
+    ...(trace !== undefined && {
+      async openRun() {
+        const { openFailure } = await import('./stepper.ts');
+        const step = told === problem ? (finding?.step ?? debug?.step) : undefined;
+        await openFailure(trace, told, step, await exercise?.());
+      },
+    }),
+  };
+}

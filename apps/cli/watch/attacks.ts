@@ -1,0 +1,84 @@
+// The attacks as `watch` and `progress` show them: a mark for each, what a save has changed, and the first one that is lost.
+
+import type { AttackResult } from '../../../lib/exercise/attack-progress.ts';
+import { compareSaves, countSurvived, firstLost } from '../../../lib/exercise/attack-progress.ts';
+import type { Report } from '../../../lib/grader/report/report.ts';
+import { drawEndOfRun } from '../../../lib/stepper/drawing/compact.ts';
+import type { Exercise } from '../../../lib/stepper/exercise.ts';
+import { styled } from '../../../lib/terminal/text.ts';
+import { parseTrace } from '../../../lib/trace/format.ts';
+import { TraceError } from '../../../lib/trace/trace.ts';
+import type { Finding } from './answer.ts';
+
+/** The tests can only settle a disputed attack. A loss stays as it was told `early`, with its prints. */
+export const attacksIn = ({ tests }: Report, early: readonly AttackResult[] = []): AttackResult[] =>
+  tests
+    .flatMap(({ attacks }) => attacks ?? [])
+    .map((settled, place) => (early[place]?.status === settled.status ? early[place] : settled));
+
+/** More marks than this leave no room for spaces between them. */
+const maxSpacedMarks = 10;
+
+/** Only the attack at hand gets a cross. Those that are still ahead get a dot. */
+export function formatAttackBar(attacks: readonly AttackResult[]): string {
+  const marks = attacks.map((attack) => {
+    if (attack.status === 'survived') return styled('good', '✓');
+    return attack === firstLost(attacks) ? styled('bad', '✗') : '·';
+  });
+  const bar = marks.join(marks.length > maxSpacedMarks ? '' : ' ');
+  return `${bar}   ${countSurvived(attacks)} of ${attacks.length} ${attacks.length === 1 ? 'attack' : 'attacks'}`;
+}
+
+export function formatNews(
+  before: readonly AttackResult[],
+  after: readonly AttackResult[],
+): string[] {
+  const { won, lost } = compareSaves(before, after);
+  const tell = (opening: string, [first, ...others]: readonly string[]) =>
+    first === undefined
+      ? []
+      : [`${opening} ${first}${others.length > 0 ? `, and ${others.length} more` : ''}.`];
+  return [
+    ...tell(`${styled('good', '✓')} Your node now survives`, won),
+    ...tell(`${styled('bad', '✗')} Your node no longer survives`, lost),
+  ];
+}
+
+/** Undefined if the attack has no story. */
+export function aboutAttack(
+  { problem, run, isOnlySlower }: AttackResult,
+  exercise: (() => Promise<Exercise>) | undefined,
+): Finding | undefined {
+  if (!problem) return undefined;
+  const cost = isOnlySlower
+    ? ['That is only slower, so a safe node keeps its points. Fix it to solve the chapter.']
+    : [];
+  const finding = {
+    kind: 'wrong',
+    problem: { ...problem, story: [...(problem.story ?? []), ...cost] },
+  } as const;
+  const trace = run && parseIfValid(run.trace);
+  if (!run || !trace) return finding;
+  // A slow node gets there in the end, so only the step that the story tells of shows what it was up against.
+  const drawn = isOnlySlower
+    ? { ...trace, steps: trace.steps.slice(0, run.stepOfStory ?? run.step) }
+    : trace;
+  return {
+    ...finding,
+    draw: (columns) => drawEndOfRun(drawn, run.step, columns),
+    async openRun() {
+      const { openTrace } = await import('./stepper.ts');
+      await openTrace(trace, run.step, await exercise?.());
+    },
+  };
+}
+
+/** A faulty rule can produce a value that no trace may hold. The story is still worth telling. */
+function parseIfValid(text: string) {
+  try {
+    return parseTrace(text, 'the lost attack');
+  } catch (error) {
+    if (error instanceof TraceError) return undefined;
+    throw error;
+  }
+}

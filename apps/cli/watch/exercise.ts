@@ -1,0 +1,204 @@
+// Chooses the one thing to tell about a graded exercise: a compiler's error, a lost attack, a failing run, the next rule to write, or that it is solved.
+
+import { chapterNumber, exerciseFile } from '../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import {
+  gapsOf,
+  listsRules,
+  purposeOf,
+  findTodoLines,
+  explainExtraGaps,
+} from '../../../lib/exercise/gaps.ts';
+import { chooseHints } from '../../../lib/exercise/hints.ts';
+import type { AttackResult } from '../../../lib/exercise/attack-progress.ts';
+import { firstLost } from '../../../lib/exercise/attack-progress.ts';
+import type { Problem, ShownCode } from '../../../lib/exercise/problem.ts';
+import { isPassed, mainFailureOf, formatScore } from '../../../lib/grader/report/report.ts';
+import { writeText } from '../../../lib/grader/report/text.ts';
+import { textOf } from '../../../lib/root.ts';
+import type { Exercise } from '../../../lib/stepper/exercise.ts';
+import { styled } from '../../../lib/terminal/text.ts';
+import { typed } from '../../../lib/terminal/typed.ts';
+import { aboutAttack, formatAttackBar, formatNews } from './attacks.ts';
+import type { Answer, Checked, Finding } from './answer.ts';
+import { aboutFailure, progressBar, saying, withoutBlame, withSample } from './answer.ts';
+import { solved } from './solved.ts';
+
+/** What is known once the attacks are played. */
+interface Attacked {
+  readonly chapter: Chapter;
+  readonly isBugHunt: boolean;
+  readonly file: string;
+  /** Empty for a program in another language. */
+  readonly text: string;
+  /** None in a bug hunt, because an attack would name the rule. */
+  readonly attacks: readonly AttackResult[];
+  /** Those of the save before. */
+  readonly attacksBefore?: readonly AttackResult[];
+  /** Loads the student's rules for the stepper. */
+  readonly exercise: (() => Promise<Exercise>) | undefined;
+}
+
+interface Graded extends Attacked, Checked {
+  readonly next: Chapter | undefined;
+  /** A failure that an earlier exercise brings in. */
+  readonly earlier?: Finding | undefined;
+}
+
+/** A lost attack stays on the screen when the tests end. One without a story has to wait for their diagnosis. */
+export function earlyAnswerTo(attacked: Attacked): Answer {
+  const finding = firstLost(attacked.attacks) ? lostAttack(attacked) : nextRule(attacked);
+  return { kind: 'waiting', ...finding, ...progressOf(attacked) };
+}
+
+export function answerTo(graded: Graded): Answer {
+  const { text, report, error } = graded;
+  const finding =
+    error ??
+    graded.earlier ??
+    withGradedRun(lostAttack(graded), graded) ??
+    failingTest(graded) ??
+    withSample(brokenOffAttack(graded) ?? nextRule(graded) ?? solved(graded), report);
+  return {
+    ...finding,
+    ...progressOf(graded),
+    ...(!error && { status: formatScore(report.tests) }),
+    tests: writeText(report, { color: true, isList: true }),
+    passes: findTodoLines(text).size === 0 && report.tests.every(isPassed),
+  };
+}
+
+/** Takes back "solved", and leaves the points and the exit code as they are. */
+export const withNextChapterFailure = (
+  answer: Answer,
+  problem: Problem,
+  chapter: Chapter,
+): Answer => ({
+  ...answer,
+  ...withHints({ kind: 'wrong', problem }, problem.rules ?? [], chapter),
+});
+
+function progressOf({ chapter, text, isBugHunt, attacks, attacksBefore = [] }: Attacked) {
+  const title = styled('strong', `Chapter ${chapterNumber(chapter.name)}`);
+  if (attacks.length > 0)
+    return {
+      progress: `${title}   ${formatAttackBar(attacks)}`,
+      news: formatNews(attacksBefore, attacks),
+    };
+  const todos = findTodoLines(text);
+  const gaps = listsRules(text) && !isBugHunt ? gapsOf(chapter, text) : [];
+  if (gaps.length === 0) return { progress: title };
+  const written = gaps.filter(({ rule }) => !todos.has(rule.name));
+  return { progress: `${title}   ${progressBar(written.length, gaps.length)} rules written` };
+}
+
+function lostAttack({ chapter, text, attacks, exercise }: Attacked): Finding | undefined {
+  const lost = firstLost(attacks);
+  const finding =
+    lost?.problem &&
+    aboutAttack({ ...lost, problem: markSuppliedLines(lost.problem, chapter, text) }, exercise);
+  return finding && withHints(finding, [lost.rule], chapter);
+}
+
+function markSuppliedLines(problem: Problem, chapter: Chapter, text: string): Problem {
+  const blank = textOf(exerciseFile(chapter));
+  // In a checkout, the student edits our only copy.
+  if (blank === text) return problem;
+  const supplied = new Set(blank.split('\n').map((line) => line.trim()));
+  const code = problem.code.map((each) => ({
+    ...each,
+    suppliedLines: each.lines.flatMap((line, at) =>
+      supplied.has(line.trim()) ? each.line + at : [],
+    ),
+  }));
+  return { ...problem, code };
+}
+
+/** Only a graded run is in a file, so the commands that open or debug a run are about that one. */
+function withGradedRun(finding: Finding | undefined, { report }: Graded): Finding | undefined {
+  const test = report.tests.find(({ isMain }) => isMain);
+  if (!finding || !test) return finding;
+  const { inFull = '', commands = [] } = aboutFailure(test);
+  const heading = commands.length > 0 ? ['The tests have found a failing run of their own.'] : [];
+  return { ...finding, inFull, commands: [...heading, ...commands, ...(finding.commands ?? [])] };
+}
+
+function failingTest(graded: Graded): Finding | undefined {
+  const { chapter, report, text, exercise, isBugHunt } = graded;
+  const hasTodos = findTodoLines(text).size > 0;
+  const test = mainFailureOf(report.tests.filter((each) => !(hasTodos && each.waitsForTodo)));
+  if (!test) return undefined;
+  if (isBugHunt) return asBugHunt(aboutFailure(test, undefined, withoutBlame));
+  const rules = test.problem?.rules ?? [];
+  return withHints(aboutFailure(test, exercise), rules, chapter);
+}
+
+function brokenOffAttack({ chapter, attacks }: Attacked): Finding | undefined {
+  const lost = firstLost(attacks);
+  if (!lost) return undefined;
+  const problem = lost.error ?? saying(`Your ${lost.rule} does not survive ${lost.name}.`);
+  return withHints({ kind: 'wrong', problem }, [lost.rule], chapter);
+}
+
+function nextRule(attacked: Attacked): Finding | undefined {
+  const { chapter, text } = attacked;
+  const [todo] = findTodoLines(text, chapter);
+  if (!todo) return undefined;
+  const [name, line] = todo;
+  const rule = chapter.node.rules.find((each) => each.name === name);
+  const problem = {
+    says: `Write ${name}.`,
+    facts: [
+      rule && `${purposeOf(chapter, rule)} (${rule.paper})`,
+      explainExtraGaps(chapter, text),
+    ].filter((fact) => fact !== undefined),
+    code: [codeOf(name, attacked, line)],
+  };
+  return withHints({ kind: 'task', problem }, [name], chapter);
+}
+
+/** The declaration around a rule's todo, which may be a helper. */
+function codeOf(rule: string, { file, text }: Attacked, todoLine: number): ShownCode {
+  const lines = text.split(/\r?\n/);
+  const top = Math.max(
+    0,
+    lines.slice(0, todoLine).findLastIndex((line) => /^\w/.test(line)),
+  );
+  // What a rule says about itself would only repeat the task.
+  const afterHead = lines.slice(top + 1).findIndex((line) => !/^ +(name|says|paper):/.test(line));
+  const start = afterHead > 0 ? top + 1 + afterHead : top;
+  const end = lines.findIndex((line, index) => index >= todoLine && /^[\w/]/.test(line));
+  return {
+    file,
+    line: start + 1,
+    ...(start > top && { label: `in ${rule}` }),
+    lines: lines
+      .slice(start, end < 0 ? undefined : end)
+      .join('\n')
+      .trimEnd()
+      .split('\n'),
+    markedLine: todoLine,
+  };
+}
+
+/** The hints are those of the problem's attack, or else those of these rules. */
+export function withHints(finding: Finding, rules: readonly string[], chapter: Chapter): Finding {
+  const hints = chooseHints({ ...finding.problem, rules }, chapter);
+  const commands = rules
+    .filter((rule) => Object.hasOwn(chapter.hints, rule))
+    .map((rule) => `Hint: ${typed('hint')} ${chapterNumber(chapter.name)} ${rule}`);
+  return { ...finding, hints, commands: [...(finding.commands ?? []), ...commands] };
+}
+
+/** To find the rule and the line is the task, so the first two hints are those. */
+function asBugHunt(finding: Finding): Finding {
+  const { problem } = finding;
+  if (!problem || withoutBlame(problem) === problem) return finding;
+  const [text, ...answer] = problem.answer ?? [];
+  const hints = [
+    { text: `The mistake is in ${problem.rules?.join(' or in ')}.`, answer: [] },
+    { text: 'Above is the code at fault, with its values.', answer: [] },
+    ...(text === undefined ? [] : [{ text, answer }]),
+  ].map((hint, level, all) => ({ ...hint, heading: `Hint ${level + 1} of ${all.length}.` }));
+  return { ...finding, hints };
+}

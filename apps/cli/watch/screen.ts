@@ -1,0 +1,112 @@
+// Lays out an answer of `watch`: as one screen with a line of keys, or as text for `--once` and for a pipe.
+
+import type { ShownHint } from '../../../lib/exercise/hints.ts';
+import { layOutProblem } from '../../../lib/grader/render/screen.ts';
+import type { Size } from '../../../lib/terminal/full-screen.ts';
+import {
+  beside,
+  fitted,
+  packed,
+  plainText,
+  styled,
+  widthOf,
+  wrap,
+} from '../../../lib/terminal/text.ts';
+import type { Answer } from './answer.ts';
+import { withoutBlame } from './answer.ts';
+
+/** What the student has asked to see. */
+export interface View {
+  /** From 1, or 0 for none. */
+  readonly hint: number;
+  /** How many lines of the list of tests are scrolled away. Undefined while the problem is shown. */
+  readonly scroll?: number | undefined;
+}
+
+const marks = {
+  waiting: '·',
+  wrong: styled('bad', '✗'),
+  task: styled('accent', '→'),
+  solved: styled('good', '✓'),
+};
+
+const problemLines = ({ problem, kind, draw }: Answer, size: Size): string[] =>
+  problem ? layOutProblem(marks[kind], problem, size, draw?.(size.columns - 2)) : [];
+
+const headLines = ({ progress, status, news = [], note }: Answer, columns: number) => [
+  [progress, status].filter(Boolean).join('   '),
+  ...[...news, ...(note ? [note] : [])].flatMap((each) => wrap(each, columns)),
+];
+
+/** An answer quotes the values of a student's node, which must not control the terminal. */
+function formatHint({ heading, text, answer }: ShownHint): string {
+  const lines = [text, ...answer].flatMap((each) => each.split('\n'));
+  return `${styled('accent', heading)} ${lines.map(plainText).join('\n')}`;
+}
+
+/** Only the keys that do something now. */
+function keysOf(answer: Answer, { hint, scroll }: View): string[] {
+  const { hints = [], openRun, tests, nextChapter, nextMilestone } = answer;
+  const isList = scroll !== undefined;
+  const keys = {
+    '↑ ↓': isList && 'scroll',
+    n: nextChapter ? 'next chapter' : nextMilestone && 'next milestone',
+    h: hints.length > 0 && (hint === 0 ? 'hint' : hint < hints.length ? 'next hint' : 'hide hint'),
+    s: openRun && 'step through the run',
+    l: isList ? 'back' : tests && 'list all tests',
+    q: 'quit',
+  };
+  return Object.entries(keys).flatMap(([key, does]) =>
+    does ? `${styled('accent', key)} ${does}` : [],
+  );
+}
+
+/** A line for every row, and how far the list of tests can scroll. */
+export function screenOf(answer: Answer, view: View, { columns, rows }: Size) {
+  const { news = [], problem, tests = '', inFull = '', hints = [], commands = [] } = answer;
+  // The second hint tells the answer, or in a bug hunt the line. Nothing else may tell it earlier.
+  const isTold = view.hint >= Math.min(2, hints.length);
+  const hidesBlame = answer.isBugHunt && view.hint < 2;
+  const shown = problem && hidesBlame ? { ...answer, problem: withoutBlame(problem) } : answer;
+  const keys = packed(keysOf(answer, view), columns, 3);
+  // News takes the place of the blank line, unless the problem leaves room for both.
+  const head = [...headLines(answer, columns), ...(news.length > 0 ? [] : [''])];
+  const room = Math.max(0, rows - keys.length - head.length);
+  const list = `${tests}\n${isTold ? inFull : commands.join('\n')}`
+    .trimEnd()
+    .split('\n')
+    .flatMap((line) => (widthOf(line) > columns ? wrap(line, columns) : line));
+  const maxScroll = Math.max(0, list.length - room);
+  const asked = hints[view.hint - 1];
+  const hint = asked ? ['', ...wrap(formatHint(asked), columns)] : [];
+  const body =
+    view.scroll === undefined
+      ? [...problemLines(shown, { columns, rows: Math.max(0, room - hint.length) }), ...hint]
+      : list.slice(Math.min(view.scroll, maxScroll));
+  if (news.length > 0 && body.length < room) body.unshift('');
+  const filled = Array.from({ length: room }, (_, row) => body[row] ?? '');
+  const lines = [...head, ...filled, ...keys].slice(-rows);
+  return { lines: lines.map((line) => fitted(line, columns)), maxScroll };
+}
+
+/** The room that a problem has on a screen of 80 by 24. */
+const usualRoom = { columns: 80, rows: 21 };
+
+/** The problem comes last, where it cannot scroll away. There is no key for a hint, so nothing is held back. */
+export function answerText(answer: Answer, hasColors: boolean): string {
+  const { tests, commands = [] } = answer;
+  const head = headLines(answer, usualRoom.columns).filter(Boolean);
+  const heldBack = (answer.problem?.answer ?? []).flatMap((each) =>
+    beside('  ', plainText(each), usualRoom.columns),
+  );
+  return [
+    tests?.trimEnd().split('\n') ?? [],
+    head,
+    problemLines(answer, usualRoom),
+    heldBack,
+    commands,
+  ]
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.map((line) => `${hasColors ? line : plainText(line)}\n`).join(''))
+    .join('\n');
+}

@@ -1,0 +1,45 @@
+// Opens the run that `watch` complains about in the stepper.
+
+import type { Problem } from '../../../lib/exercise/problem.ts';
+import { asSentence } from '../../../lib/grader/describe/sentences.ts';
+import type { Exercise } from '../../../lib/stepper/exercise.ts';
+import { forExercise, unsolved } from '../../../lib/stepper/exercise.ts';
+import { viewOf } from '../../../lib/stepper/keys.ts';
+import { momentOfStep, sceneOf } from '../../../lib/stepper/scene.ts';
+import { stageOf } from '../../../lib/stepper/stage.ts';
+import { stepThrough } from '../../../lib/stepper/terminal.ts';
+import { parseTrace } from '../../../lib/trace/format.ts';
+import type { Trace } from '../../../lib/trace/trace.ts';
+import { chapterNamed, chapterNameFrom } from '../common/chapter-names.ts';
+
+/** Without a step, it opens at the last one. */
+export async function openFailure(
+  text: string,
+  problem: Problem,
+  step = Infinity,
+  own?: Exercise,
+): Promise<void> {
+  await openTrace(tellingOnly(problem, parseTrace(text, 'the failing run'), step), step, own);
+}
+
+export async function openTrace(trace: Trace, step: number, own?: Exercise): Promise<void> {
+  const chapter = await chapterNamed(chapterNameFrom(trace.header.chapter));
+  const scene = forExercise(sceneOf(chapter, trace), own ?? unsolved(chapter));
+  const view = viewOf(0, momentOfStep(scene.moments, Math.min(step, trace.header.steps)));
+  const at = () => stageOf(scene);
+  await stepThrough({ count: 1, at }, { stage: at(), view, hints: 0 });
+}
+
+/** A trace has the full verdict. This puts in its place what the screen of `watch` has said. */
+export function tellingOnly({ says, facts, answer }: Problem, trace: Trace, step: number): Trace {
+  if (!answer) return trace;
+  const { story, steps } = trace.header;
+  const told = [says, ...facts.map((fact) => asSentence(fact.replace(/\.$/, '')))].join(' ');
+  const findings = [
+    { step: Math.min(step, steps), title: 'What the grader has found', says: told },
+  ];
+  return {
+    ...trace,
+    header: { ...trace.header, findings, ...(story && { story: { ...story, teaches: '' } }) },
+  };
+}

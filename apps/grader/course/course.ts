@@ -1,0 +1,263 @@
+// Reads a course's folder, with its points, seed, and tests, and finds its mistakes before anybody is graded.
+
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { isRecord } from '../../../lib/node/canonical.ts';
+import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
+import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
+import { testsOf } from '../../../lib/grader/score/score.ts';
+import type { SuiteResult } from '../../../lib/grader/suite.ts';
+import type { Manifest } from '../../../lib/grader/report/manifest.ts';
+import { withTestNames } from '../../../lib/grader/report/manifest.ts';
+import type { Visibility } from '../../../lib/grader/report/report.ts';
+import { visibilities } from '../../../lib/grader/report/report.ts';
+import { root } from '../../../lib/root.ts';
+import { ProgramError } from '../../../lib/grader/sandbox/errors.ts';
+import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import { nearestTo, UsageError } from '../../../lib/terminal/flags.ts';
+import { readJson } from '../../../lib/terminal/json-file.ts';
+import { manifest, manifestAt, pointsFor } from './points.ts';
+
+export interface Course {
+  /** As they are written. */
+  readonly points: Manifest;
+  readonly seed: number | undefined;
+  /** The file with the tests of each chapter that has some. */
+  readonly suites: ReadonlyMap<string, string>;
+  /** The tests that students don't see: `03-voting/after-a-crash`. */
+  readonly hidden: readonly string[];
+  readonly visibility: Visibility;
+  /** What the instructor should know, and what stops nothing. */
+  readonly warnings: readonly string[];
+}
+
+export const settingsFile = 'course.json';
+
+/** The path of a file in a folder, also if it was saved in another letter case, as `points.JSON`. */
+export function fileIn(folder: string, name: string): string {
+  const path = join(folder, name);
+  if (existsSync(path) || !statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return path;
+  return join(folder, readdirSync(folder).find((each) => each.toLowerCase() === name) ?? name);
+}
+
+/**
+ * The course in a folder, or else the one in our own chapters/. Throws UsageError if something in it would cost students points.
+ * `seed` is given if the command line has one.
+ */
+export async function courseAt(
+  folder: string | undefined,
+  counting: readonly Assignment[],
+  seed?: number,
+): Promise<Course> {
+  if (folder !== undefined && !statSync(folder, { throwIfNoEntry: false })?.isDirectory())
+    throw new UsageError(`--course expects a folder; ${folder} is none.`);
+  const home = folder ?? join(root, 'chapters');
+  let settings = settingsIn(fileIn(home, settingsFile));
+  const pointsFile = fileIn(home, 'points.json');
+  let points = folder === undefined ? manifest() : pointsIn(pointsFile);
+  const suites = suitesIn(home);
+  if (
+    folder !== undefined &&
+    suites.size === 0 &&
+    ![settingsFile, 'points.json'].some((name) => existsSync(fileIn(folder, name)))
+  )
+    throw new UsageError(
+      `${folder} is no course: it has no ${settingsFile}, points.json, or 03-voting/course.ts.`,
+    );
+  const warnings: string[] = [];
+  for (const assignment of counting) {
+    const file = suites.get(assignment.name);
+    const results =
+      file === undefined ? [] : await triedOnSolution(assignment, file, seed ?? settings.seed ?? 1);
+    const current = (id: string) => currentId(id, results);
+    const hidden = settings.hidden.map(current);
+    const solutionFails = settings.solutionFails.map(current);
+    settings = { ...settings, hidden, solutionFails };
+    points = withTestNames(renamed(points, current), results);
+    checkPoints(assignment, results, points, pointsFile);
+    warnings.push(...worthNothing(assignment, points));
+    for (const field of ['hidden', 'solutionFails'] as const)
+      checkListed(assignment, results, settings[field], field);
+    for (const { id, name, status, verdict, details, isBroken } of results) {
+      if (status === 'passed' || settings.solutionFails.includes(id)) continue;
+      const says = `Our solution fails the course's test "${name}": ${verdict}\n${details.replace(/^(?=.)/gm, '  ')}`;
+      // The released version graded with such a test, if it was in our own folder.
+      if (folder === undefined && !isBroken) warnings.push(says);
+      else
+        throw new UsageError(
+          `${says}\nNobody was graded. If that is intended, list "${id}" under "solutionFails" in ${settingsFile}.`,
+        );
+    }
+  }
+  return { ...settings, seed: seed ?? settings.seed, points, suites, warnings };
+}
+
+const currentId = (id: string, results: readonly SuiteResult[]): string =>
+  (results.find((each) => each.id === id) ?? results.find(({ formerId }) => formerId === id))?.id ??
+  id;
+
+function renamed(points: Manifest, current: (id: string) => string): Manifest {
+  const all = [...points.chapters].map(([chapter, tests]) => {
+    const named = [...tests].map(
+      ([test, worth]) => [nameIn(current(`${chapter}/${test}`)), worth] as const,
+    );
+    return [chapter, new Map(named)] as const;
+  });
+  return { ...points, chapters: new Map(all) };
+}
+
+/** A chapter that the file does not list has our points. */
+function pointsIn(file: string): Manifest {
+  if (!existsSync(file)) return { ...manifest(), file };
+  const own = manifestAt(file);
+  for (const name of own.chapters.keys()) {
+    if (assignmentNamed(name)) continue;
+    const nearest = nearestTo(
+      name,
+      chapters.map((each) => each.name),
+    );
+    throw new UsageError(`${file}: there is no chapter '${name}'. Did you mean ${nearest}?`);
+  }
+  return { file, chapters: new Map([...manifest().chapters, ...own.chapters]) };
+}
+
+function suitesIn(home: string): Map<string, string> {
+  const found = new Map<string, string>();
+  for (const name of readdirSync(home)) {
+    const file = ['ts', 'js']
+      .map((ending) => resolve(fileIn(join(home, name), `course.${ending}`)))
+      .find(existsSync);
+    if (file === undefined) continue;
+    if (!assignmentNamed(name))
+      throw new UsageError(
+        `${file}: its folder must have the name of a chapter, such as 03-voting.`,
+      );
+    found.set(name, file);
+  }
+  return found;
+}
+
+function settingsIn(file: string) {
+  const value = existsSync(file) ? readJson(file) : {};
+  const refuse = (says: string) => new UsageError(`${file}: ${says}.`);
+  if (!isRecord(value)) throw refuse('expected an object');
+  const { seed, hidden = [], solutionFails = [], visibility = 'hidden', ...others } = value;
+  const [other] = Object.keys(others);
+  if (other !== undefined)
+    throw refuse(
+      `there is no setting '${other}'; expected seed, hidden, visibility, or solutionFails`,
+    );
+  if (seed !== undefined && (typeof seed !== 'number' || !/^\d{1,9}$/.test(String(seed))))
+    throw refuse('expected a whole number of up to nine digits for seed');
+  const ids = (field: string, list: unknown): string[] => {
+    const isId = (id: unknown): id is string =>
+      typeof id === 'string' && assignmentNamed(id.split('/')[0] ?? '') !== undefined;
+    if (Array.isArray(list) && list.every(isId)) return list;
+    throw refuse(`expected a list such as ["03-voting/after-a-crash"] for ${field}`);
+  };
+  const known = visibilities.find((each) => each === visibility);
+  if (!known) throw refuse(`expected one of ${visibilities.join(', ')} for visibility`);
+  return {
+    seed,
+    visibility: known,
+    hidden: ids('hidden', hidden),
+    solutionFails: ids('solutionFails', solutionFails),
+  };
+}
+
+async function triedOnSolution(
+  assignment: Assignment,
+  file: string,
+  seed: number,
+): Promise<SuiteResult[]> {
+  const [{ runSuite }, { suiteFileAt }] = await Promise.all([
+    import('../../../lib/grader/suite.ts'),
+    import('./suite-file.ts'),
+  ]);
+  const results = await suiteFileAt(file)
+    .then((suite) => runSuite(assignment, suite, assignment.node, seed))
+    .catch((error: unknown) => {
+      throw suiteError(file, error);
+    });
+  if (results.length === 0) throw new UsageError(`${file} has no tests.`);
+  return results;
+}
+
+/** Why a file with tests cannot be loaded, with the line if that is known. */
+export function suiteError(file: string, error: unknown): UsageError {
+  if (!(error instanceof Error)) return new UsageError(`${file}: ${String(error)}`);
+  const place = error instanceof ProgramError ? error.place : undefined;
+  const [line = ''] = /^:\d+/.exec(error.stack?.split(resolve(file))[1] ?? '') ?? [];
+  return new UsageError(
+    `${place ? `${place.file}:${place.line}` : file + line}: ${error.message.split('\n')[0]}`,
+  );
+}
+
+const nameIn = (id: string) => id.slice(id.indexOf('/') + 1);
+
+function checkPoints(
+  assignment: Assignment,
+  results: readonly SuiteResult[],
+  points: Manifest,
+  pointsFile: string,
+): void {
+  const ours = testsOf(assignment).map(({ name }) => name);
+  const own = results.map(({ id }) => nameIn(id));
+  const all = [...ours, ...own];
+  const twice = all.find((name, place) => all.indexOf(name) < place);
+  if (twice !== undefined)
+    throw new UsageError(`Two tests of ${assignment.name} are called ${twice}. Rename one.`);
+  const listed = pointsFor([assignment], points).chapters.get(assignment.name);
+  if (!listed) throw new UsageError(`${points.file}: expected it to list ${assignment.name}.`);
+  const unknown = [...listed.keys()].find((name) => !all.includes(name));
+  if (unknown !== undefined)
+    throw new UsageError(
+      `${points.file}: ${assignment.name} has no test '${unknown}'. Did you mean ${nearestTo(unknown, all)}?`,
+    );
+  const added = own.filter((name) => !listed.has(name)).map((name) => [name, 5] as const);
+  if (added.length === 0) return;
+  // A new entry replaces ours, so it has to repeat our tests.
+  const isNew = !existsSync(pointsFile) || !manifestAt(pointsFile).chapters.has(assignment.name);
+  const why = isNew
+    ? '\nThe others are our tests. Keep them in the entry, or they are worth 0.'
+    : '';
+  throw new UsageError(
+    `${points.file}: say what each test is worth. Add to "${assignment.name}": ${asEntry([...added, ...(isNew ? listed : [])])}${why}`,
+  );
+}
+
+const asEntry = (tests: readonly (readonly [string, number])[]): string =>
+  tests.map(([name, worth]) => `"${name}": ${worth}`).join(', ');
+
+/** It stops nothing, because a file keeps its weights. */
+function worthNothing(assignment: Assignment, { file, chapters: written }: Manifest): string[] {
+  const { name } = assignment;
+  const listed = written.get(name);
+  if (!listed) return [];
+  const ours = [...(pointsFor([assignment]).chapters.get(name) ?? [])];
+  const unlisted = ours.filter(([test]) => !listed.has(test));
+  const advice =
+    unlisted.length > 0 ? ` To count them, add to "${name}": ${asEntry(unlisted)}` : '';
+  if (ours.every(([test]) => !listed.get(test)))
+    return [
+      `${file}: all of our tests of ${name} are worth 0, so an unsafe node can get full marks.${advice}`,
+    ];
+  return unlisted.length > 0
+    ? [`${file} leaves out some of our tests of ${name}, so they are worth 0.${advice}`]
+    : [];
+}
+
+function checkListed(
+  { name }: Assignment,
+  results: readonly SuiteResult[],
+  ids: readonly string[],
+  field: string,
+): void {
+  const unknown = ids.find(
+    (id) => id.split('/')[0] === name && !results.some((each) => each.id === id),
+  );
+  if (unknown !== undefined)
+    throw new UsageError(
+      `${settingsFile}: ${field} lists '${unknown}', which is none of the course's own tests.`,
+    );
+}

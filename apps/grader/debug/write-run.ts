@@ -1,0 +1,95 @@
+// Writes a run that went wrong as a trace for the stepper, and draws it.
+
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import { diagramOf } from '../../../lib/story/diagram/diagram.ts';
+import type { TestResult } from '../../../lib/grader/report/report.ts';
+import { writeWhole } from '../../../lib/trace/files.ts';
+import { formatTrace, parseTrace, traceText } from '../../../lib/trace/format.ts';
+import { readable } from '../../../lib/trace/readable.ts';
+import type { Trace } from '../../../lib/trace/trace.ts';
+import { quoted, typed } from '../../../lib/terminal/typed.ts';
+
+/** A longer trace is not put into a page. */
+const maxCharactersInPage = 2_000_000;
+
+export interface Runs {
+  /** The commands in a result have it as it is written here. */
+  readonly folder: string;
+  /** Where the caller will move that folder. Then the commands have this path instead. */
+  readonly finalFolder?: string | undefined;
+  /** The file of the node, if the verdict is read on this computer, where a step can be debugged. */
+  readonly program?: string | undefined;
+  /** Whether that file may be somebody else's, so that the debugger asks before it runs it outside the sandbox. */
+  readonly asksFirst?: boolean;
+}
+
+/** The folder for the runs of what was graded: `03-voting`, `restart`, or `figure-2+prevote`. */
+export const subfolderOf = ({ name }: Assignment): string => name.replace(/^capstone-/, '');
+
+/**
+ * Writes `03-voting/safety.trace.jsonl` into a folder. Returns the command that opens it at a step, a picture as SVG, and its text.
+ * A node may do what the format of a trace or a picture has no place for. Then its result goes without them.
+ */
+export function writeRun(
+  trace: Trace,
+  { folder, finalFolder = folder }: Runs,
+  step?: number,
+  subfolder = trace.header.chapter,
+): Pick<TestResult, 'command' | 'picture' | 'trace' | 'notes'> {
+  const { chapter, scenario, steps } = trace.header;
+  const file = `${scenario}.trace.jsonl`;
+  const name = join(subfolder, file);
+  let text: string;
+  try {
+    text = formatTrace(trace, name);
+  } catch (error) {
+    return cannotShow(error);
+  }
+  // Scripts written against 0.4.0 or earlier look for every run under the chapter whose stepper shows it.
+  for (const each of new Set([subfolder, chapter])) {
+    mkdirSync(join(folder, each), { recursive: true });
+    writeWhole(join(folder, each, file), text);
+  }
+  const at = step === undefined ? '' : ` --step ${Math.min(step, steps)}`;
+  // A path that begins with a dash would be taken for a flag.
+  const path = join(finalFolder, name).replace(/^-/, './-');
+  // Most of a long trace may be `$private`, which a page does not need.
+  const inPage = text.length <= maxCharactersInPage ? text : traceText(readable(trace));
+  return {
+    command: `${typed('run')} ${quoted(path)}${at}`,
+    ...(inPage.length <= maxCharactersInPage && { ...pictureOf(trace, step), trace: inPage }),
+  };
+}
+
+/** The same for the text of a trace. */
+export function writeRunText(text: string, runs: Runs, step: number): ReturnType<typeof writeRun> {
+  let trace: Trace;
+  try {
+    trace = parseTrace(text, 'the run');
+  } catch (error) {
+    return cannotShow(error);
+  }
+  return writeRun(trace, runs, step);
+}
+
+function cannotShow(error: unknown) {
+  const reason = error instanceof Error ? error.message : String(error);
+  return { notes: [`The stepper cannot show this run: ${reason}`] };
+}
+
+function pictureOf(trace: Trace, step?: number): Pick<TestResult, 'picture'> {
+  const { violation } = trace.header;
+  const facts = violation && [violation.earlier, violation.later];
+  // A diagram gives the step with the last note a caption, and never folds it.
+  const shown = trace.steps.map(({ note: _note, question: _question, ...each }) => ({
+    ...each,
+    ...(each.step === step && { note: 'This is where it goes wrong.' }),
+  }));
+  try {
+    return { picture: diagramOf({ ...trace, steps: shown }, facts) };
+  } catch {
+    return {};
+  }
+}

@@ -1,0 +1,233 @@
+// Makes each chapter's exercise from its rules.
+
+import { posix } from 'node:path';
+import ts from 'typescript';
+import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
+import { solutions } from '../../../chapters/teaching/exercises/solutions.ts';
+import { replaceWithTodos } from '../../../lib/exercise/blanks.ts';
+import { findActionBody } from '../../../lib/exercise/earlier-action.ts';
+import {
+  gapsOf,
+  importsGivenRules,
+  listRulesWithHints,
+  todoCount,
+  findTodoLines,
+} from '../../../lib/exercise/gaps.ts';
+import type { ApiEntry } from '../../../lib/exercise/api-reference.ts';
+import type { SourceText } from '../../../lib/exercise/rule-code.ts';
+import { fillTodos, reorderDeclarations, mergeSources } from '../../../lib/exercise/rule-code.ts';
+import {
+  helpersOf,
+  isExported,
+  namesDeclared,
+  namesUsed,
+  parse,
+} from '../../../lib/exercise/syntax.ts';
+import { flattenTree, stringValueOf, parseTree } from '../../../lib/exercise/tree.ts';
+import { textOf } from '../../../lib/root.ts';
+import type { RuleInfo } from '../../../lib/rules/rule.ts';
+import { exerciseFile, topicFile } from '../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { aboutExercise, aboutRule, formatReference } from './exercise-comments.ts';
+import { inheritedIn } from './inherited.ts';
+
+/** The text of a chapter's exercise, before it is formatted. Without `needs`, it has the same code, but only short comments. */
+export function unformattedExercise(chapter: Chapter, needs?: readonly ApiEntry[]): string {
+  const inherited = needs && inheritedIn(chapter);
+  const { rules, leftOut } = solutionOf(chapter);
+  const { finished = [] } = chapter;
+  const given = [...rules].filter(([, rule]) => finished.includes(rule)).map(([name]) => name);
+  const solution = { file: exerciseFile(chapter), text: usingFinished(chapter, given, leftOut) };
+  const parts = partsOf(chapter, parse(solution).statements);
+  // A function that several rules use belongs to the first of them.
+  const order = parts
+    .flatMap(({ declaration, helpers }) => [...helpers, declaration])
+    .flatMap(namesDeclared);
+  const blank = replaceWithTodos(
+    chapter.attacks?.length
+      ? { ...solution, text: reorderDeclarations(solution, order) }
+      : solution,
+    rules,
+    {
+      comment: (rule, code) => aboutRule(chapter, rule, code, inherited?.[rule.name]),
+      earlier: ({ refines }, action) => (action === 'also' ? [] : statementsOf(refines, action)),
+      tasks: chapter.tasks ?? {},
+    },
+  );
+  const shown = parts.flatMap(({ helpers, hidden }) =>
+    helpers.filter((each) => !hidden.includes(each)),
+  );
+  const hidden = parts
+    .flatMap((part) => part.hidden.filter((each) => !shown.includes(each)))
+    .flatMap(namesDeclared);
+  const used = parts
+    .flatMap(({ declaration, helpers }) => [declaration, ...helpers])
+    .flatMap((each) => [...namesUsed(each)]);
+  const kept = new Set(used.filter((name) => !hidden.includes(name)));
+  const { text } = mergeSources([blank], new Set([...leftOut, ...hidden]), kept);
+  return [
+    `${aboutExercise(chapter, rulesOf(chapter))}\n`,
+    "import { todo } from '../../lib/exercise/todo.ts';",
+    text,
+    // A later exercise may build on this one.
+    ...(given.length > 0 ? ["export * from './finished.ts';\n"] : []),
+    ...formatReference(rulesOf(chapter), needs ?? []),
+    '',
+  ].join('\n');
+}
+
+/** Our rules in one text, in which the list takes those that are `given` from finished.ts. */
+function usingFinished(
+  chapter: Chapter,
+  given: readonly string[],
+  leftOut: ReadonlySet<string>,
+): string {
+  const { file, text } = fillingOf(chapter);
+  if (given.length === 0) return text;
+  const statements = [...parse({ file, text }).statements];
+  const isGiven = (each: ts.Statement) => given.includes(namesDeclared(each)[0] ?? '');
+  const theirs = statements.filter(isGiven).flatMap((each) => helpersOf(each, statements));
+  const names = new RegExp(`(?<![\\w.])(${given.join('|')})\\b`, 'g');
+  const rest = statements
+    .filter((each) => !isGiven(each))
+    .map((each) => each.getFullText().replace(names, 'finished.$1'));
+  const whole = `import * as finished from './finished.ts';\n${rest.join('')}`;
+  return mergeSources(
+    [{ file, text: whole }],
+    new Set([...leftOut, ...theirs.flatMap(namesDeclared)]),
+  ).text;
+}
+
+/** The code of one rule. */
+interface Part {
+  readonly rule: RuleInfo;
+  readonly declaration: ts.Statement;
+  /** The chapter's own functions and constants that it uses. */
+  readonly helpers: readonly ts.Statement[];
+  /** Those that an exercise does not have, because only the body of a function names them. */
+  readonly hidden: readonly ts.Statement[];
+}
+
+/** The rules that these statements of a chapter declare, in the order in which a student writes them. */
+export function partsOf(chapter: Chapter, statements: readonly ts.Statement[]): Part[] {
+  const { rules } = solutionOf(chapter);
+  const isValue = (each: ts.Statement) =>
+    !ts.isInterfaceDeclaration(each) &&
+    !ts.isTypeAliasDeclaration(each) &&
+    !each.getText().includes('rulesFor<');
+  const values = statements.filter(
+    (each) => isValue(each) && !rules.has(namesDeclared(each)[0] ?? ''),
+  );
+  const asked = gapsOf(chapter);
+  const order = new Set([...asked, ...listRulesWithHints(chapter)].map(({ rule }) => rule));
+  return [...order].flatMap((rule) => {
+    const declaration = statements.find((each) => rules.get(namesDeclared(each)[0] ?? '') === rule);
+    if (!declaration) return [];
+    const helpers = helpersOf(declaration, values);
+    const task = chapter.tasks?.[rule.name];
+    const named = [...(task?.writes ?? []), ...(task?.given ?? [])];
+    // A task writes its conditions out in the rule.
+    const isWhen = (each: ts.Statement) =>
+      task?.when && namesDeclared(each).includes(whenIn(declaration) ?? '');
+    const isHidden = (each: ts.Statement) =>
+      (isFunction(each) || isWhen(each)) &&
+      (task ? !namesDeclared(each).some((name) => named.includes(name)) : !isExported(each));
+    return [{ rule, declaration, helpers, hidden: helpers.filter(isHidden) }];
+  });
+}
+
+/** The code after a rule's `when:`. */
+const whenIn = (node: ts.Node): string | undefined =>
+  ts.isPropertyAssignment(node) && node.name.getText() === 'when'
+    ? node.initializer.getText()
+    : ts.forEachChild(node, whenIn);
+
+const isFunction = (statement: ts.Statement) =>
+  ts.isFunctionDeclaration(statement) ||
+  (ts.isVariableStatement(statement) &&
+    statement.declarationList.declarations.some(
+      ({ initializer }) => initializer && ts.isArrowFunction(initializer),
+    ));
+
+/** True if someone has worked on this exercise, or may have: it has fewer todos, or it is from an earlier release. */
+export function isBegun(chapter: Chapter, text: string): boolean {
+  const strings = flattenTree(parseTree(text)).map(stringValueOf);
+  return (
+    todoCount(text) < todoCount(unformattedExercise(chapter)) ||
+    gapsOf(chapter, text).length > gapsOf(chapter).length ||
+    Object.values(chapter.tasks ?? {}).some(({ purpose }) => !strings.includes(purpose))
+  );
+}
+
+/** The rules that a chapter writes, and what its exercise does without: variants and their rules. */
+export function solutionOf({ name, node }: Chapter) {
+  const rules = new Map<string, RuleInfo>();
+  const leftOut = new Set<string>();
+  for (const [exported, value] of Object.entries(solutions[name] ?? {})) {
+    const rule = node.rules.find((each) => each === value);
+    if (rule) rules.set(exported, rule);
+    else if (value !== node && isRuleOrNode(value)) leftOut.add(exported);
+  }
+  return { rules, leftOut };
+}
+
+/** What a rule does in `then` or `otherwise`, including what it keeps from the rules that it refines. */
+function statementsOf(rule: RuleInfo | undefined, action: string): readonly ts.Statement[] {
+  const declaration = rule && declarationOf(rule);
+  if (!declaration) return [];
+  const also = action === 'then' ? findActionBody(declaration, 'also') : undefined;
+  return [
+    ...(findActionBody(declaration, action) ?? statementsOf(rule.refines, action)),
+    ...(also ?? []),
+  ];
+}
+
+/** Where a chapter writes this rule. */
+function declarationOf(rule: RuleInfo): ts.Statement | undefined {
+  const chapter = chapters.find(({ node }) => node.rules.includes(rule));
+  if (!chapter) return undefined;
+  const { rules } = solutionOf(chapter);
+  return rulesOf(chapter)
+    .flatMap((file) => [...parse(file).statements])
+    .find((each) => rules.get(namesDeclared(each)[0] ?? '') === rule);
+}
+
+/** The files with a chapter's rules: the topic file, after those of which it says `export * from './transfer.ts'`. */
+export function rulesOf({ name }: Chapter): SourceText[] {
+  const topic = topicFile(name);
+  const parts = [...textOf(topic).matchAll(/^export \* from '(.+)';/gm)];
+  const files = [...parts.map(([, path = '']) => posix.join(posix.dirname(topic), path)), topic];
+  return files.map((file) => ({ file, text: textOf(file) }));
+}
+
+/** All rules of a chapter in one text, even if they are in several files. */
+export const solutionText = (chapter: Chapter): string => mergeSources(rulesOf(chapter)).text;
+
+/** What fills the gaps of a chapter's exercise: its rules without the variants. */
+export function fillingOf(chapter: Chapter): SourceText {
+  const { leftOut } = solutionOf(chapter);
+  return { file: exerciseFile(chapter), text: mergeSources(rulesOf(chapter), leftOut).text };
+}
+
+/** Someone's exercise, with our solution wherever a todo is left or a declaration is missing, and the rules that this is about. */
+export function filledInExercise(chapter: Chapter, text: string) {
+  const file = exerciseFile(chapter);
+  // An exercise from an earlier release has no finished rules, and keeps the order of our solution.
+  const blank = unformattedExercise(
+    importsGivenRules(text) ? chapter : { ...chapter, finished: [], attacks: [] },
+  );
+  // An earlier exercise may have a todo where today's has none.
+  const todos = new Map([
+    ...findTodoLines(text),
+    ...findTodoLines(fillTodos({ file, text }, { file, text: blank })),
+  ]);
+  return {
+    text: fillTodos({ file, text }, fillingOf(chapter)),
+    unwritten: gapsOf(chapter, text)
+      .map(({ rule }) => rule.name)
+      .filter((name) => todos.has(name)),
+  };
+}
+
+const isRuleOrNode = (value: unknown) =>
+  typeof value === 'object' && value !== null && ('conditions' in value || 'step' in value);

@@ -1,0 +1,52 @@
+// What a rule of an exercise keeps from earlier chapters, and what is left for the student to add.
+
+import { exercisePlans } from '../../../chapters/teaching/exercises/exercise-plans.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { isAction } from '../../../lib/exercise/blanks.ts';
+import { listRulesWithHints } from '../../../lib/exercise/gaps.ts';
+import type { Excerpt } from '../../../lib/exercise/rule-source.ts';
+import { actionsOf, ruleNamed } from '../../../lib/exercise/rule-source.ts';
+import { topicFile } from '../../../lib/chapter/files.ts';
+import { ourModule } from '../../../lib/stepper/sources.ts';
+
+export interface Inherited {
+  /** The conditions and actions that still run. */
+  readonly lines: readonly string[];
+  /** What to write beside them. Code in it stands between backticks. */
+  readonly task: string | undefined;
+}
+
+/** By name, for each rule that refines an earlier one. */
+export function inheritedIn(chapter: Chapter): Readonly<Record<string, Inherited>> {
+  const module = ourModule(topicFile(chapter.name));
+  const isEarlier = ({ file }: Excerpt) => !file.startsWith(`chapters/${chapter.name}/`);
+  const linesOf = (excerpts: readonly Excerpt[]) =>
+    excerpts
+      .filter(isEarlier)
+      .flatMap(({ lines }) => `${lines.join('\n')},`.split('\n'))
+      .filter((line) => !line.trim().startsWith('//'));
+  const refined = listRulesWithHints(chapter).filter(({ rule }) => rule.refines);
+  return Object.fromEntries(
+    refined.map(({ rule: { name } }) => {
+      const source = module && ruleNamed(name, module);
+      if (!source) throw new Error(`the source of ${name} in ${chapter.name} was not found`);
+      const { conditions, actions } = source;
+      const when = linesOf([...conditions.values()]).map((line) => `  ${line}`);
+      const lines = [
+        ...(when.length > 0 ? ['when: {', ...when, '},'] : []),
+        ...linesOf(actionsOf(source)),
+      ];
+      const adds = exercisePlans[chapter.name]?.adds?.[name];
+      const what = chapter.tasks?.[name] ? ', if anything' : adds ? `: ${adds}` : '';
+      const task = actions.every(isEarlier)
+        ? 'The earlier action stays.'
+        : actions.some(isEarlier)
+          ? `\`also\` runs after that, so write only what is new${what}.`
+          : 'Your `then` replaces the earlier one.';
+      const isGiven = chapter.tasks?.[name] && !chapter.tasks[name].writes?.some(isAction);
+      // Then the student writes only a function that the rule calls.
+      const isWhole = isGiven && !chapter.tasks[name]?.when;
+      return [name, { lines: isWhole ? [] : lines, task: isGiven ? undefined : task }];
+    }),
+  );
+}

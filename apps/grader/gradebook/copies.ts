@@ -1,0 +1,38 @@
+// Finds verbatim copies of our solutions in a submission.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { gradedChapters } from '../../../chapters/chapters.ts';
+import { topicFile } from '../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import type { Submitted } from '../../../lib/grader/sandbox/submitted.ts';
+import { root, textOf } from '../../../lib/root.ts';
+
+/**
+ * Drops what moving or saving a file may change: import paths, whitespace, and everything outside ASCII. Comments stay, because
+ * an honest solution of a short exercise can have exactly our code.
+ */
+const normalize = (text: string) => text.replace(/\bfrom '[^'\n]*'|[^!-~]/g, '');
+
+/** Our solutions by their normalized texts. The early chapters have a second one, as a single program. */
+const readSolutions = () =>
+  new Map(
+    gradedChapters.flatMap(({ name: chapter }) =>
+      [topicFile(chapter), `traces/${chapter}/raft.ts`]
+        .filter((file) => existsSync(join(root, file)))
+        .map((file) => [normalize(textOf(file)), { chapter, file }] as const),
+    ),
+  );
+
+let solutions: ReturnType<typeof readSolutions> | undefined;
+
+/** A note for the instructor on each copy. */
+export function sayCopies(graded: Chapter, { files, place: exercise }: Submitted): string[] {
+  return [...files].flatMap(([place, { name, text }]) => {
+    const original = (solutions ??= readSolutions()).get(normalize(text));
+    if (!original) return [];
+    // Every exercise may build on our solutions of the chapters before it.
+    const isAllowed = place !== exercise && original.chapter < graded.name;
+    return isAllowed ? [] : `${name} is a copy of the notebook's solution, ${original.file}.`;
+  });
+}

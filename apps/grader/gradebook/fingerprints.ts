@@ -1,0 +1,85 @@
+// Hashes everything that a result depends on, so that `--continue` can tell whether it is out of date.
+
+import { createHash, randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { gradedChapters } from '../../../chapters/chapters.ts';
+import type { FormatName } from '../../../lib/grader/report/formats.ts';
+import { textOf } from '../../../lib/root.ts';
+import type { Course } from '../course/course.ts';
+import type { HandedIn } from '../intake/class.ts';
+import { limits } from '../intake/contents.ts';
+import type { Item } from '../intake/items.ts';
+import { isLitter } from '../intake/items.ts';
+import { pointsFor } from '../course/points.ts';
+import type { Commands } from '../submission/programs.ts';
+import type { Asked } from '../submission/submissions.ts';
+
+/** What is graded, and how. It is the same for the whole class. */
+export interface GradingSettings {
+  readonly asked: Asked;
+  /** How to start each submission, if they are programs in another language. */
+  readonly commands: Commands | undefined;
+  readonly course: Course;
+  readonly format: FormatName;
+  readonly skipTypes: boolean;
+}
+
+const sha256 = (data: string | Buffer) => createHash('sha256').update(data).digest('hex');
+
+/** Covers only the chapters that count, so a teacher can prepare next week's tests while late work still arrives. */
+export async function hashGrading(settings: GradingSettings, seed: number): Promise<string> {
+  const { asked, commands, course, format, skipTypes } = settings;
+  const assignments = asked.chapters.length > 0 ? asked.chapters : gradedChapters;
+  const points = pointsFor(assignments, course.points).chapters;
+  const chapters = await Promise.all(
+    assignments.map(async ({ name }) => [
+      name,
+      [...(points.get(name) ?? [])],
+      course.hidden.filter((id) => id.startsWith(`${name}/`)),
+      await hashSuite(course.suites.get(name)),
+    ]),
+  );
+  const { version } = JSON.parse(textOf('package.json')) as { version: string };
+  const how = [asked.importsAs?.name, asked.isCapstone, commands, format, skipTypes];
+  return sha256(JSON.stringify([version, seed, chapters, course.visibility, how]));
+}
+
+async function hashSuite(file: string | undefined): Promise<string[]> {
+  if (file === undefined) return [];
+  const { listImportedFiles } = await import('../../../lib/grader/sandbox/trusted.ts');
+  return (await listImportedFiles(file)).map((each) => sha256(readFileSync(each)));
+}
+
+/**
+ * Hashes the names and bytes of files, so a zip file and the folder that it unpacks to have the same hash.
+ * What is too large or can't be read gets a random hash, so its result is never kept.
+ */
+export async function hashContent(submissions: readonly HandedIn[]): Promise<string> {
+  const hash = createHash('sha256');
+  const left = { files: limits.files, bytes: limits.unpackedBytes };
+  // An empty folder doesn't count, because zipping may drop it. So a folder waits here for its first file.
+  const waiting: string[] = [];
+  const add = async (item: Item, depth: number): Promise<void> => {
+    const bytes = item.kind === 'file' ? item.bytes : 0;
+    left.bytes -= bytes;
+    if (--left.files < 0 || left.bytes < 0 || depth > limits.folderDepth) throw new RangeError();
+    waiting.push(JSON.stringify([depth, item.kind, item.name, bytes]));
+    if (item.kind === 'folder') {
+      for (const each of item.items()) if (!isLitter(each)) await add(each, depth + 1);
+      waiting.pop();
+      return;
+    }
+    hash.update(waiting.splice(0).join(''));
+    if (item.kind === 'file') hash.update(await item.read());
+  };
+  try {
+    for (const { folder, originals } of submissions) {
+      hash.update(JSON.stringify(originals));
+      await add(folder, 0);
+    }
+    return hash.digest('hex');
+  } catch {
+    // Grading it will say what is wrong.
+    return randomUUID();
+  }
+}

@@ -1,0 +1,204 @@
+// Grades a class, a few submissions at a time, and writes a result for each and the gradebook.
+
+import { rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { gradeHandedIn } from '../capstone.ts';
+import { NotRun } from '../submission/process-limits.ts';
+import { inClass, notesOn } from './review-flags.ts';
+import type { GradingSettings } from './fingerprints.ts';
+import { changesBetween, sayChanges } from './grade-changes.ts';
+import type { Class, HandedIn } from '../intake/class.ts';
+import { byName, NoWork, Refused } from '../intake/items.ts';
+import type { Hashed } from './latest-work.ts';
+import { programIn } from '../submission/programs.ts';
+import type { RegradingPlan } from './regrading.ts';
+import { planRegrading } from './regrading.ts';
+import type { ResultsFolder, StoredRow } from './results-folder.ts';
+import { emptySubmission, submissionIn } from '../submission/submissions.ts';
+import type { Line } from './summary.ts';
+import { failedRow, rowOf, tableOf, ungradedRow } from './summary.ts';
+import { threadCount } from '../jobs/thread-count.ts';
+import type { Workers } from '../jobs/workers.ts';
+
+/** What a command line leads to. */
+export interface Outcome {
+  /** For standard output. */
+  readonly text: string;
+  /** Whether every test passed. */
+  readonly ok: boolean;
+  /** Whether the grader has failed for somebody. */
+  readonly isIncomplete?: boolean;
+}
+
+export interface Batch extends GradingSettings {
+  readonly results: ResultsFolder;
+  /** Whether the submissions join the class that `results` already has, instead of replacing it. */
+  readonly isContinued: boolean;
+  readonly workers: Workers;
+}
+
+/** How often the rows are saved, and how often a log gets a line of progress. */
+const everyMs = { save: 1000, log: 10_000 };
+
+export async function gradeAll(download: Class, batch: Batch): Promise<Outcome> {
+  const { results, course, isContinued } = batch;
+  const plan = await planRegrading(download, results, batch, isContinued);
+  results.mustLoseNothing(plan.toGrade.map(({ name }) => name));
+  results.beginGrading();
+  const stored = await updateResults(plan, batch);
+  const changes = changesBetween(results.finishedRows, stored);
+  const previous = changes.some(({ isOtherGrade }) => isOtherGrade) && results.keepSummary();
+  const lines = withWhoseItIs(stored);
+  const toUpload = await results.replaceGradebooks(lines);
+  results.finishGrading();
+  const rows = lines.map(([, row]) => row);
+  const leftOut = [...download.leftOut, ...plan.superseded];
+  const text = [
+    tableOf(rows, leftOut, [...course.warnings, ...plan.withoutWork]),
+    isContinued || results.earlierRows.length > 0 ? sayCounts(plan) : '',
+    results.finishedRows.length > 0 ? sayChanges(changes) : '',
+    previous ? `The previous summary is now ${previous}.\n` : '',
+    plan.removed.length > 0
+      ? 'To get back those who were removed, grade their submissions with --continue.\n'
+      : '',
+    toUpload,
+  ];
+  return {
+    text: text.join(''),
+    ok: rows.every(({ passed, tests }) => passed === tests && Boolean(tests)),
+    isIncomplete: rows.some(({ hasGraderFailed }) => hasGraderFailed),
+  };
+}
+
+const sayCounts = ({ kept, toGrade, removed }: RegradingPlan): string =>
+  `\nResults: ${kept.length} kept, ${toGrade.length} graded, ${removed.length} removed.\n`;
+
+/** Carries out the plan, and returns the class's rows. It can be killed at any point: the saved rows say what is still to do. */
+async function updateResults(plan: RegradingPlan, batch: Batch): Promise<StoredRow[]> {
+  const { seed, gradingHash, kept, toGrade, removed } = plan;
+  const { results } = batch;
+  const rows = new Map(kept.map((row) => [row.name, row]));
+  const setRow = ({ folder: _folder, ...about }: Hashed, row: StoredRow) =>
+    rows.set(row.name, { ...row, ...about });
+  for (const each of toGrade)
+    setRow(each, ungradedRow(each.name, seed, 'The grading is not finished.'));
+  // These stay until the end. Those that aren't removed have a replacement under another name, which outdates them.
+  const obsolete = results.earlierRows
+    .filter(({ name }) => !rows.has(name))
+    .map((row) => (removed.includes(row) ? row : { ...row, gradingHash: undefined }));
+  const save = () => results.saveRows([...rows.values(), ...obsolete]);
+  save();
+  // On some disks, `Ada.html` is `ada.html`, so removing the old one later would remove the new one.
+  const newNames = new Set(toGrade.map(({ name }) => name.toLowerCase()));
+  const sharesFiles = ({ name }: StoredRow) => newNames.has(name.toLowerCase());
+  for (const row of obsolete) if (sharesFiles(row)) results.removeResult(row.name);
+  await withProgress(toGrade, save, async (each) => {
+    setRow(each, { ...(await rowFor(each, batch, seed)), gradingHash });
+  });
+  for (const row of obsolete) if (!sharesFiles(row)) results.removeResult(row.name);
+  const inDownload = ({ name, originals }: StoredRow) => ({ name: originals?.[0] ?? name });
+  const sorted = [...rows.values()].sort((a, b) => byName(inDownload(a), inDownload(b)));
+  results.saveRows(sorted);
+  return sorted;
+}
+
+async function withProgress(
+  submissions: readonly Hashed[],
+  save: () => void,
+  grade: (each: Hashed) => Promise<void>,
+): Promise<void> {
+  const { isTTY } = process.stderr;
+  let done = 0;
+  const show = (end = isTTY ? '' : '\n') =>
+    process.stderr.write(`${isTTY ? '\r' : ''}${done} of ${submissions.length} graded${end}`);
+  const timers = [setInterval(save, everyMs.save), setInterval(show, isTTY ? 200 : everyMs.log)];
+  const waiting = submissions.values();
+  const work = async () => {
+    for (const each of waiting) await grade(each).then(() => done++);
+  };
+  // Enough to keep every thread busy. All of them at once would not fit into memory.
+  const outcomes = await Promise.allSettled(Array.from({ length: 2 * threadCount() }, work));
+  timers.forEach(clearInterval);
+  save();
+  for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
+  if (isTTY && done > 0) show('\n');
+}
+
+const withoutWork =
+  'If that is all, enter 0 in your gradebook by hand. If you get the work, put it into the unzipped download in place of this, under the same name but for the ending, and grade that folder with --continue.';
+
+async function rowFor(handedIn: HandedIn, batch: Batch, seed: number): Promise<StoredRow> {
+  const { asked, commands, course, results, skipTypes, workers } = batch;
+  const { name, originals, folder } = handedIn;
+  const [title = name] = originals;
+  const scratch = join(results.path, '.unpacked', name);
+  // An interrupted grading may have left runs there.
+  rmSync(scratch, { recursive: true, force: true });
+  try {
+    const finding = commands
+      ? programIn(title, folder, asked, commands, join(scratch, 'program'))
+      : submissionIn(title, folder, asked);
+    const submission = await finding.catch((error: unknown) => {
+      // One empty folder is no reason to grade nobody. Its row gets no points, and the message as advice.
+      if (error instanceof NoWork)
+        return emptySubmission(title, asked, `${error.message} ${withoutWork}`);
+      if (error instanceof Refused && !(error instanceof NotRun))
+        return emptySubmission(title, asked, error.message);
+      throw error;
+    });
+    // Students get these results, so the path starts at the course's folder, and not at the root of this computer.
+    const runs = { finalFolder: relative('', results.runsOf(name)), folder: join(scratch, 'runs') };
+    const report = await gradeHandedIn(submission, asked, {
+      course,
+      seed,
+      skipTypes,
+      workers,
+      runs,
+    });
+    const result = await inClass(report, submission, handedIn);
+    results.replaceResult(name, result, runs.folder);
+    const program = [...submission.exercises.values()][0]?.submitted;
+    const toolVersion = !commands && program && 'command' in program && program.version;
+    return {
+      ...rowOf(name, seed, result, notesOn(submission, handedIn)),
+      ...(toolVersion && { toolVersion }),
+    };
+  } catch (error) {
+    results.removeResult(name);
+    const why = error instanceof Error ? error.message : String(error);
+    return {
+      ...(error instanceof NotRun ? ungradedRow : failedRow)(name, seed, why),
+      needsRetry: true,
+    };
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
+}
+
+/** Only the instructor knows whose an ambiguous name is, and which attempt counts. Blackboard's download has them all. */
+function withWhoseItIs(rows: readonly StoredRow[]): Line[] {
+  const attempts = new Map<string | undefined, number>();
+  for (const { student } of rows)
+    if (student?.id) attempts.set(student.id, (attempts.get(student.id) ?? 0) + 1);
+  return rows.map(({ originals = [], student, ...row }) => {
+    const count = attempts.get(student?.id) ?? 1;
+    const ids = student?.possibleIds?.join(' or ');
+    const notes = [
+      ...(row.notes ?? []),
+      ...(count > 1
+        ? [
+            `This student has ${count} submissions. Enter the points of the one that counts by hand.`,
+          ]
+        : []),
+      ...(ids
+        ? [
+            `Its name is ambiguous: the ID in Canvas may be ${ids}. Look up whose it is, and enter the points by hand.`,
+          ]
+        : []),
+    ];
+    return [
+      { originals, student },
+      { ...row, notes },
+    ];
+  });
+}

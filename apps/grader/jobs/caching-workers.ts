@@ -1,0 +1,81 @@
+// Threads for `watch`, which answer from memory when they are asked about a program that they have graded already.
+
+import { hash } from 'node:crypto';
+import { existsSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { Recent } from '../../../lib/recent.ts';
+import type { Job, JobResult } from './job.ts';
+import { wasTooSlow } from './job.ts';
+import type { Following } from './workers.ts';
+import { Workers } from './workers.ts';
+
+interface Remembered {
+  readonly result: JobResult;
+  /** Tells a later caller what the job told before it ended. */
+  readonly interim: readonly ((following: Following) => void)[];
+  readonly wasFollowed: boolean;
+  readonly runs: Job['runs'];
+}
+
+/** Enough to blame one of ten earlier chapters, with a few saves before that. */
+const maxResults = 50;
+
+export class RememberingWorkers extends Workers {
+  private readonly known = new Recent<Remembered>(maxResults);
+  /** For each chapter, the result whose failing runs are on disk. The next one writes to the same files. */
+  private readonly onDisk = new Map<string, JobResult>();
+
+  override async run(job: Job, following: Following = {}): Promise<JobResult> {
+    const { signal, onAttacks, onSmokeTest } = following;
+    const wasFollowed = (onAttacks ?? onSmokeTest) !== undefined;
+    const key = keyOf(job);
+    if (key === undefined) return super.run(job, following);
+    const known = this.known.get(key);
+    if (known && (known.wasFollowed || !wasFollowed) && this.hasRunsFor(job, known)) {
+      for (const tell of known.interim) tell(following);
+      return known.result;
+    }
+    const interim: Remembered['interim'][number][] = [];
+    const relay = (tell: (typeof interim)[number]) => {
+      interim.push(tell);
+      tell(following);
+    };
+    const result = await super.run(job, {
+      signal,
+      onAttacks: onAttacks && ((attacks) => relay((to) => to.onAttacks?.(attacks))),
+      onSmokeTest: onSmokeTest && ((found) => relay((to) => to.onSmokeTest?.(found))),
+    });
+    const isRepeatable =
+      ('results' in result || 'mistakes' in result) && !wasTooSlow(result) && !signal?.aborted;
+    if (job.kind === 'runs' && job.runs && (!isRepeatable || hasFailure(result)))
+      this.onDisk.set(job.chapter, result);
+    if (isRepeatable) this.known.set(key, { result, interim, wasFollowed, runs: job.runs });
+    return result;
+  }
+
+  /** The commands in a failure's result must still open its own run. */
+  private hasRunsFor({ chapter, runs }: Job, known: Remembered): boolean {
+    if (!runs || !hasFailure(known.result)) return true;
+    const isSameFolder = runs.folder === known.runs?.folder && runs.program === known.runs.program;
+    return isSameFolder && known.result === this.onDisk.get(chapter) && existsSync(runs.folder);
+  }
+}
+
+const hasFailure = (result: JobResult): boolean =>
+  'results' in result &&
+  result.results.some(({ status, command }) => status !== 'passed' || command !== undefined);
+
+/** Undefined for a program in another language, because nobody knows which files that reads. */
+function keyOf({ kind, chapter, seed, submitted, waived, suite }: Job): string | undefined {
+  if ('command' in submitted || suite !== undefined) return undefined;
+  const { place, files, carried = [], allowed, root } = submitted;
+  // In a checkout, a student can also edit the files of ours that the exercise imports.
+  const changedAtMs = allowed.map(
+    (file) => statSync(join(root, file), { throwIfNoEntry: false })?.mtimeMs,
+  );
+  const text = JSON.stringify(
+    [kind, chapter, seed, waived, place, files, carried, allowed, changedAtMs],
+    (_, value: unknown) => (value instanceof Map ? [...value] : value),
+  );
+  return hash('sha256', text);
+}

@@ -1,0 +1,86 @@
+// Chooses where the node of a submission runs: as a process, in the sandbox, or, for its author, without the sandbox.
+
+import { hash } from 'node:crypto';
+import type { RaftNode } from '../../../lib/node/contract.ts';
+import type { Diagnosis } from '../../../lib/grader/diagnose/diagnose.ts';
+import type { Printer } from '../../../lib/grader/diagnose/printed-output.ts';
+import { Printout, printerFor, printsOf } from '../../../lib/grader/diagnose/printed-output.ts';
+import { DirectNode } from '../../../lib/grader/sandbox/direct-node.ts';
+import { LimitError } from '../../../lib/grader/sandbox/errors.ts';
+import type { JsonNode } from '../../../lib/grader/sandbox/json-node.ts';
+import { bundleWithSourceMap, bundleSubmission } from '../../../lib/grader/sandbox/program.ts';
+import { Sandbox } from '../../../lib/grader/sandbox/sandbox.ts';
+import type { Submitted } from '../../../lib/grader/sandbox/submitted.ts';
+import type { Pulse } from './job-signals.ts';
+
+export interface Runner {
+  /** Tells the programs of one grading apart. */
+  readonly fingerprint: string;
+  /** Does some work with the node. If the node turns out to need the sandbox, the work is done again there. */
+  use<T>(work: (node: JsonNode) => Promise<T>): Promise<T>;
+  /** The node with its limits unused, as far as that is possible. */
+  fresh(): Promise<JsonNode>;
+  /** The node with errors that say where they were thrown. */
+  traced(): Promise<RaftNode | undefined>;
+  /** What the node prints in the failing step, or else a sample from the latest work without the sandbox. */
+  printed(diagnosis?: Diagnosis): Promise<readonly string[]>;
+  /** Undefined if the node never prints. */
+  printer(): Promise<Printer | undefined>;
+}
+
+/** Starting a program takes long, so all work shares one node, and what that has answered. */
+export const processRunner = (node: JsonNode): Runner => ({
+  fingerprint: 'process',
+  use: (work) => work(node),
+  fresh: () => Promise.resolve(node),
+  traced: () => Promise.resolve(node),
+  printed: () => Promise.resolve([]),
+  printer: () => Promise.resolve(undefined),
+});
+
+interface ScriptOptions {
+  /** Given if the script may run without the sandbox. It tells another thread of a step that does not end. */
+  readonly pulse: Pulse | undefined;
+  /** The exercise as its author wrote it, if our rules were filled in. */
+  readonly written?: string;
+}
+
+/** Each piece of work gets a new node, so none changes the result of another. Throws ProgramError or LimitError. */
+export async function scriptRunner(
+  submitted: Submitted,
+  { pulse, written }: ScriptOptions,
+): Promise<Runner> {
+  const program = await bundleSubmission(submitted);
+  const loadTraced = async () => {
+    const mapped = await bundleWithSourceMap(submitted, written);
+    return Sandbox.loadTraced(mapped.program, mapped.map);
+  };
+  // If the program cannot be loaded, the second attempt also says where it fails.
+  const fresh = () =>
+    Sandbox.load(program).catch((error: unknown) => {
+      if (error instanceof LimitError) throw error;
+      return loadTraced();
+    });
+  let sample = new Printout();
+  return {
+    fingerprint: hash('sha256', program),
+    async use(work) {
+      sample = new Printout();
+      const direct = pulse && DirectNode.load(program, pulse.during, sample.print);
+      if (direct) {
+        try {
+          const outcome = await work(direct);
+          if (direct.isPure()) return outcome;
+        } catch {
+          // Without JSON in between, a node can return what we cannot read. An error of our own comes again below.
+        }
+      }
+      pulse?.throwIfCancelled();
+      return work(await fresh());
+    },
+    fresh,
+    printed: (diagnosis) => printsOf(program, diagnosis, sample.lines, 'step'),
+    printer: () => printerFor(program),
+    traced: () => loadTraced().catch(() => undefined),
+  };
+}

@@ -1,0 +1,105 @@
+// Makes a submission of a program in any language, which needs a folder on disk to run in.
+
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import type { Program } from '../../../lib/grader/sandbox/process-node.ts';
+import { UsageError } from '../../../lib/terminal/flags.ts';
+import { isInstalled, versionIn } from './toolchains.ts';
+import { contentsOf, limits } from '../intake/contents.ts';
+import type { Folder } from '../intake/items.ts';
+import { folderOf, isLitter, isZip, itemAt, NoWork, Refused } from '../intake/items.ts';
+import type { Asked, Submission } from './submissions.ts';
+import { shownPath } from './submissions.ts';
+
+/** What a command line says about a program in another language. */
+export interface ProgramFlags {
+  readonly exec?: string;
+  readonly build?: string;
+}
+
+export type Commands = Omit<Program, 'folder'>;
+
+/** Undefined without `--exec`. Throws UsageError if the commands cannot work for anybody. */
+export function commandsFrom({ exec, build }: ProgramFlags, asked: Asked): Commands | undefined {
+  if (exec === undefined) {
+    if (build !== undefined) throw new UsageError('--build can only be used with --exec.');
+    return undefined;
+  }
+  if (asked.chapters.length === 0)
+    throw new UsageError('Say which chapter it is with --chapter N, or use --features.');
+  for (const line of [exec, build ?? '']) {
+    // A path such as ./node is a file of the submission.
+    const [name] = /^[\w+-][\w.+-]*(?= |$)/.exec(line.trim()) ?? [];
+    if (name !== undefined && !isInstalled(name))
+      throw new UsageError(
+        `There is no program ${name} on this computer, so '${line}' cannot run.`,
+      );
+  }
+  const version = versionIn(build ?? exec);
+  return { command: exec, ...(build !== undefined && { build }), ...(version && { version }) };
+}
+
+/** The program in the folder or the zip file at a path. */
+export async function programAt(
+  path: string,
+  asked: Asked,
+  commands: Commands,
+  scratch: string,
+): Promise<Submission> {
+  const title = shownPath(path);
+  const item = existsSync(path) ? itemAt(path) : undefined;
+  if (item?.kind === 'folder') return submissionOf(title, path, asked, commands);
+  if (!item || !isZip(item)) throw new UsageError(`There is no folder ${title}.`);
+  return programIn(title, folderOf('', [item]), asked, commands, scratch);
+}
+
+/** The program that a student has handed in. Unless it is a folder on disk, it is unpacked into `scratch`. */
+export async function programIn(
+  title: string,
+  folder: Folder,
+  asked: Asked,
+  commands: Commands,
+  scratch: string,
+): Promise<Submission> {
+  const items = folder.items().filter((item) => !isLitter(item));
+  const isPlain = items.some((item) => item.kind === 'file' && !isZip(item)) || items.length > 1;
+  if (folder.path !== undefined && isPlain)
+    return submissionOf(title, folder.path, asked, commands);
+  const { files, problems } = await contentsOf(folder);
+  if (files.length === 0)
+    throw problems[0] === undefined ? new NoWork('It is empty.') : new Refused(problems[0]);
+  if (files.reduce((sum, { file }) => sum + file.bytes, 0) > limits.unpackedBytes)
+    throw new Refused(`It has more than ${limits.unpackedBytes / 1_000_000} MB.`);
+  // Blackboard's receipt is beside the student's zip file.
+  const wanted = files.filter(({ file }) => !/_attempt_[\d-]+\.txt$/.test(file.name));
+  let top = 0;
+  while (
+    wanted.every(({ path }) => path.length > top + 1 && path[top] === wanted[0]?.path[top]) &&
+    top < limits.folderDepth
+  )
+    top++;
+  rmSync(scratch, { recursive: true, force: true });
+  mkdirSync(scratch, { recursive: true });
+  for (const { file, path } of wanted) {
+    const target = join(scratch, ...path.slice(top));
+    const bytes = await file.read();
+    try {
+      mkdirSync(dirname(target), { recursive: true });
+      writeFileSync(target, bytes, { mode: 0o755 });
+    } catch (error) {
+      if (!/EEXIST|EISDIR|ENOTDIR|ENAMETOOLONG|null bytes/.test(String(error))) throw error;
+      throw new Refused(`${file.name} cannot be unpacked under that name.`);
+    }
+  }
+  return submissionOf(title, scratch, asked, commands);
+}
+
+function submissionOf(
+  title: string,
+  folder: string,
+  { chapters }: Asked,
+  commands: Commands,
+): Submission {
+  const exercise = { submitted: { ...commands, folder: resolve(folder) }, notes: [] };
+  return { title, chapters, exercises: new Map(chapters.map((chapter) => [chapter, exercise])) };
+}

@@ -1,0 +1,126 @@
+// Shows what else the nodes remember: the fields that a run is about, such as votedFor.
+
+import { diskOf } from '../../../../lib/node/disk.ts';
+import { leaderIn, prologueOf } from '../../../../lib/trace/trace.ts';
+import type { States } from '../../../../lib/trace/trace.ts';
+import { sayValue } from '../../../../lib/trace/words.ts';
+import type { Played } from '../run/live-run.ts';
+import { statesOf } from '../../../../lib/trace/trace.ts';
+import type { Moment } from '../../../../lib/story/moment/moment.ts';
+import { votersIn } from '../../../../lib/story/picture/groups.ts';
+
+/** The pictures of the cluster and of the logs already show these. */
+const shownElsewhere = ['role', 'currentTerm', 'log', 'commitIndex', 'peers'];
+/** These say most about a run, the most important first. */
+const mainFields = [
+  ...['configuration', 'machine', 'votedFor', 'nextIndex'],
+  ...['preVotesGranted', 'matchIndex'],
+];
+const mostFields = 4;
+const longestValue = 24;
+
+/** Values that a reader may skip. */
+const nothing = new Set(['–', ...[null, [], {}].map((value) => sayValue(value))]);
+
+export function Fields({ played, moment }: { readonly played: Played; readonly moment: Moment }) {
+  const fields = fieldsOf(played);
+  if (fields.length === 0) return null;
+  const { nodes, down } = moment.world;
+  const recorded = statesOf(played.trace);
+  const states = recorded[moment.step] ?? {};
+  const before = recorded[moment.step - 1] ?? states;
+  const voters = votersIn(moment.world).flat();
+  const leader = leaderIn(states, down);
+  return (
+    <table class="fields">
+      <thead>
+        <tr>
+          <th>node</th>
+          {fields.map((field) => (
+            <th key={field}>
+              {leader && isProgress(field) && `${leader.id}'s `}
+              {field.split(/(?=[A-Z])/).map((word) => (
+                <>
+                  {word}
+                  <wbr />
+                </>
+              ))}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {nodes.map((node) => (
+          <tr key={node}>
+            <th>
+              {node} {!voters.includes(node) && <small>non-voter</small>}
+            </th>
+            {fields.map((field) => {
+              const says = sayField(states, node, field, down);
+              const isNew = says !== sayField(before, node, field, down);
+              return (
+                <td key={field} class={nothing.has(says) ? 'quiet' : ''}>
+                  {isNew ? <b>{says}</b> : says}
+                </td>
+              );
+            })}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+const isProgress = (field: string) => field === 'nextIndex' || field === 'matchIndex';
+
+/** A field of a node. What the leader knows about each node stands with that node, as in the pictures of the lessons. */
+function sayField(
+  states: States,
+  node: string,
+  field: string,
+  down: ReadonlySet<string> = new Set(),
+): string {
+  if (!isProgress(field)) {
+    const state = states[node] ?? {};
+    // Of a node that is down, only its disk is left.
+    const left: object = down.has(node) ? diskOf(state).synced : state;
+    // A pair such as `x 1` stays on one line.
+    const says = Object.hasOwn(left, field) ? sayValue(Reflect.get(left, field)) : '–';
+    return says.replace(/(?<=\{.*)(?<!,) /g, '\u00a0');
+  }
+  return String(leaderIn(states, down)?.[field]?.[node] ?? '–');
+}
+
+const known = new WeakMap<Played, string[]>();
+
+function fieldsOf(played: Played): string[] {
+  const found = known.get(played) ?? findFields(played);
+  known.set(played, found);
+  return found;
+}
+
+/** The fields that show how the run ends, and then the others that change once it gets interesting, in the order of the pages. */
+function findFields({ trace, node }: Played): string[] {
+  const states = statesOf(trace);
+  const { outcome, log } = trace.header;
+  const shown = trace.steps.slice(prologueOf(trace));
+  const changed = new Set(shown.flatMap((step) => Object.keys(step.changed ?? {})));
+  const isShort = (field: string) =>
+    states.every((all) =>
+      Object.keys(all).every((node) => sayField(all, node, field).length <= longestValue),
+    );
+  const order = Object.keys(node.init('A', []));
+  const all = new Set([
+    ...Object.values(outcome.nodes).flatMap((fields) => Object.keys(fields)),
+    ...mainFields.filter((field) => changed.has(field)),
+    ...changed,
+  ]);
+  return (
+    [...all]
+      // The log of a real cluster has no entries, so no picture shows what is committed.
+      .filter((field) => !shownElsewhere.includes(field) || (log && field === 'commitIndex'))
+      .filter(isShort)
+      .slice(0, mostFields)
+      .sort((one, other) => order.indexOf(one) - order.indexOf(other))
+  );
+}

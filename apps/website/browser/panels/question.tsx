@@ -1,0 +1,67 @@
+// Asks the reader what will happen next, and says whether the answer was right.
+
+import { inShownOrder } from '../../../../lib/cluster/questions.ts';
+import type { NodeId } from '../../../../lib/node/contract.ts';
+
+/** Whether a click on a node in the picture answers a question with these choices. */
+export const isAboutNodes = (choices: readonly string[], nodes: readonly NodeId[]): boolean =>
+  nodes.filter((node) => choices.includes(node)).length > 1;
+
+interface Props {
+  /** What the narrator says about the step, which leads up to the question. */
+  readonly note: string | undefined;
+  readonly asks: string;
+  /** A trace from a file has none. */
+  readonly choices: readonly string[];
+  readonly nodes: readonly NodeId[];
+  readonly answer: (choice: string) => void;
+}
+
+export function Question({ note, asks, choices, nodes, answer }: Props) {
+  return (
+    <>
+      <p>
+        {note} <b>{asks}</b>{' '}
+        {isAboutNodes(choices, nodes) && <span class="quiet">Click a node, or choose below.</span>}
+      </p>
+      <p class="choices" role="group" aria-label="Your answer">
+        {inShownOrder(choices).map((choice) => (
+          <button type="button" key={choice} onClick={() => answer(choice)}>
+            {choice}
+          </button>
+        ))}
+      </p>
+    </>
+  );
+}
+
+const notQuite = '✗ Not quite.';
+const theAnswer = 'The answer:';
+
+export const verdicts = {
+  right: '✓ Right:',
+  wrong: `${notQuite} ${theAnswer}`,
+  revealed: theAnswer,
+};
+
+export type Answered = keyof typeof verdicts;
+
+interface FeedbackProps {
+  readonly answered: Answered;
+  readonly answer: string;
+  /** Why the reader's own choice is wrong. */
+  readonly reason?: string | undefined;
+}
+
+/** The question has already said what happens in the step, so the answer follows the verdict at once. */
+export const Feedback = ({ answered, answer, reason }: FeedbackProps) => (
+  <>
+    <b class={answered}>{reason ? notQuite : verdicts[answered]}</b>{' '}
+    {reason && (
+      <>
+        {reason} <b>{theAnswer}</b>{' '}
+      </>
+    )}
+    {answer}
+  </>
+);

@@ -1,0 +1,85 @@
+// Turns what is known about a missing part of the rules into a run that shows it.
+
+import { listWordings } from '../../../../compat/reworded-conditions.ts';
+import type { Act } from '../../../../lib/cluster/step.ts';
+import type { RuleNode } from '../../../../lib/rules/node.ts';
+import { partName } from '../../../../lib/rules/node.ts';
+import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
+import type { FailedTrial, Finding } from '../../../../lib/search/missing-part.ts';
+import { nodesFor, sayMissing } from '../../../../lib/search/missing-part.ts';
+import { maxSteps, miss, missedIn, startOf } from '../../../../lib/trials/trial.ts';
+import type { LiveRun } from './live-run.ts';
+import { asRecorded } from './live-run.ts';
+
+/** Of a longer run, only so many steps are played. */
+const mostShown = 40;
+
+export const hasRun = (finding: Finding): boolean => !('searched' in finding);
+
+/** The name of its run in an address, such as `without-grant-vote-is-up-to-date`. */
+export const runNameOf = (finding: Finding): string =>
+  `without-${partName(finding).toLowerCase().replace(/\W+/g, '-')}`;
+
+/** The address with its run's current name, if it leads to this finding's run under any wording of the condition. */
+export function resolveLink(finding: Finding, address: string): string | undefined {
+  const fields = new URLSearchParams(address);
+  const wordings =
+    finding.condition === undefined
+      ? [finding]
+      : listWordings(finding.condition).map((condition) => ({ ...finding, condition }));
+  if (!wordings.some((each) => runNameOf(each) === fields.get('run'))) return undefined;
+  fields.set('run', runNameOf(finding));
+  return fields.toString();
+}
+
+export function brokenRun(chapter: Chapter, finding: Finding): LiveRun {
+  const { node } = nodesFor(chapter, finding);
+  const missing = sayMissing(chapter, finding).replace(/^./, (first) => first.toUpperCase());
+  const named = { name: runNameOf(finding), title: `${finding.rule}: ${missing}` };
+  const run = (unnamed: Omit<Scenario, 'name' | 'title'>) => {
+    const scenario = { ...named, ...unnamed };
+    return asRecorded({ ...chapter, node, scenarios: [scenario], testScenarios: [] }, scenario);
+  };
+  if ('trial' in finding) return run(missedGoal(chapter, node, finding));
+  if (!('acts' in finding)) throw new Error(`nothing is known to break ${missing}`);
+  const { nodes, start, acts, violates } = finding;
+  return run({
+    about: `This run violates “${violates}.”`,
+    nodes,
+    ...(start && { start }),
+    script: scriptOf(acts, acts.length - mostShown),
+    outcome: { says: '', nodes: {}, violates },
+  });
+}
+
+/** The run from the moment at which the cluster should get its work done. */
+function missedGoal(
+  chapter: Chapter,
+  node: RuleNode,
+  { trial: name, seed, problem, harm }: FailedTrial,
+) {
+  const trial = chapter.trials.find((each) => each.name === name);
+  if (!trial) throw new Error(`chapter ${chapter.name} has no trial ${name}`);
+  const run = startOf(trial, node, seed);
+  run.listen(() => run.steps > maxSteps && miss(problem));
+  const missed = missedIn(() => trial.play(run, seed, chapter.rubric.abilities));
+  const first = missed?.expectation?.after ?? Math.max(0, run.steps - mostShown);
+  const acts = run.acts.slice(0, first + mostShown);
+  const goesOn = acts.length < run.steps ? 'It goes on, and in the end: ' : 'In the end: ';
+  return {
+    about: harm ?? `The goal is: ${trial.title}.`,
+    nodes: trial.nodes(seed),
+    seed,
+    script: scriptOf(acts, first),
+    outcome: { says: `${goesOn}${problem}.`, nodes: {} },
+  };
+}
+
+const scriptOf =
+  (acts: readonly Act[], first: number): Scenario['script'] =>
+  (run) => {
+    for (const [place, act] of acts.entries()) {
+      if (place < first) run.prologue(() => run.act(act));
+      else run.act(act);
+    }
+  };

@@ -1,0 +1,89 @@
+// Decides which exercises are tried inside our next chapter before they are called solved, and what a student is told of a failure there.
+
+import { chapterNumber, topicFile } from '../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import type { StudentSource } from '../../../lib/exercise/carry.ts';
+import { gapsOf, ruleListIn } from '../../../lib/exercise/gaps.ts';
+import type { CarriedExercise } from '../../../lib/exercise/imports.ts';
+import type { Problem } from '../../../lib/exercise/problem.ts';
+import { findReplacedActions } from '../../../lib/exercise/replaced-actions.ts';
+import type { Excerpt, Module, RuleSource } from '../../../lib/exercise/rule-source.ts';
+import { actionsOf, resolveRule, ruleNamed } from '../../../lib/exercise/rule-source.ts';
+import { measureStudentShare } from '../../../lib/exercise/share.ts';
+import { itemsOf } from '../../../lib/exercise/tree.ts';
+import { gradedChapters } from '../../chapters.ts';
+
+export interface NextChapterCheck {
+  readonly chapter: Chapter;
+  readonly next: Chapter;
+  /** Stands in for the next exercise. It only imports our node, so a diagnosis has none of our code to show. */
+  readonly text: string;
+}
+
+/** The name of the next chapter's node. Other chapters are left out, because a correct answer to them can fail in a later one. */
+const nextNodes: Readonly<Record<string, string>> = {
+  '04-replication': 'conflictBackoff',
+  '06-partitions': 'preVote',
+};
+
+const pathToSolution = ({ name }: Chapter) => `../../${topicFile(name)}`;
+
+export function nextChapterCheckFor(chapter: Chapter): NextChapterCheck | undefined {
+  const node = nextNodes[chapter.name];
+  const next = gradedChapters[gradedChapters.indexOf(chapter) + 1];
+  if (node === undefined || !next) return undefined;
+  const text = `import { ${node} } from '${pathToSolution(next)}';\nexport default ${node};\n`;
+  return { chapter, next, text };
+}
+
+/**
+ * Whether all that the student has decided still runs in the next chapter. An added rule, another order, or a changed action that ours
+ * replaces would be lost there, and then a failure proves nothing.
+ */
+export function isCarriedWhole(
+  { chapter, next }: NextChapterCheck,
+  exercise: CarriedExercise,
+  source: StudentSource,
+): boolean {
+  const [own] = source.earlier;
+  const ours = own?.imported(pathToSolution(chapter));
+  const later = source.imported(pathToSolution(next));
+  if (!own || !ours || !later) return false;
+  const listed = itemsOf(ruleListIn(own.text)).map((each) => resolveRule(each, own));
+  const choice = { below: [chapter], candidates: [exercise], carried: [exercise] };
+  return (
+    listed.length === chapter.node.rules.length &&
+    chapter.node.rules.every(({ name }, at) => {
+      const rule = listed[at];
+      return rule?.name === name && losesOnlyOurCode(rule, ours, later);
+    }) &&
+    measureStudentShare(next, source, choice).standIns.length === 0
+  );
+}
+
+function losesOnlyOurCode(rule: RuleSource, ours: Module, later: Module): boolean {
+  const codeOf = ({ lines }: Excerpt) => lines.join('\n').replace(/\/\/.*|[\s;,'"]/g, '');
+  const supplied = [ruleNamed(rule.name, ours) ?? []].flat().flatMap(actionsOf).map(codeOf);
+  const replaced = findReplacedActions(rule, ruleNamed(rule.name, later));
+  return replaced.every((action) => supplied.includes(codeOf(action)));
+}
+
+/** What may be told of a failure. Undefined unless it leads to the student's code in `file`, because they could do nothing about it. */
+export function describeNextChapterFailure(
+  { next }: NextChapterCheck,
+  file: string,
+  { says, facts, rules = [], code, printed }: Problem,
+): Problem | undefined {
+  const own = code.filter((each) => each.file === file);
+  if (own.length === 0) return undefined;
+  const told = rules.filter((name) => !gapsOf(next).some(({ rule }) => rule.name === name));
+  return {
+    says: `Not solved yet: your rules fail inside our chapter ${chapterNumber(next.name)}. ${says}`,
+    // What a rule of the next exercise reads and changes would give it away.
+    facts: told.length === rules.length ? facts : [],
+    rules: told,
+    code: own,
+    background: ["This costs no points: this chapter's own tests all pass."],
+    ...(printed && { printed }),
+  };
+}

@@ -1,0 +1,163 @@
+// For a line that several rules have to keep: tells from the step that breaks it whose job that was.
+
+import type { Line } from '../../lib/checks/requirements/requirement.ts';
+import { exchangeIn, requestIn } from '../../lib/checks/requirements/requests.ts';
+import type { NodeStep } from '../../lib/checks/property.ts';
+import { groupsOf, isMajority } from '../../lib/checks/quorums.ts';
+import { isVote, ledBefore, termOf } from '../../lib/checks/steps.ts';
+import { sameContent } from '../../lib/node/canonical.ts';
+import { isMessage } from '../../lib/node/contract.ts';
+import { logOf } from '../../lib/node/log.ts';
+
+type Culprit = Line['rules'];
+
+const handlers: Readonly<Record<string, readonly string[]>> = {
+  ElectionTimeout: ['start-pre-vote', 'start-election'],
+  HeartbeatTimeout: ['send-heartbeats'],
+  PreVote: ['grant-pre-vote'],
+  PreVoteReply: ['start-election'],
+  RequestVote: ['grant-vote'],
+  RequestVoteReply: ['count-vote'],
+  ClientRequest: ['append-command'],
+  AppendEntries: ['follow-leader'],
+  AppendEntriesReply: ['count-acknowledgment'],
+  InstallSnapshot: ['install-snapshot'],
+  InstallSnapshotReply: ['count-snapshot'],
+  ChangeConfiguration: ['begin-change'],
+  TransferLeadership: ['transfer-leadership'],
+  TimeoutNow: ['obey-timeout-now'],
+};
+
+/** The main rule for the event. */
+export const handler: Culprit = ({ event, state, before }) => {
+  if (state.role === 'leader' && !ledBefore(before, state)) return ['become-leader'];
+  if (event?.type === 'AppendEntriesReply' && 'success' in event && !event.success)
+    return ['jump-back', 'count-acknowledgment'];
+  return handlers[event?.type ?? ''] ?? [];
+};
+
+export const ofTerm: Culprit = (breach) => {
+  const { state, before, event } = breach;
+  if (termOf(state) === termOf(before)) return handler(breach);
+  if (event && 'term' in event && event.term === termOf(state)) return ['adopt-newer-term'];
+  return termOf(state) > termOf(before) ? ['start-election'] : handler(breach);
+};
+
+export const ofVote: Culprit = (breach) =>
+  breach.state.votedFor === breach.node ? ['start-election'] : handler(breach);
+
+export const ofLog: Culprit = (breach) => {
+  const { event, before, state } = breach;
+  if (event?.type !== 'AppendEntries') return handler(breach);
+  const deletes = logOf(before).firstDifference(logOf(state)) <= logOf(before).lastIndex;
+  return [...(deletes ? ['truncate-conflict'] : []), 'append-entries'];
+};
+
+export const ofCommit: Culprit = ({ event }) => {
+  if (event?.type === 'InstallSnapshot') return ['install-snapshot'];
+  return [event?.type === 'AppendEntries' ? 'learn-commit-index' : 'advance-commit-index'];
+};
+
+export const ofSnapshot: Culprit = ({ event }) => [
+  event?.type === 'InstallSnapshot' ? 'install-snapshot' : 'compact-log',
+];
+
+export const ofMachine: Culprit = ({ event, state, received }) => {
+  if (event?.type !== 'InstallSnapshot') return ['apply-committed'];
+  const isIntact = sameContent(state.snapshot?.machine, received?.sender.snapshot?.machine);
+  return [isIntact ? 'install-snapshot' : 'store-chunk'];
+};
+
+export const ofEndlessRejection: Culprit = (breach) => {
+  const { request, follower } = exchangeIn(breach) ?? {};
+  const isCompacted =
+    request && follower && request.prevLogIndex < logOf(follower).lastIncludedIndex;
+  return [isCompacted ? 'skip-discarded' : 'jump-back'];
+};
+
+/** Until logs are repaired, a follower rightly rejects entries that conflict. */
+export const ofRejection: Culprit = ({ event, received, before }) => {
+  const { prevLogIndex = 0, entries = [] } = requestIn(event, received?.sender) ?? {};
+  const conflict = logOf(before).firstConflict(prevLogIndex + 1, entries);
+  return [conflict === undefined ? 'check-consistency' : 'truncate-conflict'];
+};
+
+/** The count of votes is private. But a shortened run has a stale, repeated, or earlier vote only if the failure needs it. */
+export const ofElection: Culprit = ({ state, event: last, history }) => {
+  if (last?.type === 'TimeoutNow') return ['obey-timeout-now'];
+  if (last?.type === 'RequestVoteReply' && isMessage(last) && !isVote(last)) return ['count-vote'];
+  const votes = history.flatMap(({ event, received, state: then }) =>
+    event && isMessage(event) && isVote(event) && received
+      ? { voter: received.sender, isCurrent: termOf(then) === termOf(state) }
+      : [],
+  );
+  const voters = votes.flatMap(({ voter, isCurrent }) => (isCurrent ? voter : []));
+  const valid = voters.filter((voter) => termOf(voter) === termOf(state));
+  if (new Set(valid.map(({ id }) => id)).size < voters.length) return ['count-vote'];
+  return [votes.length > voters.length ? 'start-election' : 'become-leader'];
+};
+
+/** Whether a follower's reply names the end of its own log, although the leader's log differs before that. */
+function overstates(breach: NodeStep): boolean {
+  const { follower, isAccepted } = exchangeIn(breach) ?? {};
+  if (!follower || !isAccepted) return false;
+  const log = logOf(follower);
+  return (
+    log.firstDifference(logOf(breach.state)) <= log.lastIndex &&
+    Object.entries(breach.event ?? {}).some(
+      ([name, value]) => name !== 'term' && value === log.lastIndex,
+    )
+  );
+}
+
+export const ofProgress: Culprit = (breach) => {
+  if (breach.state.role !== 'leader') return ofLog(breach);
+  return overstates(breach) ? ['acknowledge'] : handler(breach);
+};
+
+/** If matchIndex has another name, a wrong value in it shows only when the leader commits. */
+export const ofEarlyCommit: Culprit = (breach) => {
+  const { state, history } = breach;
+  if (state.matchIndex) return ['advance-commit-index'];
+  if (history.some(overstates)) return ['acknowledge'];
+  const hasStaleReply = history.some(
+    (each) =>
+      ledBefore(each.state, state) &&
+      each.event?.type === 'AppendEntriesReply' &&
+      !exchangeIn(each),
+  );
+  // If a majority has replied since the entry was appended, the leader counts enough nodes, but credits one with too much.
+  const repliers = history
+    .filter(
+      (each) =>
+        ledBefore(each.state, state) && logOf(each.state).lastIndex >= (state.commitIndex ?? 0),
+    )
+    .flatMap((each) => exchangeIn(each)?.follower.id ?? []);
+  if (hasStaleReply || isMajority(groupsOf(state), new Set([state.id, ...repliers])))
+    return ['count-acknowledgment'];
+  // What it remembers from an earlier term may be to blame as well, and no step shows that.
+  const hasLed = history.some(
+    (each) => each.state.role === 'leader' && !ledBefore(each.state, state),
+  );
+  return hasLed ? [] : ['advance-commit-index'];
+};
+
+export const ofAnswer: Culprit = ({ event }) =>
+  event?.type === 'ClientRequest' ? ['answer-again', 'append-command'] : ['apply-committed'];
+
+/** If a read has waited, any of the rules that number, echo, and count its round may be wrong. */
+export const ofRead: Culprit = ({ event }) =>
+  event?.type === 'ClientRequest' ? ['read-by-index'] : [];
+
+export const ofStaleRead: Culprit = ({ event }) => [
+  event?.type === 'ClientRequest' ? 'read-by-lease' : 'read-by-index',
+];
+
+export const ofChange: Culprit = ({ before }) => [
+  groupsOf(before).length > 1 ? 'leave-joint' : 'begin-change',
+];
+
+export const ofOverlap: Culprit = ({ before, state }) => {
+  if (groupsOf(before).length > 1) return ['leave-joint'];
+  return [groupsOf(state).length > 1 ? 'enter-joint' : 'change-one'];
+};

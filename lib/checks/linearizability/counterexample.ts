@@ -1,0 +1,147 @@
+// Shrinks a history that is not linearizable to a minimal counterexample, which a person can check by eye.
+
+import type { Operation } from '../operation.ts';
+import { keyIn, unanswered } from '../operation.ts';
+import type { Fact } from './reason.ts';
+import { reasonOf, unexplainedOf } from './reason.ts';
+import type { Budget } from './search.ts';
+import { explain, unlimited } from './search.ts';
+
+export interface Part {
+  readonly key: string;
+  /** The position of the first answer with which the history is no longer linearizable. */
+  readonly at: number;
+  /** The operations in the order in which they were invoked, as they were known then: a later answer is left out. */
+  readonly part: readonly Operation[];
+  /** Other operations that show where values came from. With them, the part is linearizable if any one of its own is taken away. */
+  readonly context: readonly Operation[];
+  /** The one of the part that was answered last, and whose result the others rule out. */
+  readonly unexplained: Operation;
+  /** Why the part is not linearizable, in a sentence that names its operations. */
+  readonly reason: string;
+}
+
+/**
+ * A minimal counterexample in a nonlinearizable history of one key: without any one of its operations, it proves nothing.
+ *
+ * Everything after the first unexplained answer is dropped, since no later event undoes a violation. Earlier operations can't
+ * just be dropped: without a write, a read of its value looks wrong. So those outside the part become free: each may take effect
+ * any number of times, or never, while it is in progress. A linearization of the whole history is then one of every part, so a
+ * part without one proves the violation. And keeping more only rules out more orders, so if no single operation can be removed,
+ * no subset is a counterexample.
+ */
+export function smallestPart(operations: readonly Operation[], budget = unlimited): Part {
+  const at = firstContradiction(operations, budget);
+  const known = until(operations, at);
+  const contradicts = (kept: readonly Operation[]) =>
+    contradictory(kept, without(known, kept), budget);
+  // Most contradictions are with what happened just before.
+  const latest = [...known].sort((a, b) => lastOf(b) - lastOf(a));
+  let enough = 1;
+  while (enough < latest.length && !contradicts(latest.slice(0, enough))) enough *= 2;
+  const recent = latest.slice(0, enough);
+  // Which operations are tried first decides which of several smallest parts is found.
+  const late = minimal(contradicts, [], false, recent);
+  const early = minimal(contradicts, [], false, recent.reverse());
+  const smallest = early.length < late.length ? early : late;
+  const part = known.filter((operation) => smallest.includes(operation));
+  const others = without(known, part);
+  const facts = factsOf(part, others, budget);
+  const unexplained = unexplainedOf(facts);
+  const key = keyIn(unexplained.command);
+  const context = contextOf(part, others, budget);
+  return { key, at, part, context, unexplained, reason: reasonOf(facts, unexplained) };
+}
+
+/** Binary search for the first answer with which a history is no longer linearizable. */
+function firstContradiction(operations: readonly Operation[], budget: Budget): number {
+  const answers = operations.flatMap(({ answered }) => answered ?? []).sort((a, b) => a - b);
+  let low = 0;
+  let high = answers.length - 1;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (explain(until(operations, answers[middle] ?? 0), [], budget)) low = middle + 1;
+    else high = middle;
+  }
+  return answers[low] ?? 0;
+}
+
+/** A history as it was known at a position. */
+const until = (operations: readonly Operation[], position: number): readonly Operation[] =>
+  operations
+    .filter(({ invoked }) => invoked <= position)
+    .map((operation) =>
+      (operation.answered ?? 0) <= position ? operation : unanswered(operation),
+    );
+
+const lastOf = ({ invoked, answered = invoked }: Operation) => answered;
+
+const without = (operations: readonly Operation[], some: readonly Operation[]) =>
+  operations.filter((operation) => !some.includes(operation));
+
+/** True if these operations are not linearizable, even with the others free. */
+export const contradictory = (
+  operations: readonly Operation[],
+  others: readonly Operation[],
+  budget = unlimited,
+): boolean => !explain(operations, others, budget);
+
+/** A minimal subset of the candidates that is enough together with `kept`. `isEnough` must be monotonic (QuickXplain, Junker 2004). */
+function minimal(
+  isEnough: (kept: readonly Operation[]) => boolean,
+  kept: readonly Operation[],
+  isNew: boolean,
+  candidates: readonly Operation[],
+): readonly Operation[] {
+  if (isNew && isEnough(kept)) return [];
+  if (candidates.length <= 1) return candidates;
+  const half = candidates.length >> 1;
+  const first = candidates.slice(0, half);
+  const second = candidates.slice(half);
+  const needed = minimal(isEnough, [...kept, ...first], true, second);
+  return [...minimal(isEnough, [...kept, ...needed], needed.length > 0, first), ...needed];
+}
+
+/** The fewest of the others that explain the part when any one of it is taken away. */
+function contextOf(
+  part: readonly Operation[],
+  others: readonly Operation[],
+  budget: Budget,
+): readonly Operation[] {
+  const needed = part.flatMap((operation) => {
+    const rest = part.filter((each) => each !== operation);
+    const explains = (some: readonly Operation[]) =>
+      !contradictory(rest, [operation, ...some], budget);
+    const order = explain(rest, [operation, ...others], budget) ?? [];
+    const used = others.filter((other) => order.includes(other));
+    return minimal(explains, [], true, used);
+  });
+  return others.filter((other) => needed.includes(other));
+}
+
+/** For each operation of a part, the weakest fact about it that still gives the contradiction. */
+function factsOf(
+  part: readonly Operation[],
+  others: readonly Operation[],
+  budget: Budget,
+): readonly Fact[] {
+  const facts = part.map((operation): Fact => ({ operation, known: 'result' }));
+  for (const [at, { operation }] of facts.entries()) {
+    for (const known of ['once', 'invoked', 'answered'] as const) {
+      const weaker = facts.map((fact, place) => (place === at ? { operation, known } : fact));
+      if (!contradictory(weaker.map(atMost), others, budget)) continue;
+      facts[at] = { operation, known };
+      break;
+    }
+  }
+  return facts;
+}
+
+/** An operation, reduced to what the fact says about it. */
+function atMost({ operation, known }: Fact): Operation {
+  const { answered } = operation;
+  const asked = unanswered(operation);
+  if (known === 'once') return { ...asked, invoked: -Infinity };
+  if (known === 'invoked' || answered === undefined) return asked;
+  return known === 'answered' ? { ...asked, answered } : operation;
+}

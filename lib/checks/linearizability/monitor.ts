@@ -1,0 +1,82 @@
+// Checks a run for linearizability as it goes, and finds the first answer that violates it. A history is linearizable if every
+// operation appears to take effect atomically, at some instant between its request and its answer (Herlihy and Wing 1990).
+
+import type { NodeStep } from '../property.ts';
+import type { NodeState, Snapshot } from '../../node/contract.ts';
+import { logOf } from '../../node/log.ts';
+import { KeyHistory } from './history.ts';
+import type { Operation } from '../operation.ts';
+import { keyIn, nameOf, requestIn } from '../operation.ts';
+import type { Part } from './counterexample.ts';
+import { smallestPart } from './counterexample.ts';
+
+/** Each key is checked separately, because linearizability is local: a history is linearizable if and only if that of each key is. */
+export class Watch {
+  private readonly keys = new Map<string, KeyHistory>();
+  /** The history that each operation belongs to, by the operation's name. */
+  private readonly histories = new Map<string, KeyHistory>();
+  private unnamed = 0;
+  private applied = 0;
+
+  /** Accounts for a node's initial state, which comes from operations before the run. */
+  start(state: NodeState): void {
+    const { lastApplied = 0 } = state;
+    if (lastApplied > this.applied) {
+      this.applied = lastApplied;
+      const { machine = {}, sessions = {} }: Partial<Snapshot> = state;
+      for (const [key, value] of Object.entries(machine)) {
+        const command = `${key}=${value}`;
+        const set = { client: 'before', sequence: 1, command, invoked: 0, answered: 0 };
+        this.keys.set(key, new KeyHistory({ ...set, result: value }));
+      }
+      // A retry of a command from before the run is no new operation.
+      for (const [client, { sequence }] of Object.entries(sessions)) {
+        this.histories.set(nameOf({ client, sequence }), this.historyOf(''));
+      }
+    }
+    for (const entry of logOf(state).entriesFrom(lastApplied + 1)) {
+      const { client, sequence, command } = entry;
+      if (client === undefined || sequence === undefined || this.histories.has(nameOf(entry)))
+        continue;
+      this.invoke({ client, sequence, command, invoked: 0 });
+    }
+  }
+
+  /** Returns why the run is not linearizable any more, if this step shows it. */
+  see({
+    step,
+    event,
+    interrupted,
+    effects = [],
+  }: Pick<NodeStep, 'step' | 'event' | 'interrupted' | 'effects'>): Part | undefined {
+    const request = requestIn(event ?? interrupted);
+    if (request) {
+      // A command for which no client is named is an operation of its own, and never answered.
+      const { command, client = 'somebody', sequence = ++this.unnamed } = request;
+      const operation = { client, sequence, command, invoked: step };
+      if (!this.histories.has(nameOf(operation))) this.invoke(operation);
+    }
+    for (const effect of effects) {
+      if (effect.type !== 'answer' || !effect.applied || effect.result === undefined) continue;
+      const known = this.histories.get(nameOf(effect));
+      const operation = known?.operations.get(nameOf(effect));
+      // Only the first answer counts.
+      if (!known || !operation || operation.answered !== undefined) continue;
+      if (!known.answer({ ...operation, answered: step, result: effect.result }))
+        return smallestPart([...known.operations.values()]);
+    }
+    return undefined;
+  }
+
+  private historyOf(key: string): KeyHistory {
+    const known = this.keys.get(key) ?? new KeyHistory();
+    this.keys.set(key, known);
+    return known;
+  }
+
+  private invoke(operation: Operation): void {
+    const known = this.historyOf(keyIn(operation.command));
+    this.histories.set(nameOf(operation), known);
+    known.invoke(operation);
+  }
+}

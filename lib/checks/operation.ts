@@ -1,0 +1,52 @@
+// An operation in a client history: its invocation, its response, and the words that describe it.
+
+import type { ClientCommand, NodeEvent } from '../node/contract.ts';
+import { isRead, keyOf } from '../node/key-value.ts';
+
+/** One operation of a client. Times are positions in the run: its step numbers. */
+export interface Operation {
+  readonly client: string;
+  /** The client's sequence number for it. */
+  readonly sequence: number;
+  readonly command: string;
+  /** When the client first asked. */
+  readonly invoked: number;
+  /** When it was first answered. Absent if it is pending: it may take effect at any time after its invocation, or never. */
+  readonly answered?: number;
+  /** The result, or null for no value. If absent, the client knows only that the operation is done. */
+  readonly result?: string | null;
+}
+
+/** Real-time order: the first was answered before the second was invoked. At the same position, they are concurrent. */
+export const precedes = ({ answered }: Operation, { invoked }: Operation): boolean =>
+  answered !== undefined && answered < invoked;
+
+/** The same operation, but still pending. */
+export const unanswered = ({ client, sequence, command, invoked }: Operation): Operation => ({
+  client,
+  sequence,
+  command,
+  invoked,
+});
+
+/** How an operation is called wherever it is shown: `K2 #3` is the third of client K2. */
+export const nameOf = ({ client, sequence }: Partial<ClientCommand>): string =>
+  `${client} #${sequence}`;
+
+/** The key that a command reads or writes. A command that the store does not understand has a key of its own. */
+export const keyIn = (command: string): string => keyOf(command) ?? command;
+
+/** What the client of a command learned from a result, after its name: `read x = 1`. */
+export function sayTold(command: string, result: string | null): string {
+  if (isRead(command)) {
+    const key = command.slice(0, -1);
+    return result === null ? `read that ${key} has no value` : `read ${key} = ${result}`;
+  }
+  const told = `was told that ${command} is`;
+  if (command.includes('+=')) return `${told} done and gave ${result ?? 'none'}`;
+  return `${told} ${result === 'no' ? 'refused' : 'done'}`;
+}
+
+/** The client request in an event; undefined for any other event. */
+export const requestIn = (event: NodeEvent | undefined): ClientCommand | undefined =>
+  event?.type === 'ClientRequest' && 'command' in event ? event : undefined;

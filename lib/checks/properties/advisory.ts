@@ -1,0 +1,88 @@
+// Checks what our solutions do although Raft doesn't need it. A node that does otherwise is safe, so it only gets a note.
+
+import { logOf } from '../../node/log.ts';
+import type { NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
+import { writtenBeforeSent } from '../effects.ts';
+import type { Property } from '../property.ts';
+import { everyStep, ifCompleted } from '../property.ts';
+import { termOf } from '../steps.ts';
+
+/** A rule of ours that sees every event, so that its conditions depend only on the state. */
+interface StandingRule {
+  readonly name: string;
+  readonly paper: string;
+  readonly on: 'any event';
+  readonly conditions: readonly { holds(me: NodeState, event: NodeEvent): boolean }[];
+}
+
+/** A node leaves none of this rule's work for later events, as it would if it applied only one entry in each step. */
+export function finishesAtOnce({ name, paper, conditions }: StandingRule): Property {
+  return everyStep({
+    name: `One step finishes ${name}`,
+    paper: `${paper}; our own addition`,
+    says: `The rule ${name} does all that it can at once, and leaves nothing for the next event.`,
+    breaks: ifCompleted(({ node, event, state }, before) => {
+      const hasWork = (me: NodeState) => event && conditions.every((each) => each.holds(me, event));
+      // A scripted run may begin with work to do.
+      if (!hasWork(state) || hasWork(before)) return undefined;
+      return [`${name} has more to do on ${node}`, `${node} ends its step`];
+    }),
+  });
+}
+
+export const leaderWritesBeforeSending = everyStep({
+  name: 'A leader writes before it sends',
+  paper: 'thesis §10.2.1 allows either order; our own addition',
+  says: 'A leader has an entry on its disk before it sends the entry to a follower.',
+  isAboutDisks: true,
+  breaks: writtenBeforeSent((message, memory, saved) => {
+    const { lastIndex } = logOf(saved);
+    const { entries, prevLogIndex }: { type: string; entries?: unknown; prevLogIndex?: unknown } =
+      message;
+    if (memory.role !== 'leader' || !Array.isArray(entries) || entries.length === 0)
+      return undefined;
+    return Number(prevLogIndex) + entries.length > lastIndex
+      ? `a log that ends at ${lastIndex}`
+      : undefined;
+  }),
+});
+
+export const oldVoteLeavesDisk = everyStep({
+  name: 'A new term is written without the old vote',
+  paper: 'Fig. 2 Persistent state; our own addition',
+  says: 'A node that has not voted in its term has no vote after a restart, either.',
+  isAboutDisks: true,
+  watch() {
+    /** Each node's state after its latest event. What a disk means shows only at a restart. */
+    const latest = new Map<NodeId, NodeState>();
+    return ({ node, state, event, lost, restarted }) => {
+      if (event || lost) latest.set(node, lost ?? state);
+      const was = latest.get(node);
+      const { votedFor } = state;
+      if (!restarted || !votedFor || was?.votedFor !== null || termOf(was) !== termOf(state))
+        return undefined;
+      return [
+        `${node} has not voted in term ${termOf(was)}`,
+        `${node} restarts with a vote for ${votedFor}`,
+      ];
+    };
+  },
+});
+
+export const diskIsCompacted = everyStep({
+  name: 'Discarded entries leave the disk',
+  paper: '§7; our own addition',
+  says: 'A node that discards entries deletes them from its disk in the same step.',
+  isAboutDisks: true,
+  breaks: ifCompleted(({ node, state, diskAfter }, before) => {
+    const { lastIncludedIndex: discarded } = logOf(state);
+    if (!diskAfter || discarded <= logOf(before).lastIncludedIndex) return undefined;
+    const { lastIncludedIndex: onDisk } = logOf(diskAfter.latest);
+    return onDisk < discarded
+      ? [
+          `${node} discards its entries up to ${discarded}`,
+          `the log on its disk begins at ${onDisk + 1}`,
+        ]
+      : undefined;
+  }),
+});

@@ -1,0 +1,272 @@
+// Checks what clients can observe: answers are linearizable, a retried command is executed only once, and no read is stale.
+
+import type { Operation } from '../operation.ts';
+import { nameOf, requestIn, sayTold } from '../operation.ts';
+import { Watch } from '../linearizability/monitor.ts';
+import type { Entry } from '../../node/log.ts';
+import type { KeyValues } from '../../node/key-value.ts';
+import { execute, isRead } from '../../node/key-value.ts';
+import type { CommandResult, NodeId, NodeState } from '../../node/contract.ts';
+import { isMessage } from '../../node/contract.ts';
+import { logOf } from '../../node/log.ts';
+import { sayValue } from '../../trace/words.ts';
+import { Committed } from '../committed.ts';
+import { messagesIn } from '../effects.ts';
+import type { Fact, NodeStep } from '../property.ts';
+import { everyStep } from '../property.ts';
+import { Successors, isVote, saySentVote, termIn, termOf } from '../steps.ts';
+
+/** Invariant: the history of requests and answers is linearizable (§8). Only an answer can break that, so each is checked. */
+export const linearizability = everyStep({
+  name: 'Linearizability',
+  paper: '§8, thesis §6.3, §6.4',
+  says: 'Each command seems to take effect in a single instant between its request and its answer.',
+  watch() {
+    const watch = new Watch();
+    let newest: NodeState | undefined;
+    /** The latest state of each node in which no read was waiting. */
+    const idle = new Map<NodeId, NodeState>();
+    return (now, before) => {
+      if (now.step === 0) watch.start(now.state);
+      if (now.state.role === 'leader' && (!newest || termOf(now.state) > termOf(newest)))
+        newest = now.state;
+      const beforeReads = idle.get(now.node);
+      if (!hasWaitingReads(now.state)) idle.set(now.node, now.state);
+      const found = watch.see(now);
+      if (!found) return undefined;
+      const { part, unexplained, reason } = found;
+      const others = part.filter((each) => each !== unexplained);
+      const hasWaited = before && hasWaitingReads(before.state) && isRead(unexplained.command);
+      const oldRound = hasWaited ? sayOldRound(now, beforeReads) : '';
+      return [latest(others), reason.replace(/\.$/, '') + sayReplaced(now, newest) + oldRound];
+    };
+  },
+});
+
+/** A sentence to append if the answer comes from a leader that has been replaced. The history of the clients doesn't show that. */
+function sayReplaced({ node, state, event }: NodeStep, newest: NodeState | undefined): string {
+  if (state.role !== 'leader' || !newest || termOf(newest) <= termOf(state)) return '';
+  const how = requestIn(event)?.read === 'lease' ? ' by its lease' : '';
+  return `. ${node} answered${how} as the leader of term ${termOf(state)}, but ${newest.id} had already won term ${termOf(newest)}`;
+}
+
+const hasWaitingReads = (state: NodeState): boolean =>
+  'waitingReads' in state && Array.isArray(state.waitingReads) && state.waitingReads.length > 0;
+
+/** A sentence to append if a read is answered on a reply to a round that is older than the read. */
+function sayOldRound({ node, event }: NodeStep, beforeReads: NodeState | undefined): string {
+  if (!event || !isMessage(event) || !beforeReads || !('round' in beforeReads)) return '';
+  const round = Number(Reflect.get(event, 'round'));
+  return Reflect.get(event, 'term') === termOf(beforeReads) && round <= Number(beforeReads.round)
+    ? `. ${node} answered on ${event.from}'s reply to round ${round}, which began before the read arrived`
+    : '';
+}
+
+/** The name of an operation; undefined when no client is named for it. */
+const nameIn = (about: Pick<CommandResult, 'client' | 'sequence'>): string | undefined =>
+  about.client === undefined ? undefined : nameOf(about);
+
+/** The latest request or answer. */
+function latest(operations: readonly Operation[]): Fact {
+  const facts = operations.map(({ client, command, invoked, answered, result }): Fact => {
+    if (answered === undefined) return { step: invoked, says: `${client} asks: ${command}` };
+    const says = sayTold(command, result ?? null);
+    return { step: answered, says: `${client} ${says}` };
+  });
+  return facts.sort((a, b) => b.step - a.step)[0] ?? { step: 0, says: 'nothing is set' };
+}
+
+/** A reference model of the state machine. It executes a log and skips duplicates, as client sessions require (thesis §6.3). */
+class Model {
+  index = 0;
+  store: KeyValues = {};
+  /** True once an entry was not executed, as a duplicate. */
+  hasSkipped = false;
+  private readonly latest = new Map<string, number>();
+
+  private readonly committed: Committed;
+
+  constructor(committed: Committed) {
+    this.committed = committed;
+  }
+
+  /** A node's next entry. If that was compacted before the run began, this first restores the snapshot that covers it. */
+  entryOf(state: NodeState, upTo: number): Entry | undefined {
+    const given = this.committed.given.find(
+      ({ lastIncludedIndex: end }) => end > this.index && end <= logOf(state).lastIncludedIndex,
+    );
+    if (given) {
+      this.index = given.lastIncludedIndex;
+      this.store = given.machine;
+      for (const [client, { sequence }] of Object.entries(given.sessions ?? {}))
+        this.latest.set(client, sequence);
+    }
+    return this.index < upTo ? this.committed.entryAt(state, this.index + 1) : undefined;
+  }
+
+  /** Executes the entry at the next index. Returns its result, or undefined if the command was executed before. */
+  next({ command, client, sequence = 0 }: Entry): string | null | undefined {
+    this.index += 1;
+    if (client !== undefined) {
+      if ((this.latest.get(client) ?? 0) >= sequence) {
+        this.hasSkipped = true;
+        return undefined;
+      }
+      this.latest.set(client, sequence);
+    }
+    const { store, result } = execute(this.store, command ?? '');
+    this.store = store;
+    return result;
+  }
+}
+
+/** The keys and values of a node. Undefined if it has no field `machine`, or keeps something else there, such as a list. */
+function machineOf(state: NodeState): Readonly<Record<string, unknown>> | undefined {
+  const machine: unknown = Reflect.get(state, 'machine');
+  if (typeof machine !== 'object' || machine === null || Array.isArray(machine)) return undefined;
+  const isFlat = Object.values(machine).every((value) => typeof value !== 'object' || !value);
+  return isFlat ? { ...machine } : undefined;
+}
+
+/** Invariant: a state machine is the result of its log up to lastApplied, without duplicates (§8). We replay the log to compare. */
+export const machineFollowsLog = everyStep({
+  name: 'The state machine follows the log',
+  paper: '§2, §5.3, §8, thesis §6.3',
+  says: 'The state machine holds the result of the applied entries.',
+  watch() {
+    const nodes = new Map<NodeId, Model>();
+    const committed = new Committed();
+    return (now, before) => {
+      committed.see(now, before);
+      const { node, state, lost, restarted } = now;
+      const { lastApplied = 0 } = state;
+      if (restarted || lost) nodes.delete(node);
+      if (lost || !('machine' in state)) return undefined;
+      const known = nodes.get(node);
+      const isSame = before && Reflect.get(before.state, 'machine') === state.machine;
+      if (known?.index === lastApplied && isSame) return undefined;
+      const executed = known && known.index <= lastApplied ? known : new Model(committed);
+      nodes.set(node, executed);
+      for (let entry; (entry = executed.entryOf(state, lastApplied));) executed.next(entry);
+      const machine = machineOf(state);
+      // Compare as text, and only our keys: a node may store numbers as numbers, or store something for a no-op.
+      const isRight = Object.entries(executed.store).every(
+        ([key, value]) => !machine || sayValue(machine[key]) === value,
+      );
+      if (isRight || executed.index !== lastApplied) return undefined;
+      const entries = sayValue(logOf(state).upTo(lastApplied));
+      const give = executed.hasSkipped ? 'should give' : 'give';
+      return [
+        `${node} has lastApplied ${lastApplied}, and the entries up to there, ${entries}, ${give} ${sayValue(executed.store)}`,
+        `the machine of ${node} holds ${sayValue(state.machine)}`,
+      ];
+    };
+  },
+});
+
+/** Invariant: retries are idempotent. Every answer to a write has the result of its first execution (§8, thesis §6.3). */
+export const answersAreResults = everyStep({
+  name: 'An answer is the result of the command',
+  paper: '§8, thesis §6.3',
+  says: 'A client gets the result that its command had when it was executed, no matter how late the answer is.',
+  watch() {
+    const results = new Map<string, { readonly result: string | null; readonly fact: Fact }>();
+    const nodes = new Map<NodeId, Model>();
+    const committed = new Committed();
+    return (now, before) => {
+      committed.see(now, before);
+      const { step, node, state: after, lost, restarted, effects = [] } = now;
+      const state = lost ?? after;
+      if (restarted) nodes.delete(node);
+      const executed = nodes.get(node) ?? new Model(committed);
+      nodes.set(node, executed);
+      const { lastApplied = 0 } = state;
+      // If a step ended in a crash, only the effects before it happened. A cluster of one node may commit and apply at once.
+      const applied = lost && new Set(effects.map((each) => each.type === 'apply' && each.index));
+      for (let entry; (entry = executed.entryOf(state, lastApplied));) {
+        if (applied && !applied.has(executed.index + 1)) break;
+        const result = executed.next(entry);
+        const name = nameIn(entry);
+        if (name === undefined || result === undefined || results.has(name)) continue;
+        const says = `${entry.command} of ${entry.client ?? ''} gives ${sayValue(result)}`;
+        results.set(name, { result, fact: { step, says } });
+      }
+      for (const effect of effects) {
+        if (effect.type !== 'answer' || !effect.applied || isRead(effect.command)) continue;
+        const name = nameIn(effect);
+        const known = name === undefined ? undefined : results.get(name);
+        if (!known || effect.result === undefined || effect.result === known.result) continue;
+        const says = `${node} answers that ${effect.command} gave ${sayValue(effect.result)}`;
+        return [known.fact, says];
+      }
+      return undefined;
+    };
+  },
+});
+
+/** Invariant: no read is stale (§8). Its node has applied up to the highest commitIndex that any node had when the client asked. */
+export const readsAreFresh = everyStep({
+  name: 'A read sees what was committed before it',
+  paper: '§8, thesis §6.4',
+  says: 'A node answers a read only after it has applied everything that was committed when the client asked.',
+  watch() {
+    let committed = { index: 0, fact: { step: 0, says: 'nothing is committed' } };
+    const asked = new Map<string, typeof committed>();
+    return ({ step, node, state: after, event, interrupted, lost, effects = [] }) => {
+      const request = requestIn(event ?? interrupted);
+      const name = request && isRead(request.command) ? nameIn(request) : undefined;
+      if (name !== undefined && !asked.has(name)) asked.set(name, committed);
+      const { lastApplied = 0, commitIndex: index = 0 } = lost ?? after;
+      for (const effect of effects) {
+        if (effect.type !== 'answer' || !effect.applied || !isRead(effect.command)) continue;
+        const required = asked.get(nameIn(effect) ?? '');
+        if (!required || lastApplied >= required.index) continue;
+        const says = `${node} answers ${effect.command} with lastApplied ${lastApplied}`;
+        return [required.fact, says];
+      }
+      if (!lost && index > committed.index) {
+        committed = { index, fact: { step, says: `${node} has commitIndex ${index}` } };
+      }
+      return undefined;
+    };
+  },
+});
+
+/**
+ * Invariant, for leases: after it answers a leader, a node votes in no later term until a timer fires, except in a leadership
+ * transfer (thesis §4.2.3, §6.4.1).
+ */
+export const votersKeepQuiet = everyStep({
+  name: 'A node that hears from a leader does not vote',
+  paper: 'thesis §4.2.3, §6.4.1; after a restart, our own addition',
+  says: 'A node that has replied to a leader does not vote until one of its timers says that it has waited long enough, unless the leader has handed over to that candidate.',
+  needsHistory: true,
+  watch() {
+    const promised = new Map<NodeId, Fact & { readonly term: number }>();
+    const successors = new Successors();
+    return (now, before) => {
+      const { step, node, state: after, lost: state = after, event, interrupted = event } = now;
+      successors.see(now, before);
+      // A node may measure the time by any of its timers, and TimeoutNow stands for one.
+      if (interrupted?.type.includes('Timeout')) promised.delete(node);
+      for (const message of messagesIn(now.effects)) {
+        const promise = promised.get(node);
+        const term = termIn(message, state);
+        // A late vote in the term of that leader elects nobody else.
+        if (promise && isVote(message) && term !== promise.term) {
+          const says = saySentVote(message, state);
+          // A leadership transfer (chapter 11) releases the voters from that promise.
+          if (![promise.term, term - 1].some((led) => successors.has(message.to, led)))
+            return [{ step: promise.step, says: promise.says }, says];
+          promised.delete(node);
+        }
+        const asked = interrupted && isMessage(interrupted) && interrupted;
+        if (message.type !== 'AppendEntriesReply' || !asked) continue;
+        if (term !== termIn(asked, now.received?.sender ?? state)) continue;
+        const says = `${node} answers ${message.to}, the leader of term ${term}`;
+        promised.set(node, { step, says, term });
+      }
+      return undefined;
+    };
+  },
+});

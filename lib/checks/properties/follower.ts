@@ -1,0 +1,181 @@
+// Checks that followers are passive: only a leader's RPCs extend or truncate a follower's log, or advance its commitIndex.
+
+import type { NodeId } from '../../node/contract.ts';
+import { isMessage } from '../../node/contract.ts';
+import type { Log } from '../../node/log.ts';
+import { logOf } from '../../node/log.ts';
+import { coveredBy } from '../committed.ts';
+import { messagesIn } from '../effects.ts';
+import type { Watch } from '../property.ts';
+import { everyStep, ifCompleted } from '../property.ts';
+import { hasResigned, isFromLeader, termOf } from '../steps.ts';
+
+/** Invariant: a follower never raises its commitIndex beyond the highest that it has heard of (§5.3). Only a leader commits. */
+export const followersOnlyLearn = everyStep({
+  name: 'A follower commits only what its leader has committed',
+  paper: '§5.3, Fig. 2 AppendEntries 5',
+  says: 'A node that does not lead raises its commitIndex no further than the commitIndex of a leader whose message it has received.',
+  needsHistory: true,
+  watch() {
+    /** The highest commitIndex that each node has heard of. It may act on that in a later step. */
+    const told = new Map<NodeId, number>();
+    return ifCompleted(({ node, state, event, received }, before) => {
+      const { role, commitIndex = 0 } = state;
+      const { role: was, commitIndex: known = 0 } = before;
+      if (!event || (isMessage(event) && !received)) return undefined;
+      // Use the sender's real commitIndex, because the leaderCommit in its message may be wrong.
+      const heard = Math.max(told.get(node) ?? 0, received?.sender.commitIndex ?? 0);
+      told.set(node, heard);
+      if (role === 'leader' || was === 'leader') return undefined;
+      if (commitIndex <= Math.max(known, heard, coveredBy(before))) return undefined;
+      if (received && coveredBy(state) === commitIndex && event.type === 'InstallSnapshot') {
+        const { id, commitIndex: committed = 0 } = received.sender;
+        return [
+          `the snapshot from ${id} goes up to ${commitIndex}, although ${id} had committed only up to ${committed}`,
+          `${node} installs it, and takes all of it as committed`,
+        ];
+      }
+      const hears = `${node} is ${role}, and no message has reached it from a node with a commitIndex above ${heard}`;
+      return [hears, `${node} raises its commitIndex to ${commitIndex}`];
+    });
+  },
+});
+
+/** Excuses a follower that buffers entries and appends them in a later step. Its log is then a prefix of its leader's. */
+export const unlessFromLeader = (judge: Watch) => (): Watch => {
+  const leaders = new Map<number, Log>();
+  return (now, before) => {
+    const { state, lost = state } = now;
+    if (lost.role === 'leader') leaders.set(termOf(lost), logOf(lost));
+    const found = judge(now, before);
+    if (!found || !before || state.role === 'leader') return found;
+    const log = logOf(state);
+    const leader = leaders.get(termOf(state));
+    const hasNew = log.firstDifference(logOf(before.state)) <= log.lastIndex;
+    return hasNew && leader && log.firstDifference(leader) > log.lastIndex ? undefined : found;
+  };
+};
+
+/** Invariant: every entry is created by a leader (§5.3). Log Matching needs an index and a term to identify one entry. */
+export const onlyLeadersCreate = everyStep({
+  name: 'Only a leader creates entries',
+  paper: '§5.3, Fig. 2 Leaders 2',
+  says: 'The log of a node that doesn’t lead grows only by what a leader sends.',
+  watch: unlessFromLeader((now, before) => {
+    const { node, state, event } = now;
+    if (state.role === 'leader' || !event || isFromLeader(now)) return undefined;
+    const { lastIndex } = logOf(state);
+    // A leader may append an entry and step down in the same step.
+    if (before?.state.role === 'leader' && termOf(before.state) >= logOf(state).lastTerm)
+      return undefined;
+    if (!before || lastIndex <= logOf(before.state).lastIndex) return undefined;
+    if (hasResigned(before.state, state)) return undefined;
+    return [
+      `${node} is ${state.role} and handles ${event.type}`,
+      `the log of ${node} grows to ${lastIndex}`,
+    ];
+  }),
+});
+
+/** Invariant: only the elected leader of a term sends entries in that term. A follower can't verify who was elected. */
+export const entriesComeFromLeaders = everyStep({
+  name: 'Entries come from the leader of their term',
+  paper: '§5.1, §5.3',
+  says: 'A node sends entries only in a term in which it was elected.',
+  watch() {
+    const leaders = new Set<string>();
+    return ({ node, state: after, lost: state = after, effects }, before) => {
+      const term = termOf(state);
+      const hasLed = state.role === 'leader' || (before && hasResigned(before.state, state));
+      if (hasLed) leaders.add(`${node} ${term}`);
+      if (!before || before.state.role === 'leader' || leaders.has(`${node} ${term}`))
+        return undefined;
+      const wrong = messagesIn(effects).find(
+        (message) =>
+          message.type === 'AppendEntries' &&
+          Object.values(message).some((value) => Array.isArray(value) && value.length > 0),
+      );
+      if (!wrong) return undefined;
+      return [`${node} was not elected in term ${term}`, `${node} sends entries to ${wrong.to}`];
+    };
+  },
+});
+
+export const onlyLeadersReplicate = everyStep({
+  name: 'Only a leader sends entries',
+  paper: '§5.1, §5.2',
+  says: 'Followers are passive. A node replicates its log and sends heartbeats only while it leads.',
+  breaks({ node, state, event, effects = [] }, before) {
+    const { role, currentTerm } = state;
+    if (role === 'leader' || before?.state.role === 'leader' || !event) return undefined;
+    const wrong = messagesIn(effects).find(
+      ({ type }) => type === 'AppendEntries' || type === 'InstallSnapshot',
+    );
+    if (!wrong || (before && hasResigned(before.state, state))) return undefined;
+    const is = `${node} is ${role} in term ${currentTerm}`;
+    return [is, `${node} sends ${wrong.type} to ${wrong.to}`];
+  },
+});
+
+/**
+ * Invariant: only a leader's conflicting entry or snapshot truncates a log (§5.3, §7). By Log Matching, if the sender's log
+ * held an entry, the two logs agree up to there, so nothing in its message can conflict with that entry or with an earlier one.
+ * Any other entry may go, even while the follower refuses the message.
+ */
+export const onlyConflictsDelete = everyStep({
+  name: 'Only a conflict deletes entries',
+  paper: '§5.3, Fig. 2 AppendEntries 3',
+  says: 'A node deletes entries only if its leader sends others. Otherwise, it could delete one that is committed.',
+  needsHistory: true,
+  watch: unlessFromLeader((now, before) => {
+    const { node, state, event, received } = now;
+    if (!before || !event || before.state.log === state.log) return undefined;
+    // `snapshotKeepsWhatFollows` checks what a snapshot may delete.
+    if (event.type === 'InstallSnapshot') return undefined;
+    const earlier = logOf(before.state);
+    const index = earlier.firstDifference(logOf(state));
+    const lost = earlier.entryAt(index);
+    if (!lost) return undefined;
+    const stores = `${node} stores an entry of term ${lost.term} at index ${index}`;
+    const deletes = `${node} handles ${event.type} and deletes it`;
+    if (!isFromLeader(now)) return [stores, deletes];
+    if (
+      index <= coveredBy(state) ||
+      !received ||
+      logOf(received.sender).termAt(index) !== lost.term
+    )
+      return undefined;
+    return [`${stores}, and so did ${received.sender.id} when it sent ${event.type}`, deletes];
+  }),
+});
+
+/**
+ * Invariant: commitIndex is at most the last index of the log or the snapshot. Otherwise, whatever is appended next looks
+ * committed.
+ */
+export const commitIsInLog = everyStep({
+  name: 'A committed entry is in the log',
+  paper: '§5.3, Fig. 2 AppendEntries 5',
+  says: 'The commitIndex of a node is never beyond the end of its log.',
+  breaks({ node, state }) {
+    const { commitIndex = 0, snapshot } = state;
+    const { lastIndex } = logOf(state);
+    if (commitIndex <= Math.max(lastIndex, snapshot?.lastIncludedIndex ?? 0)) return undefined;
+    return [`${node}'s log ends at index ${lastIndex}`, `${node} has commitIndex ${commitIndex}`];
+  },
+});
+
+export const commitIndexOnlyGrows = everyStep({
+  name: 'commitIndex only grows',
+  paper: 'Fig. 2 commitIndex, AppendEntries 5',
+  says: 'A running node does not lower its commitIndex because a message has a lower one.',
+  needsHistory: true,
+  breaks: ifCompleted(
+    ({ node, state: { commitIndex = 0 }, received, restarted }, { commitIndex: was = 0 }) => {
+      if (restarted || commitIndex >= was) return undefined;
+      // Taken literally, Figure 2 lowers it if a message has a higher leaderCommit but ends earlier. That does no harm.
+      if ((received?.sender.commitIndex ?? 0) > was) return undefined;
+      return [`${node} has commitIndex ${was}`, `${node} lowers it to ${commitIndex}`];
+    },
+  ),
+});

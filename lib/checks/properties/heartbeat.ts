@@ -1,0 +1,75 @@
+// Checks that a follower whose log diverges from its leader's neither commits the divergent entries nor skips the consistency
+// check.
+
+import { canonical } from '../../node/canonical.ts';
+import type { Message } from '../../node/contract.ts';
+import { isMessage } from '../../node/contract.ts';
+import { logOf } from '../../node/log.ts';
+import { messagesIn } from '../effects.ts';
+import { everyStep, ifCompleted } from '../property.ts';
+import { field, isFromLeader, termOf } from '../steps.ts';
+
+/** Invariant: a follower commits only entries that match its leader's log (§5.3). It is checked whenever commitIndex rises. */
+export const onlyMatchingEntriesCount = everyStep({
+  name: 'Only entries that match the leader count',
+  paper: '§5.3, Fig. 2 AppendEntries 2 and 5',
+  says: 'After a message of its leader, a follower commits only entries that the leader has, too.',
+  needsHistory: true,
+  breaks: ifCompleted((now, before) => {
+    const { node, state, received } = now;
+    const { commitIndex = 0 } = state;
+    if (!received || commitIndex <= (before.commitIndex ?? 0) || !isFromLeader(now))
+      return undefined;
+    const { sender } = received;
+    if (sender.role !== 'leader' || termOf(sender) < termOf(before)) return undefined;
+    const log = logOf(state);
+    const leaderLog = logOf(sender);
+    const index = log.firstDifference(leaderLog);
+    // A shorter log is no conflict: the leader may have sent more entries since this message.
+    if (index > Math.min(commitIndex, log.lastIndex, leaderLog.lastIndex)) return undefined;
+    return [
+      `the logs of ${node} and ${sender.id}, the leader of term ${termOf(sender)}, differ at index ${index}`,
+      `${node} commits up to index ${commitIndex}`,
+    ];
+  }),
+});
+
+/** Figure 2's fields, and ours. */
+const usualFields = new Set(
+  'type from to term leaderId prevLogIndex prevLogTerm entries leaderCommit round'.split(' '),
+);
+
+/** The other fields of a message, each with its value. */
+const extrasOf = (message: Message): string[] =>
+  Object.entries(message)
+    .filter(([name]) => !usualFields.has(name))
+    .map((extra) => canonical(extra));
+
+export const heartbeatsAreChecked = everyStep({
+  name: 'A heartbeat is checked like entries',
+  paper: '§5.3, Fig. 2 AppendEntries 2',
+  says: 'A follower accepts a heartbeat only if its log matches at prevLogIndex.',
+  watch() {
+    /** An extra field may tell a follower that a heartbeat needs no consistency check, but not with a value that entries come with, too. */
+    const withEntries = new Set<string>();
+    return ifCompleted(({ node, event, effects }, before) => {
+      if (event?.type !== 'AppendEntries' || !isMessage(event)) return undefined;
+      const entries = field(event, 'entries');
+      if (!Array.isArray(entries)) return undefined;
+      if (entries.length > 0) {
+        for (const extra of extrasOf(event)) withEntries.add(extra);
+        return undefined;
+      }
+      const index = field(event, 'prevLogIndex');
+      const term = field(event, 'prevLogTerm');
+      if (typeof index !== 'number' || typeof term !== 'number') return undefined;
+      if (logOf(before).mayHold(index, term)) return undefined;
+      if (!extrasOf(event).every((extra) => withEntries.has(extra))) return undefined;
+      if (!messagesIn(effects).some((reply) => field(reply, 'success') === true)) return undefined;
+      return [
+        `${node} has no entry of term ${term} at index ${index}`,
+        `${node} accepts a heartbeat with prevLogIndex ${index} and prevLogTerm ${term}`,
+      ];
+    });
+  },
+});

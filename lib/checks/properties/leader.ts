@@ -1,0 +1,330 @@
+// Checks a leader's replication state (nextIndex and matchIndex) and its commit rule.
+
+import type { NodeId, NodeState } from '../../node/contract.ts';
+import type { Configuration } from '../../node/log.ts';
+import { Log, logOf } from '../../node/log.ts';
+import type { Contradiction, NodeStep, Watch } from '../property.ts';
+import { everyStep, ifCompleted } from '../property.ts';
+import {
+  configurationsIn,
+  groupsOf,
+  isMajority,
+  isSame,
+  meetsMajorities,
+  sayShare,
+} from '../quorums.ts';
+import { decidesCommits, ledBefore, termOf } from '../steps.ts';
+
+/** Invariant: within a term, a follower's log matches its leader's up to matchIndex (Fig. 2). Checked whenever either side changes. */
+export const matchIndexIsTrue = everyStep({
+  name: 'matchIndex is true',
+  paper: '§5.3, Fig. 2 matchIndex',
+  says: 'A follower stores everything that its leader counts as stored by it.',
+  watch() {
+    const latest = new Map<NodeId, NodeStep>();
+    /** Each leader's matchIndex when it was elected. `newLeaderKnowsNothing` and `matchIndexIsReset` check that. */
+    const initial = new Map<NodeId, NodeState['matchIndex']>();
+    const overclaim = (
+      leader: NodeStep,
+      follower: NodeId,
+      old?: Log,
+    ): Contradiction | undefined => {
+      const { state } = leader;
+      const stored = state.matchIndex?.[follower] ?? 0;
+      if (stored === initial.get(state.id)?.[follower]) return undefined;
+      const other = latest.get(follower);
+      // The leader of a newer term may have made the follower truncate its log.
+      if (stored === 0 || !other || (other.state.currentTerm ?? 0) > (state.currentTerm ?? 0)) {
+        return undefined;
+      }
+      // By Log Matching, comparing the terms at matchIndex covers all entries before it. A compacted index can't be compared.
+      const mine = logOf(state);
+      const theirs = logOf(other.state);
+      const isCompacted =
+        stored < Math.max(mine.lastIncludedIndex, theirs.lastIncludedIndex) &&
+        stored <= Math.min(mine.lastIndex, theirs.lastIndex);
+      const term = theirs.termAt(stored);
+      if (isCompacted || (term !== undefined && mine.termAt(stored) === term)) return undefined;
+      const says = `${state.id} counts ${follower} as storing its log up to ${stored}`;
+      const counts = { step: leader.step, says };
+      const own = mine.termAt(stored);
+      const instead = own === undefined ? 'has none' : `has one of term ${own}`;
+      const holds =
+        stored > theirs.lastIndex
+          ? `the log of ${follower} ends at ${theirs.lastIndex}`
+          : `${follower} stores an entry${term === undefined ? '' : ` of term ${term}`} at ${stored}, where ${state.id} ${instead}`;
+      // Then the mistake is the follower's, although the property is about the leader.
+      const hasTruncated = old && old.firstDifference(theirs) <= old.lastIndex;
+      const deletes = hasTruncated ? `${follower} deletes entries, so ` : '';
+      const stores = { step: other.step, says: deletes + holds };
+      return leader.step <= other.step ? [counts, stores.says] : [stores, counts.says];
+    };
+    return (now, before) => {
+      const { node, state } = now;
+      latest.set(node, now);
+      if (before && !ledBefore(before.state, state)) initial.set(node, state.matchIndex);
+      const claims =
+        state.role === 'leader' && before?.state.matchIndex !== state.matchIndex
+          ? state.peers.map((peer) => [now, peer] as const)
+          : [];
+      const leaders = before?.state.log === state.log ? [] : [...latest.values()];
+      const counted = leaders
+        .filter((other) => other.state.role === 'leader')
+        .filter((other) => other.state.currentTerm === state.currentTerm)
+        .map((leader) => [leader, node] as const);
+      for (const [leader, follower] of [...claims, ...counted]) {
+        const old = follower === node && now.event && before ? logOf(before.state) : undefined;
+        const found = overclaim(leader, follower, old);
+        if (found) return found;
+      }
+      return undefined;
+    };
+  },
+});
+
+export const nextIndexAfterMatchIndex = everyStep({
+  name: 'nextIndex is after matchIndex',
+  paper: '§5.3, Fig. 2 nextIndex; our own addition',
+  says: 'A leader need not send again what it knows to be stored, so nextIndex stays above matchIndex, and above 0.',
+  breaks({ node, state: { role, peers, nextIndex, matchIndex } }) {
+    if (role !== 'leader' || !nextIndex || !matchIndex) return undefined;
+    const peer = peers.find((id) => (nextIndex[id] ?? Infinity) <= (matchIndex[id] ?? 0));
+    if (peer === undefined) return undefined;
+    const counts = `${node} has matchIndex ${matchIndex[peer] ?? 0} for ${peer}`;
+    return [counts, `${node} has nextIndex ${nextIndex[peer]} for ${peer}`];
+  },
+});
+
+export const acknowledgmentsMoveOn = everyStep({
+  name: 'An acknowledgment moves nextIndex on',
+  paper: '§5.3, Fig. 2 Leaders 3',
+  says: 'When a leader learns that a follower stores more, it sends the entries after that next. Otherwise, it would send them forever.',
+  breaks({ node, state }, before) {
+    const { role, peers, nextIndex = {}, matchIndex = {} } = state;
+    const known = before?.state.matchIndex;
+    if (role !== 'leader' || !before || !ledBefore(before.state, state) || known === matchIndex)
+      return undefined;
+    const peer = peers.find((id) => {
+      const stored = matchIndex[id] ?? 0;
+      return stored > (known?.[id] ?? 0) && (nextIndex[id] ?? Infinity) <= stored;
+    });
+    if (peer === undefined) return undefined;
+    const learns = `${node} raises its matchIndex for ${peer} to ${matchIndex[peer]}`;
+    return [learns, `${node} still has nextIndex ${nextIndex[peer]} for ${peer}`];
+  },
+});
+
+type QuorumTest = (replicas: ReadonlySet<NodeId>) => boolean;
+type StoredBy = (index: number) => ReadonlySet<NodeId>;
+
+/** Tracks which nodes have ever stored each entry, and calls `judge` whenever a leader advances its commitIndex. */
+function commitWatch(
+  judge: (
+    leader: NodeState,
+    log: Log,
+    storedBy: StoredBy,
+    meets: QuorumTest,
+    configurations: readonly Configuration[],
+  ) => string | undefined,
+): Watch {
+  const logs = new Map<NodeId, Log>();
+  const replicas = new Map<string, Set<NodeId>>();
+  return (now, before) => {
+    const { node, state } = now;
+    const log = logOf(state);
+    const earlier = logs.get(node) ?? Log.empty;
+    if (earlier !== log) {
+      logs.set(node, log);
+      for (let index = earlier.firstDifference(log); index <= log.lastIndex; index++) {
+        const key = `${index} ${log.termAt(index)}`;
+        replicas.set(key, (replicas.get(key) ?? new Set()).add(node));
+      }
+    }
+    const { commitIndex = 0 } = state;
+    // What a node had committed when the run began is no decision that we have seen.
+    if (!before || !decidesCommits(now, before) || commitIndex <= (before.state.commitIndex ?? 0))
+      return undefined;
+    // The term of a discarded entry is gone, so nothing tells who else has stored it.
+    if (commitIndex < log.lastIncludedIndex) return undefined;
+    const storedBy = (index: number) => {
+      const known = new Set(replicas.get(`${index} ${log.termAt(index)}`));
+      for (const [id, other] of logs) if (other.lastIncludedIndex >= index) known.add(id);
+      return known;
+    };
+    const groups = configurationsIn(now, before);
+    const says = judge(
+      state,
+      log,
+      storedBy,
+      (known) => groups.some((each) => meetsMajorities(each, known)),
+      groups,
+    );
+    return says === undefined ? undefined : [says, `${node} commits up to ${commitIndex}`];
+  };
+}
+
+/** How many voters have stored the entry that a leader commits. Other nodes, and other entries at that index, don't count. */
+function sayStorers(
+  leader: NodeState,
+  stored: ReadonlySet<NodeId>,
+  configurations: readonly Configuration[],
+): string {
+  // A leader may leave a joint configuration in the step that commits it.
+  const groups = configurations.find(({ length }) => length > 1) ?? groupsOf(leader);
+  const share = sayShare(groups, leader.configuration ? 'voters' : 'nodes', stored);
+  return `${share} ever stored the entry that ${leader.id} has at ${leader.commitIndex}`;
+}
+
+/** Objects to a commit unless more than half of each group of voters has stored the entry. */
+export const watchMajorityOfLogs = (): Watch =>
+  commitWatch((leader, log, storedBy, meetsQuorums, configurations) => {
+    const stored = storedBy(leader.commitIndex ?? 0);
+    return configurations.some((groups) => isMajority(groups, stored))
+      ? undefined
+      : sayStorers(leader, stored, configurations);
+  });
+
+/** Invariant: each committed entry was stored by some node of every quorum (§5.3). By Log Matching, checking the last suffices. */
+export const commitNeedsMajority = everyStep({
+  name: 'A committed entry is stored',
+  paper: '§5.3, Fig. 2 Leaders 4',
+  says: 'A leader commits an entry only when every quorum contains a node that has stored it.',
+  watch: () =>
+    commitWatch((leader, log, storedBy, meetsQuorums, configurations) => {
+      const { commitIndex = 0 } = leader;
+      const stored = storedBy(commitIndex);
+      if (meetsQuorums(stored)) return undefined;
+      return sayStorers(leader, stored, configurations);
+    }),
+});
+
+/** With fixed members, exactly half is safe, because it overlaps with every majority that can elect a leader. */
+export const halfDoesNotCommit = everyStep({
+  name: 'A commit needs more than half',
+  paper: '§5.3, Fig. 2 Leaders 4',
+  says: 'In a cluster of even size, a leader does not commit an entry that exactly half of the nodes have stored.',
+  watch() {
+    const watch = commitWatch((leader, log, storedBy, meetsQuorums, configurations) => {
+      const { commitIndex = 0 } = leader;
+      const stored = storedBy(commitIndex);
+      if (!meetsQuorums(stored) || isMajority(groupsOf(leader), stored)) return undefined;
+      return sayStorers(leader, stored, configurations);
+    });
+    let isFixedAndEven = true;
+    return (now, before) => {
+      if (!isFixedAndEven) return undefined;
+      const { state } = now;
+      const was = before?.state ?? state;
+      isFixedAndEven =
+        groupsOf(state).every((group) => group.length % 2 === 0) &&
+        (was.configuration === state.configuration || isSame(groupsOf(was), groupsOf(state)));
+      return isFixedAndEven ? watch(now, before) : undefined;
+    };
+  },
+});
+
+/** Invariant: no entry of an earlier term is committed just because a majority has it (§5.4.2). Figure 8 shows how it can be lost. */
+export const commitNeedsOwnTerm = everyStep({
+  name: 'A leader commits by an entry of its own term',
+  paper: '§5.4.2, Fig. 2 Leaders 4',
+  says: 'Entries of older terms are committed only together with one of the current term.',
+  watch() {
+    const committed = new Map<NodeId, number>();
+    /** What a node's leaders had committed. It may put off committing that until it leads itself. */
+    const heard = new Map<NodeId, number>();
+    const watch = commitWatch((leader, log, storedBy, meetsQuorums) => {
+      const { id, commitIndex = 0, currentTerm } = leader;
+      if (commitIndex <= (heard.get(id) ?? 0)) return undefined;
+      // Nothing can replace an entry that every node stores (§5.4.2).
+      const stored = storedBy(commitIndex);
+      if (groupsOf(leader).every((group) => group.every((id) => stored.has(id)))) return undefined;
+      for (let index = log.lastIndex; index >= commitIndex; index--) {
+        if (log.termAt(index) !== currentTerm) break;
+        if (meetsQuorums(storedBy(index))) return undefined;
+      }
+      const term = log.termAt(commitIndex);
+      return term === undefined || term === currentTerm
+        ? `no entry of term ${currentTerm} at index ${commitIndex} or later is on a majority`
+        : `${id} leads term ${currentTerm}, and its entry at index ${commitIndex} is from term ${term}`;
+    });
+    return (now, before) => {
+      const { node, state, event, restarted } = now;
+      committed.set(node, state.commitIndex ?? 0);
+      if (restarted) heard.delete(node);
+      if (event?.type === 'AppendEntries' && 'from' in event)
+        heard.set(node, Math.max(heard.get(node) ?? 0, committed.get(event.from) ?? 0));
+      return watch(now, before);
+    };
+  },
+});
+
+export const matchIndexOnlyGrows = everyStep({
+  name: 'matchIndex only grows',
+  paper: 'Fig. 2 matchIndex',
+  says: 'While it leads a term, a leader never forgets how much a follower stores.',
+  breaks(now, before) {
+    const { node, state } = now;
+    if (!before || state.role !== 'leader' || !ledBefore(before.state, state)) return undefined;
+    const was = before.state.matchIndex ?? {};
+    const is = state.matchIndex ?? {};
+    if (was === is) return undefined;
+    // A leader may forget a node in the step that removes it, and one that joins again starts from nothing.
+    const staysMember = (id: NodeId) =>
+      configurationsIn(now, before).every((groups) => groups.flat().includes(id));
+    const peer = state.peers.find((id) => (is[id] ?? 0) < (was[id] ?? 0) && staysMember(id));
+    if (peer === undefined) return undefined;
+    const had = { step: before.step, says: `${node} has matchIndex ${was[peer]} for ${peer}` };
+    return [had, `${node} has matchIndex ${is[peer] ?? 0} for ${peer}`];
+  },
+});
+
+export const newLeaderKnowsNothing = everyStep({
+  name: 'A new leader knows nothing yet',
+  paper: 'Fig. 2 matchIndex',
+  says: 'A leader begins its term without knowing what any follower stores.',
+  breaks({ node, state }, before) {
+    const { role, currentTerm, matchIndex = {}, peers } = state;
+    if (role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
+    const known = peers.find((peer) => (matchIndex[peer] ?? 0) > 0);
+    if (known === undefined) return undefined;
+    const becomes = `${node} becomes leader of term ${currentTerm}`;
+    return [becomes, `${node} has matchIndex ${matchIndex[known]} for ${known}`];
+  },
+});
+
+/** Invariant: no matchIndex carries over from an earlier term (Fig. 2). Only the step that wins an election needs checking. */
+export const matchIndexIsReset = everyStep({
+  name: 'matchIndex starts over in each term',
+  paper: 'Fig. 2 Volatile state on leaders',
+  says: 'A leader does not trust what it knew in an earlier term, because another leader may have replaced those entries.',
+  breaks({ node, state }, before) {
+    const { role, currentTerm, matchIndex = {}, peers } = state;
+    if (role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
+    const old = before.state.matchIndex ?? {};
+    const kept = peers.find((id) => (old[id] ?? 0) > 0 && matchIndex[id] === old[id]);
+    if (kept === undefined) return undefined;
+    const becomes = `${node} becomes leader of term ${currentTerm}`;
+    return [becomes, `${node} keeps matchIndex ${old[kept]} for ${kept} from an earlier term`];
+  },
+});
+
+/** Invariant: a reply to an RPC of an earlier term never raises matchIndex. Either log may have been truncated since then. */
+export const oldRepliesCountForNothing = everyStep({
+  name: 'A reply counts only in the term of its request',
+  paper: '§5.1, §5.3, Fig. 2 matchIndex',
+  says: 'A leader learns nothing about a log from a reply to something that it sent in an earlier term.',
+  needsHistory: true,
+  breaks: ifCompleted(({ event, received, state }, before) => {
+    const asked = received?.asked;
+    if (!asked || event?.type !== 'AppendEntriesReply' || termOf(asked) >= termOf(before))
+      return undefined;
+    const follower = received.sender.id;
+    const was = before.matchIndex?.[follower] ?? 0;
+    const is = state.matchIndex?.[follower] ?? 0;
+    if (is <= was || state.role !== 'leader') return undefined;
+    return [
+      `${state.id} receives ${follower}'s reply to a message of term ${termOf(asked)}`,
+      `${state.id} leads term ${termOf(state)} and sets matchIndex to ${is} for ${follower}`,
+    ];
+  }),
+});

@@ -1,0 +1,192 @@
+// Checks the safety properties of Figure 3 that concern the log, against everything that was ever stored, committed, or applied.
+// They look only at what a step changed, so the cost of a usual step doesn't grow with the log.
+
+import { Log, logOf } from '../../node/log.ts';
+import type { Entry } from '../../node/log.ts';
+import type { Claim, NodeStep } from '../property.ts';
+import { agreement, everyStep } from '../property.ts';
+import { decidesCommits, ledBefore } from '../steps.ts';
+
+const sayEntry = ({ term, command }: Pick<Entry, 'term' | 'command'>) =>
+  `${command} (term ${term})`;
+
+/** Invariant: a leader never truncates its log (Fig. 3). Compaction aside, each step must keep the old log as a prefix. */
+export const leaderAppendOnly = everyStep({
+  name: 'Leader Append-Only',
+  paper: '§5.3, Fig. 3',
+  says: 'A leader never overwrites or deletes entries in its log; it only appends.',
+  breaks({ node, state }, before) {
+    const { role, currentTerm: term = 0 } = state;
+    if (role !== 'leader' || !before || !ledBefore(before.state, state)) return undefined;
+    if (before.state.log === state.log) return undefined;
+    const earlier = logOf(before.state);
+    const index = earlier.firstDifference(logOf(state));
+    const lost = earlier.entryAt(index);
+    if (!lost) return undefined;
+    const stores = `${node} leads term ${term} and stores ${sayEntry(lost)} at index ${index}`;
+    return [
+      { step: before.step, says: stores },
+      `${node} still leads term ${term} and has changed its log at index ${index}`,
+    ];
+  },
+});
+
+/** Invariant: an index and a term identify an entry and all entries before it (Fig. 3). */
+export const logMatching = agreement({
+  name: 'Log Matching',
+  paper: '§5.3, Fig. 3',
+  says: 'If two logs have an entry with the same index and term, they are identical up to there.',
+  // It suffices that they determine the command and the previous entry's term: the rest follows by induction on the index.
+  shows({ node, state }, before) {
+    const log = logOf(state);
+    const earlier = before ? logOf(before.state) : Log.empty;
+    if (earlier === log) return [];
+    const first = Math.max(earlier.firstDifference(log), log.lastIncludedIndex + 1);
+    return log.entriesFrom(first).map((entry, place) => {
+      const index = first + place;
+      const after = `after an entry from term ${log.termAt(index - 1) ?? 0}`;
+      return {
+        about: `entry ${index} of term ${entry.term}`,
+        is: `${entry.command}, ${after}`,
+        says: `${node} stores ${sayEntry(entry)} at index ${index}, ${after}`,
+      };
+    });
+  },
+});
+
+/** A claim about the leader of a term: its log when it was elected, or the last entry that it has committed. */
+interface Leadership extends Claim {
+  readonly term: number;
+  /** The terms of its entries. Those up to the index `after` are compacted. */
+  readonly elected?: { readonly after: number; readonly terms: readonly number[] };
+  /** The last configuration in its log, which says whose votes it needed. */
+  readonly change?: { readonly index: number; readonly entry: Entry } | undefined;
+  readonly committed?: { readonly index: number; readonly entryTerm: number };
+}
+
+/**
+ * Invariant: a leader has every entry that was committed in an earlier term (Fig. 3). By Leader Append-Only, it suffices to look
+ * at its log when it is elected. By Log Matching, it suffices to look for the last entry that each earlier leader committed.
+ */
+export const leaderCompleteness = agreement<Leadership>({
+  name: 'Leader Completeness',
+  paper: '§5.4, Fig. 3',
+  says: 'If an entry is committed in a term, the leaders of all later terms have it.',
+  shows(now, before) {
+    const { node, state, restarted } = now;
+    const { currentTerm: term = 0, commitIndex: index = 0 } = state;
+    // A follower only learns of commits from a leader.
+    if (!decidesCommits(now, before)) return [];
+    const log = logOf(state);
+    const claims: Leadership[] = [];
+    if (!ledBefore(before?.state, state)) {
+      const entries = log.entriesFrom(1);
+      const terms = entries.map((entry) => entry.term);
+      const last = entries.findLastIndex((entry) => entry.configuration);
+      const change = entries[last] && {
+        index: log.lastIncludedIndex + last + 1,
+        entry: entries[last],
+      };
+      const elected = { after: log.lastIncludedIndex, terms };
+      const about = `log of the leader of term ${term}`;
+      const says = `${node} leads term ${term}`;
+      claims.push({ about, is: terms.join(' '), says, term, elected, change });
+    }
+    const entryTerm = log.termAt(index);
+    const known = restarted ? 0 : (before?.state.commitIndex ?? 0);
+    if (index > known && entryTerm !== undefined) {
+      const entry = sayEntry(log.entryAt(index) ?? { command: 'an entry', term: entryTerm });
+      const says = `${node} leads term ${term} and commits ${entry} at index ${index}`;
+      const committed = { index, entryTerm };
+      claims.push({ about: `commit of term ${term}`, is: `${index}`, says, term, committed });
+    }
+    return claims;
+  },
+  contradicted(known, claim) {
+    const by = known.find((each) => lacks(claim, each) || lacks(each, claim));
+    if (!by) return undefined;
+    const later = claim.elected
+      ? `${claim.says} without the entry at index ${by.committed?.index}${sayRivalChange(claim, by)}`
+      : `${claim.says}, which the leader of term ${by.term} lacked when it was elected`;
+    return { by, later };
+  },
+});
+
+/** A configuration that conflicts with the committed log can explain how the leader won: it counted other voters. */
+const sayRivalChange = ({ change }: Leadership, { committed }: Leadership): string =>
+  change && committed && change.index >= committed.index
+    ? `, and with ${sayEntry(change.entry)} at index ${change.index}`
+    : '';
+
+/** True when a leader was elected without an entry that was committed in an earlier term. */
+function lacks({ elected, term }: Leadership, { committed, term: earlier }: Leadership): boolean {
+  if (!elected || !committed || earlier >= term || committed.index <= elected.after) return false;
+  return elected.terms[committed.index - elected.after - 1] !== committed.entryTerm;
+}
+
+/** If a node has the state of a snapshot, but its log ends before that. */
+export function sayShortLog({ node, state, event, restarted }: NodeStep): string | undefined {
+  const { lastApplied = 0, snapshot } = state;
+  const { lastIndex } = logOf(state);
+  const end = snapshot?.lastIncludedIndex ?? 0;
+  if (Math.min(lastApplied, end) <= lastIndex) return undefined;
+  const has = restarted ? 'restarts with' : event?.type === 'InstallSnapshot' ? 'installs' : 'has';
+  return `${node} ${has} a snapshot up to ${end}, but its log ends at index ${lastIndex}`;
+}
+
+/** Invariant: all nodes apply the same entry at an index (Fig. 3). The first to apply it fixes its command and term for the run. */
+export const stateMachineSafety = agreement({
+  name: 'State Machine Safety',
+  paper: '§5.4.3, Fig. 3',
+  says: 'No two nodes ever apply different entries at the same index.',
+  shows(now, before) {
+    const { node, state, effects = [] } = now;
+    const { lastApplied = 0 } = state;
+    const log = logOf(state);
+    const isLoaded = now.restarted || now.event?.type === 'InstallSnapshot';
+    const claims: Claim[] = [];
+    for (let index = (before?.state.lastApplied ?? 0) + 1; index <= lastApplied; index++) {
+      const effect = effects.find((each) => each.type === 'apply' && each.index === index);
+      const does = isLoaded && !effect ? 'loads a state that includes' : 'applies';
+      if (index > log.lastIndex) {
+        // This contradicts only itself, whatever other nodes have applied there.
+        const about = `missing entry of ${node}`;
+        const says =
+          sayShortLog(now) ??
+          `${node} ${does} index ${index}, but its log ends at index ${log.lastIndex}`;
+        claims.push({ about, is: 'none', says }, { about, is: 'some', says });
+        continue;
+      }
+      const about = `command applied at ${index}`;
+      // An entry may be compacted in the step that applies it. One that arrived in a snapshot was applied on another node.
+      const discarded = effect?.type === 'apply' ? effect.command : undefined;
+      const command = log.entryAt(index)?.command ?? discarded;
+      if (command === undefined) continue;
+      const term = log.termAt(index);
+      const from = term === undefined ? '' : ` (term ${term})`;
+      const says = `${node} ${does} ${command || 'an empty command'}${from} at index ${index}`;
+      // An empty command may be applied under any name, which is all that shows once its entry is compacted.
+      if (log.entryAt(index)?.command !== '') claims.push({ about, is: command, says });
+      if (term !== undefined) {
+        claims.push({ about: `term of the entry applied at ${index}`, is: `${term}`, says });
+      }
+    }
+    return claims;
+  },
+});
+
+/** Invariant: commitIndex stays within the log, and increases monotonically (Fig. 2). It is volatile, so a restart may reset it. */
+export const commitIndexNeverDecreases = everyStep({
+  name: 'commitIndex never decreases',
+  paper: '§5.3, Fig. 2 commitIndex',
+  says: 'A running node never forgets that an entry is committed, and its log reaches that far.',
+  breaks({ node, state, restarted }, before) {
+    const { commitIndex = 0 } = state;
+    const { lastIndex } = logOf(state);
+    const says = `${node} has commitIndex ${commitIndex}`;
+    if (commitIndex > lastIndex) return [`${node}'s log ends at index ${lastIndex}`, says];
+    const was = before?.state.commitIndex ?? 0;
+    if (!before || restarted || commitIndex >= was) return undefined;
+    return [{ step: before.step, says: `${node} has commitIndex ${was}` }, says];
+  },
+});

@@ -1,0 +1,328 @@
+// Checks membership changes (§6, thesis §4), during which two disjoint quorums must never be able to decide independently.
+
+import type { Configuration } from '../../node/log.ts';
+import type { NodeId, NodeState, Snapshot } from '../../node/contract.ts';
+import { isMessage } from '../../node/contract.ts';
+import { Log, logOf } from '../../node/log.ts';
+import { sayValue, sayVoters } from '../../trace/words.ts';
+import { watchMajorityOfLogs } from './leader.ts';
+import type { Contradiction, NodeStep } from '../property.ts';
+import { everyStep, ifCompleted } from '../property.ts';
+import { follows, isEnough, isMajority, isSame, tooFew } from '../quorums.ts';
+import { decidesCommits, field, ledBefore, sayEnd, Successors, termIn, termOf } from '../steps.ts';
+
+/**
+ * The latest configuration in a log up to an index, or else the snapshot's, with its index. Entries may stay behind a snapshot. If
+ * one of those changes the configuration after that index, the snapshot doesn't tell what it was before.
+ */
+function latest(log: Log, snapshot: Snapshot | null | undefined, upTo = log.lastIndex) {
+  for (let index = upTo; index > log.lastIncludedIndex; index--) {
+    const configuration = log.entryAt(index)?.configuration;
+    if (configuration) return { index, configuration };
+  }
+  const later = log.entriesFrom(upTo + 1, (snapshot?.lastIncludedIndex ?? 0) - upTo);
+  const isNewer = later.some((entry) => entry.configuration);
+  return {
+    index: log.lastIncludedIndex,
+    configuration: isNewer ? undefined : snapshot?.configuration,
+  };
+}
+
+/** Invariant: a node uses the latest configuration in its log (§6). So it falls back to an earlier one if that entry is truncated. */
+export const configurationIsLatest = everyStep({
+  name: 'The latest configuration is in force',
+  paper: '§6, thesis §4.1',
+  says: 'A node uses the latest configuration in its log, committed or not.',
+  watch() {
+    /** The voters with which each node started. They count until its log or its snapshot has others. */
+    const first = new Map<NodeId, Configuration>();
+    return ({ node, state, lost }, before) => {
+      const { configuration, log, snapshot } = state;
+      // After a crash during a step, only what is on disk is visible.
+      if (!configuration || lost) return undefined;
+      if (!before) first.set(node, configuration);
+      const was = before?.lost ? undefined : before?.state;
+      if (was?.configuration === configuration && was.log === log && was.snapshot === snapshot)
+        return undefined;
+      const found = latest(logOf(state), snapshot).configuration ?? first.get(node);
+      if (!found || isSame(found, configuration)) return undefined;
+      return [
+        `${node} stores the voters ${sayVoters(found)}`,
+        `${node} uses the voters ${sayVoters(configuration)}`,
+      ];
+    };
+  },
+});
+
+/** Calls `judge` for each configuration entry that a leader appends. It returns what is wrong with the entry, if anything. */
+const configurationsAppended =
+  (
+    judge: (
+      leader: NodeState,
+      log: Log,
+      index: number,
+      next: Configuration,
+      previous: Configuration | undefined,
+    ) => string | undefined,
+  ) =>
+  ({ node, state, event }: NodeStep, before: NodeStep | undefined) => {
+    if (!before || state.role !== 'leader' || !event) return undefined;
+    const log = logOf(state);
+    const { lastIndex: oldEnd } = logOf(before.state);
+    // The only voter may append a configuration and discard its entry in one step.
+    const atFirst = log.lastIncludedIndex <= oldEnd ? before.state.configuration : undefined;
+    for (let index = oldEnd + 1; index <= log.lastIndex; index++) {
+      const configuration = log.entryAt(index)?.configuration;
+      if (!configuration) continue;
+      const previous = latest(log, state.snapshot, index - 1).configuration ?? atFirst;
+      const wrong = judge(state, log, index, configuration, previous);
+      if (wrong === undefined) continue;
+      return [wrong, `${node} appends the voters ${sayVoters(configuration)} at ${index}`] as const;
+    }
+    return undefined;
+  };
+
+/**
+ * Invariant: a leader begins a change only after the last one is committed (thesis §4.1). Quorums two changes apart may be
+ * disjoint.
+ */
+export const oneChangeAtATime = everyStep({
+  name: 'One change at a time',
+  paper: '§6, thesis §4.1; the correction of 2015',
+  says: 'A leader appends a configuration only after the previous one is committed. To change one voter at once, it also needs a committed entry of its own term.',
+  breaks: configurationsAppended((leader, log, index, next, previous) => {
+    const { id, commitIndex = 0, currentTerm, snapshot } = leader;
+    const committed = Math.min(commitIndex, index - 1);
+    const before = latest(log, snapshot, index - 1);
+    if (before.index > committed)
+      return `${id} does not know that the configuration at ${before.index} is committed`;
+    // Joint consensus needs no entry of the leader's term: two rival joint configurations both need a majority of the old voters.
+    const isJoint = next.length > 1 || (previous?.length ?? 0) > 1;
+    if (isJoint || log.termAt(committed) === currentTerm) return undefined;
+    return `${id} leads term ${currentTerm} and is still at commitIndex ${committed}`;
+  }),
+});
+
+/** Invariant: the quorums of consecutive configurations intersect (§6, thesis §4.1), so they can't decide independently. */
+export const changesOverlap = everyStep({
+  name: 'Old and new voters overlap',
+  paper: '§6, thesis §4.1, §4.3, Fig. 4.2, Fig. 4.3',
+  says: 'A configuration differs from the previous one by at most one voter, or is joint and has the previous one as its old voters. After a joint configuration come its new voters alone.',
+  breaks: configurationsAppended((leader, log, index, next, previous) =>
+    previous && !follows(previous, next)
+      ? `the voters were ${previous.length > 1 ? 'the joint groups ' : ''}${sayVoters(previous)}`
+      : undefined,
+  ),
+});
+
+export const leaderStaysUntilRemoved = everyStep({
+  name: 'A leader stays until its removal is committed',
+  paper: '§6, thesis §4.2.2',
+  says: 'A leader that has removed itself leads until that configuration is committed.',
+  watch() {
+    /** Who has accepted a request of each leader since its latest heartbeat, and in the interval before. */
+    const heard = new Map<NodeId, readonly [Set<NodeId>, Set<NodeId>]>();
+    return ({ node, state, event }, before) => {
+      if (!ledBefore(before?.state, state)) {
+        heard.delete(node);
+        return undefined;
+      }
+      const [lately, earlier] = heard.get(node) ?? [new Set<NodeId>(), new Set<NodeId>()];
+      // Designs differ in what else counts as contact, such as a vote or a rejection.
+      const accepts = event && isMessage(event) && field(event, 'success') === true;
+      if (accepts && termIn(event, state) === termOf(state)) lately.add(event.from);
+      const isHeartbeat = event?.type === 'HeartbeatTimeout';
+      heard.set(node, isHeartbeat ? [new Set(), lately] : [lately, earlier]);
+      const { configuration, commitIndex = 0 } = state;
+      if (!configuration || state.role === 'leader' || !event) return undefined;
+      // A leader that has lost its quorum may step down (CheckQuorum, thesis §6.2). These two timers measure an election timeout
+      // by themselves, however few heartbeats it has sent meanwhile.
+      if (event.type === 'ElectionTimeout' || event.type === 'ContactTimeout') return undefined;
+      if (isHeartbeat && !isMajority(configuration, new Set([...lately, ...earlier])))
+        return undefined;
+      const found = latest(logOf(state), state.snapshot);
+      // A leader that is a voter may step down at any time.
+      if (configuration.flat().includes(node) || found.index <= commitIndex) return undefined;
+      return [
+        `${node} stores the voters ${sayVoters(configuration)} at ${found.index}`,
+        `${node} steps down with commitIndex ${commitIndex}`,
+      ];
+    };
+  },
+});
+
+/** A grace period, long enough for a leadership transfer (thesis §4.2.2). */
+const heartbeatsToLeave = 12;
+
+export const removedLeaderLeaves = everyStep({
+  name: 'A removed leader steps down',
+  paper: '§6, thesis §4.2.2',
+  says: 'A leader steps down once a configuration without it is committed.',
+  watch() {
+    const heartbeats = new Map<string, number>();
+    return ifCompleted(({ node, state, event }) => {
+      const { role, configuration, currentTerm, lastApplied = 0 } = state;
+      if (event?.type !== 'HeartbeatTimeout' || role !== 'leader') return undefined;
+      if (!configuration || configuration.flat().includes(node)) return undefined;
+      // A leader may notice its removal only when it applies that entry.
+      if (latest(logOf(state), state.snapshot).index > lastApplied) return undefined;
+      const count = (heartbeats.get(`${node} ${currentTerm}`) ?? 0) + 1;
+      heartbeats.set(`${node} ${currentTerm}`, count);
+      if (count < heartbeatsToLeave) return undefined;
+      return [
+        `${node} committed the voters ${sayVoters(configuration)} at least ${count} heartbeats ago`,
+        `${node} still leads`,
+      ];
+    });
+  },
+});
+
+/** Invariant: a snapshot holds the configuration as of its last index (§7). A later one may still be truncated from the log. */
+export const snapshotHoldsMembers = everyStep({
+  name: 'A snapshot holds the members of the cluster',
+  paper: '§7, thesis §5.1',
+  says: 'A snapshot holds the latest configuration up to its last index, and no later one.',
+  watch() {
+    /** The members at the end of each snapshot, for the nodes that only receive it. */
+    const known = new Map<string, Configuration>();
+    return ({ node, state, lost }, before) => {
+      const { snapshot } = state;
+      if (!snapshot || !before || lost || before.state.snapshot === snapshot) return undefined;
+      const { lastIncludedIndex: upTo, lastIncludedTerm, configuration } = snapshot;
+      const log = logOf(before.state);
+      const end = `${upTo} ${lastIncludedTerm}`;
+      const found =
+        log.termAt(upTo) === lastIncludedTerm
+          ? latest(log, before.state.snapshot, upTo).configuration
+          : known.get(end);
+      if (!state.configuration || !found) return undefined;
+      known.set(end, found);
+      if (configuration && isSame(found, configuration)) return undefined;
+      const holds = configuration ? sayVoters(configuration) : sayValue(null);
+      return [
+        `the voters up to ${upTo} are ${sayVoters(found)}`,
+        `${node} has a snapshot up to ${upTo} with the voters ${holds}`,
+      ];
+    };
+  },
+});
+
+export const newVotersHaveCaughtUp = everyStep({
+  name: 'A new voter has caught up',
+  paper: 'thesis §4.2.1',
+  says: 'A leader gives a node a vote only once that node stores what was in the log when the leader was asked to add it.',
+  watch() {
+    const logs = new Map<NodeId, Log>();
+    /** The log of a leader when it was first asked to add a node. A later leader may truncate a log that has caught up. */
+    const asked = new Map<string, { voter: NodeId; start: Log; hasCaughtUp?: boolean }>();
+    const judge = configurationsAppended(
+      ({ id, currentTerm }, log, index, next, previous = next) => {
+        const voters = previous.flat();
+        for (const voter of next.flat()) {
+          const { start, hasCaughtUp } = asked.get(`${id} ${currentTerm} ${voter}`) ?? {};
+          asked.delete(`${id} ${currentTerm} ${voter}`);
+          if (!start || hasCaughtUp || voters.includes(voter) || voter === id) continue;
+          const stored = logs.get(voter) ?? Log.empty;
+          return `the log of ${id} ended at ${sayEnd(start)} when it was asked to add ${voter}, whose log now ends at ${sayEnd(stored)}`;
+        }
+        return undefined;
+      },
+    );
+    return (now, before) => {
+      const { node, state, event } = now;
+      logs.set(node, logOf(state));
+      const voters = before && event && 'voters' in event ? event.voters : [];
+      for (const voter of voters) {
+        const key = `${node} ${state.currentTerm} ${voter}`;
+        asked.set(key, asked.get(key) ?? { voter, start: logOf(before?.state ?? state) });
+      }
+      for (const each of asked.values()) {
+        const { lastIndex, lastTerm } = each.start;
+        each.hasCaughtUp ||= (logs.get(each.voter) ?? Log.empty).mayHold(lastIndex, lastTerm);
+      }
+      return judge(now, before);
+    };
+  },
+});
+
+export const leaderIsLeftInPeace = everyStep({
+  name: 'A leader is not disturbed',
+  paper: '§6, thesis §4.2.3',
+  says: 'A node that leads, or hears from a leader, adopts no newer term from a candidate, unless that leader asked for the election.',
+  needsHistory: true,
+  watch() {
+    const successors = new Successors();
+    return (now, before) => {
+      successors.see(now, before);
+      const { node, state, event, received, contact, isRunning } = now;
+      const was = before?.state;
+      if (!received || event?.type !== 'RequestVote') return undefined;
+      // Without the field, its timers tell. But a follower may also count the time with a heartbeat timer of its own.
+      const hears = was?.hearsLeader ?? (contact?.follows && !isRunning?.('heartbeat'));
+      if (!was || !(hears || was.role === 'leader') || was.currentTerm === state.currentTerm)
+        return undefined;
+      if (successors.has(received.sender.id, termOf(received.sender) - 1)) return undefined;
+      const does = was.role === 'leader' ? 'leads' : 'hears from the leader of';
+      // After a restart, a node only assumes that there is a leader.
+      const knowsNone = was.role !== 'leader' && 'leaderId' in was && was.leaderId === null;
+      return [
+        knowsNone
+          ? `${node} may have heard from a leader within the last election timeout`
+          : `${node} ${does} term ${sayValue(was.currentTerm)}`,
+        `${node} adopts term ${sayValue(state.currentTerm)} from a candidate`,
+      ];
+    };
+  },
+});
+
+/** If matchIndex is an array, we can't tell which node each element belongs to. */
+const showsMatchIndex = ({ state }: NodeStep, before?: NodeStep): boolean =>
+  !!state.matchIndex &&
+  !Array.isArray(state.matchIndex) &&
+  !Array.isArray(before?.state.matchIndex);
+
+/** Invariant: a commit needs a quorum, which in joint consensus is a majority of each group (§6). */
+export const everyGroupCommits = everyStep({
+  name: 'Every group of voters commits',
+  paper: '§6, thesis §4.1, §4.3',
+  says: 'A leader commits an entry only when it knows that a majority of each group of voters has stored it.',
+  watch() {
+    // Whatever a leader calls matchIndex, it can't know more than is true.
+    const countLogs = watchMajorityOfLogs();
+    return (now, before) => {
+      const byLogs = countLogs(now, before);
+      return showsMatchIndex(now, before) ? countMatchIndex(now, before) : byLogs;
+    };
+  },
+});
+
+function countMatchIndex(now: NodeStep, before: NodeStep | undefined): Contradiction | undefined {
+  const { node, state } = now;
+  const { role, commitIndex = 0, matchIndex = {} } = state;
+  if (!before || !decidesCommits(now, before) || commitIndex <= (before.state.commitIndex ?? 0))
+    return undefined;
+  const indexes = Object.entries({ ...before.state.matchIndex, ...matchIndex });
+  // A leader that resigns may reset matchIndex after it has counted.
+  const resigns = role !== 'leader';
+  if (resigns) indexes.push(...Object.entries(before.state.matchIndex ?? {}));
+  // A leader may count a reply and forget its sender in the same step. Then nothing shows how much that one stores.
+  const { event } = now;
+  if (event && isMessage(event) && (resigns || !(event.from in matchIndex)))
+    indexes.push([event.from, Infinity]);
+  const stored = (index: number) => (others: string) =>
+    `does not count ${others} as storing the entry at ${index}`;
+  const replicasOf = (index: number) =>
+    new Set([
+      ...indexes.flatMap(([id, upTo]) => (upTo >= index ? [id] : [])),
+      ...(logOf(state).lastIndex >= index ? [node] : []),
+    ]);
+  const { configuration: was = [], commitIndex: known = 0, snapshot } = before.state;
+  // The step that commits a joint configuration may also end it, but both groups have to store it first.
+  const joint = was.length > 1 ? latest(logOf(before.state), snapshot).index : 0;
+  if (known < joint && joint <= commitIndex && !isMajority(was, replicasOf(joint)))
+    return tooFew(replicasOf(joint), before.state, stored(joint), `commits up to ${commitIndex}`);
+  const replicas = replicasOf(commitIndex);
+  return isEnough(replicas, now, before)
+    ? undefined
+    : tooFew(replicas, state, stored(commitIndex), `commits up to ${commitIndex}`);
+}

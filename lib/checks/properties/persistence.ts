@@ -1,0 +1,274 @@
+// Checks durability: what a node promises is on stable storage first, a crash between two writes is safe, and a restart recovers
+// it all.
+
+import type { Message, NodeId, NodeState, Saved, Write } from '../../node/contract.ts';
+import { isReply } from '../../node/contract.ts';
+import { afterWrite } from '../../node/disk.ts';
+import { Log, logOf } from '../../node/log.ts';
+import { startedTermOf, writtenBeforeSent } from '../effects.ts';
+import type { NodeStep } from '../property.ts';
+import { everyStep } from '../property.ts';
+import { configurationsIn, groupsOf, meetsMajorities, sayShare } from '../quorums.ts';
+import { decidesCommits, field, isPreVote, sayEnd, termOf } from '../steps.ts';
+
+/** The log that a disk stands for. A snapshot replaces a log that lacks its last entry, even if a later write discards that log. */
+function durableLog(saved: Saved): Log {
+  const log = logOf(saved);
+  const { lastIncludedIndex: end = 0, lastIncludedTerm: term = 0 } = saved.snapshot ?? {};
+  return end <= log.lastIncludedIndex || log.mayHold(end, term)
+    ? log
+    : Log.empty.compactedTo(end, term);
+}
+
+/**
+ * Invariant: the term, vote, and entries that a message vouches for are durable before it is sent (Fig. 2), so no crash undoes
+ * them.
+ */
+export const writtenBeforeSaid = everyStep({
+  name: 'Nothing is promised before it is written',
+  paper: '§5, Fig. 2 Persistent state',
+  says: 'A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are durable on its disk.',
+  isAboutDisks: true,
+  breaks: writtenBeforeSent((message, memory, saved) =>
+    promisesNothing(message, memory) ? undefined : missing(message, memory, saved),
+  ),
+});
+
+export const termIsWrittenFirst = everyStep({
+  name: 'A term is written before it is sent',
+  paper: 'Fig. 2 Persistent state, thesis §3.8',
+  says: 'A node persists its term before it replies to a request, even if it refuses.',
+  isAboutDisks: true,
+  breaks: writtenBeforeSent((message, _, saved) =>
+    isReply(message) ? missingTerm(message, saved) : undefined,
+  ),
+});
+
+/** Figure 2 demands a write only before a node responds. `writtenBeforeSaid` demands this one before the winner acts as leader. */
+export const ownVoteIsWrittenFirst = everyStep({
+  name: 'A candidate writes its own vote',
+  paper: 'Fig. 2 Persistent state, Candidates 1; our own addition',
+  says: 'A candidate persists its term and its vote for itself before it asks for votes.',
+  isAboutDisks: true,
+  breaks: writtenBeforeSent((message, memory, saved) =>
+    message.type === 'RequestVote' ? missing(message, memory, saved) : undefined,
+  ),
+});
+
+/** Rejections and pre-votes promise nothing. Neither does a candidate's request, because a crash ends its candidacy. */
+const promisesNothing = (message: Message, { role }: NodeState): boolean =>
+  message.type === 'RequestVote' || (role.endsWith('candidate') && !isReply(message))
+    ? true
+    : message.type.includes('PreVote') ||
+      isPreVote(message) ||
+      field(message, 'success') === false ||
+      field(message, 'voteGranted') === false;
+
+const missingTerm = (message: Message, { currentTerm = 0 }: Saved): string | undefined =>
+  (startedTermOf(message) ?? 0) > currentTerm ? `term ${currentTerm}` : undefined;
+
+/** Describes what the disk holds instead of the state that a message relies on. Undefined if that state is durable. */
+function missing(message: Message, memory: NodeState, saved: Saved): string | undefined {
+  const { currentTerm = 0, votedFor = null } = saved;
+  const term = missingTerm(message, saved);
+  if (term !== undefined || isPreVote(message)) return term;
+  const { type, from, to } = message;
+  const isOwn = type === 'RequestVote' || (type === 'AppendEntries' && memory.votedFor === from);
+  const votes = isOwn || (type === 'RequestVoteReply' && field(message, 'voteGranted') === true);
+  if (votes && votedFor !== (isOwn ? from : to)) {
+    return `a vote for ${votedFor ?? 'nobody'} in term ${currentTerm}`;
+  }
+  const acknowledges =
+    (type === 'AppendEntriesReply' && field(message, 'success') === true) ||
+    type === 'InstallSnapshotReply';
+  if (!acknowledges) return undefined;
+  const inMemory = logOf(memory);
+  const onDisk = durableLog(saved);
+  // By Log Matching, two logs that end with the same index and term are the same.
+  const isSame = inMemory.lastIndex === onDisk.lastIndex && inMemory.lastTerm === onDisk.lastTerm;
+  return isSame
+    ? undefined
+    : `a log that ends at ${sayEnd(onDisk)}, instead of ${sayEnd(inMemory)},`;
+}
+
+/** Invariant: every quorum has a node on which a committed entry is durable (thesis §3.8). Only synced writes count. */
+export const committedIsOnDisk = everyStep({
+  name: 'A committed entry is on disk',
+  paper: '§5.3, thesis §3.8, §10.2.1',
+  says: 'A leader commits only entries that are on enough disks that no crash can undo them.',
+  isAboutDisks: true,
+  watch() {
+    const disks = new Map<NodeId, Log>();
+    return (now, before) => {
+      const { node, state, diskAfter, restarted } = now;
+      if (!diskAfter) return undefined;
+      disks.set(node, durableLog(diskAfter.synced));
+      const { commitIndex = 0 } = state;
+      const known = before?.state.commitIndex ?? 0;
+      if (!decidesCommits(now, before) || !before || restarted || commitIndex <= known)
+        return undefined;
+      const term = logOf(state).termAt(commitIndex);
+      // The leader has discarded the entry, so nothing tells which disks have it.
+      if (commitIndex < logOf(state).lastIncludedIndex) return undefined;
+      const written = new Set(
+        [...disks].flatMap(([id, log]) => (log.mayHold(commitIndex, term) ? [id] : [])),
+      );
+      const groups = configurationsIn(now, before);
+      if (groups.some((each) => meetsMajorities(each, written))) return undefined;
+      const share = sayShare(groupsOf(state), 'disks', written);
+      return [
+        `${share} would keep the entry at ${commitIndex} in a crash`,
+        `${node} commits up to ${commitIndex}`,
+      ];
+    };
+  },
+});
+
+/** Invariant: a restart recovers the persistent state of Figure 2. Writing it is useless unless the node reads it back. */
+export const startsFromDisk = everyStep({
+  name: 'A node restarts from its disk',
+  paper: '§5.2, Fig. 2 Persistent state, thesis §3.8',
+  says: 'After a crash, a node has the term, the vote, and the log that are on its disk.',
+  isAboutDisks: true,
+  breaks({ node, state, diskAfter, restarted }, before) {
+    if (!restarted || !diskAfter) return undefined;
+    const { synced } = diskAfter;
+    const { currentTerm = 0, votedFor, snapshot } = synced;
+    const holds = `the disk of ${node} holds`;
+    if (termOf(state) < currentTerm)
+      return [`${holds} term ${currentTerm}`, `${node} restarts in term ${termOf(state)}`];
+    // The vote on disk may be one of an older term, if the node also writes which term it belongs to.
+    const hasVoted = before?.state.votedFor && termOf(before.state) === termOf(state);
+    if (hasVoted && votedFor && state.votedFor !== votedFor) {
+      const vote = state.votedFor ?? 'nobody';
+      return [`${holds} a vote for ${votedFor}`, `${node} restarts with a vote for ${vote}`];
+    }
+    const log = logOf(state);
+    const saved = logOf(synced);
+    const isSame = log.lastIndex === saved.lastIndex && log.firstDifference(saved) > log.lastIndex;
+    // A node may have crashed after it wrote a snapshot, and before it discarded the log that this replaces.
+    const isReplaced =
+      snapshot && !saved.mayHold(snapshot.lastIncludedIndex, snapshot.lastIncludedTerm);
+    if (isSame || isReplaced) return undefined;
+    const index = log.firstDifference(saved);
+    const sayEntry = (from: Log) => {
+      const entry = from.entryAt(index);
+      return entry ? `${entry.command ?? 'an entry'} of term ${entry.term}` : 'no entry';
+    };
+    return [
+      `${holds} ${sayEntry(saved)} at ${index}`,
+      `${node} restarts with ${sayEntry(log)} there`,
+    ];
+  },
+});
+
+export const restartsAsFollower = everyStep({
+  name: 'A node restarts as a follower',
+  paper: '§5.2, Fig. 4',
+  says: 'A node is a follower when it starts, also after a crash.',
+  breaks: ({ node, state: { role }, restarted }) =>
+    restarted && role !== 'follower' ? [`${node} restarts`, `${node} is ${role}`] : undefined,
+});
+
+/** A step's synced writes, each with what a crash right after it would leave. So one run checks all these crash points. */
+function* writesIn({
+  effects = [],
+  diskBefore,
+}: NodeStep): Generator<{ fields: Write; disk: Saved }> {
+  let disk = diskBefore;
+  for (const effect of effects) {
+    if (!disk || effect.type !== 'persist') continue;
+    disk = afterWrite(disk, effect);
+    if (!effect.lazily) yield { fields: effect.fields, disk: disk.synced };
+  }
+}
+
+/** Invariant: a durable entry that a step keeps stays durable throughout that step. The node may have acknowledged it. */
+export const entriesStayOnDisk = everyStep({
+  name: 'An entry stays on disk',
+  paper: '§5.3, Fig. 2 Persistent state',
+  says: 'A node may crash after any write, so it never deletes an entry from its disk only to write it again.',
+  isAboutDisks: true,
+  breaks(now) {
+    const { node, diskBefore, diskAfter } = now;
+    if (!diskBefore || diskBefore === diskAfter) return undefined;
+    const log = logOf(now.lost ?? now.state);
+    const kept = logOf(diskBefore.synced).firstDifference(log) - 1;
+    if (kept <= log.lastIncludedIndex) return undefined;
+    for (const { disk } of writesIn(now)) {
+      const { lastIndex } = logOf(disk);
+      if (lastIndex >= kept) continue;
+      return [
+        `${node} keeps its entries up to ${kept}`,
+        `if ${node} crashes between two writes, its log on disk ends at ${lastIndex}`,
+      ];
+    }
+    return undefined;
+  },
+});
+
+/** Invariant: a vote stays durable as long as its term is the one on disk. Otherwise, a crash lets the node vote twice in a term. */
+export const voteStaysOnDisk = everyStep({
+  name: 'A vote stays on disk',
+  paper: '§5.2, Fig. 2 Persistent state',
+  says: 'A node may crash after any write, so it writes the next term before it deletes its vote, or both at once.',
+  isAboutDisks: true,
+  breaks(now, before) {
+    const { votedFor, currentTerm } = before?.state ?? {};
+    const isNewer = (now.lost ?? now.state).currentTerm !== currentTerm;
+    if (!votedFor || !isNewer || now.diskBefore?.latest.votedFor !== votedFor) return undefined;
+    for (const { disk } of writesIn(now)) {
+      if (disk.currentTerm !== currentTerm) return undefined;
+      if (disk.votedFor === votedFor) continue;
+      return [
+        `${now.node} has voted for ${votedFor} in term ${currentTerm}`,
+        `${now.node} deletes this vote on its disk before it writes the next term`,
+      ];
+    }
+    return undefined;
+  },
+});
+
+/** Invariant: a durable commitIndex covers only durable entries. Otherwise, a restarted node could apply stale ones. */
+export const commitIndexNeedsEntries = everyStep({
+  name: 'commitIndex is not ahead of the disk',
+  paper: '§5.3, Fig. 2 Persistent state; our own addition',
+  says: 'A node may crash after any write. If it writes its commitIndex, the entries up to there are already on disk.',
+  isAboutDisks: true,
+  breaks(now) {
+    const log = logOf(now.lost ?? now.state);
+    for (const { disk } of writesIn(now)) {
+      const { commitIndex = 0 } = disk;
+      const end = durableLog(disk).firstDifference(log) - 1;
+      if (commitIndex <= end) continue;
+      return [
+        `the disk of ${now.node} holds the right entries up to ${end}`,
+        `${now.node} writes the commitIndex ${commitIndex}`,
+      ];
+    }
+    return undefined;
+  },
+});
+
+/** Invariant: terms never decrease along the log on disk. A write can break that by overwriting entries without truncating the rest. */
+export const logOnDiskIsInOrder = everyStep({
+  name: 'The log on disk is in order',
+  paper: '§5.3, Fig. 2 Persistent state',
+  says: 'A node may crash after any write, so no write may leave an entry in front of one from an older term.',
+  isAboutDisks: true,
+  breaks(now) {
+    for (const { fields, disk } of writesIn(now)) {
+      const { from = 0, entries = [] } = fields.log ?? {};
+      const log = logOf(disk);
+      const last = from + entries.length - 1;
+      const term = log.termAt(last) ?? 0;
+      const next = log.termAt(last + 1) ?? term;
+      if (entries.length === 0 || next >= term) continue;
+      return [
+        `${now.node} writes an entry of term ${term} at ${last}`,
+        `the entry after it on the disk of ${now.node} is of term ${next}`,
+      ];
+    }
+    return undefined;
+  },
+});

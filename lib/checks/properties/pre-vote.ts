@@ -1,0 +1,198 @@
+// Checks PreVote (thesis §9.6), which keeps a node that can't win from disrupting a leader. It serves availability, not safety.
+
+import type { NodeId, NodeState } from '../../node/contract.ts';
+import { isMessage, isReply } from '../../node/contract.ts';
+import { list } from '../../trace/words.ts';
+import { messagesIn, resetsElectionTimer } from '../effects.ts';
+import type { NodeStep } from '../property.ts';
+import { everyStep, ifCompleted } from '../property.ts';
+import { groupsOf, isMajority, tooFew } from '../quorums.ts';
+import {
+  answerTo,
+  field,
+  hasResigned,
+  isFromLeader,
+  isPreVote,
+  isUpToDate,
+  sayComparison,
+  sayLogs,
+  Successors,
+  termOf,
+} from '../steps.ts';
+
+export const preVotesChangeNothing = everyStep({
+  name: 'A pre-vote changes nothing',
+  paper: 'thesis §9.6',
+  says: 'A node that is asked for a pre-vote keeps its term, its vote, its role and its timers, unless the candidate is in a newer term.',
+  needsHistory: true,
+  breaks: ifCompleted(({ event, effects, received, state }, before) => {
+    if (!event || !isPreVote(event) || event.type.endsWith('Reply')) return undefined;
+    if (hasResigned(before, state)) return undefined;
+    // It may adopt a term that has begun (Fig. 2 All Servers 2), but not the one that the candidate asks about.
+    const term = received ? termOf(received.sender) : 0;
+    if (term > termOf(before) && term === termOf(state) && !state.votedFor) return undefined;
+    const changed = [
+      termOf(state) !== termOf(before) && `its term to ${termOf(state)}`,
+      state.votedFor !== before.votedFor && `its votedFor to ${state.votedFor ?? 'none'}`,
+      state.role !== before.role && `its role to ${state.role}`,
+    ].filter((each) => each !== false);
+    if (changed.length === 0 && !resetsElectionTimer(effects)) return undefined;
+    return [
+      `${state.id} is asked for a pre-vote`,
+      changed.length > 0
+        ? `${state.id} changes ${list(changed)}`
+        : `${state.id} restarts its election timer`,
+    ];
+  }),
+});
+
+export const preVotesAreHonest = everyStep({
+  name: 'A pre-vote says what a vote would be',
+  paper: 'thesis §9.6, §4.2.3',
+  says: 'A node says yes to a pre-vote only if it neither leads nor hears from a leader, and the log of the candidate is up to date. If all of that holds, it may say no only if it is a candidate itself, or in a newer term.',
+  needsHistory: true,
+  watch() {
+    const successors = new Successors();
+    const judge = ifCompleted(({ event, received, effects, state, contact }, before) => {
+      if (!received || !event || !isPreVote(event)) return undefined;
+      const granted = answerTo(effects, `${event.type}Reply`);
+      const { sender } = received;
+      // Granting a stale pre-vote deposes nobody, since that election is in no newer term. `stalePreVotesAreRefused` reports it.
+      if (termOf(sender) < termOf(before)) return undefined;
+      const says = `${before.id} says ${granted ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
+      const isOver =
+        termOf(state) > termOf(before) ||
+        [sender, before].some((each) => successors.has(each.id, termOf(each)));
+      if (granted && !isOver && (contact?.follows || before.role === 'leader')) {
+        const leader = before.role === 'leader' ? 'leads' : 'hears from the leader of';
+        return [`${before.id} ${leader} term ${termOf(before)}`, says];
+      }
+      if (granted === undefined) return undefined;
+      if (!isUpToDate(sender, before))
+        return granted ? [sayComparison(sender, before), says] : undefined;
+      const isBusy = contact?.hears || ['leader', 'candidate'].includes(before.role);
+      // The only voter wins in the step in which it asks, so its request is older than its state.
+      if (granted || isBusy || sender.role === 'leader') return undefined;
+      return [
+        `${before.id} hears from no leader and could vote for ${sender.id}${sayLogs(sender, before)}`,
+        says,
+      ];
+    });
+    return (now, before) => {
+      successors.see(now, before);
+      return judge(now, before);
+    };
+  },
+});
+
+export const refusalsEndWithContactTimer = everyStep({
+  name: 'A contact timer ends the refusal of pre-votes',
+  paper: 'thesis §4.2.3, §9.6',
+  says: 'A follower refuses pre-votes for the shortest election timeout after it has heard from a leader, not for its own, random one.',
+  needsHistory: true,
+  breaks: ifCompleted(({ node, event, received, effects, contact, isRunning }, before) => {
+    if (!event || !received || !isRunning || !isPreVote(event) || isReply(event)) return undefined;
+    const { sender } = received;
+    const hasOtherReason = !isUpToDate(sender, before) || termOf(sender) < termOf(before);
+    if (before.role !== 'follower' || !contact?.follows || hasOtherReason) return undefined;
+    // A node may also measure that time with its heartbeat timer.
+    if (isRunning('contact') || isRunning('heartbeat')) return undefined;
+    if (answerTo(effects, `${event.type}Reply`) !== false) return undefined;
+    return [
+      `only the election timer of ${node} is running`,
+      `${node} says no to the pre-vote of ${sender.id}, because it has heard from a leader`,
+    ];
+  }),
+});
+
+export const stalePreVotesAreRefused = everyStep({
+  name: 'A pre-vote from an older term is refused',
+  paper: 'thesis §9.6; our own addition',
+  says: 'A node says no to a candidate whose next term is not newer than its own, and tells it that term, unless it hears from a leader.',
+  needsHistory: true,
+  breaks: ifCompleted(({ event, received, effects, contact }, before) => {
+    if (!received || !event || !isPreVote(event) || isReply(event)) return undefined;
+    const { sender } = received;
+    if (termOf(sender) >= termOf(before)) return undefined;
+    const asks = `${sender.id} asked in term ${termOf(sender)}, and ${before.id} is in term ${termOf(before)}`;
+    if (answerTo(effects, `${event.type}Reply`)) return [asks, `${before.id} says yes`];
+    // A node that hears from a leader leaves it to the leader to tell the candidate.
+    if (contact?.hears || before.role === 'leader' || tellsTerm(before, sender, effects))
+      return undefined;
+    return [asks, `${before.id} does not tell ${sender.id} its term`];
+  }),
+});
+
+const tellsTerm = (from: NodeState, to: NodeState, effects: NodeStep['effects']): boolean =>
+  messagesIn(effects).some((each) => each.to === to.id && field(each, 'term') === termOf(from));
+
+export const electionsNeedPreVotes = everyStep({
+  name: 'An election needs pre-votes from a majority',
+  paper: 'thesis §9.6',
+  says: 'A node starts an election only after a quorum has granted it a pre-vote in this term.',
+  needsHistory: true,
+  watch() {
+    /** For each node that is asking for pre-votes: who has granted one, and the latest term in which that one was asked. */
+    const grants = new Map<NodeId, Map<NodeId, number>>();
+    /** A node without PreVote already misses that goal, so it is not penalized again here. */
+    let usesPreVote = false;
+    return ifCompleted(({ node, event, received, state, effects }, before) => {
+      usesPreVote ||= messagesIn(effects).some(isPreVote);
+      const term = termOf(before);
+      // A node that follows a leader has given up.
+      const hears =
+        isFromLeader({ event, received }) && received && termOf(received.sender) >= term;
+      if (hears && state.role === 'follower') grants.delete(node);
+      // A successor may ask for pre-votes, too.
+      const asks = event?.type === 'TimeoutNow' && messagesIn(effects).some(isPreVote);
+      if (asks || event?.type === 'ElectionTimeout') grants.set(node, new Map([[node, term]]));
+      const isGrant =
+        event !== undefined &&
+        isMessage(event) &&
+        isReply(event) &&
+        (event.type.endsWith('PreVoteReply') || isPreVote(event)) &&
+        field(event, 'voteGranted') === true;
+      const asked = received?.asked;
+      const granted = grants.get(node);
+      if (isGrant && granted && asked)
+        granted.set(event.from, Math.max(granted.get(event.from) ?? 0, termOf(asked)));
+      // An election that TimeoutNow starts (thesis §3.10) needs no pre-votes.
+      const needsPreVotes = isGrant || event?.type === 'ElectionTimeout';
+      if (!needsPreVotes || state.role !== 'candidate' || termOf(state) === term) return undefined;
+      const groups = groupsOf(state);
+      const all = [...(granted ?? [])];
+      const voters = new Set(all.flatMap(([id, askedIn]) => (askedIn === term ? id : [])));
+      if (!usesPreVote || isMajority(groups, voters)) return undefined;
+      if (!granted) return [`${node} is not asking for pre-votes`, `${node} stands for election`];
+      // A request is about the term after the one in which it is sent.
+      const late = all
+        .filter(([id]) => id !== node && !voters.has(id))
+        .map(([id, askedIn]) => `${id}'s yes was for term ${askedIn + 1}`);
+      if (late.length > 0 && isMajority(groups, new Set([node, ...granted.keys()])))
+        return [late.join(' and '), `${node} stands for election in term ${termOf(state)}`];
+      const lacks = (others: string) =>
+        `since it last asked, it has received no yes for term ${term + 1} from ${others}`;
+      return tooFew(voters.add(node), state, lacks, 'stands for election');
+    });
+  },
+});
+
+/**
+ * Liveness. Without PreVote, a node may ignore a stale leader, because its own next election deposes that leader. With PreVote,
+ * it could be stuck in its newer term forever: it doesn't follow the leader, and the others refuse its pre-votes.
+ */
+export const newerTermIsTold = everyStep({
+  name: 'A node in an older term is told the newer one',
+  paper: '§5.1, Fig. 2 AppendEntries 1',
+  says: 'A node replies with its own term to a leader of an older one.',
+  needsHistory: true,
+  breaks: ifCompleted(({ event, received, effects }, before) => {
+    if (!received || event?.type !== 'AppendEntries') return undefined;
+    const { sender } = received;
+    if (termOf(sender) >= termOf(before) || tellsTerm(before, sender, effects)) return undefined;
+    return [
+      `${before.id} is in term ${termOf(before)}`,
+      `${before.id} does not say so to ${sender.id}, the leader of term ${termOf(sender)}`,
+    ];
+  }),
+});

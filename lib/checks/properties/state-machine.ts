@@ -1,0 +1,252 @@
+// Checks how a node applies committed entries to its state machine, and what it tells its clients.
+
+import { canonical } from '../../node/canonical.ts';
+import type { NodeId, NodeState, CommandResult } from '../../node/contract.ts';
+import { isRead, keyOf } from '../../node/key-value.ts';
+import type { Log } from '../../node/log.ts';
+import { logOf } from '../../node/log.ts';
+import { sayValue } from '../../trace/words.ts';
+import { Committed, coveredBy } from '../committed.ts';
+import type { Property } from '../property.ts';
+import { agreement, everyStep, ifCompleted } from '../property.ts';
+import { isSame } from '../quorums.ts';
+import { hasResigned } from '../steps.ts';
+
+/** Invariant: a node never truncates its log at or below its commitIndex (§5.3, §5.4). Each change to the log is checked. */
+export const committedStays = everyStep({
+  name: 'A committed entry stays',
+  paper: '§5.3, §5.4',
+  says: 'A node never deletes or changes an entry that it knows to be committed.',
+  breaks({ node, state, restarted }, before) {
+    // A restart is exempt: a leader may commit an entry before its own write is durable, if a majority has it (thesis §10.2.1).
+    if (!before || restarted || before.state.log === state.log) return undefined;
+    const { commitIndex = 0 } = before.state;
+    const log = logOf(before.state);
+    const index = log.firstDifference(logOf(state));
+    if (index > commitIndex || index > log.lastIndex) return undefined;
+    const knows = { step: before.step, says: `${node} knows that entry ${index} is committed` };
+    return [knows, `${node} no longer stores the same entry at ${index}`];
+  },
+});
+
+/** Invariant: a state machine gets only committed entries, in log order, and once each since it last started (§5.3). */
+export const appliesInOrder = everyStep({
+  name: 'Each entry is applied once, in order',
+  paper: '§5.3, Fig. 2 All Servers 1',
+  says: 'A node applies the committed entries of its log one after the other, each once.',
+  watch() {
+    const last = new Map<NodeId, { step: number; index: number }>();
+    return ({ step, node, state: after, lost, restarted, effects = [] }) => {
+      const state = lost ?? after;
+      const log = logOf(state);
+      const { lastApplied = 0 } = state;
+      // `machineFollowsLog` checks a state machine inside the node's state. An external one sees only the apply effects.
+      const hasMachine = 'machine' in state;
+      const covered = coveredBy(state);
+      // After a restart, an external state machine starts from the snapshot, or empty.
+      if (restarted || step === 0)
+        last.set(node, { step, index: restarted && !hasMachine ? covered : lastApplied });
+      for (const effect of effects) {
+        if (effect.type !== 'apply') continue;
+        const { index, command } = effect;
+        const before = last.get(node);
+        last.set(node, { step, index });
+        const entry = log.entryAt(index);
+        const { commitIndex = 0 } = state;
+        // An entry that was compacted in the same step can't be compared.
+        // A new leader's no-op may have no command, and be applied under any name.
+        const isNoOp = entry !== undefined && !entry.command && keyOf(command) === undefined;
+        const isWrong = index > log.lastIncludedIndex && entry?.command !== command && !isNoOp;
+        if (isWrong || index > commitIndex) {
+          const stores = `${node} stores ${entry?.command ?? 'nothing'} at ${index}`;
+          return [
+            `${stores}, and commitIndex is ${commitIndex}`,
+            `${node} applies ${command} at ${index}`,
+          ];
+        }
+        // A run may begin with entries already applied.
+        if (!before) continue;
+        // A node may install a snapshot, and go on from there in the same step.
+        const applied = Math.max(before.index, Math.min(covered, index - 1));
+        if (index === nextToApply(log, applied, index)) continue;
+        return [
+          { step: before.step, says: `the state machine of ${node} is at index ${before.index}` },
+          `${node} applies entry ${index}`,
+        ];
+      }
+      // Installing a snapshot counts as applying what it covers. A node that keeps those entries may apply them instead.
+      const installed = Math.max(log.lastIncludedIndex, Math.min(covered, lastApplied));
+      if ((last.get(node)?.index ?? 0) < installed) last.set(node, { step, index: installed });
+      const done = last.get(node)?.index ?? lastApplied;
+      const skipped = nextToApply(log, done, lastApplied + 1);
+      if (hasMachine || lost || skipped > lastApplied) return undefined;
+      return [`${node} has not applied entry ${skipped}`, `${node} has lastApplied ${lastApplied}`];
+    };
+  },
+});
+
+/**
+ * The next index that must be applied. A node may skip entries that change nothing: a no-op, a read, or a client's duplicate. Any
+ * entry with a client passes here; the linearizability check catches a node that skips one that was no duplicate.
+ */
+function nextToApply(log: Log, applied: number, limit: number): number {
+  let next = applied + 1;
+  const mayBeSkipped = (index: number) => {
+    const { command, client } = log.entryAt(index) ?? {};
+    return !command || keyOf(command) === undefined || isRead(command) || client !== undefined;
+  };
+  while (next < limit && mayBeSkipped(next)) next += 1;
+  return next;
+}
+
+/** Whether a membership change or a leadership transfer may be reported as done. Only a change to other voters needs an entry. */
+function isAdminRequestDone(command: string, state: NodeState, committed: Committed): boolean {
+  const [verb, ...voters] = command.split(' ');
+  if (keyOf(command) !== undefined || !state.configuration) return false;
+  if (verb !== 'voters') return verb === 'leader';
+  const { commitIndex = 0, snapshot, configuration } = state;
+  const log = logOf(state);
+  const entries = Array.from({ length: commitIndex }, (_, place) =>
+    committed.entryAt(state, place + 1),
+  );
+  const known = [snapshot, ...entries].map((each) => each?.configuration);
+  if (log.lastConfigurationIndex <= commitIndex) known.push(configuration);
+  return known.some((each) => each && isSame(each, [voters]));
+}
+
+/** Checks that a node reports success only for a command that it has applied, or that is in its log up to `limit`. */
+const answeredUpTo =
+  (limit: 'commitIndex' | 'lastApplied', done: string): Property['watch'] =>
+  () => {
+    const applied = new Map<NodeId, Set<string>>();
+    const committed = new Committed();
+    return (now, before) => {
+      committed.see(now, before);
+      const { node, state: after, lost: state = after, effects = [] } = now;
+      const mine = applied.get(node) ?? new Set();
+      applied.set(node, mine);
+      for (const effect of effects) if (effect.type === 'apply') mine.add(effect.command);
+      for (const effect of effects) {
+        if (effect.type !== 'answer' || !effect.applied || mine.has(effect.command)) continue;
+        const { command } = effect;
+        // From chapter 9 on, a read may be answered without an entry.
+        if (isRead(command) || isInSnapshot(state, effect, committed)) continue;
+        const log = logOf(state);
+        const entries = log.upTo(state[limit] ?? 0).entriesFrom(1);
+        if (entries.some((entry) => entry.command === command)) continue;
+        if (isAdminRequestDone(command, state, committed)) continue;
+        return [
+          `${node} has not ${done} ${command}`,
+          `${node} answers that ${command} was applied`,
+        ];
+      }
+      return undefined;
+    };
+  };
+
+/** Invariant: a client is told of success only after the commit (§5.3). Until then, a new leader may overwrite the entry. */
+export const answersAreTrue = everyStep({
+  name: 'A client hears only of committed commands',
+  paper: '§5.3, §8, Fig. 2 Leaders 2',
+  says: 'A node tells a client that a command was applied only if it is committed.',
+  watch: answeredUpTo('commitIndex', 'committed'),
+});
+
+export const answersFollowApplying = everyStep({
+  name: 'A command is applied before it is answered',
+  paper: 'Fig. 2 Leaders 2',
+  says: 'A node tells a client that a command was applied only after it applied it.',
+  watch: answeredUpTo('lastApplied', 'applied'),
+});
+
+/** Whether a node's snapshot covers this command, or a later one of the same client. */
+function isInSnapshot(
+  state: NodeState,
+  { command, client = '', sequence = Infinity }: CommandResult & { readonly command: string },
+  committed: Committed,
+): boolean {
+  for (let index = coveredBy(state); index > 0; index--) {
+    const entry = committed.entryAt(state, index);
+    // The only voter may discard an entry in the step that appends it. Then it could be any command.
+    if (!entry && committed.given.every((given) => given.lastIncludedIndex < index)) return true;
+    // Of entries that were compacted before the run began, only the sessions are left.
+    if (!entry) return (state.snapshot?.sessions?.[client]?.sequence ?? 0) >= sequence;
+    if (entry.command === command) return true;
+    if (entry.client === client && (entry.sequence ?? 0) >= sequence) return true;
+  }
+  return false;
+}
+
+/** Invariant: state machines are deterministic, so the same entries give the same state (§2). */
+export const machinesAgree = agreement({
+  name: 'State machines agree',
+  paper: '§5.4.3, §2',
+  says: 'Two nodes that have applied the same entries are in the same state.',
+  shows({ node, state }, before) {
+    const { lastApplied = 0 } = state;
+    if (!('machine' in state) || (before?.state.lastApplied ?? 0) === lastApplied) return [];
+    // By Log Matching, an index and its term identify all entries up to there.
+    const term = logOf(state).termAt(lastApplied) ?? 0;
+    const about = `state after entry ${lastApplied} of term ${term}`;
+    const says = `${node} has lastApplied ${lastApplied} and holds ${sayValue(state.machine)}`;
+    return [{ about, is: canonical(state.machine), says }];
+  },
+});
+
+export const onlyOwnClientsAreAnswered = everyStep({
+  name: 'A node answers only its own clients',
+  paper: '§8, Fig. 2 Leaders 2; our own addition',
+  says: 'A node tells a client what became of a command only if the client sent it to this node.',
+  watch() {
+    /** The nodes that were asked to execute a command. */
+    const asked = new Map<string, Set<NodeId>>();
+    return ifCompleted(({ node, event, interrupted = event, effects = [] }) => {
+      if (interrupted?.type === 'ClientRequest' && 'command' in interrupted) {
+        const { command } = interrupted;
+        asked.set(command, (asked.get(command) ?? new Set()).add(node));
+      }
+      for (const effect of effects) {
+        // A client with a session matches answers by sequence number, so any node may answer it.
+        if (effect.type !== 'answer' || effect.client !== undefined) continue;
+        const nodes = asked.get(effect.command);
+        if (!nodes || nodes.has(node)) continue;
+        const others = [...nodes].sort().join(' and ');
+        return [`a client has sent ${effect.command} to ${others}`, `${node} answers it`];
+      }
+      return undefined;
+    });
+  },
+});
+
+export const clientsAreSentToLeaders = everyStep({
+  name: 'Clients are sent to a leader',
+  paper: '§5.1, §8',
+  says: 'A node that is not the leader sends its clients to the leader that it hears from. Otherwise, it names an earlier leader, or none.',
+  needsHistory: true,
+  watch() {
+    const leaders = new Set<NodeId>();
+    return ({ node, state, lost = state, event, received, contact, effects = [] }, before) => {
+      if (before && hasResigned(before.state, lost)) leaders.add(node);
+      // A leader may have crashed in the step in which it was elected, but its messages have arrived.
+      for (const each of [before?.state, state, received?.sender]) {
+        if (each?.role === 'leader') leaders.add(each.id);
+      }
+      const isLeader = state.role === 'leader' || before?.state.role === 'leader';
+      for (const effect of effects) {
+        if (effect.type !== 'answer' || effect.applied) continue;
+        const { leaderId } = effect;
+        if (!leaderId && contact?.follows && event?.type === 'ClientRequest' && !isLeader)
+          return [
+            `${node} hears from a leader`,
+            `${node} does not name it in the leaderId of its answer`,
+          ];
+        if (!leaderId) continue;
+        if (leaderId === node && !isLeader)
+          return [`${node} is ${state.role}`, `${node} sends a client to itself`];
+        if (leaders.has(leaderId)) continue;
+        return [`${leaderId} has never been the leader`, `${node} sends a client to ${leaderId}`];
+      }
+      return undefined;
+    };
+  },
+});

@@ -1,0 +1,187 @@
+// Checks leadership transfer (thesis §3.10), in which a leader brings its successor up to date and then sends it TimeoutNow.
+
+import type { NodeId, NodeState } from '../../node/contract.ts';
+import { isRead } from '../../node/key-value.ts';
+import { Log, logOf } from '../../node/log.ts';
+import { loggedCommands, newLeaseReads, resetsElectionTimer } from '../effects.ts';
+import { nameOf } from '../operation.ts';
+import type { Fact } from '../property.ts';
+import { everyStep } from '../property.ts';
+import { groupsOf, isEnough } from '../quorums.ts';
+import { sayVoters } from '../../trace/words.ts';
+import { answerTo, isUpToDate, sayEnd, termOf, transfers } from '../steps.ts';
+
+export const successorIsComplete = everyStep({
+  name: 'A successor stores the whole log',
+  paper: 'thesis §3.10',
+  says: 'A leader tells another node to start an election only when that node stores the whole log.',
+  watch() {
+    const latest = new Map<NodeId, NodeState>();
+    /** The nodes to which each leader has sent TimeoutNow. It may retransmit that, in case the message was lost. */
+    const told = new Set<string>();
+    return ({ node, state, lost, effects = [] }, before) => {
+      // A leader may send TimeoutNow first, and append an entry later in the step.
+      const log = logOf(before?.state ?? state);
+      latest.set(node, state);
+      for (const effect of effects) {
+        if (effect.type !== 'send' || effect.message.type !== 'TimeoutNow') continue;
+        const { to } = effect.message;
+        const target = latest.get(to);
+        const other = target ? logOf(target) : Log.empty;
+        // A newer leader may have truncated entries that this one knows to be replicated.
+        const isNewer = target !== undefined && termOf(target) > termOf(lost ?? state);
+        // A removed leader steps down anyway (thesis §4.2.2), so it may give any node a head start.
+        const isRemoved = state.configuration?.flat().includes(node) === false;
+        const about = `${node} ${to} ${termOf(lost ?? state)}`;
+        const isFine = isNewer || isRemoved || other.mayHold(log.lastIndex, log.lastTerm);
+        if (isFine) told.add(about);
+        if (told.has(about)) continue;
+        const tells = `${node} tells ${to}, whose log ends at ${sayEnd(other)}, to start an election`;
+        const ends = `the log of ${node} ends at ${sayEnd(log)}`;
+        return [ends, tells];
+      }
+      return undefined;
+    };
+  },
+});
+
+/** Invariant: no lease read follows TimeoutNow in the same term. The successor can win before the lease expires (thesis §6.4.1). */
+export const noLeaseAfterTransfer = everyStep({
+  name: 'A lease ends with a transfer',
+  paper: 'thesis §3.10, §6.4.1; its length is our own addition',
+  says: 'A leader that has told another node to start an election answers no read from a lease for the rest of its term, even if it gives the transfer up.',
+  watch() {
+    const told = new Map<NodeId, { step: number; term: number; to: NodeId }>();
+    const logged = loggedCommands();
+    const leaseReadIn = newLeaseReads();
+    return (now, earlier) => {
+      const { step, node, state, effects = [] } = now;
+      const repeatable = logged(now, earlier);
+      const leaseRead = leaseReadIn(now);
+      const { currentTerm: term = 0 } = state;
+      const before = told.get(node);
+      for (const effect of effects) {
+        if (effect.type === 'send' && effect.message.type === 'TimeoutNow') {
+          told.set(node, { step, term, to: effect.message.to });
+        }
+        if (effect.type !== 'answer' || !effect.applied || before?.term !== term) continue;
+        const byLease = nameOf(effect) === leaseRead && isRead(effect.command);
+        if (!byLease || repeatable.has(nameOf(effect))) continue;
+        // The only voter needs no lease, because nobody can be elected without its vote.
+        if (isEnough(new Set([node]), now, earlier)) continue;
+        const tells = `${node} tells ${before.to} to start an election`;
+        return [{ step: before.step, says: tells }, `${node} answers ${effect.command} at once`];
+      }
+      return undefined;
+    };
+  },
+});
+
+export const obeysCurrentLeader = everyStep({
+  name: 'Nobody obeys a former leader',
+  paper: '§5.1, thesis §3.10',
+  says: 'A node starts an election at once only when the leader of its own term asks for it.',
+  breaks({ node, state: { currentTerm = 0 }, event }, before) {
+    const term = before?.state.currentTerm ?? 0;
+    const asked = event?.type === 'TimeoutNow' && 'term' in event ? event.term : undefined;
+    if (!before || typeof asked !== 'number' || asked >= term || currentTerm === term)
+      return undefined;
+    const asks = `${node} is in term ${term}, and the leader of term ${asked} asks it to take over`;
+    return [asks, `${node} starts term ${currentTerm}`];
+  },
+});
+
+export const successorGetsVotes = everyStep({
+  name: 'A successor gets votes',
+  paper: 'thesis §3.10, §4.2.3',
+  says: 'A node votes for a candidate whom the leader has told to start an election, even while it leads or hears from that leader.',
+  needsHistory: true,
+  watch() {
+    const isTransfer = transfers();
+    return (now, before) => {
+      const { node, state, received, effects } = now;
+      if (!isTransfer(now, before) || !before || !received) return undefined;
+      const { sender } = received;
+      // If the sender already leads, its log has grown since it asked for the vote.
+      const deservesVote =
+        sender.role !== 'leader' &&
+        termOf(sender) > termOf(before.state) &&
+        isUpToDate(sender, before.state);
+      const refuses =
+        termOf(state) < termOf(sender) || answerTo(effects, 'RequestVoteReply') === false;
+      if (!deservesVote || !refuses) return undefined;
+      return [
+        `${sender.id} was told to start an election, and asks in term ${termOf(sender)}`,
+        `${node} does not vote for it`,
+      ];
+    };
+  },
+});
+
+export const successorIsVoter = everyStep({
+  name: 'A successor is a voter',
+  paper: 'thesis §3.10, §4.2.1; our own addition',
+  says: 'A leader that is asked to hand over to a node that is not a voter does not tell it to start an election.',
+  watch() {
+    /** Each transfer request by leader, term, and target; undefined if the target was a voter then. */
+    const asked = new Map<string, Fact | undefined>();
+    return ({ step, node, state, event, effects = [] }, before) => {
+      const voters = groupsOf(before?.state ?? state);
+      const about = (target: unknown) => `${node} ${state.currentTerm} ${String(target)}`;
+      if (event?.type === 'TransferLeadership' && 'target' in event) {
+        const { target } = event;
+        const says = `${node} is asked to hand over to ${target}, and the voters are ${sayVoters(voters)}`;
+        if (voters.flat().includes(target)) asked.set(about(target), undefined);
+        else if (!asked.has(about(target))) asked.set(about(target), { step, says });
+      }
+      for (const effect of effects) {
+        if (effect.type !== 'send' || effect.message.type !== 'TimeoutNow') continue;
+        const { to } = effect.message;
+        const fact = asked.get(about(to));
+        const isVoter = [...voters, ...groupsOf(state)].flat().includes(to);
+        if (fact && !isVoter) return [fact, `${node} tells ${to} to start an election`];
+      }
+      return undefined;
+    };
+  },
+});
+
+export const transferKeepsDeadline = everyStep({
+  name: 'A transfer keeps its deadline',
+  paper: 'thesis §3.10, §6.2; our own addition',
+  says: 'A leader that is asked again to hand over does not put off the election timeout at which it would give up.',
+  watch() {
+    const asked = new Map<NodeId, Fact>();
+    return ({ step, node, state, event, effects }) => {
+      if (state.role !== 'leader' || event?.type === 'ElectionTimeout') asked.delete(node);
+      else if (event?.type === 'TransferLeadership' && resetsElectionTimer(effects)) {
+        const first = asked.get(node);
+        if (first) return [first, `${node} is asked again, and restarts its election timer again`];
+        asked.set(node, { step, says: `${node} is asked to hand over` });
+      }
+      return undefined;
+    };
+  },
+});
+
+export const noChangeDuringTransfer = everyStep({
+  name: 'Members stay during a transfer',
+  paper: 'thesis §3.10',
+  says: 'A leader that has just told another node to start an election appends no configuration.',
+  watch() {
+    const told = new Map<NodeId, Fact>();
+    return ({ step, node, state, event, effects = [] }, before) => {
+      // A node may measure the time until it gives up by any of its timers.
+      if (state.role !== 'leader' || event?.type.endsWith('Timeout')) told.delete(node);
+      const fact = told.get(node);
+      const index = logOf(state).lastConfigurationIndex;
+      if (fact && before && index > logOf(before.state).lastIndex)
+        return [fact, `${node} appends a configuration at index ${index}`];
+      for (const effect of effects) {
+        if (effect.type !== 'send' || effect.message.type !== 'TimeoutNow') continue;
+        told.set(node, { step, says: `${node} tells ${effect.message.to} to start an election` });
+      }
+      return undefined;
+    };
+  },
+});

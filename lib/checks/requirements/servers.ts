@@ -1,0 +1,270 @@
+// The lines about terms, votes, the arguments of requests, and what a node keeps on disk.
+
+import type { Message, NodeId, NodeState, Saved } from '../../node/contract.ts';
+import { isMessage, isReply } from '../../node/contract.ts';
+import { afterWrite } from '../../node/disk.ts';
+import { logOf } from '../../node/log.ts';
+import { list } from '../../trace/words.ts';
+import { messagesIn, startedTermOf } from '../effects.ts';
+import { sayShortLog } from '../properties/log.ts';
+import { repliesTellTheTerm } from '../properties/rpc-handling.ts';
+import type { Fact, NodeStep, Property } from '../property.ts';
+import { everyStep, ifCompleted } from '../property.ts';
+import { groupsOf, isMajority } from '../quorums.ts';
+import { field, isPreVote, isVote, sayLog, termIn, termOf } from '../steps.ts';
+import { prevLogIndexIn } from './requests.ts';
+
+export const newerTermDeposes = everyStep({
+  name: 'A newer term makes a follower',
+  paper: '§5.1, Fig. 2 All Servers 2',
+  says: 'A leader or a candidate that adopts a newer term from a message becomes a follower.',
+  breaks: ifCompleted(({ node, state, event }, before) => {
+    const term = termOf(state);
+    if (!event || term <= termOf(before) || startedTermOf(event) !== term) return undefined;
+    if (state.role !== 'leader' && state.role !== 'candidate') return undefined;
+    return [
+      `${node} is ${before.role} in term ${termOf(before)}`,
+      `${node} adopts term ${term}, and is ${state.role} in it`,
+    ];
+  }),
+});
+
+export const newerTermFreesVote = everyStep({
+  name: 'A new term begins without a vote',
+  paper: '§5.2, Fig. 2 votedFor',
+  says: 'votedFor is the vote of the current term, so a node clears it when it adopts a newer one.',
+  breaks: ifCompleted(({ node, state, event }, before) => {
+    const { votedFor, role } = state;
+    if (!event || !isMessage(event) || termOf(state) <= termOf(before)) return undefined;
+    if (role !== 'follower' || !votedFor) return undefined;
+    // A request may get its sender a new vote, but a reply can't.
+    if (votedFor === event.from && !isReply(event)) return undefined;
+    if (votedFor !== before.votedFor || startedTermOf(event) !== termOf(state)) return undefined;
+    return [
+      `${node} has voted for ${votedFor} in term ${termOf(before)}`,
+      `${node} adopts term ${termOf(state)}, and still has votedFor ${votedFor}`,
+    ];
+  }),
+});
+
+export const votesAreRecorded = everyStep({
+  name: 'A vote is recorded',
+  paper: '§5.2, Fig. 2 votedFor, RequestVote 2',
+  says: 'A node that grants its vote records the candidate in votedFor.',
+  breaks: ifCompleted(({ node, state: { votedFor }, effects }) => {
+    const vote = messagesIn(effects).find(isVote);
+    if (!vote || votedFor === vote.to) return undefined;
+    return [`${node} grants ${vote.to} its vote`, `${node} has votedFor ${votedFor ?? 'none'}`];
+  }),
+});
+
+/** Of all replies with a wrong term, only a vote explains a second leader: it counts in another election. */
+export const votesTellTheTerm: Property = {
+  ...repliesTellTheTerm,
+  watch() {
+    const check = repliesTellTheTerm.watch();
+    return (now, before) => (messagesIn(now.effects).some(isVote) ? check(now, before) : undefined);
+  },
+};
+
+export const majoritiesElect = everyStep({
+  name: 'A candidate with a majority leads',
+  paper: '§5.2, Fig. 2 Candidates 2',
+  says: 'A candidate becomes the leader once a majority has voted for it. Its own vote counts.',
+  watch() {
+    const votes = new Map<string, Set<NodeId>>();
+    return ifCompleted(({ node, state, event, effects }, before) => {
+      const election = `${node} ${termOf(state)}`;
+      if (termOf(state) > termOf(before)) votes.set(election, new Set([node]));
+      // A candidate that asks for pre-votes again has given this election up.
+      if (messagesIn(effects).some(isPreVote)) votes.delete(election);
+      if (state.role !== 'candidate' || !event || !isMessage(event)) return undefined;
+      if (!isVote(event) || termIn(event, state) !== termOf(state)) return undefined;
+      const voters = votes.get(election)?.add(event.from);
+      if (!voters || !isMajority(groupsOf(state), voters)) return undefined;
+      return [
+        `${node} has the votes of ${list([...voters].sort())} in term ${termOf(state)}, a majority`,
+        `${node} stays a candidate`,
+      ];
+    });
+  },
+});
+
+export const leadersDoNotStand = everyStep({
+  name: 'A leader starts no election',
+  paper: '§5.2, Fig. 2 Followers 2, Candidates 4',
+  says: 'Only followers and candidates start an election when their election timer runs out.',
+  breaks: ifCompleted(({ node, state, event }, before) =>
+    event?.type === 'ElectionTimeout' &&
+    before.role === 'leader' &&
+    state.role === 'candidate' &&
+    termOf(state) > termOf(before)
+      ? [`${node} leads term ${termOf(before)}`, `${node} starts term ${termOf(state)}`]
+      : undefined,
+  ),
+});
+
+/** `lastLogTerm 2`, if the message has that field with another number than this. */
+function untrue(message: Message, name: string, truth: number | undefined): string | undefined {
+  const said = field(message, name);
+  return typeof said === 'number' && said !== truth ? `${name} ${said}` : undefined;
+}
+
+export const candidatesTellTheTruth = everyStep({
+  name: "RequestVote describes the candidate's log",
+  paper: '§5.4.1, Fig. 2 RequestVote Arguments',
+  says: "lastLogIndex and lastLogTerm are the index and the term of the candidate's last entry.",
+  breaks({ node, state: after, lost: state = after, effects }) {
+    const { lastIndex, lastTerm } = logOf(state);
+    const request = messagesIn(effects).find(({ type }) => type === 'RequestVote');
+    if (!request || state.role === 'leader') return undefined;
+    const said =
+      untrue(request, 'lastLogIndex', lastIndex) ?? untrue(request, 'lastLogTerm', lastTerm);
+    return said ? [sayLog(state), `${node} asks for votes with ${said}`] : undefined;
+  },
+});
+
+export const leadersTellTheTruth = everyStep({
+  name: "AppendEntries describes the leader's log",
+  paper: '§5.3, Fig. 2 AppendEntries Arguments',
+  says: "prevLogTerm is the term of the leader's entry at prevLogIndex, the entries are those right after it, and leaderCommit is its commitIndex.",
+  breaks({ node, state: after, lost: state = after, effects }) {
+    const log = logOf(state);
+    for (const message of messagesIn(effects).filter(({ type }) => type === 'AppendEntries')) {
+      const sends = `${node} sends ${message.to}`;
+      const told = Number(field(message, 'leaderCommit'));
+      if (told > (state.commitIndex ?? 0))
+        return [`${node} has commitIndex ${state.commitIndex}`, `${sends} leaderCommit ${told}`];
+      const index = prevLogIndexIn(message) ?? NaN;
+      if (index > log.lastIndex) return [sayLog(state), `${sends} prevLogIndex ${index}`];
+      const term = Number.isInteger(index) ? log.termAt(index) : undefined;
+      if (term === undefined) continue;
+      const said = index > 0 && untrue(message, 'prevLogTerm', term);
+      if (said)
+        return [
+          `entry ${index} of ${node} has term ${term}`,
+          `${sends} prevLogIndex ${index} with ${said}`,
+        ];
+      const entries = field(message, 'entries');
+      const first: unknown = Array.isArray(entries) ? entries[0] : undefined;
+      const own = log.entryAt(index + 1)?.command;
+      if (first && typeof first === 'object' && 'command' in first && first.command !== own)
+        return [
+          `${node} has ${own ?? 'no entry'} at index ${index + 1}`,
+          `${sends} prevLogIndex ${index}, followed by ${String(first.command)}`,
+        ];
+    }
+    return undefined;
+  },
+});
+
+/** A leader may recover from going too far back, so this objects only once such a request changes a log. */
+export const requestsBeginInLog = everyStep({
+  name: 'A leader backs up no further than its first entry',
+  paper: '§5.3, Fig. 2 nextIndex',
+  says: 'The first entry has index 1, so nextIndex is at least 1, and prevLogIndex at least 0.',
+  watch() {
+    const lowered = new Map<string, Fact>();
+    return ifCompleted(({ step, node, state, event }, before) => {
+      if (!event || !isMessage(event)) return undefined;
+      const { type, from } = event;
+      const next = state.nextIndex?.[from] ?? 1;
+      if (next < 1 && (before.nextIndex?.[from] ?? 0) >= 1)
+        lowered.set(`${node} ${from}`, {
+          step,
+          says: `${node} lowers its nextIndex for ${from} to ${next}`,
+        });
+      const since = lowered.get(`${from} ${node}`);
+      const index = prevLogIndexIn(event) ?? 0;
+      return since && type === 'AppendEntries' && index < 0 && differs('log', state, before)
+        ? [since, `a request with prevLogIndex ${index} changes the log of ${node}`]
+        : undefined;
+    });
+  },
+});
+
+export const commitIndexStartsOver = everyStep({
+  name: 'A restart commits nothing',
+  paper: 'Fig. 2 Volatile state on all servers',
+  says: 'A stored entry need not be committed, so a node that restarts waits to learn which are.',
+  watch() {
+    let highest = 0;
+    return ({ step, node, state, lost = state, restarted }) => {
+      const { commitIndex = 0 } = lost;
+      highest = Math.max(highest, state.snapshot?.lastIncludedIndex ?? 0);
+      if ((restarted || step === 0) && commitIndex > highest)
+        return [
+          `no node has committed entry ${commitIndex}`,
+          `${node} starts with commitIndex ${commitIndex}`,
+        ];
+      highest = Math.max(highest, commitIndex);
+      return undefined;
+    };
+  },
+});
+
+export const logsFollowSnapshots = everyStep({
+  name: 'The log continues after the snapshot',
+  paper: '§7, Fig. 13 InstallSnapshot 7',
+  says: 'A node discards a log that ends before its snapshot. Its next entry is the one after the snapshot.',
+  breaks(now) {
+    const says = sayShortLog(now);
+    return says === undefined ? undefined : [says, says];
+  },
+});
+
+export type Persistent = 'currentTerm' | 'votedFor' | 'log';
+
+function differs(name: Persistent, state: NodeState, other: NodeState | Saved): boolean {
+  if (name !== 'log') return Boolean(state[name]) && state[name] !== other[name];
+  const [own, theirs] = [logOf(state), logOf(other)];
+  return own.firstDifference(theirs) <= Math.max(own.lastIndex, theirs.lastIndex);
+}
+
+/** What a step changes, and why that is not on the disk in time. `saved` is the disk after the step. */
+function sayLapse(name: Persistent, now: NodeStep, saved: Saved): string {
+  const { lost, state: after, effects = [] } = now;
+  const state = lost ?? after;
+  const change = name === 'log' ? 'changes its log' : `sets ${name} to ${state[name]}`;
+  if (!differs(name, state, saved)) return `${change}, and writes it to disk only after sending`;
+  if (lost && effects.some(({ type }) => type === 'send'))
+    return `${change}, and crashes after it has sent a message and before it has written that change`;
+  const index = logOf(state).firstDifference(logOf(saved));
+  const left = name === 'log' && index > logOf(state).lastIndex && logOf(saved).entryAt(index);
+  return left
+    ? `deletes ${left.command ?? 'the entry'} (term ${left.term}) at index ${index} only in memory, so a restart brings it back`
+    : `${change}, and does not get that onto its disk`;
+}
+
+/** A node may write late, so this objects only once `reliance` is violated. Its earlier fact is the change that was not written. */
+export const changeIsWritten = (name: Persistent, reliance: Property): Property =>
+  everyStep({
+    name: `A change of ${name} is written in time`,
+    paper: 'Fig. 2 Persistent state',
+    says: `A node writes ${name} to disk before it sends or commits anything that relies on the new value.`,
+    isAboutDisks: true,
+    needsHistory: true,
+    watch() {
+      const relies = reliance.watch();
+      const unwritten = new Map<NodeId, Fact>();
+      return (now, before) => {
+        const { step, node, state: after, lost: state = after, effects = [] } = now;
+        const found = relies(now, before);
+        let disk = now.diskBefore;
+        if (!disk || !before || !now.diskAfter) return undefined;
+        for (const effect of effects) {
+          if (effect.type === 'send') break;
+          if (effect.type === 'persist') disk = afterWrite(disk, effect);
+        }
+        const isWritten = !differs(name, state, now.diskAfter.synced);
+        if (differs(name, state, before.state) && !(name === 'log' && unwritten.has(node)))
+          unwritten.set(node, {
+            step,
+            says: `${node} ${sayLapse(name, now, now.diskAfter.synced)}`,
+          });
+        const since = unwritten.get(node);
+        if (isWritten) unwritten.delete(node);
+        return found && since && differs(name, state, disk.synced) ? [since, found[1]] : undefined;
+      };
+    },
+  });

@@ -1,0 +1,243 @@
+// Runs in which only a bare majority is up, so that no spare follower hides a mistake: in a cluster of each size, with a single
+// fault at each message of a write, and with writes that keep coming.
+
+import type { Timing } from '../../cluster/random.ts';
+import {
+  electionTimeout,
+  heartbeatInterval,
+  randomFrom,
+  scriptedTiming,
+} from '../../cluster/random.ts';
+import type { Run } from '../../cluster/run.ts';
+import type { Envelope } from '../../cluster/step.ts';
+import type { NodeId } from '../../node/contract.ts';
+import type { Leader } from '../drivers/expectations.ts';
+import {
+  appliedWithinMs,
+  asWhole,
+  Command,
+  currentLeader,
+  leaderOf,
+  leaderWithinMs,
+  serve,
+  stillLeads,
+  waitFor,
+} from '../drivers/expectations.ts';
+import { symptoms } from '../symptoms.ts';
+import type { ShortRun } from '../trial.ts';
+import { expect, logAt, miss, missedIn, nodesNamed, others } from '../trial.ts';
+
+/** With scripted timing, a request and its reply take this long. */
+const roundTripMs = 20;
+
+/**
+ * The same for every seed, so that runs differ only in their fault. A times out first. All later election timeouts are long,
+ * because a correct leader may wait a few heartbeats before it repeats a request.
+ */
+function patientTiming(): Timing {
+  const { low, high } = electionTimeout;
+  const random = randomFrom(0);
+  let draws = 0;
+  const election = () => (draws++ === 0 ? low : random.between(high - heartbeatInterval, high));
+  return { ...scriptedTiming, election };
+}
+
+const setting = {
+  ignoresAbilities: true,
+  nodes: () => nodesNamed(3),
+  timing: patientTiming,
+  namesCircumstances: true,
+} as const;
+
+/** Takes fewer steps than `elect`, which also waits to see whether the leader lasts. */
+function awaitLeader(run: Run): void {
+  waitFor(run, leaderWithinMs, () => leaderOf(run));
+  run.runFor(roundTripMs);
+}
+
+/** Leaves a bare majority up: `kept`, and the last of the others, which a smaller cluster lacks. Of seven, that is A, E, F, and G. */
+function crashMinority(run: Run, kept: NodeId): void {
+  const followersNeeded = Math.floor(run.cluster.nodes.length / 2);
+  for (const id of others(run, kept).slice(0, -followersNeeded)) run.crash(id);
+}
+
+function electWithoutC(run: Run): void {
+  run.crash('C');
+  awaitLeader(run);
+}
+
+const expectToLead = (run: Run, leader: Leader) =>
+  expect(run, symptoms.unstableLeader, (run) => {
+    if (!stillLeads(run, leader)) miss(`${leader.id} stops leading term ${leader.term}`);
+  });
+
+/** Plays `check` as one expectation. What it misses is told after the circumstances. */
+function expectGiven(run: Run, check: (run: Run, circumstances: string[]) => void): void {
+  asWhole(run, (run) => {
+    const { nodes } = run.cluster;
+    const up = nodes.filter((id) => run.cluster.isUp(id));
+    const circumstances = [`${up.length} of ${nodes.length} nodes are up`];
+    const missed = missedIn(() => check(run, circumstances));
+    if (!missed) return;
+    missed.message = `${circumstances.join(', and ')}; ${missed.message}`;
+    throw missed;
+  });
+}
+
+/** The smallest come first, because the first failure is the one that is shown. A storm plays a single node, from chapter 8 on. */
+const sizes = [3, 2, 4, 5, 6, 7];
+
+const atEverySize = {
+  runs: sizes.length,
+  nodes: (seed: number) => nodesNamed(sizes[seed % sizes.length] ?? 3),
+  namesCircumstances: true,
+} as const;
+
+/** A bare majority must elect a leader. Then that one crashes, and the checks see to it that the rest, one too few, elect nobody. */
+export const electionQuorums: ShortRun = {
+  ...atEverySize,
+  name: 'election-quorums',
+  ignoresAbilities: true,
+  play(run) {
+    crashMinority(run, 'A');
+    expectGiven(run, (run) => {
+      waitFor(run, leaderWithinMs, () => leaderOf(run));
+      currentLeader(run);
+    });
+    run.crash(currentLeader(run).id);
+    run.runFor(electionTimeout.high + 2 * roundTripMs);
+  },
+};
+
+/** Longer than the four election timeouts for which CheckQuorum lets a leader go on without a majority. */
+const resignsWithinMs = 5 * electionTimeout.high;
+
+const readBy = (read: 'index' | 'lease', sequence: number) =>
+  ({ client: read, sequence, command: 'x?', read }) as const;
+
+/**
+ * A leader with a bare majority must commit, answer reads, and stay. Then one more follower crashes, and the checks see to it that
+ * the leader commits nothing, confirms no read, and steps down.
+ */
+export const leaderQuorums: ShortRun = {
+  ...atEverySize,
+  name: 'leader-quorums',
+  play(run, seed, { checkQuorum, clients }) {
+    awaitLeader(run);
+    const leader = currentLeader(run);
+    crashMinority(run, leader.id);
+    expectGiven(run, (run) => {
+      const leader = currentLeader(run);
+      serve(run, 'x=1');
+      if (clients) for (const read of ['index', 'lease'] as const) serve(run, readBy(read, 1));
+      // The first check of the quorum may still count replies from before the crashes.
+      if (checkQuorum) run.runFor(2 * electionTimeout.high);
+      expectToLead(run, leader);
+    });
+    run.crash(others(run, leader.id).at(-1) ?? 'B');
+    run.request(leader.id, 'x=2');
+    if (clients) run.request(leader.id, readBy('index', 2));
+    // Some leaders send at one heartbeat, and count the replies at the next.
+    run.runFor(2 * heartbeatInterval + roundTripMs);
+    if (checkQuorum) waitFor(run, resignsWithinMs, () => !stillLeads(run, leader));
+  },
+};
+
+interface Fault {
+  readonly says: string;
+  strike(run: Run, envelope: Envelope): void;
+}
+
+/** Long enough for the next heartbeat to overtake a message. */
+const delayMs = 1.5 * heartbeatInterval;
+
+const faults: readonly Fault[] = [
+  {
+    says: 'is lost',
+    strike: (run, envelope) => run.act({ type: 'drop', message: run.cluster.addressOf(envelope) }),
+  },
+  {
+    says: 'arrives twice',
+    strike: (run, envelope) =>
+      run.act({ type: 'duplicate', message: run.cluster.addressOf(envelope) }),
+  },
+  {
+    says: `is ${delayMs} ms late`,
+    strike: (run, envelope) => run.cluster.delay(envelope, delayMs),
+  },
+];
+
+/** Three round trips. With our nodes, they carry the entry, the new commitIndex, and an idle heartbeat. */
+const messagesPerWrite = 6;
+
+const cases = faults.flatMap((fault) =>
+  Array.from({ length: messagesPerWrite }, (_, place) => ({ fault, place })),
+);
+
+export const singleFaults: ShortRun = {
+  ...setting,
+  name: 'single-faults',
+  runs: cases.length,
+  play(run, seed) {
+    const { fault, place } = cases[seed % cases.length] ?? miss('there is no such case');
+    electWithoutC(run);
+    expectGiven(run, (run, circumstances) => {
+      const leader = currentLeader(run);
+      const command = new Command(run, 'x=1');
+      const messages: Envelope[] = [];
+      run.listen(({ sent = [] }) =>
+        messages.push(...sent.filter(({ message }) => run.cluster.isUp(message.to))),
+      );
+      command.sendTo(leader);
+      const envelope = waitFor(run, appliedWithinMs, () => messages[place]);
+      if (envelope && run.cluster.inFlight.includes(envelope) && stillLeads(run, leader)) {
+        const { type, from, to } = envelope.message;
+        circumstances.push(`one ${type} from ${from} to ${to} ${fault.says}`);
+        fault.strike(run, envelope);
+      }
+      run.runFor(2 * heartbeatInterval + roundTripMs);
+      expectToLead(run, leader);
+      expect(run, symptoms.neverAnswered, () => command.untilAnswered());
+      expect(run, symptoms.neverApplied, () => command.untilApplied());
+      // A fault that comes after the commit can stall only the next write.
+      serve(run, 'x=2');
+      expectToLead(run, leader);
+    });
+  },
+};
+
+/** Less than a round trip, so the leader always has an entry that is not acknowledged yet. */
+const writeEveryMs = 15;
+
+const entriesToCommit = 10;
+
+/** Raft sets no minimum speed, so the backlog may grow. Only a commitIndex that stands still is a miss. */
+export const constantWrites: ShortRun = {
+  ...setting,
+  name: 'constant-writes',
+  runs: 1,
+  play(run) {
+    electWithoutC(run);
+    expectGiven(run, (run, circumstances) => {
+      const leader = currentLeader(run);
+      const { id } = leader;
+      const committed = () => run.stateOf(id).commitIndex ?? 0;
+      const target = logAt(run, id).lastIndex + entriesToCommit;
+      circumstances.push(`${id} gets a write every ${writeEveryMs} ms`);
+      expect(run, symptoms.commitStarves, (run) => {
+        let highest = committed();
+        for (let value = 1, stalledMs = 0; highest < target; value++) {
+          run.request(id, `x=${value}`);
+          run.runFor(writeEveryMs);
+          expectToLead(run, leader);
+          stalledMs = committed() > highest ? 0 : stalledMs + writeEveryMs;
+          highest = Math.max(highest, committed());
+          if (stalledMs < appliedWithinMs) continue;
+          miss(
+            `for ${appliedWithinMs} ms, its commitIndex does not get past ${highest}, and its log now ends at ${logAt(run, id).lastIndex}`,
+          );
+        }
+      });
+    });
+  },
+};

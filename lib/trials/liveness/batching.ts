@@ -1,0 +1,97 @@
+// Trials of a busy leader: it needs far fewer messages than it has writes, reads, or entries to send.
+
+import type { Run } from '../../cluster/run.ts';
+import type { ClientCommand } from '../../node/contract.ts';
+import { Command, currentLeader, replicate, waitFor } from '../drivers/expectations.ts';
+import type { Trial } from '../trial.ts';
+import { expect, isolate, miss, nodesNamed, others } from '../trial.ts';
+import { symptoms } from '../symptoms.ts';
+
+/** Counts the messages from now on that go to a node. */
+function messagesTo(run: Run, node: string): () => number {
+  let count = 0;
+  run.listen(
+    ({ sent = [] }) => (count += sent.filter(({ message }) => message.to === node).length),
+  );
+  return () => count;
+}
+
+/** A round trip takes about twenty of these requests. */
+const requests = 60;
+const pauseMs = 1;
+
+/** Many clients ask the leader, one right after the other. It may send a follower one message for every two of them. */
+function burst(
+  run: Run,
+  what: 'read' | 'write',
+  requestOf: (number: number) => ClientCommand,
+): void {
+  expect(run, symptoms[`${what}Flood`], (run) => {
+    replicate(run, 'x=0');
+    const leader = currentLeader(run);
+    const [follower = leader.id] = others(run, leader.id);
+    const sent = messagesTo(run, follower);
+    for (let number = 1; number < requests; number++) {
+      run.request(leader.id, requestOf(number));
+      run.runFor(pauseMs);
+    }
+    new Command(run, requestOf(requests)).untilAnswered();
+    if (2 * sent() <= requests) return;
+    miss(
+      `for ${requests} ${what}s, ${follower} was sent ${sent()} messages; expected at most ${requests / 2}`,
+    );
+  });
+}
+
+export const batchedWrites: Trial = {
+  name: 'batched-writes',
+  title: 'Many writes share a message',
+  paper: 'thesis §10.2.2',
+  says: `Clients send ${requests} writes, one each millisecond. The leader sends each follower at most half as many messages.`,
+  runs: 1,
+  nodes: () => nodesNamed(3),
+  play: (run) => burst(run, 'write', (number) => ({ command: `x=${number}` })),
+};
+
+export const batchedReads: Trial = {
+  name: 'batched-reads',
+  title: 'Many reads share a round of messages',
+  paper: 'thesis §6.4',
+  says: `Clients send ${requests} reads, one each millisecond. The leader sends each follower at most half as many messages.`,
+  runs: 1,
+  nodes: () => nodesNamed(3),
+  play: (run) =>
+    burst(run, 'read', (number) => ({
+      client: `C${number}`,
+      sequence: 1,
+      command: `k${number}?`,
+      read: 'index',
+    })),
+};
+
+const missedEntries = 120;
+const mostMessages = 20;
+
+export const largeMessages: Trial = {
+  name: 'large-messages',
+  title: 'A follower catches up with few messages',
+  paper: 'thesis §10.2.2',
+  says: `A follower misses ${missedEntries} entries. The leader needs at most ${mostMessages} messages to send them.`,
+  runs: 1,
+  nodes: () => nodesNamed(3),
+  play: (run) =>
+    expect(run, symptoms.slowCatchUp, (run) => {
+      replicate(run, 'x=0');
+      const leader = currentLeader(run);
+      const [away = leader.id] = others(run, leader.id);
+      isolate(run, away);
+      for (let value = 1; value <= missedEntries; value++) run.request(leader.id, `x=${value}`);
+      run.heal();
+      const sent = messagesTo(run, away);
+      waitFor(run, 3000, () => (run.stateOf(away).lastApplied ?? 0) > missedEntries);
+      if (sent() > mostMessages)
+        miss(
+          `${away} was sent ${sent()} messages for ${missedEntries} entries; expected at most ${mostMessages}`,
+        );
+    }),
+};

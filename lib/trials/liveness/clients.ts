@@ -1,0 +1,162 @@
+// Trials of named clients: a command that is sent again is executed once, and its client always gets an answer in the end.
+
+import type { Random, Timing } from '../../cluster/random.ts';
+import { electionTimeout, heartbeatInterval, seededTiming } from '../../cluster/random.ts';
+import { Run } from '../../cluster/run.ts';
+import type { NodeId, RaftNode } from '../../node/contract.ts';
+import { sayValue } from '../../trace/words.ts';
+import { changeTo } from '../drivers/administrator.ts';
+import {
+  Command,
+  currentLeader,
+  elect,
+  leaderOf,
+  serve,
+  waitFor,
+} from '../drivers/expectations.ts';
+import { leadAgainAfterRead } from '../safety/interrupted-reads.ts';
+import { crashBeforeCommit } from './replication.ts';
+import type { ShortRun, Trial } from '../trial.ts';
+import { expect, leads, miss, missedIn, nodesNamed, others, restartAll } from '../trial.ts';
+import { symptoms } from '../symptoms.ts';
+
+const append = { client: 'Ann', sequence: 1, command: 'x+=a' };
+
+export const exactlyOnce: Trial = {
+  name: 'exactly-once',
+  title: 'A command that is sent twice is executed once',
+  paper: '§8, thesis §6.3',
+  says: 'A client appends to a key, and sends the same command again. A read shows that it was executed once.',
+  runs: 1,
+  nodes: () => nodesNamed(3),
+  play: (run) =>
+    expect(run, symptoms.unsafeRetry, (run) => {
+      serve(run, append);
+      serve(run, append);
+      const { result } = serve(run, { client: 'Ben', sequence: 1, command: 'x?' });
+      if (result === undefined) miss('the answer to x? has no result');
+      if (result !== 'a')
+        miss(`Ann sent x+=a twice with one number, and x? gives ${sayValue(result)}`);
+    }),
+};
+
+export const retries: Trial = {
+  name: 'retries',
+  title: 'A new leader answers a client that asks again',
+  paper: '§8, thesis §6.3, §6.4',
+  says: 'A leader crashes before it answers. The client asks only the next leader, before or after that has committed anything, and gets its answer. So does every kind of read, even if that node has led before.',
+  runs: 4,
+  nodes: () => nodesNamed(3),
+  play(run, seed) {
+    // The entry is committed by the old leader, by the new one before the client asks again, or after that.
+    if (seed % 4 === 3) leadAgainAfterRead(run);
+    else if (seed % 4 === 0) {
+      serve(run, append);
+      run.crash(currentLeader(run).id);
+    } else crashBeforeCommit(run, new Command(run, append));
+    if (seed % 4 === 2) askAtOnce(run);
+    serve(run, append);
+    serve(run, { client: 'Ben', sequence: 1, command: 'x?', read: 'index' });
+    serve(run, { client: 'Ben', sequence: 2, command: 'x?', read: 'lease' });
+    serve(run, { client: 'Ann', sequence: 2, command: 'x+=b' });
+  },
+};
+
+/** The client asks the next leader in the moment in which it is elected. */
+function askAtOnce(run: Run): void {
+  const leader = () => run.cluster.nodes.find((id) => run.cluster.isUp(id) && leads(run, id));
+  const node = waitFor(run, 1000, leader);
+  if (node !== undefined) run.request(node, append);
+}
+
+/** A lease must hold even if elections start as early as they may, and take almost no time. */
+const hastyElections = (random: Random): Timing => ({
+  ...seededTiming(random, { low: 1, high: 3 }),
+  election: () => electionTimeout.low + random.between(0, 30),
+});
+
+/** A client writes as soon as there is a new leader, and then others read at the old one. */
+function readAtOldLeader(run: Run, old: NodeId): void {
+  const write = new Command(run, { client: 'Ben', sequence: 2, command: 'x=2' });
+  const next = () => others(run, old).find((id) => leads(run, id));
+  const id = waitFor(run, 1000, next);
+  if (id === undefined) return;
+  write.sendTo({ id, term: run.stateOf(id).currentTerm ?? 0 });
+  waitFor(run, 200, () => write.answer);
+  run.request(old, { client: 'Ann', sequence: 1, command: 'x?', read: 'lease' });
+  run.request(old, { client: 'Cleo', sequence: 1, command: 'x?', read: 'index' });
+  run.runFor(100);
+}
+
+/** Waits until the leader has heard from its followers since its last check of the quorum, so that it takes two more to depose it. */
+const passQuorumCheck = (run: Run, leader: NodeId): void =>
+  run.runFor(
+    (run.cluster.timerDue(leader, 'election') ?? 0) - run.cluster.now + heartbeatInterval + 10,
+  );
+
+const sizes = [3, 3, 3, 4, 5, 6, 7];
+
+/** The leader is cut off with as many followers as the others can spare and still elect a new one: two, in a cluster of seven. */
+export const readsAtOldLeader: ShortRun = {
+  name: 'reads-at-old-leader',
+  runs: sizes.length,
+  nodes: (seed) => nodesNamed(sizes[seed % sizes.length] ?? 3),
+  timing: hastyElections,
+  play(run) {
+    serve(run, { client: 'Ben', sequence: 1, command: 'x=1' });
+    const old = elect(run).id;
+    const minority = [old, ...others(run, old).toReversed()].slice(
+      0,
+      (run.cluster.nodes.length - 1) / 2,
+    );
+    const majority = others(run, ...minority);
+    passQuorumCheck(run, old);
+    run.partition(minority, majority);
+    // Only the first of them can win, because after a split vote, the old leader would have stepped down.
+    const voters = majority.slice(1);
+    for (const from of voters) for (const to of voters) if (from !== to) run.cut(from, to);
+    readAtOldLeader(run, old);
+    // It learns that it was replaced while the reads still wait.
+    run.heal();
+    run.runFor(2 * heartbeatInterval);
+  },
+};
+
+/** The leader is cut off together with new nodes that have no vote yet. Their replies must not extend its lease. */
+export const leaseWithLearners: ShortRun = {
+  name: 'lease-with-learners',
+  runs: 2,
+  nodes: () => nodesNamed(7),
+  timing: hastyElections,
+  play(run, seed, { clients }) {
+    if (!clients) return;
+    const old = elect(run).id;
+    const [second = '', third = '', slow = '', ...learners] = others(run, old);
+    changeTo(run, [old, second, third]);
+    serve(run, { client: 'Ben', sequence: 1, command: 'x=1' });
+    if (elect(run).id !== old) return;
+    passQuorumCheck(run, old);
+    restartAll(run);
+    // One new node never catches up, so the others stay learners. With the leader, they are most of the nodes.
+    run.partition([old, ...learners], [second, third], [slow]);
+    run.change(old, ...run.cluster.nodes);
+    readAtOldLeader(run, old);
+  },
+};
+
+/** Whether a leader answers a read without asking anybody. Only then does it matter how soon others may vote. */
+export function usesLeases(node: RaftNode): boolean {
+  const run = new Run(node, { nodes: nodesNamed(3), seed: 1 });
+  if (missedIn(() => serve(run, 'x=1'))) return false;
+  const leader = leaderOf(run)?.id ?? 'A';
+  // It may have a lease only for a part of each heartbeat interval.
+  return [1, 2, 3, 4, 5].some((sequence) => {
+    run.runFor(12);
+    const read = { client: 'Ann', sequence, command: 'x?', read: 'lease' } as const;
+    const { effects = [] } = run.request(leader, read);
+    // The same step may also answer an earlier read that went through the log.
+    return effects.some(
+      (effect) => effect.type === 'answer' && effect.applied && effect.sequence === sequence,
+    );
+  });
+}

@@ -1,0 +1,65 @@
+// The trial in which one change of members follows another, and leaders hand over in the middle of them.
+
+import { Clients } from '../../cluster/clients.ts';
+import type { Random } from '../../cluster/random.ts';
+import { randomFrom, seededTiming } from '../../cluster/random.ts';
+import type { Run } from '../../cluster/run.ts';
+import { isChanging, isJoint, votersOf } from '../drivers/administrator.ts';
+import { goOnWithFewest } from '../nemesis/interrupted-changes.ts';
+import type { Abilities, Trial } from '../trial.ts';
+import { leads, nodesNamed } from '../trial.ts';
+
+/** How long the administrators are busy. In between, they stop as soon as a change is under way. */
+const busyMs = { low: 2000, high: 2600 };
+
+const isOver = (run: Run) => run.cluster.now >= (isChanging(run) ? busyMs.low : busyMs.high);
+
+export const constantChanges: Trial = {
+  name: 'constant-changes',
+  title: 'Members and leaders keep changing',
+  paper: '§6, thesis §3.10, §4.1, §4.2, §4.3',
+  says:
+    'One change follows another, and leaders hand over in the middle of them. Messages are late, and some leaders are hardly ' +
+    'heard. In the end, a bare majority of each group of voters finishes the last change and serves its clients.',
+  runs: 3,
+  nodes: () => nodesNamed(5),
+  // One message in ten may arrive when somebody else leads.
+  timing: (random) => ({
+    ...seededTiming(random),
+    latency: () => (random.chance(0.1) ? random.between(20, 400) : random.between(1, 20)),
+  }),
+  play(run, seed, abilities) {
+    const random = randomFrom(seed);
+    const load = abilities.clients
+      ? { clients: new Clients(['Ann'], random, { pause: 150 }) }
+      : { requestEveryMs: 20 };
+    while (!isOver(run) && !run.violation) {
+      run.runFor(random.between(1, 25), { duplicate: 0.1, ...load });
+      giveOrder(run, random, abilities);
+    }
+    goOnWithFewest(run, seed % 2 === 0 ? 'goes' : 'stays', abilities);
+  },
+};
+
+/** Tells a leader to replace most of the members or, above all in the middle of a change, to hand over. */
+function giveOrder(run: Run, random: Random, { clients, transfers }: Abilities): void {
+  const { nodes } = run.cluster;
+  const leader = nodes.findLast((id) => leads(run, id));
+  if (random.chance(0.05)) run.heal();
+  if (leader === undefined) return;
+  const read = random.pick(['index', 'lease'] as const);
+  if (isJoint(run, leader) && clients)
+    run.request(leader, { client: 'Ben', sequence: run.steps, command: 'x?', read });
+  if (transfers && random.chance(isJoint(run, leader) ? 0.9 : 0.3)) {
+    // Administrators may disagree.
+    for (let count = random.between(1, 2); count > 0; count--)
+      run.transfer(leader, random.pick(nodes));
+  } else if (random.chance(0.1)) {
+    const heard = random.pick(nodes);
+    for (const id of nodes) if (id !== leader && id !== heard) run.cut(leader, id);
+  } else {
+    const members = votersOf(run, leader);
+    const voters = nodes.filter((id) => random.chance(members.includes(id) ? 0.2 : 0.9));
+    if (voters.length > 1) run.change(leader, ...voters);
+  }
+}

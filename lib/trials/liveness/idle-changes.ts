@@ -1,0 +1,111 @@
+// Changes of members in a cluster that loses no message and has few clients. Elsewhere, commands and retries hide what these show.
+
+import type { Run } from '../../cluster/run.ts';
+import type { Act } from '../../cluster/step.ts';
+import type { NodeId } from '../../node/contract.ts';
+import { areVoters, stopOthers, votersOf } from '../drivers/administrator.ts';
+import {
+  appliedWithinMs,
+  currentLeader,
+  replicate,
+  stillLeads,
+  waitFor,
+} from '../drivers/expectations.ts';
+import type { Abilities } from '../trial.ts';
+import { expect, leads, miss, others } from '../trial.ts';
+import { symptoms } from '../symptoms.ts';
+
+/** A leader may refuse until it has applied the last change, and told its followers. */
+const refusals = { most: 5, pauseMs: 200 };
+
+export function changeQuietly(run: Run, { transfers }: Abilities): void {
+  replicate(run, 'x=1');
+  removeTwo(run);
+  addWhileDown(run);
+  if (transfers) handOverInVain(run);
+  askFollower(run, transfers === true);
+}
+
+const followersOf = (run: Run, leader: NodeId) =>
+  votersOf(run, leader).filter((id) => id !== leader && run.cluster.isUp(id));
+
+/** An administrator asks once, and waits until it is done, or some node answers. */
+function ask(run: Run, request: Act, isDone: () => boolean): 'done' | 'refused' | 'unanswered' {
+  let isRefused = false;
+  run.listen(({ effects = [] }) => {
+    isRefused ||= effects.some((effect) => effect.type === 'answer' && !effect.applied);
+  });
+  run.act(request);
+  waitFor(run, 3 * appliedWithinMs, () => isRefused || isDone());
+  if (isDone()) return 'done';
+  return isRefused ? 'refused' : 'unanswered';
+}
+
+const askForVoters = (run: Run, node: NodeId, voters: readonly NodeId[]) =>
+  ask(run, { type: 'change', node, voters: voters.toSorted() }, () => areVoters(run, voters));
+
+/** One change follows the other, with no command in between. */
+const removeTwo = (run: Run) =>
+  expect(run, symptoms.changeNeedsCommand, (run) => {
+    const leader = currentLeader(run);
+    // A new leader may need a command, to commit an entry of its own term.
+    replicate(run, 'x=2');
+    for (const removed of followersOf(run, leader.id).slice(0, 2)) {
+      const voters = votersOf(run, leader.id).filter((id) => id !== removed);
+      for (let times = 1; askForVoters(run, leader.id, voters) !== 'done'; times++) {
+        if (!stillLeads(run, leader)) return;
+        if (times === refusals.most)
+          miss(`${leader.id} is asked ${times} times to remove ${removed}, and does not`);
+        run.runFor(refusals.pauseMs);
+      }
+      stopOthers(run, voters);
+    }
+  });
+
+/** Only the new node has to catch up (thesis §4.2.1). A careful leader may refuse, but then it says so. */
+const addWhileDown = (run: Run) =>
+  expect(run, symptoms.changeNeedsSpareNode, (run) => {
+    const { id } = currentLeader(run);
+    const [down, ...rest] = followersOf(run, id);
+    const [added] = others(run, ...votersOf(run, id));
+    if (down === undefined || added === undefined || rest.length === 0) return;
+    run.crash(down);
+    replicate(run, 'x=3');
+    const leader = currentLeader(run);
+    run.attempt({ type: 'restart', node: added });
+    const outcome = askForVoters(run, leader.id, [...votersOf(run, leader.id), added]);
+    if (outcome === 'unanswered' && stillLeads(run, leader))
+      miss(`while ${down} is down, ${leader.id} neither adds ${added} nor refuses`);
+    run.restart(down);
+    replicate(run, 'x=4');
+  });
+
+/** The leader gives up after about an election timeout (thesis §3.10), or refuses at once. */
+const handOverInVain = (run: Run) =>
+  expect(run, symptoms.transferFailsSilently, (run) => {
+    const leader = currentLeader(run);
+    const [target] = followersOf(run, leader.id);
+    if (target === undefined) return;
+    run.crash(target);
+    const isOver = () => !stillLeads(run, leader);
+    if (ask(run, { type: 'transfer', node: leader.id, target }, isOver) === 'unanswered')
+      miss(`${leader.id} is asked to hand over to ${target}, which is down, and never answers`);
+    run.restart(target);
+    replicate(run, 'x=5');
+  });
+
+/** A follower refuses (thesis Fig. 4.1), or passes the request on. */
+const askFollower = (run: Run, transfers: boolean) =>
+  expect(run, symptoms.followerIgnoresAdministrator, (run) => {
+    const leader = currentLeader(run).id;
+    const [node, removed] = followersOf(run, leader);
+    if (node === undefined || removed === undefined) return;
+    const voters = votersOf(run, leader).filter((id) => id !== removed);
+    if (askForVoters(run, node, voters) === 'unanswered')
+      miss(
+        `the follower ${node} is asked to remove ${removed}, and neither refuses nor has it done`,
+      );
+    const hasMoved = () => !leads(run, leader);
+    if (transfers && ask(run, { type: 'transfer', node, target: node }, hasMoved) === 'unanswered')
+      miss(`the follower ${node} is asked for another leader, and neither refuses nor has it done`);
+  });

@@ -1,0 +1,210 @@
+// Trials of what must come of a change of members when little or nothing goes wrong.
+
+import { groupsOf, isSame } from '../../checks/quorums.ts';
+import { electionTimeout, seededTiming } from '../../cluster/random.ts';
+import type { Run } from '../../cluster/run.ts';
+import type { NodeId } from '../../node/contract.ts';
+import { areVoters, changeTo, isJoint, stopOthers, votersOf } from '../drivers/administrator.ts';
+import {
+  appliedWithinMs,
+  currentLeader,
+  elect,
+  keepLeader,
+  replicate,
+  serve,
+  stillLeads,
+  waitFor,
+} from '../drivers/expectations.ts';
+import { interruptChanges } from '../nemesis/interrupted-changes.ts';
+import { changeQuietly } from './idle-changes.ts';
+import { stallChanges } from './stalled-changes.ts';
+import type { Trial } from '../trial.ts';
+import { expect, isolate, leads, logAt, miss, nodesNamed, others, restartAll } from '../trial.ts';
+import { symptoms } from '../symptoms.ts';
+
+const leaderId = (run: Run): NodeId => currentLeader(run).id;
+const followers = (run: Run): NodeId[] => others(run, leaderId(run));
+
+export const removeAndAdd: Trial = {
+  name: 'remove-and-add',
+  title: 'A majority is one of the current members',
+  paper: '§6, thesis §4.1',
+  says: 'Two of five nodes are removed, one after the other, so two nodes are enough to commit. Then one is added again, and catches up.',
+  runs: 1,
+  nodes: () => nodesNamed(5),
+  play(run) {
+    const [first = '', second = '', third = ''] = followers(run);
+    changeTo(run, others(run, first));
+    changeTo(run, others(run, first, second));
+    stopOthers(run, others(run, first, second, third));
+    replicate(run, 'x=1');
+    run.restart(third);
+    changeTo(run, others(run, first));
+    replicate(run, 'x=2');
+  },
+};
+
+const mayStall = (seed: number) => seed % 4 === 2;
+
+export const changesOfMembers: Trial = {
+  name: 'changes-of-members',
+  title: 'Members come and go',
+  paper: '§6, thesis §4.1, §4.2, §4.3',
+  says:
+    'Members are removed, added, and replaced, even the leader, and the cluster keeps working. If the first messages of a change ' +
+    'are lost, the change is finished anyway. If nodes crash in the middle of it, a majority of each group of voters is enough. ' +
+    'Nodes are added and removed even while clients keep writing. With CheckQuorum, a leader that removes itself steps down if it hears from too few voters. ' +
+    'A change needs no commands, and an administrator is told if a request is refused or given up.',
+  runs: 4,
+  nodes: (seed) => nodesNamed(mayStall(seed) ? 3 : 5),
+  // The longest of the usual latencies, because writes follow each other as fast as messages arrive.
+  timing: (random, seed) =>
+    seededTiming(random, mayStall(seed) ? { low: 15, high: 15 } : undefined),
+  play(run, seed, abilities) {
+    if (mayStall(seed)) return stallChanges(run, abilities);
+    if (seed % 8 === 3) return changeQuietly(run, abilities);
+    if (seed % 2 === 1) return interruptChanges(run, abilities);
+    changeTo(run, others(run, followers(run)[0] ?? ''));
+    // The removed node still runs, and may not know that it was removed.
+    keepLeader(run, 500);
+    changeTo(run, followers(run));
+    serve(run, 'x=1');
+    addDespiteLosses(run);
+    changeTo(run, followers(run).slice(0, 2));
+    serve(run, 'x=2');
+    changeTo(run, followers(run).slice(-3));
+    serve(run, 'x=3');
+  },
+};
+
+/** The leader is asked only once to add a node. That node hears nothing for longer than a catch-up round may take. */
+const addDespiteLosses = (run: Run) =>
+  expect(run, symptoms.changeStuckAfterLoss, (run) => {
+    replicate(run, 'before-losses=1');
+    const leader = currentLeader(run);
+    const [added] = others(run, ...votersOf(run, leader.id));
+    if (added === undefined) return;
+    const voters = [...votersOf(run, leader.id), added];
+    run.attempt({ type: 'crash', node: added });
+    let isRefused = false;
+    run.listen(({ effects = [] }) => {
+      isRefused ||= effects.some((effect) => effect.type === 'answer' && !effect.applied);
+    });
+    run.change(leader.id, ...voters);
+    run.dropAll();
+    run.runFor(electionTimeout.high + 100);
+    run.restart(added);
+    // It may also give up, if it says so (thesis §4.2.1).
+    const isOver = () => areVoters(run, voters) || isRefused || !stillLeads(run, leader);
+    if (waitFor(run, 3 * appliedWithinMs, isOver)) return;
+    miss(`the first messages to ${added} were lost, and ${leader.id} neither adds it nor gives up`);
+  });
+
+export const unreachableNode: Trial = {
+  name: 'unreachable-node',
+  title: 'A new node that never replies',
+  paper: 'thesis §3.10, §4.2.1',
+  says: 'One of three members is down. The cluster keeps working, even if a new node or the chosen next leader never replies. Then the member that is down can still be removed.',
+  runs: 1,
+  nodes: () => nodesNamed(4),
+  play(run, seed, { transfers }) {
+    const [member = '', stranger = ''] = followers(run);
+    changeTo(run, others(run, stranger));
+    // It lacks an entry, so that it has to catch up.
+    stopOthers(run, others(run, stranger));
+    serve(run, 'x=1');
+    stopOthers(run, others(run, member, stranger));
+    run.change(leaderId(run), ...nodesNamed(4));
+    run.runFor(200);
+    serve(run, 'x=2');
+    if (transfers) {
+      run.transfer(leaderId(run), member);
+      serve(run, 'x=3');
+    }
+    changeTo(run, others(run, member, stranger));
+  },
+};
+
+export const newMemberLeads: Trial = {
+  name: 'new-member-leads',
+  title: 'A new member gets votes from nodes that do not know it',
+  paper: 'thesis §4.1',
+  says: 'One node misses that another one is added. Then the leader crashes, and only the new node has the whole log. It needs the vote of the node that does not know it.',
+  runs: 1,
+  nodes: () => nodesNamed(4),
+  play(run) {
+    const [added = '', unaware = '', other = ''] = followers(run);
+    changeTo(run, others(run, added));
+    replicate(run, 'x=1');
+    const leader = leaderId(run);
+    stopOthers(run, others(run, added, unaware));
+    changeWithout(run, unaware, added);
+    isolate(run, other);
+    run.request(leader, 'x=2');
+    const lastIndexOf = (id: NodeId) => logAt(run, id).lastIndex;
+    waitFor(run, 100, () => lastIndexOf(added) > lastIndexOf(other));
+    run.crash(leader);
+    run.dropAll();
+    run.heal();
+    run.restart(unaware);
+    expect(run, symptoms.outsiderGetsNoVote, (run) => {
+      if (waitFor(run, 6000, () => others(run, leader).some((id) => leads(run, id)))) return;
+      miss(
+        `only ${added} can win, and it needs the vote of ${unaware}, whose configuration lacks it`,
+      );
+    });
+    serve(run, 'x=3');
+  },
+};
+
+/** Adds a node while a member is down. */
+function changeWithout(run: Run, down: NodeId, added: NodeId): void {
+  run.restart(added);
+  run.change(leaderId(run), ...run.cluster.nodes);
+  waitFor(run, appliedWithinMs, () => areVoters(run, run.cluster.nodes));
+  replicate(run, `without=${down}`);
+}
+
+export const lastOfTwo: Trial = {
+  name: 'last-of-two',
+  title: 'Two nodes, and a change that only one of them stores',
+  paper: 'thesis §4.1, §4.2.2, Fig. 4.6',
+  says: 'A leader removes itself or adds the other node, and both crash after each entry of that change, before the other hears of it. When they are back, somebody leads.',
+  runs: 1,
+  nodes: () => nodesNamed(2),
+  play(run) {
+    changeAlone(run, followers(run));
+    changeTo(run, nodesNamed(2));
+    changeTo(run, [leaderId(run)]);
+    stopOthers(run, [leaderId(run)]);
+    // Enough for a snapshot. With it, a node knows even after a restart that it has no vote.
+    for (let value = 0; value < 20; value++) run.request(leaderId(run), `x=${value}`);
+    changeAlone(run, nodesNamed(2));
+  },
+};
+
+/** Both nodes crash after each entry of a change, before it gets to the other one. Everything else arrives, so a new node catches up. */
+function changeAlone(run: Run, voters: readonly NodeId[]): void {
+  serve(run, `alone=${voters.length}`);
+  const { nodes } = run.cluster;
+  const leader = leaderId(run);
+  const known = [groupsOf(run.stateOf(leader))];
+  // A leader may step down in the step in which it appends its removal.
+  const hasNext = (id: NodeId) =>
+    (id === leader || leads(run, id)) &&
+    !known.some((groups) => isSame(groups, groupsOf(run.stateOf(id))));
+  restartAll(run);
+  run.change(leader, ...voters);
+  for (let isOver = false; !isOver;) {
+    for (let waitedMs = 0; waitedMs < appliedWithinMs && !nodes.some(hasNext); waitedMs++)
+      run.runFor(1);
+    const next = nodes.find(hasNext);
+    if (next !== undefined) known.push(groupsOf(run.stateOf(next)));
+    // A joint configuration is followed by the new one.
+    isOver = next === undefined || !isJoint(run, next);
+    run.dropAll();
+    for (const id of nodes) run.crash(id);
+    restartAll(run);
+  }
+  elect(run);
+}

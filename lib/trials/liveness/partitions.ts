@@ -1,0 +1,87 @@
+// Trials of nodes that are cut off: a leader that hears nobody must give up, and a node that returns must not disturb a
+// leader that the others hear.
+
+import type { Run } from '../../cluster/run.ts';
+import type { NodeId } from '../../node/contract.ts';
+import { changeTo } from '../drivers/administrator.ts';
+import { elect, leaderWithinMs, replicate, stillLeads, waitFor } from '../drivers/expectations.ts';
+import type { Trial } from '../trial.ts';
+import { expect, isolate, leads, miss, nodesNamed, others, restartAll } from '../trial.ts';
+import { symptoms } from '../symptoms.ts';
+
+export const deafLeader: Trial = {
+  name: 'deaf-leader',
+  title: 'A leader that hears too few nodes steps down',
+  paper: 'thesis §6.2',
+  says: 'A leader still reaches its followers, but hears back from too few voters. It steps down, and the others elect a new leader.',
+  runs: 2,
+  nodes: () => nodesNamed(5),
+  play(run, seed, { changes }) {
+    const withNewNodes = changes === true && seed % 2 === 1;
+    if (withNewNodes) changeTo(run, nodesNamed(3));
+    const deaf = expect(run, symptoms.leaderBlocks, (run) => {
+      const { id } = elect(run);
+      const voters = run.stateOf(id).configuration?.flat() ?? run.cluster.nodes;
+      const heard = withNewNodes ? beginToAdd(run, id, voters) : others(run, id).slice(0, 1);
+      const unheard = others(run, id, ...heard);
+      for (const each of unheard) run.cut(each, id);
+      const isReplaced = () =>
+        others(run, id).some((each) => run.cluster.isUp(each) && leads(run, each));
+      if (waitFor(run, leaderWithinMs, isReplaced)) return id;
+      // It has stepped down. Without PreVote, it may ask for votes so often that those who grant them never time out.
+      if (run.stateOf(id).role === 'candidate') {
+        isolate(run, id);
+        if (waitFor(run, leaderWithinMs, isReplaced)) return id;
+      }
+      const which = withNewNodes ? 'a node that is not a voter' : 'one of four others';
+      return miss(
+        `${id} has heard only from ${which} for ${leaderWithinMs} ms, but nobody has replaced it`,
+      );
+    });
+    if (withNewNodes) return;
+    // Now the others do not hear it either. Without PreVote, it would keep disturbing them with new terms.
+    isolate(run, deaf);
+    replicate(run, 'x=1', others(run, deaf));
+  },
+};
+
+/** The leader is asked to add two nodes. One of them stays down, so the other one, which is returned, never gets a vote. */
+function beginToAdd(run: Run, leader: NodeId, voters: readonly NodeId[]): NodeId[] {
+  restartAll(run);
+  const [heard, ...down] = others(run, ...voters);
+  for (const id of down) run.crash(id);
+  run.change(leader, ...run.cluster.nodes);
+  return heard === undefined ? [] : [heard];
+}
+
+export const quietReturn: Trial = {
+  name: 'quiet-return',
+  title: 'A node that comes back disturbs nobody',
+  paper: 'thesis §9.6',
+  says: 'A node comes back after it was cut off for a long time. The leader stays.',
+  runs: 3,
+  nodes: (seed) => nodesNamed(seed % 3 === 2 ? 5 : 3),
+  play(run, seed) {
+    // A node whose log has fallen behind could not win anyway, so some runs have no requests.
+    const load = seed % 3 === 1 ? { requestEveryMs: 100 } : {};
+    for (let returns = 0; returns < 2; returns++) {
+      expect(run, symptoms.leaderDeposed, (run) => {
+        const { cluster } = run;
+        const leader = elect(run);
+        const away = others(run, leader.id)[seed % 2] ?? leader.id;
+        isolate(run, away);
+        run.runFor(450, load);
+        // It returns just before its election timeout, and before the next heartbeat.
+        const dueAt = cluster.timerDue(away, 'election') ?? cluster.now;
+        run.runFor(Math.max(0, dueAt - cluster.now - 1), load);
+        run.heal();
+        if (!waitFor(run, 200, () => !stillLeads(run, leader))) return;
+        const { currentTerm } = run.stateOf(leader.id);
+        miss(
+          `${leader.id} led term ${leader.term} until ${away} came back, and is now in term ${currentTerm}`,
+        );
+      });
+    }
+    replicate(run, 'x=1');
+  },
+};

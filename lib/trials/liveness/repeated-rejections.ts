@@ -1,0 +1,87 @@
+// A repair after which so many copies of a rejection arrive that a leader may go back by more than it sends at once.
+
+import { field } from '../../checks/steps.ts';
+import type { Run } from '../../cluster/run.ts';
+import type { Envelope } from '../../cluster/step.ts';
+import { batchSizeOf } from '../drivers/batch-size.ts';
+import { Command } from '../drivers/expectations.ts';
+import { Steering } from '../drivers/steering.ts';
+import { expect, miss, missedIn } from '../trial.ts';
+import { symptoms } from '../symptoms.ts';
+
+/** For three nodes. A leader may go back as far as it likes, if it also comes forward again. */
+export function repeatRejections(run: Run, repair = repairAndCommit): void {
+  const batch = batchSizeOf(run.cluster.node);
+  // Without a limit, every request reaches the end of the log, wherever it starts.
+  if (batch === undefined) return;
+  const steer = new Steering(run);
+  const notSteered = missedIn(() => {
+    const rejection = repair(steer, batch);
+    for (let copies = 0; copies <= batch; copies++) {
+      steer.act('deliver', steer.copy(rejection));
+      steer.dropWaiting();
+    }
+    steer.act('drop', rejection);
+    // The copies took time. If C started an election, nextIndex would be reset.
+    steer.beat('A');
+    steer.talk(['A', 'C']);
+  });
+  if (!notSteered) expect(run, symptoms.neverApplied, commitAgain);
+}
+
+/** B is down, and A has repaired C's log and committed more than a batch. Returns a copy of C's first rejection. */
+function repairAndCommit(steer: Steering, batch: number): Envelope {
+  const { run } = steer;
+  steer.elect('C', 'A', 'B');
+  steer.fill('C', 1);
+  steer.elect('B', 'A', 'C');
+  steer.depose('C', 'B');
+  steer.fill('B', 2);
+  steer.spread('B', 'A');
+  steer.elect('A', 'B', 'C');
+  run.crash('B');
+  let rejection: Envelope | undefined;
+  steer.fill('A', batch + 2);
+  steer.replicate('A', 'C', (envelope) => {
+    if (field(envelope.message, 'success') === false) rejection ??= steer.copy(envelope);
+    return true;
+  });
+  // Some leaders commit only with a heartbeat.
+  steer.beat('A');
+  steer.talk(['A', 'C']);
+  if (run.stateOf('A').commitIndex !== steer.lastIndex('A')) miss('A does not commit');
+  return rejection ?? miss('C rejects nothing');
+}
+
+/** The same, but the repair has got just as far as the index that C rejected, so the rejection looks like the latest one. */
+export function repairUpToRejection(steer: Steering, batch: number): Envelope {
+  steer.elect('B', 'A', 'C');
+  steer.fill('B', batch);
+  steer.spread('B', 'A');
+  steer.elect('A', 'B', 'C');
+  steer.run.crash('B');
+  let rejection: Envelope | undefined;
+  while (steer.lastIndex('C') < batch) {
+    steer.beat('A');
+    steer.talk(['A', 'C'], (envelope) => {
+      if (field(envelope.message, 'success') === false) rejection ??= steer.copy(envelope);
+      return envelope.message.to === 'A' || steer.lastIndex('C') < batch;
+    });
+  }
+  return rejection ?? miss('C rejects nothing');
+}
+
+/** Raft sets no minimum speed, so the wait starts over as long as a leader tries an index that it has not tried yet. */
+function commitAgain(run: Run): void {
+  const tried = new Set<unknown>();
+  run.listen(({ sent = [] }) => {
+    for (const { message } of sent) tried.add(field(message, 'prevLogIndex'));
+  });
+  const command = new Command(run, 'new=1');
+  for (;;) {
+    const before = tried.size;
+    const missed = missedIn(() => command.untilApplied());
+    if (!missed) return;
+    if (tried.size === before) throw missed;
+  }
+}

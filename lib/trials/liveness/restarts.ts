@@ -1,0 +1,82 @@
+// Runs in which nodes restart: a power failure must lose nothing that clients were told, and a follower's restart must not depose
+// the leader.
+
+import { electionTimeout } from '../../cluster/random.ts';
+import type { Run } from '../../cluster/run.ts';
+import {
+  Command,
+  currentLeader,
+  elect,
+  replicate,
+  stillLeads,
+  waitFor,
+} from '../drivers/expectations.ts';
+import type { ShortRun, Trial } from '../trial.ts';
+import { expect, logAt, miss, nodesNamed, others } from '../trial.ts';
+import { symptoms } from '../symptoms.ts';
+
+export const powerFailure: Trial = {
+  name: 'power-failure',
+  title: 'Finished commands survive a power failure',
+  paper: '§5.2, §5.4, Fig. 2 Persistent state, thesis §3.8',
+  says: 'All nodes crash at once and restart. They elect a leader, and still have every command that they had applied.',
+  runs: 2,
+  nodes: (seed) => nodesNamed(3 + 2 * (seed % 2)),
+  play(run) {
+    for (const key of ['a', 'b']) {
+      run.runFor(200, { requestEveryMs: 25 });
+      survive(run, key);
+    }
+  },
+};
+
+const survive = (run: Run, key: string) =>
+  expect(run, symptoms.commandLost, (run) => {
+    const before = new Command(run, `${key}=1`);
+    before.untilApplied();
+    // This one is under way.
+    run.request(currentLeader(run).id, `${key}=2`);
+    run.runFor(10);
+    for (const node of run.cluster.nodes) run.attempt({ type: 'crash', node });
+    run.runFor(100);
+    for (const id of run.cluster.nodes) {
+      run.restart(id);
+      run.runFor(20);
+    }
+    // Without a no-op, a leader commits older entries only together with a new one (§5.4.2).
+    replicate(run, `${key}=3`);
+    const { index = 0, request } = before;
+    for (const id of run.cluster.nodes) {
+      const log = logAt(run, id);
+      if (index <= log.lastIncludedIndex || log.entryAt(index)?.command === request.command)
+        continue;
+      miss(
+        `every node had applied ${request.command} at index ${index}, but ${id} no longer has it`,
+      );
+    }
+  });
+
+const downtimeMs = 1000;
+
+/** A leader that sends ever fewer heartbeats to a silent follower reaches it only after it has timed out and begun a newer term. */
+export const followerRestarts: ShortRun = {
+  name: 'follower-restarts',
+  runs: 1,
+  ignoresAbilities: true,
+  namesCircumstances: true,
+  nodes: () => nodesNamed(3),
+  play: (run) =>
+    expect(run, symptoms.leaderDeposed, (run) => {
+      const leader = elect(run);
+      const [follower = 'B'] = others(run, leader.id);
+      run.crash(follower);
+      run.runFor(downtimeMs);
+      const ledOn = stillLeads(run, leader);
+      run.restart(follower);
+      if (!waitFor(run, 2 * electionTimeout.high, () => !stillLeads(run, leader))) return;
+      miss(
+        `${follower} restarts after ${downtimeMs} ms, and no message is lost; ` +
+          `${leader.id} stops leading term ${leader.term} ${ledOn ? 'after' : 'even before'} that`,
+      );
+    }),
+};

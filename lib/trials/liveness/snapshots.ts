@@ -1,0 +1,263 @@
+// Trials of nodes that fall behind. One is away until the entries that it lacks are discarded. Another stores everything, but
+// its replies are lost, so the leader does not know that.
+
+import type { Random } from '../../cluster/random.ts';
+import { randomFrom } from '../../cluster/random.ts';
+import type { Run } from '../../cluster/run.ts';
+import type { NodeId } from '../../node/contract.ts';
+import {
+  appliedUpTo,
+  appliedWithinMs,
+  Command,
+  currentLeader,
+  elect,
+  leaderOf,
+  replicate,
+  waitFor,
+} from '../drivers/expectations.ts';
+import { stormyTiming } from '../nemesis/fault-mixes.ts';
+import type { Trial } from '../trial.ts';
+import { expect, isolate, logAt, miss, nodesNamed, others, restartAll } from '../trial.ts';
+import { symptoms } from '../symptoms.ts';
+
+/** A node misses some commands, which change this many keys. Returns the leader. */
+function missCommands(run: Run, away: NodeId, count: number, keys: number): NodeId {
+  const near = others(run, away);
+  isolate(run, away);
+  const leader = currentLeader(run, near).id;
+  for (let number = 1; number < count; number++) {
+    run.request(leader, `k${number % keys}=${run.steps}`);
+    run.runFor(5);
+  }
+  replicate(run, `k0=${run.steps}`, near);
+  run.heal();
+  return currentLeader(run, near).id;
+}
+
+export const leftBehind: Trial = {
+  name: 'left-behind',
+  title: 'A node that was away for a long time catches up',
+  paper: '§7, Fig. 13',
+  says:
+    'A node is cut off until the others have discarded entries that it needs. It comes back while messages are lost and ' +
+    'clients keep sending commands, and ends up in the same state as the others.',
+  runs: 2,
+  nodes: () => nodesNamed(3),
+  play(run, seed) {
+    const [away = 'A', other = 'B'] = others(run, elect(run).id);
+    missCommands(run, away, 24, 3);
+    // In every other run another node crashes, so that both others are needed.
+    if (seed % 2 === 1) run.crash(other);
+    run.runFor(200, { requestEveryMs: 20, drop: 0.2, duplicate: 0.2 });
+    replicate(run, 'x=1');
+    if (seed % 2 === 0) missOneByOne(run);
+  },
+};
+
+/** A node misses a single command again and again, so that in some round it is the last one of a snapshot. */
+function missOneByOne(run: Run): void {
+  for (let round = 1; round <= 6; round++) {
+    expect(run, symptoms.neverApplied, (run) => {
+      const leader = currentLeader(run);
+      const command = new Command(run, `y=${round}`);
+      isolate(run, others(run, leader.id)[0] ?? leader.id);
+      command.sendTo(leader);
+      run.runFor(60);
+      run.heal();
+      command.untilApplied();
+    });
+  }
+}
+
+/** The nodes of a round: the leader, the one that needs a snapshot, and the third one. */
+interface Three {
+  readonly leader: NodeId;
+  readonly away: NodeId;
+  readonly other: NodeId;
+}
+
+/** A node that compacts its log only after many more entries sends no snapshot, however long we wait. */
+const snapshotWithinMs = 600;
+
+/** Lets the first chunk arrive, and the reply to it. The third node does not hear what the leader has committed. */
+function beginSnapshot(run: Run, { leader, other }: Three): void {
+  let hasBegun = false;
+  run.listen(({ event, node }) => {
+    if (event?.type === 'InstallSnapshotReply' && node === leader) hasBegun = true;
+  });
+  run.cut(leader, other);
+  waitFor(run, snapshotWithinMs, () => hasBegun);
+}
+
+/** What goes wrong while a node needs a snapshot. */
+const interruptions = {
+  lastReplyIsLost(run: Run, { away }: Three) {
+    const before = run.stateOf(away).snapshot?.lastIncludedIndex;
+    waitFor(run, snapshotWithinMs, () => run.stateOf(away).snapshot?.lastIncludedIndex !== before);
+    run.dropAll();
+  },
+  receiverRestarts(run: Run, nodes: Three) {
+    beginSnapshot(run, nodes);
+    run.crash(nodes.away);
+    run.restart(nodes.away);
+  },
+  leaderCrashes(run: Run, nodes: Three) {
+    beginSnapshot(run, nodes);
+    run.crash(nodes.leader);
+  },
+  leaderIsCutOff(run: Run, nodes: Three) {
+    beginSnapshot(run, nodes);
+    isolate(run, nodes.leader);
+    elect(run, [nodes.away, nodes.other]);
+  },
+  // Now the leader needs the node for a majority.
+  otherCrashes: (run: Run, { other }: Three) => void run.crash(other),
+};
+
+const fewKeys = 3;
+/** With this many keys, a snapshot takes longer than an election timeout. */
+const manyKeys = 24;
+
+/** A node misses so much that it needs a snapshot, and the snapshot is interrupted. */
+const missSnapshot = (keys: number, interrupt: (run: Run, nodes: Three) => void) => (run: Run) => {
+  const [away = 'B'] = others(run, currentLeader(run).id);
+  const leader = missCommands(run, away, Math.max(12, keys), keys);
+  const [other = 'C'] = others(run, leader, away);
+  interrupt(run, { leader, away, other });
+  run.heal();
+  replicate(run, `x=${run.steps}`);
+  restartAll(run);
+};
+
+/** Clients keep writing, so the leader takes new snapshots faster than it can send one. */
+function writeOn(run: Run): void {
+  const [away = 'B'] = others(run, currentLeader(run).id);
+  missCommands(run, away, 20, 12);
+  expect(run, symptoms.neverCatchesUp, (run) => {
+    const missed = Math.max(...others(run).map((id) => run.stateOf(id).lastApplied ?? 0));
+    const applied = () => run.stateOf(away).lastApplied ?? 0;
+    // It may need two snapshots, and get each in many small chunks.
+    for (let count = 0; count < 250 && applied() < missed; count++) {
+      const leader = leaderOf(run, others(run, away));
+      if (leader) run.request(leader.id, `k${count % 12}=${count}`);
+      run.runFor(20);
+    }
+    if (applied() < missed)
+      miss(`${away} has missed ${missed} entries, and is stuck at ${applied()}`);
+  });
+}
+
+/** The leader crashes when each follower has its whole log in a snapshot, which alone knows the last term then (§7). */
+function electFromSnapshot(run: Run): void {
+  const followers = () => others(run, currentLeader(run).id);
+  const isCompacted = (id: NodeId) => {
+    const { lastIncludedIndex, lastIndex } = logAt(run, id);
+    return lastIncludedIndex > 0 && lastIncludedIndex === lastIndex;
+  };
+  // Each node decides by itself when to compact its log, so it may never happen.
+  for (let count = 0; count < 20 && !followers().every(isCompacted); count++)
+    replicate(run, `x=${count}`);
+  const leader = currentLeader(run).id;
+  const rest = followers();
+  run.crash(leader);
+  elect(run, rest);
+  run.restart(leader);
+}
+
+/** The rounds of each run. What a node keeps of one snapshot may spoil the next. */
+const rounds: readonly (readonly ((run: Run) => void)[])[] = [
+  Object.values(interruptions).map((interrupt) => missSnapshot(fewKeys, interrupt)),
+  [missSnapshot(manyKeys, interruptions.otherCrashes)],
+  [missSnapshot(manyKeys, interruptions.leaderIsCutOff)],
+  [writeOn],
+  [electFromSnapshot],
+];
+
+export const interrupted: Trial = {
+  name: 'interrupted-snapshots',
+  title: 'A snapshot arrives, whatever interrupts it',
+  paper: '§7, Fig. 13, thesis §6.2',
+  says:
+    'A node needs a snapshot. While it arrives, one of the three nodes crashes, the leader is cut off, a reply is lost, or ' +
+    'clients keep writing. The node catches up in the end. Nodes whose whole log is in a snapshot elect a leader.',
+  runs: rounds.length,
+  nodes: () => nodesNamed(3),
+  timing: stormyTiming,
+  play(run, seed) {
+    for (const round of rounds[seed % rounds.length] ?? []) round(run);
+  },
+};
+
+export const unheard: Trial = {
+  name: 'unheard',
+  title: 'A follower whose replies were lost is counted again',
+  paper: '§5.3, §7',
+  says:
+    "A follower's replies are lost for a while. Then the other follower crashes, so the leader needs the first one to " +
+    'commit anything.',
+  runs: 1,
+  nodes: () => nodesNamed(3),
+  play(run, seed) {
+    const random = randomFrom(seed);
+    // After some rounds, the nodes have compacted their logs at different indexes.
+    for (let round = 1; round <= 8; round++) loseReplies(run, random, round);
+  },
+};
+
+/** Both followers acknowledge some commands, and only one is heard to acknowledge two more. Then that one crashes. */
+function loseReplies(run: Run, random: Random, round: number): void {
+  const leader = currentLeader(run).id;
+  const followers = others(run, leader);
+  const [away = 'B', other = 'C'] = round % 2 === 0 ? followers : followers.toReversed();
+  const ask = (key: string) => {
+    for (const value of [1, 2]) {
+      run.request(leader, `${key}=${round}.${value}`);
+      // Nodes that get several entries at once compact their logs at other indexes.
+      run.runFor(random.pick([1, 5, 10]));
+    }
+    run.runFor(70);
+  };
+  ask('x');
+  run.cut(away, leader);
+  ask('y');
+  run.crash(other);
+  run.heal();
+  replicate(run, `z=${round}`);
+  run.restart(other);
+  run.runFor(100);
+}
+
+const mostCommands = 120;
+
+/** A request and its reply, and the same once more to tell what is committed. */
+const hopsPerCommand = 4;
+
+export const shortLogs: Trial = {
+  name: 'short-logs',
+  title: 'Logs do not grow forever',
+  paper: '§7, Fig. 12',
+  says: `Clients send ${mostCommands} commands. By then, each node has replaced some of them with a snapshot.`,
+  runs: 1,
+  nodes: () => nodesNamed(3),
+  play: (run) =>
+    expect(run, symptoms.logGrowsForever, (run) => {
+      const keepingAll = () => others(run).find((id) => logAt(run, id).lastIncludedIndex === 0);
+      for (let value = 1; value <= mostCommands && keepingAll(); value++) {
+        run.request(currentLeader(run).id, `x=${value}`);
+        // No follower falls behind, so none gets the leader's snapshot in place of taking its own.
+        for (let hops = 0; hops < hopsPerCommand; hops++) run.deliverAll();
+        run.runFor(1);
+      }
+      const end = Math.max(...others(run).map((id) => logAt(run, id).lastIndex));
+      // Raft sets no minimum speed, so nodes that are still applying these commands get more time.
+      for (let applied = -1; applied < appliedUpTo(run, end);) {
+        applied = appliedUpTo(run, end);
+        waitFor(run, appliedWithinMs, () => !keepingAll());
+      }
+      const id = keepingAll();
+      if (id)
+        miss(
+          `${id} has lastApplied ${run.stateOf(id).lastApplied}, and still keeps all of its entries`,
+        );
+    }),
+};

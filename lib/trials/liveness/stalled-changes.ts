@@ -1,0 +1,186 @@
+// Changes of members that can stall although a quorum is up: two under steady writes, and one whose leader can't finish it.
+
+import { heartbeatInterval } from '../../cluster/random.ts';
+import type { Run } from '../../cluster/run.ts';
+import { sameContent } from '../../node/canonical.ts';
+import type { NodeId } from '../../node/contract.ts';
+import { list } from '../../trace/words.ts';
+import {
+  areVoters,
+  changeTo,
+  isChanging,
+  oneStep,
+  stopOthers,
+  votersOf,
+} from '../drivers/administrator.ts';
+import {
+  appliedWithinMs,
+  currentLeader,
+  leaderWithinMs,
+  replicate,
+  stillLeads,
+  waitFor,
+} from '../drivers/expectations.ts';
+import type { Abilities, ShortRun } from '../trial.ts';
+import { expect, logAt, miss, nodesNamed, others } from '../trial.ts';
+import { symptoms } from '../symptoms.ts';
+
+/** One of three nodes is removed and added again. Then the leader removes itself. */
+export function stallChanges(run: Run, { transfers }: Abilities): void {
+  const { id } = currentLeader(run);
+  const voters = [id, ...others(run, id).slice(1)];
+  changeTo(run, voters);
+  stopOthers(run, voters);
+  addUnderWrites(run);
+  // This needs CheckQuorum. Membership can be graded without it, but transfers never are.
+  if (transfers && waitFor(run, appliedWithinMs, () => areVoters(run, run.cluster.nodes)))
+    removeDeafLeader(run);
+}
+
+/** With fewer writes in this time, nobody is blamed. Each allows for a catch-up round, and thesis §4.2.1 suggests ten. */
+const patience = { waitMs: 1000, writes: 30 };
+
+const askAgainEveryMs = 100;
+
+/**
+ * A client that writes whenever one of some followers has stored the leader's last entry, before the leader hears of that. So the
+ * load adapts to the speed of any design: they lack hardly any entry, but the leader never sees one of them with the whole log.
+ */
+class BusyClient {
+  writes = 0;
+  private readonly run: Run;
+  private readonly leader: NodeId;
+  private readonly followers: readonly NodeId[];
+  private lastIndexAtWrite = -1;
+
+  constructor(run: Run, leader: NodeId, followers: readonly NodeId[]) {
+    this.run = run;
+    this.leader = leader;
+    this.followers = followers;
+  }
+
+  writeIfCaughtUp(): void {
+    const { run, leader, followers } = this;
+    const { lastIndex } = logAt(run, leader);
+    const isStored = followers.some((id) => logAt(run, id).lastIndex >= lastIndex);
+    // A leader may collect commands until its next heartbeat.
+    if (!isStored || lastIndex === this.lastIndexAtWrite) return;
+    this.lastIndexAtWrite = lastIndex;
+    run.request(leader, `x=${++this.writes}`);
+  }
+}
+
+/** Calls back whenever a node refuses a request. */
+const onRefusal = (run: Run, then: () => void): void =>
+  run.listen(({ effects = [] }) => {
+    if (effects.some((effect) => effect.type === 'answer' && !effect.applied)) then();
+  });
+
+const addUnderWrites = (run: Run): void =>
+  expect(run, symptoms.neverPromoted, (run) => {
+    replicate(run, 'before-writes=1');
+    const leader = currentLeader(run);
+    const voters = votersOf(run, leader.id);
+    const [added] = others(run, ...voters);
+    if (added === undefined) return;
+    run.attempt({ type: 'restart', node: added });
+    let mustAsk = true;
+    onRefusal(run, () => (mustAsk = true));
+    const client = new BusyClient(run, leader.id, [added]);
+    const isVoter = () => votersOf(run, leader.id).includes(added);
+    for (let waitedMs = 0; waitedMs < patience.waitMs; waitedMs++) {
+      if (mustAsk && waitedMs % askAgainEveryMs === 0) {
+        mustAsk = false;
+        run.change(leader.id, ...voters, added);
+      }
+      run.runFor(1);
+      dropCopies(run);
+      if (!stillLeads(run, leader) || isVoter()) return;
+      client.writeIfCaughtUp();
+    }
+    // Raft sets no minimum speed, so it is blamed only if the end of the writes is what it was waiting for.
+    if (client.writes < patience.writes || !waitFor(run, 2 * heartbeatInterval, isVoter)) return;
+    miss(
+      `in ${patience.waitMs} ms, ${added} reached the end of ${leader.id}'s log ${client.writes} times, but ${leader.id} made it a voter only when the writes stopped. ` +
+        `Each time, a new command arrived before ${added}'s reply. A new node has caught up if it takes less than an election ` +
+        'timeout to get the entries that the leader had when the catch-up round began (thesis §4.2.1)',
+    );
+  });
+
+/** No node has to catch up for a removal, so each of its phases takes only a few heartbeats, even in a slow design. */
+const removedWithinMs = 2000;
+
+/**
+ * Two of five voters crash and are removed, while the leader always has an uncommitted entry. Removing only one would never make a
+ * configuration joint. After a refusal, the administrator asks again, alternately for one voter at a time (thesis §4.1) and for both.
+ */
+export const removalUnderWrites: ShortRun = {
+  name: 'removal-under-writes',
+  runs: 1,
+  ignoresAbilities: true,
+  namesCircumstances: true,
+  nodes: () => nodesNamed(5),
+  play: (run) =>
+    expect(run, symptoms.changeStarves, (run) => {
+      replicate(run, 'before-writes=1');
+      const leader = currentLeader(run);
+      const followers = others(run, leader.id).slice(0, 2);
+      const goal = [leader.id, ...followers];
+      stopOthers(run, goal);
+      const client = new BusyClient(run, leader.id, followers);
+      let refusals = 0;
+      let wanted: readonly NodeId[] | undefined;
+      onRefusal(run, () => {
+        refusals++;
+        wanted = undefined;
+      });
+      for (let waitedMs = 0; waitedMs < removedWithinMs; waitedMs++) {
+        client.writeIfCaughtUp();
+        if (!wanted && waitedMs % askAgainEveryMs === 0) {
+          wanted = refusals % 2 === 0 ? goal : oneStep(votersOf(run, leader.id), goal);
+          run.change(leader.id, ...wanted);
+        }
+        run.runFor(1);
+        dropCopies(run);
+        if (!stillLeads(run, leader)) return;
+        if (!wanted || isChanging(run) || !areVoters(run, wanted)) continue;
+        if (wanted.length === goal.length) return;
+        wanted = undefined;
+      }
+      const groups = run.stateOf(leader.id).configuration?.map((group) => group.join(' '));
+      miss(
+        `${list(others(run, ...goal))} are down, and ${leader.id} is asked to remove them while a client keeps writing; ` +
+          `after ${removedWithinMs} ms, ${refusals > 2 ? `it has refused ${refusals} times, and ` : ''}its voters are ${groups?.join(' and ') ?? 'unknown'}`,
+      );
+    }),
+};
+
+/** A leader that answers every reply sends more copies of a request with each write. That flood would hide the cause. */
+function dropCopies(run: Run): void {
+  const copies = run.cluster.inFlight.filter(({ message }, place, all) =>
+    all.slice(0, place).some((earlier) => sameContent(earlier.message, message)),
+  );
+  for (const copy of copies) run.act({ type: 'drop', message: run.cluster.addressOf(copy) });
+}
+
+/** Once the leader is no longer a voter, it hears from only half of the voters. With itself, that would be a majority. */
+const removeDeafLeader = (run: Run): void =>
+  expect(run, symptoms.removalBlocks, (run) => {
+    replicate(run, 'before-removal=1');
+    const leader = currentLeader(run);
+    const { id } = leader;
+    const voters = votersOf(run, id).filter((voter) => voter !== id);
+    if (voters.length < 2) return;
+    run.change(id, ...voters);
+    const isGone = () => !stillLeads(run, leader);
+    // It may refuse, or hand over first.
+    if (!waitFor(run, appliedWithinMs, () => isGone() || !votersOf(run, id).includes(id))) return;
+    const heard = voters.slice(0, Math.floor(voters.length / 2));
+    for (const each of others(run, id, ...heard)) run.cut(each, id);
+    if (waitFor(run, leaderWithinMs, isGone)) return;
+    miss(
+      `${id} has appended a configuration with the voters ${list(voters)}. It has heard only from ${list(heard)} for ${leaderWithinMs} ms, ` +
+        'but still leads. A leader that is not a voter must not count itself when it checks whether it hears from a majority ' +
+        '(thesis §4.2.2, §6.2)',
+    );
+  });

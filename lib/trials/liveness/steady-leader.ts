@@ -1,0 +1,118 @@
+// The trial of a steady leader: while no message is lost, one leader is elected and stays. After it has crashed, together with
+// as many others as a cluster can lose, the next one stays and serves its clients.
+
+import type { Run } from '../../cluster/run.ts';
+import type { ClientAnswer, ClientCommand, NodeId } from '../../node/contract.ts';
+import {
+  appliedWithinMs,
+  Command,
+  currentLeader,
+  elect,
+  keepLeader,
+  waitFor,
+} from '../drivers/expectations.ts';
+import type { Trial } from '../trial.ts';
+import { expect, miss, nodesNamed, others } from '../trial.ts';
+import { symptoms } from '../symptoms.ts';
+
+export const steadyLeader: Trial = {
+  name: 'steady-leader',
+  title: 'A leader stays',
+  paper: '§5.2, §5.3, §5.6',
+  says: 'A leader is elected and stays. When it crashes, the next one stays, too. A bare majority is enough, in a cluster of up to seven nodes. Every client gets an answer without asking again, even if many ask at once, or ask a follower. Once there is a log, neither constant writes nor one lost, duplicated, or late message stalls the cluster or deposes the leader. Nor does a follower that restarts, once there is a disk.',
+  runs: 3,
+  nodes: (seed) => nodesNamed(3 + (seed % 3)),
+  play(run, seed, { commands, clients }) {
+    const first = elect(run).id;
+    keepLeader(run, 400);
+    // As many nodes are down as a cluster can survive.
+    const tolerated = Math.floor((run.cluster.nodes.length - 1) / 2);
+    for (const id of [first, ...others(run, first)].slice(0, tolerated)) run.crash(id);
+    elect(run);
+    keepLeader(run, 400, commands ? { requestEveryMs: 40 } : {});
+    if (!commands) return;
+    serveTogether(
+      run,
+      [1, 2, 3, 4].map((value) => ({ command: `together=${value}` })),
+    );
+    if (clients) {
+      serveTogether(run, everyKind(1));
+      // One client has missed its answer.
+      serveTogether(run, [...everyKind(1).slice(0, 1), ...everyKind(2).slice(1)]);
+    }
+    serveDespiteLoss(run, 'late=1', (leader, follower) => [leader, follower]);
+    serveDespiteLoss(run, 'late=2', (leader, follower) => [follower, leader]);
+    askFollowers(run, [{ command: 'x=0' }, ...(clients ? everyKind(3) : [])]);
+  },
+};
+
+/** Each kind of request that a named client may send. There are several of those that a leader may handle as a batch. */
+function everyKind(sequence: number): ClientCommand[] {
+  const reads = (['index', 'lease'] as const).map((read) => ({ command: 'y?', read }));
+  const others = ['y+=a', `y=${sequence}`, `y=0 if y=${sequence}`, 'y?'].map((command) => ({
+    command,
+  }));
+  return [...others, ...reads, ...reads].map((request, place) => ({
+    ...request,
+    client: `C${place + 1}`,
+    sequence,
+  }));
+}
+
+/** Several requests arrive at once, so they may be finished together. Each needs its own answer, and a retry would hide its lack. */
+const serveTogether = (run: Run, requests: readonly ClientCommand[]) =>
+  expect(run, symptoms.neverAnswered, (run) => {
+    const leader = currentLeader(run);
+    const commands = requests.map((request) => new Command(run, request, { isPatient: true }));
+    for (const command of commands) command.sendTo(leader);
+    for (const command of commands) command.untilAnswered();
+  });
+
+/** Longer than a message takes, and shorter than any election timeout. */
+const lossMs = 30;
+
+/** The leader takes a command while the messages in one direction are lost. */
+const serveDespiteLoss = (
+  run: Run,
+  text: string,
+  link: (leader: NodeId, follower: NodeId) => readonly [from: NodeId, to: NodeId],
+) =>
+  expect(run, symptoms.commandStuckAfterLoss, (run) => {
+    const leader = currentLeader(run);
+    const command = new Command(run, text);
+    run.dropAll();
+    for (const id of others(run, leader.id)) run.cut(...link(leader.id, id));
+    command.sendTo(leader);
+    run.runFor(lossMs);
+    run.heal();
+    command.untilAnswered();
+    command.untilApplied();
+  });
+
+/** A follower refuses, and a property judges where it sends the client. It may also pass the request on (thesis §6.2). */
+const askFollowers = (run: Run, requests: readonly ClientCommand[]) =>
+  expect(run, symptoms.followerIgnoresClient, (run) => {
+    let answers: ClientAnswer[] = [];
+    run.listen(({ effects = [] }) =>
+      answers.push(...effects.filter((each) => each.type === 'answer')),
+    );
+    const followers = others(run, currentLeader(run).id).filter((id) => run.cluster.isUp(id));
+    for (const follower of followers) {
+      for (const request of requests) {
+        const { command, client, sequence } = request;
+        const isOwn = (answer: ClientAnswer) =>
+          client === undefined
+            ? answer.command === command
+            : answer.client === client && answer.sequence === sequence;
+        answers = [];
+        run.request(follower, request);
+        if (waitFor(run, appliedWithinMs, () => answers.some(isOwn))) continue;
+        const lack = answers.some((answer) => answer.command === command)
+          ? `no answer has the client ${client} and the sequence ${sequence}`
+          : 'it has not been answered';
+        miss(
+          `the follower ${follower} receives ${command}, and after ${appliedWithinMs} ms, ${lack}`,
+        );
+      }
+    }
+  });

@@ -1,0 +1,101 @@
+// The goal of surviving storms (storm.ts) and big moves (big-moves.ts). It has a name for each set of abilities that a chapter adds,
+// because lists of points use them.
+
+import { electionTimeout, seededTiming } from '../../cluster/random.ts';
+import type { Run } from '../../cluster/run.ts';
+import { crashBetweenWrites } from '../drivers/crash-points.ts';
+import { BigMoves } from '../nemesis/big-moves.ts';
+import { keepLeader, replicate, serve } from '../drivers/expectations.ts';
+import type { Workload } from '../nemesis/fault-mixes.ts';
+import { gradedWorkloads, mixesOf } from '../nemesis/fault-mixes.ts';
+import { Storm } from '../nemesis/storm.ts';
+import type { Abilities, ShortRun, Trial } from '../trial.ts';
+import { nodesNamed } from '../trial.ts';
+
+/** What no mix gets to. */
+const directed: readonly { size: number; play: (run: Run, abilities: Abilities) => void }[] = [
+  { size: 1, play: beAlone },
+  { size: 3, play: (run) => crashBetweenWrites(run, 2, 1) },
+  // The wrong entries reach beyond the snapshot that replaces them.
+  { size: 3, play: (run) => crashBetweenWrites(run, 14, 9) },
+];
+
+/** The directed runs, and then storms with these workloads. The first `runs` of all seeds cover every pair of choices. */
+export function stormsOf(workloads: readonly Workload[]): Omit<ShortRun, 'name'> {
+  const mixes = mixesOf(workloads);
+  const mixOf = (seed: number) => mixes.of(seed - directed.length);
+  return {
+    runs: directed.length + mixes.covering.length,
+    nodes: (seed) => nodesNamed((directed[seed] ?? mixOf(seed)).size),
+    timing: (random, seed) => (directed[seed] ? seededTiming : mixOf(seed).workload.timing)(random),
+    play(run, seed, abilities) {
+      if (directed[seed]) directed[seed].play(run, abilities);
+      else new Storm(run, seed, mixOf(seed), abilities).play();
+    },
+  };
+}
+
+/** A single node is a majority. It gets no replies, so it must count itself in an election, a commit, and a check of the quorum. */
+function beAlone(run: Run, { clients }: Abilities): void {
+  serve(run, 'alone=1');
+  keepLeader(run, 2 * electionTimeout.high);
+  run.crash('A');
+  run.restart('A');
+  replicate(run, 'alone=2');
+  for (const read of clients ? (['index', 'lease'] as const) : []) {
+    serve(run, { client: 'Ann', sequence: run.steps, command: 'alone?', read });
+  }
+}
+
+const storms = stormsOf(gradedWorkloads);
+
+/**
+ * The storms, and then as many runs of big moves as make grading take about a tenth longer. The storms use only the abilities that are
+ * `asked`, or else all. If a rubric has several of these goals, only the one that asks the most plays its big moves.
+ */
+function withBigMoves(count: number, asked?: Abilities): Omit<ShortRun, 'name'> {
+  const runs = storms.runs + count;
+  const isStorm = (seed: number) => seed < storms.runs || seed >= runs;
+  const asksMost = ({ clients, changes }: Abilities) =>
+    !asked || (asked.clients === clients && !changes);
+  return {
+    runs,
+    nodes: (seed) =>
+      isStorm(seed) ? storms.nodes(seed) : nodesNamed(3 + ((seed - storms.runs) % 3)),
+    timing: (random, seed) =>
+      (isStorm(seed) && storms.timing?.(random, seed)) || seededTiming(random),
+    play(run, seed, abilities) {
+      if (isStorm(seed)) storms.play(run, seed, asked ?? abilities);
+      else if (asksMost(abilities)) new BigMoves(run, abilities).play();
+    },
+  };
+}
+
+const says = (then: string) =>
+  'Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. ' +
+  `Then the load goes on, a bare majority serves its clients, ${then}. ` +
+  'A working majority also serves them if the faults of the other nodes last.';
+
+export const stormsWithRestarts: Trial = {
+  ...withBigMoves(8, {}),
+  name: 'storms-with-restarts',
+  title: 'Survives storms and restarts',
+  paper: '§5.2, §5.4.3, §5.6, thesis §3.8',
+  says: says('and every node catches up'),
+};
+
+export const stormsWithClients: Trial = {
+  ...withBigMoves(8, { clients: true }),
+  name: 'storms-with-clients',
+  title: 'Serves its clients through storms and restarts',
+  paper: '§5.6, §8, thesis §6.3, §6.4',
+  says: says('every node catches up, and every kind of request gets its answer'),
+};
+
+export const stormsWithChanges: Trial = {
+  ...withBigMoves(13),
+  name: 'storms-with-changes',
+  title: 'Changes its members through storms and restarts',
+  paper: '§6, §8, thesis §3.10, §4.1, §4.2, §4.3',
+  says: says('and members leave and join, even after a request to add a node that is down'),
+};

@@ -1,0 +1,126 @@
+// The trial of handing over leadership: the chosen node leads soon, and if it doesn't, the cluster goes on anyway.
+
+import type { Random } from '../../cluster/random.ts';
+import { randomFrom } from '../../cluster/random.ts';
+import type { Run } from '../../cluster/run.ts';
+import type { NodeId } from '../../node/contract.ts';
+import { votersOf } from '../drivers/administrator.ts';
+import {
+  currentLeader,
+  elect,
+  leaderOf,
+  serve,
+  stillLeads,
+  waitFor,
+} from '../drivers/expectations.ts';
+import type { Abilities, Trial } from '../trial.ts';
+import { expect, leads, logAt, miss, nodesNamed, others } from '../trial.ts';
+import { symptoms } from '../symptoms.ts';
+
+export const underLoad: Trial = {
+  name: 'handing-over-under-load',
+  title: 'Leadership is handed over under load',
+  paper: 'thesis §3.10, §4.2.3, §6.4.1',
+  says: "The chosen node leads soon, no matter how many commands arrive in the meantime. If it is too far behind to catch up in time, the leader may give up, and is asked again later. If the node crashes instead, or never hears that it should start an election, the cluster serves its clients again. It also does after administrators have repeated their requests and got in each other's way.",
+  runs: 2,
+  nodes: (seed) => nodesNamed(seed % 2 === 0 ? 3 : 5),
+  play(run, seed, abilities) {
+    if (seed % 2 === 1) {
+      insist(run, randomFrom(seed), abilities);
+      return serve(run, 'x=1');
+    }
+    handOver(run);
+    // Somebody who has handed over before leads like anybody else.
+    handOver(run);
+    serve(run, 'y=1');
+    failTransfer(run, 'y=2', loseTimeoutNow);
+    failTransfer(run, 'y=3', (run, target) => run.crash(target));
+  },
+};
+
+/** Enough for the 110 commands of an attempt, if each takes a heartbeat. */
+const catchUpMs = 6000;
+
+const handOver = (run: Run) =>
+  expect(run, symptoms.transferStarves, (run) => {
+    const leader = elect(run);
+    const [target = leader.id] = others(run, leader.id);
+    const ask = (count: number) => {
+      for (let left = count; left > 0 && stillLeads(run, leader); left--) {
+        run.request(leader.id, `x=${run.steps}`);
+        run.runFor(3);
+      }
+    };
+    const lastIndexOf = (id: NodeId) => logAt(run, id).lastIndex;
+    const hasTakenOver = () =>
+      waitFor(run, stillLeads(run, leader) ? 0 : 100, () => leads(run, target));
+    ask(10);
+    run.transfer(leader.id, target);
+    const backlog = lastIndexOf(leader.id);
+    // These take two heartbeat intervals, which leaves little of an election timeout.
+    ask(33);
+    const isCatchingUp = lastIndexOf(leader.id) === backlog && lastIndexOf(target) < backlog;
+    ask(67);
+    if (hasTakenOver()) return;
+    // A leader that stops taking commands, and gives up on a target that takes too long to catch up, does what it should
+    // (thesis §3.10). So it is asked again when the target is only one entry behind.
+    if (isCatchingUp && stillLeads(run, leader)) {
+      waitFor(run, catchUpMs, () => lastIndexOf(target) === lastIndexOf(leader.id));
+      ask(1);
+      run.attempt({ type: 'transfer', node: leader.id, target });
+      ask(100);
+      if (hasTakenOver()) return;
+    }
+    miss(`${leader.id} was asked to hand over to ${target}, but ${target} does not lead`);
+  });
+
+/** A transfer goes wrong. After about an election timeout, the leader must give it up (thesis §3.10). */
+function failTransfer(run: Run, command: string, spoil: (run: Run, target: NodeId) => unknown) {
+  const leader = currentLeader(run).id;
+  const [target = leader] = others(run, leader);
+  run.transfer(leader, target);
+  spoil(run, target);
+  serve(run, command);
+  // A property judges whether it may use its lease again.
+  run.request(leader, { client: 'Ann', sequence: run.steps, command: 'y?', read: 'lease' });
+}
+
+/** The target keeps replying, but the first request to start an election is lost. */
+function loseTimeoutNow(run: Run): void {
+  const find = () => run.cluster.inFlight.find(({ message }) => message.type === 'TimeoutNow');
+  for (let waitedMs = 0; waitedMs < 200 && !find(); waitedMs++) run.runFor(1);
+  const envelope = find();
+  if (envelope) run.act({ type: 'drop', message: run.cluster.addressOf(envelope) });
+}
+
+/** How often an impatient administrator asks. */
+const askEveryMs = 60;
+
+/**
+ * Administrators repeat their requests without waiting for an answer, and others ask for something else at the same time. In some
+ * rounds, the node that should take over is down.
+ */
+export function insist(run: Run, random: Random, { changes }: Abilities): void {
+  const { nodes } = run.cluster;
+  for (let round = 0; round < 4 && !run.violation; round++) {
+    const first = elect(run).id;
+    const target = random.pick(votersOf(run, first).filter((id) => id !== first));
+    const isDown = round % 2 === 1;
+    if (isDown) run.crash(target);
+    // Four voters have a majority without any one of them.
+    const left = random.pick(nodes);
+    const voters = nodes.filter((id) => id !== left);
+    for (let count = 0; count < 5; count++) {
+      const leader = leaderOf(run)?.id;
+      if (leader !== undefined) {
+        const orders: (() => unknown)[] = [() => run.transfer(leader, target)];
+        if (changes) orders.push(() => run.change(leader, ...voters));
+        if (count > 0 && random.chance(0.3))
+          orders.unshift(() => run.transfer(leader, random.pick(nodes)));
+        for (const order of count > 0 && random.chance(0.5) ? orders.toReversed() : orders) order();
+      }
+      run.runFor(random.between(1, askEveryMs), { requestEveryMs: askEveryMs });
+    }
+    if (isDown) run.restart(target);
+  }
+}

@@ -1,0 +1,154 @@
+// Random runs of big moves, such as "elect another leader", which the small faults of a storm rarely add up to. Each run has only
+// a few kinds of faults, because one fault often undoes another (swarm testing, Groce et al. 2012).
+
+import type { Run } from '../../cluster/run.ts';
+import type { NodeId } from '../../node/contract.ts';
+import { isReply } from '../../node/contract.ts';
+import { askForOthers, isChanging } from '../drivers/administrator.ts';
+import { leaderWithinMs, replicate, waitFor } from '../drivers/expectations.ts';
+import { bringBack, canWin, hasMajority, leadersAmong } from './minimal-quorum.ts';
+import { serveDespiteFaults } from './lasting-faults.ts';
+import type { Abilities } from '../trial.ts';
+import { isolate, others } from '../trial.ts';
+
+/** A move that has not come about in this time is given up. */
+const moveWithinMs = 900;
+
+/** Shorter than any latency, so that a message can be dropped before it arrives. */
+const tickMs = 4;
+
+/** No move begins after this many steps, so that a talkative design stays far from the limit for floods. */
+const lastMoveAtStep = 1500;
+
+export class BigMoves {
+  private readonly run: Run;
+  private readonly abilities: Abilities;
+  private readonly haveLed = new Set<NodeId>();
+
+  constructor(run: Run, abilities: Abilities) {
+    this.run = run;
+    this.abilities = abilities;
+    run.listen(({ after }) => after?.role === 'leader' && this.haveLed.add(after.id));
+  }
+
+  /** In each round, a leader gets work, a fault strikes, and another leader is elected. The last fault stays. */
+  play(): void {
+    const { run, abilities } = this;
+    const { random } = run;
+    waitFor(run, leaderWithinMs, () => this.leader);
+    const all = this.faults();
+    const faults = [random.pick(all), random.pick(all), () => this.takeQuorumAway()];
+    for (let left = random.between(2, 4); left > 0 && run.steps < lastMoveAtStep; left--) {
+      if (abilities.changes && random.chance(0.7)) this.beginChange();
+      this.write(random.pick([1, 1, 3, 8]));
+      run.runFor(random.pick([0, 0, 10, 60]));
+      random.pick(faults)();
+      if (left === 1) break;
+      this.outlastLonelyLeaders();
+      if (random.chance(0.5)) bringBack(run);
+      this.elect();
+      if (random.chance(0.5)) bringBack(run);
+      run.runFor(random.pick([0, 60, 120]));
+    }
+    serveDespiteFaults(run, random.pick(['stays', 'goes']), abilities);
+    this.outlastLonelyLeaders();
+    bringBack(run);
+    replicate(run, 'everybody=1');
+  }
+
+  private faults(): (() => unknown)[] {
+    const { run } = this;
+    const { random, cluster } = run;
+    const victim = () => (random.chance(0.7) && this.leader) || random.pick(cluster.nodes);
+    const some = (nodes: readonly NodeId[]) => nodes.filter(() => random.chance(0.5));
+    const crash = (node: NodeId) => run.attempt({ type: 'crash', node });
+    return [
+      (side = some(cluster.nodes)) => run.partition(side, others(run, ...side)),
+      () => isolate(run, victim()),
+      (deaf = victim()) => some(others(run, deaf)).map((id) => run.cut(id, deaf)),
+      (mute = victim()) => some(others(run, mute)).map((id) => run.cut(mute, id)),
+      () => some(cluster.nodes).map(crash),
+      (id = victim()) => crash(id) && run.restart(id),
+      () => run.runFor(100, { drop: 0.2, duplicate: 0.2 }),
+    ];
+  }
+
+  /** The leader hears as many nodes as it can without having a quorum. That is where a wrong count shows. */
+  private takeQuorumAway(): void {
+    const { run, leader } = this;
+    if (leader === undefined) return;
+    const heard = [leader];
+    const isOneWay = run.random.chance(0.5);
+    for (let left = others(run, leader); left.length > 0;) {
+      const id = run.random.pick(left);
+      left = left.filter((each) => each !== id);
+      if (hasMajority(run, leader, [...heard, id])) {
+        run.cut(id, leader);
+        if (!isOneWay) run.cut(leader, id);
+      } else heard.push(id);
+    }
+  }
+
+  /** The running leader with the latest term. */
+  private get leader(): NodeId | undefined {
+    const termOf = (id: NodeId) => this.run.stateOf(id).currentTerm ?? 0;
+    return leadersAmong(this.run).sort((one, other) => termOf(other) - termOf(one))[0];
+  }
+
+  /** The running nodes that can exchange messages with this one, including itself. */
+  private inTouchWith(id: NodeId): NodeId[] {
+    const { cluster } = this.run;
+    return cluster.nodes.filter(
+      (other) =>
+        cluster.isUp(other) && cluster.connected(id, other) && cluster.connected(other, id),
+    );
+  }
+
+  /** A burst of commands. With sessions, the last one is from a new client, who will ask again at the end of the run. */
+  private write(commands: number): void {
+    const { run, leader, abilities } = this;
+    if (leader === undefined) return;
+    for (let left = commands; left > 0; left--) {
+      const session = abilities.clients && left === 1 && { client: `Ann${run.steps}`, sequence: 1 };
+      run.request(leader, { command: `x=${run.steps}`, ...session });
+    }
+  }
+
+  /** Ends as soon as a leader has appended a configuration. */
+  private beginChange(): void {
+    const { run } = this;
+    // A leader may change the members only after it has committed an entry of its own term.
+    if (this.leader !== undefined) run.request(this.leader, `before-change=${run.steps}`);
+    for (let times = 0; times < 4 && !isChanging(run); times++) {
+      askForOthers(run);
+      waitFor(run, 60, () => isChanging(run));
+    }
+  }
+
+  /** Drops the requests of all other nodes until a chosen one leads. It is often a former leader, which may have stale state. */
+  private elect(): void {
+    const { run, leader } = this;
+    const { cluster, random } = run;
+    const able = cluster.nodes.filter(
+      (id) => id !== leader && cluster.isUp(id) && canWin(run, id, this.inTouchWith(id)),
+    );
+    if (able.length === 0) return;
+    const former = able.filter((id) => this.haveLed.has(id));
+    const chosen = random.pick(former.length > 0 && random.chance(0.7) ? former : able);
+    for (let waitedMs = 0; waitedMs < moveWithinMs && this.leader !== chosen; waitedMs += tickMs) {
+      const lost = cluster.inFlight.filter(
+        ({ message }) => message.from !== chosen && !isReply(message),
+      );
+      for (const each of lost) run.act({ type: 'drop', message: cluster.addressOf(each) });
+      run.runFor(tickMs);
+    }
+  }
+
+  /** With CheckQuorum, the faults last until each leader without a quorum steps down, or a check can tell that it doesn't. */
+  private outlastLonelyLeaders(): void {
+    const { run } = this;
+    const hasQuorum = (id: NodeId) => hasMajority(run, id, this.inTouchWith(id));
+    if (this.abilities.checkQuorum)
+      waitFor(run, leaderWithinMs, () => leadersAmong(run).every(hasQuorum));
+  }
+}

@@ -1,0 +1,91 @@
+// Changes of members in the middle of which all nodes crash that the cluster can do without.
+
+import { isMajority, isSame } from '../../checks/quorums.ts';
+import { Clients } from '../../cluster/clients.ts';
+import { randomFrom } from '../../cluster/random.ts';
+import type { Run } from '../../cluster/run.ts';
+import type { NodeId } from '../../node/contract.ts';
+import { changeTo, isJoint, votersOf } from '../drivers/administrator.ts';
+import {
+  appliedWithinMs,
+  currentLeader,
+  serve,
+  stillLeads,
+  waitFor,
+} from '../drivers/expectations.ts';
+import type { Outage } from './minimal-quorum.ts';
+import { withFewest } from './minimal-quorum.ts';
+import type { Abilities } from '../trial.ts';
+import { expect, miss, others } from '../trial.ts';
+import { symptoms } from '../symptoms.ts';
+
+interface Interruption extends Pick<Outage, 'leader'> {
+  /** The new voters, by their places among all nodes: first the leader, then the other voters, then the rest. */
+  readonly places: readonly number[];
+}
+
+const interruptions: readonly Interruption[] = [
+  // Two nodes are a majority of both groups, but only half of all voters.
+  { places: [1, 2, 3], leader: 'goes' },
+  // No node that is left belongs to both groups.
+  { places: [0, 3, 4], leader: 'goes' },
+  // The same leader goes on, and has to forget the node that it removes.
+  { places: [0, 1, 3], leader: 'stays' },
+];
+
+/** Three of five nodes are the voters. They are replaced again and again, and each change is interrupted. */
+export function interruptChanges(run: Run, abilities: Abilities): void {
+  const { id } = currentLeader(run);
+  changeTo(run, [id, ...others(run, id).slice(0, 2)]);
+  for (const interruption of interruptions) interrupt(run, interruption, abilities);
+}
+
+/** Nodes crash once a majority of the old voters stores the first entry of the change. */
+function interrupt(run: Run, interruption: Interruption, abilities: Abilities): void {
+  const { id } = currentLeader(run);
+  const old = votersOf(run, id);
+  const nodes = [...new Set([id, ...old, ...others(run, id)])];
+  const voters = nodes.filter((_, place) => interruption.places.includes(place));
+  changeTo(run, voters, (run) => {
+    const hasChanged = (node: NodeId) => !isSame(run.stateOf(node).configuration ?? [old], [old]);
+    return isMajority([old], new Set(old.filter(hasChanged)));
+  });
+  run.dropAll();
+  goOnWithFewest(run, interruption.leader, abilities);
+}
+
+/** Followers send clients to a leader that is gone until they elect another. Asking again at once would take most steps of a run. */
+export const unhurried = { redirect: 40 };
+
+/** All nodes crash that are not needed. The others go on, while a client keeps writing. */
+export function goOnWithFewest(run: Run, leader: Outage['leader'], abilities: Abilities): void {
+  withFewest(run, { rest: 'down', leader }, (run, kept) => {
+    const clients = new Clients(['Wes'], randomFrom(run.steps), {
+      ...unhurried,
+      keys: ['w'],
+      pause: 150,
+      isAnonymous: true,
+    });
+    run.underLoad({ clients }, () => goOn(run, kept, abilities));
+  });
+}
+
+/** These nodes serve a write and every kind of read, and finish a change that is in their leader's log. */
+export function goOn(run: Run, among: readonly NodeId[], { clients }: Abilities): void {
+  serve(run, `majority=${run.steps}`, among);
+  if (among.some((id) => isJoint(run, id))) endJoint(run, among);
+  for (const read of clients ? (['index', 'lease'] as const) : []) {
+    serve(run, { client: 'Zoe', sequence: run.steps, command: 'majority?', read }, among);
+  }
+}
+
+const endJoint = (run: Run, among: readonly NodeId[]): void =>
+  expect(run, symptoms.stuckInJoint, (run) => {
+    for (let leaders = 0; leaders < 3; leaders++) {
+      const leader = currentLeader(run, among);
+      const isOver = () => !isJoint(run, leader.id) || !stillLeads(run, leader);
+      if (!waitFor(run, appliedWithinMs, isOver)) miss(`${leader.id} leads, but never ends it`);
+      serve(run, `after-change=${run.steps}`, among);
+      if (!isJoint(run, leader.id)) return;
+    }
+  });

@@ -1,0 +1,87 @@
+// Demands progress while the faults outside a working majority stay in place. Healing them all would hide many a stall.
+
+import type { Run } from '../../cluster/run.ts';
+import type { ClientCommand, NodeId } from '../../node/contract.ts';
+import { list } from '../../trace/words.ts';
+import { asWhole, leaderWithinMs, repairPerEntryMs } from '../drivers/expectations.ts';
+import type { Outage } from './minimal-quorum.ts';
+import { fewestOf, leadersAmong, whileEnough } from './minimal-quorum.ts';
+import type { Abilities } from '../trial.ts';
+import { logAt, miss, others } from '../trial.ts';
+import { symptoms } from '../symptoms.ts';
+
+const askAgainEveryMs = 300;
+
+/** Repairs only the fewest nodes that are enough. A new command must get its answer, and so must each client that asks again. */
+export function serveDespiteFaults(run: Run, leader: Outage['leader'], abilities: Abilities): void {
+  const kept = fewestOf(run, run.cluster.nodes, { leader });
+  repairOnly(run, kept, abilities);
+  asWhole(run, (run) =>
+    whileEnough(run, kept, () => {
+      for (const request of [{ command: 'majority=1' }, ...latestRequests(run)])
+        askEveryLeader(run, request);
+    }),
+  );
+}
+
+/**
+ * Restarts these nodes, and restores the links between them. The others may still reach them only with both PreVote and CheckQuorum.
+ * Without PreVote, a node that hears no leader deposes one after another (thesis §9.6). Without CheckQuorum, a leader that hears no
+ * replies keeps its followers from electing another (thesis §6.2).
+ */
+export function repairOnly(run: Run, kept: readonly NodeId[], abilities: Abilities): void {
+  const { cluster } = run;
+  const toleratesPartialCuts = abilities.preVote && abilities.checkQuorum;
+  const isCut = (from: NodeId, to: NodeId) =>
+    !cluster.connected(from, to) && !(kept.includes(from) && kept.includes(to));
+  const cuts = cluster.nodes.flatMap((from) =>
+    cluster.nodes.filter((to) => isCut(from, to)).map((to) => ({ from, to })),
+  );
+  const rest = others(run, ...kept);
+  if (toleratesPartialCuts || rest.length === 0) run.heal();
+  else run.partition(rest, [...kept]);
+  for (const { from, to } of cuts) if (cluster.connected(from, to)) run.cut(from, to);
+  for (const node of kept) run.attempt({ type: 'restart', node });
+}
+
+/** The latest request of each named client. They are read from the acts, so that a failing run can be shortened. */
+function latestRequests({ acts }: Run): ClientCommand[] {
+  const requests = new Map<string, ClientCommand>();
+  for (const act of acts) {
+    if (act.type !== 'request' || act.client === undefined) continue;
+    const { command, client, sequence = 0 } = act;
+    requests.set(client, { command, client, sequence });
+  }
+  return [...requests.values()];
+}
+
+/** Any node's answer counts: one outside the working majority may lead another majority, and then the nodes never all agree. */
+function askEveryLeader(run: Run, request: ClientCommand): void {
+  const { cluster } = run;
+  const { command } = request;
+  let isAnswered = false;
+  run.listen(({ effects = [] }) => {
+    isAnswered ||= effects.some(
+      (each) => each.type === 'answer' && each.applied && each.command === command,
+    );
+  });
+  const entries = Math.max(...cluster.nodes.map((id) => logAt(run, id).lastIndex));
+  // One leader may have to step down before the next is elected, and that one may have to repair whole logs.
+  const withinMs = 2 * leaderWithinMs + repairPerEntryMs * entries;
+  const askedAtMs = new Map<NodeId, number>();
+  for (let waitedMs = 0; waitedMs < withinMs; waitedMs += 5) {
+    for (const id of leadersAmong(run)) {
+      if (waitedMs - (askedAtMs.get(id) ?? -Infinity) < askAgainEveryMs) continue;
+      askedAtMs.set(id, waitedMs);
+      run.request(id, request);
+    }
+    if (!isAnswered) run.runFor(5);
+    if (isAnswered) return;
+  }
+  const leaders = leadersAmong(run);
+  const who = `${list(leaders) || 'nobody'} ${leaders.length > 1 ? 'lead' : 'leads'}`;
+  miss(
+    `a client has sent ${command} to every leader for ${withinMs} ms, but has no result. Now ${who}`,
+    symptoms.neverAnswered,
+  );
+}

@@ -1,0 +1,152 @@
+// Demands progress of the fewest nodes that are enough for the configuration of the moment, while all others are away.
+
+import { isMajority } from '../../checks/quorums.ts';
+import { isUpToDate } from '../../checks/steps.ts';
+import type { Run } from '../../cluster/run.ts';
+import type { NodeId } from '../../node/contract.ts';
+import type { Configuration } from '../../node/log.ts';
+import { list, sayVoters } from '../../trace/words.ts';
+import { asWhole } from '../drivers/expectations.ts';
+import { leads, logAt, missedIn, others, restartAll } from '../trial.ts';
+
+export interface Outage {
+  /** What becomes of the nodes that are not needed. */
+  readonly rest: 'down' | 'cut off';
+  /** What becomes of a leader, if there is a choice. */
+  readonly leader: 'stays' | 'goes';
+}
+
+/** A change that goes on may call for other nodes: a joint configuration, then the new one. */
+const maxChoices = 4;
+
+/**
+ * Keeps the fewest nodes, and demands something of them. If their configuration changes meanwhile, so that they are too few or more
+ * than enough, it chooses again. Afterward, all nodes are back.
+ */
+export function withFewest(
+  run: Run,
+  outage: Outage,
+  demand: (run: Run, kept: readonly NodeId[]) => void,
+): void {
+  let kept: readonly NodeId[] = [];
+  for (let choices = 0; choices < maxChoices; choices++) {
+    const isStillEnough = decidingNode(run, kept) !== undefined;
+    if (!isStillEnough) bringBack(run);
+    const fewest = fewestOf(run, isStillEnough ? kept : run.cluster.nodes, outage);
+    if (fewest.length === kept.length && isStillEnough) break;
+    const rest = others(run, ...fewest);
+    if (outage.rest === 'down') for (const node of rest) run.attempt({ type: 'crash', node });
+    else if (rest.length > 0) run.partition(rest, [...fewest]);
+    asWhole(run, (run) => whileEnough(run, fewest, () => demand(run, fewest)));
+    kept = fewest;
+  }
+  bringBack(run);
+}
+
+export function bringBack(run: Run): void {
+  run.heal();
+  restartAll(run);
+}
+
+const groupsOf = (run: Run, id: NodeId): Configuration =>
+  run.stateOf(id).configuration ?? [run.cluster.nodes];
+
+export const leadersAmong = (run: Run, nodes = run.cluster.nodes): NodeId[] =>
+  nodes.filter((id) => run.cluster.isUp(id) && leads(run, id));
+
+/** Whether these nodes are a majority of each group in one node's configuration. */
+export const hasMajority = (run: Run, id: NodeId, nodes: readonly NodeId[]): boolean =>
+  isMajority(groupsOf(run, id), new Set(nodes));
+
+/** Whether a node is a voter that can win an election with the votes of these nodes. */
+export function canWin(run: Run, id: NodeId, nodes: readonly NodeId[]): boolean {
+  const voters = nodes.filter((voter) => isUpToDate(run.stateOf(id), run.stateOf(voter)));
+  return groupsOf(run, id).flat().includes(id) && hasMajority(run, id, voters);
+}
+
+/**
+ * The node by whose configuration these nodes are enough; undefined if a correct Raft may stop with only them.
+ *
+ * Each node goes by the latest configuration in its own log (§6). A leader needs a majority of each of its groups, even if it has no
+ * vote itself. One that lacks it may keep the others from voting (thesis §4.2.3), so this holds for every leader. Without a leader, some
+ * voter must be able to win. Nothing is expected of a node without a vote, which may be a learner or know that it was removed.
+ */
+function decidingNode(run: Run, nodes: readonly NodeId[]): NodeId | undefined {
+  const leaders = leadersAmong(run, nodes);
+  if (leaders.length === 0) return nodes.find((id) => canWin(run, id, nodes));
+  return leaders.every((id) => hasMajority(run, id, nodes)) ? leaders[0] : undefined;
+}
+
+/** The fewest of these nodes that are enough, or else all of them. Among equals, those with the shortest logs have the most to do. */
+export function fewestOf(
+  run: Run,
+  nodes: readonly NodeId[],
+  { leader }: Pick<Outage, 'leader'>,
+): readonly NodeId[] {
+  const isUnwanted = (some: readonly NodeId[]) =>
+    Number(leadersAmong(run, some).length > 0 !== (leader === 'stays'));
+  const entries = (some: readonly NodeId[]) =>
+    some.reduce((sum, id) => sum + logAt(run, id).lastIndex, 0);
+  const [fewest = nodes] = nodes
+    .reduce<NodeId[][]>((sets, id) => sets.flatMap((set) => [set, [...set, id]]), [[]])
+    .filter((some) => decidingNode(run, some) !== undefined)
+    .sort(
+      (one, other) =>
+        isUnwanted(one) - isUnwanted(other) ||
+        one.length - other.length ||
+        entries(one) - entries(other),
+    );
+  return fewest;
+}
+
+/** Ends a demand that is no longer fair. */
+class TooFew extends Error {}
+
+/** Makes a demand, but only as long as these nodes are enough: a leader may finish a change that it was asked for earlier. */
+export function whileEnough(run: Run, kept: readonly NodeId[], demand: () => void): void {
+  if (others(run, ...kept).length === 0) return demand();
+  let deciding = decidingNode(run, kept);
+  if (deciding === undefined) return;
+  let isWatching = true;
+  run.listen(({ node }) => {
+    if (!isWatching || node === undefined) return;
+    deciding = decidingNode(run, kept);
+    if (deciding === undefined) throw new TooFew();
+  });
+  try {
+    const missed = missedIn(demand);
+    if (!missed) return;
+    missed.message = `${missed.message}. ${sayEnough(run, kept, deciding)}`;
+    throw missed;
+  } catch (error) {
+    if (!(error instanceof TooFew)) throw error;
+  } finally {
+    isWatching = false;
+  }
+}
+
+function sayKept(run: Run, kept: readonly NodeId[]): string {
+  const { cluster } = run;
+  const rest = others(run, ...kept);
+  const are = `${list(kept)} ${kept.length > 1 ? 'are' : 'is'}`;
+  if (!rest.some((id) => cluster.isUp(id))) return `Only ${are} up`;
+  if (
+    !rest.some((from) =>
+      kept.some((to) => cluster.connected(from, to) || cluster.connected(to, from)),
+    )
+  )
+    return `${are} up, and cut off only from ${list(rest)}`;
+  return `${are} up${kept.length > 1 ? ', and can reach each other' : ''}`;
+}
+
+/** `Only B and C are up. That is enough for a majority of the voters in B's latest configuration: A B C (§6)`. */
+function sayEnough(run: Run, kept: readonly NodeId[], deciding: NodeId): string {
+  const enough = `${sayKept(run, kept)}. That is enough for a majority of`;
+  const { configuration } = run.stateOf(deciding);
+  if (!configuration) return `${enough} ${run.cluster.nodes.length} nodes`;
+  const voters =
+    configuration.length > 1
+      ? `each group of voters in ${deciding}'s joint`
+      : `the voters in ${deciding}'s latest`;
+  return `${enough} ${voters} configuration: ${sayVoters(configuration)} (§6)`;
+}

@@ -1,0 +1,145 @@
+// One run in which everything is tried together. Clients keep asking while the faults of a mix happen. Then the fewest nodes that are
+// enough have to serve them. At last, all are back, and have to do all that they are made for, while the clients go on.
+
+import type { Habits } from '../../cluster/clients.ts';
+import { Clients } from '../../cluster/clients.ts';
+import { heartbeatInterval, randomFrom } from '../../cluster/random.ts';
+import type { Run } from '../../cluster/run.ts';
+import type { Faults, Load } from '../../cluster/schedule.ts';
+import type { ClientCommand } from '../../node/contract.ts';
+import { askForOthers, changeTo, isChanging, stopOthers } from '../drivers/administrator.ts';
+import { asWhole, currentLeader, replicate, serve, waitFor } from '../drivers/expectations.ts';
+import { withFewest } from './minimal-quorum.ts';
+import { goOn, unhurried } from './interrupted-changes.ts';
+import type { Mix } from './fault-mixes.ts';
+import type { Abilities } from '../trial.ts';
+import { expect, isolate, leads, miss, others } from '../trial.ts';
+import { symptoms } from '../symptoms.ts';
+
+/** Long enough for several elections. */
+const stormMs = 1500;
+
+/** How often the leader may be cut off. Each time leaves room for an election. */
+const phaseMs = 500;
+
+/** A client may ask nodes that cannot help it many times in a row before it finds the leader by chance. */
+const answeredWithinMs = 10_000;
+
+const names = ['Ann', 'Ben', 'Cleo', 'Dan', 'Eve', 'Finn', 'Gus', 'Hal'];
+
+export class Storm {
+  private readonly run: Run;
+  private readonly seed: number;
+  private readonly mix: Mix;
+  private readonly abilities: Abilities;
+
+  constructor(run: Run, seed: number, mix: Mix, abilities: Abilities) {
+    this.run = run;
+    this.seed = seed;
+    this.mix = mix;
+    this.abilities = abilities;
+  }
+
+  play(): void {
+    const { run, mix, abilities } = this;
+    const early = this.fillStore();
+    this.injectFaults();
+    withFewest(
+      run,
+      { rest: mix.minority, leader: this.seed % 2 === 0 ? 'stays' : 'goes' },
+      (run, kept) => this.underLoad(run, () => goOn(run, kept, abilities)),
+    );
+    this.demand((run) => replicate(run, 'everybody=1'));
+    if (abilities.changes && !mix.hasOrders) this.removeMembers();
+    // This also ends any change that is left over from the storm.
+    if (abilities.changes) this.demand((run) => changeTo(run, run.cluster.nodes));
+    // A copy of the very first request turns up. It needs no answer, but it must not be executed again.
+    if (early) run.request(currentLeader(run).id, early);
+    this.demand(answerAll);
+  }
+
+  /** Returns the first request, if there is one. */
+  private fillStore(): ClientCommand | undefined {
+    const requests = Array.from({ length: this.mix.workload.earlyClients }, (_, number) => ({
+      command: `early${number}+=1`,
+      ...(this.abilities.clients && { client: `Early${number}`, sequence: 1 }),
+    }));
+    for (const request of requests) {
+      this.run.request(currentLeader(this.run).id, request);
+      this.run.runFor(heartbeatInterval / 2);
+    }
+    return requests[0];
+  }
+
+  private injectFaults(): void {
+    const { run, mix, abilities } = this;
+    const { changes, transfers = false } = abilities;
+    const clients = this.clientsFor(run, mix.isLossy ? { deaf: 0.1, late: 0.1 } : {});
+    const orders = changes && mix.hasOrders && { administerEveryMs: 150, transfers };
+    const away = mix.isOneAway && mix.size > 2 ? run.random.pick(run.cluster.nodes) : undefined;
+    for (let timeMs = 0; timeMs < stormMs; timeMs += phaseMs) {
+      const leader = run.cluster.nodes.findLast((id) => leads(run, id));
+      if (mix.partitions === 'around the leader' && leader !== undefined) isolate(run, leader);
+      if (away !== undefined) for (const id of others(run, away)) run.cut(id, away);
+      run.runFor(phaseMs, { ...faultsOf(mix), ...orders, clients });
+    }
+    if (orders) this.beginChange({ ...faultsOf(mix), clients });
+  }
+
+  /** The storm goes on until a leader is in the middle of a change, if one gets that far soon. */
+  private beginChange(during: Faults & Load): void {
+    const { run } = this;
+    for (let waitedMs = 0; waitedMs < phaseMs && !isChanging(run); waitedMs += 5) {
+      if (waitedMs % 50 === 0) askForOthers(run);
+      run.runFor(5, during);
+    }
+  }
+
+  /** A member leaves, the request to add it again comes to nothing because it is down, and another one leaves. */
+  private removeMembers(): void {
+    const { run } = this;
+    const { nodes } = run.cluster;
+    const rest = others(run, run.random.pick(nodes));
+    this.demand((run) => changeTo(run, rest));
+    if (rest.length > 1) {
+      this.demand((run) => serve(run, 'removed=1'));
+      stopOthers(run, rest);
+      run.change(currentLeader(run).id, ...nodes);
+      this.demand((run) => changeTo(run, rest.slice(1)));
+    }
+  }
+
+  private demand(expectation: (run: Run, clients: Clients) => unknown): void {
+    asWhole(this.run, (run) => this.underLoad(run, (clients) => expectation(run, clients)));
+  }
+
+  /** The clients go on. They are made anew from the acts, so that a failing run can be shortened. */
+  private underLoad(run: Run, play: (clients: Clients) => unknown): void {
+    const clients = this.clientsFor(run, unhurried).resume(run.acts);
+    run.underLoad({ clients }, () => play(clients));
+  }
+
+  private clientsFor(run: Run, habits: Partial<Habits> = {}): Clients {
+    const { clients, pauseMs, keys } = this.mix.workload;
+    return new Clients(names.slice(0, clients), randomFrom(this.seed + run.steps), {
+      keys: Array.from({ length: keys }, (_, key) => `k${key}`),
+      pause: pauseMs,
+      isAnonymous: !this.abilities.clients,
+      ...habits,
+    });
+  }
+}
+
+const faultsOf = ({ isLossy, crashes, partitions }: Mix): Faults => ({
+  ...(isLossy && { drop: 0.1, duplicate: 0.1 }),
+  ...(partitions === 'at random' && { partitionEveryMs: 300 }),
+  ...(crashes === 'between steps' && { crashEveryMs: 300, restartEveryMs: 200 }),
+  ...(crashes === 'within steps' && { crashWithin: 0.03, restartEveryMs: 200 }),
+});
+
+const answerAll = (run: Run, clients: Clients) =>
+  expect(run, symptoms.neverAnswered, (run) => {
+    const since = run.cluster.now;
+    if (waitFor(run, answeredWithinMs, () => !clients.unansweredSince(since))) return;
+    miss(`${clients.unansweredSince(since)} asks again and again, but gets no answer`);
+  });

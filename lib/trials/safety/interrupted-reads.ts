@@ -1,0 +1,44 @@
+// Runs in which clients read at a node whose time as leader has been interrupted, by a crash or by another leader (thesis §6.4).
+
+import type { Run } from '../../cluster/run.ts';
+import { startElection } from '../drivers/deliver.ts';
+import { currentLeader, elect, replicate, serve } from '../drivers/expectations.ts';
+import type { ShortRun } from '../trial.ts';
+import { isolate, nodesNamed, others, restartAll } from '../trial.ts';
+
+/** After a restart, a state machine is behind until its node hears what is committed. That also holds for the only node. */
+export const readsAfterRestart: ShortRun = {
+  name: 'reads-after-restart',
+  runs: 2,
+  nodes: (seed) => nodesNamed(seed % 2 === 0 ? 1 : 3),
+  play(run, seed, { restarts }) {
+    if (!restarts) return;
+    serve(run, { client: 'Ann', sequence: 1, command: 'x=1' });
+    const { nodes } = run.cluster;
+    for (const node of nodes) run.crash(node);
+    restartAll(run);
+    for (const node of nodes) {
+      for (const read of ['index', 'lease'] as const)
+        run.request(node, { client: `${read}-${node}`, sequence: 1, command: 'x?', read });
+    }
+    elect(run);
+  },
+};
+
+/** Longer than a client waits, so that a read is too late if it needs as many heartbeats as this term had. */
+const firstTermMs = 3000;
+
+/** A leader is deposed while a read waits, and is elected again. What is left of that read must not hold up the next ones. */
+export function leadAgainAfterRead(run: Run): void {
+  run.runFor(firstTermMs);
+  const first = currentLeader(run).id;
+  isolate(run, first);
+  run.request(first, { client: 'Cleo', sequence: 1, command: 'x?', read: 'index' });
+  elect(run, others(run, first));
+  run.heal();
+  replicate(run, 'y=1');
+  const second = currentLeader(run).id;
+  if (second === first) return;
+  run.crash(second);
+  startElection(run, others(run, second), first);
+}

@@ -1,0 +1,127 @@
+// Runs in which a leader gets a rejection that has long been out of date.
+
+import { roundTripsToRecover } from '../../checks/properties/append-replies.ts';
+import { field } from '../../checks/steps.ts';
+import type { Run } from '../../cluster/run.ts';
+import type { Envelope } from '../../cluster/step.ts';
+import type { Message, NodeId } from '../../node/contract.ts';
+import { logOf } from '../../node/log.ts';
+import { beat, converse, holdBack, startElection, write } from '../drivers/deliver.ts';
+import type { ShortRun } from '../trial.ts';
+import { leads, nodesNamed } from '../trial.ts';
+
+/** A leads, then B, and then A again. Only now do the heartbeats of its first term arrive. */
+export const lateHeartbeats: ShortRun = {
+  name: 'late-heartbeats',
+  runs: 1,
+  ignoresAbilities: true,
+  nodes: () => nodesNamed(3),
+  play(run) {
+    const { nodes } = run.cluster;
+    const late = new Set<number>();
+    const copied = ({ type }: Message) => type === 'AppendEntries';
+    startElection(run, nodes, 'A');
+    converse(run, nodes, { late, copied });
+    for (const leader of ['B', 'A']) {
+      startElection(run, nodes, leader);
+      converse(run, nodes, { late });
+      beat(run, leader);
+      converse(run, nodes, { late });
+    }
+    converse(run, nodes);
+    letRecover(run, 'A');
+  },
+};
+
+/** C misses some entries, and rejects what the next leader sends. Once it has caught up, each rejection arrives again. */
+export const lateRejections: ShortRun = {
+  name: 'late-rejections',
+  runs: 2,
+  ignoresAbilities: true,
+  nodes: () => nodesNamed(3),
+  play(run, seed) {
+    const { nodes } = run.cluster;
+    const append = (node: NodeId, group: readonly NodeId[]) => {
+      write(run, node);
+      beat(run, node);
+      converse(run, group);
+      run.dropAll();
+    };
+    startElection(run, nodes, 'A');
+    converse(run, nodes);
+    // With an empty log, a rejection sends the leader back to the very first index.
+    if (seed % 2 === 1) append('A', nodes);
+    append('A', ['A', 'B']);
+    append('A', ['A', 'B']);
+    startElection(run, nodes, 'B');
+    const late = new Set<number>();
+    const copied = (message: Message) => field(message, 'success') === false;
+    // A leader that goes back one entry with each heartbeat needs this many.
+    for (let beats = 0; beats < 4; beats++) {
+      converse(run, nodes, { late, copied });
+      beat(run, 'B');
+    }
+    converse(run, nodes, { late });
+    converse(run, nodes);
+    letRecover(run, 'B');
+  },
+};
+
+/**
+ * C has entries that A lacks when A leads again. It rejects the messages of A's first term, the newest first. That may send A far
+ * back, so that its next message ends before the logs differ, although its leaderCommit does not.
+ */
+export const sentTooFarBack: ShortRun = {
+  name: 'sent-too-far-back',
+  runs: 1,
+  ignoresAbilities: true,
+  nodes: () => nodesNamed(3),
+  play(run) {
+    const { cluster } = run;
+    const late = new Set<number>();
+    const deliver = (envelope: Envelope) =>
+      run.attempt({ type: 'deliver', message: cluster.addressOf(envelope) });
+    const request = (node: NodeId) => {
+      write(run, node);
+      beat(run, node);
+    };
+    const elect = (node: NodeId) => {
+      startElection(run, cluster.nodes, node);
+      const until = () => leads(run, node);
+      converse(run, cluster.nodes, { late, until });
+    };
+    const copied = ({ type, to }: Message) => type === 'AppendEntries' && to === 'C';
+    elect('A');
+    // More entries than fit into one of our messages.
+    for (let count = 0; count < 4; count++) {
+      request('A');
+      converse(run, cluster.nodes, { late, copied });
+    }
+    beat(run, 'A');
+    converse(run, cluster.nodes, { late, copied });
+    const old = [...cluster.inFlight];
+    elect('C');
+    request('C');
+    holdBack(run, late);
+    elect('A');
+    request('A');
+    converse(run, ['A', 'B'], { late });
+    for (const envelope of old.reverse()) {
+      if (!run.violation) deliver(envelope)?.sent?.forEach(deliver);
+    }
+    holdBack(run, late);
+    beat(run, 'A');
+    converse(run, cluster.nodes, { late });
+  },
+};
+
+/** The leader sends a heartbeat, and more of them while it has a nextIndex that its log does not have. */
+function letRecover(run: Run, leader: NodeId): void {
+  for (let beats = 0; beats < roundTripsToRecover && !run.violation; beats++) {
+    beat(run, leader);
+    converse(run, run.cluster.nodes);
+    const state = run.stateOf(leader);
+    const end = logOf(state).lastIndex + 1;
+    if (Object.values(state.nextIndex ?? {}).every((index) => index >= 1 && index <= end)) return;
+  }
+}

@@ -1,0 +1,132 @@
+// Runs in which snapshots are late, arrive twice, and are replaced by newer ones (Fig. 13), while nodes restart.
+
+import type { Random } from '../../cluster/random.ts';
+import type { Run } from '../../cluster/run.ts';
+import type { Message } from '../../node/contract.ts';
+import { beat, converse, exchange, startElection, write } from '../drivers/deliver.ts';
+import type { Abilities, ShortRun } from '../trial.ts';
+import { logAt, nodesNamed } from '../trial.ts';
+
+export const lateSnapshots: ShortRun = {
+  name: 'late-snapshots',
+  runs: 4,
+  nodes: (seed) => nodesNamed(seed % 4 === 3 ? 5 : 3),
+  play: (run, seed, abilities) => delaySnapshots(run, run.random, abilities),
+};
+
+/**
+ * In each round, one node misses so many entries that it needs a snapshot. Some chunks arrive at once, and others in a later round,
+ * after those of a newer snapshot. Another node may become leader in between.
+ */
+function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void {
+  const { cluster } = run;
+  const { nodes } = cluster;
+  let leader = random.pick(nodes);
+  startElection(run, nodes, leader);
+  exchange(run, random, nodes, { arrive: 1, duplicate: 0, most: 100 });
+  const late = new Set<number>();
+  // With one key and without sessions, a snapshot fits in one message.
+  const keys = random.pick([['x'], ['x', 'y', 'z']]);
+  const isNamed = clients && random.chance(0.5);
+  let sequence = 0;
+  const ask = () => {
+    sequence += 1;
+    const command = `${keys[sequence % keys.length]}${clients ? '+=' : '='}${sequence % 10}`;
+    const client = isNamed && { client: 'Ann', sequence };
+    run.attempt({ type: 'request', node: leader, command, ...client });
+  };
+  /** Copies of an old command may arrive late, and must not be executed again (§8). */
+  const askAgain = () => {
+    const old = { client: 'Ben', sequence: 1, command: 'x+=0' };
+    if (isNamed) run.attempt({ type: 'request', node: leader, ...old });
+  };
+  askAgain();
+  for (let round = 0; round < 10 && !run.violation; round++) {
+    const away = random.pick(nodes.filter((id) => id !== leader));
+    const near = nodes.filter((id) => id !== away);
+    // Nodes that learn of different numbers of entries at once compact their logs at different indexes.
+    for (let bursts = random.between(2, 4); bursts > 0; bursts--) {
+      for (let left = random.between(1, 4); left > 0; left--) ask();
+      exchange(run, random, near, { arrive: 1, duplicate: 0, most: 60, late });
+    }
+    beat(run, leader);
+    const most = random.between(1, 12);
+    exchange(run, random, nodes, { arrive: 0.9, duplicate: 0.4, most, late, crashes: 0.3 });
+    for (const { id, message } of [...cluster.inFlight]) {
+      if (message.type === 'InstallSnapshot' && random.chance(0.5)) late.add(id);
+    }
+    if (random.chance(0.7)) {
+      leader = random.pick(near);
+      if (random.chance(0.5)) {
+        run.attempt({ type: 'crash', node: leader });
+        run.attempt({ type: 'restart', node: leader });
+      }
+      startElection(run, nodes, leader);
+      exchange(run, random, near, { arrive: 1, duplicate: 0, most: 60, late });
+      askAgain();
+    }
+    if (random.chance(0.5)) late.clear();
+  }
+}
+
+export const snapshotAgain: ShortRun = {
+  name: 'snapshot-again',
+  runs: 1,
+  nodes: () => nodesNamed(3),
+  play: repeatSnapshot,
+};
+
+/** C gets a snapshot, and applies one more command. Then a copy of each chunk arrives. */
+function repeatSnapshot(run: Run): void {
+  const { nodes } = run.cluster;
+  startElection(run, nodes, 'A');
+  converse(run, nodes);
+  const isCompacted = () => logAt(run, 'A').lastIncludedIndex > logAt(run, 'C').lastIndex;
+  // Nobody is asked to compact its log, so it may never happen.
+  for (let count = 0; count < 40 && !isCompacted() && !run.violation; count++) {
+    write(run, 'A');
+    beat(run, 'A');
+    converse(run, ['A', 'B']);
+    run.dropAll();
+  }
+  const late = new Set<number>();
+  const rounds = (count: number, copied?: (message: Message) => boolean) => {
+    for (let left = count; left > 0; left--) {
+      beat(run, 'A');
+      converse(run, nodes, { late, copied });
+    }
+  };
+  rounds(3, ({ type }) => type === 'InstallSnapshot');
+  write(run, 'A');
+  rounds(2);
+  converse(run, nodes);
+}
+
+export const voteAfterSnapshot: ShortRun = {
+  name: 'vote-after-snapshot',
+  runs: 1,
+  nodes: () => nodesNamed(3),
+  play: askCompactedVoter,
+};
+
+/** C misses some entries, and asks B for its vote when all of them are in B's snapshot. */
+function askCompactedVoter(run: Run): void {
+  startElection(run, run.cluster.nodes, 'A');
+  converse(run, run.cluster.nodes);
+  run.partition(['A', 'B'], ['C']);
+  const isCompacted = () => {
+    const { lastIncludedIndex, lastIndex } = logAt(run, 'B');
+    return lastIncludedIndex === lastIndex && lastIndex > logAt(run, 'C').lastIndex;
+  };
+  for (let count = 0; count < 40 && !isCompacted() && !run.violation; count++) {
+    run.attempt({ type: 'request', node: 'A', command: `x=${count}` });
+    // B may get the entry with one heartbeat, and learn that it is committed with the next.
+    for (let beats = 0; beats < 2; beats++) {
+      beat(run, 'A');
+      converse(run, ['A', 'B']);
+    }
+  }
+  run.partition(['A'], ['B', 'C']);
+  startElection(run, ['B', 'C'], 'C');
+  converse(run, ['B', 'C']);
+}

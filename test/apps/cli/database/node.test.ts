@@ -1,0 +1,28 @@
+// What `raft-notebook node` does with a folder that it must not use.
+
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { newCluster } from '../../../../apps/cli/database/cluster.ts';
+import { port } from '../../database/clusters.ts';
+import { root } from '../../../../lib/root.ts';
+import { emptyFolder } from '../../database/folders.ts';
+
+test('a node that refuses its folder says why, changes nothing, and has exit code 2', (t) => {
+  const data = emptyFolder(t);
+  const cluster = newCluster(1, port);
+  writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
+  mkdirSync(join(data, 'A'));
+  const disk = join(data, 'A/disk.log');
+  writeFileSync(disk, 'something else\n');
+  const args = [join(root, 'bin/raft-notebook.js'), 'node', 'A', '--data', data];
+  const { status, stderr } = spawnSync(process.execPath, args, {
+    encoding: 'utf8',
+    timeout: 60_000,
+  });
+  t.equal(status, 2);
+  t.match(stderr, /^A stops: .*the disk is damaged/);
+  t.equal(readFileSync(disk, 'utf8'), 'something else\n');
+  t.end();
+});

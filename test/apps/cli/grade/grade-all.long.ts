@@ -1,0 +1,43 @@
+// Grades and regrades a class with the commands of docs/teaching.md.
+
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { root, textOf } from '../../../../lib/root.ts';
+import { isShownIn } from '../../../grading-guide.ts';
+import { holding } from '../../grader/handed-in.ts';
+import { typedIn } from '../short-gradings.ts';
+
+function blocksUnder(heading, language) {
+  const section = textOf('docs/teaching.md')
+    .split('\n## ')
+    .find((each) => each.startsWith(heading));
+  return [...section.matchAll(new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, 'gs'))].map(
+    ([, text]) => text,
+  );
+}
+
+test('a repaired submission joins the class, and still counts after a change of points, as the guide says', async (t) => {
+  const home = holding({});
+  typedIn(home, ['init', '.', '--course']);
+  mkdirSync(join(home, 'node_modules'));
+  symlinkSync(root, join(home, 'node_modules/raft-notebook'));
+  const follow = (heading) => {
+    const [prepare, ...commands] = blocksUnder(heading, 'sh').join('').split('npx raft-notebook ');
+    execFileSync('sh', ['-ec', prepare], { cwd: home });
+    return commands.map((command) => typedIn(home, command.trim().split(' ')).stdout).at(-1);
+  };
+  const read = (name) => readFileSync(join(home, 'graded', name), 'utf8');
+  follow('Grade the class');
+  const [run] = /graded\S+\.trace\.jsonl/.exec(read('bob_4002_90002_exercise.txt'));
+  t.ok(existsSync(join(home, run)), "Bob's report names his failing run");
+  t.equal(read('canvas.csv').replaceAll('\r', ''), blocksUnder('Return the grades', 'text')[0]);
+  const summary = read('summary.csv');
+  isShownIn(t, blocksUnder('Regrade', 'text')[0], follow('Regrade'));
+  t.match(read('canvas.csv'), /"ada",4001,"",35\r\n"bob",4002,"",35/);
+  t.notOk(existsSync(join(home, run)));
+  t.equal(read('summary-previous-1.csv'), summary);
+  follow('Change the points');
+  t.equal(read('canvas.csv').replaceAll('\r', ''), blocksUnder('Change the points', 'text')[0]);
+});

@@ -1,0 +1,53 @@
+// `npm run grade` where there is nothing to grade: a student gets a result, and an instructor a message.
+
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { UsageError } from '../../../../lib/terminal/flags.ts';
+import { holding } from '../../grader/handed-in.ts';
+import { graded } from '../short-gradings.ts';
+
+const folder = holding({
+  'submission/my-voting.py': '',
+  'submission/my-voting.md': '',
+  'my-voting.ts': '',
+});
+
+const wrong = join(folder, 'submission');
+
+const out = join(folder, 'results', 'results.json');
+const asked = ['--chapter', '3', '--format', 'gradescope', '--out', out];
+
+test('a submission without an exercise gets a result that says what was expected', async (t) => {
+  const cases: [path: string, problem: RegExp][] = [
+    [wrong, /holds no exercise; expected exercise\.ts, .* found my-voting\.md, my-voting\.py\.$/],
+    [join(wrong, 'my-voting.md'), /is neither TypeScript, nor JavaScript, nor a zip file\.$/],
+    [join(wrong, 'exercise.ts'), /There is no file or folder .*exercise\.ts\.$/],
+  ];
+  for (const [path, problem] of cases) {
+    rmSync(out, { force: true });
+    const { ok, text } = await graded(path, ...asked);
+    t.notOk(ok, 'so that the command exits with 1');
+    t.match(text, /^0 of \d+ points: 0 passed, 0 failed, \d+ never ran\.$/m);
+    const results = JSON.parse(readFileSync(out, 'utf8')) as Record<string, unknown>;
+    t.equal(results.score, 0);
+    t.match(String(results.output), problem);
+    t.ok(Array.isArray(results.tests) && results.tests.length > 0, 'every test is listed');
+  }
+});
+
+test('if the chapter or the file for the result is missing, it is a mistake', async (t) => {
+  rmSync(out, { force: true });
+  const cases: [args: string[], says: RegExp][] = [
+    [[wrong, '--chapter', '3'], /holds no exercise/],
+    [[join(folder, 'nowhere'), ...asked], /There is no file or folder/],
+    [[join(folder, 'my-voting.ts'), '--chapter', '3', '--out', wrong], /is a folder/],
+    [[join(folder, 'my-voting.ts'), '--out', out], /say of which chapter it is with --chapter N/],
+  ];
+  for (const [args, says] of cases) {
+    const error: unknown = await graded(...args).catch((error: unknown) => error);
+    t.ok(error instanceof UsageError, 'so that the command exits with 2');
+    t.match(String(error), says);
+  }
+  t.notOk(existsSync(out));
+});

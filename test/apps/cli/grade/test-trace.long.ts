@@ -1,0 +1,69 @@
+// Users record a run in each way that the manual offers, replay it as a test, and make a page of it.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Parser } from 'tap-parser';
+import test from 'tape';
+import { root, textOf } from '../../../../lib/root.ts';
+import { chapterNamed } from '../../../support.ts';
+import { emptyFolder } from '../../database/folders.ts';
+import { typedIn } from '../short-gradings.ts';
+import { solutionText } from '../solutions.ts';
+
+const solved = solutionText(chapterNamed('03-voting'));
+
+function terminal(t) {
+  const folder = emptyFolder(t);
+  const type = (line, code = 0) => {
+    const args = line.match(/'[^']*'|\S+/g).map((word) => word.replaceAll("'", ''));
+    const { status, stdout, stderr } = typedIn(folder, args);
+    t.equal(status, code, `${line}\n${stdout}${stderr}`);
+    if (args[0] === 'test')
+      t.equal(Parser.parse(stdout).findLast(([kind]) => kind === 'complete')[1].ok, code === 0);
+    return code === 2 ? stderr : stdout + stderr;
+  };
+  return { folder, type, write: (name, text) => writeFileSync(join(folder, name), text) };
+}
+
+test('the example in the manual goes from a run to a test and a page', async (t) => {
+  const { folder, type } = terminal(t);
+  const [, lines, shown] = /### Keep a run as a test.*?```sh\n(.*?)\n```.*?```text\n(.*?)```/s.exec(
+    textOf('docs/commands.md'),
+  );
+  const said = lines.split('\n').map((line) => type(line.replace('npx raft-notebook ', '')));
+  t.equal(said[1], shown);
+  t.match(readFileSync(join(folder, 'report/my-run.md'), 'utf8'), /`grant-vote`/);
+});
+
+test('a trace replays through a submission, and a difference has its step and both values', async (t) => {
+  const { type, write } = terminal(t);
+  write('good.ts', solved);
+  write('bad.ts', solved.replace('me.votedFor = request.from;', ''));
+  write('throws.ts', solved.replace('me.votedFor = request.from;', "throw new Error('oops');"));
+  type('run 3 --scenario clean-election --out ours.trace.jsonl');
+  t.match(type('test ours.trace.jsonl good.ts'), /^ok 1 - ours.trace.jsonl repeats with good.ts$/m);
+  t.match(
+    type('test ours.trace.jsonl bad.ts', 1),
+    /Step 2 .* state.votedFor:\n +recorded: "A"\n +replayed: null\n[^]*another design may differ/,
+  );
+  t.match(type('test ours.trace.jsonl throws.ts', 1), /Step 2 [^]*oops/);
+  type('run 3 --exercise bad.ts --out own.trace.jsonl');
+  type('test own.trace.jsonl bad.ts');
+  t.match(type('test own.trace.jsonl', 1), /name its file after the trace/);
+  type('grade bad.ts --chapter 3 --skip-types --runs runs', 1);
+  t.match(type('test runs/03-voting/safety.trace.jsonl bad.ts'), /this run breaks/);
+});
+
+test('a myth replays through its own rules, and what cannot be replayed is refused', async (t) => {
+  const { type, write } = terminal(t);
+  t.match(type(`test '${root}/traces/myths/longest-log-leads.trace.jsonl'`), /as the myth/);
+  const text = textOf('traces/03-voting/clean-election.trace.jsonl');
+  write('cut.jsonl', text.slice(0, -20));
+  write('other.jsonl', text.replace('03-voting', '99-other'));
+  write('log.jsonl', text.replace('"version":1', '"version":1,"log":true'));
+  t.match(type('test cut.jsonl', 2), /^cut.jsonl:\d+: expected one line of JSON.*\n$/);
+  t.match(type('test other.jsonl', 2), /no chapter 99-other/);
+  t.match(type('test log.jsonl', 2), /log of a real system/);
+  t.match(type('test gone.trace.jsonl', 2), /^gone.trace.jsonl: expected a trace file/);
+  t.match(type('test cut.jsonl other.jsonl', 2), /one trace at a time/);
+});

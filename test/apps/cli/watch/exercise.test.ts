@@ -1,0 +1,60 @@
+// When `watch` says that an exercise is solved, what it tells instead, and when `--once` exits with 0.
+
+import test from 'tape';
+import { answerTo } from '../../../../apps/cli/watch/exercise.ts';
+import { resultOf } from '../../../lib/grader/made-up.ts';
+
+const chapter = {
+  name: '03-voting',
+  node: { rules: [{ name: 'vote', says: 'It votes.', paper: '§5.2' }] },
+  hints: { vote: ['Who?', 'Once.', 'Write it.'] },
+};
+
+const about = (says: string) => ({ says, facts: [], code: [] });
+const reportWith = (...more) => ({
+  report: { submission: 'ada', tests: [{}, ...more].map((each) => resultOf('a/b', each)) },
+});
+const attackThat = (status: string, more = {}) => ({
+  attacks: [{ name: 'a rival', rule: 'vote', status, ...more }],
+});
+const lost = attackThat('lost', { problem: about('the attack'), isOnlySlower: true });
+const thrown = attackThat('lost', { error: about('the throw') });
+
+const failure = { status: 'failed', problem: about('the failure') };
+const waiting = { status: 'failed', waitsForTodo: true, problem: about('the gap') };
+const todo = { text: "const vote = rule({ then: () => todo('vote') });" };
+const error = { error: { kind: 'wrong', problem: about('the error') } };
+const earlier = { earlier: { kind: 'wrong', problem: about('the earlier chapter') } };
+const fails = reportWith(failure);
+
+test('an exercise is solved if nothing is left to tell, but the exit code goes by tests and todos alone', (t) => {
+  for (const [name, given, kind, passes, told = ''] of [
+    ['all tests pass', {}, 'solved', true],
+    ['and there is a next chapter', { next: { name: '04-replication' } }, 'solved', true],
+    ['and it survives the attacks', attackThat('survived'), 'solved', true],
+    ['the planted bug is fixed', { isBugHunt: true }, 'solved', true],
+    ['a todo is left that no run gets to', todo, 'task', false, 'vote'],
+    ['a test waits for a todo', { ...todo, ...reportWith(waiting) }, 'task', false, 'vote'],
+    ['it waits, but no todo is in sight', reportWith(waiting), 'wrong', false, 'the gap'],
+    ['it is only slower', lost, 'wrong', true, 'the attack'],
+    ['only an attack makes it throw', thrown, 'wrong', true, 'the throw'],
+    ['an attack comes before a todo', { ...todo, ...lost }, 'wrong', false, 'the attack'],
+    ['and before a test', { ...fails, ...lost }, 'wrong', false, 'the attack'],
+    ['a test comes before a todo', { ...todo, ...fails }, 'wrong', false, 'the failure'],
+    [
+      'and before an attack without a story',
+      { ...fails, ...thrown },
+      'wrong',
+      false,
+      'the failure',
+    ],
+    ['an earlier chapter is at fault', { ...fails, ...earlier }, 'wrong', false, 'the earlier'],
+    ['there is only a type error', error, 'wrong', true, 'the error'],
+    ['an error comes first', { ...fails, ...earlier, ...error }, 'wrong', false, 'the error'],
+  ]) {
+    const answer = answerTo({ chapter, text: '', attacks: [], ...reportWith(), ...given });
+    t.deepEqual([answer.kind, answer.passes], [kind, passes], name);
+    t.ok(answer.problem.says.includes(told), name);
+  }
+  t.end();
+});

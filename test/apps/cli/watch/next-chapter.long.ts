@@ -1,0 +1,69 @@
+// Chapters 4 and 6 are tried inside our next chapter before they are called solved.
+
+import test from 'tape';
+import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { carryIntoNextChapter, tryInNextChapter } from '../../../../apps/grader/next-chapter.ts';
+import { Workers } from '../../../../apps/grader/jobs/workers.ts';
+import { nextChapterCheckFor } from '../../../../chapters/teaching/exercises/next-chapter.ts';
+import { exerciseFile } from '../../../../lib/chapter/files.ts';
+import { gapsOf } from '../../../../lib/exercise/gaps.ts';
+import { chapterNamed } from '../../../support.ts';
+import { holding } from '../../grader/handed-in.ts';
+import { typedIn } from '../short-gradings.ts';
+import { answerTo, commitsToLogEnd, onlySetsRole } from '../exposed-later.ts';
+
+const [four, six] = ['04-replication', '06-partitions'].map((name) => chapterNamed(name));
+
+test('an exercise is tried only if all of its own code runs in the next chapter', (t) => {
+  for (const [about, chapter, from, to, isTried] of [
+    ['chapter 4', four, '', '', true],
+    ['chapter 6', six, '', '', true],
+    ['state of its own', six, 'heardFrom: []', '$&, mine: 0', true],
+    ['an added rule', six, '    stepDown,', "$& rule({ name: 'forget', then() {} }),", false],
+    ['another order', six, /( {4}stepDown,)(\n.*)/, '$2$1', false],
+    ['a rule that is not exported', six, 'export const stepDown', 'const stepDown', false],
+    ['a renamed node, whose init is lost', six, 'const partitions', 'const mine', false],
+    ['a changed action that ours replaces', four, 'act.reply(replyTo(', 'me.mine = 0; $&', false],
+  ]) {
+    const own = submittedText(chapter, answerTo(chapter.name).replace(from, to));
+    t.equal(carryIntoNextChapter(nextChapterCheckFor(chapter), own) !== undefined, isTried, about);
+  }
+  t.end();
+});
+
+/** The rules and conditions of the next exercise that are said, although the student's text doesn't have them. */
+const spoilersIn = (said: string, chapter, text: string) =>
+  gapsOf(nextChapterCheckFor(chapter).next)
+    .flatMap(({ rule }) => [rule, ...rule.conditions])
+    .filter(({ name }) => said.includes(name) && !text.includes(name));
+
+test('watch shows a mistake that chapter 5 exposes, at no cost, and spoils nothing', (t) => {
+  const home = holding({ [exerciseFile(four)]: commitsToLogEnd });
+  const { status, stdout } = typedIn(home, ['watch', '4', '--once']);
+  t.equal(status, 0);
+  t.match(stdout, /(\d+) of \1 points\s+✗ Not solved yet.*exercise.ts:\d+ in learn-commit-index/s);
+  t.deepEqual(spoilersIn(stdout, four, commitsToLogEnd), []);
+  t.end();
+});
+
+// `watch` draws its seed, and with some, chapter 6 finds this mistake by itself.
+test('chapter 7 exposes a step-down that only sets the role', async (t) => {
+  const workers = new Workers(1);
+  t.teardown(() => workers.stop());
+  const exercises = new Map([[six, { submitted: submittedText(six, onlySetsRole) }]]);
+  const problem = await tryInNextChapter(nextChapterCheckFor(six), { exercises }, { workers });
+  t.deepEqual([problem.rules, problem.code[0].file], [['step-down'], 'exercise.ts']);
+  t.deepEqual(spoilersIn(JSON.stringify(problem), six, onlySetsRole), []);
+});
+
+test('progress holds back such an exercise, but not a correct one', (t) => {
+  const home = holding({
+    [exerciseFile(four)]: commitsToLogEnd,
+    [exerciseFile(six)]: answerTo(six.name),
+  });
+  t.match(
+    typedIn(home, ['progress']).stdout,
+    /\d\n +✗ Not solved yet.*\n 6 .*✓ solved\n+Next: .*watch 4/,
+  );
+  t.end();
+});

@@ -1,0 +1,54 @@
+// What a check writes into the watched folder is no save, and a watch outlives its folder.
+
+import { spawn } from 'node:child_process';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import test from 'tape';
+import { chapterNamed } from '../../../support.ts';
+import { holding } from '../../grader/handed-in.ts';
+import { bin, outsideNpm, watchIn } from '../command.ts';
+import { solutionText } from '../solutions.ts';
+
+for (const [file, redirect] of [
+  ['result.md', '>'],
+  ['watch.log', '| tee'],
+])
+  test(
+    `watch ${redirect} ${file} checks once for each save`,
+    { skip: process.platform === 'win32' },
+    async (t) => {
+      const solution = solutionText(chapterNamed('01-roles'));
+      const folder = holding({ 'exercise.ts': solution, [file]: '' });
+      const command = `"${process.execPath}" "${bin}" watch 1 exercise.ts ${redirect} ${file}`;
+      const options = { cwd: folder, env: outsideNpm, stdio: 'ignore', detached: true } as const;
+      const { pid } = spawn('sh', ['-c', command], options);
+      t.teardown(() => process.kill(-pid));
+      const count = (text: RegExp) =>
+        readFileSync(join(folder, file), 'utf8').match(text)?.length ?? 0;
+      // A check also says so when it shows the result of its smoke test.
+      const checks = () => count(/Checking(?!.*\W*Nothing wrong so far)/g);
+      for (const saves of [1, 2]) {
+        while (count(/is solved/g) < saves && checks() <= saves) await setTimeout(20);
+        t.equal(checks(), saves);
+        writeFileSync(join(folder, 'exercise.ts'), solution);
+      }
+      const [first, second] = readFileSync(join(folder, file), 'utf8').match(/--seed \d+/g);
+      t.equal(second, first, 'all saves have one seed');
+    },
+  );
+
+test(
+  'watch goes on after the folder that it runs in was deleted and restored',
+  { skip: process.platform === 'win32' },
+  async (t) => {
+    const folder = holding({ 'exercise.ts': 'export const (' });
+    const { until } = watchIn(t, folder, ['1', 'exercise.ts']);
+    await until('export const (');
+    rmSync(folder, { recursive: true });
+    await until('is gone');
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'exercise.ts'), solutionText(chapterNamed('01-roles')));
+    t.match(await until('is solved'), /is gone.*is solved/s);
+  },
+);

@@ -1,0 +1,126 @@
+// What `watch` shows while it checks, and how an answer fits a screen.
+
+import test from 'tape';
+import { saying } from '../../../../apps/cli/watch/answer.ts';
+import { answerTo } from '../../../../apps/cli/watch/exercise.ts';
+import { answerText, screenOf } from '../../../../apps/cli/watch/screen.ts';
+import { earlyAnswers } from '../../../../apps/cli/watch/session.ts';
+import { tellingOnly } from '../../../../apps/cli/watch/stepper.ts';
+import { plainText } from '../../../../lib/terminal/text.ts';
+import { resultOf } from '../../../lib/grader/made-up.ts';
+
+test('a type error replaces an early failure, and no failure replaces it', (t) => {
+  const said = [];
+  const early = earlyAnswers('raft.ts', (answer) => said.push(answerText(answer, false)));
+  const failure = saying('Two leaders.', 'Why.');
+  early.onSmokeTest({ failure });
+  early.onTypeError(saying('No such field.'));
+  early.onSmokeTest({ failure });
+  early.onSmokeTest({ failure: undefined });
+  t.deepEqual(said, [
+    'Checking raft.ts…\n',
+    'Checking raft.ts…\n\n✗ Two leaders.\n  Why.\n',
+    'Checking raft.ts…\n\n✗ No such field.\n',
+  ]);
+  t.end();
+});
+
+test('a lost attack stays while the tests run, and the screen says that they do', (t) => {
+  const said = [];
+  const early = earlyAnswers('raft.ts', (answer) => said.push(answerText(answer, false)));
+  early.onEarlyAnswer({ progress: 'Chapter 3', kind: 'wrong', problem: saying('Attack 1') });
+  early.onSmokeTest({ failure: saying('Two leaders.') });
+  early.onSmokeTest({ failure: undefined });
+  t.deepEqual(said.slice(1), ['Chapter 3   still running the tests…\n\n✗ Attack 1\n']);
+  t.end();
+});
+
+const lines = Array.from({ length: 60 }, (_, index) => `line${index} ${'word '.repeat(20)}`);
+const answer = {
+  progress: 'Chapter 3',
+  kind: 'wrong',
+  problem: { ...saying('Two \x1b[2Jleaders.'), code: [{ file: 'raft.ts', line: 1, lines }] },
+  hints: [{ heading: 'Hint.', text: 'Count the votes.', answer: [] }],
+  tests: lines.join('\n'),
+} as const;
+
+test('a long problem leaves room for the progress, the hint, and the keys', (t) => {
+  for (const size of [
+    { columns: 80, rows: 24 },
+    { columns: 36, rows: 14 },
+  ]) {
+    const drawn = screenOf(answer, { hint: 1 }, size).lines;
+    const shown = drawn.map(plainText);
+    t.equal(shown.length, size.rows);
+    t.ok(shown.every(({ length }) => length <= size.columns));
+    t.match(shown.join('\n'), /^Chapter 3\n\n✗ Two[^]*raft.ts:1[^]*Count the votes[^]*q quit$/);
+    t.notOk(drawn.join('').includes('\x1b[2J'), 'what a node says stays text');
+  }
+  t.end();
+});
+
+test('the list of tests scrolls to its end, and no further', (t) => {
+  t.match(
+    screenOf(answer, { hint: 0, scroll: 999 }, { columns: 120, rows: 24 }).lines[22],
+    /line59/,
+  );
+  t.end();
+});
+
+const failing = {
+  ...resultOf('a/b', { status: 'failed', isMain: true, details: 'In full: ours asks more.' }),
+  problem: {
+    says: 'Two leaders.',
+    facts: ['The cause is in vote.'],
+    rules: ['vote'],
+    code: [{ file: 'raft.ts', line: 7, lines: ['return true;'] }],
+    answer: ['Ours asks more.'],
+  },
+};
+
+function answerWith(isBugHunt: boolean, result = failing) {
+  const chapter = { name: '03-voting', hints: { vote: ['Who?', 'Once.', 'Write it.'] } };
+  const report = { submission: 'ada', tests: [result] };
+  return { ...answerTo({ chapter, text: '', attacks: [], report, isBugHunt }), isBugHunt };
+}
+
+const shownOf = (given, view) =>
+  screenOf(given, view, { columns: 80, rows: 24 }).lines.map(plainText).join('\n');
+
+/** With none to three hints open, whether the screen has this. */
+const hasByHint = (given, wanted: RegExp, scroll?: number) =>
+  [0, 1, 2, 3].map((hint) => wanted.test(shownOf(given, { hint, scroll })));
+
+test('the answer waits for the second hint, also in the list of tests, but not in a pipe', (t) => {
+  const given = answerWith(false);
+  t.deepEqual(hasByHint(given, /return true/), [true, true, true, true]);
+  t.deepEqual(hasByHint(given, /Ours asks more/), [false, false, true, false]);
+  t.deepEqual(hasByHint(given, /In full/, 0), [false, false, true, true]);
+  t.match(answerText(given, false), /return true[^]*Ours asks more/);
+  t.end();
+});
+
+test('in a bug hunt, the rule, the line, and the answer are hints, but an error is told at once', (t) => {
+  const given = answerWith(true);
+  t.deepEqual(hasByHint(given, /Two leaders/), [true, true, true, true]);
+  t.deepEqual(hasByHint(given, /in vote/), [false, true, true, true]);
+  t.deepEqual(hasByHint(given, /raft\.ts:7/), [false, false, true, true]);
+  t.deepEqual(hasByHint(given, /Ours asks more/), [false, false, false, true]);
+  t.match(answerText(given, false), /in vote[^]*raft\.ts:7[^]*Ours asks more/);
+  const code = [{ ...failing.problem.code[0], markedLine: 7 }];
+  const thrown = answerWith(true, { ...failing, problem: { ...failing.problem, code } });
+  t.match(shownOf(thrown, { hint: 0 }), /in vote[^]*raft\.ts:7/);
+  t.end();
+});
+
+test('the stepper tells of a failing run what the screen does', (t) => {
+  const story = { stake: 'Two leaders.', teaches: 'Vote once.' };
+  const trace = { header: { steps: 5, story, findings: [{ step: 3, says: 'Ours asks more.' }] } };
+  const { header } = tellingOnly(failing.problem, trace, 3);
+  t.deepEqual(
+    header.findings.map(({ step, says }) => [step, says]),
+    [[3, 'Two leaders. The cause is in vote.']],
+  );
+  t.deepEqual(header.story, { stake: 'Two leaders.', teaches: '' });
+  t.end();
+});

@@ -1,0 +1,116 @@
+// The keys of `watch` in a real pseudo-terminal, which the shell gets back in the end.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import test from 'tape';
+import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
+import {
+  forgettingTimer,
+  nodeAfter,
+  withoutTypeCheck,
+} from '../../../chapters/capstone/partial.ts';
+import { givenBack, inShell, skip } from '../../../pseudo-terminal.ts';
+import { chapterNamed } from '../../../support.ts';
+import { holding } from '../../grader/handed-in.ts';
+import { bin } from '../command.ts';
+import { typedIn, withShortPlans } from '../short-gradings.ts';
+
+const project = holding({});
+typedIn(project, ['init', '.']);
+
+const save = (file: string, text: string) =>
+  writeFileSync(join(project, file), text.replaceAll('../../', 'raft-notebook/'));
+
+function watching(t: test.Test, what: string) {
+  const command = `echo "pid $$"; npm_package_name= exec "${process.execPath}" "${bin}" watch ${what}`;
+  const { terminal, sent, shows, forget } = inShell(
+    t,
+    `cd "${project}"; sh -c '${command}'`,
+    withShortPlans,
+  );
+  const press = (key: string, expected: RegExp) => {
+    forget();
+    terminal.write(key);
+    return shows(expected);
+  };
+  return { sent, shows, press, afterward: () => sent().split(givenBack).at(-1) };
+}
+
+const ended = /icanon\r\n$/;
+
+test('keys give hints, the run, the tests, and the next chapter', { skip }, async (t) => {
+  const solution = solutionText(chapterNamed('03-voting'));
+  save('chapters/03-voting/exercise.ts', solution.replace('me.votedFor = request.from;', ''));
+  const { shows, press, afterward } = watching(t, '3');
+  await shows(/h hint {3}s step through the run {3}l list all tests {3}q quit/);
+  await press('nh', /Hint 1 of 3 for grant-vote/);
+  await press('h', /Hint 2 of 3/);
+  await press('l', /✗ Voting: Is safe.*l back/);
+  await press('    ', /Debug step/);
+  await press('l', /Hint 2 of 3/);
+  await press('s', /Step \d+ of \d+/);
+  await press('w', /grant-vote/);
+  save('chapters/03-voting/exercise.ts', solution);
+  await press('q', /now survives two candidates.*Chapter 3 is solved.*n next chapter/);
+  await press('n', /Chapter 4 [ ·]+0 of \d+ attacks.*→ Write/);
+  await press('q', ended);
+  t.equal(afterward(), 'code 0\r\nicanon\r\n');
+});
+
+test('a bug hunt names the rule and the line only when it is asked', { skip }, async (t) => {
+  const { sent, shows, press } = watching(t, '6 --bug');
+  const blame = /The (cause|mistake) is in|bug\.ts:\d/;
+  await shows(/h hint/);
+  t.doesNotMatch(sent(), blame, 'not even while it is checking');
+  await press('s', /Step \d+ of \d+/);
+  t.doesNotMatch(sent(), blame, 'nor in the stepper');
+  await press('q', /h hint/);
+  await press('h', /Hint 1 of 3\. The mistake is in/);
+  await press('h', /The cause is in.*bug\.ts:\d/);
+  await press('q', ended);
+});
+
+test('the screen and the stepper show the attack, and a repair is news', { skip }, async (t) => {
+  const solution = solutionText(chapterNamed('03-voting'));
+  const careless = solution.replace('!me.votesGranted.includes(reply.from)', 'true');
+  save('chapters/03-voting/exercise.ts', careless);
+  const { sent, shows, press } = watching(t, '3');
+  await shows(/l list all tests/);
+  const told = stripVTControlCharacters(sent());
+  t.match(told, /✓ ✓ ✓ ✗ ✓ ✓ ✓ +6 of 7 attacks +still running the tests.*✗ Attack 4: a vote that/s);
+  t.doesNotMatch(told, /The cause is in/, 'the first answer stays');
+  await press('s', /Step 5 of \d+/);
+  await press('q', /Attack 4/);
+  save('chapters/03-voting/exercise.ts', solution);
+  await shows(
+    /now survives a vote that arrives twice.*checking earlier chapters.*30 of 30 points/s,
+  );
+});
+
+test('the capstone has the same keys, and Ctrl-C ends it', { skip }, async (t) => {
+  const { shows, press, afterward } = watching(t, 'capstone');
+  await shows(/0 of 5 reached · Milestone 1, Elect.*notebook figure-2/);
+  save('capstone/raft.ts', withoutTypeCheck(nodeAfter(1)));
+  await shows(/Your node passes Elect.*n next milestone/);
+  await press('n', /1 of 5 reached · Milestone 2, Replicate.*needs the field log/);
+  await press('\u0003', ended);
+  t.equal(afterward(), 'code 0\r\nicanon\r\n');
+});
+
+test(
+  'a watch that is killed after a visit to the stepper restores the terminal',
+  { skip },
+  async (t) => {
+    save('capstone/raft.ts', withoutTypeCheck(forgettingTimer(nodeAfter(1))));
+    const { sent, shows, press, afterward } = watching(t, 'capstone elect');
+    await shows(/s step through the run/);
+    const pid = Number(/pid (\d+)/.exec(sent())?.[1]);
+    await press('s', /Step \d+ of \d+/);
+    await press('q', /s step through the run/);
+    await press('h', /notebook figure-2/);
+    process.kill(pid, 'SIGTERM');
+    await shows(ended);
+    t.equal(afterward(), 'code 143\r\nicanon\r\n');
+  },
+);

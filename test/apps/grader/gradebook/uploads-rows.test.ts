@@ -1,0 +1,23 @@
+// Who gets a row in a platform's gradebook. Nothing is graded here.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { writeUploads } from '../../../../apps/grader/gradebook/uploads.ts';
+import { holding } from '../handed-in.ts';
+
+const line = (name, id, points) => [
+  { student: { name, id, platform: 'canvas' } },
+  { name, points, maxPoints: 20 },
+];
+
+test('only a student with exactly one submission, which has points, gets a row', async (t) => {
+  const out = holding({});
+  const said = await writeUploads(
+    [line('doe', '1', 20), line('doe', '1', 5), line('poe', '2', null), line('roe', '3', 0)],
+    out,
+  );
+  const rows = readFileSync(join(out, 'canvas.csv'), 'utf8').split('\r\n');
+  t.deepEqual(rows.slice(2), ['"roe",3,"",0', '']);
+  t.match(said, /Not in these files: doe, doe, poe\./);
+});

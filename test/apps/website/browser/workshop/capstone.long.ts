@@ -1,0 +1,63 @@
+// The capstone in the workshop: a whole node, judged milestone by milestone.
+
+import { capstoneStarter } from '../../../../../lib/chapter/files.ts';
+import { forgettingTimer, nodeAfter } from '../../../../chapters/capstone/partial.ts';
+import { press, visit, write } from '../in-browser.ts';
+import { breaksContract } from '../../../../phrases.ts';
+
+const solved = /Solved/;
+
+visit(
+  'passing a milestone says so, keeps the cluster running, and offers the next',
+  `${capstoneStarter}.html`,
+  async (t, live, page) => {
+    page.setDefaultTimeout(180_000);
+    const success = page.locator('aside.passes', { hasText: 'Your node passes Elect' });
+    const leader = live.locator('[data-role=leader]');
+    await write(page, `// @ts-nocheck\n${nodeAfter(1)}`);
+    await success.waitFor();
+    await page.keyboard.insertText('// Tidying up does not begin the next milestone.');
+    await success.waitFor();
+    await press(live, 'Play');
+    await leader.waitFor();
+    for (const words of [breaksContract, solved]) t.doesNotMatch(await success.innerText(), words);
+    t.equal(await page.evaluate(`localStorage.getItem('solved')`), null);
+    await press(success, 'Next milestone: Replicate');
+    await page.locator('aside h2', { hasText: 'needs the field log' }).waitFor();
+    t.ok(await leader.isVisible(), 'the same cluster runs on');
+    t.ok(await page.getByText('1 of 5 milestones').isVisible());
+  },
+);
+
+visit(
+  'a student gets from the blank file to the last milestone',
+  `${capstoneStarter}.html`,
+  async (t, live, page) => {
+    page.setDefaultTimeout(180_000);
+    const current = page.locator('.milestones [aria-current=true] b');
+    await page.locator('aside.fails').waitFor();
+    t.equal(await current.innerText(), 'Elect');
+    // What is cut out leaves type errors, which would fold the verdict away.
+    await write(page, `// @ts-nocheck\n${forgettingTimer(nodeAfter(1))}`);
+    await page.getByText('You have reached Elect').waitFor();
+    await press(page.locator('aside'), 'Next milestone: Replicate');
+    await page.locator('aside h2', { hasText: 'needs the field log' }).waitFor();
+    t.equal(
+      await current.innerText(),
+      'Replicate',
+      'a departure from the paper holds nothing back',
+    );
+    await page.locator('.milestones').getByRole('button', { name: 'can wait forever' }).click();
+    await page.locator('aside .details', { hasText: 'can wait forever' }).waitFor();
+    await write(page, `// @ts-nocheck\n${nodeAfter(2)}`);
+    // A new page doesn't know which milestone was begun.
+    await page.reload();
+    await page.getByText('2 of 5 milestones').waitFor();
+    t.equal(await current.innerText(), 'Repair');
+    await press(page.locator('aside.passes'), 'Next milestone: Repair');
+    await press(live, 'Details');
+    await write(page, nodeAfter(5));
+    await page.getByText('5 of 5 milestones').waitFor();
+    t.match(await page.locator('aside h2').innerText(), solved);
+  },
+);

@@ -1,0 +1,108 @@
+// The workshop tries a solved chapter inside our next one, and on the earlier exercises in the same browser.
+
+import type { Page } from 'playwright-core';
+import { exerciseFile } from '../../../../../lib/chapter/files.ts';
+import { textOf } from '../../../../../lib/root.ts';
+import { chapterNamed } from '../../../../support.ts';
+import { commitsToLogEnd } from '../../../cli/exposed-later.ts';
+import { solutionText, withRules } from '../../../cli/solutions.ts';
+import { barriersIn, editorBeside, says, stay, visit, write } from '../in-browser.ts';
+
+const replication = chapterNamed('04-replication');
+const solved = (name: string) => solutionText(chapterNamed(name));
+const ownRaftIn = (page: Page) => page.getByRole('group', { name: 'Your Raft' });
+
+/** Solves the open chapter with this earlier work, and returns what is said about the whole. */
+async function saidWith(page: Page, open: string, work: Record<string, string>): Promise<string> {
+  for (const [name, text] of Object.entries(work))
+    await page.evaluate(`localStorage.setItem('exercise:${name}', ${JSON.stringify(text)})`);
+  // The same text again might be no change.
+  for (const text of ['(', solved(open)]) await write(page, text);
+  await says(page, 'Your code is in');
+  return ownRaftIn(page).innerText();
+}
+
+visit(
+  'a rule that is written wins its attacks, and ours win none for a todo',
+  'chapters/04-replication/exercise.ts.html',
+  async (t, _, page) => {
+    const task = page.getByRole('region', { name: 'Task', exact: true });
+    await task.getByText('What you can use').click();
+    await task.getByText('me.log.termAt(').waitFor();
+    const blank = textOf(exerciseFile(replication));
+    const { attacks } = replication;
+    const won = attacks.filter(({ rule }) => rule === attacks[0].rule);
+    await says(page, 'Replace every');
+    await write(page, withRules(blank, [attacks[0].rule], solutionText(replication)));
+    await says(page, 'Your node now survives');
+    await says(page, `${won.length} of ${attacks.length} attacks`);
+    t.equal(await page.locator('.attack-progress .passes').count(), won.length);
+  },
+);
+
+stay('a mistake that the next chapter exposes keeps this one unsolved', async (t, _, page) => {
+  await write(page, commitsToLogEnd);
+  for (const name of [/Trying your rules inside our chapter 5/, /^Not solved yet/])
+    await page.getByRole('heading', { name }).waitFor({ timeout: 300_000 });
+  const code = page.locator('.excerpt').first();
+  t.match(await code.innerText(), /^exercise.ts:\d+ in learn-commit-index.*me.log.lastIndex/s);
+  t.equal(await page.getByRole('link', { name: /On to chapter/ }).count(), 0);
+});
+
+stay('a solved chapter says how much is the student’s, and what stands in', async (t, _, page) => {
+  const blank = textOf(exerciseFile({ name: '03-voting' }));
+  const said = await saidWith(page, '04-replication', {
+    '02-terms': `${solved('02-terms')}\nif (`,
+    '03-voting': withRules(blank, ['count-vote'], solved('03-voting')),
+  });
+  t.match(said, /^It also passes with your earlier chapters. Your code is in \d+ of/);
+  t.match(
+    said,
+    /chapter 1, which you haven't written.*todos in chapter 3.*chapter 2: this chapter can't/,
+  );
+  t.equal(await page.evaluate(`localStorage.getItem('solved')`), '04-replication');
+});
+
+const guard = '=> heartbeat.term < me.currentTerm';
+
+visit(
+  'a rule runs if it is exported in a list, and is named if it is not',
+  'chapters/03-voting/exercise.ts.html',
+  async (t, _, page) => {
+    const text = solved('02-terms')
+      .replace(guard, `=> 'require("./terms")'.length !== 18`)
+      .replace('export const refuseStaleLeader', 'const refuseStaleLeader');
+    t.match(
+      await saidWith(page, '03-voting', { '02-terms': text }),
+      /also passes.*stands in for refuse-stale-leader, because your chapter 2 doesn't export refuseStaleLeader/,
+    );
+    t.match(
+      await saidWith(page, '03-voting', { '02-terms': `${text}\nexport { refuseStaleLeader };` }),
+      /stays solved/,
+    );
+  },
+);
+
+for (const [what, mistake] of [
+  ['is wrong', 'false /* mine */'],
+  ['throws', 'heartbeat.sender.term'],
+]) {
+  stay(
+    `if an earlier rule ${what}, a link leads to its line, and the chapter stays solved`,
+    async (t, _, page) => {
+      const text = solved('02-terms').replace(guard, `=> ${mistake}`);
+      const line = text.split(mistake)[0].split('\n').length;
+      await page.evaluate('localStorage.clear()');
+      t.match(await saidWith(page, '03-voting', { '02-terms': text }), /stays solved/);
+      t.equal(await page.evaluate(`localStorage.getItem('solved')`), '03-voting');
+      t.ok(await page.getByRole('link', { name: 'On to chapter 4' }).isVisible());
+      t.deepEqual(await barriersIn(page), []);
+      const link = ownRaftIn(page).getByRole('link', {
+        name: `chapters/02-terms/exercise.ts:${line}`,
+      });
+      const tab = await editorBeside(page, await link.evaluate(({ href }) => href));
+      await tab.locator('.cm-activeLine', { hasText: mistake }).waitFor();
+      await tab.close();
+    },
+  );
+}

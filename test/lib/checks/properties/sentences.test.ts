@@ -1,0 +1,157 @@
+// What a check says is true at the step that it names: it tells sent from received, and applied from installed.
+
+import test from 'tape';
+import { candidatesWait, voteIsKept } from '../../../../lib/checks/properties/election.ts';
+import { followersOnlyLearn } from '../../../../lib/checks/properties/follower.ts';
+import {
+  matchIndexIsTrue,
+  oldRepliesCountForNothing,
+} from '../../../../lib/checks/properties/leader.ts';
+import { stateMachineSafety } from '../../../../lib/checks/properties/log.ts';
+import { votesGoToGoodLogs } from '../../../../lib/checks/properties/rpc-handling.ts';
+import { sayViolation } from '../../../../lib/checks/property.ts';
+import { snapshotCoversLog } from '../../../../lib/checks/properties/snapshot.ts';
+import { leadersAreElected } from '../../../../lib/checks/properties/vote-counting.ts';
+import { entries, send, step, violationIn, withDisk } from '../written-steps.ts';
+
+const said = (property, ...steps) => sayViolation(violationIn(property, ...steps));
+
+const tick = { type: 'HeartbeatTimeout' };
+const vote = (from: string, voteGranted: boolean) => ({
+  type: 'RequestVoteReply',
+  from,
+  to: 'A',
+  term: 2,
+  voteGranted,
+});
+const candidate = { role: 'candidate', peers: ['B', 'C'] };
+
+test('a vote or a refusal that is still in flight is not denied', (t) => {
+  const start = (reply) => [step('A', candidate), step('B', {}, tick, send(reply))];
+  t.equal(
+    said(
+      leadersAreElected,
+      ...start(vote('B', true)),
+      step('A', { ...candidate, role: 'leader' }, vote('C', false)),
+    ),
+    'A needs a majority of A B C, and has received no vote of term 2 from B or C, but A leads term 2.',
+  );
+  t.equal(
+    said(
+      candidatesWait,
+      ...start(vote('B', false)),
+      step('A', { peers: ['B', 'C'] }, vote('C', false)),
+    ),
+    'A receives a refusal from C, and can still win term 2, but A gives up.',
+  );
+  t.end();
+});
+
+test('a late message tells of its sender as it was then', (t) => {
+  const request = { type: 'RequestVote', from: 'A', to: 'B' };
+  const voter = { log: entries(2) };
+  t.equal(
+    said(
+      votesGoToGoodLogs,
+      step('A', { log: [] }, tick, send(request)),
+      step('A', voter, tick),
+      step('B', voter),
+      step('B', voter, request, send(vote('B', true))),
+    ),
+    'A asked with a log that ends at 0 with term 0, and the log of B ends at 1 with term 2, but B votes for A.',
+  );
+  const append = { type: 'AppendEntries', from: 'A', to: 'B' };
+  const reply = { type: 'AppendEntriesReply', from: 'B', to: 'A' };
+  t.match(
+    said(
+      oldRepliesCountForNothing,
+      step('A', { role: 'leader', currentTerm: 1 }, tick, send(append)),
+      step('B', { currentTerm: 1 }, append, send(reply)),
+      step('A', { role: 'leader' }, tick),
+      step('A', { role: 'leader', matchIndex: { B: 1 } }, reply),
+    ),
+    /^A receives B's reply to a message of term 1, but/,
+  );
+  t.end();
+});
+
+test('a false leaderCommit is not passed off as what the follower hears', (t) => {
+  const append = { type: 'AppendEntries', from: 'A', to: 'B', leaderCommit: 1 };
+  t.match(
+    said(
+      followersOnlyLearn,
+      step('A', { role: 'leader', commitIndex: 0 }, tick, send(append)),
+      step('B', {}),
+      step('B', { commitIndex: 1 }, append),
+    ),
+    /no message has reached it from a node with a commitIndex above 0/,
+  );
+  t.end();
+});
+
+test('a vote is not dated to a step in which the node only has it', (t) => {
+  const voted = step('B', { votedFor: 'A' }, tick);
+  t.equal(
+    said(voteIsKept, voted, voted, step('B', { votedFor: null }, tick)),
+    'In step 1, B has votedFor A in term 2. But now B has votedFor none in term 2.',
+  );
+  t.end();
+});
+
+test('two entries at one index are shown to differ', (t) => {
+  const leader = { role: 'leader', peers: ['A'], log: entries(2) };
+  t.match(
+    said(
+      matchIndexIsTrue,
+      step('A', { log: entries(1) }),
+      step('B', { ...leader, matchIndex: { A: 0 } }),
+      step('B', { ...leader, matchIndex: { A: 1 } }, tick),
+    ),
+    /A stores an entry of term 1 at 1, where B has one of term 2\./,
+  );
+  t.end();
+});
+
+const snapshot = { lastIncludedIndex: 4, lastIncludedTerm: 2, machine: {} };
+
+test('a node that installs a snapshot is not said to apply an entry', (t) => {
+  const steps = [
+    step('A', { log: entries(2, 2), lastApplied: 2 }),
+    step('B', { log: entries(2), lastApplied: 1 }),
+  ];
+  const short = step('B', { log: entries(2), lastApplied: 4, snapshot });
+  t.equal(
+    said(stateMachineSafety, ...steps, { ...short, event: { type: 'InstallSnapshot' } }),
+    'B installs a snapshot up to 4, but its log ends at index 1.',
+  );
+  t.match(
+    said(stateMachineSafety, ...steps, { ...short, restarted: true }),
+    /^B restarts with a snapshot/,
+  );
+  t.end();
+});
+
+test('a gap on disk that lasts only from one write to the next is said to', (t) => {
+  const write = (fields) => ({ type: 'persist', fields });
+  const log = { lastIncludedIndex: 4, lastIncludedTerm: 2 };
+  t.equal(
+    said(snapshotCoversLog, withDisk(step('B', {}, tick, write({ log }), write({ snapshot })))),
+    'On disk between two writes, where a crash may come, the log of B begins after 4, but it has no snapshot.',
+  );
+  t.end();
+});
+
+test('a follower that installs too long a snapshot is told whose snapshot it is', (t) => {
+  const install = { type: 'InstallSnapshot', from: 'A', to: 'B' };
+  const snapshot = { lastIncludedIndex: 4, lastIncludedTerm: 1, machine: {} };
+  t.match(
+    said(
+      followersOnlyLearn,
+      step('A', { role: 'leader', commitIndex: 1 }, tick, send(install)),
+      step('B', {}),
+      step('B', { commitIndex: 4, snapshot }, install),
+    ),
+    /snapshot from A goes up to 4, although A had committed only up to 1/,
+  );
+  t.end();
+});

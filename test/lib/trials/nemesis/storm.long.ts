@@ -1,0 +1,43 @@
+// Our own rules get through storms, also under far more load than the grader uses.
+
+import test from 'tape';
+import { seededTiming } from '../../../../lib/cluster/random.ts';
+import {
+  distantTiming,
+  gradedWorkloads,
+  stormyTiming,
+} from '../../../../lib/trials/nemesis/fault-mixes.ts';
+import { stormsOf } from '../../../../lib/trials/liveness/survive-storms.ts';
+import { tryOut } from '../../../../lib/trials/trial.ts';
+import { chapterNamed } from '../../../support.ts';
+import { inThisPart, isNightly } from '../../../tiers.ts';
+
+const seeds = inThisPart(Array.from({ length: isNightly ? 500 : 30 }, (_, seed) => seed));
+
+// With three entries in a message, a round trip of 20 ms carries 150 entries per second, and one of 70 ms about 40.
+const heavy = [
+  { timing: seededTiming, clients: 8, pauseMs: 120, keys: 3, earlyClients: 0 },
+  { timing: seededTiming, clients: 4, pauseMs: 80, keys: 30, earlyClients: 15 },
+  { timing: distantTiming, clients: 4, pauseMs: 250, keys: 10, earlyClients: 5 },
+  { timing: stormyTiming, clients: 4, pauseMs: 200, keys: 10, earlyClients: 5 },
+];
+
+const storms = { name: 'storms', ...stormsOf([...heavy, ...gradedWorkloads]) };
+
+for (const name of [
+  '08-persistence',
+  '09-clients',
+  '10-snapshots',
+  '11-membership',
+  '13-database',
+]) {
+  test(`the rules of ${name} get through ${seeds.length} storms`, (t) => {
+    const { node, properties, rubric } = chapterNamed(name);
+    const problems = seeds.map((seed) => {
+      const { problem } = tryOut(storms, node, seed, properties, rubric.abilities);
+      return problem ? [`seed ${seed}: ${problem}`] : [];
+    });
+    t.deepEqual(problems.flat(), []);
+    t.end();
+  });
+}

@@ -1,0 +1,28 @@
+// The relay gets to its end with different designs, and shows what a node makes of a snapshot that it has only received.
+
+import test from 'tape';
+import { snapshotsNameTheirEnd } from '../../../../lib/checks/properties/snapshot.ts';
+import { relay } from '../../../../lib/trials/safety/snapshot-relay.ts';
+import { logAt, tryOut } from '../../../../lib/trials/trial.ts';
+import { bugs } from '../../../bugs/bugs.ts';
+import { nodeWith } from '../../../plain/family/node.ts';
+import { paces } from '../../../plain/family/paces.ts';
+import { chapterNamed } from '../../../support.ts';
+
+const played = (node) => tryOut(relay, node, 0, [snapshotsNameTheirEnd], {});
+
+test('the last node of the relay leads, and the first one ends up with its log', (t) => {
+  for (const node of [chapterNamed('10-snapshots').node, ...Object.values(paces).map(nodeWith)]) {
+    const { run, problem } = played(node);
+    t.equal(problem, undefined);
+    t.equal(run.stateOf('E').role, 'leader');
+    t.equal(logAt(run, 'A').lastTerm, run.stateOf('E').currentTerm);
+  }
+  t.end();
+});
+
+test('a node that sends an installed snapshot on with a stale term is noticed', (t) => {
+  const { node } = bugs.find(({ name }) => name === 'installed-snapshot-sent-with-a-stale-term');
+  t.match(played(node).problem ?? '', /the snapshot of E has .* lastIncludedTerm 0/);
+  t.end();
+});
