@@ -10,7 +10,7 @@ import { electionSafety } from '../lib/checks/properties/election.ts';
 import type { Property } from '../lib/checks/property.ts';
 import { Run } from '../lib/cluster/run.ts';
 import type { Act, Step } from '../lib/cluster/step.ts';
-import type { Problem } from '../lib/search/exhaustive/problem.ts';
+import type { SearchProblem } from '../lib/search/exhaustive/problem.ts';
 import { explore } from '../lib/search/exhaustive/search.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
 import { recordActs, recordRun } from '../lib/chapter/scenario.ts';
@@ -35,7 +35,7 @@ export const paperProperties: readonly Property[] = [
 const threeNodes = ['A', 'B', 'C'];
 
 /** The search that tests a myth. */
-export function problemOf({ node, bounds, filter }: RefutedBySearch): Problem {
+export function problemOf({ node, bounds, filter }: RefutedBySearch): SearchProblem {
   return {
     node,
     nodes: threeNodes,

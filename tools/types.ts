@@ -20,7 +20,7 @@ const banner =
 /** The text of the generated types. The two schemas share many of them. */
 export async function traceTypes(): Promise<string> {
   const lines = schemaFiles.map(($ref) => ({ $ref }));
-  const text = await compile({ oneOf: lines }, 'Line', {
+  const text = await compile({ oneOf: lines }, 'StoredLine', {
     cwd: join(root, 'traces/'),
     additionalProperties: false,
     ignoreMinAndMaxItems: true,

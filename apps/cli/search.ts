@@ -10,7 +10,7 @@ import { currentNameOf } from '../../compat/former-names.ts';
 import { recordActs, mustHold } from '../../lib/chapter/scenario.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { searchInPasses } from '../../lib/search/exhaustive/passes.ts';
-import type { Problem } from '../../lib/search/exhaustive/problem.ts';
+import type { SearchProblem } from '../../lib/search/exhaustive/problem.ts';
 import { sayProgress, sayResult, sayRun } from '../../lib/search/exhaustive/report.ts';
 import { searchRandomly } from '../../lib/search/random.ts';
 import type { FailingRun } from '../../lib/search/shorten.ts';
@@ -117,7 +117,7 @@ export const command = subcommand(
 async function searchAll(subject: Subject, flags: Flags): Promise<Found> {
   const { chapter, node, properties } = subject;
   const hasLog = chapter.node.init('A', []).log !== undefined;
-  const problem: Problem = {
+  const problem: SearchProblem = {
     node,
     properties,
     nodes: nodesNamed(flags.nodes ?? 3),

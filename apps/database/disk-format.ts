@@ -31,7 +31,7 @@ interface Header extends Owner {
 }
 
 /** Its number, and what was written together. */
-type Line = readonly [number: number, ...writes: StoredWrite[]];
+type WriteBatch = readonly [number: number, ...writes: StoredWrite[]];
 
 export interface Contents {
   readonly header: Header | undefined;
@@ -53,16 +53,16 @@ export const inHex = (sum: number): string => sum.toString(16).padStart(8, '0');
 
 const checksum = (text: string | Buffer) => inHex(crc32(text));
 
-export function lineOf(line: Line | Header): string {
+export function lineOf(line: WriteBatch | Header): string {
   const json = JSON.stringify(line);
   return `${checksum(json)} ${json}\n`;
 }
 
 /** Undefined if the checksum does not fit. */
-function parse(line: Buffer): Line | Header | undefined {
+function parse(line: Buffer): WriteBatch | Header | undefined {
   const json = line.subarray(9);
   if (json.length === 0 || line.toString('latin1', 0, 9) !== `${checksum(json)} `) return undefined;
-  return parseLong(json) as Line | Header;
+  return parseLong(json) as WriteBatch | Header;
 }
 
 /** Throws UsageError for a file of a later version, which may mean something else by the same lines. */

@@ -7,7 +7,7 @@ import { changesBetween, sayChange } from '../../lib/trace/describe.ts';
 import type { Trace, TraceStep } from '../../lib/trace/trace.ts';
 import { statesOf } from '../../lib/trace/trace.ts';
 import { sayActBriefly } from '../../lib/trace/words.ts';
-import type { Line, Section } from '../../lib/terminal/section.ts';
+import type { LabeledLine, Section } from '../../lib/terminal/section.ts';
 
 const style = `
 :root { color-scheme: light dark; }
@@ -47,7 +47,7 @@ export function logPage(
   return wholePage(title, style, parts.join('\n'));
 }
 
-function lineItem([label, text, { linkText, address = text } = {}]: Line): string {
+function lineItem([label, text, { linkText, address = text } = {}]: LabeledLine): string {
   const content = linkText ? `<a href="${markup(address)}">${markup(linkText)}</a>` : markup(text);
   return `<dt>${markup(label)}</dt><dd>${content}</dd>`;
 }

@@ -14,7 +14,7 @@ import type { Course } from './course/course.ts';
 import type { JobResult, PassedByProgram } from './jobs/job.ts';
 import { wasTooSlow } from './jobs/job.ts';
 import { pointsFor } from './course/points.ts';
-import type { Exercise, Submission } from './submission/submissions.ts';
+import type { FoundProgram, Submission } from './submission/submissions.ts';
 import type { Following, Workers } from './jobs/workers.ts';
 import type { Runs } from './debug/write-run.ts';
 
@@ -69,7 +69,7 @@ const minChecksForPrecheck = 30;
 
 async function gradeChapter(
   assignment: Assignment,
-  { submitted, notes: onFiles }: Exercise,
+  { submitted, notes: onFiles }: FoundProgram,
   grading: Grading,
 ): Promise<readonly UnscoredResult[]> {
   const { course, workers, seed, runs, skipTypes, signal, onAttacks, onSmokeTest, onTypeError } =

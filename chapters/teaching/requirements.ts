@@ -21,30 +21,34 @@ import * as snapshot from '../../lib/checks/properties/snapshot.ts';
 import * as transfer from '../../lib/checks/properties/transfer.ts';
 import * as vote from '../../lib/checks/properties/vote-counting.ts';
 import { leadersHearQuorum } from '../../lib/checks/properties/check-quorum.ts';
-import type { Breach, Line } from '../../lib/checks/requirements/requirement.ts';
+import type { Breach, Requirement } from '../../lib/checks/requirements/requirement.ts';
 import type { Property } from '../../lib/checks/property.ts';
 import * as culprit from './responsible-rules.ts';
 
-const line = (property: Property, rule: string | Line['rules'], more?: Partial<Line>): Line => ({
+const requirement = (
+  property: Property,
+  rule: string | Requirement['rules'],
+  more?: Partial<Requirement>,
+): Requirement => ({
   property,
   rules: typeof rule === 'string' ? () => [rule] : rule,
   ...more,
 });
 
 /** A line that is also a check of some rubrics, and applies only there. */
-const graded: typeof line = (property, rule, more) =>
-  line(property, rule, { needs: property, ...more });
+const graded: typeof requirement = (property, rule, more) =>
+  requirement(property, rule, { needs: property, ...more });
 
-const unwritten = (field: servers.Persistent, needs: Property, rules: Line['rules']) =>
-  line(servers.changeIsWritten(field, needs), rules, { needs, isEarlier: true });
+const unwritten = (field: servers.Persistent, needs: Property, rules: Requirement['rules']) =>
+  requirement(servers.changeIsWritten(field, needs), rules, { needs, isEarlier: true });
 
 const hidesProgress = ({ state }: Breach) => !state.matchIndex;
 
-export const lines: readonly Line[] = [
+export const requirements: readonly Requirement[] = [
   // Terms and elections
-  line(servers.newerTermDeposes, 'adopt-newer-term', { explains: 'anything' }),
-  line(servers.newerTermFreesVote, 'adopt-newer-term', { explains: 'anything' }),
-  line(servers.candidatesTellTheTruth, () => ['request-votes', 'start-election'], {
+  requirement(servers.newerTermDeposes, 'adopt-newer-term', { explains: 'anything' }),
+  requirement(servers.newerTermFreesVote, 'adopt-newer-term', { explains: 'anything' }),
+  requirement(servers.candidatesTellTheTruth, () => ['request-votes', 'start-election'], {
     explains: 'anything',
   }),
   graded(election.termIsKept, culprit.ofTerm),
@@ -54,20 +58,20 @@ export const lines: readonly Line[] = [
   graded(preVote.newerTermIsTold, 'refuse-stale-leader'),
   graded(message.votesGoToCurrentTerms, 'refuse-stale-candidate', { explains: 'unsafety' }),
   graded(message.repliesTellTheTerm, culprit.handler),
-  line(servers.votesTellTheTerm, 'grant-vote', {
+  requirement(servers.votesTellTheTerm, 'grant-vote', {
     needs: message.repliesTellTheTerm,
     explains: 'unsafety',
   }),
   graded(reply.oldRepliesDoNoHarm, 'adopt-newer-term'),
   graded(persistence.startsFromDisk, culprit.handler),
   graded(persistence.restartsAsFollower, culprit.handler, { explains: 'unsafety' }),
-  line(servers.commitIndexStartsOver, culprit.handler, { explains: 'unsafety' }),
+  requirement(servers.commitIndexStartsOver, culprit.handler, { explains: 'unsafety' }),
   graded(election.electionsStartTerms, culprit.ofVote, { explains: 'unsafety' }),
   graded(election.candidateVotesForItself, culprit.ofTerm, { explains: 'unsafety' }),
   graded(message.votesGoToGoodLogs, 'grant-vote'),
   graded(election.oneVotePerTerm, culprit.ofVote, { explains: 'unsafety' }),
   graded(election.voteIsKept, culprit.handler, { explains: 'unsafety' }),
-  line(servers.votesAreRecorded, 'grant-vote', { explains: 'unsafety' }),
+  requirement(servers.votesAreRecorded, 'grant-vote', { explains: 'unsafety' }),
   graded(vote.leadersAreElected, culprit.ofElection),
   graded(election.candidatesWait, 'count-vote'),
   graded(election.voterResetsTimer, 'grant-vote'),
@@ -77,9 +81,9 @@ export const lines: readonly Line[] = [
   graded(message.leadersAreFollowed, 'follow-leader'),
   graded(message.leadersSpeakAtOnce, 'become-leader'),
   graded(election.someTimerRuns, culprit.ofTerm),
-  line(servers.majoritiesElect, 'become-leader'),
-  line(servers.leadersDoNotStand, 'start-election'),
-  line(leaders.heartbeatsReachAll, 'send-heartbeats'),
+  requirement(servers.majoritiesElect, 'become-leader'),
+  requirement(servers.leadersDoNotStand, 'start-election'),
+  requirement(leaders.heartbeatsReachAll, 'send-heartbeats'),
   graded(leadersHearQuorum, 'step-down'),
   graded(preVote.preVotesChangeNothing, 'grant-pre-vote'),
   graded(preVote.preVotesAreHonest, 'grant-pre-vote'),
@@ -90,7 +94,7 @@ export const lines: readonly Line[] = [
   graded(snapshot.oldSnapshotsChangeNothing, 'skip-old-snapshot'),
   graded(snapshot.snapshotKeepsWhatFollows, 'discard-log'),
   graded(snapshot.snapshotsReplaceConflicts, 'discard-log'),
-  line(servers.logsFollowSnapshots, 'discard-log', { explains: 'unsafety' }),
+  requirement(servers.logsFollowSnapshots, 'discard-log', { explains: 'unsafety' }),
   graded(snapshot.snapshotCoversLog, culprit.ofSnapshot),
   graded(snapshot.snapshotIsApplied, culprit.ofSnapshot, { explains: 'unsafety', isEarlier: true }),
   graded(snapshot.chunkIsSignOfLife, 'follow-snapshot-leader'),
@@ -100,22 +104,22 @@ export const lines: readonly Line[] = [
   graded(follower.onlyLeadersCreate, culprit.handler),
   graded(follower.entriesComeFromLeaders, culprit.handler),
   graded(follower.onlyLeadersReplicate, culprit.handler),
-  line(servers.leadersTellTheTruth, 'send-heartbeats', { explains: 'anything' }),
-  line(servers.requestsBeginInLog, culprit.handler, {
+  requirement(servers.leadersTellTheTruth, 'send-heartbeats', { explains: 'anything' }),
+  requirement(servers.requestsBeginInLog, culprit.handler, {
     explains: 'unsafety',
     isEarlier: true,
     isShared: () => true,
   }),
-  line(followers.mismatchIsRejected, 'check-consistency', { explains: 'unsafety' }),
+  requirement(followers.mismatchIsRejected, 'check-consistency', { explains: 'unsafety' }),
   graded(heartbeat.heartbeatsAreChecked, 'check-consistency', { explains: 'unsafety' }),
-  line(followers.conflictIsDeleted, () => ['truncate-conflict', 'refuse-conflict'], {
+  requirement(followers.conflictIsDeleted, () => ['truncate-conflict', 'refuse-conflict'], {
     explains: 'unsafety',
   }),
   graded(follower.onlyConflictsDelete, culprit.ofLog),
-  line(followers.agreementIsKept, culprit.ofLog, { explains: 'unsafety' }),
-  line(followers.newEntriesAreAppended, culprit.ofLog, { explains: 'unsafety' }),
-  line(followers.matchIsAccepted, culprit.ofRejection),
-  line(followers.requestsGetReplies, 'acknowledge'),
+  requirement(followers.agreementIsKept, culprit.ofLog, { explains: 'unsafety' }),
+  requirement(followers.newEntriesAreAppended, culprit.ofLog, { explains: 'unsafety' }),
+  requirement(followers.matchIsAccepted, culprit.ofRejection),
+  requirement(followers.requestsGetReplies, 'acknowledge'),
   graded(leader.matchIndexIsReset, 'become-leader'),
   graded(leader.newLeaderKnowsNothing, 'become-leader', { explains: 'unsafety' }),
   graded(leader.oldRepliesCountForNothing, culprit.handler),
@@ -123,10 +127,10 @@ export const lines: readonly Line[] = [
   graded(leader.matchIndexOnlyGrows, culprit.handler),
   graded(leader.acknowledgmentsMoveOn, culprit.handler),
   graded(reply.nextIndexIsAnIndex, culprit.handler, { isShared: () => true }),
-  line(leaders.commandsAreAppended, 'append-command', { isEarlier: true }),
-  line(leaders.rejectionsBackUp, culprit.ofEndlessRejection, { isShared: () => true }),
-  line(leaders.acceptanceMovesOn, 'count-acknowledgment', { isShared: () => true }),
-  line(leaders.missingEntriesAreSent, 'send-heartbeats', { isEarlier: true }),
+  requirement(leaders.commandsAreAppended, 'append-command', { isEarlier: true }),
+  requirement(leaders.rejectionsBackUp, culprit.ofEndlessRejection, { isShared: () => true }),
+  requirement(leaders.acceptanceMovesOn, 'count-acknowledgment', { isShared: () => true }),
+  requirement(leaders.missingEntriesAreSent, 'send-heartbeats', { isEarlier: true }),
 
   // Committing and applying
   graded(leader.commitNeedsMajority, culprit.ofEarlyCommit, { isShared: hidesProgress }),
@@ -143,13 +147,13 @@ export const lines: readonly Line[] = [
   graded(apply.answersAreTrue, culprit.ofAnswer),
   graded(apply.answersFollowApplying, culprit.ofAnswer),
   graded(apply.clientsAreSentToLeaders, 'append-command'),
-  line(leaders.majoritiesCommit, 'advance-commit-index', {
+  requirement(leaders.majoritiesCommit, 'advance-commit-index', {
     isEarlier: true,
     isShared: hidesProgress,
   }),
-  line(followers.commitsAreLearned, 'learn-commit-index'),
-  line(followers.commitsAreApplied, 'apply-committed'),
-  line(leaders.commandsAreAnswered, 'apply-committed', { isEarlier: true }),
+  requirement(followers.commitsAreLearned, 'learn-commit-index'),
+  requirement(followers.commitsAreApplied, 'apply-committed'),
+  requirement(leaders.commandsAreAnswered, 'apply-committed', { isEarlier: true }),
 
   // The disk
   unwritten('currentTerm', persistence.writtenBeforeSaid, culprit.ofTerm),

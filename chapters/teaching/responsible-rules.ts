@@ -1,6 +1,6 @@
 // For a line that several rules have to keep: tells from the step that breaks it whose job that was.
 
-import type { Line } from '../../lib/checks/requirements/requirement.ts';
+import type { Requirement } from '../../lib/checks/requirements/requirement.ts';
 import { exchangeIn, requestIn } from '../../lib/checks/requirements/requests.ts';
 import type { NodeStep } from '../../lib/checks/property.ts';
 import { groupsOf, isMajority } from '../../lib/checks/quorums.ts';
@@ -9,7 +9,7 @@ import { sameContent } from '../../lib/node/canonical.ts';
 import { isMessage } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
 
-type Culprit = Line['rules'];
+type Culprit = Requirement['rules'];
 
 const handlers: Readonly<Record<string, readonly string[]>> = {
   ElectionTimeout: ['start-pre-vote', 'start-election'],

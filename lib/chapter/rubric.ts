@@ -1,6 +1,6 @@
 // How a chapter is graded. A rubric is made of features, so that a node can also be graded by any choice of them.
 
-import type { Line } from '../checks/requirements/requirement.ts';
+import type { Requirement } from '../checks/requirements/requirement.ts';
 import type { Property } from '../checks/property.ts';
 import type { Check } from '../checks/stakes.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
@@ -13,7 +13,7 @@ export interface Feature {
   readonly messages?: Readonly<Record<string, readonly string[]>>;
   readonly checks?: readonly Check[];
   /** They only explain a run that has failed, and never cost points. */
-  readonly lines?: readonly Line[];
+  readonly requirements?: readonly Requirement[];
   /** Each goal is a test. It is judged only by whether it is reached. */
   readonly goals?: readonly Trial[];
   /** Runs that a smoke test leaves out. If they name a goal of an earlier feature, what is missed in them fails that goal. */
@@ -50,7 +50,7 @@ export function rubricOf(
     abilities: Object.fromEntries(each(({ abilities = {} }) => Object.entries(abilities))),
     messages: Object.fromEntries(each(({ messages = {} }) => Object.entries(messages))),
     checks: each(({ checks }) => checks),
-    lines: each(({ lines }) => lines),
+    requirements: each(({ requirements }) => requirements),
     goals: each(({ goals }) => goals),
     furtherRuns: each(({ furtherRuns }) => furtherRuns),
     smallCases: each(({ smallCases }) => smallCases),

@@ -37,7 +37,7 @@ interface Question {
   readonly isMultiple: boolean;
 }
 
-export interface Problem extends Question {
+export interface PracticeProblem extends Question {
   readonly seed: number;
   readonly kind: 'possible' | 'winners' | 'safe';
   readonly logs: Logs;
@@ -48,7 +48,7 @@ const size = 5;
 const mostEntries = 6;
 
 /** Draws logs until everything about them is decided. */
-export function problemFrom(seed: number): Problem {
+export function problemFrom(seed: number): PracticeProblem {
   const random = randomFrom(seed);
   const kind = random.pick(['possible', 'winners', 'winners', 'safe', 'safe'] as const);
   // If the shortcuts were always wrong, that would be a shortcut, too.
@@ -72,7 +72,10 @@ export function problemFrom(seed: number): Problem {
 }
 
 /** The choices that were wrongly picked, and then those that were wrongly left out. `picked` has places in `choices`. */
-export function mistakesIn({ choices, isMultiple }: Problem, picked: readonly number[]): Choice[] {
+export function mistakesIn(
+  { choices, isMultiple }: PracticeProblem,
+  picked: readonly number[],
+): Choice[] {
   const wrong = choices.filter(({ isRight }, place) => isRight !== picked.includes(place));
   const [chosen, missed] = [
     wrong.filter((each) => !each.isRight),

@@ -45,7 +45,7 @@ interface Nothing {
   readonly searched: string;
 }
 
-export type Finding = Missing & (ViolatingRun | FailedTrial | Nothing);
+export type MissingPartResult = Missing & (ViolatingRun | FailedTrial | Nothing);
 
 /** How much is searched for each part. */
 const states = 100_000;
@@ -62,7 +62,7 @@ export function nodesFor({ node }: Chapter, missing: Missing): { node: RuleNode;
 /** `without the rule`, `without “is a candidate”`, `with the rule as it was before chapter 4`. */
 export function sayMissing(
   { name: chapter }: Chapter,
-  { condition, asBefore, besides }: Finding,
+  { condition, asBefore, besides }: MissingPartResult,
 ): string {
   if (condition !== undefined) return `without “${condition}”`;
   if (!asBefore) return 'without the rule';
@@ -109,7 +109,11 @@ function messagesOf(node: RuleNode): ReadonlySet<string> {
 }
 
 /** Checks what is known about a part. Searches only if nothing is known, or if it no longer holds. */
-export function findingFor(chapter: Chapter, part: Part, known?: Finding): Finding {
+export function findingFor(
+  chapter: Chapter,
+  part: Part,
+  known?: MissingPartResult,
+): MissingPartResult {
   const missing = { ...part, ...(known?.besides !== undefined && { besides: known.besides }) };
   const search = new Search(chapter, missing);
   return { ...missing, ...((known && search.check(known)) ?? search.find()) };
@@ -128,7 +132,7 @@ class Search {
   }
 
   /** What is known, as it is now; undefined if it no longer holds. */
-  check(known: Finding): ViolatingRun | FailedTrial | Nothing | undefined {
+  check(known: MissingPartResult): ViolatingRun | FailedTrial | Nothing | undefined {
     if ('searched' in known) return { searched: known.searched };
     if ('acts' in known) return this.shortRun(known, propertiesFor(this.chapter, known.violates));
     const trial = this.chapter.trials.find(({ name }) => name === known.trial);

@@ -17,7 +17,7 @@ import { momentsIn, withViolation } from '../story/moment/moment.ts';
 import type { Trace, TraceHeader, TraceStep } from '../trace/trace.ts';
 import { ourModule } from './sources.ts';
 
-export interface Exercise {
+export interface ExerciseView {
   /** Its text, as far as it is written. */
   readonly module: Module | undefined;
   /** The rules for which we have only the solution to show. */
@@ -52,7 +52,7 @@ export function isForStudent(
 }
 
 /** For a run that a student's node may have recorded. */
-export const unsolved = (chapter: Chapter): Exercise => ({
+export const unsolved = (chapter: Chapter): ExerciseView => ({
   module: ourModule(exerciseFile(chapter)),
   hidden: gapsOf(chapter).map(({ rule }) => rule.name),
 });
@@ -79,7 +79,7 @@ interface Explained {
 /** The scene, with only the explanations that the student may see. */
 export function forExercise<Scene extends Explained>(
   scene: Scene,
-  exercise: Exercise | undefined,
+  exercise: ExerciseView | undefined,
 ): Scene {
   if (!exercise) return scene;
   const byRule = exercise.own?.byRule;
@@ -151,7 +151,7 @@ function askEach(byRule: ByRule, rules: readonly RuleInfo[], first: NodeState, e
 type IsSecret = (rule: string, condition: string) => boolean;
 
 /** A condition of ours is secret if the exercise does not name it. */
-function secretsOf({ module, hidden }: Exercise): IsSecret {
+function secretsOf({ module, hidden }: ExerciseView): IsSecret {
   return (rule, condition) =>
     hidden.includes(rule) && !(module && ruleNamed(rule, module)?.conditions.has(condition));
 }

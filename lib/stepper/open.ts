@@ -10,7 +10,7 @@ import { harmOf } from '../chapter/rubric.ts';
 import type { Chapter, Scenario } from '../chapter/scenario.ts';
 import type { Trace } from '../trace/trace.ts';
 import { command, main, named, UsageError } from '../terminal/flags.ts';
-import type { Exercise } from './exercise.ts';
+import type { ExerciseView } from './exercise.ts';
 import { forExercise, isForStudent, unsolved } from './exercise.ts';
 import { viewOf } from './keys.ts';
 import { printMoment, printRun } from './print.ts';
@@ -75,7 +75,7 @@ export interface Opening {
   /** Records a scenario, if not with the chapter's own node. */
   readonly record?: (scenario: Scenario) => Trace;
   /** The exercise whose node records them. */
-  readonly exercise?: Exercise;
+  readonly exercise?: ExerciseView;
 }
 
 export async function open(

@@ -10,7 +10,7 @@ import type { Scene as Picture, Setting } from '../story/picture/scene.ts';
 import type { RuleNode } from '../rules/node.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import { nodeOf } from '../chapter/scenario.ts';
-import type { Exercise } from './exercise.ts';
+import type { ExerciseView } from './exercise.ts';
 import { readable } from '../trace/readable.ts';
 import type {
   Disks,
@@ -41,7 +41,7 @@ export interface Scene {
   /** What its drawings show. */
   readonly setting: Setting;
   /** Set if the run is, or may be, that of a student's node. */
-  readonly exercise?: Exercise;
+  readonly exercise?: ExerciseView;
   /** The trace as the nodes made it, which `trace` has tidied up for reading. Only this one replays. */
   readonly recorded: Trace;
   readonly moments: readonly Moment[];

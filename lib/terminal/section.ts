@@ -4,10 +4,10 @@
 export interface Section {
   readonly heading: string;
   readonly isBad?: true;
-  readonly lines: readonly Line[];
+  readonly lines: readonly LabeledLine[];
 }
 
-export type Line = readonly [label: string, text: string, onPage?: OnPage];
+export type LabeledLine = readonly [label: string, text: string, onPage?: OnPage];
 
 /** How a page treats a line differently from the terminal. */
 export interface OnPage {

@@ -1,6 +1,6 @@
 // Generated from traces/*.schema.json by `npm run generate -- types`. Do not edit.
 
-export type Line = TraceLine | ProtocolLine;
+export type StoredLine = TraceLine | ProtocolLine;
 /**
  * One line of a trace: the header first, then one step a line. JSON Lines.
  */

@@ -25,7 +25,7 @@ import { pageCommand, quoted, typed } from '../../../lib/terminal/typed.ts';
 import { list } from '../../../lib/trace/words.ts';
 import { afterCapstone } from '../common/choose-milestone.ts';
 import { inProject } from '../common/project.ts';
-import type { Answer, Checked, Finding, Watched } from '../watch/answer.ts';
+import type { Answer, Checked, AnswerBody, Watched } from '../watch/answer.ts';
 import {
   aboutFailure,
   problemOf,
@@ -156,7 +156,7 @@ const ownGrading = async (stages: readonly Assignment[], workers: Workers) => ({
 });
 
 /** The failure in the stage to work on, with what that stage asks for as its first hint. */
-function findingIn(stages: readonly Assignment[], report: Report): Finding {
+function findingIn(stages: readonly Assignment[], report: Report): AnswerBody {
   const next = nextOf(stages, report.tests);
   const test = next && mainFailureOf(testsIn(next, report));
   if (!test)

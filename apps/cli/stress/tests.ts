@@ -4,7 +4,7 @@ import { closeSync, existsSync, openSync, rmSync, writeSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { ProgressLine } from '../../../lib/terminal/progress-line.ts';
-import type { Line } from '../../../lib/terminal/section.ts';
+import type { LabeledLine } from '../../../lib/terminal/section.ts';
 import { quoted, typed } from '../../../lib/terminal/typed.ts';
 import type { Lab } from '../../stress/lab/find.ts';
 import { readPrints } from '../../stress/report/prints.ts';
@@ -75,7 +75,7 @@ export async function runCourseTests(
     const verdicts = [tally?.verdict, verdictOf(judge), signal.aborted && 'undecided'];
     const worst = (['broken', 'undecided'] as const).find((each) => verdicts.includes(each));
     process.exitCode = exitCodes[worst ?? 'holds'];
-    const commands: Line[] = [
+    const commands: LabeledLine[] = [
       ...(lab.service && existsSync(drawing) ? [['Porcupine', drawing] as const] : []),
       ...(await writePrints(recording)),
       ['repeat', repeat(chosen)],
@@ -89,7 +89,7 @@ export async function runCourseTests(
 }
 
 /** The diagram has only the prints of one moment and one group. */
-async function writePrints(recording: string): Promise<Line[]> {
+async function writePrints(recording: string): Promise<LabeledLine[]> {
   const path = join(dirname(recording), 'prints.txt');
   const source = await sourceOf(recording, basename(recording));
   const file = openSync(path, 'w');

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import { ProgressLine } from '../../../lib/terminal/progress-line.ts';
-import type { Line } from '../../../lib/terminal/section.ts';
+import type { LabeledLine } from '../../../lib/terminal/section.ts';
 import { quoted, typed } from '../../../lib/terminal/typed.ts';
 import { allFaults, usualFaults } from '../../stress/faults.ts';
 import type { Lab } from '../../stress/lab/find.ts';
@@ -126,7 +126,7 @@ async function reportRun(session: Session, tally: Tally, first: Tried): Promise<
       (['broken', 'undecided'] as const).find((each) => verdicts.includes(each)) ?? 'holds'
     ];
   const isFound = tally.failure && (tally.runs > 1 || first !== tally.failure);
-  const commands: Line[] = [
+  const commands: LabeledLine[] = [
     ...(isFound ? [['found', sayFound(tally, first)] as const] : []),
     ['repeat', repeatCommand(session, plan)],
     ['as text', `gzip -dc ${quoted(recording)} | less`],

@@ -7,7 +7,7 @@ import type { Problem } from '../../../lib/exercise/problem.ts';
 import type { SmokeTestResult } from '../../../lib/grader/report/smoke-test-result.ts';
 import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
 import { formatReplayCommands, writeFailure } from '../../../lib/grader/report/text.ts';
-import type { Exercise } from '../../../lib/stepper/exercise.ts';
+import type { ExerciseView } from '../../../lib/stepper/exercise.ts';
 import { styled } from '../../../lib/terminal/text.ts';
 
 export interface Answer {
@@ -37,7 +37,7 @@ export interface Answer {
   readonly nextChapter?: () => Promise<Watched>;
   readonly nextMilestone?: Answer;
   /** Looks for more to say, once this answer is shown. */
-  readonly afterward?: () => Promise<Finding | undefined>;
+  readonly afterward?: () => Promise<AnswerBody | undefined>;
   /** Decides the exit code of `--once`. */
   readonly passes?: boolean;
 }
@@ -80,11 +80,11 @@ export function problemOf({ problem, verdict, details, file, line }: TestResult)
   return problem ?? { says, facts: details.split('\n').filter(Boolean), code };
 }
 
-export type Finding = Omit<Answer, 'progress'>;
+export type AnswerBody = Omit<Answer, 'progress'>;
 
 export interface Checked {
   readonly report: Report;
-  readonly error: Finding | undefined;
+  readonly error: AnswerBody | undefined;
   /** What the student was shown while the grading went on. */
   readonly smokeTest?: SmokeTestResult | undefined;
 }
@@ -129,7 +129,7 @@ export async function withCompilerError(
 }
 
 /** Adds a sample of what the node printed, for an answer without a failing step. */
-export function withSample(finding: Finding, { tests }: Report): Finding {
+export function withSample(finding: AnswerBody, { tests }: Report): AnswerBody {
   const printed = tests.findLast((test) => test.printed)?.printed;
   return finding.problem && printed
     ? { ...finding, problem: { ...finding.problem, printed } }
@@ -139,9 +139,9 @@ export function withSample(finding: Finding, { tests }: Report): Finding {
 /** With `exercise`, the stepper explains the run by the student's own rules. It tells only what `toTell` leaves of the problem. */
 export function aboutFailure(
   test: TestResult,
-  exercise?: () => Promise<Exercise>,
+  exercise?: () => Promise<ExerciseView>,
   toTell = (whole: Problem) => whole,
-): Finding {
+): AnswerBody {
   const { trace, finding, debug } = test;
   const problem = problemOf(test);
   const told = toTell(problem);

@@ -4,11 +4,11 @@ import type { AttackResult } from '../../../lib/exercise/attack-progress.ts';
 import { compareSaves, countSurvived, firstLost } from '../../../lib/exercise/attack-progress.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
 import { drawEndOfRun } from '../../../lib/stepper/drawing/compact.ts';
-import type { Exercise } from '../../../lib/stepper/exercise.ts';
+import type { ExerciseView } from '../../../lib/stepper/exercise.ts';
 import { styled } from '../../../lib/terminal/text.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
 import { TraceError } from '../../../lib/trace/trace.ts';
-import type { Finding } from './answer.ts';
+import type { AnswerBody } from './answer.ts';
 
 /** The tests can only settle a disputed attack. A loss stays as it was told `early`, with its prints. */
 export const attacksIn = ({ tests }: Report, early: readonly AttackResult[] = []): AttackResult[] =>
@@ -47,8 +47,8 @@ export function formatNews(
 /** Undefined if the attack has no story. */
 export function aboutAttack(
   { problem, run, isOnlySlower }: AttackResult,
-  exercise: (() => Promise<Exercise>) | undefined,
-): Finding | undefined {
+  exercise: (() => Promise<ExerciseView>) | undefined,
+): AnswerBody | undefined {
   if (!problem) return undefined;
   const cost = isOnlySlower
     ? ['That is only slower, so a safe node keeps its points. Fix it to solve the chapter.']

@@ -16,11 +16,11 @@ import type { Problem, ShownCode } from '../../../lib/exercise/problem.ts';
 import { isPassed, mainFailureOf, formatScore } from '../../../lib/grader/report/report.ts';
 import { writeText } from '../../../lib/grader/report/text.ts';
 import { textOf } from '../../../lib/root.ts';
-import type { Exercise } from '../../../lib/stepper/exercise.ts';
+import type { ExerciseView } from '../../../lib/stepper/exercise.ts';
 import { styled } from '../../../lib/terminal/text.ts';
 import { typed } from '../../../lib/terminal/typed.ts';
 import { aboutAttack, formatAttackBar, formatNews } from './attacks.ts';
-import type { Answer, Checked, Finding } from './answer.ts';
+import type { Answer, Checked, AnswerBody } from './answer.ts';
 import { aboutFailure, progressBar, saying, withoutBlame, withSample } from './answer.ts';
 import { solved } from './solved.ts';
 
@@ -36,13 +36,13 @@ interface Attacked {
   /** Those of the save before. */
   readonly attacksBefore?: readonly AttackResult[];
   /** Loads the student's rules for the stepper. */
-  readonly exercise: (() => Promise<Exercise>) | undefined;
+  readonly exercise: (() => Promise<ExerciseView>) | undefined;
 }
 
 interface Graded extends Attacked, Checked {
   readonly next: Chapter | undefined;
   /** A failure that an earlier exercise brings in. */
-  readonly earlier?: Finding | undefined;
+  readonly earlier?: AnswerBody | undefined;
 }
 
 /** A lost attack stays on the screen when the tests end. One without a story has to wait for their diagnosis. */
@@ -92,7 +92,7 @@ function progressOf({ chapter, text, isBugHunt, attacks, attacksBefore = [] }: A
   return { progress: `${title}   ${progressBar(written.length, gaps.length)} rules written` };
 }
 
-function lostAttack({ chapter, text, attacks, exercise }: Attacked): Finding | undefined {
+function lostAttack({ chapter, text, attacks, exercise }: Attacked): AnswerBody | undefined {
   const lost = firstLost(attacks);
   const finding =
     lost?.problem &&
@@ -115,7 +115,10 @@ function markSuppliedLines(problem: Problem, chapter: Chapter, text: string): Pr
 }
 
 /** Only a graded run is in a file, so the commands that open or debug a run are about that one. */
-function withGradedRun(finding: Finding | undefined, { report }: Graded): Finding | undefined {
+function withGradedRun(
+  finding: AnswerBody | undefined,
+  { report }: Graded,
+): AnswerBody | undefined {
   const test = report.tests.find(({ isMain }) => isMain);
   if (!finding || !test) return finding;
   const { inFull = '', commands = [] } = aboutFailure(test);
@@ -123,7 +126,7 @@ function withGradedRun(finding: Finding | undefined, { report }: Graded): Findin
   return { ...finding, inFull, commands: [...heading, ...commands, ...(finding.commands ?? [])] };
 }
 
-function failingTest(graded: Graded): Finding | undefined {
+function failingTest(graded: Graded): AnswerBody | undefined {
   const { chapter, report, text, exercise, isBugHunt } = graded;
   const hasTodos = findTodoLines(text).size > 0;
   const test = mainFailureOf(report.tests.filter((each) => !(hasTodos && each.waitsForTodo)));
@@ -133,14 +136,14 @@ function failingTest(graded: Graded): Finding | undefined {
   return withHints(aboutFailure(test, exercise), rules, chapter);
 }
 
-function brokenOffAttack({ chapter, attacks }: Attacked): Finding | undefined {
+function brokenOffAttack({ chapter, attacks }: Attacked): AnswerBody | undefined {
   const lost = firstLost(attacks);
   if (!lost) return undefined;
   const problem = lost.error ?? saying(`Your ${lost.rule} does not survive ${lost.name}.`);
   return withHints({ kind: 'wrong', problem }, [lost.rule], chapter);
 }
 
-function nextRule(attacked: Attacked): Finding | undefined {
+function nextRule(attacked: Attacked): AnswerBody | undefined {
   const { chapter, text } = attacked;
   const [todo] = findTodoLines(text, chapter);
   if (!todo) return undefined;
@@ -182,7 +185,11 @@ function codeOf(rule: string, { file, text }: Attacked, todoLine: number): Shown
 }
 
 /** The hints are those of the problem's attack, or else those of these rules. */
-export function withHints(finding: Finding, rules: readonly string[], chapter: Chapter): Finding {
+export function withHints(
+  finding: AnswerBody,
+  rules: readonly string[],
+  chapter: Chapter,
+): AnswerBody {
   const hints = chooseHints({ ...finding.problem, rules }, chapter);
   const commands = rules
     .filter((rule) => Object.hasOwn(chapter.hints, rule))
@@ -191,7 +198,7 @@ export function withHints(finding: Finding, rules: readonly string[], chapter: C
 }
 
 /** To find the rule and the line is the task, so the first two hints are those. */
-function asBugHunt(finding: Finding): Finding {
+function asBugHunt(finding: AnswerBody): AnswerBody {
   const { problem } = finding;
   if (!problem || withoutBlame(problem) === problem) return finding;
   const [text, ...answer] = problem.answer ?? [];

@@ -16,7 +16,7 @@ import { mainFailureOf } from '../../../lib/grader/report/report.ts';
 import type { OwnRaft } from '../../grader/submission/earlier-exercises.ts';
 import { openingOf } from '../../grader/own-runs.ts';
 import type { Submission } from '../../grader/submission/submissions.ts';
-import type { Finding } from './answer.ts';
+import type { AnswerBody } from './answer.ts';
 import { aboutFailure, problemOf, saying } from './answer.ts';
 import { withHints } from './exercise.ts';
 
@@ -31,7 +31,7 @@ export async function earlierMistake(
   own: OwnRaft,
   report: Report,
   regrade: Regrade,
-): Promise<Finding | undefined> {
+): Promise<AnswerBody | undefined> {
   const withAll = failureIn(report);
   if (!withAll) return undefined;
   const { exercise, carried, problem } = await findFaultyExercise(
@@ -65,7 +65,7 @@ export async function triedOnOwn(
   chapter: Chapter,
   own: OwnRaft,
   regrade: Regrade,
-): Promise<Finding | undefined> {
+): Promise<AnswerBody | undefined> {
   const share = describeStudentShare(own.share);
   if (own.carried.length === 0) {
     const isBegun = own.share.standIns.some(({ why }) => why !== 'unwritten');

@@ -9,12 +9,12 @@ import { isSystemError, UsageError } from '../../../lib/terminal/flags.ts';
 import type { FullScreen, Size } from '../../../lib/terminal/full-screen.ts';
 import { fullScreen, hasTerminal } from '../../../lib/terminal/full-screen.ts';
 import { checkEachSave } from './saves.ts';
-import type { Answer, Finding, Listener, Watched } from './answer.ts';
+import type { Answer, AnswerBody, Listener, Watched } from './answer.ts';
 import { saying } from './answer.ts';
 import type { View } from './screen.ts';
 import { answerText, screenOf } from './screen.ts';
 
-const textOf = (answer: Finding) =>
+const textOf = (answer: AnswerBody) =>
   answerText({ progress: '', ...answer }, process.stdout.isTTY && process.stdout.hasColors());
 
 export async function watchOnce(watched: Watched): Promise<void> {
@@ -30,7 +30,7 @@ export function keepWatching(watched: Watched): Promise<void> {
   // A watch has no last verdict to wait for, so it ends when nobody reads it.
   process.stdout.once('error', () => process.exit());
   if (hasTerminal()) return new Session().watch(watched);
-  const print = (answer: Finding) => process.stdout.write(`${textOf(answer)}\n`);
+  const print = (answer: AnswerBody) => process.stdout.write(`${textOf(answer)}\n`);
   return answerEachSave(watched, print, (more) => more && print(more));
 }
 
@@ -85,7 +85,7 @@ async function checkIfPresent(watched: Watched, listener: Listener): Promise<Ans
 const answerEachSave = (
   watched: Watched,
   show: Show,
-  add: (more: Finding | undefined) => void,
+  add: (more: AnswerBody | undefined) => void,
   stop?: AbortSignal,
 ) =>
   checkEachSave([watched.folder, ...(watched.earlierFolders ?? [])], stop, (signal) => {
@@ -171,7 +171,7 @@ class Session {
   }
 
   /** Good news joins what is on the screen, and a failure takes its place. */
-  private add(more: Finding | undefined): void {
+  private add(more: AnswerBody | undefined): void {
     const { afterward: _ended, ...answer } = this.answer;
     const { problem } = answer;
     if (more?.kind === 'solved' && problem && more.problem) {

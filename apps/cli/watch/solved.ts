@@ -12,7 +12,7 @@ import type { Report } from '../../../lib/grader/report/report.ts';
 import { packed, wrap } from '../../../lib/terminal/text.ts';
 import { pageCommand, typed } from '../../../lib/terminal/typed.ts';
 import { inProject } from '../common/project.ts';
-import type { Finding } from './answer.ts';
+import type { AnswerBody } from './answer.ts';
 import { saying } from './answer.ts';
 
 interface Solved {
@@ -23,7 +23,7 @@ interface Solved {
   readonly report: Report;
 }
 
-export function solved({ chapter, next, isBugHunt, attacks, report }: Solved): Finding {
+export function solved({ chapter, next, isBugHunt, attacks, report }: Solved): AnswerBody {
   if (isBugHunt) return { kind: 'solved', problem: saying('You fixed the bug.') };
   const survived = attacks.flatMap(({ name, status }) =>
     status === 'survived' ? `• ${name}` : [],

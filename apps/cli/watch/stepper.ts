@@ -2,7 +2,7 @@
 
 import type { Problem } from '../../../lib/exercise/problem.ts';
 import { asSentence } from '../../../lib/grader/describe/sentences.ts';
-import type { Exercise } from '../../../lib/stepper/exercise.ts';
+import type { ExerciseView } from '../../../lib/stepper/exercise.ts';
 import { forExercise, unsolved } from '../../../lib/stepper/exercise.ts';
 import { viewOf } from '../../../lib/stepper/keys.ts';
 import { momentOfStep, sceneOf } from '../../../lib/stepper/scene.ts';
@@ -17,12 +17,12 @@ export async function openFailure(
   text: string,
   problem: Problem,
   step = Infinity,
-  own?: Exercise,
+  own?: ExerciseView,
 ): Promise<void> {
   await openTrace(tellingOnly(problem, parseTrace(text, 'the failing run'), step), step, own);
 }
 
-export async function openTrace(trace: Trace, step: number, own?: Exercise): Promise<void> {
+export async function openTrace(trace: Trace, step: number, own?: ExerciseView): Promise<void> {
   const chapter = await chapterNamed(chapterNameFrom(trace.header.chapter));
   const scene = forExercise(sceneOf(chapter, trace), own ?? unsolved(chapter));
   const view = viewOf(0, momentOfStep(scene.moments, Math.min(step, trace.header.steps)));

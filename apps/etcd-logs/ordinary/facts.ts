@@ -11,13 +11,13 @@ import { temporaryRuns } from './temporary.ts';
 import type { Warning } from './warnings.ts';
 import { warningIn } from './warnings.ts';
 
-export interface Line extends Phrase {
+export interface LoggedPhrase extends Phrase {
   readonly file: string;
   readonly line: number;
   readonly time: Time | undefined;
 }
 
-export interface Fact extends Line {
+export interface Fact extends LoggedPhrase {
   readonly node: string;
   readonly term: number;
 }
@@ -30,14 +30,14 @@ export interface Logs {
   readonly facts: readonly Fact[];
   readonly warnings: readonly Warning[];
   /** The first and the last line of each temporary etcd of k3s. Its lines are neither facts nor warnings. */
-  readonly temporary: readonly (readonly [Line, Line])[];
+  readonly temporary: readonly (readonly [LoggedPhrase, LoggedPhrase])[];
   /** Where a member was forced to start a new cluster, with that member and its term if the log shows them. */
-  readonly forced: readonly Line[];
+  readonly forced: readonly LoggedPhrase[];
 }
 
 /** What one file has from one writer. */
 interface Stream {
-  readonly lines: Line[];
+  readonly lines: LoggedPhrase[];
   readonly warnings: Omit<Warning, 'term'>[];
 }
 
@@ -92,7 +92,7 @@ function withoutTemporary(stream: Stream): Stream & Pick<Logs, 'temporary'> {
 }
 
 /** The member names its term only in the line in which its Raft starts. */
-function forcedIn(lines: readonly Line[]): Line[] {
+function forcedIn(lines: readonly LoggedPhrase[]): LoggedPhrase[] {
   const marks = lines.filter(({ kind }) => kind === 'forced' || kind === 'starts');
   return marks.flatMap((each, index) => {
     if (each.kind !== 'forced') return [];
@@ -119,27 +119,27 @@ function warningsOf({ lines, warnings }: Stream): Warning[] {
 }
 
 /** `journalctl -r` and many log viewers put the newest line first. */
-function oldestFirst(lines: Line[]): Line[] {
+function oldestFirst(lines: LoggedPhrase[]): LoggedPhrase[] {
   const steps = lines.map(({ time }, index) => between(lines[index - 1]?.time, time));
   const isReversed = steps.filter((ms) => ms < 0).length > 1 && !steps.some((ms) => ms > 0);
   return isReversed ? lines.reverse() : lines;
 }
 
-function refuseSeveralClusters(lines: readonly Line[]): void {
+function refuseSeveralClusters(lines: readonly LoggedPhrase[]): void {
   const [first, ...rest] = lines.filter(({ kind }) => kind === 'cluster');
   const other = rest.find(({ detail }) => detail !== first?.detail);
   if (!first || !other) return;
-  const say = ({ detail, line, file }: Line) => `${detail} (line ${line} of ${file})`;
+  const say = ({ detail, line, file }: LoggedPhrase) => `${detail} (line ${line} of ${file})`;
   throw new UnusableLog(
     `These logs are from two clusters, ${say(first)} and ${say(other)}. Their terms can't be compared, so check each cluster by itself.`,
   );
 }
 
 /** A line that names no member is from the one that wrote the line before it, unless members take turns in this stream. */
-function withMembers(lines: readonly Line[]): Line[] {
+function withMembers(lines: readonly LoggedPhrase[]): LoggedPhrase[] {
   const turns = lines.flatMap(({ node }) => node ?? []).filter((id, at, all) => id !== all[at - 1]);
   if (new Set(turns).size < turns.length) return [...lines];
-  let last: Line | undefined;
+  let last: LoggedPhrase | undefined;
   return lines.map((each) => {
     if (each.node !== undefined) return (last = each);
     // Where files were joined, the time jumps back.
@@ -147,7 +147,7 @@ function withMembers(lines: readonly Line[]): Line[] {
   });
 }
 
-function withTerms(lines: readonly Line[]): Fact[] {
+function withTerms(lines: readonly LoggedPhrase[]): Fact[] {
   const terms = new Map<string, number>();
   return lines.flatMap((each, index) => {
     const { node, kind } = each;
@@ -172,5 +172,5 @@ export const earliest = (facts: readonly Fact[]): Fact | undefined =>
   );
 
 /** When something happened, or where in the log if the line has no time. */
-export const sayWhen = ({ time, line, file }: Line): string =>
+export const sayWhen = ({ time, line, file }: LoggedPhrase): string =>
   time?.text ?? `line ${line} of ${file}`;

@@ -1,6 +1,6 @@
 // Tells who refused to vote for whom, and why, as far as the voter's own line shows it.
 
-import type { Line } from '../../../lib/terminal/section.ts';
+import type { LabeledLine } from '../../../lib/terminal/section.ts';
 import { between } from '../times.ts';
 import type { Fact } from './facts.ts';
 import { sayWhen } from './facts.ts';
@@ -15,7 +15,7 @@ interface Refused {
 }
 
 /** One line for each candidate, voter, and reason, because a candidate asks again and again. */
-export function refusalLines(facts: readonly Fact[]): Line[] {
+export function refusalLines(facts: readonly Fact[]): LabeledLine[] {
   const keyOf = (voter = '', candidate = '', term: number) => `${voter} ${candidate} ${term}`;
   const told = new Set(
     facts.flatMap(({ kind, node, other, term }) =>

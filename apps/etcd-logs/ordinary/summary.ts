@@ -1,7 +1,7 @@
 // Says what etcd's ordinary logs show: who led when, what triggered each change, and how long nobody led.
 
 import { electionSafety } from '../../../lib/checks/properties/election.ts';
-import type { Line, Section } from '../../../lib/terminal/section.ts';
+import type { LabeledLine, Section } from '../../../lib/terminal/section.ts';
 import { firstWhere } from '../search.ts';
 import { between, sayDuration } from '../times.ts';
 import { sayCampaign, vainCampaignsIn } from './campaigns.ts';
@@ -20,7 +20,7 @@ import { sayWarnings, warningsAt } from './warnings.ts';
 export type Topic = 'slow disk' | 'lost disk' | 'lost majority' | 'broken link' | 'reading logs';
 
 /** The line that sends a reader to the lesson about a topic. */
-export type LessonLine = (topic: Topic) => Line;
+export type LessonLine = (topic: Topic) => LabeledLine;
 
 /** A lost peer has no topic, because a crash and a broken link both look like that. */
 const topics: Partial<Record<WarningKind, Topic>> = {
@@ -103,11 +103,11 @@ function hintLines(
   warnings: readonly Warning[],
   ending: Ending | undefined,
   lessonLine: LessonLine,
-): Line[] {
+): LabeledLine[] {
   const about = new Set(warnings.flatMap(({ kind }) => topics[kind] ?? []));
   if (ending?.trigger === 'lost majority') about.add('lost majority');
   if (about.size === 0) about.add('reading logs');
-  const quotes = sayWarnings(warnings).map((says): Line => ['', says]);
+  const quotes = sayWarnings(warnings).map((says): LabeledLine => ['', says]);
   const intro = ending
     ? 'From about that time; they may or may not be the cause:'
     : 'In these logs:';
@@ -119,7 +119,10 @@ function hintLines(
 
 function campaignSection(facts: readonly Fact[], lessonLine: LessonLine): Section {
   const campaigns = vainCampaignsIn(facts);
-  const lines = campaigns.map((each): Line => [`term ${each.first.term}`, sayCampaign(each)]);
+  const lines = campaigns.map((each): LabeledLine => [
+    `term ${each.first.term}`,
+    sayCampaign(each),
+  ]);
   if (campaigns.some(({ minority }) => minority))
     lines.push([
       '',
@@ -132,7 +135,7 @@ function campaignSection(facts: readonly Fact[], lessonLine: LessonLine): Sectio
 }
 
 function temporarySection({ temporary }: Logs): Section[] {
-  const lines = temporary.map(([first, last]): Line => {
+  const lines = temporary.map(([first, last]): LabeledLine => {
     const from = Math.min(first.line, last.line);
     const to = Math.max(first.line, last.line);
     return ['', `${from === to ? `line ${from}` : `lines ${from} to ${to}`} of ${first.file}`];
@@ -145,7 +148,7 @@ function temporarySection({ temporary }: Logs): Section[] {
 
 function conflictSection(conflict: Reigns['conflict'], logs: Logs): Section[] {
   if (!conflict) return [];
-  const lines = conflict.map((fact): Line => [
+  const lines = conflict.map((fact): LabeledLine => [
     `line ${fact.line}`,
     `${leaderIn(fact)} leads term ${fact.term}, says ${fact.file}`,
   ]);
@@ -160,7 +163,7 @@ function conflictSection(conflict: Reigns['conflict'], logs: Logs): Section[] {
 }
 
 /** A cluster that was forced keeps its ID, and counts on from the term of its one member. */
-function causeLines([first, second]: readonly [Fact, Fact], { forced }: Logs): Line[] {
+function causeLines([first, second]: readonly [Fact, Fact], { forced }: Logs): LabeledLine[] {
   const before = forced.filter(({ term, time }) =>
     term === undefined
       ? !(between(first.time, time) > 0 && between(second.time, time) > 0)
@@ -192,14 +195,14 @@ function memberSection(facts: readonly Fact[], missing: readonly string[]): Sect
     heading: 'Members',
     lines: [
       ...[...files]
-        .map(([node, names]): Line => ['', `${node} in ${[...names].join(', ')}`])
+        .map(([node, names]): LabeledLine => ['', `${node} in ${[...names].join(', ')}`])
         .sort((a, b) => a[1].localeCompare(b[1])),
-      ...missing.map((node): Line => ['', `${node}, only mentioned by others`]),
+      ...missing.map((node): LabeledLine => ['', `${node}, only mentioned by others`]),
     ],
   };
 }
 
-function noLeader(facts: readonly Fact[]): Line {
+function noLeader(facts: readonly Fact[]): LabeledLine {
   const elections = facts.filter(({ kind }) => kind === 'campaigns');
   const first = elections[0];
   const last = elections.at(-1);
@@ -216,7 +219,7 @@ function linesOf(
   { reign, ending, isOvertaken, later }: Told,
   next: Reign | undefined,
   hasAll: boolean,
-): Line[] {
+): LabeledLine[] {
   const { leader, term, start, voters, isTermUnsure } = reign;
   const label = `term ${isTermUnsure ? '≤' : ''}${term}`;
   if (isOvertaken && start)
@@ -232,7 +235,7 @@ function linesOf(
       ? `leads from ${sayWhen(start)}`
       : `leads, as ${start.node} learns at ${sayWhen(start)}`;
   const votes = voters.length > 0 ? `, with votes from ${voters.join(' ')}` : '';
-  const first: Line = [label, `${leader} ${since}${votes}`];
+  const first: LabeledLine = [label, `${leader} ${since}${votes}`];
   if (!ending) {
     const but = later ? `, but ${later.node} was in term ${later.term} by ${sayWhen(later)}` : '';
     return [first, ['', `The logs show no end of this leadership${but}.`]];
@@ -279,7 +282,7 @@ function lossSection(told: readonly Told[]): Section[] {
       : [],
   );
   if (losses.length === 0) return [];
-  const lines = [...new Set(losses.map(({ trigger }) => trigger))].map((trigger): Line => {
+  const lines = [...new Set(losses.map(({ trigger }) => trigger))].map((trigger): LabeledLine => {
     const terms = losses.filter((each) => each.trigger === trigger).map(({ term }) => term);
     return [
       `${terms.length}`,

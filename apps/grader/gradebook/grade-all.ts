@@ -15,7 +15,7 @@ import type { RegradingPlan } from './regrading.ts';
 import { planRegrading } from './regrading.ts';
 import type { ResultsFolder, StoredRow } from './results-folder.ts';
 import { emptySubmission, submissionIn } from '../submission/submissions.ts';
-import type { Line } from './summary.ts';
+import type { GradebookEntry } from './summary.ts';
 import { failedRow, rowOf, tableOf, ungradedRow } from './summary.ts';
 import { threadCount } from '../jobs/thread-count.ts';
 import type { Workers } from '../jobs/workers.ts';
@@ -176,7 +176,7 @@ async function rowFor(handedIn: HandedIn, batch: Batch, seed: number): Promise<S
 }
 
 /** Only the instructor knows whose an ambiguous name is, and which attempt counts. Blackboard's download has them all. */
-function withWhoseItIs(rows: readonly StoredRow[]): Line[] {
+function withWhoseItIs(rows: readonly StoredRow[]): GradebookEntry[] {
   const attempts = new Map<string | undefined, number>();
   for (const { student } of rows)
     if (student?.id) attempts.set(student.id, (attempts.get(student.id) ?? 0) + 1);

@@ -11,7 +11,7 @@ import { readJson } from '../../../lib/terminal/json-file.ts';
 import { mustBeReplaceable } from '../../../lib/terminal/output.ts';
 import { writeWhole } from '../../../lib/trace/files.ts';
 import type { HandedIn } from '../intake/class.ts';
-import type { Line, Row } from './summary.ts';
+import type { GradebookEntry, Row } from './summary.ts';
 import { csvOf } from './summary.ts';
 import { uploadsIn, writeUploads } from './uploads.ts';
 
@@ -121,7 +121,7 @@ export class ResultsFolder {
   }
 
   /** Returns what to upload. All old gradebooks go first, so an interruption can't leave old points beside new feedback. */
-  async replaceGradebooks(lines: readonly Line[]): Promise<string> {
+  async replaceGradebooks(lines: readonly GradebookEntry[]): Promise<string> {
     for (const file of this.#gradebooks()) rmSync(file, { force: true });
     writeWhole(join(this.path, 'summary.csv'), csvOf(lines));
     return writeUploads(lines, this.path);

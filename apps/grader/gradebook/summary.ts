@@ -66,7 +66,7 @@ export const failedRow = (name: string, seed: number, why: string): Row => ({
   hasGraderFailed: true,
 });
 
-export type Line = readonly [Pick<HandedIn, 'originals' | 'student'>, Row];
+export type GradebookEntry = readonly [Pick<HandedIn, 'originals' | 'student'>, Row];
 
 /** What a spreadsheet would take for a formula, or change: `=A1`, `007`, `3e5`, `1-2`, `mar-3`, `true`. */
 const notText =
@@ -85,7 +85,7 @@ export const csvText = (rows: readonly (readonly Cell[])[]): string =>
   rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('');
 
 /** Without a BOM, Excel does not read it as UTF-8. */
-export function csvOf(lines: readonly Line[]): string {
+export function csvOf(lines: readonly GradebookEntry[]): string {
   const ids = [...new Set(lines.flatMap(([, { byTest = {} }]) => Object.keys(byTest)))];
   const head = [
     'submission',

@@ -6,7 +6,7 @@ import { cleanLine } from '../../../lib/grader/report/clean.ts';
 import { writeWhole } from '../../../lib/trace/files.ts';
 import { safeName } from '../intake/class.ts';
 import type { Student } from '../intake/origin.ts';
-import type { Line, Row } from './summary.ts';
+import type { GradebookEntry, Row } from './summary.ts';
 import { csvText } from './summary.ts';
 
 type Graded = readonly [Student, Row];
@@ -82,7 +82,7 @@ const filesOf = (out: string, { name }: Platform) =>
 export const uploadsIn = (out: string): string[] => platforms.flatMap((each) => filesOf(out, each));
 
 /** The pages must be in `out`.  Returns what to tell the instructor. */
-export async function writeUploads(lines: readonly Line[], out: string): Promise<string> {
+export async function writeUploads(lines: readonly GradebookEntry[], out: string): Promise<string> {
   const said: string[] = [];
   for (const platform of platforms) {
     const all = lines.flatMap(([{ student }, row]): Graded[] =>

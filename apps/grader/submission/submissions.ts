@@ -23,7 +23,7 @@ import { folderOf, isZip, itemAt, NoWork, Refused } from '../intake/items.ts';
 import { isBlank, isCalledRaft, languageOf, ownProgramIn } from '../intake/own-program.ts';
 import { isSource, readSource } from '../intake/sources.ts';
 
-export interface Exercise {
+export interface FoundProgram {
   readonly submitted: Submitted | Program;
   /** What the student and the instructor should know about how it was found. */
   readonly notes: readonly string[];
@@ -36,7 +36,7 @@ export interface Submission {
   /** The chapters that count. */
   readonly chapters: readonly Assignment[];
   /** For each of these chapters, its exercise, where there is one. */
-  readonly exercises: ReadonlyMap<Assignment, Exercise>;
+  readonly exercises: ReadonlyMap<Assignment, FoundProgram>;
   /** Why there is no exercise at all. */
   readonly problem?: string;
   /** Call it after grading. It ends the processes of a Python or Go program, and removes its folder. */
@@ -151,7 +151,7 @@ async function submissionOf(
   const Nothing = contents.problems.length === 0 ? NoWork : Refused;
   if (asked.isCapstone) throw new Nothing(noCapstone(title, contents));
   const wanted = orAll(asked.chapters);
-  const exercises = new Map<Assignment, Exercise>();
+  const exercises = new Map<Assignment, FoundProgram>();
   for (const assignment of wanted) {
     const chapter = (assignment.standsIn && asked.importsAs) ?? chapterOf(assignment);
     const choice = await choose(chapter, contents.files, wanted.length === 1);
@@ -193,7 +193,7 @@ async function ownSubmission(
   shown: (path: Found['path']) => string,
 ): Promise<Submission> {
   const doubts = [...(note === undefined ? [] : [note]), ...problems.slice(0, 3)];
-  const exercises = new Map<Assignment, Exercise>();
+  const exercises = new Map<Assignment, FoundProgram>();
   if (isSource(found.file.name)) {
     for (const stage of stages) {
       const { submitted, notes } = await withImports(chapterOf(stage), found, files, shown);

@@ -1,6 +1,6 @@
 // Says what the judge has seen of each Raft group in a test of a later lab, and what it could not see.
 
-import type { Line, Section } from '../../../lib/terminal/section.ts';
+import type { LabeledLine, Section } from '../../../lib/terminal/section.ts';
 import { isCrash } from '../judge/crashes.ts';
 import type { Proof } from '../judge/checks.ts';
 import type { Judge } from '../judge/judge.ts';
@@ -17,7 +17,7 @@ const noGroup =
   'No server was seen to start. The judge needs labrpc, the persister, and the tester as the course has them.';
 
 /** What it means that the judge has found nothing in a test of a later lab. */
-export function silenceLines({ header: { group, nodes } }: Judge): Line[] {
+export function silenceLines({ header: { group, nodes } }: Judge): LabeledLine[] {
   if (nodes.length === 0) return [['', noGroup]];
   return group === undefined ? [] : [['', notCleared]];
 }
@@ -45,7 +45,7 @@ export function groupSections(shown: Judge): Section[] {
   const { groups, header } = shown;
   if (groups.length < 2) return [];
   const listed = groups.filter((each, at) => at < maxListed || each === shown);
-  const lines = listed.map((each): Line => [each.header.group ?? '', sayGroup(each)]);
+  const lines = listed.map((each): LabeledLine => [each.header.group ?? '', sayGroup(each)]);
   const rest = groups.filter((each) => !listed.includes(each));
   const broken = rest.filter(brokenIn).length;
   const is = rest.some((each) => brokenIn(each)?.assumes) ? 'may be' : 'is';

@@ -1,6 +1,6 @@
 // Where the lessons teach each rule that `stress` checks.
 
-import type { Line } from '../../../lib/terminal/section.ts';
+import type { LabeledLine } from '../../../lib/terminal/section.ts';
 import type { Check, Lesson } from '../judge/checks.ts';
 import { checks } from '../judge/checks.ts';
 import type { Delay } from '../judge/slowness/advice.ts';
@@ -66,7 +66,7 @@ export function lessonOnSite(topic: Topic): string {
   return `chapters/${chapter}/index.html#${anchor}`;
 }
 
-export const lessonLine = (topic: Topic, lessonOf: LessonOf): Line => [
+export const lessonLine = (topic: Topic, lessonOf: LessonOf): LabeledLine => [
   'lesson',
   lessonOf(topic),
   { linkText: sayLesson(topic) },

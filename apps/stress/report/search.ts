@@ -1,6 +1,6 @@
 // Says what many runs in virtual time have shown together.
 
-import type { Line, Section } from '../../../lib/terminal/section.ts';
+import type { LabeledLine, Section } from '../../../lib/terminal/section.ts';
 import type { Judge } from '../judge/judge.ts';
 import type { Tried } from '../virtual/scenario-run.ts';
 import type { Tally } from '../virtual/search.ts';
@@ -18,7 +18,7 @@ export function sayDuration(ms: number): string {
   return seconds < 7200 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3600).toFixed(1)} h`;
 }
 
-const uncheckedLine: Line = [
+const uncheckedLine: LabeledLine = [
   'unchecked',
   "Data races, and how much CPU time your code needs: virtual time can't show them. Run go test -race, too. Other seeds may still fail.",
 ];
@@ -31,7 +31,7 @@ export const lastingAdvice = ({ advice, runs }: Pick<Tally, 'advice' | 'runs'>) 
     (each) => each.first.topic !== 'commands' || each.runs >= minShareOfSlowCommands * runs,
   );
 
-const interruptionLines = ({ isInterrupted, runs, planned }: Tally): Line[] =>
+const interruptionLines = ({ isInterrupted, runs, planned }: Tally): LabeledLine[] =>
   isInterrupted
     ? [
         [
@@ -97,7 +97,7 @@ export function runsSection(tally: Tally): Section {
   const gaveUp = tally.isHopeless
     ? '. The search has stopped, because several in a row could not go on'
     : '';
-  const lines: (Line | false)[] = [
+  const lines: (LabeledLine | false)[] = [
     [
       'runs',
       `${plural(runs, 'run')} with ${plural(first?.plan.nodes ?? 0, 'node')}, seeds ${first?.seed} to ${last?.seed}`,

@@ -1,6 +1,6 @@
 // Says where the time went in a slow run: what the messages show, the usual remedy, and the lesson.
 
-import type { Line, Section } from '../../../lib/terminal/section.ts';
+import type { LabeledLine, Section } from '../../../lib/terminal/section.ts';
 import { checks } from '../judge/checks.ts';
 import { crashes } from '../judge/crashes.ts';
 import type { Judge } from '../judge/judge.ts';
@@ -27,13 +27,15 @@ export function adviceSections(
   { finding, header }: Judge,
   lessonOf: LessonOf,
 ): Section[] {
-  const lines = advice.flatMap(({ topic, says, exhibits, remedy, lesson = topic }): Line[] => [
-    [topic, says],
-    ...exhibits.map(exhibitLine),
-    ...(remedy ? [['remedy', remedy] as const, lessonLine(lesson, lessonOf)] : []),
-  ]);
+  const lines = advice.flatMap(
+    ({ topic, says, exhibits, remedy, lesson = topic }): LabeledLine[] => [
+      [topic, says],
+      ...exhibits.map(exhibitLine),
+      ...(remedy ? [['remedy', remedy] as const, lessonLine(lesson, lessonOf)] : []),
+    ],
+  );
   if (lines.length === 0) return [];
-  const note: Line = ['', 'This is advice. It does not change the exit code.'];
+  const note: LabeledLine = ['', 'This is advice. It does not change the exit code.'];
   return [
     {
       heading: 'Where the time went',

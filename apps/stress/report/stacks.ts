@@ -1,13 +1,13 @@
 // Says where a lab's goroutines were when its run ended, in the student's own files and lines.
 
-import type { Line, Section } from '../../../lib/terminal/section.ts';
+import type { LabeledLine, Section } from '../../../lib/terminal/section.ts';
 import type { Accusation, Judge } from '../judge/judge.ts';
 import { isCrash } from '../judge/crashes.ts';
 import { headingOf } from './groups.ts';
 import { serverOf } from './servers.ts';
 import { saySeconds } from './words.ts';
 
-function stackLines({ header, ending, groups }: Judge): Line[] {
+function stackLines({ header, ending, groups }: Judge): LabeledLine[] {
   return (ending?.stacks ?? []).map(({ node = '', group, says, frames }) => {
     const own = groups.find((each) => each.header.group === group)?.header;
     const server = serverOf(own ?? header, node);

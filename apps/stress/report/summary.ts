@@ -1,6 +1,6 @@
 // Says what a stress run has shown: the broken rule and its proof, how hard the run was, and what the judge has understood.
 
-import type { Line, Section } from '../../../lib/terminal/section.ts';
+import type { LabeledLine, Section } from '../../../lib/terminal/section.ts';
 import type { Accusation, Judge } from '../judge/judge.ts';
 import type { FaultEvent, Recorded } from '../judge/recording.ts';
 import { slownessSections } from './slowness.ts';
@@ -79,7 +79,7 @@ function findingSection(judge: Judge, finding: Accusation, lessonOf: LessonOf): 
     lines: [
       ['rule', rule.name],
       ['', says],
-      ...exhibits.map((exhibit): Line => [...exhibitLine(exhibit), { isDrawn: true }]),
+      ...exhibits.map((exhibit): LabeledLine => [...exhibitLine(exhibit), { isDrawn: true }]),
       ...serverLines(header),
       ...(restartMs === undefined ? [] : [['restart', restart] as const]),
       ...(assumes === undefined ? [] : [['assumes', assumes] as const]),

@@ -1,7 +1,7 @@
 // Counts how the runs of the course's tests have ended, and says so for each test.
 
 import { basename } from 'node:path';
-import type { Line, Section } from '../../../lib/terminal/section.ts';
+import type { LabeledLine, Section } from '../../../lib/terminal/section.ts';
 import { messageRules } from '../report/coverage.ts';
 import { notCleared } from '../report/groups.ts';
 import type { RunResult } from '../report/summary.ts';
@@ -127,7 +127,7 @@ export class TestTally {
       ...(this.verdict !== 'holds' && { isBad: true }),
       lines: [
         ...(finding ? [['', `${counts}.`] as const] : []),
-        ...byTest.map(([test, own]): Line => [test, sayCounts(own)]),
+        ...byTest.map(([test, own]): LabeledLine => [test, sayCounts(own)]),
       ],
     };
     const details = byTest.flatMap(([test, own]) => {
@@ -180,7 +180,7 @@ function sayCounts(groups: readonly Group[]): string {
   ].join('; ');
 }
 
-function linesOf({ outcome, runs }: Group, command: string): Line[] {
+function linesOf({ outcome, runs }: Group, command: string): LabeledLine[] {
   const words = cutShort(wordsOf(outcome).replace(/\s+/g, ' '), shownCharacters);
   const place = placeOf(outcome);
   const shown = place === '' ? words : `${words} (${place})`;

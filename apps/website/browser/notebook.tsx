@@ -2,7 +2,7 @@
 
 import { render } from 'preact';
 import { chapters } from '../../../chapters/chapters.ts';
-import type { Finding } from '../../../lib/search/missing-part.ts';
+import type { MissingPartResult } from '../../../lib/search/missing-part.ts';
 import { markWaysBack, showWayBack } from './challenges/way-back.ts';
 import { startFigures } from './figure/start.tsx';
 import { isEmbedded, showWholePage } from './lecture/embed.ts';
@@ -51,7 +51,7 @@ function startFindings(address: string): boolean {
   const data = document.querySelector<HTMLElement>('#what-breaks');
   const chapter = chapters.find(({ name }) => name === data?.dataset.chapter);
   if (!data || !chapter) return false;
-  return startWhatBreaks(chapter, JSON.parse(data.textContent) as Finding[], address);
+  return startWhatBreaks(chapter, JSON.parse(data.textContent) as MissingPartResult[], address);
 }
 
 async function startPage(): Promise<void> {

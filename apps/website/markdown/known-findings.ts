@@ -4,7 +4,7 @@ import { resolvePart } from '../../../compat/reworded-conditions.ts';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { partName } from '../../../lib/rules/node.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import type { Finding } from '../../../lib/search/missing-part.ts';
+import type { MissingPartResult } from '../../../lib/search/missing-part.ts';
 import { findingFor, newPartsOf } from '../../../lib/search/missing-part.ts';
 import type { Files } from './files.ts';
 import { currentText } from './files.ts';
@@ -13,8 +13,8 @@ import { currentText } from './files.ts';
 export const dataFile = ({ name }: Chapter): string => `traces/${name}/what-breaks.json`;
 
 /** What is known of a chapter; nothing if it is new. */
-export const knownFindings = (chapter: Chapter): readonly Finding[] =>
-  (JSON.parse(currentText(dataFile(chapter)) ?? '[]') as Finding[]).map(resolvePart);
+export const knownFindings = (chapter: Chapter): readonly MissingPartResult[] =>
+  (JSON.parse(currentText(dataFile(chapter)) ?? '[]') as MissingPartResult[]).map(resolvePart);
 
 /** The data of each chapter. */
 export const whatBreaksFiles = (): Files =>

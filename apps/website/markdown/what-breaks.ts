@@ -3,7 +3,11 @@
 import { commitIndexNeverDecreases } from '../../../lib/checks/properties/log.ts';
 import { nodeError, Run } from '../../../lib/cluster/run.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import type { FailedTrial, Finding, ViolatingRun } from '../../../lib/search/missing-part.ts';
+import type {
+  FailedTrial,
+  MissingPartResult,
+  ViolatingRun,
+} from '../../../lib/search/missing-part.ts';
 import { nodesFor, propertiesFor, sayMissing } from '../../../lib/search/missing-part.ts';
 import { blocks, sayAct, sayFields } from '../../../lib/trace/words.ts';
 import { factsOf } from '../../../lib/checks/property.ts';
@@ -20,7 +24,7 @@ interface Told {
 }
 
 /** The page of a chapter, with a section for each rule that it adds or changes. */
-export function whatBreaksPage(chapter: Chapter, findings: readonly Finding[]): string {
+export function whatBreaksPage(chapter: Chapter, findings: readonly MissingPartResult[]): string {
   const rules = chapter.node.rules.flatMap((rule) => {
     const about = findings.filter((finding) => finding.rule === rule.name);
     return about.length > 0 ? [{ ...rule, about }] : [];
@@ -72,7 +76,7 @@ const alternatives = new Intl.ListFormat('en-US', { type: 'disjunction' });
 const orList = (items: readonly string[]): string => alternatives.format(items);
 
 /** Undefined if nothing breaks. */
-function tell(chapter: Chapter, finding: Finding): Told | undefined {
+function tell(chapter: Chapter, finding: MissingPartResult): Told | undefined {
   if ('acts' in finding) return tellRun(chapter, finding);
   return 'trial' in finding ? tellTrial(finding) : undefined;
 }
@@ -84,7 +88,7 @@ const ungradedHarms: Readonly<Record<string, string>> = {
 };
 
 /** What is at stake, the property that a run violates, the two facts that contradict each other, and every step. */
-function tellRun(chapter: Chapter, finding: Finding & ViolatingRun): Told {
+function tellRun(chapter: Chapter, finding: MissingPartResult & ViolatingRun): Told {
   const { violates, nodes, start, acts } = finding;
   const properties = propertiesFor(chapter, violates);
   const options = { nodes, properties, ...(start && { start }) };

@@ -16,7 +16,7 @@ import {
   roundsOfFive,
   roundsOfThree,
 } from '../../../lib/trials/safety/election-rounds.ts';
-import { lines } from '../../teaching/requirements.ts';
+import { requirements } from '../../teaching/requirements.ts';
 
 const roles: Feature = {
   messages: { AppendEntries: [] },
@@ -26,7 +26,7 @@ const roles: Feature = {
     departure(leadersSpeakAtOnce, 'Others may start an election before they hear of a new leader.'),
   ],
   // Each applies from the chapter on that has its rule or its check.
-  lines,
+  requirements,
   goals: [recovery],
   shortRuns: [roundsOfThree, roundsOfFive, rough],
 };

@@ -8,7 +8,7 @@ import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { rough } from '../../../lib/trials/safety/extreme-timing.ts';
 import { roundsOfFive, roundsOfThree } from '../../../lib/trials/safety/election-rounds.ts';
 import { promisesOnDisk } from '../../08-persistence/teaching/rubric.ts';
-import { lines } from '../../teaching/requirements.ts';
+import { requirements } from '../../teaching/requirements.ts';
 import {
   acceptedIsOnDisk,
   learnedIsChosen,
@@ -35,8 +35,8 @@ const paxos: Feature = {
     unsafe(acceptedIsOnDisk, twoValues),
     ...promisesOnDisk,
   ],
-  lines: [
-    ...lines,
+  requirements: [
+    ...requirements,
     { property: promisesAreKept, rules: () => ['accept'], explains: 'unsafety' },
     { property: acceptedIsOnDisk, rules: () => ['accept'], needs: acceptedIsOnDisk },
   ],

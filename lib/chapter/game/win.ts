@@ -9,10 +9,10 @@ import { logsOf } from '../../story/narrator/changes.ts';
 import type { Attempt } from './attempt.ts';
 import { momentsOfAttempt } from './attempt.ts';
 
-export type Finding = Pick<Contradiction, 'says' | 'marks'>;
+export type WinEvidence = Pick<Contradiction, 'says' | 'marks'>;
 
 /** Undefined if the attempt is not won, or if there is nothing to point at. */
-export function findingOf(played: Attempt): Finding | undefined {
+export function findingOf(played: Attempt): WinEvidence | undefined {
   const moment = momentsOfAttempt(played)[played.wonAt ?? -1];
   if (!moment) return undefined;
   return (
@@ -24,7 +24,7 @@ export function findingOf(played: Attempt): Finding | undefined {
 const changeIn = ({ happened, before, world }: Moment) =>
   [before, world].map(({ states }) => states[happened?.node ?? '']);
 
-function undoneEntries(moment: Moment): Finding | undefined {
+function undoneEntries(moment: Moment): WinEvidence | undefined {
   const [before, after] = changeIn(moment);
   const [was = 0, is = 0] = [before?.lastApplied, after?.lastApplied];
   if (!after || is >= was) return undefined;
@@ -34,7 +34,7 @@ function undoneEntries(moment: Moment): Finding | undefined {
   };
 }
 
-function deletedEntry(moment: Moment): Finding | undefined {
+function deletedEntry(moment: Moment): WinEvidence | undefined {
   const [before, after] = changeIn(moment);
   if (!before || !after) return undefined;
   const { old, from } = logsOf(before, after);
@@ -52,7 +52,7 @@ function deletedEntry(moment: Moment): Finding | undefined {
   );
 }
 
-function rivalLeaders({ world }: Moment): Finding | undefined {
+function rivalLeaders({ world }: Moment): WinEvidence | undefined {
   const nodes = leadersIn(world).map(({ id }) => id);
   if (nodes.length < 2) return undefined;
   return { says: `${allOf(nodes)} act as the leader.`, marks: nodes.map((node) => ({ node })) };

@@ -10,7 +10,7 @@ export interface Breach extends NodeStep {
   readonly history: readonly NodeStep[];
 }
 
-export interface Line {
+export interface Requirement {
   readonly property: Property;
   /**
    * The first of these that an assignment has is named. If it has none, it doesn't ask for this line. The list is empty if the

@@ -6,7 +6,7 @@ import type { Rubric } from '../../chapter/rubric.ts';
 import { startingFrom } from '../../chapter/start.ts';
 import { checkerOf } from '../../checks/checker.ts';
 import { messagesIn } from '../../checks/effects.ts';
-import type { Line } from '../../checks/requirements/requirement.ts';
+import type { Requirement } from '../../checks/requirements/requirement.ts';
 import type { NodeStep, Violation } from '../../checks/property.ts';
 import { everyStep, factsOf } from '../../checks/property.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
@@ -53,12 +53,12 @@ export function blameByRequirements(
 }
 
 /** The lines that can explain a violation, or a stall if there is none. */
-function linesFor(rubric: Rubric, node: RaftNode, violation?: Violation): Line[] {
+function linesFor(rubric: Rubric, node: RaftNode, violation?: Violation): Requirement[] {
   const graded = rubric.checks.filter(
     ({ stake, appliesTo }) => stake !== 'difference' && (appliesTo?.(node) ?? true),
   );
   const failed = graded.find(({ property }) => property.name === violation?.property);
-  return rubric.lines.filter(({ needs, explains }) => {
+  return rubric.requirements.filter(({ needs, explains }) => {
     const check = graded.find(({ property }) => property === needs);
     if (needs && !check) return false;
     if (!violation || explains === 'anything' || (check && check === failed)) return true;
@@ -68,7 +68,7 @@ function linesFor(rubric: Rubric, node: RaftNode, violation?: Violation): Line[]
 
 function causeIn(
   assignment: Assignment,
-  { property: { name, says, paper }, rules, isEarlier, isShared }: Line,
+  { property: { name, says, paper }, rules, isEarlier, isShared }: Requirement,
   violation: Violation,
   steps: readonly NodeStep[],
 ): Cause | 'unknown' | undefined {

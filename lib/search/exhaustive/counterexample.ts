@@ -6,7 +6,7 @@ import { canonical } from '../../node/canonical.ts';
 import type { LocalEvent, NodeId } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import type { SearchEvent } from './node-steps.ts';
-import type { Problem } from './problem.ts';
+import type { SearchProblem } from './problem.ts';
 import type { StateSpace } from './state-space.ts';
 
 /** One step of a search. */
@@ -50,7 +50,7 @@ export function stepsThrough(
 }
 
 /** Carries out the steps in a cluster. */
-export function runOf(problem: Problem, steps: readonly SearchStep[]): Run {
+export function runOf(problem: SearchProblem, steps: readonly SearchStep[]): Run {
   // A message that is sent once and arrives twice must be duplicated before it first arrives.
   const duplicated = new Set<number>();
   for (;;) {

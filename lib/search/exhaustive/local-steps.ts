@@ -4,20 +4,20 @@
 import { counted } from './history.ts';
 import type { NodeSteps, SearchEvent } from './node-steps.ts';
 import { beyond } from './node-steps.ts';
-import type { Problem } from './problem.ts';
+import type { SearchProblem } from './problem.ts';
 import { Ints, PairMemo, TupleTable } from './tables.ts';
 
 export class LocalSteps {
   /** The server, and the set of messages to each node. */
   readonly locals: TupleTable;
-  private readonly problem: Problem;
+  private readonly problem: SearchProblem;
   readonly nodeSteps: NodeSteps;
   /** Lists of steps: the length, and then three numbers for each step. */
   private readonly pool = new Ints();
   private readonly lists = new PairMemo((local, events) => this.listOf(local, events));
   private readonly tuple: Int32Array;
 
-  constructor(problem: Problem, nodeSteps: NodeSteps) {
+  constructor(problem: SearchProblem, nodeSteps: NodeSteps) {
     this.problem = problem;
     this.nodeSteps = nodeSteps;
     this.locals = new TupleTable(1 + problem.nodes.length);

@@ -10,7 +10,7 @@ import type { Disk } from '../../node/disk.ts';
 import { afterCrash, afterWrites, leftByCrash } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';
 import type { History } from './history.ts';
-import type { Problem } from './problem.ts';
+import type { SearchProblem } from './problem.ts';
 import { Interner, SetTable, TupleTable } from './tables.ts';
 
 /** Something that can happen to a node. */
@@ -67,7 +67,7 @@ export class NodeSteps {
   readonly eventSets = new SetTable();
   /** Is shown each new step. */
   onStep: (server: number, event: number, outcome: Outcome) => void = () => undefined;
-  private readonly problem: Problem;
+  private readonly problem: SearchProblem;
   private readonly history: History;
   private readonly states = new Interner<NodeState>();
   private readonly disks = new Interner<Disk>();
@@ -81,7 +81,7 @@ export class NodeSteps {
   /** The set of timeouts that are possible, by the bits of the timers. */
   private readonly timeouts: readonly number[];
 
-  constructor(problem: Problem, history: History) {
+  constructor(problem: SearchProblem, history: History) {
     this.problem = problem;
     this.history = history;
     this.timeouts = Array.from({ length: 2 ** timerNames.length }, (_, bits) => {

@@ -1,11 +1,11 @@
 // Searches in passes. The first ones keep every message that matters, so what they find is a shortest run. The last ones
 // forget more, and go further.
 
-import type { Bounds, Filter, Problem, Progress, SearchResult } from './problem.ts';
+import type { Bounds, Filter, SearchProblem, Progress, SearchResult } from './problem.ts';
 import { searching } from './search.ts';
 
 /** What a pass changes in the problem. */
-type Pass = Required<Pick<Problem, 'filter' | 'bounds' | 'limit'>>;
+type Pass = Required<Pick<SearchProblem, 'filter' | 'bounds' | 'limit'>>;
 
 export interface PassProgress extends Progress {
   /** The results of the passes before this one. */
@@ -17,7 +17,7 @@ export interface PassProgress extends Progress {
 /** The most states of a pass that keeps every message that matters. */
 const strictLimit = 1_000_000;
 
-function passesFor({ bounds, limit = Infinity }: Problem): Pass[] {
+function passesFor({ bounds, limit = Infinity }: SearchProblem): Pass[] {
   const strict = { bounds, limit: Math.min(limit, strictLimit) };
   // Short logs come first, because their space is the smallest.
   const shortest = Math.min(1, bounds.log);
@@ -34,7 +34,7 @@ function passesFor({ bounds, limit = Infinity }: Problem): Pass[] {
  * to stop the search. Returns the results of all passes.
  */
 export function* searchInPasses(
-  problem: Problem,
+  problem: SearchProblem,
 ): Generator<PassProgress, readonly SearchResult[], boolean | void> {
   const results: SearchResult[] = [];
   const passes = passesFor(problem);

@@ -34,7 +34,7 @@ export interface Bounds {
  */
 export type Filter = 'none' | 'dead' | 'stale';
 
-export interface Problem extends Setting {
+export interface SearchProblem extends Setting {
   readonly properties: readonly Property[];
   readonly bounds: Bounds;
   /** `none` if not given. */

@@ -3,7 +3,7 @@
 
 import { finish } from '../finish.ts';
 import { runOf, stepsThrough } from './counterexample.ts';
-import type { Counterexample, Problem, Progress, SearchResult } from './problem.ts';
+import type { Counterexample, SearchProblem, Progress, SearchResult } from './problem.ts';
 import type { Visitor } from './state-space.ts';
 import { StateSpace } from './state-space.ts';
 import { Asymmetry } from './symmetry.ts';
@@ -13,7 +13,9 @@ import { Ints, TupleTable } from './tables.ts';
 const stride = 4096;
 
 /** Yields its progress now and then. Answer with true to stop the search. */
-export function* searching(problem: Problem): Generator<Progress, SearchResult, boolean | void> {
+export function* searching(
+  problem: SearchProblem,
+): Generator<Progress, SearchResult, boolean | void> {
   if (problem.symmetry === false) return yield* new Search(problem, false).run();
   try {
     return yield* new Search(problem, true).run();
@@ -24,10 +26,10 @@ export function* searching(problem: Problem): Generator<Progress, SearchResult, 
 }
 
 /** Searches to the end. */
-export const explore = (problem: Problem): SearchResult => finish(searching(problem));
+export const explore = (problem: SearchProblem): SearchResult => finish(searching(problem));
 
 class Search implements Visitor {
-  private readonly problem: Problem;
+  private readonly problem: SearchProblem;
   private readonly symmetry: boolean;
   private readonly space: StateSpace;
   private readonly states: TupleTable;
@@ -41,7 +43,7 @@ class Search implements Visitor {
   private nextLevel = 1;
   private counterexample: Counterexample | undefined;
 
-  constructor(problem: Problem, symmetry: boolean) {
+  constructor(problem: SearchProblem, symmetry: boolean) {
     this.problem = problem;
     this.symmetry = symmetry;
     this.space = new StateSpace(problem, symmetry);

@@ -7,7 +7,7 @@ import { History } from './history.ts';
 import { LocalSteps } from './local-steps.ts';
 import type { SearchEvent } from './node-steps.ts';
 import { NodeSteps } from './node-steps.ts';
-import type { Problem } from './problem.ts';
+import type { SearchProblem } from './problem.ts';
 import { Symmetry } from './symmetry.ts';
 import { Memo } from './tables.ts';
 
@@ -25,7 +25,7 @@ export class StateSpace {
   /** The one that stands for it and for all others that differ only in names; without symmetry, the same. */
   readonly next: Int32Array;
   readonly localSteps: LocalSteps;
-  private readonly problem: Problem;
+  private readonly problem: SearchProblem;
   private readonly history: History;
   private readonly filter: MessageFilter | undefined;
   private readonly symmetry: Symmetry | undefined;
@@ -35,7 +35,7 @@ export class StateSpace {
     this.history.countsOf(past)[1] < this.problem.bounds.restarts ? 1 : 0,
   );
 
-  constructor(problem: Problem, symmetry: boolean) {
+  constructor(problem: SearchProblem, symmetry: boolean) {
     const { filter = 'none' } = problem;
     this.problem = problem;
     this.history = new History(problem.properties);

@@ -23,7 +23,7 @@ export interface Drawing {
   readonly marks: readonly string[];
 }
 
-interface Line {
+interface DrawnRow {
   readonly text: string;
   /** Only the first line of a node has this. */
   readonly node?: string;
@@ -62,7 +62,7 @@ export function drawCluster(
   const head = `${names[0]}${logs?.indexes ?? ''} `;
   const isBeside = width - widthOf(head) >= leastAsideWidth;
   const indent = isBeside ? widthOf(head) : 3;
-  const linesOf = (state: NodeState): Line[] => {
+  const linesOf = (state: NodeState): DrawnRow[] => {
     const { id } = state;
     const { log = '', deleted } = logs?.byNode.get(id) ?? {};
     const own = [
@@ -127,7 +127,7 @@ export function nameOf(state: NodeState, scene: Scene): string {
 }
 
 /** Points at the node that acts, from the sender of the message that it receives. */
-function withArrow(lines: readonly Line[], { moment: { happened } }: Scene): string[] {
+function withArrow(lines: readonly DrawnRow[], { moment: { happened } }: Scene): string[] {
   const placeOf = (id?: string) => lines.findIndex(({ node }) => id !== undefined && node === id);
   const { node, event } = happened ?? {};
   const to = placeOf(node);

@@ -11,7 +11,7 @@ import { isMessage } from '../../../lib/node/contract.ts';
 import { lacking, partName, partsOf } from '../../../lib/rules/node.ts';
 import type { SearchStep } from '../../../lib/search/exhaustive/counterexample.ts';
 import { runOf } from '../../../lib/search/exhaustive/counterexample.ts';
-import type { Bounds, Problem } from '../../../lib/search/exhaustive/problem.ts';
+import type { Bounds, SearchProblem } from '../../../lib/search/exhaustive/problem.ts';
 import { explore } from '../../../lib/search/exhaustive/search.ts';
 import { StateSpace } from '../../../lib/search/exhaustive/state-space.ts';
 import { persistence as diskBugs } from '../../bugs/persistence.ts';
@@ -128,7 +128,7 @@ longTest('a search finds what a node forgets in a crash', (t) => {
 });
 
 /** A random walk through the states, up to a violation. */
-function walk(problem: Problem, seed: number) {
+function walk(problem: SearchProblem, seed: number) {
   const space = new StateSpace(problem, false);
   const random = randomFrom(seed);
   const state = Int32Array.from(space.start);

@@ -3,7 +3,7 @@
 import { render } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import type { Finding } from '../../../../lib/search/missing-part.ts';
+import type { MissingPartResult } from '../../../../lib/search/missing-part.ts';
 import { sayMissing } from '../../../../lib/search/missing-part.ts';
 import { prologueOf } from '../../../../lib/trace/trace.ts';
 import { linkedIn } from '../run/address.ts';
@@ -15,12 +15,13 @@ import { Live } from './live.tsx';
 interface Props {
   readonly chapter: Chapter;
   /** Those about one rule. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly MissingPartResult[];
   /** The part of the page's address after `#`. */
   readonly address: string;
 }
 
-const isLinked = (finding: Finding, address: string) => resolveLink(finding, address) !== undefined;
+const isLinked = (finding: MissingPartResult, address: string) =>
+  resolveLink(finding, address) !== undefined;
 
 function Broken({ chapter, findings, address }: Props) {
   const [place, setPlace] = useState(
@@ -60,7 +61,7 @@ function Broken({ chapter, findings, address }: Props) {
  */
 export function startWhatBreaks(
   chapter: Chapter,
-  all: readonly Finding[],
+  all: readonly MissingPartResult[],
   address: string,
 ): boolean {
   let isOpen = false;

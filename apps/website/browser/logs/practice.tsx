@@ -1,7 +1,7 @@
 // One practice problem after another. The reader answers first, and then sees the answers on the grid.
 
 import { useState } from 'preact/hooks';
-import type { Problem } from '../../../../lib/logs/practice.ts';
+import type { PracticeProblem } from '../../../../lib/logs/practice.ts';
 import { mistakesIn } from '../../../../lib/logs/practice.ts';
 import type { Subject } from '../../../../lib/logs/words.ts';
 import { restarted } from '../../../../lib/logs/words.ts';
@@ -13,7 +13,7 @@ import { useSolution } from './solution.ts';
 import { LogTable } from './table.tsx';
 import type { Solution } from './worker.ts';
 
-function Attempt({ problem, ...solution }: Solution & { readonly problem: Problem }) {
+function Attempt({ problem, ...solution }: Solution & { readonly problem: PracticeProblem }) {
   const { question, choices, isMultiple } = problem;
   const { grid, analysis } = solution;
   const [chosen, setChosen] = useState<number[]>([]);

@@ -4,7 +4,7 @@ import type { Analysis } from '../../../../lib/logs/analyze.ts';
 import { analyze } from '../../../../lib/logs/analyze.ts';
 import type { Grid } from '../../../../lib/logs/grid.ts';
 import { gridOf } from '../../../../lib/logs/grid.ts';
-import type { Problem } from '../../../../lib/logs/practice.ts';
+import type { PracticeProblem } from '../../../../lib/logs/practice.ts';
 import { problemFrom } from '../../../../lib/logs/practice.ts';
 import type { Answers } from '../../../../lib/logs/words.ts';
 import { answersOf } from '../../../../lib/logs/words.ts';
@@ -15,7 +15,7 @@ export interface Solution {
   readonly grid: Grid;
   readonly analysis: Analysis;
   readonly answers: Answers;
-  readonly problem?: Problem;
+  readonly problem?: PracticeProblem;
 }
 
 function solve(question: Question): Solution {

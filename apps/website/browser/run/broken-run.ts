@@ -5,7 +5,7 @@ import type { Act } from '../../../../lib/cluster/step.ts';
 import type { RuleNode } from '../../../../lib/rules/node.ts';
 import { partName } from '../../../../lib/rules/node.ts';
 import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
-import type { FailedTrial, Finding } from '../../../../lib/search/missing-part.ts';
+import type { FailedTrial, MissingPartResult } from '../../../../lib/search/missing-part.ts';
 import { nodesFor, sayMissing } from '../../../../lib/search/missing-part.ts';
 import { maxSteps, miss, missedIn, startOf } from '../../../../lib/trials/trial.ts';
 import type { LiveRun } from './live-run.ts';
@@ -14,14 +14,14 @@ import { asRecorded } from './live-run.ts';
 /** Of a longer run, only so many steps are played. */
 const mostShown = 40;
 
-export const hasRun = (finding: Finding): boolean => !('searched' in finding);
+export const hasRun = (finding: MissingPartResult): boolean => !('searched' in finding);
 
 /** The name of its run in an address, such as `without-grant-vote-is-up-to-date`. */
-export const runNameOf = (finding: Finding): string =>
+export const runNameOf = (finding: MissingPartResult): string =>
   `without-${partName(finding).toLowerCase().replace(/\W+/g, '-')}`;
 
 /** The address with its run's current name, if it leads to this finding's run under any wording of the condition. */
-export function resolveLink(finding: Finding, address: string): string | undefined {
+export function resolveLink(finding: MissingPartResult, address: string): string | undefined {
   const fields = new URLSearchParams(address);
   const wordings =
     finding.condition === undefined
@@ -32,7 +32,7 @@ export function resolveLink(finding: Finding, address: string): string | undefin
   return fields.toString();
 }
 
-export function brokenRun(chapter: Chapter, finding: Finding): LiveRun {
+export function brokenRun(chapter: Chapter, finding: MissingPartResult): LiveRun {
   const { node } = nodesFor(chapter, finding);
   const missing = sayMissing(chapter, finding).replace(/^./, (first) => first.toUpperCase());
   const named = { name: runNameOf(finding), title: `${finding.rule}: ${missing}` };

@@ -30,7 +30,7 @@ import type { EarlierWork } from './earlier-work.ts';
 import { chaptersBefore, openFile, sourceOn } from './earlier-work.ts';
 import type { ExerciseData } from './exercise-data.ts';
 import { Graders } from './graders.ts';
-import type { Exercise, Judged } from './grading-worker.ts';
+import type { GradingRequest, Judged } from './grading-worker.ts';
 import type { Linked } from './link.ts';
 import type { LostAttack } from './lost-attack.ts';
 import { replayFirstLost } from './lost-attack.ts';
@@ -304,7 +304,7 @@ export class Checker {
       later,
       passed,
       ...linked
-    }: Checked & Required<Pick<Exercise, 'text' | 'later' | 'passed'>>,
+    }: Checked & Required<Pick<GradingRequest, 'text' | 'later' | 'passed'>>,
     signal: AbortSignal,
     onSmokeTest: (first: Tried) => void,
   ): Promise<Tried> {

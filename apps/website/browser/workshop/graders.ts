@@ -2,7 +2,7 @@
 
 import { Recent } from '../../../../lib/recent.ts';
 import { Asked } from './ask.ts';
-import type { Exercise, GradingQuestion, Judged } from './grading-worker.ts';
+import type { GradingRequest, GradingQuestion, Judged } from './grading-worker.ts';
 
 /** A save takes three answers, or three for each milestone. */
 const maxAnswers = 40;
@@ -27,7 +27,7 @@ export class Graders {
 
   /** Starts another worker if all are busy. The signal cancels the work, and then this throws. */
   async judge<Answer extends Judged | undefined = Judged>(
-    exercise: Exercise,
+    exercise: GradingRequest,
     signal: AbortSignal,
   ): Promise<Answer | Judged> {
     signal.throwIfAborted();

@@ -26,7 +26,7 @@ import type { Schedule } from '../../../../lib/search/shorten.ts';
 import type { EarlierWork } from './earlier-work.ts';
 import { openFile, sourceOn } from './earlier-work.ts';
 
-export interface Exercise {
+export interface GradingRequest {
   readonly chapter: string;
   readonly program: string;
   /** The program before our rules have filled its todos. */
@@ -45,7 +45,7 @@ export interface Exercise {
   readonly passed?: readonly PassedRuns[];
 }
 
-export type GradingQuestion = Exercise | { readonly prepare: string };
+export type GradingQuestion = GradingRequest | { readonly prepare: string };
 
 /** The run that shows a failure. */
 export interface FailingRun extends Schedule {
@@ -91,7 +91,7 @@ function prepare(name: string): void {
   if (chapter) smokeTestOptions(chapter);
 }
 
-async function judged(exercise: Exercise): Promise<Judged | undefined> {
+async function judged(exercise: GradingRequest): Promise<Judged | undefined> {
   const { chapter: name, program, map, text, earlier, seed, plays, asWritten = program } = exercise;
   const isSmokeTest = plays === 'smoke test';
   const chapter = assignmentNamed(name);
