@@ -1,5 +1,5 @@
-// The lines by which a failing run is explained, each with the rule whose job it is. If a step breaks several, the first is named.
-// The guarantees of Figure 3 that span nodes are not here: the step that violates one is rarely the one at fault.
+// The requirements that explain a failing run, each with the rule that is responsible for it. If a step violates several, the first
+// is named. The guarantees of Figure 3 that span nodes are not here: the step that violates one is rarely the one at fault.
 
 import * as apply from '../../lib/checks/properties/state-machine.ts';
 import * as client from '../../lib/checks/properties/client.ts';
@@ -23,7 +23,7 @@ import * as vote from '../../lib/checks/properties/vote-counting.ts';
 import { leadersHearQuorum } from '../../lib/checks/properties/check-quorum.ts';
 import type { Breach, Requirement } from '../../lib/checks/requirements/requirement.ts';
 import type { Property } from '../../lib/checks/property.ts';
-import * as culprit from './responsible-rules.ts';
+import * as responsible from './responsible-rules.ts';
 
 const requirement = (
   property: Property,
@@ -35,7 +35,7 @@ const requirement = (
   ...more,
 });
 
-/** A line that is also a check of some rubrics, and applies only there. */
+/** A requirement that is also a check of some rubrics, and applies only there. */
 const graded: typeof requirement = (property, rule, more) =>
   requirement(property, rule, { needs: property, ...more });
 
@@ -51,36 +51,36 @@ export const requirements: readonly Requirement[] = [
   requirement(servers.candidatesTellTheTruth, () => ['request-votes', 'start-election'], {
     explains: 'anything',
   }),
-  graded(election.termIsKept, culprit.ofTerm),
+  graded(election.termIsKept, responsible.ofTerm),
   graded(election.newerTermIsAdopted, 'adopt-newer-term', { explains: 'unsafety' }),
   graded(message.staleEntriesAreRejected, 'refuse-stale-leader'),
   graded(message.staleLeadersChangeNothing, 'refuse-stale-leader', { explains: 'unsafety' }),
   graded(preVote.newerTermIsTold, 'refuse-stale-leader'),
   graded(message.votesGoToCurrentTerms, 'refuse-stale-candidate', { explains: 'unsafety' }),
-  graded(message.repliesTellTheTerm, culprit.handler),
+  graded(message.repliesTellTheTerm, responsible.handler),
   requirement(servers.votesTellTheTerm, 'grant-vote', {
     needs: message.repliesTellTheTerm,
     explains: 'unsafety',
   }),
   graded(reply.oldRepliesDoNoHarm, 'adopt-newer-term'),
-  graded(persistence.startsFromDisk, culprit.handler),
-  graded(persistence.restartsAsFollower, culprit.handler, { explains: 'unsafety' }),
-  requirement(servers.commitIndexStartsOver, culprit.handler, { explains: 'unsafety' }),
-  graded(election.electionsStartTerms, culprit.ofVote, { explains: 'unsafety' }),
-  graded(election.candidateVotesForItself, culprit.ofTerm, { explains: 'unsafety' }),
+  graded(persistence.startsFromDisk, responsible.handler),
+  graded(persistence.restartsAsFollower, responsible.handler, { explains: 'unsafety' }),
+  requirement(servers.commitIndexStartsOver, responsible.handler, { explains: 'unsafety' }),
+  graded(election.electionsStartTerms, responsible.ofVote, { explains: 'unsafety' }),
+  graded(election.candidateVotesForItself, responsible.ofTerm, { explains: 'unsafety' }),
   graded(message.votesGoToGoodLogs, 'grant-vote'),
-  graded(election.oneVotePerTerm, culprit.ofVote, { explains: 'unsafety' }),
-  graded(election.voteIsKept, culprit.handler, { explains: 'unsafety' }),
+  graded(election.oneVotePerTerm, responsible.ofVote, { explains: 'unsafety' }),
+  graded(election.voteIsKept, responsible.handler, { explains: 'unsafety' }),
   requirement(servers.votesAreRecorded, 'grant-vote', { explains: 'unsafety' }),
-  graded(vote.leadersAreElected, culprit.ofElection),
+  graded(vote.leadersAreElected, responsible.ofElection),
   graded(election.candidatesWait, 'count-vote'),
   graded(election.voterResetsTimer, 'grant-vote'),
-  graded(election.refusalKeepsTimer, culprit.handler),
+  graded(election.refusalKeepsTimer, responsible.handler),
   graded(message.timeoutsStartElections, () => ['start-pre-vote', 'start-election']),
   graded(message.votesAreNotRefused, 'grant-vote'),
   graded(message.leadersAreFollowed, 'follow-leader'),
   graded(message.leadersSpeakAtOnce, 'become-leader'),
-  graded(election.someTimerRuns, culprit.ofTerm),
+  graded(election.someTimerRuns, responsible.ofTerm),
   requirement(servers.majoritiesElect, 'become-leader'),
   requirement(servers.leadersDoNotStand, 'start-election'),
   requirement(leaders.heartbeatsReachAll, 'send-heartbeats'),
@@ -90,22 +90,25 @@ export const requirements: readonly Requirement[] = [
   graded(preVote.electionsNeedPreVotes, 'start-election'),
 
   // Snapshots
-  graded(snapshot.snapshotsNameTheirEnd, culprit.ofSnapshot, { explains: 'anything' }),
+  graded(snapshot.snapshotsNameTheirEnd, responsible.ofSnapshot, { explains: 'anything' }),
   graded(snapshot.oldSnapshotsChangeNothing, 'skip-old-snapshot'),
   graded(snapshot.snapshotKeepsWhatFollows, 'discard-log'),
   graded(snapshot.snapshotsReplaceConflicts, 'discard-log'),
   requirement(servers.logsFollowSnapshots, 'discard-log', { explains: 'unsafety' }),
-  graded(snapshot.snapshotCoversLog, culprit.ofSnapshot),
-  graded(snapshot.snapshotIsApplied, culprit.ofSnapshot, { explains: 'unsafety', isEarlier: true }),
+  graded(snapshot.snapshotCoversLog, responsible.ofSnapshot),
+  graded(snapshot.snapshotIsApplied, responsible.ofSnapshot, {
+    explains: 'unsafety',
+    isEarlier: true,
+  }),
   graded(snapshot.chunkIsSignOfLife, 'follow-snapshot-leader'),
 
   // Replication
-  graded(log.leaderAppendOnly, culprit.handler),
-  graded(follower.onlyLeadersCreate, culprit.handler),
-  graded(follower.entriesComeFromLeaders, culprit.handler),
-  graded(follower.onlyLeadersReplicate, culprit.handler),
+  graded(log.leaderAppendOnly, responsible.handler),
+  graded(follower.onlyLeadersCreate, responsible.handler),
+  graded(follower.entriesComeFromLeaders, responsible.handler),
+  graded(follower.onlyLeadersReplicate, responsible.handler),
   requirement(servers.leadersTellTheTruth, 'send-heartbeats', { explains: 'anything' }),
-  requirement(servers.requestsBeginInLog, culprit.handler, {
+  requirement(servers.requestsBeginInLog, responsible.handler, {
     explains: 'unsafety',
     isEarlier: true,
     isShared: () => true,
@@ -115,37 +118,37 @@ export const requirements: readonly Requirement[] = [
   requirement(followers.conflictIsDeleted, () => ['truncate-conflict', 'refuse-conflict'], {
     explains: 'unsafety',
   }),
-  graded(follower.onlyConflictsDelete, culprit.ofLog),
-  requirement(followers.agreementIsKept, culprit.ofLog, { explains: 'unsafety' }),
-  requirement(followers.newEntriesAreAppended, culprit.ofLog, { explains: 'unsafety' }),
-  requirement(followers.matchIsAccepted, culprit.ofRejection),
+  graded(follower.onlyConflictsDelete, responsible.ofLog),
+  requirement(followers.agreementIsKept, responsible.ofLog, { explains: 'unsafety' }),
+  requirement(followers.newEntriesAreAppended, responsible.ofLog, { explains: 'unsafety' }),
+  requirement(followers.matchIsAccepted, responsible.ofRejection),
   requirement(followers.requestsGetReplies, 'acknowledge'),
   graded(leader.matchIndexIsReset, 'become-leader'),
   graded(leader.newLeaderKnowsNothing, 'become-leader', { explains: 'unsafety' }),
-  graded(leader.oldRepliesCountForNothing, culprit.handler),
-  graded(leader.matchIndexIsTrue, culprit.ofProgress, { isShared: () => true }),
-  graded(leader.matchIndexOnlyGrows, culprit.handler),
-  graded(leader.acknowledgmentsMoveOn, culprit.handler),
-  graded(reply.nextIndexIsAnIndex, culprit.handler, { isShared: () => true }),
+  graded(leader.oldRepliesCountForNothing, responsible.handler),
+  graded(leader.matchIndexIsTrue, responsible.ofProgress, { isShared: () => true }),
+  graded(leader.matchIndexOnlyGrows, responsible.handler),
+  graded(leader.acknowledgmentsMoveOn, responsible.handler),
+  graded(reply.nextIndexIsAnIndex, responsible.handler, { isShared: () => true }),
   requirement(leaders.commandsAreAppended, 'append-command', { isEarlier: true }),
-  requirement(leaders.rejectionsBackUp, culprit.ofEndlessRejection, { isShared: () => true }),
+  requirement(leaders.rejectionsBackUp, responsible.ofEndlessRejection, { isShared: () => true }),
   requirement(leaders.acceptanceMovesOn, 'count-acknowledgment', { isShared: () => true }),
   requirement(leaders.missingEntriesAreSent, 'send-heartbeats', { isEarlier: true }),
 
   // Committing and applying
-  graded(leader.commitNeedsMajority, culprit.ofEarlyCommit, { isShared: hidesProgress }),
+  graded(leader.commitNeedsMajority, responsible.ofEarlyCommit, { isShared: hidesProgress }),
   graded(leader.commitNeedsOwnTerm, 'advance-commit-index'),
-  graded(membership.everyGroupCommits, culprit.ofEarlyCommit, { isShared: hidesProgress }),
-  graded(follower.followersOnlyLearn, culprit.ofCommit),
-  graded(heartbeat.onlyMatchingEntriesCount, culprit.ofCommit),
-  graded(follower.commitIsInLog, culprit.ofCommit),
-  graded(follower.commitIndexOnlyGrows, culprit.ofCommit),
-  graded(apply.appliesInOrder, culprit.ofMachine),
-  graded(client.machineFollowsLog, culprit.ofMachine),
-  graded(apply.machinesAgree, culprit.ofMachine),
-  graded(snapshot.snapshotIsTrue, culprit.ofSnapshot),
-  graded(apply.answersAreTrue, culprit.ofAnswer),
-  graded(apply.answersFollowApplying, culprit.ofAnswer),
+  graded(membership.everyGroupCommits, responsible.ofEarlyCommit, { isShared: hidesProgress }),
+  graded(follower.followersOnlyLearn, responsible.ofCommit),
+  graded(heartbeat.onlyMatchingEntriesCount, responsible.ofCommit),
+  graded(follower.commitIsInLog, responsible.ofCommit),
+  graded(follower.commitIndexOnlyGrows, responsible.ofCommit),
+  graded(apply.appliesInOrder, responsible.ofMachine),
+  graded(client.machineFollowsLog, responsible.ofMachine),
+  graded(apply.machinesAgree, responsible.ofMachine),
+  graded(snapshot.snapshotIsTrue, responsible.ofSnapshot),
+  graded(apply.answersAreTrue, responsible.ofAnswer),
+  graded(apply.answersFollowApplying, responsible.ofAnswer),
   graded(apply.clientsAreSentToLeaders, 'append-command'),
   requirement(leaders.majoritiesCommit, 'advance-commit-index', {
     isEarlier: true,
@@ -156,29 +159,29 @@ export const requirements: readonly Requirement[] = [
   requirement(leaders.commandsAreAnswered, 'apply-committed', { isEarlier: true }),
 
   // The disk
-  unwritten('currentTerm', persistence.writtenBeforeSaid, culprit.ofTerm),
-  unwritten('votedFor', persistence.writtenBeforeSaid, culprit.ofVote),
-  unwritten('log', persistence.writtenBeforeSaid, culprit.ofLog),
-  unwritten('log', persistence.committedIsOnDisk, culprit.ofLog),
-  unwritten('currentTerm', persistence.termIsWrittenFirst, culprit.ofTerm),
-  graded(persistence.voteStaysOnDisk, culprit.ofTerm),
-  graded(persistence.entriesStayOnDisk, culprit.ofLog),
-  graded(persistence.logOnDiskIsInOrder, culprit.ofLog),
-  graded(persistence.commitIndexNeedsEntries, culprit.ofCommit),
+  unwritten('currentTerm', persistence.writtenBeforeSaid, responsible.ofTerm),
+  unwritten('votedFor', persistence.writtenBeforeSaid, responsible.ofVote),
+  unwritten('log', persistence.writtenBeforeSaid, responsible.ofLog),
+  unwritten('log', persistence.committedIsOnDisk, responsible.ofLog),
+  unwritten('currentTerm', persistence.termIsWrittenFirst, responsible.ofTerm),
+  graded(persistence.voteStaysOnDisk, responsible.ofTerm),
+  graded(persistence.entriesStayOnDisk, responsible.ofLog),
+  graded(persistence.logOnDiskIsInOrder, responsible.ofLog),
+  graded(persistence.commitIndexNeedsEntries, responsible.ofCommit),
 
   // Clients
-  graded(client.answersAreResults, culprit.ofAnswer),
-  graded(read.readsAreConfirmed, culprit.ofRead),
-  graded(client.readsAreFresh, culprit.ofStaleRead),
+  graded(client.answersAreResults, responsible.ofAnswer),
+  graded(read.readsAreConfirmed, responsible.ofRead),
+  graded(client.readsAreFresh, responsible.ofStaleRead),
 
   // Changes of members
   graded(membership.configurationIsLatest, 'use-configuration'),
-  graded(membership.oneChangeAtATime, culprit.ofChange),
-  graded(membership.changesOverlap, culprit.ofOverlap),
-  graded(membership.snapshotHoldsMembers, culprit.ofSnapshot),
+  graded(membership.oneChangeAtATime, responsible.ofChange),
+  graded(membership.changesOverlap, responsible.ofOverlap),
+  graded(membership.snapshotHoldsMembers, responsible.ofSnapshot),
   graded(membership.leaderStaysUntilRemoved, 'resign'),
   graded(membership.removedLeaderLeaves, 'resign'),
-  graded(membership.newVotersHaveCaughtUp, culprit.ofOverlap),
+  graded(membership.newVotersHaveCaughtUp, responsible.ofOverlap),
   graded(membership.leaderIsLeftInPeace, 'disregard-candidate'),
   graded(transfer.noLeaseAfterTransfer, 'read-by-lease'),
   graded(transfer.obeysCurrentLeader, 'obey-timeout-now'),

@@ -1,4 +1,4 @@
-// For a line that several rules have to keep: tells from the step that breaks it whose job that was.
+// For a requirement that several rules have to meet: tells from the step that violates it which rule is responsible.
 
 import type { Requirement } from '../../lib/checks/requirements/requirement.ts';
 import { exchangeIn, requestIn } from '../../lib/checks/requirements/requests.ts';
@@ -9,7 +9,7 @@ import { sameContent } from '../../lib/node/canonical.ts';
 import { isMessage } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
 
-type Culprit = Requirement['rules'];
+type ResponsibleRules = Requirement['rules'];
 
 const handlers: Readonly<Record<string, readonly string[]>> = {
   ElectionTimeout: ['start-pre-vote', 'start-election'],
@@ -29,46 +29,46 @@ const handlers: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The main rule for the event. */
-export const handler: Culprit = ({ event, state, before }) => {
+export const handler: ResponsibleRules = ({ event, state, before }) => {
   if (state.role === 'leader' && !ledBefore(before, state)) return ['become-leader'];
   if (event?.type === 'AppendEntriesReply' && 'success' in event && !event.success)
     return ['jump-back', 'count-acknowledgment'];
   return handlers[event?.type ?? ''] ?? [];
 };
 
-export const ofTerm: Culprit = (breach) => {
+export const ofTerm: ResponsibleRules = (breach) => {
   const { state, before, event } = breach;
   if (termOf(state) === termOf(before)) return handler(breach);
   if (event && 'term' in event && event.term === termOf(state)) return ['adopt-newer-term'];
   return termOf(state) > termOf(before) ? ['start-election'] : handler(breach);
 };
 
-export const ofVote: Culprit = (breach) =>
+export const ofVote: ResponsibleRules = (breach) =>
   breach.state.votedFor === breach.node ? ['start-election'] : handler(breach);
 
-export const ofLog: Culprit = (breach) => {
+export const ofLog: ResponsibleRules = (breach) => {
   const { event, before, state } = breach;
   if (event?.type !== 'AppendEntries') return handler(breach);
   const deletes = logOf(before).firstDifference(logOf(state)) <= logOf(before).lastIndex;
   return [...(deletes ? ['truncate-conflict'] : []), 'append-entries'];
 };
 
-export const ofCommit: Culprit = ({ event }) => {
+export const ofCommit: ResponsibleRules = ({ event }) => {
   if (event?.type === 'InstallSnapshot') return ['install-snapshot'];
   return [event?.type === 'AppendEntries' ? 'learn-commit-index' : 'advance-commit-index'];
 };
 
-export const ofSnapshot: Culprit = ({ event }) => [
+export const ofSnapshot: ResponsibleRules = ({ event }) => [
   event?.type === 'InstallSnapshot' ? 'install-snapshot' : 'compact-log',
 ];
 
-export const ofMachine: Culprit = ({ event, state, received }) => {
+export const ofMachine: ResponsibleRules = ({ event, state, received }) => {
   if (event?.type !== 'InstallSnapshot') return ['apply-committed'];
   const isIntact = sameContent(state.snapshot?.machine, received?.sender.snapshot?.machine);
   return [isIntact ? 'install-snapshot' : 'store-chunk'];
 };
 
-export const ofEndlessRejection: Culprit = (breach) => {
+export const ofEndlessRejection: ResponsibleRules = (breach) => {
   const { request, follower } = exchangeIn(breach) ?? {};
   const isCompacted =
     request && follower && request.prevLogIndex < logOf(follower).lastIncludedIndex;
@@ -76,14 +76,14 @@ export const ofEndlessRejection: Culprit = (breach) => {
 };
 
 /** Until logs are repaired, a follower rightly rejects entries that conflict. */
-export const ofRejection: Culprit = ({ event, received, before }) => {
+export const ofRejection: ResponsibleRules = ({ event, received, before }) => {
   const { prevLogIndex = 0, entries = [] } = requestIn(event, received?.sender) ?? {};
   const conflict = logOf(before).firstConflict(prevLogIndex + 1, entries);
   return [conflict === undefined ? 'check-consistency' : 'truncate-conflict'];
 };
 
 /** The count of votes is private. But a shortened run has a stale, repeated, or earlier vote only if the failure needs it. */
-export const ofElection: Culprit = ({ state, event: last, history }) => {
+export const ofElection: ResponsibleRules = ({ state, event: last, history }) => {
   if (last?.type === 'TimeoutNow') return ['obey-timeout-now'];
   if (last?.type === 'RequestVoteReply' && isMessage(last) && !isVote(last)) return ['count-vote'];
   const votes = history.flatMap(({ event, received, state: then }) =>
@@ -110,13 +110,13 @@ function overstates(breach: NodeStep): boolean {
   );
 }
 
-export const ofProgress: Culprit = (breach) => {
+export const ofProgress: ResponsibleRules = (breach) => {
   if (breach.state.role !== 'leader') return ofLog(breach);
   return overstates(breach) ? ['acknowledge'] : handler(breach);
 };
 
 /** If matchIndex has another name, a wrong value in it shows only when the leader commits. */
-export const ofEarlyCommit: Culprit = (breach) => {
+export const ofEarlyCommit: ResponsibleRules = (breach) => {
   const { state, history } = breach;
   if (state.matchIndex) return ['advance-commit-index'];
   if (history.some(overstates)) return ['acknowledge'];
@@ -142,22 +142,22 @@ export const ofEarlyCommit: Culprit = (breach) => {
   return hasLed ? [] : ['advance-commit-index'];
 };
 
-export const ofAnswer: Culprit = ({ event }) =>
+export const ofAnswer: ResponsibleRules = ({ event }) =>
   event?.type === 'ClientRequest' ? ['answer-again', 'append-command'] : ['apply-committed'];
 
 /** If a read has waited, any of the rules that number, echo, and count its round may be wrong. */
-export const ofRead: Culprit = ({ event }) =>
+export const ofRead: ResponsibleRules = ({ event }) =>
   event?.type === 'ClientRequest' ? ['read-by-index'] : [];
 
-export const ofStaleRead: Culprit = ({ event }) => [
+export const ofStaleRead: ResponsibleRules = ({ event }) => [
   event?.type === 'ClientRequest' ? 'read-by-lease' : 'read-by-index',
 ];
 
-export const ofChange: Culprit = ({ before }) => [
+export const ofChange: ResponsibleRules = ({ before }) => [
   groupsOf(before).length > 1 ? 'leave-joint' : 'begin-change',
 ];
 
-export const ofOverlap: Culprit = ({ before, state }) => {
+export const ofOverlap: ResponsibleRules = ({ before, state }) => {
   if (groupsOf(before).length > 1) return ['leave-joint'];
   return [groupsOf(state).length > 1 ? 'enter-joint' : 'change-one'];
 };

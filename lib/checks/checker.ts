@@ -16,7 +16,7 @@ export function checkerOf(
   const watches = properties.map((property) => ({ property, watch: property.watch() }));
   const latest = new Map<NodeId, NodeStep>();
   const withHistory = properties.some((property) => property.needsHistory)
-    ? historyAdder()
+    ? trackHistory()
     : (step: NodeStep) => step;
   return (step) => {
     const before = latest.get(step.node);
@@ -46,9 +46,9 @@ export function checkerOf(
 }
 
 /** Adds `received` and `contact` to each step, from the steps before it. */
-function historyAdder(): (step: NodeStep, before: NodeStep | undefined) => NodeStep {
+function trackHistory(): (step: NodeStep, before: NodeStep | undefined) => NodeStep {
   const messages = new Map<NodeEvent, Sent>();
-  const contactOf = contacts();
+  const contactOf = trackLeaderContact();
   return (step, before) => {
     const { event, interrupted = event, lost, state, effects = [] } = step;
     const received = interrupted && messages.get(interrupted);
@@ -65,32 +65,37 @@ function historyAdder(): (step: NodeStep, before: NodeStep | undefined) => NodeS
 }
 
 /** Tracks from its messages and timers whether each node has recently heard from a leader, as of just before a step. */
-function contacts(): (now: NodeStep, before: NodeState, received: Sent | undefined) => Contact {
+function trackLeaderContact(): (
+  now: NodeStep,
+  before: NodeState,
+  received: Sent | undefined,
+) => Contact {
   /**
    * The term of the leader that each node has heard from. Undefined if we can't tell whether it thinks so: after a restart, if
    * its election timer fires before its contact timer, or if the run doesn't begin with fresh nodes.
    */
-  const heard = new Map<NodeId, number | undefined>();
+  const heardTerm = new Map<NodeId, number | undefined>();
   /** The nodes that have heard from the leader again without restarting their contact timers. */
   const heardAgain = new Set<NodeId>();
   const seen = new Set<NodeId>();
   return ({ node, event, effects = [], restarted, isRunning }, before, received) => {
     const { currentTerm: term = 0 } = before;
-    if (!seen.has(node) && term > 0) heard.set(node, undefined);
+    if (!seen.has(node) && term > 0) heardTerm.set(node, undefined);
     seen.add(node);
-    const contact = { hears: heard.has(node), follows: heard.get(node) === term };
-    if (restarted) heard.set(node, undefined);
-    const isLate = event?.type === 'ElectionTimeout' && isRunning?.('contact') === true;
-    if (isLate && heard.has(node)) heard.set(node, undefined);
-    else if (event?.type === 'ElectionTimeout') heard.delete(node);
+    const contact = { hears: heardTerm.has(node), follows: heardTerm.get(node) === term };
+    if (restarted) heardTerm.set(node, undefined);
+    const timedOutBeforeContact =
+      event?.type === 'ElectionTimeout' && isRunning?.('contact') === true;
+    if (timedOutBeforeContact && heardTerm.has(node)) heardTerm.set(node, undefined);
+    else if (event?.type === 'ElectionTimeout') heardTerm.delete(node);
     // A contact timer that began before the leader's latest message doesn't show that the leader is silent.
-    else if (event?.type === 'ContactTimeout' && !heardAgain.delete(node)) heard.delete(node);
+    else if (event?.type === 'ContactTimeout' && !heardAgain.delete(node)) heardTerm.delete(node);
     const fromLeader = received && isFromLeader({ event, received });
     const leaderTerm = fromLeader ? (received.sender.currentTerm ?? 0) : -1;
     if (leaderTerm >= term) {
       // We can't tell whether the node counts any other message as a heartbeat.
-      const isKnown = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
-      heard.set(node, isKnown ? leaderTerm : undefined);
+      const isHeartbeat = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
+      heardTerm.set(node, isHeartbeat ? leaderTerm : undefined);
       if (isRunning?.('contact')) heardAgain.add(node);
     }
     const isReset = effects.some(

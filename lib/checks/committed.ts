@@ -15,7 +15,7 @@ export class Committed {
   readonly given: Snapshot[] = [];
   private readonly entries = new Map<number, Entry>();
 
-  /** Must see every step. */
+  /** Records the entries that a step commits. Call it for every step of the run. */
   see({ state: after, lost: state = after, effects = [] }: NodeStep, before?: NodeStep): void {
     if (!before && state.snapshot) this.given.push(state.snapshot);
     const { commitIndex = 0 } = state;
@@ -27,7 +27,8 @@ export class Committed {
       if (this.entries.has(index)) continue;
       // A leader may compact an entry in the step that commits it, and a sole voter even in the step that appends it.
       const leaderLog = before && leads ? logOf(before.state) : undefined;
-      const entry = log.entryAt(index) ?? leaderLog?.entryAt(index) ?? writtenAt(index, effects);
+      const entry =
+        log.entryAt(index) ?? leaderLog?.entryAt(index) ?? findPersistedEntry(index, effects);
       if (entry) this.entries.set(index, entry);
     }
   }
@@ -44,7 +45,10 @@ export class Committed {
   }
 }
 
-function writtenAt(index: number, effects: NonNullable<NodeStep['effects']>): Entry | undefined {
+function findPersistedEntry(
+  index: number,
+  effects: NonNullable<NodeStep['effects']>,
+): Entry | undefined {
   for (const effect of effects) {
     const { from, entries } = (effect.type === 'persist' && effect.fields.log) || {};
     const entry = from === undefined ? undefined : entries?.[index - from];

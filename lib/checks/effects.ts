@@ -17,7 +17,10 @@ export function messagesIn(effects: readonly Effect[] = []): Message[] {
 export const resetsElectionTimer = (effects: readonly Effect[] = []): boolean =>
   effects.some((effect) => effect.type === 'restartTimer' && effect.timer === 'election');
 
-/** A message's term, unless that may not have begun: a pre-vote request or grant may carry the next term (thesis §9.6). */
+/**
+ * A message's term. Undefined if it has none, or for a pre-vote request or grant, which may carry a term that has not begun (thesis
+ * §9.6).
+ */
 export function startedTermOf(message: NodeEvent): number | undefined {
   if (!('term' in message) || typeof message.term !== 'number') return undefined;
   const isPreVote = 'preVote' in message && message.preVote === true;
@@ -51,8 +54,8 @@ export const writtenBeforeSent =
   };
 
 /**
- * Names the lease read that a node gets for the first time in a step. An answer to it in that step rests on a lease. Any other
- * answer may have been confirmed earlier, and only have waited for an entry to be applied.
+ * Returns the name of the lease read that a node receives in a step, unless it is a retry. Only an answer in that same step
+ * certainly relies on the lease: a later one may have been confirmed earlier, and only have waited for an entry to be applied.
  */
 export function newLeaseReads(): (now: NodeStep) => string | undefined {
   const seen = new Set<string>();

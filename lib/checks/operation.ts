@@ -29,14 +29,14 @@ export const unanswered = ({ client, sequence, command, invoked }: Operation): O
   invoked,
 });
 
-/** How an operation is called wherever it is shown: `K2 #3` is the third of client K2. */
+/** The display name of an operation: `K2 #3` is the third request of client K2. */
 export const nameOf = ({ client, sequence }: Partial<ClientCommand>): string =>
   `${client} #${sequence}`;
 
 /** The key that a command reads or writes. A command that the store does not understand has a key of its own. */
 export const keyIn = (command: string): string => keyOf(command) ?? command;
 
-/** What the client of a command learned from a result, after its name: `read x = 1`. */
+/** Describes a result, to follow the client's name: `read x = 1`. */
 export function sayTold(command: string, result: string | null): string {
   if (isRead(command)) {
     const key = command.slice(0, -1);

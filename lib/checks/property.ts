@@ -74,7 +74,10 @@ export interface Violation {
   readonly later: Fact;
 }
 
-/** Judges one step after another. `before` is the previous step of the same node. */
+/**
+ * Checks one step after another, and returns a contradiction if the step violates the property. `before` is the previous step of
+ * the same node.
+ */
 export type Watch = (now: NodeStep, before: NodeStep | undefined) => Contradiction | undefined;
 
 export interface Property {
@@ -91,10 +94,10 @@ export interface Property {
    * What an exhaustive search must remember of earlier steps. Without it, the search judges each step only together with
    * the previous step of the same node.
    */
-  readonly remembers?: Memory;
+  readonly remembers?: ClaimInvariant;
 }
 
-/** What a step shows about a subject. It stays true for the rest of the run. */
+/** A fact that a step establishes, as a key (`about`) and a value (`is`). It stays true for the rest of the run. */
 export interface Claim {
   /** `the leader of term 2` */
   readonly about: string;
@@ -106,32 +109,32 @@ export interface Claim {
 
 interface Conflict<F extends Claim = Claim> {
   readonly by: F;
-  /** Better words for the known claim, and for the new one. */
+  /** Sentences that replace the `says` of the known claim and of the new one in the report. */
   readonly earlier?: string;
   readonly later?: string;
 }
 
 /** An invariant over a whole run, stated as claims that must not contradict each other. */
-interface Memory<F extends Claim = Claim> {
+interface ClaimInvariant<F extends Claim = Claim> {
   shows(now: NodeStep, before: NodeStep | undefined): readonly F[];
   /**
-   * Finds a known claim that a new one contradicts, and may word both better. By default, two claims about the same
-   * subject contradict each other unless they say the same.
+   * Finds a known claim that a new one contradicts. By default, two claims contradict each other if they have the same `about` and
+   * a different `is`, such as two leaders of term 2.
    */
   contradicted?(known: readonly F[], claim: F): Conflict<F> | undefined;
   /** True if the claims that this step erases from the node's state no longer matter. A search then drops them, saving most states. */
   forgets?(now: NodeStep, before: NodeStep): boolean;
 }
 
-type About = Pick<Property, 'name' | 'paper' | 'says'>;
+type Description = Pick<Property, 'name' | 'paper' | 'says'>;
 
 /** Makes a property that holds as long as no two claims of a run contradict each other. */
-export function agreement<F extends Claim>(definition: About & Memory<F>): Property {
+export function agreement<F extends Claim>(definition: Description & ClaimInvariant<F>): Property {
   const { name, paper, says } = definition;
   return { name, paper, says, remembers: definition, watch: () => watchClaims(definition) };
 }
 
-function watchClaims<F extends Claim>({ shows, contradicted }: Memory<F>): Watch {
+function watchClaims<F extends Claim>({ shows, contradicted }: ClaimInvariant<F>): Watch {
   const known = new Map<string, { readonly step: number; readonly claim: F }>();
   /** The claims in `known`, cached until it changes. */
   let claims: readonly F[] | undefined;
@@ -160,7 +163,7 @@ function watchClaims<F extends Claim>({ shows, contradicted }: Memory<F>): Watch
 }
 
 /** `breaks` is stateless. A check that needs more than the node's previous step has `watch` make a closure for each run. */
-type Judging =
+type StepCheck =
   | { readonly breaks: Watch; readonly watch?: never }
   | { readonly watch: () => Watch; readonly breaks?: never };
 
@@ -169,7 +172,7 @@ export const everyStep = ({
   breaks,
   watch,
   ...about
-}: About & Pick<Property, 'needsHistory' | 'isAboutDisks'> & Judging): Property => ({
+}: Description & Pick<Property, 'needsHistory' | 'isAboutDisks'> & StepCheck): Property => ({
   ...about,
   watch: breaks ? () => breaks : watch,
 });

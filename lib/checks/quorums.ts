@@ -10,23 +10,26 @@ import type { Contradiction, NodeStep } from './property.ts';
 export const groupsOf = ({ id, peers, configuration }: NodeState): Configuration =>
   configuration ?? [[id, ...peers]];
 
-const count = (group: readonly NodeId[], nodes: ReadonlySet<NodeId>) =>
+const countIn = (group: readonly NodeId[], nodes: ReadonlySet<NodeId>) =>
   group.filter((voter) => nodes.has(voter)).length;
 
 /** True if the nodes are a quorum: more than half of every group. */
 export const isMajority = (groups: Configuration, nodes: ReadonlySet<NodeId>): boolean =>
-  groups.every((group) => 2 * count(group, nodes) > group.length);
+  groups.every((group) => 2 * countIn(group, nodes) > group.length);
 
 /** True if the nodes intersect every majority of each group. In a group of even size, half are enough for that. */
 export const meetsMajorities = (groups: Configuration, nodes: ReadonlySet<NodeId>): boolean =>
-  groups.every((group) => 2 * count(group, nodes) >= group.length);
+  groups.every((group) => 2 * countIn(group, nodes) >= group.length);
 
-/** `of 3 nodes, 1`; `in the joint configuration, of the nodes A B C, 1, and of A D E, 2`. */
+/**
+ * Says how many of the voters are among `nodes`: `of 3 nodes, 1`, or `in the joint configuration, of the nodes A B C, 1, and of A D
+ * E, 2`.
+ */
 export function sayShare(groups: Configuration, what: string, nodes: ReadonlySet<NodeId>): string {
   const [group = [], other] = groups;
-  const some = count(group, nodes);
+  const some = countIn(group, nodes);
   return other
-    ? `in the joint configuration, of the ${what} ${sayVoters([group])}, ${some}, and of ${sayVoters([other])}, ${count(other, nodes)}`
+    ? `in the joint configuration, of the ${what} ${sayVoters([group])}, ${some}, and of ${sayVoters([other])}, ${countIn(other, nodes)}`
     : `of ${group.length} ${group.length === 1 ? what.replace(/s$/, '') : what}, ${some}`;
 }
 
@@ -66,11 +69,11 @@ export const isEnough = (nodes: ReadonlySet<NodeId>, now: NodeStep, before?: Nod
   configurationsIn(now, before).some((groups) => isMajority(groups, nodes));
 
 /** Made on first use, because that is slow, and a correct node never needs it. */
-let either: Intl.ListFormat | undefined;
+let orListFormat: Intl.ListFormat | undefined;
 
 /**
- * `A needs a majority of A B C, and has received no vote from B or C`. It names the first group that lacks a majority. The sentence
- * is about what has reached the node, because the others may have sent more.
+ * Reports that a node acted without a quorum: `A needs a majority of A B C, and has received no vote from B or C`. It names the
+ * first group that lacks a majority. The sentence is about what has reached the node, because the others may have sent more.
  */
 export function tooFew(
   nodes: ReadonlySet<NodeId>,
@@ -82,7 +85,7 @@ export function tooFew(
   const group = groups.find((each) => !isMajority([each], nodes))?.toSorted() ?? [];
   const needs = `${group.length === 1 ? 'the only voter,' : 'a majority of'} ${sayVoters([group])}`;
   const joint = groups.length > 1 ? ' (one group of its joint configuration)' : '';
-  either ??= new Intl.ListFormat('en-US', { type: 'disjunction' });
-  const others = either.format(group.filter((voter) => !nodes.has(voter)));
+  orListFormat ??= new Intl.ListFormat('en-US', { type: 'disjunction' });
+  const others = orListFormat.format(group.filter((voter) => !nodes.has(voter)));
   return [`${state.id} needs ${needs}${joint}, and ${lacks(others)}`, `${state.id} ${does}`];
 }

@@ -52,17 +52,17 @@ export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {
     : theirs.lastTerm > mine.lastTerm;
 }
 
-/** `3 with term 2`. The index alone would make two different logs read the same. */
+/** Describes the end of a log: `3 with term 2`. The index alone would make two different logs read the same. */
 export const sayEnd = ({ lastIndex, lastTerm }: Log) => `${lastIndex} with term ${lastTerm}`;
 
 export const sayLog = (state: NodeState) =>
   `the log of ${state.id} ends at ${sayEnd(logOf(state))}`;
 
-/** What a voter has to compare. The candidate's log may have changed since it asked. */
+/** Describes the two logs that a voter compares. `candidate` is its state when it asked, since its log may have changed. */
 export const sayComparison = (candidate: NodeState, voter: NodeState): string =>
   `${candidate.id} asked with a log that ends at ${sayEnd(logOf(candidate))}, and ${sayLog(voter)}`;
 
-/** The same in parentheses. Nothing for nodes that have no logs yet. */
+/** `sayComparison` in parentheses, or nothing for nodes that have no logs yet. */
 export const sayLogs = (candidate: NodeState, voter: NodeState): string =>
   voter.log ? ` (${sayComparison(candidate, voter)})` : '';
 
@@ -87,7 +87,10 @@ export const isVote = (message: Message): boolean =>
 export const termIn = (message: Message, sender: NodeState): number =>
   Number(field(message, 'term') ?? termOf(sender));
 
-/** A vote counts in the term that its message names, but a faulty voter may be in another one. */
+/**
+ * Describes a vote: `A votes for B in term 2`. If a faulty voter's message names another term, it says so, because the vote counts
+ * in that one.
+ */
 export function saySentVote(message: Message, voter: NodeState, candidate = message.to): string {
   const says = `${voter.id} votes for ${candidate} in term ${termOf(voter)}`;
   const term = termIn(message, voter);
@@ -96,7 +99,8 @@ export function saySentVote(message: Message, voter: NodeState, candidate = mess
 
 /**
  * Tracks the nodes that may be campaigning because of a leadership transfer (thesis §3.10). A transfer may take any time and any
- * number of messages, so this overapproximates: use it to excuse a voter. To demand something of one, use `transfers`.
+ * number of messages, so this overapproximates: use it to excuse a voter. To require something of a voter, use
+ * `trackTransferElections`.
  */
 export class Successors {
   private readonly chosen = new Set<string>();

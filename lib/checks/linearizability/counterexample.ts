@@ -11,11 +11,14 @@ export interface Part {
   readonly key: string;
   /** The position of the first answer with which the history is no longer linearizable. */
   readonly at: number;
-  /** The operations in the order in which they were invoked, as they were known then: a later answer is left out. */
+  /** The operations that contradict each other, in order of invocation. One that is answered after `at` is shown as pending. */
   readonly part: readonly Operation[];
-  /** Other operations that show where values came from. With them, the part is linearizable if any one of its own is taken away. */
+  /**
+   * Other operations that show where values came from. With them, `part` becomes linearizable if any one of its operations is
+   * removed.
+   */
   readonly context: readonly Operation[];
-  /** The one of the part that was answered last, and whose result the others rule out. */
+  /** The operation in `part` whose result the others rule out. If several results are needed for the contradiction, it is the last. */
   readonly unexplained: Operation;
   /** Why the part is not linearizable, in a sentence that names its operations. */
   readonly reason: string;
@@ -31,22 +34,23 @@ export interface Part {
  * no subset is a counterexample.
  */
 export function smallestPart(operations: readonly Operation[], budget = unlimited): Part {
-  const at = firstContradiction(operations, budget);
-  const known = until(operations, at);
+  const at = findFirstViolation(operations, budget);
+  const known = historyUpTo(operations, at);
   const contradicts = (kept: readonly Operation[]) =>
     contradictory(kept, without(known, kept), budget);
   // Most contradictions are with what happened just before.
-  const latest = [...known].sort((a, b) => lastOf(b) - lastOf(a));
-  let enough = 1;
-  while (enough < latest.length && !contradicts(latest.slice(0, enough))) enough *= 2;
-  const recent = latest.slice(0, enough);
+  const latest = [...known].sort((a, b) => lastPositionOf(b) - lastPositionOf(a));
+  let recentCount = 1;
+  while (recentCount < latest.length && !contradicts(latest.slice(0, recentCount)))
+    recentCount *= 2;
+  const recent = latest.slice(0, recentCount);
   // Which operations are tried first decides which of several smallest parts is found.
-  const late = minimal(contradicts, [], false, recent);
-  const early = minimal(contradicts, [], false, recent.reverse());
+  const late = findMinimalSubset(contradicts, [], false, recent);
+  const early = findMinimalSubset(contradicts, [], false, recent.reverse());
   const smallest = early.length < late.length ? early : late;
   const part = known.filter((operation) => smallest.includes(operation));
   const others = without(known, part);
-  const facts = factsOf(part, others, budget);
+  const facts = findWeakestFacts(part, others, budget);
   const unexplained = unexplainedOf(facts);
   const key = keyIn(unexplained.command);
   const context = contextOf(part, others, budget);
@@ -54,27 +58,27 @@ export function smallestPart(operations: readonly Operation[], budget = unlimite
 }
 
 /** Binary search for the first answer with which a history is no longer linearizable. */
-function firstContradiction(operations: readonly Operation[], budget: Budget): number {
+function findFirstViolation(operations: readonly Operation[], budget: Budget): number {
   const answers = operations.flatMap(({ answered }) => answered ?? []).sort((a, b) => a - b);
   let low = 0;
   let high = answers.length - 1;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (explain(until(operations, answers[middle] ?? 0), [], budget)) low = middle + 1;
+    if (explain(historyUpTo(operations, answers[middle] ?? 0), [], budget)) low = middle + 1;
     else high = middle;
   }
   return answers[low] ?? 0;
 }
 
 /** A history as it was known at a position. */
-const until = (operations: readonly Operation[], position: number): readonly Operation[] =>
+const historyUpTo = (operations: readonly Operation[], position: number): readonly Operation[] =>
   operations
     .filter(({ invoked }) => invoked <= position)
     .map((operation) =>
       (operation.answered ?? 0) <= position ? operation : unanswered(operation),
     );
 
-const lastOf = ({ invoked, answered = invoked }: Operation) => answered;
+const lastPositionOf = ({ invoked, answered = invoked }: Operation) => answered;
 
 const without = (operations: readonly Operation[], some: readonly Operation[]) =>
   operations.filter((operation) => !some.includes(operation));
@@ -86,23 +90,29 @@ export const contradictory = (
   budget = unlimited,
 ): boolean => !explain(operations, others, budget);
 
-/** A minimal subset of the candidates that is enough together with `kept`. `isEnough` must be monotonic (QuickXplain, Junker 2004). */
-function minimal(
+/** A minimal subset of the candidates that is enough together with `kept`. `isQuorumInStep` must be monotonic (QuickXplain, Junker 2004). */
+function findMinimalSubset(
   isEnough: (kept: readonly Operation[]) => boolean,
   kept: readonly Operation[],
-  isNew: boolean,
+  hasKeptMore: boolean,
   candidates: readonly Operation[],
 ): readonly Operation[] {
-  if (isNew && isEnough(kept)) return [];
+  if (hasKeptMore && isEnough(kept)) return [];
   if (candidates.length <= 1) return candidates;
   const half = candidates.length >> 1;
   const first = candidates.slice(0, half);
   const second = candidates.slice(half);
-  const needed = minimal(isEnough, [...kept, ...first], true, second);
-  return [...minimal(isEnough, [...kept, ...needed], needed.length > 0, first), ...needed];
+  const needed = findMinimalSubset(isEnough, [...kept, ...first], true, second);
+  return [
+    ...findMinimalSubset(isEnough, [...kept, ...needed], needed.length > 0, first),
+    ...needed,
+  ];
 }
 
-/** The fewest of the others that explain the part when any one of it is taken away. */
+/**
+ * A small set of other operations, such as the write of a value that was read, with which `part` is linearizable once any one of
+ * its operations is free.
+ */
 function contextOf(
   part: readonly Operation[],
   others: readonly Operation[],
@@ -114,13 +124,13 @@ function contextOf(
       !contradictory(rest, [operation, ...some], budget);
     const order = explain(rest, [operation, ...others], budget) ?? [];
     const used = others.filter((other) => order.includes(other));
-    return minimal(explains, [], true, used);
+    return findMinimalSubset(explains, [], true, used);
   });
   return others.filter((other) => needed.includes(other));
 }
 
 /** For each operation of a part, the weakest fact about it that still gives the contradiction. */
-function factsOf(
+function findWeakestFacts(
   part: readonly Operation[],
   others: readonly Operation[],
   budget: Budget,
@@ -129,7 +139,7 @@ function factsOf(
   for (const [at, { operation }] of facts.entries()) {
     for (const known of ['once', 'invoked', 'answered'] as const) {
       const weaker = facts.map((fact, place) => (place === at ? { operation, known } : fact));
-      if (!contradictory(weaker.map(atMost), others, budget)) continue;
+      if (!contradictory(weaker.map(reduceToFact), others, budget)) continue;
       facts[at] = { operation, known };
       break;
     }
@@ -138,7 +148,7 @@ function factsOf(
 }
 
 /** An operation, reduced to what the fact says about it. */
-function atMost({ operation, known }: Fact): Operation {
+function reduceToFact({ operation, known }: Fact): Operation {
   const { answered } = operation;
   const asked = unanswered(operation);
   if (known === 'once') return { ...asked, invoked: -Infinity };

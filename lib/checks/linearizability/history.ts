@@ -12,7 +12,7 @@ import { explain, unlimited } from './search.ts';
  * are pending: the problem is NP-complete (Gibbons and Korach 1997). So with a budget, a method may throw Undecided.
  */
 export class KeyHistory {
-  /** By their names. */
+  /** The operations by name, such as `K2 #3`. */
   readonly operations = new Map<string, Operation>();
   /** The state at the end of the linearization. */
   private state: KeyValues = {};

@@ -15,7 +15,7 @@ export class Watch {
   private readonly keys = new Map<string, KeyHistory>();
   /** The history that each operation belongs to, by the operation's name. */
   private readonly histories = new Map<string, KeyHistory>();
-  private unnamed = 0;
+  private anonymousCount = 0;
   private applied = 0;
 
   /** Accounts for a node's initial state, which comes from operations before the run. */
@@ -42,7 +42,7 @@ export class Watch {
     }
   }
 
-  /** Returns why the run is not linearizable any more, if this step shows it. */
+  /** Records the requests and answers of a step. Returns a counterexample if the history is no longer linearizable. */
   see({
     step,
     event,
@@ -52,7 +52,7 @@ export class Watch {
     const request = requestIn(event ?? interrupted);
     if (request) {
       // A command for which no client is named is an operation of its own, and never answered.
-      const { command, client = 'somebody', sequence = ++this.unnamed } = request;
+      const { command, client = 'somebody', sequence = ++this.anonymousCount } = request;
       const operation = { client, sequence, command, invoked: step };
       if (!this.histories.has(nameOf(operation))) this.invoke(operation);
     }

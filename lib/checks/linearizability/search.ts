@@ -5,8 +5,8 @@ import type { KeyValues } from '../../node/key-value.ts';
 import { execute, expectedBy } from '../../node/key-value.ts';
 import type { Operation } from '../operation.ts';
 
-/** A partial linearization. Operations are numbered: first the answered ones, by time of answer, then the pending, then the free. */
-interface Configuration {
+/** A node of the search tree. Operations are numbered: first the answered ones, by time of answer, then the pending, then the free. */
+interface PartialLinearization {
   /** How many answers it explains. */
   readonly explained: number;
   /** Its number in `States`. */
@@ -49,12 +49,12 @@ export function explain(
   const numbered = [...answered, ...pending, ...free];
   const firstFree = answered.length + pending.length;
   const candidates = candidatesOf(answered, pending, free);
-  const twins = twinsOf(numbered, answered.length, firstFree);
+  const equivalents = findEquivalentPending(numbered, answered.length, firstFree);
   const states = new States(numbered, answered.length);
   const seen = new Map<string, (readonly number[])[]>();
 
   const start = { explained: 0, state: 0, early: [], assumed: [], moment: -Infinity };
-  const path: Configuration[] = [{ ...start, last: -1, next: 0 }];
+  const path: PartialLinearization[] = [{ ...start, last: -1, next: 0 }];
   for (;;) {
     const here = path.at(-1);
     if (!here) return undefined;
@@ -67,25 +67,25 @@ export function explain(
     else if (isNew(next)) path.push(next);
   }
 
-  /** The configuration after the next operation that can be linearized here. */
-  function successor(here: Configuration): Configuration | undefined {
+  /** Extends `here` by the next operation that can be linearized there. */
+  function successor(here: PartialLinearization): PartialLinearization | undefined {
     const open = candidates[here.explained] ?? [];
     for (;;) {
       const number = open[here.next++];
       const operation = number === undefined ? undefined : numbered[number];
       if (number === undefined || !operation) return undefined;
       if (here.early.includes(number) || here.assumed.includes(number)) continue;
-      const twin = twins[number];
-      if (twin !== undefined && !here.assumed.includes(twin)) continue;
+      const equivalent = equivalents[number];
+      if (equivalent !== undefined && !here.assumed.includes(equivalent)) continue;
       const isFree = number >= firstFree;
       if (isFree && (operation.answered ?? Infinity) < here.moment) continue;
       const state = states.after(here.state, number);
       if (state === undefined) continue;
-      const isKnown = number < answered.length;
+      const isAnswered = number < answered.length;
       // Prune an optional operation that changes nothing.
-      if (!isKnown && state === here.state) continue;
+      if (!isAnswered && state === here.state) continue;
       let { explained, early, assumed, moment } = here;
-      if (isKnown) early = inserted(early, number);
+      if (isAnswered) early = inserted(early, number);
       else if (!isFree) assumed = inserted(assumed, number);
       if (!isFree) moment = Math.max(moment, operation.invoked);
       let passed = 0;
@@ -98,8 +98,8 @@ export function explain(
     }
   }
 
-  /** Memoization. False if the search has seen the same configuration with a subset of these assumptions, which subsumes this one. */
-  function isNew({ explained, early, state, assumed }: Configuration): boolean {
+  /** Memoization. False if the search has seen the same answers and state with a subset of these assumptions, which subsumes this one. */
+  function isNew({ explained, early, state, assumed }: PartialLinearization): boolean {
     const same = `${explained} ${state} ${early.join()}`;
     const others = seen.get(same);
     budget.steps -= others?.length ?? 0;
@@ -136,7 +136,7 @@ function candidatesOf(
 }
 
 /** Symmetry reduction: for each pending operation, the previous one with the same command, which can be assumed instead. */
-function twinsOf(
+function findEquivalentPending(
   numbered: readonly Operation[],
   firstPending: number,
   firstFree: number,
@@ -144,9 +144,9 @@ function twinsOf(
   const last = new Map<string, number>();
   return numbered.map(({ command }, number) => {
     if (number < firstPending || number >= firstFree) return undefined;
-    const twin = last.get(command);
+    const equivalent = last.get(command);
     last.set(command, number);
-    return twin;
+    return equivalent;
   });
 }
 

@@ -8,7 +8,7 @@ import { everyStep, ifCompleted } from '../property.ts';
 import { termOf } from '../steps.ts';
 
 /** A rule of ours that sees every event, so that its conditions depend only on the state. */
-interface StandingRule {
+interface AnyEventRule {
   readonly name: string;
   readonly paper: string;
   readonly on: 'any event';
@@ -16,7 +16,7 @@ interface StandingRule {
 }
 
 /** A node leaves none of this rule's work for later events, as it would if it applied only one entry in each step. */
-export function finishesAtOnce({ name, paper, conditions }: StandingRule): Property {
+export function finishesAtOnce({ name, paper, conditions }: AnyEventRule): Property {
   return everyStep({
     name: `One step finishes ${name}`,
     paper: `${paper}; our own addition`,

@@ -17,7 +17,7 @@ interface FollowUp {
   /** The follower when it sent that reply. */
   readonly follower: NodeState;
   /** How many round trips in a row have made no progress, and the step before the first of them. */
-  readonly inVain: number;
+  readonly fruitlessTrips: number;
   readonly since: number;
 }
 
@@ -32,7 +32,7 @@ export const exchangesEnd = everyStep({
   says: 'A leader does not answer each reply of a follower with the same entries, or with no entries. Otherwise, the two would go on forever.',
   needsHistory: true,
   watch() {
-    const answers = new WeakMap<NodeEvent, FollowUp>();
+    const followUps = new WeakMap<NodeEvent, FollowUp>();
     return ifCompleted(({ step, node, state, event, received, effects }, before) => {
       if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received) return undefined;
       // Endless rejections are caught elsewhere: the leader misses a goal that needs log repair.
@@ -42,14 +42,14 @@ export const exchangesEnd = everyStep({
         ({ type, to }) => type === 'AppendEntries' && to === follower.id,
       );
       if (!message) return undefined;
-      const last = handled && answers.get(handled);
-      const isInVain =
+      const last = handled && followUps.get(handled);
+      const isFruitless =
         last && asked && sameContent(progressOf(asked, last.follower), progressOf(state, follower));
-      const { inVain, since } = isInVain
-        ? { inVain: last.inVain + 1, since: last.since }
-        : { inVain: 0, since: step };
-      answers.set(message, { step, follower, inVain, since });
-      if (!isInVain) return undefined;
+      const { fruitlessTrips, since } = isFruitless
+        ? { fruitlessTrips: last.fruitlessTrips + 1, since: last.since }
+        : { fruitlessTrips: 0, since: step };
+      followUps.set(message, { step, follower, fruitlessTrips, since });
+      if (!isFruitless) return undefined;
       const answered = `${node} answers a reply of ${follower.id} with another AppendEntries`;
       // Steps are deterministic, so a round trip that ends in the state in which it began can repeat forever: a livelock.
       const isCycle = sameContent(
@@ -62,10 +62,10 @@ export const exchangesEnd = everyStep({
           `one round trip later, neither node has changed, and ${node} sends the same again`,
         ];
       }
-      if (inVain < endlessRoundTrips) return undefined;
+      if (fruitlessTrips < endlessRoundTrips) return undefined;
       return [
         { step: since, says: answered },
-        `${inVain} round trips later, nothing more is stored or committed, and ${node} sends yet another`,
+        `${fruitlessTrips} round trips later, nothing more is stored or committed, and ${node} sends yet another`,
       ];
     });
   },
@@ -81,7 +81,7 @@ export const nextIndexIsAnIndex = everyStep({
   needsHistory: true,
   watch() {
     /** By leader and follower, while nextIndex is wrong: the round trips so far, and how many there were before each message. */
-    const wrong = new Map<
+    const outOfRange = new Map<
       string,
       { trips: number; readonly sentAfter: WeakMap<NodeEvent, number> }
     >();
@@ -90,7 +90,7 @@ export const nextIndexIsAnIndex = everyStep({
       const end = logOf(state).lastIndex + 1;
       for (const [peer, index] of Object.entries(state.nextIndex ?? {})) {
         if (!(index < 1 || index > end)) {
-          if (wrong.size > 0) wrong.delete(`${node} ${peer}`);
+          if (outOfRange.size > 0) outOfRange.delete(`${node} ${peer}`);
           continue;
         }
         const range = `the next entry of ${node} has index ${end}, and the first has index 1`;
@@ -98,8 +98,11 @@ export const nextIndexIsAnIndex = everyStep({
         const isReply = event?.type === 'AppendEntriesReply' && received?.sender.id === peer;
         if (!isReply && before.nextIndex?.[peer] !== index) return [range, has];
         const key = `${node} ${peer}`;
-        const known = wrong.get(key) ?? { trips: 0, sentAfter: new WeakMap<NodeEvent, number>() };
-        wrong.set(key, known);
+        const known = outOfRange.get(key) ?? {
+          trips: 0,
+          sentAfter: new WeakMap<NodeEvent, number>(),
+        };
+        outOfRange.set(key, known);
         const request = isReply ? received.handled : undefined;
         if (request && known.sentAfter.get(request) === known.trips) known.trips++;
         for (const message of messagesIn(effects)) known.sentAfter.set(message, known.trips);

@@ -11,13 +11,14 @@ import { ledBefore } from '../steps.ts';
 /** How often each timer of a leader has run out. */
 type Timeouts = Readonly<Record<TimerName, number>>;
 
-const none: Timeouts = { election: 0, heartbeat: 0, contact: 0 };
+const noTimeouts: Timeouts = { election: 0, heartbeat: 0, contact: 0 };
 
 /**
- * Four of the longest election timeouts, by each timer. The dissertation allows one, but a leader that counts replies once per
- * timeout takes up to two, and one that counts heartbeats has to guess how many make a timeout.
+ * How often each timer may fire without contact from a quorum: about four of the longest election timeouts. The dissertation allows
+ * one, but a leader that counts replies once per timeout takes up to two, and one that counts heartbeats has to guess how many make
+ * a timeout.
  */
-const patience: Timeouts = { election: 4, heartbeat: 24, contact: 8 };
+const timeoutLimits: Timeouts = { election: 4, heartbeat: 24, contact: 8 };
 
 interface Leadership {
   timeouts: Timeouts;
@@ -37,7 +38,7 @@ export const leadersHearQuorum = everyStep({
       const leader = leaders.get(node);
       // A leader may start counting again when the voters change.
       if (!leader || !ledBefore(before.state, state) || !isSame(groupsOf(before.state), groups)) {
-        leaders.set(node, { timeouts: none, heardAt: new Map() });
+        leaders.set(node, { timeouts: noTimeouts, heardAt: new Map() });
         return undefined;
       }
       if (isMessage(event)) leader.heardAt.set(event.from, leader.timeouts);
@@ -48,8 +49,8 @@ export const leadersHearQuorum = everyStep({
       if (messagesIn(effects).length === 0) return undefined;
       // A leader may tell the time by any timer that is running, and a scripted run may hold that one back.
       const clocks = timerNames.filter((timer) => timer === fired || (isRunning?.(timer) ?? true));
-      const isRecent = (at = none) =>
-        clocks.some((timer) => leader.timeouts[timer] - at[timer] < patience[timer]);
+      const isRecent = (at = noTimeouts) =>
+        clocks.some((timer) => leader.timeouts[timer] - at[timer] < timeoutLimits[timer]);
       const heard = new Set(
         groups.flat().filter((id) => id === node || isRecent(leader.heardAt.get(id))),
       );
@@ -57,7 +58,7 @@ export const leadersHearQuorum = everyStep({
       if (!silent) return undefined;
       const joint = groups.length > 1 ? ' (one group of its joint configuration)' : '';
       return [
-        `${node} has heard from no majority of the voters ${sayVoters([silent])}${joint} for ${patience.election} election timeouts`,
+        `${node} has heard from no majority of the voters ${sayVoters([silent])}${joint} for ${timeoutLimits.election} election timeouts`,
         `${node} has not stepped down in all that time`,
       ];
     };

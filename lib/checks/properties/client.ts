@@ -23,13 +23,16 @@ export const linearizability = everyStep({
   says: 'Each command seems to take effect in a single instant between its request and its answer.',
   watch() {
     const watch = new Watch();
-    let newest: NodeState | undefined;
+    let newestLeader: NodeState | undefined;
     /** The latest state of each node in which no read was waiting. */
     const idle = new Map<NodeId, NodeState>();
     return (now, before) => {
       if (now.step === 0) watch.start(now.state);
-      if (now.state.role === 'leader' && (!newest || termOf(now.state) > termOf(newest)))
-        newest = now.state;
+      if (
+        now.state.role === 'leader' &&
+        (!newestLeader || termOf(now.state) > termOf(newestLeader))
+      )
+        newestLeader = now.state;
       const beforeReads = idle.get(now.node);
       if (!hasWaitingReads(now.state)) idle.set(now.node, now.state);
       const found = watch.see(now);
@@ -37,24 +40,30 @@ export const linearizability = everyStep({
       const { part, unexplained, reason } = found;
       const others = part.filter((each) => each !== unexplained);
       const hasWaited = before && hasWaitingReads(before.state) && isRead(unexplained.command);
-      const oldRound = hasWaited ? sayOldRound(now, beforeReads) : '';
-      return [latest(others), reason.replace(/\.$/, '') + sayReplaced(now, newest) + oldRound];
+      const oldRound = hasWaited ? sayStaleRound(now, beforeReads) : '';
+      return [
+        describeLatest(others),
+        reason.replace(/\.$/, '') + sayDeposedLeader(now, newestLeader) + oldRound,
+      ];
     };
   },
 });
 
 /** A sentence to append if the answer comes from a leader that has been replaced. The history of the clients doesn't show that. */
-function sayReplaced({ node, state, event }: NodeStep, newest: NodeState | undefined): string {
-  if (state.role !== 'leader' || !newest || termOf(newest) <= termOf(state)) return '';
+function sayDeposedLeader(
+  { node, state, event }: NodeStep,
+  newestLeader: NodeState | undefined,
+): string {
+  if (state.role !== 'leader' || !newestLeader || termOf(newestLeader) <= termOf(state)) return '';
   const how = requestIn(event)?.read === 'lease' ? ' by its lease' : '';
-  return `. ${node} answered${how} as the leader of term ${termOf(state)}, but ${newest.id} had already won term ${termOf(newest)}`;
+  return `. ${node} answered${how} as the leader of term ${termOf(state)}, but ${newestLeader.id} had already won term ${termOf(newestLeader)}`;
 }
 
 const hasWaitingReads = (state: NodeState): boolean =>
   'waitingReads' in state && Array.isArray(state.waitingReads) && state.waitingReads.length > 0;
 
 /** A sentence to append if a read is answered on a reply to a round that is older than the read. */
-function sayOldRound({ node, event }: NodeStep, beforeReads: NodeState | undefined): string {
+function sayStaleRound({ node, event }: NodeStep, beforeReads: NodeState | undefined): string {
   if (!event || !isMessage(event) || !beforeReads || !('round' in beforeReads)) return '';
   const round = Number(Reflect.get(event, 'round'));
   return Reflect.get(event, 'term') === termOf(beforeReads) && round <= Number(beforeReads.round)
@@ -67,7 +76,7 @@ const nameIn = (about: Pick<CommandResult, 'client' | 'sequence'>): string | und
   about.client === undefined ? undefined : nameOf(about);
 
 /** The latest request or answer. */
-function latest(operations: readonly Operation[]): Fact {
+function describeLatest(operations: readonly Operation[]): Fact {
   const facts = operations.map(({ client, command, invoked, answered, result }): Fact => {
     if (answered === undefined) return { step: invoked, says: `${client} asks: ${command}` };
     const says = sayTold(command, result ?? null);
@@ -77,12 +86,12 @@ function latest(operations: readonly Operation[]): Fact {
 }
 
 /** A reference model of the state machine. It executes a log and skips duplicates, as client sessions require (thesis §6.3). */
-class Model {
+class ReferenceStateMachine {
   index = 0;
   store: KeyValues = {};
   /** True once an entry was not executed, as a duplicate. */
   hasSkipped = false;
-  private readonly latest = new Map<string, number>();
+  private readonly lastSequence = new Map<string, number>();
 
   private readonly committed: Committed;
 
@@ -99,7 +108,7 @@ class Model {
       this.index = given.lastIncludedIndex;
       this.store = given.machine;
       for (const [client, { sequence }] of Object.entries(given.sessions ?? {}))
-        this.latest.set(client, sequence);
+        this.lastSequence.set(client, sequence);
     }
     return this.index < upTo ? this.committed.entryAt(state, this.index + 1) : undefined;
   }
@@ -108,11 +117,11 @@ class Model {
   next({ command, client, sequence = 0 }: Entry): string | null | undefined {
     this.index += 1;
     if (client !== undefined) {
-      if ((this.latest.get(client) ?? 0) >= sequence) {
+      if ((this.lastSequence.get(client) ?? 0) >= sequence) {
         this.hasSkipped = true;
         return undefined;
       }
-      this.latest.set(client, sequence);
+      this.lastSequence.set(client, sequence);
     }
     const { store, result } = execute(this.store, command ?? '');
     this.store = store;
@@ -134,7 +143,7 @@ export const machineFollowsLog = everyStep({
   paper: '§2, §5.3, §8, thesis §6.3',
   says: 'The state machine holds the result of the applied entries.',
   watch() {
-    const nodes = new Map<NodeId, Model>();
+    const nodes = new Map<NodeId, ReferenceStateMachine>();
     const committed = new Committed();
     return (now, before) => {
       committed.see(now, before);
@@ -145,19 +154,20 @@ export const machineFollowsLog = everyStep({
       const known = nodes.get(node);
       const isSame = before && Reflect.get(before.state, 'machine') === state.machine;
       if (known?.index === lastApplied && isSame) return undefined;
-      const executed = known && known.index <= lastApplied ? known : new Model(committed);
-      nodes.set(node, executed);
-      for (let entry; (entry = executed.entryOf(state, lastApplied));) executed.next(entry);
+      const model =
+        known && known.index <= lastApplied ? known : new ReferenceStateMachine(committed);
+      nodes.set(node, model);
+      for (let entry; (entry = model.entryOf(state, lastApplied));) model.next(entry);
       const machine = machineOf(state);
       // Compare as text, and only our keys: a node may store numbers as numbers, or store something for a no-op.
-      const isRight = Object.entries(executed.store).every(
+      const isRight = Object.entries(model.store).every(
         ([key, value]) => !machine || sayValue(machine[key]) === value,
       );
-      if (isRight || executed.index !== lastApplied) return undefined;
+      if (isRight || model.index !== lastApplied) return undefined;
       const entries = sayValue(logOf(state).upTo(lastApplied));
-      const give = executed.hasSkipped ? 'should give' : 'give';
+      const give = model.hasSkipped ? 'should give' : 'give';
       return [
-        `${node} has lastApplied ${lastApplied}, and the entries up to there, ${entries}, ${give} ${sayValue(executed.store)}`,
+        `${node} has lastApplied ${lastApplied}, and the entries up to there, ${entries}, ${give} ${sayValue(model.store)}`,
         `the machine of ${node} holds ${sayValue(state.machine)}`,
       ];
     };
@@ -171,21 +181,21 @@ export const answersAreResults = everyStep({
   says: 'A client gets the result that its command had when it was executed, no matter how late the answer is.',
   watch() {
     const results = new Map<string, { readonly result: string | null; readonly fact: Fact }>();
-    const nodes = new Map<NodeId, Model>();
+    const nodes = new Map<NodeId, ReferenceStateMachine>();
     const committed = new Committed();
     return (now, before) => {
       committed.see(now, before);
       const { step, node, state: after, lost, restarted, effects = [] } = now;
       const state = lost ?? after;
       if (restarted) nodes.delete(node);
-      const executed = nodes.get(node) ?? new Model(committed);
-      nodes.set(node, executed);
+      const model = nodes.get(node) ?? new ReferenceStateMachine(committed);
+      nodes.set(node, model);
       const { lastApplied = 0 } = state;
       // If a step ended in a crash, only the effects before it happened. A cluster of one node may commit and apply at once.
       const applied = lost && new Set(effects.map((each) => each.type === 'apply' && each.index));
-      for (let entry; (entry = executed.entryOf(state, lastApplied));) {
-        if (applied && !applied.has(executed.index + 1)) break;
-        const result = executed.next(entry);
+      for (let entry; (entry = model.entryOf(state, lastApplied));) {
+        if (applied && !applied.has(model.index + 1)) break;
+        const result = model.next(entry);
         const name = nameIn(entry);
         if (name === undefined || result === undefined || results.has(name)) continue;
         const says = `${entry.command} of ${entry.client ?? ''} gives ${sayValue(result)}`;
@@ -247,7 +257,7 @@ export const votersKeepQuiet = everyStep({
     return (now, before) => {
       const { step, node, state: after, lost: state = after, event, interrupted = event } = now;
       successors.see(now, before);
-      // A node may measure the time by any of its timers, and TimeoutNow stands for one.
+      // A node may measure the lease by any of its timers, and TimeoutNow counts as a timeout.
       if (interrupted?.type.includes('Timeout')) promised.delete(node);
       for (const message of messagesIn(now.effects)) {
         const promise = promised.get(node);

@@ -53,11 +53,11 @@ export const electionsStartTerms = everyStep({
     const oldTerm = termOf(before);
     const sender = received?.sender;
     // The thesis calls a node a candidate while it asks for pre-votes, too (§9.6).
-    const stands =
+    const campaigns =
       state.role === 'leader' ||
       (state.role === 'candidate' && !messagesIn(effects).some(isPreVote));
     const timedOut = event?.type === 'ElectionTimeout' && before.role !== 'leader';
-    if (timedOut && stands && term === oldTerm)
+    if (timedOut && campaigns && term === oldTerm)
       return [`${node} is in term ${oldTerm}`, `${node} stands for election in the same term`];
     // A pre-candidate may get the same type of message before it starts its term.
     const isRefusal =
@@ -81,7 +81,7 @@ export const electionSafety = agreement({
   },
 });
 
-/** A votedFor for which no vote is sent may only be left over from an earlier term. */
+/** Describes a node's vote. If it sends none, this says only `has votedFor`, since the value may be left over from an earlier term. */
 function sayVote({ node, state, effects }: NodeStep): string {
   const { votedFor } = state;
   const votes = votedFor === node ? state.role !== 'follower' : messagesIn(effects).some(isVote);
@@ -106,7 +106,7 @@ export const oneVotePerTerm = agreement({
 });
 
 /** Tells whether a node has asked for pre-votes in its current term. Then it is no real candidate, even if it calls itself one. */
-function preVoteRounds(): (now: NodeStep) => boolean {
+function trackPreCandidates(): (now: NodeStep) => boolean {
   const askedIn = new Map<NodeId, number>();
   return ({ node, state, effects }) => {
     if (messagesIn(effects).some((each) => isPreVote(each) && !isReply(each)))
@@ -120,7 +120,7 @@ export const candidateVotesForItself = everyStep({
   paper: '§5.2, Fig. 2 Candidates 1',
   says: 'A candidate or a leader has voted for itself in its term.',
   watch() {
-    const asksForPreVotes = preVoteRounds();
+    const asksForPreVotes = trackPreCandidates();
     return (now) => {
       const { node } = now;
       const { role, votedFor, currentTerm: term = 0 } = now.state;
@@ -150,7 +150,7 @@ export const candidatesWait = everyStep({
   watch() {
     /** By candidate and term: the nodes that have refused, or that stand in that term themselves. */
     const opposed = new Map<string, Set<NodeId>>();
-    const asksForPreVotes = preVoteRounds();
+    const asksForPreVotes = trackPreCandidates();
     return (now, before) => {
       const { node, state, event } = now;
       const term = termOf(state);

@@ -18,14 +18,14 @@ export const followersOnlyLearn = everyStep({
   needsHistory: true,
   watch() {
     /** The highest commitIndex that each node has heard of. It may act on that in a later step. */
-    const told = new Map<NodeId, number>();
+    const heardCommitIndex = new Map<NodeId, number>();
     return ifCompleted(({ node, state, event, received }, before) => {
       const { role, commitIndex = 0 } = state;
       const { role: was, commitIndex: known = 0 } = before;
       if (!event || (isMessage(event) && !received)) return undefined;
       // Use the sender's real commitIndex, because the leaderCommit in its message may be wrong.
-      const heard = Math.max(told.get(node) ?? 0, received?.sender.commitIndex ?? 0);
-      told.set(node, heard);
+      const heard = Math.max(heardCommitIndex.get(node) ?? 0, received?.sender.commitIndex ?? 0);
+      heardCommitIndex.set(node, heard);
       if (role === 'leader' || was === 'leader') return undefined;
       if (commitIndex <= Math.max(known, heard, coveredBy(before))) return undefined;
       if (received && coveredBy(state) === commitIndex && event.type === 'InstallSnapshot') {
@@ -130,7 +130,7 @@ export const onlyConflictsDelete = everyStep({
   watch: unlessFromLeader((now, before) => {
     const { node, state, event, received } = now;
     if (!before || !event || before.state.log === state.log) return undefined;
-    // `snapshotKeepsWhatFollows` checks what a snapshot may delete.
+    // `snapshotKeepsLogSuffix` checks what a snapshot may delete.
     if (event.type === 'InstallSnapshot') return undefined;
     const earlier = logOf(before.state);
     const index = earlier.firstDifference(logOf(state));
@@ -173,7 +173,8 @@ export const commitIndexOnlyGrows = everyStep({
   breaks: ifCompleted(
     ({ node, state: { commitIndex = 0 }, received, restarted }, { commitIndex: was = 0 }) => {
       if (restarted || commitIndex >= was) return undefined;
-      // Taken literally, Figure 2 lowers it if a message has a higher leaderCommit but ends earlier. That does no harm.
+      // Taken literally, Figure 2 lowers commitIndex if a request has a higher leaderCommit but its last entry is below
+      // commitIndex. That does no harm.
       if ((received?.sender.commitIndex ?? 0) > was) return undefined;
       return [`${node} has commitIndex ${was}`, `${node} lowers it to ${commitIndex}`];
     },

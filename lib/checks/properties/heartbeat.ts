@@ -34,7 +34,7 @@ export const onlyMatchingEntriesCount = everyStep({
   }),
 });
 
-/** Figure 2's fields, and ours. */
+/** The fields of AppendEntries in Figure 2 and in our own nodes. */
 const usualFields = new Set(
   'type from to term leaderId prevLogIndex prevLogTerm entries leaderCommit round'.split(' '),
 );
@@ -50,21 +50,24 @@ export const heartbeatsAreChecked = everyStep({
   paper: '§5.3, Fig. 2 AppendEntries 2',
   says: 'A follower accepts a heartbeat only if its log matches at prevLogIndex.',
   watch() {
-    /** An extra field may tell a follower that a heartbeat needs no consistency check, but not with a value that entries come with, too. */
-    const withEntries = new Set<string>();
+    /**
+     * A design may mark heartbeats that need no consistency check with an extra field, such as `isHeartbeat: true`. A field and
+     * value that also come with entries can't be such a mark.
+     */
+    const extrasSeenWithEntries = new Set<string>();
     return ifCompleted(({ node, event, effects }, before) => {
       if (event?.type !== 'AppendEntries' || !isMessage(event)) return undefined;
       const entries = field(event, 'entries');
       if (!Array.isArray(entries)) return undefined;
       if (entries.length > 0) {
-        for (const extra of extrasOf(event)) withEntries.add(extra);
+        for (const extra of extrasOf(event)) extrasSeenWithEntries.add(extra);
         return undefined;
       }
       const index = field(event, 'prevLogIndex');
       const term = field(event, 'prevLogTerm');
       if (typeof index !== 'number' || typeof term !== 'number') return undefined;
       if (logOf(before).mayHold(index, term)) return undefined;
-      if (!extrasOf(event).every((extra) => withEntries.has(extra))) return undefined;
+      if (!extrasOf(event).every((extra) => extrasSeenWithEntries.has(extra))) return undefined;
       if (!messagesIn(effects).some((reply) => field(reply, 'success') === true)) return undefined;
       return [
         `${node} has no entry of term ${term} at index ${index}`,

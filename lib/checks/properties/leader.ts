@@ -22,9 +22,9 @@ export const matchIndexIsTrue = everyStep({
   says: 'A follower stores everything that its leader counts as stored by it.',
   watch() {
     const latest = new Map<NodeId, NodeStep>();
-    /** Each leader's matchIndex when it was elected. `newLeaderKnowsNothing` and `matchIndexIsReset` check that. */
+    /** Each leader's matchIndex when it was elected. `matchIndexStartsAtZero` and `matchIndexIsReset` check that. */
     const initial = new Map<NodeId, NodeState['matchIndex']>();
-    const overclaim = (
+    const checkMatchIndex = (
       leader: NodeStep,
       follower: NodeId,
       old?: Log,
@@ -53,7 +53,7 @@ export const matchIndexIsTrue = everyStep({
         stored > theirs.lastIndex
           ? `the log of ${follower} ends at ${theirs.lastIndex}`
           : `${follower} stores an entry${term === undefined ? '' : ` of term ${term}`} at ${stored}, where ${state.id} ${instead}`;
-      // Then the mistake is the follower's, although the property is about the leader.
+      // If the follower has just truncated its log, the mistake is the follower's, although the property is about the leader.
       const hasTruncated = old && old.firstDifference(theirs) <= old.lastIndex;
       const deletes = hasTruncated ? `${follower} deletes entries, so ` : '';
       const stores = { step: other.step, says: deletes + holds };
@@ -74,7 +74,7 @@ export const matchIndexIsTrue = everyStep({
         .map((leader) => [leader, node] as const);
       for (const [leader, follower] of [...claims, ...counted]) {
         const old = follower === node && now.event && before ? logOf(before.state) : undefined;
-        const found = overclaim(leader, follower, old);
+        const found = checkMatchIndex(leader, follower, old);
         if (found) return found;
       }
       return undefined;
@@ -118,12 +118,12 @@ type QuorumTest = (replicas: ReadonlySet<NodeId>) => boolean;
 type StoredBy = (index: number) => ReadonlySet<NodeId>;
 
 /** Tracks which nodes have ever stored each entry, and calls `judge` whenever a leader advances its commitIndex. */
-function commitWatch(
+function watchCommits(
   judge: (
     leader: NodeState,
     log: Log,
     storedBy: StoredBy,
-    meets: QuorumTest,
+    intersectsQuorums: QuorumTest,
     configurations: readonly Configuration[],
   ) => string | undefined,
 ): Watch {
@@ -164,7 +164,7 @@ function commitWatch(
 }
 
 /** How many voters have stored the entry that a leader commits. Other nodes, and other entries at that index, don't count. */
-function sayStorers(
+function sayReplicaCount(
   leader: NodeState,
   stored: ReadonlySet<NodeId>,
   configurations: readonly Configuration[],
@@ -177,11 +177,11 @@ function sayStorers(
 
 /** Objects to a commit unless more than half of each group of voters has stored the entry. */
 export const watchMajorityOfLogs = (): Watch =>
-  commitWatch((leader, log, storedBy, meetsQuorums, configurations) => {
+  watchCommits((leader, log, storedBy, intersectsQuorums, configurations) => {
     const stored = storedBy(leader.commitIndex ?? 0);
     return configurations.some((groups) => isMajority(groups, stored))
       ? undefined
-      : sayStorers(leader, stored, configurations);
+      : sayReplicaCount(leader, stored, configurations);
   });
 
 /** Invariant: each committed entry was stored by some node of every quorum (§5.3). By Log Matching, checking the last suffices. */
@@ -190,25 +190,28 @@ export const commitNeedsMajority = everyStep({
   paper: '§5.3, Fig. 2 Leaders 4',
   says: 'A leader commits an entry only when every quorum contains a node that has stored it.',
   watch: () =>
-    commitWatch((leader, log, storedBy, meetsQuorums, configurations) => {
+    watchCommits((leader, log, storedBy, intersectsQuorums, configurations) => {
       const { commitIndex = 0 } = leader;
       const stored = storedBy(commitIndex);
-      if (meetsQuorums(stored)) return undefined;
-      return sayStorers(leader, stored, configurations);
+      if (intersectsQuorums(stored)) return undefined;
+      return sayReplicaCount(leader, stored, configurations);
     }),
 });
 
-/** With fixed members, exactly half is safe, because it overlaps with every majority that can elect a leader. */
+/**
+ * The paper requires more than half. With fixed members, exactly half is still safe, because it intersects every quorum that can
+ * elect a leader.
+ */
 export const halfDoesNotCommit = everyStep({
   name: 'A commit needs more than half',
   paper: '§5.3, Fig. 2 Leaders 4',
   says: 'In a cluster of even size, a leader does not commit an entry that exactly half of the nodes have stored.',
   watch() {
-    const watch = commitWatch((leader, log, storedBy, meetsQuorums, configurations) => {
+    const watch = watchCommits((leader, log, storedBy, intersectsQuorums, configurations) => {
       const { commitIndex = 0 } = leader;
       const stored = storedBy(commitIndex);
-      if (!meetsQuorums(stored) || isMajority(groupsOf(leader), stored)) return undefined;
-      return sayStorers(leader, stored, configurations);
+      if (!intersectsQuorums(stored) || isMajority(groupsOf(leader), stored)) return undefined;
+      return sayReplicaCount(leader, stored, configurations);
     });
     let isFixedAndEven = true;
     return (now, before) => {
@@ -230,9 +233,11 @@ export const commitNeedsOwnTerm = everyStep({
   says: 'Entries of older terms are committed only together with one of the current term.',
   watch() {
     const committed = new Map<NodeId, number>();
-    /** What a node's leaders had committed. It may put off committing that until it leads itself. */
+    /**
+     * The highest commitIndex of the leaders that each node has heard from. It may defer committing that far until it leads itself.
+     */
     const heard = new Map<NodeId, number>();
-    const watch = commitWatch((leader, log, storedBy, meetsQuorums) => {
+    const watch = watchCommits((leader, log, storedBy, intersectsQuorums) => {
       const { id, commitIndex = 0, currentTerm } = leader;
       if (commitIndex <= (heard.get(id) ?? 0)) return undefined;
       // Nothing can replace an entry that every node stores (§5.4.2).
@@ -240,7 +245,7 @@ export const commitNeedsOwnTerm = everyStep({
       if (groupsOf(leader).every((group) => group.every((id) => stored.has(id)))) return undefined;
       for (let index = log.lastIndex; index >= commitIndex; index--) {
         if (log.termAt(index) !== currentTerm) break;
-        if (meetsQuorums(storedBy(index))) return undefined;
+        if (intersectsQuorums(storedBy(index))) return undefined;
       }
       const term = log.termAt(commitIndex);
       return term === undefined || term === currentTerm

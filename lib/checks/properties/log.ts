@@ -55,7 +55,7 @@ export const logMatching = agreement({
 });
 
 /** A claim about the leader of a term: its log when it was elected, or the last entry that it has committed. */
-interface Leadership extends Claim {
+interface LeaderClaim extends Claim {
   readonly term: number;
   /** The terms of its entries. Those up to the index `after` are compacted. */
   readonly elected?: { readonly after: number; readonly terms: readonly number[] };
@@ -68,7 +68,7 @@ interface Leadership extends Claim {
  * Invariant: a leader has every entry that was committed in an earlier term (Fig. 3). By Leader Append-Only, it suffices to look
  * at its log when it is elected. By Log Matching, it suffices to look for the last entry that each earlier leader committed.
  */
-export const leaderCompleteness = agreement<Leadership>({
+export const leaderCompleteness = agreement<LeaderClaim>({
   name: 'Leader Completeness',
   paper: '§5.4, Fig. 3',
   says: 'If an entry is committed in a term, the leaders of all later terms have it.',
@@ -78,7 +78,7 @@ export const leaderCompleteness = agreement<Leadership>({
     // A follower only learns of commits from a leader.
     if (!decidesCommits(now, before)) return [];
     const log = logOf(state);
-    const claims: Leadership[] = [];
+    const claims: LeaderClaim[] = [];
     if (!ledBefore(before?.state, state)) {
       const entries = log.entriesFrom(1);
       const terms = entries.map((entry) => entry.term);
@@ -103,28 +103,33 @@ export const leaderCompleteness = agreement<Leadership>({
     return claims;
   },
   contradicted(known, claim) {
-    const by = known.find((each) => lacks(claim, each) || lacks(each, claim));
+    const by = known.find(
+      (each) => lacksCommittedEntry(claim, each) || lacksCommittedEntry(each, claim),
+    );
     if (!by) return undefined;
     const later = claim.elected
-      ? `${claim.says} without the entry at index ${by.committed?.index}${sayRivalChange(claim, by)}`
+      ? `${claim.says} without the entry at index ${by.committed?.index}${sayConflictingConfiguration(claim, by)}`
       : `${claim.says}, which the leader of term ${by.term} lacked when it was elected`;
     return { by, later };
   },
 });
 
 /** A configuration that conflicts with the committed log can explain how the leader won: it counted other voters. */
-const sayRivalChange = ({ change }: Leadership, { committed }: Leadership): string =>
+const sayConflictingConfiguration = ({ change }: LeaderClaim, { committed }: LeaderClaim): string =>
   change && committed && change.index >= committed.index
     ? `, and with ${sayEntry(change.entry)} at index ${change.index}`
     : '';
 
 /** True when a leader was elected without an entry that was committed in an earlier term. */
-function lacks({ elected, term }: Leadership, { committed, term: earlier }: Leadership): boolean {
+function lacksCommittedEntry(
+  { elected, term }: LeaderClaim,
+  { committed, term: earlier }: LeaderClaim,
+): boolean {
   if (!elected || !committed || earlier >= term || committed.index <= elected.after) return false;
   return elected.terms[committed.index - elected.after - 1] !== committed.entryTerm;
 }
 
-/** If a node has the state of a snapshot, but its log ends before that. */
+/** Describes a node that has applied a snapshot although its log ends before it. Undefined for any other node. */
 export function sayShortLog({ node, state, event, restarted }: NodeStep): string | undefined {
   const { lastApplied = 0, snapshot } = state;
   const { lastIndex } = logOf(state);
@@ -149,7 +154,7 @@ export const stateMachineSafety = agreement({
       const effect = effects.find((each) => each.type === 'apply' && each.index === index);
       const does = isLoaded && !effect ? 'loads a state that includes' : 'applies';
       if (index > log.lastIndex) {
-        // This contradicts only itself, whatever other nodes have applied there.
+        // Applying an entry that the log lacks is always a violation, so we make two claims that contradict each other.
         const about = `missing entry of ${node}`;
         const says =
           sayShortLog(now) ??

@@ -12,10 +12,14 @@ import { follows, isEnough, isMajority, isSame, tooFew } from '../quorums.ts';
 import { decidesCommits, field, ledBefore, sayEnd, Successors, termIn, termOf } from '../steps.ts';
 
 /**
- * The latest configuration in a log up to an index, or else the snapshot's, with its index. Entries may stay behind a snapshot. If
- * one of those changes the configuration after that index, the snapshot doesn't tell what it was before.
+ * The latest configuration in a log up to `upTo`, or else the snapshot's, with its index. A log may keep entries that its snapshot
+ * covers. If one of those after `upTo` is a configuration, the snapshot's is too new, and none is returned.
  */
-function latest(log: Log, snapshot: Snapshot | null | undefined, upTo = log.lastIndex) {
+function findLatestConfiguration(
+  log: Log,
+  snapshot: Snapshot | null | undefined,
+  upTo = log.lastIndex,
+) {
   for (let index = upTo; index > log.lastIncludedIndex; index--) {
     const configuration = log.entryAt(index)?.configuration;
     if (configuration) return { index, configuration };
@@ -44,7 +48,8 @@ export const configurationIsLatest = everyStep({
       const was = before?.lost ? undefined : before?.state;
       if (was?.configuration === configuration && was.log === log && was.snapshot === snapshot)
         return undefined;
-      const found = latest(logOf(state), snapshot).configuration ?? first.get(node);
+      const found =
+        findLatestConfiguration(logOf(state), snapshot).configuration ?? first.get(node);
       if (!found || isSame(found, configuration)) return undefined;
       return [
         `${node} stores the voters ${sayVoters(found)}`,
@@ -55,7 +60,7 @@ export const configurationIsLatest = everyStep({
 });
 
 /** Calls `judge` for each configuration entry that a leader appends. It returns what is wrong with the entry, if anything. */
-const configurationsAppended =
+const checkAppendedConfigurations =
   (
     judge: (
       leader: NodeState,
@@ -74,7 +79,8 @@ const configurationsAppended =
     for (let index = oldEnd + 1; index <= log.lastIndex; index++) {
       const configuration = log.entryAt(index)?.configuration;
       if (!configuration) continue;
-      const previous = latest(log, state.snapshot, index - 1).configuration ?? atFirst;
+      const previous =
+        findLatestConfiguration(log, state.snapshot, index - 1).configuration ?? atFirst;
       const wrong = judge(state, log, index, configuration, previous);
       if (wrong === undefined) continue;
       return [wrong, `${node} appends the voters ${sayVoters(configuration)} at ${index}`] as const;
@@ -90,10 +96,10 @@ export const oneChangeAtATime = everyStep({
   name: 'One change at a time',
   paper: '§6, thesis §4.1; the correction of 2015',
   says: 'A leader appends a configuration only after the previous one is committed. To change one voter at once, it also needs a committed entry of its own term.',
-  breaks: configurationsAppended((leader, log, index, next, previous) => {
+  breaks: checkAppendedConfigurations((leader, log, index, next, previous) => {
     const { id, commitIndex = 0, currentTerm, snapshot } = leader;
     const committed = Math.min(commitIndex, index - 1);
-    const before = latest(log, snapshot, index - 1);
+    const before = findLatestConfiguration(log, snapshot, index - 1);
     if (before.index > committed)
       return `${id} does not know that the configuration at ${before.index} is committed`;
     // Joint consensus needs no entry of the leader's term: two rival joint configurations both need a majority of the old voters.
@@ -108,7 +114,7 @@ export const changesOverlap = everyStep({
   name: 'Old and new voters overlap',
   paper: '§6, thesis §4.1, §4.3, Fig. 4.2, Fig. 4.3',
   says: 'A configuration differs from the previous one by at most one voter, or is joint and has the previous one as its old voters. After a joint configuration come its new voters alone.',
-  breaks: configurationsAppended((leader, log, index, next, previous) =>
+  breaks: checkAppendedConfigurations((leader, log, index, next, previous) =>
     previous && !follows(previous, next)
       ? `the voters were ${previous.length > 1 ? 'the joint groups ' : ''}${sayVoters(previous)}`
       : undefined,
@@ -140,7 +146,7 @@ export const leaderStaysUntilRemoved = everyStep({
       if (event.type === 'ElectionTimeout' || event.type === 'ContactTimeout') return undefined;
       if (isHeartbeat && !isMajority(configuration, new Set([...lately, ...earlier])))
         return undefined;
-      const found = latest(logOf(state), state.snapshot);
+      const found = findLatestConfiguration(logOf(state), state.snapshot);
       // A leader that is a voter may step down at any time.
       if (configuration.flat().includes(node) || found.index <= commitIndex) return undefined;
       return [
@@ -165,7 +171,8 @@ export const removedLeaderLeaves = everyStep({
       if (event?.type !== 'HeartbeatTimeout' || role !== 'leader') return undefined;
       if (!configuration || configuration.flat().includes(node)) return undefined;
       // A leader may notice its removal only when it applies that entry.
-      if (latest(logOf(state), state.snapshot).index > lastApplied) return undefined;
+      if (findLatestConfiguration(logOf(state), state.snapshot).index > lastApplied)
+        return undefined;
       const count = (heartbeats.get(`${node} ${currentTerm}`) ?? 0) + 1;
       heartbeats.set(`${node} ${currentTerm}`, count);
       if (count < heartbeatsToLeave) return undefined;
@@ -193,7 +200,7 @@ export const snapshotHoldsMembers = everyStep({
       const end = `${upTo} ${lastIncludedTerm}`;
       const found =
         log.termAt(upTo) === lastIncludedTerm
-          ? latest(log, before.state.snapshot, upTo).configuration
+          ? findLatestConfiguration(log, before.state.snapshot, upTo).configuration
           : known.get(end);
       if (!state.configuration || !found) return undefined;
       known.set(end, found);
@@ -215,7 +222,7 @@ export const newVotersHaveCaughtUp = everyStep({
     const logs = new Map<NodeId, Log>();
     /** The log of a leader when it was first asked to add a node. A later leader may truncate a log that has caught up. */
     const asked = new Map<string, { voter: NodeId; start: Log; hasCaughtUp?: boolean }>();
-    const judge = configurationsAppended(
+    const judge = checkAppendedConfigurations(
       ({ id, currentTerm }, log, index, next, previous = next) => {
         const voters = previous.flat();
         for (const voter of next.flat()) {
@@ -257,7 +264,8 @@ export const leaderIsLeftInPeace = everyStep({
       const { node, state, event, received, contact, isRunning } = now;
       const was = before?.state;
       if (!received || event?.type !== 'RequestVote') return undefined;
-      // Without the field, its timers tell. But a follower may also count the time with a heartbeat timer of its own.
+      // If the node has no field `hearsLeader`, we infer it from its timers, unless it may be measuring the time with a heartbeat
+      // timer.
       const hears = was?.hearsLeader ?? (contact?.follows && !isRunning?.('heartbeat'));
       if (!was || !(hears || was.role === 'leader') || was.currentTerm === state.currentTerm)
         return undefined;
@@ -276,7 +284,7 @@ export const leaderIsLeftInPeace = everyStep({
 });
 
 /** If matchIndex is an array, we can't tell which node each element belongs to. */
-const showsMatchIndex = ({ state }: NodeStep, before?: NodeStep): boolean =>
+const hasReadableMatchIndex = ({ state }: NodeStep, before?: NodeStep): boolean =>
   !!state.matchIndex &&
   !Array.isArray(state.matchIndex) &&
   !Array.isArray(before?.state.matchIndex);
@@ -287,16 +295,20 @@ export const everyGroupCommits = everyStep({
   paper: '§6, thesis §4.1, §4.3',
   says: 'A leader commits an entry only when it knows that a majority of each group of voters has stored it.',
   watch() {
-    // Whatever a leader calls matchIndex, it can't know more than is true.
-    const countLogs = watchMajorityOfLogs();
+    // If we can't read the leader's matchIndex, we count the logs that have stored the entry. The leader can't know of more
+    // replicas than exist.
+    const checkQuorumByLogs = watchMajorityOfLogs();
     return (now, before) => {
-      const byLogs = countLogs(now, before);
-      return showsMatchIndex(now, before) ? countMatchIndex(now, before) : byLogs;
+      const byLogs = checkQuorumByLogs(now, before);
+      return hasReadableMatchIndex(now, before) ? checkQuorumByMatchIndex(now, before) : byLogs;
     };
   },
 });
 
-function countMatchIndex(now: NodeStep, before: NodeStep | undefined): Contradiction | undefined {
+function checkQuorumByMatchIndex(
+  now: NodeStep,
+  before: NodeStep | undefined,
+): Contradiction | undefined {
   const { node, state } = now;
   const { role, commitIndex = 0, matchIndex = {} } = state;
   if (!before || !decidesCommits(now, before) || commitIndex <= (before.state.commitIndex ?? 0))
@@ -318,7 +330,7 @@ function countMatchIndex(now: NodeStep, before: NodeStep | undefined): Contradic
     ]);
   const { configuration: was = [], commitIndex: known = 0, snapshot } = before.state;
   // The step that commits a joint configuration may also end it, but both groups have to store it first.
-  const joint = was.length > 1 ? latest(logOf(before.state), snapshot).index : 0;
+  const joint = was.length > 1 ? findLatestConfiguration(logOf(before.state), snapshot).index : 0;
   if (known < joint && joint <= commitIndex && !isMajority(was, replicasOf(joint)))
     return tooFew(replicasOf(joint), before.state, stored(joint), `commits up to ${commitIndex}`);
   const replicas = replicasOf(commitIndex);

@@ -11,7 +11,10 @@ import { everyStep } from '../property.ts';
 import { configurationsIn, groupsOf, meetsMajorities, sayShare } from '../quorums.ts';
 import { decidesCommits, field, isPreVote, sayEnd, termOf } from '../steps.ts';
 
-/** The log that a disk stands for. A snapshot replaces a log that lacks its last entry, even if a later write discards that log. */
+/**
+ * The log that a node would recover from a disk. If the log lacks the snapshot's last entry, the snapshot replaces it, even before
+ * the write that discards it.
+ */
 function durableLog(saved: Saved): Log {
   const log = logOf(saved);
   const { lastIncludedIndex: end = 0, lastIncludedTerm: term = 0 } = saved.snapshot ?? {};
@@ -30,7 +33,7 @@ export const writtenBeforeSaid = everyStep({
   says: 'A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are durable on its disk.',
   isAboutDisks: true,
   breaks: writtenBeforeSent((message, memory, saved) =>
-    promisesNothing(message, memory) ? undefined : missing(message, memory, saved),
+    promisesNothing(message, memory) ? undefined : sayMissingState(message, memory, saved),
   ),
 });
 
@@ -40,18 +43,21 @@ export const termIsWrittenFirst = everyStep({
   says: 'A node persists its term before it replies to a request, even if it refuses.',
   isAboutDisks: true,
   breaks: writtenBeforeSent((message, _, saved) =>
-    isReply(message) ? missingTerm(message, saved) : undefined,
+    isReply(message) ? sayMissingTerm(message, saved) : undefined,
   ),
 });
 
-/** Figure 2 demands a write only before a node responds. `writtenBeforeSaid` demands this one before the winner acts as leader. */
+/**
+ * Figure 2 requires a write only before a node responds. For safety, a candidate's own vote must be durable only before it acts as
+ * leader, which `persistedBeforePromised` checks.
+ */
 export const ownVoteIsWrittenFirst = everyStep({
   name: 'A candidate writes its own vote',
   paper: 'Fig. 2 Persistent state, Candidates 1; our own addition',
   says: 'A candidate persists its term and its vote for itself before it asks for votes.',
   isAboutDisks: true,
   breaks: writtenBeforeSent((message, memory, saved) =>
-    message.type === 'RequestVote' ? missing(message, memory, saved) : undefined,
+    message.type === 'RequestVote' ? sayMissingState(message, memory, saved) : undefined,
   ),
 });
 
@@ -64,13 +70,13 @@ const promisesNothing = (message: Message, { role }: NodeState): boolean =>
       field(message, 'success') === false ||
       field(message, 'voteGranted') === false;
 
-const missingTerm = (message: Message, { currentTerm = 0 }: Saved): string | undefined =>
+const sayMissingTerm = (message: Message, { currentTerm = 0 }: Saved): string | undefined =>
   (startedTermOf(message) ?? 0) > currentTerm ? `term ${currentTerm}` : undefined;
 
 /** Describes what the disk holds instead of the state that a message relies on. Undefined if that state is durable. */
-function missing(message: Message, memory: NodeState, saved: Saved): string | undefined {
+function sayMissingState(message: Message, memory: NodeState, saved: Saved): string | undefined {
   const { currentTerm = 0, votedFor = null } = saved;
-  const term = missingTerm(message, saved);
+  const term = sayMissingTerm(message, saved);
   if (term !== undefined || isPreVote(message)) return term;
   const { type, from, to } = message;
   const isOwn = type === 'RequestVote' || (type === 'AppendEntries' && memory.votedFor === from);

@@ -60,19 +60,19 @@ export const preVotesAreHonest = everyStep({
       // Granting a stale pre-vote deposes nobody, since that election is in no newer term. `stalePreVotesAreRefused` reports it.
       if (termOf(sender) < termOf(before)) return undefined;
       const says = `${before.id} says ${granted ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
-      const isOver =
+      const isLeaderOutgoing =
         termOf(state) > termOf(before) ||
         [sender, before].some((each) => successors.has(each.id, termOf(each)));
-      if (granted && !isOver && (contact?.follows || before.role === 'leader')) {
+      if (granted && !isLeaderOutgoing && (contact?.follows || before.role === 'leader')) {
         const leader = before.role === 'leader' ? 'leads' : 'hears from the leader of';
         return [`${before.id} ${leader} term ${termOf(before)}`, says];
       }
       if (granted === undefined) return undefined;
       if (!isUpToDate(sender, before))
         return granted ? [sayComparison(sender, before), says] : undefined;
-      const isBusy = contact?.hears || ['leader', 'candidate'].includes(before.role);
+      const mayRefuse = contact?.hears || ['leader', 'candidate'].includes(before.role);
       // The only voter wins in the step in which it asks, so its request is older than its state.
-      if (granted || isBusy || sender.role === 'leader') return undefined;
+      if (granted || mayRefuse || sender.role === 'leader') return undefined;
       return [
         `${before.id} hears from no leader and could vote for ${sender.id}${sayLogs(sender, before)}`,
         says,
@@ -134,7 +134,7 @@ export const electionsNeedPreVotes = everyStep({
   watch() {
     /** For each node that is asking for pre-votes: who has granted one, and the latest term in which that one was asked. */
     const grants = new Map<NodeId, Map<NodeId, number>>();
-    /** A node without PreVote already misses that goal, so it is not penalized again here. */
+    /** A node without PreVote already fails the liveness test for it, so it is not penalized again here. */
     let usesPreVote = false;
     return ifCompleted(({ node, event, received, state, effects }, before) => {
       usesPreVote ||= messagesIn(effects).some(isPreVote);

@@ -18,7 +18,10 @@ export const readsAreConfirmed = everyStep({
   paper: '§8, thesis §6.4',
   says: 'A leader answers a read without the log or a lease only when it has the replies of a quorum to something that it sent after the read arrived. Only a leader has a lease.',
   watch() {
-    /** For each message: the step that sent it, and the step that sent the latest message that its sender had from its receiver. */
+    /**
+     * For each message: the step that sent it, and the step that sent the newest message that its sender had received from its
+     * recipient. If A sends in step 5, and B replies in step 8, the reply has [8, 5].
+     */
     const sent = new WeakMap<object, readonly [step: number, heard: number]>();
     /** By receiver and sender: the highest of each of those two steps among the messages that have arrived. */
     const heard = new Map<string, number>();
@@ -31,7 +34,7 @@ export const readsAreConfirmed = everyStep({
     const logged = loggedCommands();
     const leaseReadIn = newLeaseReads();
     return (now, before) => {
-      const repeatable = logged(now, before);
+      const inLog = logged(now, before);
       const leaseRead = leaseReadIn(now);
       const { step, node, state, event, interrupted = event, effects = [] } = now;
       if (interrupted && isMessage(interrupted)) {
@@ -39,7 +42,7 @@ export const readsAreConfirmed = everyStep({
         raise(heard, `${node} ${interrupted.from}`, at);
         raise(replied, `${node} ${interrupted.from}`, back);
       }
-      const confirming = (since: number) => {
+      const confirmersSince = (since: number) => {
         const voters = configurationsIn(now, before).flat(2);
         const others = voters.filter((id) => (replied.get(`${node} ${id}`) ?? 0) >= since);
         return new Set([node, ...others]);
@@ -51,7 +54,7 @@ export const readsAreConfirmed = everyStep({
       }
       for (const [name, { node: asker, since }] of reads) {
         if (asker !== node) continue;
-        const nodes = confirming(since);
+        const nodes = confirmersSince(since);
         // A follower may ask its leader for the read index (thesis §6.4), so it needs only one reply.
         if (before?.state.role === 'leader' ? !isEnough(nodes, now, before) : nodes.size < 2)
           continue;
@@ -63,14 +66,14 @@ export const readsAreConfirmed = everyStep({
           sent.set(effect.message, [step, heard.get(`${node} ${effect.message.to}`) ?? 0]);
         }
         if (effect.type !== 'answer' || !effect.applied || !isRead(effect.command)) continue;
-        if (repeatable.has(nameOf(effect))) continue;
+        if (inLog.has(nameOf(effect))) continue;
         const leads = [state, before?.state].some((each) => each?.role === 'leader');
         if (nameOf(effect) === leaseRead && !leads)
           return [`${node} is ${state.role}`, `${node} answers ${effect.command} by lease`];
         const waiting = reads.get(`${node} ${nameOf(effect)}`);
         if (!waiting) continue;
         return tooFew(
-          confirming(waiting.since),
+          confirmersSince(waiting.since),
           state,
           (others) =>
             `has received no reply from ${others} to a message that it sent after the read arrived`,

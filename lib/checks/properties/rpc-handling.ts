@@ -81,22 +81,30 @@ export const votesAreNotRefused = everyStep({
   needsHistory: true,
   watch() {
     /** The latest term in which a node has heard from the leader. Nobody else can win that term. */
-    const led = new Map<NodeId, number>();
+    const termWithLeader = new Map<NodeId, number>();
     return ifCompleted(({ event, received, effects, state, contact }, before) => {
-      if (isFromLeader({ event, received })) led.set(state.id, termOf(state));
+      if (isFromLeader({ event, received })) termWithLeader.set(state.id, termOf(state));
       if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
       if (contact?.hears) return undefined;
       const { sender } = received;
       // The only voter wins in the step in which it asks, and its log may have grown since.
-      const isOver = led.get(before.id) === termOf(sender) || sender.role === 'leader';
+      const isElectionDecided =
+        termWithLeader.get(before.id) === termOf(sender) || sender.role === 'leader';
       // A second copy of a request may be refused, because the first reply still counts.
       const hasVoted = termOf(sender) === termOf(before) && (before.votedFor ?? null) !== null;
-      if (termOf(sender) < termOf(before) || isOver || hasVoted || !isUpToDate(sender, before))
+      if (
+        termOf(sender) < termOf(before) ||
+        isElectionDecided ||
+        hasVoted ||
+        !isUpToDate(sender, before)
+      )
         return undefined;
       if (before.role === 'leader' || answerTo(effects, 'RequestVoteReply') !== false)
         return undefined;
-      const isStranger = before.configuration?.flat().includes(sender.id) === false;
-      const also = isStranger ? ', also if its own configuration lacks it (thesis §4.1)' : '';
+      const isOutsideConfiguration = before.configuration?.flat().includes(sender.id) === false;
+      const also = isOutsideConfiguration
+        ? ', also if its own configuration lacks it (thesis §4.1)'
+        : '';
       return [
         `${before.id} could vote for ${sender.id} in term ${termOf(sender)}${sayLogs(sender, before)}${also}`,
         `${state.id} refuses`,
@@ -194,7 +202,7 @@ export const timeoutsStartElections = everyStep({
   breaks: ifCompleted(({ event, effects = [], state }, before) => {
     if (event?.type !== 'ElectionTimeout' || before.role === 'leader') return undefined;
     const voters = new Set(groupsOf(before).flat());
-    // A node without a vote is needed only while its removal is uncommitted (thesis §4.2.2), and a goal tests that.
+    // A nonvoter needs to campaign only while its removal is uncommitted (thesis §4.2.2), and a liveness test covers that.
     if (!voters.delete(before.id)) return undefined;
     const requests = messagesIn(effects).filter(
       (message) => message.type === 'RequestVote' || isPreVote(message),

@@ -11,7 +11,7 @@ import { resetsElectionTimer } from '../effects.ts';
 import type { Claim, Fact } from '../property.ts';
 import { agreement, everyStep, ifCompleted } from '../property.ts';
 
-const sayEnd = (node: NodeId, { lastIncludedIndex, lastIncludedTerm }: Snapshot) =>
+const saySnapshotEnd = (node: NodeId, { lastIncludedIndex, lastIncludedTerm }: Snapshot) =>
   `${node} has a snapshot up to ${lastIncludedIndex} of term ${lastIncludedTerm}`;
 
 /** Invariant: there is no gap between the snapshot and the log (§7), in memory or on stable storage. */
@@ -68,7 +68,7 @@ export const snapshotsNameTheirEnd = everyStep({
   },
 });
 
-/** A node may load a snapshot in a later step. It has failed to once it has applied nothing for this many heartbeats. */
+/** A node may load a snapshot in a later step. We report it once it has applied nothing for this many heartbeats. */
 const heartbeatsToLoad = 3;
 
 export const snapshotIsApplied = everyStep({
@@ -91,7 +91,7 @@ export const snapshotIsApplied = everyStep({
         if (!isBehind || restarted) behind.delete(node);
         if (!isBehind) return undefined;
         const wait = behind.get(node) ?? {
-          since: { step, says: sayEnd(node, snapshot) },
+          since: { step, says: saySnapshotEnd(node, snapshot) },
           heartbeats: 0,
         };
         behind.set(node, wait);
@@ -100,10 +100,12 @@ export const snapshotIsApplied = everyStep({
         const applies = lastApplied > (before.lastApplied ?? 0);
         if (applies) wait.heartbeats = 0;
         else if (event?.type === heartbeat) wait.heartbeats += 1;
-        // A node that has loaded the snapshot is not putting that off. It has forgotten lastApplied.
-        const holdsIt = (of: NodeState) =>
+        // If the state machine has just taken the snapshot's state, the node is not deferring the load: it forgot to update
+        // lastApplied.
+        const holdsSnapshotState = (of: NodeState) =>
           'machine' in of && sameContent(of.machine, snapshot.machine);
-        const hasLoaded = !applies && !restarted && holdsIt(state) && !holdsIt(before);
+        const hasLoaded =
+          !applies && !restarted && holdsSnapshotState(state) && !holdsSnapshotState(before);
         if (!hasLoaded && wait.heartbeats < heartbeatsToLoad) return undefined;
         return [wait.since, `${node} has lastApplied ${lastApplied}`];
       },
@@ -257,8 +259,12 @@ export const oldSnapshotsChangeNothing = everyStep({
       const { lastApplied = 0 } = before;
       if (event?.type !== 'InstallSnapshot' || lastApplied <= end) return undefined;
       if ((state.lastApplied ?? 0) > lastApplied) return undefined;
-      const holdsIt = (of: NodeState, name: string) => sameContent(Reflect.get(of, name), machine);
-      if (!names.some((name) => holdsIt(state, name) && !holdsIt(before, name))) return undefined;
+      const holdsSnapshotState = (of: NodeState, name: string) =>
+        sameContent(Reflect.get(of, name), machine);
+      if (
+        !names.some((name) => holdsSnapshotState(state, name) && !holdsSnapshotState(before, name))
+      )
+        return undefined;
       return [
         `${node} has lastApplied ${lastApplied}`,
         `${node} goes back to the state of a snapshot up to ${end}`,

@@ -115,7 +115,7 @@ function isAdminRequestDone(command: string, state: NodeState, committed: Commit
 }
 
 /** Checks that a node reports success only for a command that it has applied, or that is in its log up to `limit`. */
-const answeredUpTo =
+const watchAnswersUpTo =
   (limit: 'commitIndex' | 'lastApplied', done: string): Property['watch'] =>
   () => {
     const applied = new Map<NodeId, Set<string>>();
@@ -123,11 +123,12 @@ const answeredUpTo =
     return (now, before) => {
       committed.see(now, before);
       const { node, state: after, lost: state = after, effects = [] } = now;
-      const mine = applied.get(node) ?? new Set();
-      applied.set(node, mine);
-      for (const effect of effects) if (effect.type === 'apply') mine.add(effect.command);
+      const appliedHere = applied.get(node) ?? new Set();
+      applied.set(node, appliedHere);
+      for (const effect of effects) if (effect.type === 'apply') appliedHere.add(effect.command);
       for (const effect of effects) {
-        if (effect.type !== 'answer' || !effect.applied || mine.has(effect.command)) continue;
+        if (effect.type !== 'answer' || !effect.applied || appliedHere.has(effect.command))
+          continue;
         const { command } = effect;
         // From chapter 9 on, a read may be answered without an entry.
         if (isRead(command) || isInSnapshot(state, effect, committed)) continue;
@@ -149,14 +150,14 @@ export const answersAreTrue = everyStep({
   name: 'A client hears only of committed commands',
   paper: '§5.3, §8, Fig. 2 Leaders 2',
   says: 'A node tells a client that a command was applied only if it is committed.',
-  watch: answeredUpTo('commitIndex', 'committed'),
+  watch: watchAnswersUpTo('commitIndex', 'committed'),
 });
 
 export const answersFollowApplying = everyStep({
   name: 'A command is applied before it is answered',
   paper: 'Fig. 2 Leaders 2',
   says: 'A node tells a client that a command was applied only after it applied it.',
-  watch: answeredUpTo('lastApplied', 'applied'),
+  watch: watchAnswersUpTo('lastApplied', 'applied'),
 });
 
 /** Whether a node's snapshot covers this command, or a later one of the same client. */

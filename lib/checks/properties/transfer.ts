@@ -18,7 +18,7 @@ export const successorIsComplete = everyStep({
   watch() {
     const latest = new Map<NodeId, NodeState>();
     /** The nodes to which each leader has sent TimeoutNow. It may retransmit that, in case the message was lost. */
-    const told = new Set<string>();
+    const timeoutNowSent = new Set<string>();
     return ({ node, state, lost, effects = [] }, before) => {
       // A leader may send TimeoutNow first, and append an entry later in the step.
       const log = logOf(before?.state ?? state);
@@ -33,9 +33,9 @@ export const successorIsComplete = everyStep({
         // A removed leader steps down anyway (thesis §4.2.2), so it may give any node a head start.
         const isRemoved = state.configuration?.flat().includes(node) === false;
         const about = `${node} ${to} ${termOf(lost ?? state)}`;
-        const isFine = isNewer || isRemoved || other.mayHold(log.lastIndex, log.lastTerm);
-        if (isFine) told.add(about);
-        if (told.has(about)) continue;
+        const maySend = isNewer || isRemoved || other.mayHold(log.lastIndex, log.lastTerm);
+        if (maySend) timeoutNowSent.add(about);
+        if (timeoutNowSent.has(about)) continue;
         const tells = `${node} tells ${to}, whose log ends at ${sayEnd(other)}, to start an election`;
         const ends = `the log of ${node} ends at ${sayEnd(log)}`;
         return [ends, tells];
@@ -51,22 +51,22 @@ export const noLeaseAfterTransfer = everyStep({
   paper: 'thesis §3.10, §6.4.1; its length is our own addition',
   says: 'A leader that has told another node to start an election answers no read from a lease for the rest of its term, even if it gives the transfer up.',
   watch() {
-    const told = new Map<NodeId, { step: number; term: number; to: NodeId }>();
+    const timeoutNowSent = new Map<NodeId, { step: number; term: number; to: NodeId }>();
     const logged = loggedCommands();
     const leaseReadIn = newLeaseReads();
     return (now, earlier) => {
       const { step, node, state, effects = [] } = now;
-      const repeatable = logged(now, earlier);
+      const inLog = logged(now, earlier);
       const leaseRead = leaseReadIn(now);
       const { currentTerm: term = 0 } = state;
-      const before = told.get(node);
+      const before = timeoutNowSent.get(node);
       for (const effect of effects) {
         if (effect.type === 'send' && effect.message.type === 'TimeoutNow') {
-          told.set(node, { step, term, to: effect.message.to });
+          timeoutNowSent.set(node, { step, term, to: effect.message.to });
         }
         if (effect.type !== 'answer' || !effect.applied || before?.term !== term) continue;
         const byLease = nameOf(effect) === leaseRead && isRead(effect.command);
-        if (!byLease || repeatable.has(nameOf(effect))) continue;
+        if (!byLease || inLog.has(nameOf(effect))) continue;
         // The only voter needs no lease, because nobody can be elected without its vote.
         if (isEnough(new Set([node]), now, earlier)) continue;
         const tells = `${node} tells ${before.to} to start an election`;
@@ -169,17 +169,20 @@ export const noChangeDuringTransfer = everyStep({
   paper: 'thesis §3.10',
   says: 'A leader that has just told another node to start an election appends no configuration.',
   watch() {
-    const told = new Map<NodeId, Fact>();
+    const timeoutNowSent = new Map<NodeId, Fact>();
     return ({ step, node, state, event, effects = [] }, before) => {
       // A node may measure the time until it gives up by any of its timers.
-      if (state.role !== 'leader' || event?.type.endsWith('Timeout')) told.delete(node);
-      const fact = told.get(node);
+      if (state.role !== 'leader' || event?.type.endsWith('Timeout')) timeoutNowSent.delete(node);
+      const fact = timeoutNowSent.get(node);
       const index = logOf(state).lastConfigurationIndex;
       if (fact && before && index > logOf(before.state).lastIndex)
         return [fact, `${node} appends a configuration at index ${index}`];
       for (const effect of effects) {
         if (effect.type !== 'send' || effect.message.type !== 'TimeoutNow') continue;
-        told.set(node, { step, says: `${node} tells ${effect.message.to} to start an election` });
+        timeoutNowSent.set(node, {
+          step,
+          says: `${node} tells ${effect.message.to} to start an election`,
+        });
       }
       return undefined;
     };

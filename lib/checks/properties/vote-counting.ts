@@ -57,11 +57,11 @@ export const voteCountsOnce = everyStep({
     const votes = new Map<string, Vote>();
     const leaders = new Set<string>();
     /** The vote of a node that somebody can still count. */
-    const counted = (state: NodeState, term: number): Vote | undefined => {
+    const findCountableVote = (state: NodeState, term: number): Vote | undefined => {
       const vote = votes.get(`${state.id} ${term}`);
       const isCandidate = state.role === 'candidate' && termOf(state) === term;
-      const isTakenBack = vote?.candidate === state.id && !leaders.has(`${state.id} ${term}`);
-      return isTakenBack && !isCandidate ? undefined : vote;
+      const isUnusedOwnVote = vote?.candidate === state.id && !leaders.has(`${state.id} ${term}`);
+      return isUnusedOwnVote && !isCandidate ? undefined : vote;
     };
     return ({ step, node, state: after, lost, effects }) => {
       const state = lost ?? after;
@@ -72,7 +72,7 @@ export const voteCountsOnce = everyStep({
         const candidate = asks ? node : message.to;
         const term = termIn(message, state);
         const says = saySentVote(message, state, candidate);
-        const earlier = counted(state, term);
+        const earlier = findCountableVote(state, term);
         // A vote for a node that has won already changes nothing.
         if (earlier?.candidate === candidate || leaders.has(`${candidate} ${term}`)) continue;
         if (earlier) return [earlier.fact, says];

@@ -1,4 +1,5 @@
-// The lines of Figure 2 for the receiver of AppendEntries. Like all checks in this folder, they only explain a run that has failed.
+// Figure 2's requirements for the receiver of AppendEntries. Like all checks in this folder, they only explain a run that has
+// failed.
 
 import type { NodeId } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
@@ -11,16 +12,17 @@ import { field, termOf } from '../steps.ts';
 import type { Request } from './requests.ts';
 import { requestIn, sayRequest, successIn } from './requests.ts';
 
-interface Receipt extends Request {
+interface HandledRequest extends Request {
   /** The follower's log before and after the step. */
   readonly old: Log;
   readonly log: Log;
-  readonly fits: boolean;
+  /** Whether the request passes the consistency check: the old log has prevLogTerm at prevLogIndex. */
+  readonly prevLogMatches: boolean;
   readonly success: boolean | undefined;
 }
 
 /** Judges the steps in which a node handles a request from the current leader. */
-const onRequest = (judge: (receipt: Receipt, now: NodeStep) => string | false): Watch =>
+const onRequest = (judge: (handled: HandledRequest, now: NodeStep) => string | false): Watch =>
   ifCompleted((now, before): Contradiction | undefined => {
     const { node, state, event, received } = now;
     const request = requestIn(event, received?.sender);
@@ -29,8 +31,11 @@ const onRequest = (judge: (receipt: Receipt, now: NodeStep) => string | false): 
     // How a node treats the part that it has compacted is up to it.
     if (received.sender.id === node || request.prevLogIndex < old.lastIncludedIndex)
       return undefined;
-    const fits = old.mayHold(request.prevLogIndex, request.prevLogTerm);
-    const does = judge({ ...request, old, log: logOf(state), fits, success: successIn(now) }, now);
+    const prevLogMatches = old.mayHold(request.prevLogIndex, request.prevLogTerm);
+    const does = judge(
+      { ...request, old, log: logOf(state), prevLogMatches, success: successIn(now) },
+      now,
+    );
     if (does === false) return undefined;
     return [`the request from ${received.sender.id} has ${sayRequest(request)}`, `${node} ${does}`];
   });
@@ -44,8 +49,10 @@ export const mismatchIsRejected = everyStep({
   says: 'A follower rejects a request unless it has an entry of prevLogTerm at prevLogIndex.',
   needsHistory: true,
   breaks: onRequest(
-    ({ success, fits, old, prevLogIndex }) =>
-      success === true && !fits && `accepts it, although it has ${sayEntry(old, prevLogIndex)}`,
+    ({ success, prevLogMatches, old, prevLogIndex }) =>
+      success === true &&
+      !prevLogMatches &&
+      `accepts it, although it has ${sayEntry(old, prevLogIndex)}`,
   ),
 });
 
@@ -55,8 +62,10 @@ export const matchIsAccepted = everyStep({
   says: 'A follower accepts a request from the current leader if its log matches at prevLogIndex.',
   needsHistory: true,
   breaks: onRequest(
-    ({ success, fits, prevLogIndex }) =>
-      success === false && fits && `rejects it, although its log matches at index ${prevLogIndex}`,
+    ({ success, prevLogMatches, prevLogIndex }) =>
+      success === false &&
+      prevLogMatches &&
+      `rejects it, although its log matches at index ${prevLogIndex}`,
   ),
 });
 
@@ -65,8 +74,9 @@ export const conflictIsDeleted = everyStep({
   paper: '§5.3, Fig. 2 AppendEntries 3',
   says: 'If a new entry has the same index as a stored one but another term, the follower deletes the stored entry and all after it.',
   needsHistory: true,
-  breaks: onRequest(({ success, fits, old, log, prevLogIndex, entries, end }) => {
-    const index = success && fits ? old.firstConflict(prevLogIndex + 1, entries) : undefined;
+  breaks: onRequest(({ success, prevLogMatches, old, log, prevLogIndex, entries, end }) => {
+    const index =
+      success && prevLogMatches ? old.firstConflict(prevLogIndex + 1, entries) : undefined;
     if (index === undefined) return false;
     if (log.termAt(index) === old.termAt(index))
       return `accepts it and keeps ${sayEntry(old, index)}, where the request has term ${entries[index - prevLogIndex - 1]?.term}`;
@@ -98,30 +108,33 @@ export const newEntriesAreAppended = everyStep({
   paper: '§5.3, Fig. 2 AppendEntries 4',
   says: 'A follower that accepts a request appends the entries that it lacks, unchanged, and no others.',
   needsHistory: true,
-  breaks: onRequest(({ success, fits, old, log, prevLogIndex, entries, end }, { received }) => {
-    if (!success || !fits || !received) return false;
-    const place = entries.findIndex(({ term }, at) => !log.mayHold(prevLogIndex + 1 + at, term));
-    if (place >= 0)
-      return `accepts it and then has ${sayEntry(log, prevLogIndex + 1 + place)}, where the request has term ${entries[place]?.term}`;
-    // A follower may also append what it has buffered, but then nothing is there twice.
-    const isTwice = log.lastIndex === old.lastIndex + entries.length;
-    return (
-      isTwice &&
-      log.lastIndex > Math.max(end, old.lastIndex) &&
-      `extends its log from index ${old.lastIndex} to ${log.lastIndex}, although the request ends at ${end}`
-    );
-  }),
+  breaks: onRequest(
+    ({ success, prevLogMatches, old, log, prevLogIndex, entries, end }, { received }) => {
+      if (!success || !prevLogMatches || !received) return false;
+      const place = entries.findIndex(({ term }, at) => !log.mayHold(prevLogIndex + 1 + at, term));
+      if (place >= 0)
+        return `accepts it and then has ${sayEntry(log, prevLogIndex + 1 + place)}, where the request has term ${entries[place]?.term}`;
+      // Detects entries that are appended twice. A follower may also append what it has buffered, so a longer log alone proves
+      // nothing.
+      const grewByAllEntries = log.lastIndex === old.lastIndex + entries.length;
+      return (
+        grewByAllEntries &&
+        log.lastIndex > Math.max(end, old.lastIndex) &&
+        `extends its log from index ${old.lastIndex} to ${log.lastIndex}, although the request ends at ${end}`
+      );
+    },
+  ),
 });
 
-/** A node may put work off, so a duty counts as neglected only after this many chances in a row. */
+/** A node may defer work, so an omission is reported only after this many missed chances in a row. */
 export const chances = 3;
 
-/** Reports a lapse once it has happened that often. A step in which `isDone` starts the count over. */
-const repeatedly =
-  (lapse: Watch, isDone: (now: NodeStep, before?: NodeStep) => boolean) => (): Watch => {
+/** Reports a node's omission once it has happened `maxMissedChances` times. A step for which `isDone` holds resets the count. */
+const reportIfRepeated =
+  (findOmission: Watch, isDone: (now: NodeStep, before?: NodeStep) => boolean) => (): Watch => {
     const counts = new Map<NodeId, number>();
     return (now, before) => {
-      const found = lapse(now, before);
+      const found = findOmission(now, before);
       const count = isDone(now, before) ? 0 : (counts.get(now.node) ?? 0) + (found ? 1 : 0);
       counts.set(now.node, count);
       return count >= chances ? found : undefined;
@@ -133,7 +146,7 @@ export const requestsGetReplies = everyStep({
   paper: '§5.2, Fig. 2 Followers 1',
   says: 'A follower replies to AppendEntries, whether it accepts or rejects it.',
   needsHistory: true,
-  watch: repeatedly(
+  watch: reportIfRepeated(
     onRequest(({ entries }) => entries.length > 0 && 'once again does not reply'),
     ({ effects }) => messagesIn(effects).length > 0,
   ),
@@ -144,13 +157,13 @@ export const commitsAreLearned = everyStep({
   paper: '§5.3, Fig. 2 AppendEntries 5',
   says: 'A follower that accepts a request raises its commitIndex to leaderCommit, or to the end of the request if that is lower.',
   needsHistory: true,
-  watch: repeatedly(
+  watch: reportIfRepeated(
     onRequest(({ success, end }, { event, state: { commitIndex = 0 } }) => {
-      const told = Number(event && isMessage(event) && field(event, 'leaderCommit'));
+      const leaderCommit = Number(event && isMessage(event) && field(event, 'leaderCommit'));
       return (
         success === true &&
-        commitIndex < Math.min(told, end) &&
-        `accepts it and leaves its commitIndex at ${commitIndex}, although leaderCommit is ${told}`
+        commitIndex < Math.min(leaderCommit, end) &&
+        `accepts it and leaves its commitIndex at ${commitIndex}, although leaderCommit is ${leaderCommit}`
       );
     }),
     ({ state }, before) => state.commitIndex !== before?.state.commitIndex,
@@ -161,7 +174,7 @@ export const commitsAreApplied = everyStep({
   name: 'A committed entry is applied',
   paper: '§5.3, Fig. 2 All Servers 1',
   says: 'A node applies entries until lastApplied has reached commitIndex.',
-  watch: repeatedly(
+  watch: reportIfRepeated(
     (now) => {
       const { id, role, commitIndex = 0, lastApplied = 0 } = now.state;
       const isChance = role === 'leader' ? now.event?.type === 'HeartbeatTimeout' : successIn(now);

@@ -1,4 +1,5 @@
-// What a leader must do. Figure 2 sets no deadlines, and a leader may batch or pipeline, so most of these wait for several steps.
+// Figure 2's requirements for leaders. It sets no deadlines, and a leader may batch or pipeline, so most of these wait for several
+// steps.
 
 import type { NodeEvent, NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
@@ -28,7 +29,7 @@ export const heartbeatsReachAll = everyStep({
   paper: '§5.2, Fig. 2 Leaders 1',
   says: 'A leader keeps sending to every follower, even when it has nothing new, so that none starts an election.',
   watch: whileLeading(() => {
-    const silent = new Map<NodeId, number>();
+    const missedHeartbeats = new Map<NodeId, number>();
     let mayPause = false;
     return (now) => {
       const { node, state, effects } = now;
@@ -36,20 +37,21 @@ export const heartbeatsReachAll = everyStep({
       mayPause ||= now.event?.type === 'ElectionTimeout';
       if (mayPause && messagesIn(effects).length === 0) return undefined;
       const peers = [...new Set(groupsOf(state).flat())].filter((id) => id !== node);
-      if (isHeartbeat(now)) for (const id of peers) silent.set(id, (silent.get(id) ?? 0) + 1);
-      for (const { to } of messagesIn(effects)) silent.delete(to);
-      const left = peers.filter((id) => (silent.get(id) ?? 0) >= chances);
-      if (left.length === 0) return undefined;
+      if (isHeartbeat(now))
+        for (const id of peers) missedHeartbeats.set(id, (missedHeartbeats.get(id) ?? 0) + 1);
+      for (const { to } of messagesIn(effects)) missedHeartbeats.delete(to);
+      const neglected = peers.filter((id) => (missedHeartbeats.get(id) ?? 0) >= chances);
+      if (neglected.length === 0) return undefined;
       return [
         `${node} leads term ${termOf(state)}`,
-        `${node} sends nothing to ${list(left)} for ${chances} heartbeat timeouts in a row`,
+        `${node} sends nothing to ${list(neglected)} for ${chances} heartbeat timeouts in a row`,
       ];
     };
   }),
 });
 
 /** The command of a request that has to go through the log. A read need not, and neither does a retry within a session. */
-const writeIn = (event?: NodeEvent) =>
+const writeCommandIn = (event?: NodeEvent) =>
   event?.type === 'ClientRequest' &&
   'command' in event &&
   !('client' in event) &&
@@ -57,13 +59,13 @@ const writeIn = (event?: NodeEvent) =>
     ? event.command
     : undefined;
 
-const answers = ({ effects = [] }: NodeStep) => effects.some(({ type }) => type === 'answer');
+const answersClient = ({ effects = [] }: NodeStep) => effects.some(({ type }) => type === 'answer');
 
-/** Reports a duty that is still open some heartbeats after the step in which it arose. */
-function owing(
+/** Reports an obligation, such as answering a client, that is still unmet `maxMissedChances` heartbeats after it arose. */
+function watchObligation(
   arises: (now: NodeStep, before?: NodeStep) => string | undefined,
   isMet: (now: NodeStep, before?: NodeStep) => boolean,
-  still: (now: NodeStep) => string,
+  sayUnmet: (now: NodeStep) => string,
 ): Watch {
   let since: Fact | undefined;
   let heartbeats = 0;
@@ -73,7 +75,7 @@ function owing(
     if (says !== undefined) since ??= { step: now.step, says };
     if (isMet(now, before)) since = undefined;
     return since && heartbeats >= chances
-      ? [since, `${heartbeats} heartbeats later, ${now.node} ${still(now)}`]
+      ? [since, `${heartbeats} heartbeats later, ${now.node} ${sayUnmet(now)}`]
       : undefined;
   };
 }
@@ -83,10 +85,11 @@ export const commandsAreAppended = everyStep({
   paper: '§5.3, Fig. 2 Leaders 2',
   says: "A leader appends a client's command to its log.",
   watch: whileLeading(() =>
-    owing(
-      ({ node, event }) => writeIn(event) && `the leader ${node} receives ${writeIn(event)}`,
+    watchObligation(
+      ({ node, event }) =>
+        writeCommandIn(event) && `the leader ${node} receives ${writeCommandIn(event)}`,
       (now, before) =>
-        answers(now) || !before || logOf(now.state).lastIndex > logOf(before.state).lastIndex,
+        answersClient(now) || !before || logOf(now.state).lastIndex > logOf(before.state).lastIndex,
       () => 'has neither appended nor refused it',
     ),
   ),
@@ -99,13 +102,13 @@ export const commandsAreAnswered = everyStep({
   watch: whileLeading(() => {
     const asked = new Set<string | undefined>();
     const applies = ({ node, event, effects = [] }: NodeStep) => {
-      asked.add(writeIn(event));
+      asked.add(writeCommandIn(event));
       const [command] = effects.flatMap((each) =>
         each.type === 'apply' && asked.delete(each.command) ? each.command : [],
       );
       return command && `${node} applies ${command}, which a client has sent to it`;
     };
-    return owing(applies, answers, () => 'has not answered');
+    return watchObligation(applies, answersClient, () => 'has not answered');
   }),
 });
 
@@ -129,7 +132,7 @@ export const majoritiesCommit = everyStep({
         ? `${node} knows that entry ${index}, of its own term, is on ${list([...holders].sort())}`
         : undefined;
     };
-    return owing(
+    return watchObligation(
       isDue,
       (now, before) => !isDue(now) || now.state.commitIndex !== before?.state.commitIndex,
       ({ state }) => `still has commitIndex ${state.commitIndex}`,
@@ -138,12 +141,15 @@ export const majoritiesCommit = everyStep({
 });
 
 /** A leader may ignore a reply as if it were lost, but not this many in a row. */
-const roundTripsInVain = 5;
+const maxFruitlessRoundTrips = 5;
 
 type Exchange = NonNullable<ReturnType<typeof exchangeIn>>;
 
-/** Reports an exchange of this kind once the leader has long tried nothing new with a follower, and its log has not changed. */
-const stuckAt = (isOfKind: (exchange: Exchange, lacks: boolean) => boolean, outcome: string) =>
+/**
+ * Reports a leader that keeps repeating requests to a follower whose log gets no closer to its own. Only exchanges for which
+ * `isOfKind` holds count, such as rejections.
+ */
+const watchStalledReplication = (isOfKind: (exchange: Exchange) => boolean, outcome: string) =>
   whileLeading(() => {
     const sentIn = new WeakMap<NodeEvent, number>();
     const tried = new Set<string>();
@@ -158,23 +164,21 @@ const stuckAt = (isOfKind: (exchange: Exchange, lacks: boolean) => boolean, outc
       if (!exchange) return undefined;
       const { follower, sent, request, isAccepted } = exchange;
       const { id } = follower;
-      const lacked = logOf(follower).firstDifference(logOf(state));
+      const firstMismatch = logOf(follower).firstDifference(logOf(state));
       const key = JSON.stringify([
         id,
-        lacked,
+        firstMismatch,
         request ? [request.prevLogIndex, request.end] : sent,
       ]);
       const streak = (tried.has(key) ? streaks.get(id) : undefined) ?? { trips: 0, step };
       tried.add(key);
-      const counts =
-        (sentIn.get(sent) ?? 0) >= streak.step &&
-        isOfKind(exchange, lacked <= logOf(state).lastIndex);
+      const counts = (sentIn.get(sent) ?? 0) >= streak.step && isOfKind(exchange);
       streaks.set(id, counts ? { trips: streak.trips + 1, step } : streak);
-      if (!counts || streak.trips + 1 < roundTripsInVain) return undefined;
+      if (!counts || streak.trips + 1 < maxFruitlessRoundTrips) return undefined;
       const next = state.nextIndex?.[id];
       return [
         `${id} keeps ${isAccepted ? 'accepting' : 'rejecting'} ${request ? `a request with ${sayRequest(request)}` : 'the same request'}`,
-        `after ${roundTripsInVain} round trips, ${node} ${outcome}${next === undefined ? '' : `: its nextIndex for ${id} is ${next}`}`,
+        `after ${maxFruitlessRoundTrips} round trips, ${node} ${outcome}${next === undefined ? '' : `: its nextIndex for ${id} is ${next}`}`,
       ];
     };
   });
@@ -184,7 +188,7 @@ export const rejectionsBackUp = everyStep({
   paper: '§5.3, Fig. 2 Leaders 3',
   says: 'When a follower rejects a request because the logs differ, the leader lowers nextIndex and tries again.',
   needsHistory: true,
-  watch: stuckAt(({ isAccepted }) => !isAccepted, 'has gone no further back'),
+  watch: watchStalledReplication(({ isAccepted }) => !isAccepted, 'has gone no further back'),
 });
 
 export const acceptanceMovesOn = everyStep({
@@ -192,7 +196,7 @@ export const acceptanceMovesOn = everyStep({
   paper: '§5.3, Fig. 2 Leaders 3',
   says: 'When a follower accepts entries, the leader raises nextIndex and matchIndex for it.',
   needsHistory: true,
-  watch: stuckAt(
+  watch: watchStalledReplication(
     ({ isAccepted, request }) => isAccepted && Boolean(request?.entries.length),
     'has not moved on',
   ),
@@ -219,7 +223,7 @@ export const missingEntriesAreSent = everyStep({
         if (!isEmpty || !isHeartbeat(now) || !replied.delete(to)) continue;
         const says = `${node} sends ${to} no entries, although ${to} lacks entry ${lastIndex}`;
         const { heartbeats, ...since } = idle.get(to) ?? { step, says, heartbeats: 0 };
-        if (heartbeats >= roundTripsInVain)
+        if (heartbeats >= maxFruitlessRoundTrips)
           return [since, `${heartbeats} round trips later, ${node} has still sent none`];
         idle.set(to, { ...since, heartbeats: heartbeats + 1 });
       }

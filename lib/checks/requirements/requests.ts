@@ -18,14 +18,20 @@ export interface Request {
   readonly end: number;
 }
 
-/** A 0 beside a nested record may be an unused default, with the real position in that record. */
+/**
+ * A message's prevLogIndex. A 0 is ignored if the message has a nested record: it may be an unused default, with the real index in
+ * that record.
+ */
 export function prevLogIndexIn(message: Message): number | undefined {
   const index = field(message, 'prevLogIndex');
   const isNested = Object.values(message).some(isRecord);
   return typeof index === 'number' && !(index === 0 && isNested) ? index : undefined;
 }
 
-/** Without a field `prevLogIndex`, a request can be read only if its entries are at exactly one place in the sender's log. */
+/**
+ * Reads an AppendEntries against its sender's log. Without a field `prevLogIndex`, that works only if its entries occur at exactly
+ * one place in that log.
+ */
 export function requestIn(message?: NodeEvent, sender?: NodeState): Request | undefined {
   if (message?.type !== 'AppendEntries' || !isMessage(message) || !sender) return undefined;
   const log = logOf(sender);

@@ -1,4 +1,4 @@
-// The lines about terms, votes, the arguments of requests, and what a node keeps on disk.
+// The requirements for terms, votes, RPC arguments, and persistent state.
 
 import type { Message, NodeId, NodeState, Saved } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
@@ -104,8 +104,12 @@ export const leadersDoNotStand = everyStep({
   ),
 });
 
-/** `lastLogTerm 2`, if the message has that field with another number than this. */
-function untrue(message: Message, name: string, truth: number | undefined): string | undefined {
+/** Describes a numeric field whose value is not `truth`, such as `lastLogTerm 2`. Undefined if it is right or absent. */
+function sayWrongField(
+  message: Message,
+  name: string,
+  truth: number | undefined,
+): string | undefined {
   const said = field(message, name);
   return typeof said === 'number' && said !== truth ? `${name} ${said}` : undefined;
 }
@@ -119,7 +123,8 @@ export const candidatesTellTheTruth = everyStep({
     const request = messagesIn(effects).find(({ type }) => type === 'RequestVote');
     if (!request || state.role === 'leader') return undefined;
     const said =
-      untrue(request, 'lastLogIndex', lastIndex) ?? untrue(request, 'lastLogTerm', lastTerm);
+      sayWrongField(request, 'lastLogIndex', lastIndex) ??
+      sayWrongField(request, 'lastLogTerm', lastTerm);
     return said ? [sayLog(state), `${node} asks for votes with ${said}`] : undefined;
   },
 });
@@ -132,14 +137,17 @@ export const leadersTellTheTruth = everyStep({
     const log = logOf(state);
     for (const message of messagesIn(effects).filter(({ type }) => type === 'AppendEntries')) {
       const sends = `${node} sends ${message.to}`;
-      const told = Number(field(message, 'leaderCommit'));
-      if (told > (state.commitIndex ?? 0))
-        return [`${node} has commitIndex ${state.commitIndex}`, `${sends} leaderCommit ${told}`];
+      const leaderCommit = Number(field(message, 'leaderCommit'));
+      if (leaderCommit > (state.commitIndex ?? 0))
+        return [
+          `${node} has commitIndex ${state.commitIndex}`,
+          `${sends} leaderCommit ${leaderCommit}`,
+        ];
       const index = prevLogIndexIn(message) ?? NaN;
       if (index > log.lastIndex) return [sayLog(state), `${sends} prevLogIndex ${index}`];
       const term = Number.isInteger(index) ? log.termAt(index) : undefined;
       if (term === undefined) continue;
-      const said = index > 0 && untrue(message, 'prevLogTerm', term);
+      const said = index > 0 && sayWrongField(message, 'prevLogTerm', term);
       if (said)
         return [
           `entry ${index} of ${node} has term ${term}`,
@@ -222,7 +230,7 @@ function differs(name: Persistent, state: NodeState, other: NodeState | Saved): 
 }
 
 /** What a step changes, and why that is not on the disk in time. `saved` is the disk after the step. */
-function sayLapse(name: Persistent, now: NodeStep, saved: Saved): string {
+function sayUnpersistedChange(name: Persistent, now: NodeStep, saved: Saved): string {
   const { lost, state: after, effects = [] } = now;
   const state = lost ?? after;
   const change = name === 'log' ? 'changes its log' : `sets ${name} to ${state[name]}`;
@@ -236,8 +244,11 @@ function sayLapse(name: Persistent, now: NodeStep, saved: Saved): string {
     : `${change}, and does not get that onto its disk`;
 }
 
-/** A node may write late, so this objects only once `reliance` is violated. Its earlier fact is the change that was not written. */
-export const changeIsWritten = (name: Persistent, reliance: Property): Property =>
+/**
+ * Traces a violation of `durability` back to the step that changed this field without persisting it. A node may write late, so that
+ * step alone is no violation.
+ */
+export const changeIsWritten = (name: Persistent, durability: Property): Property =>
   everyStep({
     name: `A change of ${name} is written in time`,
     paper: 'Fig. 2 Persistent state',
@@ -245,11 +256,11 @@ export const changeIsWritten = (name: Persistent, reliance: Property): Property 
     isAboutDisks: true,
     needsHistory: true,
     watch() {
-      const relies = reliance.watch();
+      const checkDurability = durability.watch();
       const unwritten = new Map<NodeId, Fact>();
       return (now, before) => {
         const { step, node, state: after, lost: state = after, effects = [] } = now;
-        const found = relies(now, before);
+        const found = checkDurability(now, before);
         let disk = now.diskBefore;
         if (!disk || !before || !now.diskAfter) return undefined;
         for (const effect of effects) {
@@ -260,7 +271,7 @@ export const changeIsWritten = (name: Persistent, reliance: Property): Property 
         if (differs(name, state, before.state) && !(name === 'log' && unwritten.has(node)))
           unwritten.set(node, {
             step,
-            says: `${node} ${sayLapse(name, now, now.diskAfter.synced)}`,
+            says: `${node} ${sayUnpersistedChange(name, now, now.diskAfter.synced)}`,
           });
         const since = unwritten.get(node);
         if (isWritten) unwritten.delete(node);

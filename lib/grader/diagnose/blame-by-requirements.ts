@@ -1,4 +1,4 @@
-// Finds a cause in any node: replays the failing run up to the first step that violates a requirement (a `Line`) relevant to the failure.
+// Finds a cause in any node: replays the failing run up to the first step that violates a requirement relevant to the failure.
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import { ruleNamed } from '../../chapter/assignment.ts';
@@ -22,7 +22,7 @@ export function blameByRequirements(
   node: RaftNode,
   { nodes, start, acts, violation }: Omit<BlameInput, 'replays'>,
 ): Cause | undefined {
-  const lines = linesFor(assignment.rubric, node, violation);
+  const requirements = requirementsFor(assignment.rubric, node, violation);
   const steps: NodeStep[] = [];
   // Only a property gets to see a step together with its history.
   const recorder = everyStep({
@@ -34,10 +34,10 @@ export function blameByRequirements(
   });
   let cause: Cause | 'unknown' | undefined;
   const check = checkerOf(
-    [recorder, ...lines.map(({ property }) => property)],
+    [recorder, ...requirements.map(({ property }) => property)],
     (found, property) => {
-      const line = lines.find((each) => each.property === property);
-      cause ??= line && causeIn(assignment, line, found, steps);
+      const requirement = requirements.find((each) => each.property === property);
+      cause ??= requirement && causeIn(assignment, requirement, found, steps);
     },
     // A requirement that throws on an unexpected state counts as met.
     () => {},
@@ -52,8 +52,8 @@ export function blameByRequirements(
   return cause === 'unknown' ? undefined : cause;
 }
 
-/** The lines that can explain a violation, or a stall if there is none. */
-function linesFor(rubric: Rubric, node: RaftNode, violation?: Violation): Requirement[] {
+/** The requirements that can explain a violation, or a stall if there is none. */
+function requirementsFor(rubric: Rubric, node: RaftNode, violation?: Violation): Requirement[] {
   const graded = rubric.checks.filter(
     ({ stake, appliesTo }) => stake !== 'difference' && (appliesTo?.(node) ?? true),
   );

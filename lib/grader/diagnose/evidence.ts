@@ -33,11 +33,11 @@ export interface BlameInput extends Schedule {
 /** Whether a node fails in some run. */
 export type Replay = (node: RaftNode) => boolean;
 
-/** A line of the specification that a step breaks. */
+/** A requirement of the paper that a step violates. */
 export interface ViolatedRequirement {
   /** The name of the check. */
   readonly name: string;
-  /** The line in our words, as a sentence. */
+  /** The requirement in our words, as a sentence. */
   readonly says: string;
   readonly paper: string;
   /** The values that decide, and then what the node did. */
@@ -48,13 +48,13 @@ export interface ViolatedRequirement {
 
 /** Whether a violated requirement has the same facts as the failed check. The requirement is then the more precise of the two. */
 export const hasSameFacts = (
-  line: ViolatedRequirement | undefined,
+  requirement: ViolatedRequirement | undefined,
   { violation }: Failure,
 ): boolean =>
-  !!line &&
+  !!requirement &&
   !!violation &&
-  line.name !== violation.property &&
-  sameContent(line.facts, factsOf(violation));
+  requirement.name !== violation.property &&
+  sameContent(requirement.facts, factsOf(violation));
 
 /** The step and the rule that are to blame for a failure. */
 export type Cause = CauseByRequirement | CauseBySwapping;
