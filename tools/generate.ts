@@ -17,6 +17,7 @@ export const kinds = {
   myths: async () => (await import('../apps/website/markdown/myth-traces.ts')).mythTraceFiles(),
   harm: async () => (await import('./harm.ts')).harmFiles(),
   points: async () => (await import('../apps/grader/course/points.ts')).pointsFiles(),
+  zoo: async () => (await import('./zoo-results.ts')).zooPageFiles(),
   suites: async () => (await import('./suites.ts')).suiteFiles(),
   'what-breaks': async () =>
     (await import('../apps/website/markdown/known-findings.ts')).whatBreaksFiles(),

@@ -25,8 +25,8 @@ import { bugs } from '../test/bugs/bugs.ts';
 import { variants } from '../test/bugs/variants/variants.ts';
 import { pointsFor } from '../apps/grader/course/points.ts';
 import { root } from '../lib/root.ts';
-
-export const resultsFile = 'docs/zoo.md';
+import type { Blame, MistakeResult, VariantResult } from './zoo-results.ts';
+import { resultsFile, resultsText, rowOf, summaryOf, zooPageFiles } from './zoo-results.ts';
 
 interface Entry {
   readonly chapter: string;
@@ -44,7 +44,11 @@ export interface Graded extends Score {
 const nameOfRun = ({ script, seed }: Plan): string => `${script.name} ${seed}`;
 
 /** Grades by all runs, or only by those with these names. */
-export function graded({ chapter, node }: Entry, seed = 1, runs?: readonly string[]): Graded {
+export function graded(
+  { chapter, node }: Entry,
+  seed = 1,
+  runs?: readonly string[] | null,
+): Graded {
   const assignment = assignmentNamed(chapter);
   if (!assignment) throw new Error(`there is no chapter ${chapter}`);
   const plans = runs && planRuns(assignment, seed).filter((plan) => runs.includes(nameOfRun(plan)));
@@ -64,63 +68,50 @@ export function graded({ chapter, node }: Entry, seed = 1, runs?: readonly strin
   };
 }
 
-const row = (cells: readonly (string | number)[]) => `| ${cells.join(' | ')} |`;
+/** What a mistake costs: its points, the tests that it fails, and the worst check that it breaks. */
+export const costOf = ({ points, maxPoints, failed, verdict }: Graded) => ({
+  points,
+  maxPoints,
+  failedTests: failed,
+  brokenCheck: (verdict.unsafe ?? verdict.departures[0])?.violation?.property ?? null,
+});
 
-/** What a mistake costs, as cells of its row: its points, the tests that it fails, and the worst check that it breaks. */
-export const costOf = ({ points, maxPoints, failed, verdict }: Graded): string[] => [
-  `${points} of ${maxPoints}`,
-  failed.join(', '),
-  (verdict.unsafe ?? verdict.departures[0])?.violation?.property ?? '',
-];
-
-/** The runs that expose a mistake, so that CI can skip the others. Undefined if the mistake costs something else without the others. */
-function witnessesOf(bug: Bug, whole: Graded): string[] | undefined {
+/** The runs that expose a mistake, so that CI can skip the others. Null if the mistake costs something else without the others. */
+function witnessesOf(bug: Bug, whole: Graded): string[] | null {
   const { unsafe, threw, missed, departures } = whole.verdict;
   const failures = [unsafe, threw, ...missed.values(), ...departures];
   const runs = [...new Set(failures.flatMap((each) => (each ? nameOfRun(each.plan) : [])))];
-  return sameContent(costOf(graded(bug, 1, runs)), costOf(whole)) ? runs : undefined;
+  return sameContent(costOf(graded(bug, 1, runs)), costOf(whole)) ? runs : null;
 }
 
 /** Each mistake is blamed twice: as it is, and as if it were a plain program whose rules nobody can see. */
-export function resultOf(bug: Bug, runs?: readonly string[]) {
+export function resultOf(bug: Bug, runs?: readonly string[] | null): MistakeResult {
   const result = graded(bug, 1, runs);
-  const { assignment, verdict, points, maxPoints } = result;
-  const blame = (rules?: () => undefined) => diagnose(assignment, bug.node, verdict, rules)?.cause;
-  const cause = blame();
-  const [rule = '', hidden = ''] = [
-    cause,
-    cause?.isInSubmission ? blame(() => undefined) : cause,
-  ].map((each) => each?.rule);
-  const said = (name: string) =>
-    name === '' ? 'none' : bug.damages.includes(name) ? name : `~~${name}~~`;
+  const { assignment, verdict } = result;
+  const causeBy = (rules?: () => undefined) =>
+    diagnose(assignment, bug.node, verdict, rules)?.cause;
+  const cause = causeBy();
+  const blame = (rule?: string): Blame =>
+    rule ? { rule, isRight: bug.damages.includes(rule) } : null;
   return {
-    isCaught: points < maxPoints,
-    isNamed: bug.damages.includes(rule),
-    isNamedHidden: bug.damages.includes(hidden),
-    isLeftOutHidden: hidden === '',
-    row: row([
-      bug.chapter,
-      bug.name,
-      ...costOf(result),
-      said(rule),
-      said(hidden),
-      (runs ?? witnessesOf(bug, result))?.join(', ') ?? '',
-    ]),
+    chapter: bug.chapter,
+    name: bug.name,
+    ...costOf(result),
+    blamed: blame(cause?.rule),
+    blamedIfHidden: blame((cause?.isInSubmission ? causeBy(() => undefined) : cause)?.rule),
+    witnesses: runs ?? witnessesOf(bug, result),
   };
 }
 
-export function resultOfVariant(variant: Variant) {
+export function resultOfVariant(variant: Variant): VariantResult {
   const { points, maxPoints, notes } = graded(variant);
-  return {
-    isAccepted: points === maxPoints,
-    row: row([variant.chapter, variant.name, `${points} of ${maxPoints}`, notes.length]),
-  };
+  return { chapter: variant.chapter, name: variant.name, points, maxPoints, notes: notes.length };
 }
 
 /** A drawn run can only add a failure, but it may find one that the others miss. */
 function resultOfSeeds(bug: Bug) {
   const points = new Set(Array.from({ length: 10 }, (_, seed) => graded(bug, seed + 1).points));
-  return { isSteady: points.size === 1, row: `${bug.name}: ${[...points].join(' or ')}` };
+  return { name: bug.name, points: [...points] };
 }
 
 /** What a process can be asked to do with the entry at a place in its list. */
@@ -139,7 +130,11 @@ export interface Asked {
 }
 
 /** Does a job for these places, with a process for each core. Prints the results as they come, and returns them in order. */
-async function inParallel<Kind extends Job>(job: Kind, places: readonly number[]) {
+async function inParallel<Kind extends Job>(
+  job: Kind,
+  places: readonly number[],
+  say: (result: ResultOf<Kind>) => string,
+) {
   const results: ResultOf<Kind>[] = [];
   const waiting = places.entries();
   const work = async () => {
@@ -150,7 +145,7 @@ async function inParallel<Kind extends Job>(job: Kind, places: readonly number[]
       child.send({ job, place } satisfies Asked);
       const [result] = (await once(child, 'message', ended)) as [ResultOf<Kind>];
       results[index] = result;
-      console.log(result.row);
+      console.log(say(result));
     }
     child.disconnect();
   };
@@ -167,55 +162,26 @@ const placesOf = (entries: readonly (Bug | Variant)[], texts: readonly string[])
   );
 
 async function gradeZoo(texts: readonly string[]): Promise<void> {
-  const wrong = await inParallel('mistake', placesOf(bugs, texts));
-  const right = await inParallel('variant', placesOf(variants, texts));
-  if (wrong.length + right.length === 0)
+  const results = {
+    mistakes: await inParallel('mistake', placesOf(bugs, texts), rowOf),
+    variants: await inParallel('variant', placesOf(variants, texts), rowOf),
+  };
+  if (results.mistakes.length + results.variants.length === 0)
     throw new UsageError(`There is no entry like ${texts.join(' ')}.`);
   if (texts.length > 0) return;
-  const count = (field: 'isCaught' | 'isNamed' | 'isNamedHidden' | 'isLeftOutHidden') =>
-    wrong.filter((result) => result[field]).length;
-  const summary =
-    `${count('isCaught')} of ${bugs.length} mistakes cost points. The right rule is named for ${count('isNamed')}, and for ` +
-    `${count('isNamedHidden')} if the grader cannot see their rules. ` +
-    `Then a wrong rule is named for ${bugs.length - count('isNamedHidden') - count('isLeftOutHidden')}, and the cause is left out for ${count('isLeftOutHidden')}. ` +
-    `${right.filter(({ isAccepted }) => isAccepted).length} of ${variants.length} correct variants get full marks.`;
-  const table = (head: readonly string[], results: readonly { readonly row: string }[]) =>
-    [
-      `<details><summary>All ${results.length}</summary>\n`,
-      row(head),
-      row(head.map(() => '---')),
-      ...results.map((result) => result.row),
-      '\n</details>',
-    ].join('\n');
-  const parts = [
-    '# The results of the zoo',
-    'Written by `npm run zoo`, with seed 1 and the default points. A rule that is wrongly blamed is struck through. ' +
-      "A mistake's witnesses are the runs that expose it, each with its seed. Where none are listed, its grade takes all runs.",
-    summary,
-    '## Mistakes',
-    table(
-      [
-        'chapter',
-        'mistake',
-        'points',
-        'failed tests',
-        'broken check',
-        'blamed',
-        'with rules hidden',
-        'witnesses',
-      ],
-      wrong,
-    ),
-    '## Correct variants',
-    table(['chapter', 'variant', 'points', 'notes'], right),
-  ];
-  writeWhole(join(root, resultsFile), `${parts.join('\n\n')}\n`);
-  console.log(`\n${summary}`);
+  for (const [file, text] of zooPageFiles(results).set(resultsFile, resultsText(results)))
+    writeWhole(join(root, file), text);
+  console.log(`\n${summaryOf(results)}`);
 }
 
 async function compareSeeds(texts: readonly string[]): Promise<void> {
   const early = placesOf(bugs, texts).filter((place) => (bugs[place]?.chapter ?? '') < '09');
-  const steady = (await inParallel('seeds', early)).filter(({ isSteady }) => isSteady).length;
+  const results = await inParallel(
+    'seeds',
+    early,
+    ({ name, points }) => `${name}: ${points.join(' or ')}`,
+  );
+  const steady = results.filter(({ points }) => points.length === 1).length;
   console.log(
     `\n${steady} of ${early.length} mistakes up to chapter 8 get the same points with ten seeds.`,
   );
@@ -223,7 +189,7 @@ async function compareSeeds(texts: readonly string[]): Promise<void> {
 
 export const zoo = command(
   'npm run zoo --',
-  `Grades every documented mistake and every correct variant, and writes ${resultsFile}.`,
+  `Grades every documented mistake and every correct variant, and writes ${resultsFile} and its page.`,
 )
   .argument(
     '[entries...]',

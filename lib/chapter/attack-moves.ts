@@ -1,4 +1,4 @@
-// The moves and questions that the attacks of several chapters share.
+// The moves and questions that scripts share: the attacks of several chapters, and the runs that show a mistake's harm.
 
 import { messagesIn } from '../checks/effects.ts';
 import type { Run } from '../cluster/run.ts';
@@ -7,7 +7,8 @@ import type { NodeId } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 
 export const three = ['A', 'B', 'C'];
-export const five = [...three, 'D', 'E'];
+export const four = [...three, 'D'];
+export const five = [...four, 'E'];
 
 export const leads = (run: Run, ...ids: NodeId[]): boolean =>
   ids.every((id) => run.stateOf(id).role === 'leader');

@@ -1,25 +1,15 @@
 // The committed results of the zoo, and which of its entries the tests grade again.
 
-import { textOf } from '../../lib/root.ts';
-import { resultsFile } from '../../tools/zoo.ts';
+import { storedResults } from '../../tools/zoo-results.ts';
 import { bugs } from './bugs.ts';
 import { variants } from './variants/variants.ts';
 
-export const rows = textOf(resultsFile).split('\n');
+export const stored = storedResults();
 
-export const rowOf = ({ chapter, name }): string =>
-  rows.find((row) => row.startsWith(`| ${chapter} | ${name} |`)) ?? '';
-
-/** The cells of a mistake's row. */
-export function recordOf(bug) {
-  const [, , , points, failed = '', broken, , , witnesses] = rowOf(bug)
-    .split('|')
-    .map((cell) => cell.trim());
-  return {
-    cost: [points, failed, broken],
-    witnesses: witnesses ? witnesses.split(', ') : undefined,
-  };
-}
+export const recordOf = ({ chapter, name }) =>
+  [...stored.mistakes, ...stored.variants].find(
+    (each) => each.chapter === chapter && each.name === name,
+  );
 
 /** Those for `npm test`. */
 export const quickMistakes = bugs.slice(0, 2);
@@ -38,8 +28,8 @@ function firstWithEach(entries, traitsOf) {
 
 /** The first mistake of each chapter, of each broken check, and of each failed test. */
 export const mistakesToBlame = firstWithEach(bugs, (bug) => {
-  const [, failed, broken] = recordOf(bug).cost;
-  return [bug.chapter, broken, ...failed.split(', ')];
+  const { brokenCheck, failedTests = [] } = recordOf(bug) ?? {};
+  return [bug.chapter, brokenCheck, ...failedTests];
 });
 
 const oneOfEach = firstWithEach(variants, ({ chapter }) => [chapter]);

@@ -8,27 +8,27 @@ import { root } from '../../lib/root.ts';
 import { bugFile } from '../../lib/chapter/files.ts';
 import { costOf, graded, resultOf, resultOfVariant } from '../../tools/zoo.ts';
 import { bugs } from './bugs.ts';
-import { mistakesToBlame, recordOf, rowOf, variantsToRegrade } from './results.ts';
+import { mistakesToBlame, recordOf, variantsToRegrade } from './results.ts';
 import { variants } from './variants/variants.ts';
 
 test('the witnesses of each mistake cost it what the results say; if runs have changed, npm run zoo', (t) => {
-  // The next test compares the whole row of the others.
+  // The next test compares the whole record of the others.
   for (const bug of bugs.filter((each) => !mistakesToBlame.includes(each))) {
-    const { cost, witnesses } = recordOf(bug);
-    t.deepEqual(costOf(graded(bug, 1, witnesses)), cost, bug.name);
+    const record = recordOf(bug);
+    t.deepEqual({ ...record, ...costOf(graded(bug, 1, record.witnesses)) }, record, bug.name);
   }
   t.end();
 });
 
 test('mistakes of every kind get the blame that the results say', (t) => {
   for (const bug of mistakesToBlame)
-    t.equal(resultOf(bug, recordOf(bug).witnesses).row, rowOf(bug), bug.name);
+    t.deepEqual(resultOf(bug, recordOf(bug).witnesses), recordOf(bug), bug.name);
   t.end();
 });
 
 test('correct variants get full marks, and the notes that the results say', (t) => {
   for (const variant of variantsToRegrade)
-    t.equal(resultOfVariant(variant).row, rowOf(variant), `${variant.name}: ${variant.allowed}`);
+    t.deepEqual(resultOfVariant(variant), recordOf(variant), `${variant.name}: ${variant.allowed}`);
   for (const { name } of chapters)
     t.ok(
       variantsToRegrade.some(({ chapter }) => chapter === name),

@@ -4,13 +4,13 @@ import test from 'tape';
 import { resultOf, resultOfVariant } from '../../tools/zoo.ts';
 import { inThisPart } from '../tiers.ts';
 import { bugs } from './bugs.ts';
-import { rowOf } from './results.ts';
+import { recordOf } from './results.ts';
 import { variants } from './variants/variants.ts';
 
 for (const bug of inThisPart(bugs))
   test(`${bug.name} gets the points, the blame, and the witnesses that the results say`, async (t) =>
-    t.equal(resultOf(bug).row, rowOf(bug)));
+    t.deepEqual(resultOf(bug), recordOf(bug)));
 
 for (const variant of inThisPart(variants))
   test(`${variant.name} gets full marks, and the notes that the results say`, async (t) =>
-    t.equal(resultOfVariant(variant).row, rowOf(variant)));
+    t.deepEqual(resultOfVariant(variant), recordOf(variant)));

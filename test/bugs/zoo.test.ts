@@ -5,7 +5,7 @@ import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
 import { byRule } from '../../lib/rules/by-rule.ts';
 import { resultOf } from '../../tools/zoo.ts';
 import { bugs } from './bugs.ts';
-import { quickMistakes, rowOf, rows } from './results.ts';
+import { quickMistakes, recordOf } from './results.ts';
 import { variants } from './variants/variants.ts';
 
 test('each mistake damages rules that it or its chapter has', (t) => {
@@ -19,8 +19,8 @@ test('each mistake damages rules that it or its chapter has', (t) => {
 
 test('the results list every entry: each mistake costs points, and no variant does', (t) => {
   const isFull = (entry) => {
-    const [, points, most] = /\| ([\d.]+) of (\d+) \|/.exec(rowOf(entry)) ?? [];
-    return points && points === most;
+    const record = recordOf(entry);
+    return record && record.points === record.maxPoints;
   };
   t.deepEqual(
     bugs.filter((bug) => isFull(bug) !== false).map(({ name }) => name),
@@ -34,9 +34,6 @@ test('the results list every entry: each mistake costs points, and no variant do
 });
 
 test('the first mistakes get the points and the blame that the results say', (t) => {
-  for (const bug of quickMistakes) {
-    const { row } = resultOf(bug);
-    t.ok(rows.includes(row), row);
-  }
+  for (const bug of quickMistakes) t.deepEqual(resultOf(bug), recordOf(bug), bug.name);
   t.end();
 });

@@ -13,7 +13,8 @@ import { Client } from '../../apps/database/client.ts';
 import { root, textOf } from '../../lib/root.ts';
 import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
 import { kinds } from '../../tools/generate.ts';
-import { quickMistakes, rowOf } from '../bugs/results.ts';
+import { rowOf } from '../../tools/zoo-results.ts';
+import { quickMistakes, recordOf } from '../bugs/results.ts';
 import { solutionText } from '../apps/cli/solutions.ts';
 import { emptyFolder, releasedFolder } from '../apps/database/folders.ts';
 import { chapterNamed } from '../support.ts';
@@ -121,7 +122,7 @@ export const tries: Record<string, (t: Test, copy: string) => Promise<unknown>> 
   async zoo(t, copy) {
     const [bug] = quickMistakes;
     const output = await run(t, copy, ['zoo', bug.name, 'as-written-in-01'], /\| 20 of 20 \|/);
-    t.ok(output.includes(rowOf(bug)), output);
+    t.ok(output.includes(rowOf(recordOf(bug))), output);
     t.equal(fs.readFileSync(join(copy, 'docs/zoo.md'), 'utf8'), textOf('docs/zoo.md'));
   },
 

@@ -4,6 +4,7 @@ import * as chapter9 from '../../../chapters/09-clients/clients.ts';
 import { readByAnn, setByAnn } from '../../../chapters/09-clients/scenarios/requests.ts';
 import type { Clients } from '../../../chapters/09-clients/state.ts';
 import { whose } from '../../../chapters/09-clients/state.ts';
+import { deliverNewest, exchange, three } from '../../../lib/chapter/attack-moves.ts';
 import {
   answersAreTrue,
   appliesInOrder,
@@ -23,16 +24,7 @@ import { rulesFor } from '../../../lib/rules/rule.ts';
 import { applyNext } from '../parts.ts';
 import type { Harm } from './harm.ts';
 import { fromLesson, fromZoo, inChapter } from './harm.ts';
-import {
-  appendByAnn,
-  beat,
-  deliverLatest,
-  exchange,
-  leadApart,
-  readX,
-  replicate,
-  three,
-} from './steps.ts';
+import { appendByAnn, beat, leadApart, readX, replicate } from './steps.ts';
 
 const { refine } = rulesFor<Clients>();
 
@@ -197,7 +189,7 @@ export const clients: readonly Harm[] = [
       leadApart(run, 'A', 'B');
       run.note('Ann asks A to append “a” to x, and B stores that entry.');
       run.request('A', appendByAnn);
-      deliverLatest(run, 'AppendEntries', 'A', 'B');
+      deliverNewest(run, 'AppendEntries', 'A', 'B');
       run.note('A is cut off before it can answer Ann.');
       leadApart(run, 'B', 'C');
       run.note(

@@ -4,6 +4,7 @@ import * as chapter4 from '../../../chapters/04-replication/replication.ts';
 import * as chapter5 from '../../../chapters/05-conflict-backoff/conflict-backoff.ts';
 import type { Persistence } from '../../../chapters/08-persistence/persistence.ts';
 import * as chapter8 from '../../../chapters/08-persistence/persistence.ts';
+import { deliverNewest, three } from '../../../lib/chapter/attack-moves.ts';
 import {
   commitIndexNeedsEntries,
   committedIsOnDisk,
@@ -18,7 +19,7 @@ import { replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
 import type { Harm } from './harm.ts';
 import { fromLesson, fromZoo, inChapter } from './harm.ts';
-import { connect, deliverLatest, elect, lead, leadApart, replicate, three } from './steps.ts';
+import { connect, elect, lead, leadApart, replicate } from './steps.ts';
 
 const { refine } = rulesFor<Persistence>();
 
@@ -243,7 +244,7 @@ export const disks: readonly Harm[] = [
       );
       // To step down takes two effects, and the second entry takes another.
       run.crashAfter(2 + afterFirstWrite + 1);
-      deliverLatest(run, 'AppendEntries', 'B', 'A');
+      deliverNewest(run, 'AppendEntries', 'B', 'A');
     },
     repair: {
       does: 'At a conflict, first truncate the log on disk, from the conflicting entry on, and then write the new entries. Or do both in one atomic write. Then a crash leaves a short log at worst, never a mixed one.',

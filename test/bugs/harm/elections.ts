@@ -5,6 +5,7 @@ import * as chapter3 from '../../../chapters/03-voting/voting.ts';
 import * as chapter12 from '../../../chapters/12-paxos/paxos.ts';
 import { acceptedIsOnDisk } from '../../../chapters/12-paxos/teaching/properties.ts';
 import type { Paxos } from '../../../chapters/12-paxos/state.ts';
+import { four, three } from '../../../lib/chapter/attack-moves.ts';
 import { termIsKept } from '../../../lib/checks/properties/election.ts';
 import { votesGoToGoodLogs } from '../../../lib/checks/properties/rpc-handling.ts';
 import { voteCountsOnce } from '../../../lib/checks/properties/vote-counting.ts';
@@ -14,7 +15,7 @@ import { replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
 import type { Harm } from './harm.ts';
 import { fromZoo, inChapter, leavingOut } from './harm.ts';
-import { connect, four, leadApart, replicate, three } from './steps.ts';
+import { connect, leadApart, replicate } from './steps.ts';
 
 const adoptAnyTerm = rulesFor<Voting>().refine(chapter3.adoptNewerTerm, {
   when: { 'the message has a newer term': (me, message) => message.term !== me.currentTerm },

@@ -3,6 +3,7 @@
 import * as chapter4 from '../../../chapters/04-replication/replication.ts';
 import type { Replication } from '../../../chapters/04-replication/state.ts';
 import { lastIndexOf } from '../../../chapters/04-replication/state.ts';
+import { deliverNewest, five, three } from '../../../lib/chapter/attack-moves.ts';
 import { committedStays } from '../../../lib/checks/properties/state-machine.ts';
 import {
   commitIsInLog,
@@ -19,18 +20,7 @@ import { replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
 import type { Harm } from './harm.ts';
 import { fromZoo, inChapter, leavingOut } from './harm.ts';
-import {
-  beat,
-  connect,
-  deliverLatest,
-  elect,
-  five,
-  lead,
-  leadApart,
-  replicate,
-  storedByMinority,
-  three,
-} from './steps.ts';
+import { beat, connect, elect, lead, leadApart, replicate, storedByMinority } from './steps.ts';
 
 const { refine } = rulesFor<Replication>();
 
@@ -227,7 +217,7 @@ export const followers: readonly Harm[] = [
       storedByMinority(run);
       run.request('C', 'x=2');
       run.note("C's first entry reaches D, which applies it at once, too.");
-      deliverLatest(run, 'AppendEntries', 'C', 'D');
+      deliverNewest(run, 'AppendEntries', 'C', 'D');
     },
     repair: {
       does: `A follower cannot tell by itself what is committed. ${commitUpToTheMessage}`,

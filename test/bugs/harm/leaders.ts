@@ -2,6 +2,7 @@
 
 import type { Partitions } from '../../../chapters/06-partitions/partitions.ts';
 import * as chapter6 from '../../../chapters/06-partitions/partitions.ts';
+import { deliverNewest, exchange, five, three } from '../../../lib/chapter/attack-moves.ts';
 import {
   commitNeedsMajority,
   commitNeedsOwnTerm,
@@ -13,7 +14,7 @@ import { replacing } from '../../../lib/rules/node.ts';
 import type { Rule } from '../../../lib/rules/rule.ts';
 import type { Harm } from './harm.ts';
 import { fromZoo, inChapter, leavingOut } from './harm.ts';
-import { connect, deliverLatest, elect, exchange, five, storedByMinority, three } from './steps.ts';
+import { connect, elect, storedByMinority } from './steps.ts';
 
 const keepingMatchIndex = (rule: Rule<Partitions>): Rule<Partitions> => ({
   ...rule,
@@ -29,14 +30,14 @@ function storedByB(run: Run): void {
   elect(run, 'A', 'B', 'C');
   run.note('A appends x=1 after its no-op, and only B stores these two entries.');
   run.request('A', 'x=1');
-  deliverLatest(run, 'AppendEntries', 'A', 'B');
+  deliverNewest(run, 'AppendEntries', 'A', 'B');
 }
 
 /** C replaces the entries of A. Then A leads again, with two other entries. */
 function leadsAgain(run: Run): void {
   elect(run, 'C', 'D', 'E');
   run.note("C's no-op replaces both of A's entries. B still has them.");
-  deliverLatest(run, 'AppendEntries', 'C', 'A');
+  deliverNewest(run, 'AppendEntries', 'C', 'A');
   elect(run, 'A', 'D', 'E');
 }
 

@@ -2,6 +2,7 @@
 // a slow clock breaks a lease without any mistake.
 
 import { setByBen } from '../../../chapters/09-clients/scenarios/requests.ts';
+import { exchange, three } from '../../../lib/chapter/attack-moves.ts';
 import { votersKeepQuiet } from '../../../lib/checks/properties/client.ts';
 import {
   noLeaseAfterTransfer,
@@ -10,7 +11,7 @@ import {
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Harm } from './harm.ts';
 import { fromZoo, leavingOut } from './harm.ts';
-import { beat, connect, exchange, lead, replicate, three } from './steps.ts';
+import { beat, connect, lead, replicate } from './steps.ts';
 
 /** Ben writes x at the new leader. Then Ann reads it at the old one. */
 function staleRead(run: Run, old: string, leader: string, follower: string, but = ''): void {

@@ -1,6 +1,7 @@
 // What comes of mistakes about who the voters are: two majorities that have no node in common.
 
 import { foundedBy } from '../../../chapters/11-membership/state.ts';
+import { exchange, five, four, three } from '../../../lib/chapter/attack-moves.ts';
 import {
   changesOverlap,
   configurationIsLatest,
@@ -10,18 +11,7 @@ import {
 } from '../../../lib/checks/properties/membership.ts';
 import type { Harm } from './harm.ts';
 import { fromLesson, fromZoo } from './harm.ts';
-import {
-  beat,
-  connect,
-  elect,
-  exchange,
-  five,
-  four,
-  lead,
-  leadApart,
-  replicate,
-  three,
-} from './steps.ts';
+import { beat, connect, elect, lead, leadApart, replicate } from './steps.ts';
 
 const chapter = '11-membership';
 

@@ -1,6 +1,7 @@
 // What comes of mistakes in taking a snapshot, and in installing one.
 
 import { readByAnn, setByAnn } from '../../../chapters/09-clients/scenarios/requests.ts';
+import { deliverNewest, exchange, three } from '../../../lib/chapter/attack-moves.ts';
 import { oldSnapshotsChangeNothing } from '../../../lib/checks/properties/snapshot.ts';
 import {
   snapshotCoversLog,
@@ -12,19 +13,7 @@ import {
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Harm } from './harm.ts';
 import { fromLesson, fromZoo, leavingOut } from './harm.ts';
-import {
-  appendByAnn,
-  beat,
-  connect,
-  deliverLatest,
-  elect,
-  exchange,
-  lead,
-  leadApart,
-  readX,
-  replicate,
-  three,
-} from './steps.ts';
+import { appendByAnn, beat, connect, elect, lead, leadApart, readX, replicate } from './steps.ts';
 
 const chapter = '10-snapshots';
 
@@ -74,11 +63,11 @@ export const snapshots: readonly Harm[] = [
         for (const command of ['z=1', 'z=2']) replicate(run, 'B', command, 'C');
       });
       run.request('B', 'z=3');
-      deliverLatest(run, 'AppendEntries', 'B', 'C');
+      deliverNewest(run, 'AppendEntries', 'B', 'C');
       run.note(
         'B commits z=3 at index 8 in term 2, and takes a snapshot. But the snapshot says that its last entry is from term 1.',
       );
-      deliverLatest(run, 'AppendEntriesReply', 'C', 'B');
+      deliverNewest(run, 'AppendEntriesReply', 'C', 'B');
       run.crash('B');
       run.note(
         "Now B's log seems to end at index 8 with term 1, just like A's. So B can vote for A.",
@@ -144,11 +133,11 @@ export const snapshots: readonly Harm[] = [
         replicate(run, 'A', 'x=1', 'B', 'C');
         run.request('A', 'x=2');
         run.request('A', 'x=3');
-        deliverLatest(run, 'AppendEntries', 'A', 'B');
+        deliverNewest(run, 'AppendEntries', 'A', 'B');
       });
       run.request('A', 'x=4');
       run.note('C stores everything up to x=4, but its acknowledgment is slow.');
-      deliverLatest(run, 'AppendEntries', 'A', 'C');
+      deliverNewest(run, 'AppendEntries', 'A', 'C');
       run.deliver('AppendEntriesReply', 'B', 'A');
       run.note(
         'A has taken a snapshot up to index 4, and sends it to C, which seems to be behind.',

@@ -2,13 +2,10 @@
 
 import { loseContact } from '../../../chapters/08-persistence/scenarios/lead.ts';
 import { readByAnn } from '../../../chapters/09-clients/scenarios/requests.ts';
+import { campaign, deliverNewest, exchange } from '../../../lib/chapter/attack-moves.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { ClientCommand, NodeId } from '../../../lib/node/contract.ts';
 import { list } from '../../../lib/trace/words.ts';
-
-export const three = ['A', 'B', 'C'];
-export const four = [...three, 'D'];
-export const five = [...four, 'E'];
 
 /** Unlike a write of a whole value, this shows how often it is executed. */
 export const appendByAnn = { command: 'x+=a', client: 'Ann', sequence: 1 };
@@ -17,22 +14,6 @@ export const appendByAnn = { command: 'x+=a', client: 'Ann', sequence: 1 };
 export function connect(run: Run, ...group: NodeId[]): void {
   const others = run.cluster.nodes.filter((node) => !group.includes(node));
   run.partition(group, others);
-}
-
-const countInFlight = (run: Run, type: string, from: NodeId, to: NodeId): number =>
-  run.cluster.inFlight.filter(
-    ({ message }) => message.type === type && message.from === from && message.to === to,
-  ).length;
-
-/** Delivers the latest message of a type. Older ones stay in flight. */
-export function deliverLatest(run: Run, type: string, from: NodeId, to: NodeId): void {
-  run.deliver(type, from, to, countInFlight(run, type, from, to));
-}
-
-/** Delivers the latest request of a type, and then the reply to it. */
-export function exchange(run: Run, type: string, from: NodeId, to: NodeId): void {
-  deliverLatest(run, type, from, to);
-  deliverLatest(run, `${type}Reply`, to, from);
 }
 
 /** A node times out until these voters elect it for a new term. Its first messages as the leader stay in flight. */
@@ -45,11 +26,7 @@ export function elect(run: Run, candidate: NodeId, ...voters: NodeId[]): void {
     loseContact(run, ...voters.filter((id) => run.cluster.timerDue(id, 'contact') !== undefined));
     // An old leader must step down first, and the voters may have voted in the next term.
     for (let timeouts = 0; timeouts < 5; timeouts++) {
-      run.timeout(candidate);
-      for (const type of ['PreVote', 'RequestVote']) {
-        const asked = voters.filter((voter) => countInFlight(run, type, candidate, voter) > 0);
-        for (const voter of asked) exchange(run, type, candidate, voter);
-      }
+      campaign(run, candidate, ...voters);
       const { role, currentTerm } = run.stateOf(candidate);
       if (role === 'leader' && currentTerm !== before) return;
     }
@@ -92,9 +69,9 @@ export function readX(
   sequence = 2,
 ): void {
   run.request(leader, { ...readByAnn, sequence });
-  deliverLatest(run, 'AppendEntries', leader, follower);
+  deliverNewest(run, 'AppendEntries', leader, follower);
   run.note(note);
-  deliverLatest(run, 'AppendEntriesReply', follower, leader);
+  deliverNewest(run, 'AppendEntriesReply', follower, leader);
 }
 
 /** The leader's next heartbeat reaches these followers, and their replies arrive. */

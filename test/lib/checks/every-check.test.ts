@@ -5,9 +5,8 @@ import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { play } from '../../../lib/grader/judge/play.ts';
-import { bugs } from '../../bugs/bugs.ts';
 import { harms } from '../../bugs/harm/harms.ts';
-import { rowOf } from '../../bugs/results.ts';
+import { stored } from '../../bugs/results.ts';
 import { failingNodes } from './failing-nodes.ts';
 
 const checks = chapters.flatMap(({ rubric }) => rubric.checks);
@@ -15,12 +14,10 @@ const hasHarmRun = (name: string) => harms.some(({ property }) => property.name 
 
 test('every check of every rubric has a node that fails it', (t) => {
   // harm.test.ts plays the runs, and zoo.long.ts plays the witnesses of each mistake.
-  const rows = bugs.map(rowOf).join('\n');
+  const inZoo = stored.mistakes.map(({ brokenCheck }) => brokenCheck);
   const leftOut = checks
     .map(({ property }) => property.name)
-    .filter(
-      (name) => !hasHarmRun(name) && !rows.includes(`| ${name} |`) && !(name in failingNodes),
-    );
+    .filter((name) => !hasHarmRun(name) && !inZoo.includes(name) && !(name in failingNodes));
   t.deepEqual([...new Set(leftOut)], []);
   t.end();
 });

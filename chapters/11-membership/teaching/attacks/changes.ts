@@ -1,6 +1,7 @@
 // The attacks on the rules with which a leader changes the configuration.
 
 import {
+  four,
   campaign,
   electA,
   five,
@@ -15,7 +16,6 @@ import type { Run } from '../../../../lib/cluster/run.ts';
 import { foundedBy } from '../../state.ts';
 import {
   changeTo,
-  four,
   hasVoters,
   loseLeader,
   removeTwoWhileBusy,

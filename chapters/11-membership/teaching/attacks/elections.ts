@@ -1,6 +1,7 @@
 // The attacks on elections in a cluster whose members change.
 
 import {
+  four,
   campaign,
   electA,
   exchange,
@@ -14,7 +15,7 @@ import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import { foundedBy } from '../../state.ts';
-import { four, loseLeader, replaceUnreachable } from './moves.ts';
+import { loseLeader, replaceUnreachable } from './moves.ts';
 
 /** D wins a pre-vote, but only these nodes get its request for a vote. */
 function voteForD(run: Run, ...voters: NodeId[]): void {

@@ -5,16 +5,14 @@ import {
   electA,
   five,
   leads,
-  three,
   timeOut,
 } from '../../../../lib/chapter/attack-moves.ts';
 import { failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Hint } from '../../../../lib/chapter/task.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
+import { votersOf } from '../../../../lib/trials/drivers/administrator.ts';
 import { commandOf } from '../../state.ts';
-
-export const four = [...three, 'D'];
 
 /** Whether a node uses the configuration that has only these voters. */
 export const hasVoters = (run: Run, id: NodeId, ...voters: NodeId[]): boolean =>
@@ -53,8 +51,6 @@ export function changeTo(run: Run, leader: NodeId, ...voters: NodeId[]): void {
       ],
     });
 }
-
-const votersOf = (run: Run, id: NodeId) => run.stateOf(id).configuration?.flat() ?? [];
 
 /** Makes all five nodes voters, one at a time. A refused request is repeated after a write and a heartbeat. */
 function growToFive(run: Run, leader: NodeId): void {
