@@ -1,4 +1,5 @@
 // Lets a node in TypeScript answer one request in Node's debugger: node debug.cjs raft.ts 7.json
+// Every debug.cjs that a grading has written stores the path of this file, so it can't move.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -6,13 +7,7 @@ import { Session, url } from 'node:inspector';
 import { createInterface } from 'node:readline';
 import { inside } from '../../lib/grader/sandbox/inside.ts';
 import type { NodeEvent } from '../../lib/node/contract.ts';
-
-/** What debug.cjs remembers of the grading. */
-export interface Graded {
-  /** Where the grader has put the file, which decides what its imports mean. */
-  readonly place: string | undefined;
-  readonly asksFirst: boolean | undefined;
-}
+import type { Graded } from './debug/write-steps.ts';
 
 interface Request {
   readonly init?: object;

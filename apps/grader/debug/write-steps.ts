@@ -7,9 +7,15 @@ import type { TestResult } from '../../../lib/grader/report/report.ts';
 import { runningFile, textOf } from '../../../lib/root.ts';
 import type { JsonNode } from '../../../lib/grader/sandbox/json-node.ts';
 import { quoted } from '../../../lib/terminal/typed.ts';
-import type { Graded } from '../debug-step.ts';
 import { pythonNames } from '../submission/toolchains.ts';
 import type { Runs } from './write-run.ts';
+
+/** What debug.cjs remembers of the grading. */
+export interface Graded {
+  /** Where the grader has put the file, which decides what its imports mean. */
+  readonly place: string | undefined;
+  readonly asksFirst: boolean | undefined;
+}
 
 /** A node that notes its requests. A trace can't tell them: it lacks the fields that a node deletes, and the form of its log. */
 export class Requests implements RaftNode {
