@@ -1,5 +1,8 @@
-// A trial: a kind of seeded run, and what nodes must achieve in it in time. A recorded scenario shows what happens in one
-// run. A trial says what must come of many.
+// Defines a trial: a seeded test of a cluster, with a goal that the nodes must reach in time. The folders are the test plan:
+// - drivers/ moves a run along: it delivers messages, elects leaders, plays clients and administrators, and waits for results.
+// - nemesis/ injects faults: partitions, crashes, and lost, duplicated, or delayed messages.
+// - safety/ has scripts that provoke unsafe behavior, which the properties in lib/checks detect.
+// - liveness/ has scripts that also demand progress by a deadline.
 
 import type { Property } from '../checks/property.ts';
 import { describeViolation } from '../checks/property.ts';
@@ -12,9 +15,9 @@ import { logOf } from '../node/log.ts';
 import type { Symptom } from './symptoms.ts';
 import { symptoms } from './symptoms.ts';
 
-/** What the nodes of a chapter are made for. A trial asks nothing else of them. */
+/** The features that the nodes under test implement. A trial uses no others. */
 export interface Abilities {
-  /** They take commands. */
+  /** They accept commands and replicate them. */
   readonly commands?: true;
   /** After any fault, every node catches up. */
   readonly repairs?: true;
@@ -24,16 +27,16 @@ export interface Abilities {
   readonly preVote?: true;
   /** They restart after a crash. */
   readonly restarts?: true;
-  /** They serve named clients, who ask until they are answered. */
+  /** They keep client sessions, so a client can retry a command until it is answered. */
   readonly clients?: true;
-  /** They change their members. */
+  /** They support membership changes. */
   readonly changes?: true;
-  /** They hand over leadership. */
+  /** They support leadership transfer. */
   readonly transfers?: true;
 }
 
 export interface Trial extends Pick<RunOptions, 'timing'> {
-  /** `steady-leader`, as the list of points names it. */
+  /** The name in the list of points, such as `steady-leader`. */
   readonly name: string;
   readonly title: string;
   readonly paper: string;
@@ -49,45 +52,48 @@ export interface Trial extends Pick<RunOptions, 'timing'> {
   play(run: Run, seed: number, abilities: Abilities): void;
 }
 
-/** A run without a goal of its own. It brings nodes into situations in which their mistakes show. */
+/** A script with no goal of its own in the list of points. It brings nodes into situations that expose their mistakes. */
 export interface ShortRun extends Pick<
   Trial,
   'name' | 'runs' | 'ignoresAbilities' | 'nodes' | 'timing' | 'play'
 > {
-  /** How many of its runs are played if a rubric has heavy runs, which find much of the same. */
+  /** A smaller number of runs for a rubric that also has heavy runs, which find many of the same mistakes. */
   readonly runsBesideHeavy?: number;
-  /** Whether its runs differ so much that one with a drawn seed is new to a node that knows the others by heart. */
+  /** Whether its runs vary enough to be worth playing with a fresh seed, against a node that is tuned to the fixed seeds. */
   readonly isVaried?: true;
-  /** Whether its misses name the fault or the load that brings them about. */
+  /** Whether its failure messages already name the fault or the load that caused the failure. */
   readonly namesCircumstances?: true;
 }
 
-/** Runs that go through all cases of a kind, the smallest first. Only unsafe behavior counts in them. */
+/** Bounded exhaustive testing: runs that enumerate all cases of a kind, the smallest first. Only unsafe behavior counts. */
 export interface SmallCases extends ShortRun {
-  /** Which cases those are, for the result. */
+  /** Describes those cases in the grading result. */
   readonly covers: string;
 }
 
-/** What a cluster must achieve from whatever state it is in. So the acts that led there can be shortened. */
+/** A liveness check that a cluster must pass from any state. So the shrinker can remove earlier acts, and run `check` again. */
 export interface Expectation {
   readonly symptom: Symptom;
-  /** The number of acts before it. */
+  /** The number of acts in the run when the check began. */
   readonly after: number;
   readonly check: (run: Run) => unknown;
 }
 
-/** Something did not happen in time. The message says what. */
+/** A liveness failure: something did not happen in time. The message says what. */
 export class Missed extends Error {
   symptom: Symptom = symptoms.noProgress;
   expectation: Expectation | undefined;
 }
 
-/** Outside of an expectation, it takes the symptom, too. */
+/** Throws Missed. Pass a symptom only outside of `expect`, which sets its own. */
 export function miss(says: string, symptom?: Symptom): never {
   throw Object.assign(new Missed(says), symptom && { symptom });
 }
 
-/** Runs `check`, which calls `miss` if it waits in vain. It must use only the run that it is given. */
+/**
+ * Runs a liveness check, which calls `miss` if it times out. `check` must use only the run that it is given, because the
+ * shrinker calls it with other runs.
+ */
 export function expect<T>(run: Run, symptom: Symptom, check: (run: Run) => T): T {
   const after = run.steps;
   try {
@@ -100,7 +106,7 @@ export function expect<T>(run: Run, symptom: Symptom, check: (run: Run) => T): T
   }
 }
 
-/** What is missed while this plays; undefined if nothing is. */
+/** Calls `play`, and returns the Missed that it throws, if any. */
 export function missedIn(play: () => unknown): Missed | undefined {
   try {
     play();
@@ -111,7 +117,7 @@ export function missedIn(play: () => unknown): Missed | undefined {
   }
 }
 
-/** The cluster of a trial, before anything has happened. */
+/** A new run with the nodes and the timing of a trial, before its first act. */
 export function startOf(
   trial: ShortRun,
   node: RaftNode,
@@ -121,26 +127,26 @@ export function startOf(
   return new Run(node, { ...trial, nodes: trial.nodes(seed), seed, properties });
 }
 
-/** The longest run of our own nodes has a third of this. */
+/** A run with more steps counts as a message flood. The longest run of our own nodes has about a third as many. */
 export const maxSteps = 12_000;
 
 /** Each step looks through the messages in flight, so a flood would take minutes to get to `maxSteps`. */
 export const maxInFlight = 3000;
 
-const flooded = (when: string) =>
+const floodMessage = (when: string) =>
   `the nodes send more and more messages, so the run is stopped ${when}`;
 
-/** Why a run has to be stopped now; undefined if it may go on. */
+/** Says which limit on messages or steps a run has exceeded; undefined if it may go on. */
 export function floodIn({ steps, cluster }: Run): string | undefined {
   if (steps > maxSteps) return endless();
   if (cluster.inFlight.length <= maxInFlight) return undefined;
-  return flooded(`with more than ${maxInFlight.toLocaleString('en-US')} in flight`);
+  return floodMessage(`with more than ${maxInFlight.toLocaleString('en-US')} in flight`);
 }
 
 export const endless = (limit = maxSteps): string =>
-  flooded(`after ${limit.toLocaleString('en-US')} steps`);
+  floodMessage(`after ${limit.toLocaleString('en-US')} steps`);
 
-/** One run of a trial, the same for the same seed. It also fails if a property is violated. */
+/** Plays one run of a trial, the same for the same seed. `problem` describes a violated property, or else a missed goal. */
 export function tryOut(
   trial: ShortRun,
   node: RaftNode,
@@ -158,7 +164,7 @@ export function tryOut(
   return { run, problem: missed?.message, ...(missed && { harm: missed.symptom.harm }) };
 }
 
-/** The first nodes of the alphabet. */
+/** The first `count` node ids: A, B, C, and so on. */
 export const nodesNamed = (count: number): readonly NodeId[] =>
   ['A', 'B', 'C', 'D', 'E', 'F', 'G'].slice(0, count);
 
@@ -190,7 +196,7 @@ export function oneRunOfEach(
   };
 }
 
-/** The same run, but empty for nodes that have no disk yet. */
+/** Makes a script do nothing unless the nodes can restart after a crash. */
 export const ifNodesRestart = (trial: ShortRun): ShortRun => ({
   ...trial,
   ignoresAbilities: false,

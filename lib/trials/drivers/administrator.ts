@@ -1,4 +1,4 @@
-// An administrator of a cluster in a trial: changes its members, and starts and stops their machines.
+// Plays the administrator in a trial: requests membership changes, and starts and stops the nodes that join and leave.
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -8,8 +8,8 @@ import { currentLeader, leaderOf, replicate, stillLeads, waitFor } from './expec
 import { expect, leads, miss, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** An administrator waits this long before asking again, and gives up after this many times. */
-const patience = { waitMs: 1000, times: 12 };
+/** How long the administrator waits for a change before asking again, and how often it asks. */
+const retries = { waitMs: 1000, max: 12 };
 
 /** A leader may refuse until it has given up an earlier change, which may take ten catch-up rounds (thesis §4.2.1). */
 const afterRefusalMs = 500;
@@ -25,29 +25,29 @@ export const isJoint = (run: Run, id: NodeId): boolean =>
 export const isChanging = (run: Run): boolean =>
   run.cluster.nodes.some((id) => {
     const state = run.stateOf(id);
-    const isOpen = logOf(state).lastConfigurationIndex > (state.commitIndex ?? 0);
-    return state.role === 'leader' && (isOpen || isJoint(run, id));
+    const isUncommitted = logOf(state).lastConfigurationIndex > (state.commitIndex ?? 0);
+    return state.role === 'leader' && (isUncommitted || isJoint(run, id));
   });
 
 /** Whether exactly these nodes are the voters, all of them know it, and one of them leads. */
 export function areVoters(run: Run, voters: readonly NodeId[]): boolean {
   const leader = leaderOf(run);
-  return leader !== undefined && voters.includes(leader.id) && allKnow(run, voters);
+  return leader !== undefined && voters.includes(leader.id) && allAgreeOnVoters(run, voters);
 }
 
-/** Whether those of these nodes that are running take exactly these for the voters. */
-function allKnow(run: Run, voters: readonly NodeId[]): boolean {
+/** Whether every running node in `voters` has exactly `voters` as its configuration. */
+function allAgreeOnVoters(run: Run, voters: readonly NodeId[]): boolean {
   const knows = (id: NodeId) =>
     !isJoint(run, id) && votersOf(run, id).toSorted().join() === voters.toSorted().join();
   return voters.filter((id) => run.cluster.isUp(id)).every(knows);
 }
 
-/** Stops the machines that are not members. Without PreVote, their terms would grow without end (thesis §4.2.3). */
+/** Crashes the nodes that are not members. Without PreVote, their terms would grow without end (thesis §4.2.3). */
 export function stopOthers(run: Run, voters: readonly NodeId[]): void {
   for (const node of others(run, ...voters)) run.attempt({ type: 'crash', node });
 }
 
-/** Asks every leader to replace a voter, or else to remove one. */
+/** Asks every leader for a random change: it draws a node twice, and each time removes it if it is a voter, or else adds it. */
 export function askForOthers(run: Run): void {
   const { cluster, random } = run;
   for (const id of cluster.nodes) {
@@ -59,7 +59,10 @@ export function askForOthers(run: Run): void {
   }
 }
 
-/** Keeps asking the leader until these nodes are the voters, or a change has come far enough. The removed ones go on running. */
+/**
+ * Keeps asking the leader until these nodes are the voters, or until `isFarEnough` holds. The nodes that the last change
+ * removes keep running.
+ */
 export const changeTo = (
   run: Run,
   voters: readonly NodeId[],
@@ -68,10 +71,10 @@ export const changeTo = (
   expect(run, symptoms.changeNeverEnds, (run) => {
     let refusals = 0;
     let isRefused = false;
-    for (let times = 0; times < patience.times; times++) {
+    for (let times = 0; times < retries.max; times++) {
       const members = votersOf(run, currentLeader(run).id);
-      // A change that not all members know of may be undone, and then the former ones are needed again.
-      if (allKnow(run, members)) stopOthers(run, [...members, ...voters]);
+      // Until all members have a configuration, a new leader may truncate it, and then the former members are needed again.
+      if (allAgreeOnVoters(run, members)) stopOthers(run, [...members, ...voters]);
       // A leader may change the members only after it has committed an entry of its own term.
       replicate(run, `before-change=${run.steps}`);
       const leader = currentLeader(run);
@@ -84,17 +87,18 @@ export const changeTo = (
         refusals += 1;
         if (refusals > 2) run.runFor(afterRefusalMs);
       } else {
-        const isLost = () => !stillLeads(run, leader) && allKnow(run, members);
+        const isChangeLost = () => !stillLeads(run, leader) && allAgreeOnVoters(run, members);
         const isDeposed = () =>
-          (wanted.includes(leader.id) && !stillLeads(run, leader)) || isLost();
+          (wanted.includes(leader.id) && !stillLeads(run, leader)) || isChangeLost();
         waitFor(
           run,
-          patience.waitMs,
+          retries.waitMs,
           () => areVoters(run, wanted) || isDeposed() || isFarEnough(run),
         );
         if (isFarEnough(run)) return;
-        // A new node may have deposed the leader with its term. If it ran on, it would be ahead of the next leader, too.
-        if (isLost()) stopOthers(run, members);
+        // A joining node may have deposed the leader with its higher term. If it kept running, it could depose the next leader,
+        // too.
+        if (isChangeLost()) stopOthers(run, members);
       }
       if (areVoters(run, voters)) return;
     }
@@ -105,7 +109,7 @@ export const changeTo = (
     );
   });
 
-/** The voters with one that is missing, or else without one that should go. */
+/** The voters after one single-server change toward `goal`, adding before removing: from A B C toward A B D, that is A B C D. */
 export function oneStep(now: readonly NodeId[], goal: readonly NodeId[]): readonly NodeId[] {
   const missing = goal.find((id) => !now.includes(id));
   const extra = now.find((id) => !goal.includes(id));

@@ -5,28 +5,36 @@ import type { RaftNode } from '../../node/contract.ts';
 import { Steering } from './steering.ts';
 import { missedIn, nodesNamed } from '../trial.ts';
 
-const largestBatch = 100;
+const maxMeasurableBatch = 100;
 
 const measured = new WeakMap<RaftNode, number | undefined>();
 
-/** Undefined if no limit shows. The measurement has its own cluster, so it adds nothing to a run that a student has to read. */
+/**
+ * The most entries that a leader sends at once; undefined if no limit shows. The measurement has its own cluster, so it adds
+ * nothing to a run that a student has to read.
+ */
 export function batchSizeOf(node: RaftNode): number | undefined {
   // Long logs are slow to grade, so a short one comes first.
   if (!measured.has(node))
     measured.set(
       node,
-      limitIn(batchesFor(node, 12)) ?? limitIn(batchesFor(node, largestBatch + 2)),
+      batchLimitIn(measureBatches(node, 12)) ??
+        batchLimitIn(measureBatches(node, maxMeasurableBatch + 2)),
     );
   return measured.get(node);
 }
 
-/** The last batch is only what was left. If it is the largest, the others were probes. */
-function limitIn(batches: readonly number[]): number | undefined {
+/**
+ * The largest batch is the limit, unless only the last batch has that size: 5, 5, 2 shows a limit of 5, but 1, 11 is a probe
+ * followed by all the rest.
+ */
+function batchLimitIn(batches: readonly number[]): number | undefined {
   const largest = Math.max(...batches);
   return batches.slice(0, -1).includes(largest) ? largest : undefined;
 }
 
-function batchesFor(node: RaftNode, lag: number): number[] {
+/** The sizes of the batches in which a follower gets a log of up to `lag` entries. */
+function measureBatches(node: RaftNode, lag: number): number[] {
   const steer = new Steering(new Run(node, { nodes: nodesNamed(2) }));
   const batches: number[] = [];
   let stored = 0;

@@ -1,5 +1,6 @@
-// A run in which a node crashes between any two writes of a step, once for each kind of step. Chance would rarely hit the few steps
-// that matter, such as the one that installs a snapshot over a log with wrong entries.
+// Crashes nodes between two disk writes of one step, once for each kind of step. This exposes writes in an unsafe order, such
+// as discarding log entries before the snapshot that covers them is saved. Random crashes would rarely hit the few steps that
+// matter.
 
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -12,15 +13,16 @@ import { afterWrites } from '../../node/disk.ts';
 import { currentLeader, replicate } from './expectations.ts';
 import { isolate, others } from '../trial.ts';
 
-/** A place in a step at which a node has begun to write, but is not done. */
-interface Gap {
-  /** The number of effects before it. */
+/** A point in a step at which a node has made some of its disk writes, but not all. */
+interface CrashPoint {
+  /** How many effects of the step happen before the crash. */
   readonly crashAfter: number;
-  /** The same for the same place in similar steps. */
+  /** Identifies the point across steps: the type of the event, the fields of each write, and which write the crash follows. */
   readonly kind: string;
 }
 
-export function gapsBetweenWrites(cluster: Cluster, node: NodeId, event: NodeEvent): Gap[] {
+/** The crash points of the step that a node would take for this event. The step is not taken. */
+export function gapsBetweenWrites(cluster: Cluster, node: NodeId, event: NodeEvent): CrashPoint[] {
   const { effects = [] } = cluster.ask(cluster.stateOf(node), event) ?? {};
   const writes = effects.flatMap((effect, place) =>
     effect.type === 'persist' ? { fields: Object.keys(effect.fields).join(), end: place + 1 } : [],
@@ -31,7 +33,7 @@ export function gapsBetweenWrites(cluster: Cluster, node: NodeId, event: NodeEve
     .map(({ end }, number) => ({ crashAfter: end, kind: `${step} ${number}` }));
 }
 
-/** Each node that crashes has to get over it, so this leaves time for several elections. */
+/** Each crash may cost an election, so a phase leaves time for several. */
 const phaseMs = 600;
 
 /**
@@ -55,24 +57,24 @@ export function crashBetweenWrites(run: Run, lost: number, kept: number): void {
 }
 
 /**
- * Returns a function that lets the cluster run for a while. A node that crashes restarts at once. It may never take the same step
- * again, so it matters which gap is tried first.
+ * Returns a function that runs the cluster for a while, and crashes a node at each kind of crash point that it has not tried
+ * yet. The node restarts at once. It may never take the same step again, so `from` chooses which point of a step to try first.
  */
 export function crashingOnce(run: Run, from: 'first' | 'last' = 'first'): (forMs: number) => void {
   const { cluster } = run;
   const tried = new Set<string>();
   const handle = (act: NodeAct, node: NodeId, event: NodeEvent) => {
-    const gaps = gapsBetweenWrites(cluster, node, event).filter(({ kind }) => !tried.has(kind));
+    const points = gapsBetweenWrites(cluster, node, event).filter(({ kind }) => !tried.has(kind));
     // A node may end a step with a write that changes nothing, and a crash before that one shows nothing.
-    const losesSomething = ({ crashAfter }: Gap) => {
+    const losesSomething = ({ crashAfter }: CrashPoint) => {
       const { effects = [] } = cluster.ask(cluster.stateOf(node), event) ?? {};
       const diskAfter = (some: typeof effects) => afterWrites(cluster.diskOf(node), some);
       return !sameContent(diskAfter(effects.slice(0, crashAfter)), diskAfter(effects));
     };
-    const gap = from === 'first' ? gaps[0] : gaps.findLast(losesSomething);
-    run.act(gap ? { ...act, crashAfter: gap.crashAfter } : act);
-    if (!gap) return;
-    tried.add(gap.kind);
+    const point = from === 'first' ? points[0] : points.findLast(losesSomething);
+    run.act(point ? { ...act, crashAfter: point.crashAfter } : act);
+    if (!point) return;
+    tried.add(point.kind);
     run.restart(node);
   };
   return (forMs) => {

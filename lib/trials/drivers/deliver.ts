@@ -1,4 +1,5 @@
-// Lets messages arrive within a group of nodes, without a clock.
+// Drives a run without its clock: fires timers by hand, and delivers the messages within a group of nodes, in order or at
+// random.
 
 import type { Random } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -8,20 +9,20 @@ import { logOf } from '../../node/log.ts';
 import { gapsBetweenWrites } from './crash-points.ts';
 import { leads, miss } from '../trial.ts';
 
-/** A node starts an election in a group that no longer hears from a leader. */
+/** Makes the nodes of a group lose contact with their leader, and then makes `candidate` start an election. */
 export function startElection(run: Run, group: readonly NodeId[], candidate: NodeId): void {
   for (const id of group) run.attempt({ type: 'timeout', node: id, timer: 'contact' });
-  // A leader first has to notice that it hears from nobody.
+  // With CheckQuorum, a leader may need two timeouts to step down, and a third to become a candidate.
   for (let tries = 0; tries < 3; tries++) {
     run.attempt({ type: 'timeout', node: candidate, timer: 'election' });
     if (run.stateOf(candidate).role.endsWith('candidate')) return;
   }
 }
 
-/** An attempt may only teach a candidate the term. */
+/** A candidate may need several elections: in the first, it may only learn that its term is stale. */
 export const maxElections = 4;
 
-/** A node stands until it wins a new term. `deliver` is the network: it lets the messages of one attempt arrive. */
+/** Starts elections until `candidate` wins a new term. `deliver` is the network: it delivers the messages of one election. */
 export function winElection(
   run: Run,
   candidate: NodeId,
@@ -29,8 +30,8 @@ export function winElection(
   deliver: () => void,
 ): void {
   for (let tries = 0; tries < maxElections && !run.violation; tries++) {
-    // Some nodes stand by their leader until their own election timeout (thesis §4.2.3).
-    if (tries === 2) timeOutUnheard(run, voters);
+    // Some nodes ignore RequestVote until their own election timer runs out (leader stickiness, thesis §4.2.3).
+    if (tries === 2) timeOutAndDropRequests(run, voters);
     startElection(run, [candidate, ...voters], candidate);
     deliver();
     if (leads(run, candidate)) return;
@@ -38,7 +39,7 @@ export function winElection(
   miss(`${candidate} is not elected`);
 }
 
-function timeOutUnheard(run: Run, nodes: readonly NodeId[]): void {
+function timeOutAndDropRequests(run: Run, nodes: readonly NodeId[]): void {
   const sent = nodes.flatMap(
     (node) => run.attempt({ type: 'timeout', node, timer: 'election' })?.sent ?? [],
   );
@@ -49,22 +50,23 @@ function timeOutUnheard(run: Run, nodes: readonly NodeId[]): void {
 }
 
 export interface Exchange {
-  /** The chance that a message arrives, and that it arrives twice. */
+  /** The chance that a message is delivered. Otherwise, it stays in flight. */
   readonly arrive: number;
+  /** The chance that the network duplicates a message that it delivers. */
   readonly duplicate: number;
-  /** Messages that do not arrive yet. */
+  /** The ids of delayed messages, which stay in flight. */
   readonly late?: Set<number>;
-  /** Whether what a node sends because of a reply is late, too. */
+  /** Whether the messages that a node sends on getting a reply, such as a retry after a rejection, are added to `late`. */
   readonly isShort?: boolean;
-  /** The most messages that arrive; up to chance if not given. */
+  /** The most messages to consider; random if not given. */
   readonly most?: number;
   /** The chance that a node crashes and restarts between two writes, if a message makes it write more than once. */
   readonly crashes?: number;
-  /** Ends it early. */
+  /** Delivery stops as soon as this holds. */
   readonly until?: () => boolean;
 }
 
-/** Messages within a group arrive, and those that they cause. */
+/** Delivers the messages within a group in random order, including those that the deliveries cause. */
 export function exchange(
   run: Run,
   random: Random,
@@ -72,22 +74,22 @@ export function exchange(
   { arrive, duplicate, late, isShort, until, crashes = 0, ...limits }: Exchange,
 ): void {
   const { cluster } = run;
-  const passed = new Set<number>();
-  // Sometimes, it ends before all replies have arrived.
+  const considered = new Set<number>();
+  // A small limit leaves some requests and replies in flight.
   const most = limits.most ?? (random.chance(0.7) ? 60 : random.between(1, 12));
   for (let count = 0; count < most && !run.violation; count++) {
     const waiting = cluster.inFlight.filter(
       ({ id, message: { from, to } }) =>
-        !passed.has(id) && !late?.has(id) && group.includes(from) && group.includes(to),
+        !considered.has(id) && !late?.has(id) && group.includes(from) && group.includes(to),
     );
     if (waiting.length === 0 || until?.()) return;
     const envelope = random.pick(waiting);
-    passed.add(envelope.id);
+    considered.add(envelope.id);
     if (!random.chance(arrive)) continue;
     const message = cluster.addressOf(envelope);
     if (random.chance(duplicate)) run.act({ type: 'duplicate', message });
     const crashAfter = random.chance(crashes)
-      ? betweenWrites(run, random, envelope.message)
+      ? pickCrashPoint(run, random, envelope.message)
       : undefined;
     const { sent = [] } =
       run.attempt({ type: 'deliver', message, ...(crashAfter !== undefined && { crashAfter }) }) ??
@@ -98,33 +100,33 @@ export function exchange(
   }
 }
 
-/** The heartbeat timer of a node runs out, if it is running. */
+/** Fires the heartbeat timer of a node, if it is running. */
 export const beat = (run: Run, node: NodeId) =>
   run.attempt({ type: 'timeout', node, timer: 'heartbeat' });
 
-/** A client sends a command that no other step of the run has. */
+/** Sends a node a write with a value that no other step of the run has. */
 export const write = (run: Run, node: NodeId) =>
   run.attempt({ type: 'request', node, command: `x=${run.steps}` });
 
-/** Adds every message in flight to those that are late, and returns them all. */
+/** Adds the id of every message in flight to `late`, and returns that set. */
 export function holdBack({ cluster }: Run, late = new Set<number>()): Set<number> {
   for (const { id } of cluster.inFlight) late.add(id);
   return late;
 }
 
 interface Conversation {
-  /** Messages that do not arrive yet. */
+  /** The ids of delayed messages, which stay in flight. */
   readonly late?: Set<number>;
-  /** The messages of which the network keeps a copy. It is late. */
+  /** Selects the messages to duplicate. Each copy is added to `late`, so that a script can deliver it when it is stale. */
   readonly copied?: ((message: Message) => boolean) | undefined;
-  /** Ends it early. */
+  /** Delivery stops as soon as this holds. */
   readonly until?: () => boolean;
 }
 
-/** Enough for two nodes that go on forever to show it. */
+/** Stops nodes that answer each other forever. */
 const maxDeliveries = 200;
 
-/** Messages within a group arrive in the order in which they were sent, and so do those that they cause. */
+/** Delivers the messages within a group in the order in which they were sent, including those that the deliveries cause. */
 export function converse(
   run: Run,
   group: readonly NodeId[],
@@ -144,10 +146,10 @@ export function converse(
   }
 }
 
-/** A number of effects after which the receiver of a message has begun to write, but is not done. */
-function betweenWrites({ cluster }: Run, random: Random, message: Message): number | undefined {
-  const gaps = gapsBetweenWrites(cluster, message.to, message);
-  return gaps.length > 0 ? random.pick(gaps).crashAfter : undefined;
+/** A random `crashAfter` between two disk writes of the receiver; undefined if the message causes fewer than two. */
+function pickCrashPoint({ cluster }: Run, random: Random, message: Message): number | undefined {
+  const points = gapsBetweenWrites(cluster, message.to, message);
+  return points.length > 0 ? random.pick(points).crashAfter : undefined;
 }
 
 /** The node with the most up-to-date log (§5.4.1). */

@@ -1,4 +1,5 @@
-// What most trials expect of a cluster once nothing disturbs it: it elects a leader, keeps it, and serves its clients.
+// The liveness checks that most trials share: once the faults stop, a cluster elects a leader, keeps it, and serves its
+// clients.
 
 import type { Run } from '../../cluster/run.ts';
 import type { Load } from '../../cluster/schedule.ts';
@@ -13,19 +14,25 @@ export const leaderWithinMs = 3000;
 /** A command that a lasting leader accepts is applied on every running node within this time, if no log needs repair. */
 export const appliedWithinMs = 1000;
 
-/** Figure 2 lets a leader go back one entry at a time, and wait for a slow reply and its next heartbeat after each. */
+/**
+ * Extra time for each entry of a log that may need repair. Figure 2 lets a leader decrement nextIndex by one, and wait for a
+ * slow reply and its next heartbeat each time.
+ */
 export const repairPerEntryMs = 150;
 
-/** After an election, a cluster gets this much time to settle. */
+/** A new leader counts as elected once all nodes have followed it for this long. */
 const settlesWithinMs = 100;
 
-/** Lets the cluster run until something is found, or the time is over. */
+/** Runs the cluster until `find` returns something truthy, or the time is up. Returns its last result. */
 export function waitFor<T>(run: Run, withinMs: number, find: () => T): T {
   for (let waitedMs = 0; waitedMs < withinMs && !find(); waitedMs += 5) run.runFor(5);
   return find();
 }
 
-/** Makes one expectation of several, and of what they have in common, such as a load. A shorter run has to miss it as a whole. */
+/**
+ * Combines the expectations in `check` into one, along with their setup, such as a client load. The shrinker then repeats all
+ * of `check`, and not only the part that failed.
+ */
 export function asWhole(run: Run, check: (run: Run) => unknown): void {
   const after = run.steps;
   const missed = missedIn(() => check(run));
@@ -67,7 +74,7 @@ export const stillLeads = (run: Run, { id, term }: Leader): boolean => {
 };
 
 /** `A leads term 2, B is candidate in term 3`. */
-const sayRoles = (run: Run, among?: readonly NodeId[]): string =>
+const describeRoles = (run: Run, among?: readonly NodeId[]): string =>
   membersUp(run, among)
     .map(({ id, role, currentTerm: term }) =>
       term === undefined ? `${id} is ${role}` : `${id} is ${role} in term ${term}`,
@@ -86,7 +93,7 @@ export const elect = (run: Run, among?: readonly NodeId[], withinMs = leaderWith
         [leader, sinceMs] = [waitedMs > withinMs ? undefined : now, waitedMs];
       } else if (waitedMs - sinceMs >= settlesWithinMs) return leader;
     }
-    return miss(`after ${withinMs} ms without a new fault, ${sayRoles(run, among)}`);
+    return miss(`after ${withinMs} ms without a new fault, ${describeRoles(run, among)}`);
   });
 
 /** The leader that the nodes follow now, or else the next one. */
@@ -100,23 +107,23 @@ export const keepLeader = (run: Run, forMs: number, load: Load = {}): Leader =>
     for (let waitedMs = 0; waitedMs < forMs; waitedMs += 100) {
       run.runFor(100, load);
       if (!stillLeads(run, leader))
-        miss(`without a new fault, ${leader.id} stopped leading, and now ${sayRoles(run)}`);
+        miss(`without a new fault, ${leader.id} stopped leading, and now ${describeRoles(run)}`);
     }
     return leader;
   });
 
-/** How many of the entries up to an index the nodes have applied together. */
+/** The sum of lastApplied over all nodes, each capped at `index`. It grows as long as some node is catching up. */
 export const appliedUpTo = (run: Run, index: number): number =>
   run.cluster.nodes.reduce((sum, id) => sum + Math.min(index, run.stateOf(id).lastApplied ?? 0), 0);
 
-/** What becomes of a command that a client sends. */
+/** A client's command, which is tracked from the request to its log index and its answer, and retried if needed. */
 export class Command {
   readonly request: ClientCommand;
   /** Its index in the log of the leader that was asked last. */
   index: number | undefined;
   answer: ClientAnswer | undefined;
   private readonly run: Run;
-  /** Its client knows that nothing is lost, so it asks again only if it is refused. */
+  /** Whether the client retries only after a refusal, and never after a timeout. For runs in which no message is lost. */
   private readonly isPatient: boolean;
   private asked: (Leader & { readonly atMs: number }) | undefined;
 
@@ -145,9 +152,9 @@ export class Command {
     this.run.request(leader.id, this.request);
   }
 
-  /** Waits for an answer that it was applied. */
+  /** Waits until a leader answers that the command was applied. */
   untilAnswered(among?: readonly NodeId[]): ClientAnswer {
-    const { id, waitedMs } = this.until(() => this.answer?.applied === true, among);
+    const { id, waitedMs } = this.retryUntil(() => this.answer?.applied === true, among);
     if (this.answer?.applied) return this.answer;
     const { commitIndex = 0 } = this.run.stateOf(id);
     const { index, answer, request } = this;
@@ -162,13 +169,13 @@ export class Command {
     return miss(`${leader} has committed ${request.command}, but has not answered it`);
   }
 
-  /** Waits until every running member has applied it. */
+  /** Waits until every running member has applied the command. */
   untilApplied(among?: readonly NodeId[]): void {
     const behind = () =>
       membersUp(this.run, among).find(
         ({ lastApplied = 0 }) => lastApplied < (this.index ?? Infinity),
       );
-    const { id, waitedMs } = this.until(() => !behind(), among);
+    const { id, waitedMs } = this.retryUntil(() => !behind(), among);
     const state = behind();
     const { command } = this.request;
     if (!state) return;
@@ -179,8 +186,8 @@ export class Command {
     );
   }
 
-  /** Sends it, and again to each new leader. Returns who was asked last, and how long. */
-  private until(isDone: () => boolean, among?: readonly NodeId[]) {
+  /** Sends the command to each new leader until `isDone` holds or the time is up. Returns the last leader, and the wait for it. */
+  private retryUntil(isDone: () => boolean, among?: readonly NodeId[]) {
     const { run } = this;
     for (let leaders = 1; ; leaders++) {
       const isSent = this.asked && stillLeads(run, this.asked);
@@ -192,7 +199,7 @@ export class Command {
       let deadlineMs = withinMs;
       let applied = appliedUpTo(run, lastIndex);
       for (; waitedMs < deadlineMs && !isDone() && stillLeads(run, leader); waitedMs += 5) {
-        if (this.asksAgain()) this.sendTo(leader);
+        if (this.shouldRetry()) this.sendTo(leader);
         run.runFor(5);
         // Raft sets no minimum speed, so a node that is still catching up gets more time.
         if (appliedUpTo(run, lastIndex) <= applied) continue;
@@ -205,18 +212,18 @@ export class Command {
     }
   }
 
-  /** Any client asks again after a refusal. One that numbers its commands also does if it hears nothing. */
-  private asksAgain(): boolean {
+  /** Any client retries after a refusal. One with a session also retries after a timeout, because duplicates are detected. */
+  private shouldRetry(): boolean {
     const waitedMs = this.run.cluster.now - (this.asked?.atMs ?? 0);
     if (this.answer) return !this.answer.applied && waitedMs >= 100;
     return this.request.client !== undefined && !this.isPatient && waitedMs >= 300;
   }
 }
 
-/** A client sends a command to the leader, and is told that it was applied. */
+/** Sends a command to the leader, and expects the answer that it was applied. */
 export const serve = (run: Run, request: string | ClientCommand, among?: readonly NodeId[]) =>
   expect(run, symptoms.neverAnswered, (run) => new Command(run, request).untilAnswered(among));
 
-/** A client sends a command to the leader, and every running member applies it, and all entries before it. */
+/** Sends a command to the leader, and expects every running member to apply it, and all entries before it. */
 export const replicate = (run: Run, command: string, among?: readonly NodeId[]): void =>
   expect(run, symptoms.neverApplied, (run) => new Command(run, command).untilApplied(among));

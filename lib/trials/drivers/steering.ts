@@ -1,4 +1,5 @@
-// Steers nodes of any design to chosen leaders and logs, with only timers, commands, and the network. It reads no optional field.
+// Steers nodes of any design to chosen leaders and logs, with only timers, commands, and the network. It reads no optional
+// field of a node's state.
 
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope, Step } from '../../cluster/step.ts';
@@ -7,15 +8,15 @@ import { beat, winElection } from './deliver.ts';
 import type { ShortRun } from '../trial.ts';
 import { leads, logAt, miss, missedIn, oneRunOfEach } from '../trial.ts';
 
-/** Enough to go back through the longest log twice, by one entry with each heartbeat. */
-const mostSteps = 2000;
+/** Enough for a leader to back up through the longest log twice, by one entry with each heartbeat. */
+const maxSteeredSteps = 2000;
 
 const isReplication = ({ type }: Message) => /^(AppendEntries|InstallSnapshot)/.test(type);
 
 /** Its methods throw Missed once the run has a violation, gets too long, or can't be steered any further. */
 export class Steering {
   readonly run: Run;
-  /** Messages that stay in flight until they are delivered by name. */
+  /** The ids of delayed messages, which stay in flight until a script passes them to `act`. */
   private readonly late = new Set<number>();
 
   constructor(run: Run) {
@@ -26,7 +27,7 @@ export class Steering {
     return logAt(this.run, id).lastIndex;
   }
 
-  /** The messages in flight that are not late, oldest first. */
+  /** The messages in flight that are not delayed, oldest first. */
   get waiting(): Envelope[] {
     return this.run.cluster.inFlight.filter(({ id }) => !this.late.has(id));
   }
@@ -36,7 +37,7 @@ export class Steering {
     return envelope;
   }
 
-  /** Duplicates a message, and returns the copy, which is late. */
+  /** Duplicates a message, and returns the copy, which is delayed. */
   copy(envelope: Envelope): Envelope {
     return this.delay(this.act('duplicate', envelope).copy ?? envelope);
   }
@@ -50,7 +51,10 @@ export class Steering {
     for (const envelope of this.waiting) this.act('drop', envelope);
   }
 
-  /** Messages within a group arrive in order, and so do those that they cause, if `arrives` lets them. The rest are lost. */
+  /**
+   * Delivers the messages within a group in order, including those that they cause, if `arrives` allows. Drops all others that
+   * are not delayed.
+   */
   talk(group: readonly NodeId[], arrives: (envelope: Envelope) => boolean = () => true): void {
     for (let [next] = this.waiting; next; [next] = this.waiting) {
       const { from, to } = next.message;
@@ -59,7 +63,7 @@ export class Steering {
     }
   }
 
-  /** A node wins a new term. Its first AppendEntries are lost. */
+  /** Makes `candidate` win a new term. Its first AppendEntries are dropped, so the logs of the voters stay as they are. */
   elect(candidate: NodeId, ...voters: NodeId[]): void {
     this.dropWaiting();
     winElection(this.run, candidate, voters, () =>
@@ -67,14 +71,14 @@ export class Steering {
     );
   }
 
-  /** A node that still leads an old term learns of the new one from a reply, so its log stays as it is. */
+  /** Makes a stale leader step down. It learns the new term from a reply of `informed`, so its log stays as it is. */
   depose(old: NodeId, informed: NodeId): void {
     if (!leads(this.run, old)) return;
     beat(this.run, old);
     this.talk([old, informed]);
   }
 
-  /** Clients write until a leader's log ends at this index. Nobody else gets the entries. */
+  /** Sends commands until the leader's log ends at this index. No other node gets the entries. */
   fill(leader: NodeId, lastIndex: number): void {
     while (this.lastIndex(leader) < lastIndex) {
       this.append(leader);
@@ -82,7 +86,7 @@ export class Steering {
     }
   }
 
-  /** All commands have the same length, in case a leader limits the bytes of a message. */
+  /** Makes the leader append a command. All commands have the same length, in case a leader limits the bytes of a message. */
   append(leader: NodeId): void {
     const { run } = this;
     this.checkLimits();
@@ -93,14 +97,14 @@ export class Steering {
     if (this.lastIndex(leader) === before) miss(`${leader} takes no more commands`);
   }
 
-  /** A follower gets all of its leader's log, and the last acknowledgment is lost. */
+  /** Replicates the leader's whole log to a follower, but drops the last acknowledgment, so the leader doesn't know it. */
   spread(leader: NodeId, follower: NodeId): void {
-    this.replicate(leader, follower, () => !this.hasAll(leader, follower));
+    this.replicate(leader, follower, () => !this.isCaughtUp(leader, follower));
   }
 
-  /** A leader talks with one follower until that has all of its log. */
+  /** Delivers messages between a leader and one follower until the follower has the leader's whole log. */
   replicate(leader: NodeId, follower: NodeId, arrives?: (envelope: Envelope) => boolean): void {
-    while (!this.hasAll(leader, follower)) {
+    while (!this.isCaughtUp(leader, follower)) {
       if (this.waiting.length === 0) this.beat(leader);
       this.talk([leader, follower], arrives);
     }
@@ -111,17 +115,17 @@ export class Steering {
     if (!leads(this.run, leader) || !beat(this.run, leader)) miss(`${leader} sends no heartbeat`);
   }
 
-  private hasAll(leader: NodeId, follower: NodeId): boolean {
+  private isCaughtUp(leader: NodeId, follower: NodeId): boolean {
     const { lastIndex, lastTerm } = logAt(this.run, leader);
     return logAt(this.run, follower).mayHold(lastIndex, lastTerm);
   }
 
   private checkLimits(): void {
-    if (this.run.violation || this.run.steps > mostSteps) miss('the run is over');
+    if (this.run.violation || this.run.steps > maxSteeredSteps) miss('the run is over');
   }
 }
 
-/** A run that follows a script for as long as the nodes go along with it. */
+/** A run that follows a steering script. If the nodes can't be steered any further, it ends without a failure. */
 export const steered = (
   name: string,
   nodes: number,

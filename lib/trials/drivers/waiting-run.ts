@@ -93,6 +93,7 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
   }
 }
 
+/** The running nodes that have two-way links to the best-connected running node, including that node. */
 function largestGroup({ cluster }: Run): NodeId[] {
   const up = cluster.nodes.filter((id) => cluster.isUp(id));
   const groups = up.map((one) =>

@@ -1,5 +1,6 @@
-// Random runs of big moves, such as "elect another leader", which the small faults of a storm rarely add up to. Each run has only
-// a few kinds of faults, because one fault often undoes another (swarm testing, Groce et al. 2012).
+// A nemesis that makes big moves, such as "elect another leader", which the small random faults of a storm rarely add up to. It
+// exposes miscounted quorums, and state that a leader keeps from an earlier term. Each run has only a few kinds of faults,
+// because one fault often undoes another (swarm testing, Groce et al. 2012).
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -11,51 +12,55 @@ import { serveDespiteFaults } from './lasting-faults.ts';
 import type { Abilities } from '../trial.ts';
 import { isolate, others } from '../trial.ts';
 
-/** A move that has not come about in this time is given up. */
-const moveWithinMs = 900;
+/** How long to try to get a chosen node elected. */
+const electWithinMs = 900;
 
 /** Shorter than any latency, so that a message can be dropped before it arrives. */
 const tickMs = 4;
 
-/** No move begins after this many steps, so that a talkative design stays far from the limit for floods. */
+/** No round begins after this many steps, so that a design that sends many messages stays far below `maxSteps`. */
 const lastMoveAtStep = 1500;
 
 export class BigMoves {
   private readonly run: Run;
   private readonly abilities: Abilities;
-  private readonly haveLed = new Set<NodeId>();
+  private readonly formerLeaders = new Set<NodeId>();
 
   constructor(run: Run, abilities: Abilities) {
     this.run = run;
     this.abilities = abilities;
-    run.listen(({ after }) => after?.role === 'leader' && this.haveLed.add(after.id));
+    run.listen(({ after }) => after?.role === 'leader' && this.formerLeaders.add(after.id));
   }
 
-  /** In each round, a leader gets work, a fault strikes, and another leader is elected. The last fault stays. */
+  /**
+   * In each round, the leader gets commands, a fault strikes, and another leader is elected. After the last fault, only a
+   * minimal quorum is repaired, and must serve clients. Then all nodes return, and must catch up.
+   */
   play(): void {
     const { run, abilities } = this;
     const { random } = run;
     waitFor(run, leaderWithinMs, () => this.leader);
     const all = this.faults();
-    const faults = [random.pick(all), random.pick(all), () => this.takeQuorumAway()];
+    const faults = [random.pick(all), random.pick(all), () => this.cutLeaderJustBelowQuorum()];
     for (let left = random.between(2, 4); left > 0 && run.steps < lastMoveAtStep; left--) {
       if (abilities.changes && random.chance(0.7)) this.beginChange();
       this.write(random.pick([1, 1, 3, 8]));
       run.runFor(random.pick([0, 0, 10, 60]));
       random.pick(faults)();
       if (left === 1) break;
-      this.outlastLonelyLeaders();
+      this.waitForCheckQuorum();
       if (random.chance(0.5)) bringBack(run);
       this.elect();
       if (random.chance(0.5)) bringBack(run);
       run.runFor(random.pick([0, 60, 120]));
     }
     serveDespiteFaults(run, random.pick(['stays', 'goes']), abilities);
-    this.outlastLonelyLeaders();
+    this.waitForCheckQuorum();
     bringBack(run);
     replicate(run, 'everybody=1');
   }
 
+  /** A random partition, an isolated node, one-way cuts to and from a node, crashes, a quick restart, and a lossy network. */
   private faults(): (() => unknown)[] {
     const { run } = this;
     const { random, cluster } = run;
@@ -73,8 +78,11 @@ export class BigMoves {
     ];
   }
 
-  /** The leader hears as many nodes as it can without having a quorum. That is where a wrong count shows. */
-  private takeQuorumAway(): void {
+  /**
+   * Cuts links until the leader hears as many nodes as it can without a quorum. This exposes a leader that miscounts a
+   * majority.
+   */
+  private cutLeaderJustBelowQuorum(): void {
     const { run, leader } = this;
     if (leader === undefined) return;
     const heard = [leader];
@@ -96,7 +104,7 @@ export class BigMoves {
   }
 
   /** The running nodes that can exchange messages with this one, including itself. */
-  private inTouchWith(id: NodeId): NodeId[] {
+  private reachableFrom(id: NodeId): NodeId[] {
     const { cluster } = this.run;
     return cluster.nodes.filter(
       (other) =>
@@ -104,7 +112,7 @@ export class BigMoves {
     );
   }
 
-  /** A burst of commands. With sessions, the last one is from a new client, who will ask again at the end of the run. */
+  /** Sends the leader a burst of commands. With sessions, the last is from a new client, who retries it at the end of the run. */
   private write(commands: number): void {
     const { run, leader, abilities } = this;
     if (leader === undefined) return;
@@ -114,7 +122,7 @@ export class BigMoves {
     }
   }
 
-  /** Ends as soon as a leader has appended a configuration. */
+  /** Requests random membership changes, and returns as soon as a leader has appended a configuration. */
   private beginChange(): void {
     const { run } = this;
     // A leader may change the members only after it has committed an entry of its own term.
@@ -125,17 +133,20 @@ export class BigMoves {
     }
   }
 
-  /** Drops the requests of all other nodes until a chosen one leads. It is often a former leader, which may have stale state. */
+  /**
+   * Elects a chosen node by dropping the requests of all others. It is often a former leader, which may have stale state such
+   * as matchIndex.
+   */
   private elect(): void {
     const { run, leader } = this;
     const { cluster, random } = run;
-    const able = cluster.nodes.filter(
-      (id) => id !== leader && cluster.isUp(id) && canWin(run, id, this.inTouchWith(id)),
+    const electable = cluster.nodes.filter(
+      (id) => id !== leader && cluster.isUp(id) && canWin(run, id, this.reachableFrom(id)),
     );
-    if (able.length === 0) return;
-    const former = able.filter((id) => this.haveLed.has(id));
-    const chosen = random.pick(former.length > 0 && random.chance(0.7) ? former : able);
-    for (let waitedMs = 0; waitedMs < moveWithinMs && this.leader !== chosen; waitedMs += tickMs) {
+    if (electable.length === 0) return;
+    const former = electable.filter((id) => this.formerLeaders.has(id));
+    const chosen = random.pick(former.length > 0 && random.chance(0.7) ? former : electable);
+    for (let waitedMs = 0; waitedMs < electWithinMs && this.leader !== chosen; waitedMs += tickMs) {
       const lost = cluster.inFlight.filter(
         ({ message }) => message.from !== chosen && !isReply(message),
       );
@@ -144,10 +155,13 @@ export class BigMoves {
     }
   }
 
-  /** With CheckQuorum, the faults last until each leader without a quorum steps down, or a check can tell that it doesn't. */
-  private outlastLonelyLeaders(): void {
+  /**
+   * With CheckQuorum, waits until each leader without a quorum has stepped down, or for long enough that a check can tell that
+   * it does not.
+   */
+  private waitForCheckQuorum(): void {
     const { run } = this;
-    const hasQuorum = (id: NodeId) => hasMajority(run, id, this.inTouchWith(id));
+    const hasQuorum = (id: NodeId) => hasMajority(run, id, this.reachableFrom(id));
     if (this.abilities.checkQuorum)
       waitFor(run, leaderWithinMs, () => leadersAmong(run).every(hasQuorum));
   }

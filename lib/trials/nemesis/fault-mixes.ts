@@ -1,16 +1,16 @@
-// What a storm is made of: a cluster, a workload on a network, and faults.
+// Lists the parameters of a storm (storm.ts): cluster size, workload, network, and faults. Pairwise testing chooses the mixes.
 
 import type { Random, Timing } from '../../cluster/random.ts';
 import { seededTiming } from '../../cluster/random.ts';
 import { Combinations } from './pairwise.ts';
 
-/** Messages overtake each other, and one in twenty is held up for long. */
+/** Latencies vary enough to reorder messages, and one message in twenty is delayed by up to 400 ms more. */
 export const stormyTiming = (random: Random): Timing => ({
   ...seededTiming(random, { low: 1, high: 60 }),
   latency: () => random.between(1, 60) + (random.chance(0.05) ? random.between(0, 400) : 0),
 });
 
-/** A round trip to a node in another region takes longer than a heartbeat interval. */
+/** The extra one-way latency to a node in another region. It makes a round trip longer than a heartbeat interval. */
 const distanceMs = 25;
 
 /** B is far from the others. */
@@ -23,19 +23,22 @@ export function distantTiming(random: Random): Timing {
   };
 }
 
-/** A slow network carries less, so the two are chosen together. */
+/** A client load and a network. They are chosen together, because a slow network carries less load. */
 export interface Workload {
   readonly timing: (random: Random) => Timing;
-  /** Each has one request under way at a time. */
+  /** The number of clients. Each has one request outstanding at a time. */
   readonly clients: number;
   /** The longest pause between an answer and the next request of a client. */
   readonly pauseMs: number;
   readonly keys: number;
-  /** Each of these writes a key of its own before the storm. So a snapshot takes long, and some sessions are old. */
+  /**
+   * The number of clients that each write a key of their own before the storm, so that snapshots are larger and some sessions
+   * are old.
+   */
   readonly earlyClients: number;
 }
 
-/** The Raft of the paper carries these, and so do the rules of our earlier releases. */
+/** Workloads that are light enough for the paper's Raft, and for the rules of our earlier releases. */
 export const gradedWorkloads: readonly Workload[] = [
   { timing: seededTiming, clients: 3, pauseMs: 150, keys: 1, earlyClients: 0 },
   { timing: seededTiming, clients: 2, pauseMs: 300, keys: 2, earlyClients: 10 },
@@ -50,11 +53,11 @@ export interface Mix {
   readonly isLossy: boolean;
   readonly crashes: 'none' | 'between steps' | 'within steps';
   readonly partitions: 'none' | 'at random' | 'around the leader';
-  /** Whether one node misses the whole storm. */
+  /** Whether all links to one node are cut at the start of each phase, so that it falls behind. Ignored with two nodes. */
   readonly isOneAway: boolean;
-  /** Whether administrators give orders during the storm. */
+  /** Whether administrators request membership changes and leadership transfers during the storm. */
   readonly hasOrders: boolean;
-  /** What becomes of a minority when the others are healthy again. */
+  /** What happens to the other nodes after the storm, while a minimal quorum must serve the clients. */
   readonly minority: 'down' | 'cut off';
 }
 

@@ -1,4 +1,5 @@
-// Changes of members in the middle of which all nodes crash that the cluster can do without.
+// Interrupts membership changes by crashing all nodes but a minimal quorum, which must still serve clients and finish the
+// change. This exposes wrong quorums in a joint configuration (§6), and a new leader that never ends one.
 
 import { isMajority, isSame } from '../../checks/quorums.ts';
 import { Clients } from '../../cluster/clients.ts';
@@ -20,16 +21,19 @@ import { expect, miss, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 interface Interruption extends Pick<Outage, 'leader'> {
-  /** The new voters, by their places among all nodes: first the leader, then the other voters, then the rest. */
+  /**
+   * The new voters, as indexes into this order of the nodes: the leader, the other voters, the rest. If A leads A B C, then [0,
+   * 3, 4] is A D E.
+   */
   readonly places: readonly number[];
 }
 
 const interruptions: readonly Interruption[] = [
-  // Two nodes are a majority of both groups, but only half of all voters.
+  // From A B C to B C D: B and C are a majority of both groups, but only half of all four voters.
   { places: [1, 2, 3], leader: 'goes' },
-  // No node that is left belongs to both groups.
+  // From A B C to A D E, without A: no running node belongs to both groups.
   { places: [0, 3, 4], leader: 'goes' },
-  // The same leader goes on, and has to forget the node that it removes.
+  // From A B C to A B D: A keeps leading, and must not wait for C, which it removes.
   { places: [0, 1, 3], leader: 'stays' },
 ];
 
@@ -40,7 +44,7 @@ export function interruptChanges(run: Run, abilities: Abilities): void {
   for (const interruption of interruptions) interrupt(run, interruption, abilities);
 }
 
-/** Nodes crash once a majority of the old voters stores the first entry of the change. */
+/** Starts a change. Once a majority of the old voters stores its first entry, drops all messages and crashes the spare nodes. */
 function interrupt(run: Run, interruption: Interruption, abilities: Abilities): void {
   const { id } = currentLeader(run);
   const old = votersOf(run, id);
@@ -54,10 +58,13 @@ function interrupt(run: Run, interruption: Interruption, abilities: Abilities): 
   goOnWithFewest(run, interruption.leader, abilities);
 }
 
-/** Followers send clients to a leader that is gone until they elect another. Asking again at once would take most steps of a run. */
+/**
+ * Makes clients pause before they follow a redirect. Followers point to a crashed leader until they elect another, and retrying
+ * at once would use up most steps of a run.
+ */
 export const unhurried = { redirect: 40 };
 
-/** All nodes crash that are not needed. The others go on, while a client keeps writing. */
+/** Crashes all nodes but a minimal quorum, and expects progress from it while a client keeps writing. */
 export function goOnWithFewest(run: Run, leader: Outage['leader'], abilities: Abilities): void {
   withFewest(run, { rest: 'down', leader }, (run, kept) => {
     const clients = new Clients(['Wes'], randomFrom(run.steps), {
@@ -70,16 +77,16 @@ export function goOnWithFewest(run: Run, leader: Outage['leader'], abilities: Ab
   });
 }
 
-/** These nodes serve a write and every kind of read, and finish a change that is in their leader's log. */
+/** Expects these nodes to serve a write and every kind of read, and to end a joint configuration that is in their leader's log. */
 export function goOn(run: Run, among: readonly NodeId[], { clients }: Abilities): void {
   serve(run, `majority=${run.steps}`, among);
-  if (among.some((id) => isJoint(run, id))) endJoint(run, among);
+  if (among.some((id) => isJoint(run, id))) expectJointEnds(run, among);
   for (const read of clients ? (['index', 'lease'] as const) : []) {
     serve(run, { client: 'Zoe', sequence: run.steps, command: 'majority?', read }, among);
   }
 }
 
-const endJoint = (run: Run, among: readonly NodeId[]): void =>
+const expectJointEnds = (run: Run, among: readonly NodeId[]): void =>
   expect(run, symptoms.stuckInJoint, (run) => {
     for (let leaders = 0; leaders < 3; leaders++) {
       const leader = currentLeader(run, among);

@@ -1,4 +1,5 @@
-// Demands progress while the faults outside a working majority stay in place. Healing them all would hide many a stall.
+// Expects progress from a working majority while the faults around it stay in place. This exposes a cluster that stalls as long
+// as some node is down or a link is cut, which healing every fault would hide.
 
 import type { Run } from '../../cluster/run.ts';
 import type { ClientCommand, NodeId } from '../../node/contract.ts';
@@ -10,9 +11,9 @@ import type { Abilities } from '../trial.ts';
 import { logAt, miss, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-const askAgainEveryMs = 300;
+const retryEveryMs = 300;
 
-/** Repairs only the fewest nodes that are enough. A new command must get its answer, and so must each client that asks again. */
+/** Repairs only a minimal quorum. Then a new command must be answered, and so must a retry of each client's latest request. */
 export function serveDespiteFaults(run: Run, leader: Outage['leader'], abilities: Abilities): void {
   const kept = fewestOf(run, run.cluster.nodes, { leader });
   repairOnly(run, kept, abilities);
@@ -25,9 +26,9 @@ export function serveDespiteFaults(run: Run, leader: Outage['leader'], abilities
 }
 
 /**
- * Restarts these nodes, and restores the links between them. The others may still reach them only with both PreVote and CheckQuorum.
- * Without PreVote, a node that hears no leader deposes one after another (thesis §9.6). Without CheckQuorum, a leader that hears no
- * replies keeps its followers from electing another (thesis §6.2).
+ * Restarts these nodes, and restores the links between them. Their links to the other nodes are cut, unless the nodes have both
+ * PreVote and CheckQuorum. Without PreVote, a node that hears no leader deposes one after another (thesis §9.6). Without
+ * CheckQuorum, a leader that hears no replies keeps its followers from electing another (thesis §6.2).
  */
 export function repairOnly(run: Run, kept: readonly NodeId[], abilities: Abilities): void {
   const { cluster } = run;
@@ -55,7 +56,10 @@ function latestRequests({ acts }: Run): ClientCommand[] {
   return [...requests.values()];
 }
 
-/** Any node's answer counts: one outside the working majority may lead another majority, and then the nodes never all agree. */
+/**
+ * Keeps sending a request to every leader until one has applied it. Any answer counts: a node outside the repaired quorum may
+ * lead another majority, and then the nodes never all agree on a leader.
+ */
 function askEveryLeader(run: Run, request: ClientCommand): void {
   const { cluster } = run;
   const { command } = request;
@@ -71,7 +75,7 @@ function askEveryLeader(run: Run, request: ClientCommand): void {
   const askedAtMs = new Map<NodeId, number>();
   for (let waitedMs = 0; waitedMs < withinMs; waitedMs += 5) {
     for (const id of leadersAmong(run)) {
-      if (waitedMs - (askedAtMs.get(id) ?? -Infinity) < askAgainEveryMs) continue;
+      if (waitedMs - (askedAtMs.get(id) ?? -Infinity) < retryEveryMs) continue;
       askedAtMs.set(id, waitedMs);
       run.request(id, request);
     }

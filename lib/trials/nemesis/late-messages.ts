@@ -1,4 +1,5 @@
-// Heavy runs with short logs, in which what an absent node misses is not lost, but arrives much later.
+// Delays messages instead of dropping them, and delivers them after the cluster has moved on. This exposes a node that acts on
+// a stale message, such as a vote or an acknowledgment from an earlier term, or the TimeoutNow of an aborted transfer.
 
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
@@ -7,28 +8,28 @@ import { beat, converse, holdBack, startElection } from '../drivers/deliver.ts';
 import type { Abilities } from '../trial.ts';
 import { others } from '../trial.ts';
 
-/** What becomes of the first leader while messages wait. There is one run for each. */
+/** What happens to the first leader while the messages are delayed. There is one run for each. */
 export const fates = ['stays', 'restarts', 'is deposed'] as const;
 
 export type Fate = (typeof fates)[number];
 
-/** They take longer than an election timeout, after which a leader gives up what it has begun. */
-const beatsToGiveUp = 7;
+/** This many heartbeats take longer than an election timeout, after which a leader aborts a transfer (thesis §3.10). */
+const heartbeatsToAbortTransfer = 7;
 
-/** Of the late messages of one type between two nodes, this many of the oldest arrive, and as many of the newest. */
+/** For each message type, sender, and receiver, this many of the oldest delayed messages arrive, and as many of the newest. */
 const lateAtEachEnd = 3;
 
 const routeOf = ({ message: { type, from, to } }: Envelope) => `${type} ${from} ${to}`;
 
 /**
- * Messages of all types arrive after three nodes have moved on. Timers run out in any order here, so no client reads: a lease relies
- * on clocks.
+ * A run of three nodes with stale messages of all types. Timers fire in any order here, so no client reads: a lease relies on
+ * clocks.
  */
 export class LateMessages {
   private readonly run: Run;
   private readonly abilities: Abilities;
   private readonly late = new Set<number>();
-  /** Whether the network keeps a copy of what it delivers. */
+  /** Whether the network keeps a delayed duplicate of each message that it delivers. */
   private isCopying = true;
 
   constructor(run: Run, abilities: Abilities) {
@@ -40,54 +41,61 @@ export class LateMessages {
     const { run } = this;
     const { nodes } = run.cluster;
     const first = run.random.pick(nodes);
-    const far = run.random.pick(others(run, first));
+    const second = run.random.pick(others(run, first));
     this.elect(first, nodes);
-    this.serve(first, nodes, 2);
+    this.writeAndReplicate(first, nodes, 2);
     this.isCopying = false;
-    if (fate === 'stays') this.goOnWithout(far, first);
+    if (fate === 'stays') this.transferToUnreachable(second, first);
     else {
       if (fate === 'restarts') this.restart(first);
-      else this.depose(first, far);
+      else this.depose(first, second);
       this.elect(first, nodes);
     }
-    this.release(first);
+    this.deliverStaleMessages(first);
   }
 
-  /** The leader is asked to hand over to a node that hears nothing, and then commits more. */
-  private goOnWithout(target: NodeId, leader: NodeId): void {
+  /**
+   * The leader commits more entries without `target`. If it supports transfers, it first tries in vain to hand over to that
+   * node.
+   */
+  private transferToUnreachable(target: NodeId, leader: NodeId): void {
     const { run } = this;
     const rest = others(run, target);
     if (this.abilities.transfers) {
       run.transfer(leader, target);
-      for (let left = beatsToGiveUp; left > 0; left--) this.beat(leader, rest);
+      for (let left = heartbeatsToAbortTransfer; left > 0; left--)
+        this.heartbeatWithin(leader, rest);
       run.attempt({ type: 'timeout', node: leader, timer: 'contact' });
     }
-    this.serve(leader, rest, 2);
+    this.writeAndReplicate(leader, rest, 2);
   }
 
-  /** A leader is deposed right after a request. It stands again, but its requests are late, and another node wins. */
+  /**
+   * `second` deposes `first`, which has just got a command. `first` runs for leader again, but its requests are delayed, and
+   * the third node wins.
+   */
   private depose(first: NodeId, second: NodeId): void {
     const { run } = this;
     const { nodes } = run.cluster;
     const third = run.random.pick(others(run, first, second));
     this.write(first, 1);
     this.elect(second, [second, third]);
-    this.beat(second, nodes);
-    this.serve(second, nodes, 1);
+    this.heartbeatWithin(second, nodes);
+    this.writeAndReplicate(second, nodes, 1);
     const { currentTerm } = run.stateOf(first);
     this.elect(first, [first, third], () => run.stateOf(first).currentTerm !== currentTerm);
-    this.beat(first, []);
+    this.heartbeatWithin(first, []);
     this.restart(second);
     this.elect(third, [second, third]);
-    this.serve(third, nodes, 1);
+    this.writeAndReplicate(third, nodes, 1);
     this.restart(third);
   }
 
-  /** What is old arrives while the leader waits for replies to what is new. */
-  private release(leader: NodeId): void {
+  /** Delivers the delayed messages while the leader has new entries outstanding, so that it may take an old reply for a new one. */
+  private deliverStaleMessages(leader: NodeId): void {
     const { run, late } = this;
     const old = [...run.cluster.inFlight];
-    this.serve(leader, [], 3);
+    this.writeAndReplicate(leader, [], 3);
     for (const route of new Set(old.map(routeOf))) {
       const all = old.filter((each) => routeOf(each) === route);
       for (const { id } of [...all.slice(0, lateAtEachEnd), ...all.slice(-lateAtEachEnd)])
@@ -103,7 +111,7 @@ export class LateMessages {
   ): void {
     const { run, late } = this;
     for (let tries = 0; tries < 3 && !until() && !run.violation; tries++) {
-      // Some nodes stand by their leader until their own election timer runs out.
+      // Some nodes ignore RequestVote until their own election timer runs out (leader stickiness, thesis §4.2.3).
       const voters = tries === 1 ? group.filter((id) => id !== node) : [];
       for (const id of voters) run.attempt({ type: 'timeout', node: id, timer: 'election' });
       holdBack(this.run, this.late);
@@ -113,13 +121,13 @@ export class LateMessages {
   }
 
   /** Two heartbeats follow the writes, which is enough for most leaders to commit them. */
-  private serve(leader: NodeId, group: readonly NodeId[], count: number): void {
+  private writeAndReplicate(leader: NodeId, group: readonly NodeId[], count: number): void {
     this.write(leader, count);
-    for (let left = 2; left > 0; left--) this.beat(leader, group);
+    for (let left = 2; left > 0; left--) this.heartbeatWithin(leader, group);
   }
 
-  /** What is sent to or by a node outside of the group is late. */
-  private beat(leader: NodeId, group: readonly NodeId[]): void {
+  /** Fires the leader's heartbeat, and delivers the messages within the group. All others are delayed. */
+  private heartbeatWithin(leader: NodeId, group: readonly NodeId[]): void {
     beat(this.run, leader);
     converse(this.run, group, { late: this.late, copied: () => this.isCopying });
     holdBack(this.run, this.late);

@@ -1,4 +1,5 @@
-// Demands progress of the fewest nodes that are enough for the configuration of the moment, while all others are away.
+// Takes away all nodes but a minimal quorum of the current configuration, and expects progress from it. This exposes a node
+// that waits for more than a majority, or that counts by the wrong configuration.
 
 import { isMajority } from '../../checks/quorums.ts';
 import { isUpToDate } from '../../checks/steps.ts';
@@ -10,18 +11,18 @@ import { asWhole } from '../drivers/expectations.ts';
 import { leads, logAt, missedIn, others, restartAll } from '../trial.ts';
 
 export interface Outage {
-  /** What becomes of the nodes that are not needed. */
+  /** What happens to the nodes outside the quorum. */
   readonly rest: 'down' | 'cut off';
-  /** What becomes of a leader, if there is a choice. */
+  /** Whether the quorum should include a current leader, if there is a choice. */
   readonly leader: 'stays' | 'goes';
 }
 
-/** A change that goes on may call for other nodes: a joint configuration, then the new one. */
-const maxChoices = 4;
+/** A membership change in progress may call for another quorum: first of the joint configuration, then of the new one. */
+const maxQuorumChoices = 4;
 
 /**
- * Keeps the fewest nodes, and demands something of them. If their configuration changes meanwhile, so that they are too few or more
- * than enough, it chooses again. Afterward, all nodes are back.
+ * Keeps only a minimal quorum, and runs `demand` on it. If the configuration changes meanwhile, so that those nodes are too few
+ * or no longer minimal, it chooses again. Afterward, all nodes are up and connected.
  */
 export function withFewest(
   run: Run,
@@ -29,11 +30,11 @@ export function withFewest(
   demand: (run: Run, kept: readonly NodeId[]) => void,
 ): void {
   let kept: readonly NodeId[] = [];
-  for (let choices = 0; choices < maxChoices; choices++) {
-    const isStillEnough = decidingNode(run, kept) !== undefined;
-    if (!isStillEnough) bringBack(run);
-    const fewest = fewestOf(run, isStillEnough ? kept : run.cluster.nodes, outage);
-    if (fewest.length === kept.length && isStillEnough) break;
+  for (let choices = 0; choices < maxQuorumChoices; choices++) {
+    const isStillQuorum = decidingNode(run, kept) !== undefined;
+    if (!isStillQuorum) bringBack(run);
+    const fewest = fewestOf(run, isStillQuorum ? kept : run.cluster.nodes, outage);
+    if (fewest.length === kept.length && isStillQuorum) break;
     const rest = others(run, ...fewest);
     if (outage.rest === 'down') for (const node of rest) run.attempt({ type: 'crash', node });
     else if (rest.length > 0) run.partition(rest, [...fewest]);
@@ -65,7 +66,7 @@ export function canWin(run: Run, id: NodeId, nodes: readonly NodeId[]): boolean 
 }
 
 /**
- * The node by whose configuration these nodes are enough; undefined if a correct Raft may stop with only them.
+ * The node in whose configuration these nodes are a quorum; undefined if a correct Raft may stop with only them.
  *
  * Each node goes by the latest configuration in its own log (§6). A leader needs a majority of each of its groups, even if it has no
  * vote itself. One that lacks it may keep the others from voting (thesis §4.2.3), so this holds for every leader. Without a leader, some
@@ -77,7 +78,10 @@ function decidingNode(run: Run, nodes: readonly NodeId[]): NodeId | undefined {
   return leaders.every((id) => hasMajority(run, id, nodes)) ? leaders[0] : undefined;
 }
 
-/** The fewest of these nodes that are enough, or else all of them. Among equals, those with the shortest logs have the most to do. */
+/**
+ * The smallest quorum among these nodes, with or without a leader as requested if possible; all of them if there is none. Ties
+ * go to the shortest logs, which need the most repair.
+ */
 export function fewestOf(
   run: Run,
   nodes: readonly NodeId[],
@@ -99,10 +103,13 @@ export function fewestOf(
   return fewest;
 }
 
-/** Ends a demand that is no longer fair. */
-class TooFew extends Error {}
+/** Aborts a liveness check whose nodes are no longer a quorum. */
+class QuorumLost extends Error {}
 
-/** Makes a demand, but only as long as these nodes are enough: a leader may finish a change that it was asked for earlier. */
+/**
+ * Runs `demand`, but abandons it without a failure once these nodes are no quorum: a leader may go on with a change that it was
+ * asked for earlier.
+ */
 export function whileEnough(run: Run, kept: readonly NodeId[], demand: () => void): void {
   if (others(run, ...kept).length === 0) return demand();
   let deciding = decidingNode(run, kept);
@@ -111,21 +118,21 @@ export function whileEnough(run: Run, kept: readonly NodeId[], demand: () => voi
   run.listen(({ node }) => {
     if (!isWatching || node === undefined) return;
     deciding = decidingNode(run, kept);
-    if (deciding === undefined) throw new TooFew();
+    if (deciding === undefined) throw new QuorumLost();
   });
   try {
     const missed = missedIn(demand);
     if (!missed) return;
-    missed.message = `${missed.message}. ${sayEnough(run, kept, deciding)}`;
+    missed.message = `${missed.message}. ${explainQuorum(run, kept, deciding)}`;
     throw missed;
   } catch (error) {
-    if (!(error instanceof TooFew)) throw error;
+    if (!(error instanceof QuorumLost)) throw error;
   } finally {
     isWatching = false;
   }
 }
 
-function sayKept(run: Run, kept: readonly NodeId[]): string {
+function describeOutage(run: Run, kept: readonly NodeId[]): string {
   const { cluster } = run;
   const rest = others(run, ...kept);
   const are = `${list(kept)} ${kept.length > 1 ? 'are' : 'is'}`;
@@ -140,8 +147,8 @@ function sayKept(run: Run, kept: readonly NodeId[]): string {
 }
 
 /** `Only B and C are up. That is enough for a majority of the voters in B's latest configuration: A B C (§6)`. */
-function sayEnough(run: Run, kept: readonly NodeId[], deciding: NodeId): string {
-  const enough = `${sayKept(run, kept)}. That is enough for a majority of`;
+function explainQuorum(run: Run, kept: readonly NodeId[], deciding: NodeId): string {
+  const enough = `${describeOutage(run, kept)}. That is enough for a majority of`;
   const { configuration } = run.stateOf(deciding);
   if (!configuration) return `${enough} ${run.cluster.nodes.length} nodes`;
   const voters =

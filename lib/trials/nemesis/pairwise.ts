@@ -4,13 +4,16 @@
 import { randomFrom } from '../../cluster/random.ts';
 
 /** The values that each factor can have. */
-export type Factors<Choice> = { readonly [Name in keyof Choice]: readonly Choice[Name][] };
+type Factors<Choice> = { readonly [Name in keyof Choice]: readonly Choice[Name][] };
 
-/** Each choice is the best of this many. More hardly save a run, and every command would wait for them. */
-const candidates = 60;
+/**
+ * The search is greedy: of this many random choices, it takes the one with the most new pairs. More would hardly save a run,
+ * and would slow the start of every command.
+ */
+const candidatesPerChoice = 60;
 
 export class Combinations<Choice extends object> {
-  /** The first choices. Together, they have every pair of values. */
+  /** The covering array: choices for the first seeds, which together have every pair of values of two factors. */
   readonly covering: readonly Choice[];
   private readonly factors: readonly (readonly [string, readonly unknown[]])[];
 
@@ -23,10 +26,10 @@ export class Combinations<Choice extends object> {
     );
     const covered = new Set<number>();
     const covering: Choice[] = [];
-    for (let seed = 0; covered.size < allPairs; seed += candidates) {
-      const drawn = Array.from({ length: candidates }, (_, at) => this.draw(seed + at));
+    for (let seed = 0; covered.size < allPairs; seed += candidatesPerChoice) {
+      const drawn = Array.from({ length: candidatesPerChoice }, (_, at) => this.draw(seed + at));
       const gains = drawn.map(
-        (places) => pairsIn(places).filter((pair) => !covered.has(pair)).length,
+        (indexes) => pairsIn(indexes).filter((pair) => !covered.has(pair)).length,
       );
       const best = drawn[gains.indexOf(Math.max(...gains))] ?? [];
       for (const pair of pairsIn(best)) covered.add(pair);
@@ -35,27 +38,27 @@ export class Combinations<Choice extends object> {
     this.covering = covering;
   }
 
-  /** Later seeds get their choice by chance. */
+  /** The choice for a seed: a row of the covering array, or a random choice for a seed beyond it. */
   of(seed: number): Choice {
     return this.covering[seed] ?? this.choiceOf(this.draw(seed));
   }
 
-  /** For each factor, the place of one of its values. */
+  /** For each factor, the index of a random value. */
   private draw(seed: number): number[] {
-    // The generator begins with similar numbers for similar seeds.
+    // Scrambles the seed, because the generator begins with similar numbers for similar seeds.
     const random = randomFrom(Math.imul(seed + 1, 0x9e3779b1));
     return this.factors.map(([, values]) => random.between(0, values.length - 1));
   }
 
-  private choiceOf(places: readonly number[]): Choice {
-    const entries = this.factors.map(([name, values], at) => [name, values[places[at] ?? 0]]);
+  private choiceOf(indexes: readonly number[]): Choice {
+    const entries = this.factors.map(([name, values], at) => [name, values[indexes[at] ?? 0]]);
     return Object.fromEntries(entries) as Choice;
   }
 }
 
-/** Each pair of values as one number, with a byte for each of its two factors and their values. */
-function pairsIn(places: readonly number[]): number[] {
-  const values = places.map((place, factor) => (factor << 8) | place);
+/** Encodes each pair of values as one number of four bytes: factor, value index, other factor, other value index. */
+function pairsIn(indexes: readonly number[]): number[] {
+  const values = indexes.map((index, factor) => (factor << 8) | index);
   const pairs: number[] = [];
   for (const one of values)
     for (const other of values) if (one < other) pairs.push((one << 16) | other);

@@ -1,5 +1,8 @@
-// One run in which everything is tried together. Clients keep asking while the faults of a mix happen. Then the fewest nodes that are
-// enough have to serve them. At last, all are back, and have to do all that they are made for, while the clients go on.
+// A storm: the randomized test that combines all faults, like a Jepsen run. It has three phases, and clients send requests in
+// each:
+// 1. The nemesis injects the faults of a mix (fault-mixes.ts).
+// 2. Only a minimal quorum is left, and must serve the clients.
+// 3. All nodes return, and must catch up, complete membership changes if they support them, and answer every client.
 
 import type { Habits } from '../../cluster/clients.ts';
 import { Clients } from '../../cluster/clients.ts';
@@ -17,15 +20,15 @@ import { expect, isolate, leads, miss, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 /** Long enough for several elections. */
-const stormMs = 1500;
+const stormDurationMs = 1500;
 
-/** How often the leader may be cut off. Each time leaves room for an election. */
+/** The nemesis may isolate the leader once in each period of this length, which leaves time for an election. */
 const phaseMs = 500;
 
 /** A client may ask nodes that cannot help it many times in a row before it finds the leader by chance. */
 const answeredWithinMs = 10_000;
 
-const names = ['Ann', 'Ben', 'Cleo', 'Dan', 'Eve', 'Finn', 'Gus', 'Hal'];
+const clientNames = ['Ann', 'Ben', 'Cleo', 'Dan', 'Eve', 'Finn', 'Gus', 'Hal'];
 
 export class Storm {
   private readonly run: Run;
@@ -42,24 +45,25 @@ export class Storm {
 
   play(): void {
     const { run, mix, abilities } = this;
-    const early = this.fillStore();
+    const firstRequest = this.preloadStore();
     this.injectFaults();
     withFewest(
       run,
       { rest: mix.minority, leader: this.seed % 2 === 0 ? 'stays' : 'goes' },
       (run, kept) => this.underLoad(run, () => goOn(run, kept, abilities)),
     );
-    this.demand((run) => replicate(run, 'everybody=1'));
+    this.expectUnderLoad((run) => replicate(run, 'everybody=1'));
     if (abilities.changes && !mix.hasOrders) this.removeMembers();
     // This also ends any change that is left over from the storm.
-    if (abilities.changes) this.demand((run) => changeTo(run, run.cluster.nodes));
-    // A copy of the very first request turns up. It needs no answer, but it must not be executed again.
-    if (early) run.request(currentLeader(run).id, early);
-    this.demand(answerAll);
+    if (abilities.changes) this.expectUnderLoad((run) => changeTo(run, run.cluster.nodes));
+    // A stale duplicate of the very first request arrives. It needs no answer, but with sessions, it must not be executed
+    // again.
+    if (firstRequest) run.request(currentLeader(run).id, firstRequest);
+    this.expectUnderLoad(expectAllAnswered);
   }
 
-  /** Returns the first request, if there is one. */
-  private fillStore(): ClientCommand | undefined {
+  /** Sends the writes of the early clients, and returns the first of them, if there is one. */
+  private preloadStore(): ClientCommand | undefined {
     const requests = Array.from({ length: this.mix.workload.earlyClients }, (_, number) => ({
       command: `early${number}+=1`,
       ...(this.abilities.clients && { client: `Early${number}`, sequence: 1 }),
@@ -75,18 +79,18 @@ export class Storm {
     const { run, mix, abilities } = this;
     const { changes, transfers = false } = abilities;
     const clients = this.clientsFor(run, mix.isLossy ? { deaf: 0.1, late: 0.1 } : {});
-    const orders = changes && mix.hasOrders && { administerEveryMs: 150, transfers };
-    const away = mix.isOneAway && mix.size > 2 ? run.random.pick(run.cluster.nodes) : undefined;
-    for (let timeMs = 0; timeMs < stormMs; timeMs += phaseMs) {
+    const adminRequests = changes && mix.hasOrders && { administerEveryMs: 150, transfers };
+    const deafNode = mix.isOneAway && mix.size > 2 ? run.random.pick(run.cluster.nodes) : undefined;
+    for (let timeMs = 0; timeMs < stormDurationMs; timeMs += phaseMs) {
       const leader = run.cluster.nodes.findLast((id) => leads(run, id));
       if (mix.partitions === 'around the leader' && leader !== undefined) isolate(run, leader);
-      if (away !== undefined) for (const id of others(run, away)) run.cut(id, away);
-      run.runFor(phaseMs, { ...faultsOf(mix), ...orders, clients });
+      if (deafNode !== undefined) for (const id of others(run, deafNode)) run.cut(id, deafNode);
+      run.runFor(phaseMs, { ...faultsOf(mix), ...adminRequests, clients });
     }
-    if (orders) this.beginChange({ ...faultsOf(mix), clients });
+    if (adminRequests) this.beginChange({ ...faultsOf(mix), clients });
   }
 
-  /** The storm goes on until a leader is in the middle of a change, if one gets that far soon. */
+  /** Prolongs the faults until a leader is in the middle of a membership change, or `phaseMs` has passed. */
   private beginChange(during: Faults & Load): void {
     const { run } = this;
     for (let waitedMs = 0; waitedMs < phaseMs && !isChanging(run); waitedMs += 5) {
@@ -95,25 +99,31 @@ export class Storm {
     }
   }
 
-  /** A member leaves, the request to add it again comes to nothing because it is down, and another one leaves. */
+  /**
+   * Removes a member, crashes it, and asks to add it back. That change can't catch the node up, and must not block the removal
+   * of another member.
+   */
   private removeMembers(): void {
     const { run } = this;
     const { nodes } = run.cluster;
     const rest = others(run, run.random.pick(nodes));
-    this.demand((run) => changeTo(run, rest));
+    this.expectUnderLoad((run) => changeTo(run, rest));
     if (rest.length > 1) {
-      this.demand((run) => serve(run, 'removed=1'));
+      this.expectUnderLoad((run) => serve(run, 'removed=1'));
       stopOthers(run, rest);
       run.change(currentLeader(run).id, ...nodes);
-      this.demand((run) => changeTo(run, rest.slice(1)));
+      this.expectUnderLoad((run) => changeTo(run, rest.slice(1)));
     }
   }
 
-  private demand(expectation: (run: Run, clients: Clients) => unknown): void {
+  private expectUnderLoad(expectation: (run: Run, clients: Clients) => unknown): void {
     asWhole(this.run, (run) => this.underLoad(run, (clients) => expectation(run, clients)));
   }
 
-  /** The clients go on. They are made anew from the acts, so that a failing run can be shortened. */
+  /**
+   * Runs `play` while the clients keep sending requests. They are rebuilt from the acts, so that a failing run can be
+   * shortened.
+   */
   private underLoad(run: Run, play: (clients: Clients) => unknown): void {
     const clients = this.clientsFor(run, unhurried).resume(run.acts);
     run.underLoad({ clients }, () => play(clients));
@@ -121,7 +131,7 @@ export class Storm {
 
   private clientsFor(run: Run, habits: Partial<Habits> = {}): Clients {
     const { clients, pauseMs, keys } = this.mix.workload;
-    return new Clients(names.slice(0, clients), randomFrom(this.seed + run.steps), {
+    return new Clients(clientNames.slice(0, clients), randomFrom(this.seed + run.steps), {
       keys: Array.from({ length: keys }, (_, key) => `k${key}`),
       pause: pauseMs,
       isAnonymous: !this.abilities.clients,
@@ -137,7 +147,7 @@ const faultsOf = ({ isLossy, crashes, partitions }: Mix): Faults => ({
   ...(crashes === 'within steps' && { crashWithin: 0.03, restartEveryMs: 200 }),
 });
 
-const answerAll = (run: Run, clients: Clients) =>
+const expectAllAnswered = (run: Run, clients: Clients) =>
   expect(run, symptoms.neverAnswered, (run) => {
     const since = run.cluster.now;
     if (waitFor(run, answeredWithinMs, () => !clients.unansweredSince(since))) return;
