@@ -1,5 +1,5 @@
-// Runs in which only a bare majority is up, so that no spare follower hides a mistake: in a cluster of each size, with a single
-// fault at each message of a write, and with writes that keep coming.
+// Scripts in which only a bare majority is up, so that no spare follower hides a bug: at each cluster size, with a single fault at
+// each message of a write, and under constant writes.
 
 import type { Timing } from '../../cluster/random.ts';
 import {
@@ -34,7 +34,7 @@ const roundTripMs = 20;
  * The same for every seed, so that runs differ only in their fault. A times out first. All later election timeouts are long,
  * because a correct leader may wait a few heartbeats before it repeats a request.
  */
-function patientTiming(): Timing {
+function longElectionTimeouts(): Timing {
   const { low, high } = electionTimeout;
   const random = randomFrom(0);
   let draws = 0;
@@ -42,20 +42,20 @@ function patientTiming(): Timing {
   return { ...scriptedTiming, election };
 }
 
-const setting = {
+const threeNodeSetup = {
   ignoresAbilities: true,
   nodes: () => nodesNamed(3),
-  timing: patientTiming,
+  timing: longElectionTimeouts,
   namesCircumstances: true,
 } as const;
 
-/** Takes fewer steps than `elect`, which also waits to see whether the leader lasts. */
+/** Takes fewer steps than `elect`, which also waits to see whether the leader is stable. */
 function awaitLeader(run: Run): void {
   waitFor(run, leaderWithinMs, () => leaderOf(run));
   run.runFor(roundTripMs);
 }
 
-/** Leaves a bare majority up: `kept`, and the last of the others, which a smaller cluster lacks. Of seven, that is A, E, F, and G. */
+/** Leaves a bare majority up: `kept`, and the last of the other nodes, which a smaller cluster lacks. Of seven, that is A, E, F, and G. */
 function crashMinority(run: Run, kept: NodeId): void {
   const followersNeeded = Math.floor(run.cluster.nodes.length / 2);
   for (const id of others(run, kept).slice(0, -followersNeeded)) run.crash(id);
@@ -71,8 +71,11 @@ const expectToLead = (run: Run, leader: Leader) =>
     if (!stillLeads(run, leader)) miss(`${leader.id} stops leading term ${leader.term}`);
   });
 
-/** Plays `check` as one expectation. What it misses is told after the circumstances. */
-function expectGiven(run: Run, check: (run: Run, circumstances: string[]) => void): void {
+/** Runs `check` as one expectation, and prefixes a failure with its circumstances, such as "2 of 3 nodes are up". `check` may add more. */
+function expectWithCircumstances(
+  run: Run,
+  check: (run: Run, circumstances: string[]) => void,
+): void {
   asWhole(run, (run) => {
     const { nodes } = run.cluster;
     const up = nodes.filter((id) => run.cluster.isUp(id));
@@ -84,7 +87,7 @@ function expectGiven(run: Run, check: (run: Run, circumstances: string[]) => voi
   });
 }
 
-/** The smallest come first, because the first failure is the one that is shown. A storm plays a single node, from chapter 8 on. */
+/** Small clusters come first, because the grader shows the first failure. From chapter 8 on, survive-storms.ts covers a single node. */
 const sizes = [3, 2, 4, 5, 6, 7];
 
 const atEverySize = {
@@ -93,14 +96,17 @@ const atEverySize = {
   namesCircumstances: true,
 } as const;
 
-/** A bare majority must elect a leader. Then that one crashes, and the checks see to it that the rest, one too few, elect nobody. */
+/**
+ * Exposes a wrong election quorum, such as a candidate that doesn't count its own vote. A bare majority must elect a leader. Then
+ * the leader crashes, and the safety checks verify that the rest, one short of a quorum, elect nobody.
+ */
 export const electionQuorums: ShortRun = {
   ...atEverySize,
   name: 'election-quorums',
   ignoresAbilities: true,
   play(run) {
     crashMinority(run, 'A');
-    expectGiven(run, (run) => {
+    expectWithCircumstances(run, (run) => {
       waitFor(run, leaderWithinMs, () => leaderOf(run));
       currentLeader(run);
     });
@@ -110,14 +116,14 @@ export const electionQuorums: ShortRun = {
 };
 
 /** Longer than the four election timeouts for which CheckQuorum lets a leader go on without a majority. */
-const resignsWithinMs = 5 * electionTimeout.high;
+const stepsDownWithinMs = 5 * electionTimeout.high;
 
 const readBy = (read: 'index' | 'lease', sequence: number) =>
   ({ client: read, sequence, command: 'x?', read }) as const;
 
 /**
- * A leader with a bare majority must commit, answer reads, and stay. Then one more follower crashes, and the checks see to it that
- * the leader commits nothing, confirms no read, and steps down.
+ * Exposes a wrong quorum at a leader, such as one that doesn't count its own log. With a bare majority, it must commit, answer
+ * reads, and stay. Then one more follower crashes, and the checks verify that it commits nothing, confirms no read, and steps down.
  */
 export const leaderQuorums: ShortRun = {
   ...atEverySize,
@@ -126,7 +132,7 @@ export const leaderQuorums: ShortRun = {
     awaitLeader(run);
     const leader = currentLeader(run);
     crashMinority(run, leader.id);
-    expectGiven(run, (run) => {
+    expectWithCircumstances(run, (run) => {
       const leader = currentLeader(run);
       serve(run, 'x=1');
       if (clients) for (const read of ['index', 'lease'] as const) serve(run, readBy(read, 1));
@@ -139,13 +145,13 @@ export const leaderQuorums: ShortRun = {
     if (clients) run.request(leader.id, readBy('index', 2));
     // Some leaders send at one heartbeat, and count the replies at the next.
     run.runFor(2 * heartbeatInterval + roundTripMs);
-    if (checkQuorum) waitFor(run, resignsWithinMs, () => !stillLeads(run, leader));
+    if (checkQuorum) waitFor(run, stepsDownWithinMs, () => !stillLeads(run, leader));
   },
 };
 
 interface Fault {
   readonly says: string;
-  strike(run: Run, envelope: Envelope): void;
+  inject(run: Run, envelope: Envelope): void;
 }
 
 /** Long enough for the next heartbeat to overtake a message. */
@@ -154,16 +160,16 @@ const delayMs = 1.5 * heartbeatInterval;
 const faults: readonly Fault[] = [
   {
     says: 'is lost',
-    strike: (run, envelope) => run.act({ type: 'drop', message: run.cluster.addressOf(envelope) }),
+    inject: (run, envelope) => run.act({ type: 'drop', message: run.cluster.addressOf(envelope) }),
   },
   {
     says: 'arrives twice',
-    strike: (run, envelope) =>
+    inject: (run, envelope) =>
       run.act({ type: 'duplicate', message: run.cluster.addressOf(envelope) }),
   },
   {
     says: `is ${delayMs} ms late`,
-    strike: (run, envelope) => run.cluster.delay(envelope, delayMs),
+    inject: (run, envelope) => run.cluster.delay(envelope, delayMs),
   },
 ];
 
@@ -174,14 +180,18 @@ const cases = faults.flatMap((fault) =>
   Array.from({ length: messagesPerWrite }, (_, place) => ({ fault, place })),
 );
 
+/**
+ * Exposes a node that one lost, duplicated, or delayed message stalls, such as a follower that rejects an entry that is sent again.
+ * Each run injects one fault at one message of a write.
+ */
 export const singleFaults: ShortRun = {
-  ...setting,
+  ...threeNodeSetup,
   name: 'single-faults',
   runs: cases.length,
   play(run, seed) {
     const { fault, place } = cases[seed % cases.length] ?? miss('there is no such case');
     electWithoutC(run);
-    expectGiven(run, (run, circumstances) => {
+    expectWithCircumstances(run, (run, circumstances) => {
       const leader = currentLeader(run);
       const command = new Command(run, 'x=1');
       const messages: Envelope[] = [];
@@ -193,7 +203,7 @@ export const singleFaults: ShortRun = {
       if (envelope && run.cluster.inFlight.includes(envelope) && stillLeads(run, leader)) {
         const { type, from, to } = envelope.message;
         circumstances.push(`one ${type} from ${from} to ${to} ${fault.says}`);
-        fault.strike(run, envelope);
+        fault.inject(run, envelope);
       }
       run.runFor(2 * heartbeatInterval + roundTripMs);
       expectToLead(run, leader);
@@ -211,14 +221,17 @@ const writeEveryMs = 15;
 
 const entriesToCommit = 10;
 
-/** Raft sets no minimum speed, so the backlog may grow. Only a commitIndex that stands still is a miss. */
+/**
+ * Exposes a leader that commits only once a quorum has its whole log. Raft sets no minimum speed, so the backlog may grow. The run
+ * fails only if commitIndex stands still.
+ */
 export const constantWrites: ShortRun = {
-  ...setting,
+  ...threeNodeSetup,
   name: 'constant-writes',
   runs: 1,
   play(run) {
     electWithoutC(run);
-    expectGiven(run, (run, circumstances) => {
+    expectWithCircumstances(run, (run, circumstances) => {
       const leader = currentLeader(run);
       const { id } = leader;
       const committed = () => run.stateOf(id).commitIndex ?? 0;

@@ -1,4 +1,4 @@
-// Trials of a busy leader: it needs far fewer messages than it has writes, reads, or entries to send.
+// Trials of batching: a busy leader needs far fewer messages than it has writes, reads, or entries to send.
 
 import type { Run } from '../../cluster/run.ts';
 import type { ClientCommand } from '../../node/contract.ts';
@@ -7,8 +7,8 @@ import type { Trial } from '../trial.ts';
 import { expect, isolate, miss, nodesNamed, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** Counts the messages from now on that go to a node. */
-function messagesTo(run: Run, node: string): () => number {
+/** Starts counting the messages sent to a node, and returns a function that reads the count. */
+function countMessagesTo(run: Run, node: string): () => number {
   let count = 0;
   run.listen(
     ({ sent = [] }) => (count += sent.filter(({ message }) => message.to === node).length),
@@ -16,12 +16,12 @@ function messagesTo(run: Run, node: string): () => number {
   return () => count;
 }
 
-/** A round trip takes about twenty of these requests. */
+/** About twenty requests arrive during one round trip. */
 const requests = 60;
 const pauseMs = 1;
 
-/** Many clients ask the leader, one right after the other. It may send a follower one message for every two of them. */
-function burst(
+/** Sends the leader a burst of requests. It may send a follower at most one message for every two of them. */
+function expectBatching(
   run: Run,
   what: 'read' | 'write',
   requestOf: (number: number) => ClientCommand,
@@ -30,7 +30,7 @@ function burst(
     replicate(run, 'x=0');
     const leader = currentLeader(run);
     const [follower = leader.id] = others(run, leader.id);
-    const sent = messagesTo(run, follower);
+    const sent = countMessagesTo(run, follower);
     for (let number = 1; number < requests; number++) {
       run.request(leader.id, requestOf(number));
       run.runFor(pauseMs);
@@ -43,6 +43,7 @@ function burst(
   });
 }
 
+/** Exposes a leader that sends an AppendEntries for every write. */
 export const batchedWrites: Trial = {
   name: 'batched-writes',
   title: 'Many writes share a message',
@@ -50,9 +51,10 @@ export const batchedWrites: Trial = {
   says: `Clients send ${requests} writes, one each millisecond. The leader sends each follower at most half as many messages.`,
   runs: 1,
   nodes: () => nodesNamed(3),
-  play: (run) => burst(run, 'write', (number) => ({ command: `x=${number}` })),
+  play: (run) => expectBatching(run, 'write', (number) => ({ command: `x=${number}` })),
 };
 
+/** Exposes a leader that confirms each read with its own round of heartbeats. */
 export const batchedReads: Trial = {
   name: 'batched-reads',
   title: 'Many reads share a round of messages',
@@ -61,7 +63,7 @@ export const batchedReads: Trial = {
   runs: 1,
   nodes: () => nodesNamed(3),
   play: (run) =>
-    burst(run, 'read', (number) => ({
+    expectBatching(run, 'read', (number) => ({
       client: `C${number}`,
       sequence: 1,
       command: `k${number}?`,
@@ -70,13 +72,14 @@ export const batchedReads: Trial = {
 };
 
 const missedEntries = 120;
-const mostMessages = 20;
+const maxMessages = 20;
 
+/** Exposes a leader that sends a lagging follower only a few entries per message. */
 export const largeMessages: Trial = {
   name: 'large-messages',
   title: 'A follower catches up with few messages',
   paper: 'thesis §10.2.2',
-  says: `A follower misses ${missedEntries} entries. The leader needs at most ${mostMessages} messages to send them.`,
+  says: `A follower misses ${missedEntries} entries. The leader needs at most ${maxMessages} messages to send them.`,
   runs: 1,
   nodes: () => nodesNamed(3),
   play: (run) =>
@@ -87,11 +90,11 @@ export const largeMessages: Trial = {
       isolate(run, away);
       for (let value = 1; value <= missedEntries; value++) run.request(leader.id, `x=${value}`);
       run.heal();
-      const sent = messagesTo(run, away);
+      const sent = countMessagesTo(run, away);
       waitFor(run, 3000, () => (run.stateOf(away).lastApplied ?? 0) > missedEntries);
-      if (sent() > mostMessages)
+      if (sent() > maxMessages)
         miss(
-          `${away} was sent ${sent()} messages for ${missedEntries} entries; expected at most ${mostMessages}`,
+          `${away} was sent ${sent()} messages for ${missedEntries} entries; expected at most ${maxMessages}`,
         );
     }),
 };

@@ -1,4 +1,4 @@
-// Trials of named clients: a command that is sent again is executed once, and its client always gets an answer in the end.
+// Trials of client sessions and reads: a retried command is executed once, its client gets an answer, and no read is stale.
 
 import type { Random, Timing } from '../../cluster/random.ts';
 import { electionTimeout, heartbeatInterval, seededTiming } from '../../cluster/random.ts';
@@ -22,6 +22,7 @@ import { symptoms } from '../symptoms.ts';
 
 const append = { client: 'Ann', sequence: 1, command: 'x+=a' };
 
+/** Exposes missing or wrong deduplication, such as one session that all clients share. */
 export const exactlyOnce: Trial = {
   name: 'exactly-once',
   title: 'A command that is sent twice is executed once',
@@ -40,6 +41,7 @@ export const exactlyOnce: Trial = {
     }),
 };
 
+/** Exposes a new leader that never answers a retry of a command that its predecessor appended. */
 export const retries: Trial = {
   name: 'retries',
   title: 'A new leader answers a client that asks again',
@@ -48,13 +50,14 @@ export const retries: Trial = {
   runs: 4,
   nodes: () => nodesNamed(3),
   play(run, seed) {
-    // The entry is committed by the old leader, by the new one before the client asks again, or after that.
+    // Seed 0: the old leader commits the entry. 1: the new leader does, before the retry. 2: after the retry. 3: a leader is
+    // reelected.
     if (seed % 4 === 3) leadAgainAfterRead(run);
     else if (seed % 4 === 0) {
       serve(run, append);
       run.crash(currentLeader(run).id);
     } else crashBeforeCommit(run, new Command(run, append));
-    if (seed % 4 === 2) askAtOnce(run);
+    if (seed % 4 === 2) retryAtNewLeader(run);
     serve(run, append);
     serve(run, { client: 'Ben', sequence: 1, command: 'x?', read: 'index' });
     serve(run, { client: 'Ben', sequence: 2, command: 'x?', read: 'lease' });
@@ -62,15 +65,15 @@ export const retries: Trial = {
   },
 };
 
-/** The client asks the next leader in the moment in which it is elected. */
-function askAtOnce(run: Run): void {
+/** The client retries at the next leader as soon as that is elected. */
+function retryAtNewLeader(run: Run): void {
   const leader = () => run.cluster.nodes.find((id) => run.cluster.isUp(id) && leads(run, id));
   const node = waitFor(run, 1000, leader);
   if (node !== undefined) run.request(node, append);
 }
 
 /** A lease must hold even if elections start as early as they may, and take almost no time. */
-const hastyElections = (random: Random): Timing => ({
+const earliestElections = (random: Random): Timing => ({
   ...seededTiming(random, { low: 1, high: 3 }),
   election: () => electionTimeout.low + random.between(0, 30),
 });
@@ -88,7 +91,7 @@ function readAtOldLeader(run: Run, old: NodeId): void {
   run.runFor(100);
 }
 
-/** Waits until the leader has heard from its followers since its last check of the quorum, so that it takes two more to depose it. */
+/** Waits until just after the leader's next CheckQuorum, when fresh replies have arrived. It then takes two more checks to depose it. */
 const passQuorumCheck = (run: Run, leader: NodeId): void =>
   run.runFor(
     (run.cluster.timerDue(leader, 'election') ?? 0) - run.cluster.now + heartbeatInterval + 10,
@@ -96,12 +99,15 @@ const passQuorumCheck = (run: Run, leader: NodeId): void =>
 
 const sizes = [3, 3, 3, 4, 5, 6, 7];
 
-/** The leader is cut off with as many followers as the others can spare and still elect a new one: two, in a cluster of seven. */
+/**
+ * Exposes a deposed leader that serves a stale read, because it skips the quorum round or its lease is too long. It is partitioned
+ * away with the largest possible minority: two followers, in a cluster of seven.
+ */
 export const readsAtOldLeader: ShortRun = {
   name: 'reads-at-old-leader',
   runs: sizes.length,
   nodes: (seed) => nodesNamed(sizes[seed % sizes.length] ?? 3),
-  timing: hastyElections,
+  timing: earliestElections,
   play(run) {
     serve(run, { client: 'Ben', sequence: 1, command: 'x=1' });
     const old = elect(run).id;
@@ -112,22 +118,22 @@ export const readsAtOldLeader: ShortRun = {
     const majority = others(run, ...minority);
     passQuorumCheck(run, old);
     run.partition(minority, majority);
-    // Only the first of them can win, because after a split vote, the old leader would have stepped down.
+    // Only the first node of the majority can win. A split vote would give the old leader time to step down.
     const voters = majority.slice(1);
     for (const from of voters) for (const to of voters) if (from !== to) run.cut(from, to);
     readAtOldLeader(run, old);
-    // It learns that it was replaced while the reads still wait.
+    // The old leader learns of the new term while its reads are still pending.
     run.heal();
     run.runFor(2 * heartbeatInterval);
   },
 };
 
-/** The leader is cut off together with new nodes that have no vote yet. Their replies must not extend its lease. */
+/** Exposes a leader that extends its lease with the replies of learners. It is partitioned away together with them. */
 export const leaseWithLearners: ShortRun = {
   name: 'lease-with-learners',
   runs: 2,
   nodes: () => nodesNamed(7),
-  timing: hastyElections,
+  timing: earliestElections,
   play(run, seed, { clients }) {
     if (!clients) return;
     const old = elect(run).id;
@@ -144,7 +150,7 @@ export const leaseWithLearners: ShortRun = {
   },
 };
 
-/** Whether a leader answers a read without asking anybody. Only then does it matter how soon others may vote. */
+/** Whether a leader answers a read without contacting its followers. Only then does it matter how soon they may vote for another. */
 export function usesLeases(node: RaftNode): boolean {
   const run = new Run(node, { nodes: nodesNamed(3), seed: 1 });
   if (missedIn(() => serve(run, 'x=1'))) return false;

@@ -1,4 +1,5 @@
-// The trial in which one change of members follows another, and leaders hand over in the middle of them.
+// Exposes bugs of overlapping membership changes and leadership transfers, such as a candidate in a joint configuration that counts
+// only the votes of the old voters.
 
 import { Clients } from '../../cluster/clients.ts';
 import type { Random } from '../../cluster/random.ts';
@@ -9,7 +10,7 @@ import { goOnWithFewest } from '../nemesis/interrupted-changes.ts';
 import type { Abilities, Trial } from '../trial.ts';
 import { leads, nodesNamed } from '../trial.ts';
 
-/** How long the administrators are busy. In between, they stop as soon as a change is under way. */
+/** How long the administrators send requests. After `low`, they stop as soon as a change is in progress, and at `high` in any case. */
 const busyMs = { low: 2000, high: 2600 };
 
 const isOver = (run: Run) => run.cluster.now >= (isChanging(run) ? busyMs.low : busyMs.high);
@@ -23,7 +24,7 @@ export const constantChanges: Trial = {
     'heard. In the end, a bare majority of each group of voters finishes the last change and serves its clients.',
   runs: 3,
   nodes: () => nodesNamed(5),
-  // One message in ten may arrive when somebody else leads.
+  // One message in ten is so slow that it may arrive under the next leader.
   timing: (random) => ({
     ...seededTiming(random),
     latency: () => (random.chance(0.1) ? random.between(20, 400) : random.between(1, 20)),
@@ -35,14 +36,14 @@ export const constantChanges: Trial = {
       : { requestEveryMs: 20 };
     while (!isOver(run) && !run.violation) {
       run.runFor(random.between(1, 25), { duplicate: 0.1, ...load });
-      giveOrder(run, random, abilities);
+      disturbLeader(run, random, abilities);
     }
     goOnWithFewest(run, seed % 2 === 0 ? 'goes' : 'stays', abilities);
   },
 };
 
-/** Tells a leader to replace most of the members or, above all in the middle of a change, to hand over. */
-function giveOrder(run: Run, random: Random, { clients, transfers }: Abilities): void {
+/** Asks the leader for a transfer (most likely in a joint configuration), cuts most of its links, or has it replace most voters. */
+function disturbLeader(run: Run, random: Random, { clients, transfers }: Abilities): void {
   const { nodes } = run.cluster;
   const leader = nodes.findLast((id) => leads(run, id));
   if (random.chance(0.05)) run.heal();
@@ -51,7 +52,7 @@ function giveOrder(run: Run, random: Random, { clients, transfers }: Abilities):
   if (isJoint(run, leader) && clients)
     run.request(leader, { client: 'Ben', sequence: run.steps, command: 'x?', read });
   if (transfers && random.chance(isJoint(run, leader) ? 0.9 : 0.3)) {
-    // Administrators may disagree.
+    // Two transfers may name different targets.
     for (let count = random.between(1, 2); count > 0; count--)
       run.transfer(leader, random.pick(nodes));
   } else if (random.chance(0.1)) {

@@ -1,4 +1,4 @@
-// Trials of elections, in which a voter that is too careful lets nobody win and a careless one lets too many win.
+// Trials of elections: a voter that is too strict lets nobody win, and one that is too lax lets several win.
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -8,6 +8,7 @@ import type { ShortRun, Trial } from '../trial.ts';
 import { expect, isolate, leads, miss, missedIn, nodesNamed, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
+/** Exposes an election timer that never starts a new election, or that heartbeats don't reset. */
 export const leaderCrashes: Trial = {
   name: 'leader-crashes',
   title: 'Another node replaces a leader that crashes',
@@ -16,7 +17,7 @@ export const leaderCrashes: Trial = {
   runs: 2,
   nodes: () => nodesNamed(5),
   play(run) {
-    const lasting = () => {
+    const awaitStableLeader = () => {
       // Before nodes vote, two of them may become leader at the same time. Then neither may stay.
       for (let tries = 1; tries < 5; tries++) {
         const leader = elect(run);
@@ -24,12 +25,13 @@ export const leaderCrashes: Trial = {
       }
       return keepLeader(run, 500);
     };
-    run.crash(lasting().id);
-    run.crash(lasting().id);
-    lasting();
+    run.crash(awaitStableLeader().id);
+    run.crash(awaitStableLeader().id);
+    awaitStableLeader();
   },
 };
 
+/** Exposes a node that doesn't compare terms, so that a stale leader stays or deposes its successor. */
 export const oldLeader: Trial = {
   name: 'old-leader',
   title: 'The leader of a newer term wins',
@@ -45,7 +47,7 @@ export const oldLeader: Trial = {
       if (next.term <= old.term) miss(`${old.id} and ${next.id} both lead term ${next.term}`);
       const isContested = stillLeads(run, old);
       run.heal();
-      // The old leader is heard first.
+      // The stale leader's heartbeat is the first message after the partition heals.
       beat(run, old.id);
       elect(run);
       if (isContested && !stillLeads(run, next))
@@ -54,7 +56,7 @@ export const oldLeader: Trial = {
 };
 
 /** Splits the network. No node in a group that is not a majority may become leader. */
-const electNobody = (run: Run, forMs: number, ...groups: NodeId[][]) =>
+const expectNoMinorityLeader = (run: Run, forMs: number, ...groups: NodeId[][]) =>
   expect(run, symptoms.minorityLeads, (run) => {
     const { nodes } = run.cluster;
     const tooFew = groups.filter((group) => 2 * group.length <= nodes.length).flat();
@@ -65,6 +67,7 @@ const electNobody = (run: Run, forMs: number, ...groups: NodeId[][]) =>
       miss(`${leader} leads, but it reaches only ${group.length} of ${nodes.length} nodes`);
   });
 
+/** Exposes a quorum that is too small or too large, as when a candidate doesn't count its own vote. */
 export const majorityElects: Trial = {
   name: 'majority-elects',
   title: 'A majority elects a leader, and a minority does not',
@@ -74,11 +77,12 @@ export const majorityElects: Trial = {
   ignoresAbilities: true,
   nodes: () => nodesNamed(5),
   play(run) {
-    electNobody(run, 1000, ['A', 'B', 'C'], ['D', 'E']);
+    expectNoMinorityLeader(run, 1000, ['A', 'B', 'C'], ['D', 'E']);
     elect(run, ['A', 'B', 'C']);
   },
 };
 
+/** Exposes a candidate that wins with half of the votes, or that adds up the votes of several terms. */
 export const evenSplit: Trial = {
   name: 'even-split',
   title: 'Half is not a majority',
@@ -88,8 +92,8 @@ export const evenSplit: Trial = {
   ignoresAbilities: true,
   nodes: () => nodesNamed(4),
   play(run) {
-    electNobody(run, 900, ['A', 'B'], ['C', 'D']);
-    // Now a candidate may get the votes of others, but only in a new term.
+    expectNoMinorityLeader(run, 900, ['A', 'B'], ['C', 'D']);
+    // A is paired with each other node in turn. It may get all of their votes, but not in one term.
     for (const other of ['C', 'D', 'B', 'C', 'D']) {
       run.partition(['A', other], others(run, 'A', other));
       run.runFor(400);
@@ -99,6 +103,7 @@ export const evenSplit: Trial = {
   },
 };
 
+/** Exposes nodes whose terms never converge, such as a candidate that ignores the newer term in a rejection. */
 export const scatteredTerms: Trial = {
   name: 'scattered-terms',
   title: 'Nodes in different terms elect a leader',
@@ -120,8 +125,8 @@ export const scatteredTerms: Trial = {
 };
 
 /**
- * Leaders take turns until one of a one-digit term misses the election of its successor, and then stands itself. That exposes terms
- * that are compared as text, where "9" comes after "10". With PreVote, other runs seldom get that far.
+ * Exposes terms that are compared as text, where "9" comes after "10". Leaders take turns up to term 9. That term's leader misses
+ * the next election, and then campaigns with its stale log. With PreVote, other runs seldom reach term 10.
  */
 export const twoDigitTerms: ShortRun = {
   name: 'two-digit-terms',

@@ -1,4 +1,5 @@
-// Changes of members in a cluster that loses no message and has few clients. Elsewhere, commands and retries hide what these show.
+// Exposes membership changes that progress only because of other traffic, and requests that are never answered. The cluster loses no
+// message and is mostly idle, because commands and retries would hide these bugs.
 
 import type { Run } from '../../cluster/run.ts';
 import type { Act } from '../../cluster/step.ts';
@@ -20,16 +21,16 @@ const refusals = { most: 5, pauseMs: 200 };
 
 export function changeQuietly(run: Run, { transfers }: Abilities): void {
   replicate(run, 'x=1');
-  removeTwo(run);
-  addWhileDown(run);
-  if (transfers) handOverInVain(run);
+  removeTwoInARow(run);
+  addWhileVoterIsDown(run);
+  if (transfers) transferToCrashedNode(run);
   askFollower(run, transfers === true);
 }
 
 const followersOf = (run: Run, leader: NodeId) =>
   votersOf(run, leader).filter((id) => id !== leader && run.cluster.isUp(id));
 
-/** An administrator asks once, and waits until it is done, or some node answers. */
+/** Sends an administrator's request once, and waits until it is done or refused, or the time is up. */
 function ask(run: Run, request: Act, isDone: () => boolean): 'done' | 'refused' | 'unanswered' {
   let isRefused = false;
   run.listen(({ effects = [] }) => {
@@ -44,8 +45,8 @@ function ask(run: Run, request: Act, isDone: () => boolean): 'done' | 'refused' 
 const askForVoters = (run: Run, node: NodeId, voters: readonly NodeId[]) =>
   ask(run, { type: 'change', node, voters: voters.toSorted() }, () => areVoters(run, voters));
 
-/** One change follows the other, with no command in between. */
-const removeTwo = (run: Run) =>
+/** Exposes a leader that needs a client's command between two changes. */
+const removeTwoInARow = (run: Run) =>
   expect(run, symptoms.changeNeedsCommand, (run) => {
     const leader = currentLeader(run);
     // A new leader may need a command, to commit an entry of its own term.
@@ -62,8 +63,8 @@ const removeTwo = (run: Run) =>
     }
   });
 
-/** Only the new node has to catch up (thesis §4.2.1). A careful leader may refuse, but then it says so. */
-const addWhileDown = (run: Run) =>
+/** Exposes a leader that waits for a crashed voter, although only the new node has to catch up (thesis §4.2.1). It may refuse instead. */
+const addWhileVoterIsDown = (run: Run) =>
   expect(run, symptoms.changeNeedsSpareNode, (run) => {
     const { id } = currentLeader(run);
     const [down, ...rest] = followersOf(run, id);
@@ -80,8 +81,11 @@ const addWhileDown = (run: Run) =>
     replicate(run, 'x=4');
   });
 
-/** The leader gives up after about an election timeout (thesis §3.10), or refuses at once. */
-const handOverInVain = (run: Run) =>
+/**
+ * Exposes a transfer to a crashed node that is never answered. The leader must refuse, or abort after about an election timeout
+ * (thesis §3.10).
+ */
+const transferToCrashedNode = (run: Run) =>
   expect(run, symptoms.transferFailsSilently, (run) => {
     const leader = currentLeader(run);
     const [target] = followersOf(run, leader.id);
@@ -94,7 +98,7 @@ const handOverInVain = (run: Run) =>
     replicate(run, 'x=5');
   });
 
-/** A follower refuses (thesis Fig. 4.1), or passes the request on. */
+/** Exposes a follower that ignores an administrator. It must refuse (thesis Fig. 4.1), or forward the request. */
 const askFollower = (run: Run, transfers: boolean) =>
   expect(run, symptoms.followerIgnoresAdministrator, (run) => {
     const leader = currentLeader(run).id;

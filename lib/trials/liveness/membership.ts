@@ -1,4 +1,4 @@
-// Trials of what must come of a change of members when little or nothing goes wrong.
+// Trials of membership changes: each change finishes, and quorums follow the new configuration.
 
 import { groupsOf, isSame } from '../../checks/quorums.ts';
 import { electionTimeout, seededTiming } from '../../cluster/random.ts';
@@ -25,6 +25,7 @@ import { symptoms } from '../symptoms.ts';
 const leaderId = (run: Run): NodeId => currentLeader(run).id;
 const followers = (run: Run): NodeId[] => others(run, leaderId(run));
 
+/** Exposes a node that still computes its quorum from the original members. */
 export const removeAndAdd: Trial = {
   name: 'remove-and-add',
   title: 'A majority is one of the current members',
@@ -44,8 +45,9 @@ export const removeAndAdd: Trial = {
   },
 };
 
-const mayStall = (seed: number) => seed % 4 === 2;
+const hasConstantWrites = (seed: number) => seed % 4 === 2;
 
+/** Exposes changes that never finish. The seed picks the conditions: constant writes, an idle cluster, crashes, or lost messages. */
 export const changesOfMembers: Trial = {
   name: 'changes-of-members',
   title: 'Members come and go',
@@ -56,12 +58,12 @@ export const changesOfMembers: Trial = {
     'Nodes are added and removed even while clients keep writing. With CheckQuorum, a leader that removes itself steps down if it hears from too few voters. ' +
     'A change needs no commands, and an administrator is told if a request is refused or given up.',
   runs: 4,
-  nodes: (seed) => nodesNamed(mayStall(seed) ? 3 : 5),
-  // The longest of the usual latencies, because writes follow each other as fast as messages arrive.
+  nodes: (seed) => nodesNamed(hasConstantWrites(seed) ? 3 : 5),
+  // Constant writes come as fast as messages arrive, so the highest of the usual latencies keeps that run short.
   timing: (random, seed) =>
-    seededTiming(random, mayStall(seed) ? { low: 15, high: 15 } : undefined),
+    seededTiming(random, hasConstantWrites(seed) ? { low: 15, high: 15 } : undefined),
   play(run, seed, abilities) {
-    if (mayStall(seed)) return stallChanges(run, abilities);
+    if (hasConstantWrites(seed)) return stallChanges(run, abilities);
     if (seed % 8 === 3) return changeQuietly(run, abilities);
     if (seed % 2 === 1) return interruptChanges(run, abilities);
     changeTo(run, others(run, followers(run)[0] ?? ''));
@@ -77,7 +79,7 @@ export const changesOfMembers: Trial = {
   },
 };
 
-/** The leader is asked only once to add a node. That node hears nothing for longer than a catch-up round may take. */
+/** Exposes a catch-up that is never retried. The leader is asked once to add a node, which is down for longer than a round may take. */
 const addDespiteLosses = (run: Run) =>
   expect(run, symptoms.changeStuckAfterLoss, (run) => {
     replicate(run, 'before-losses=1');
@@ -94,12 +96,13 @@ const addDespiteLosses = (run: Run) =>
     run.dropAll();
     run.runFor(electionTimeout.high + 100);
     run.restart(added);
-    // It may also give up, if it says so (thesis §4.2.1).
+    // The leader may also abort the change, if it tells the administrator (thesis §4.2.1).
     const isOver = () => areVoters(run, voters) || isRefused || !stillLeads(run, leader);
     if (waitFor(run, 3 * appliedWithinMs, isOver)) return;
     miss(`the first messages to ${added} were lost, and ${leader.id} neither adds it nor gives up`);
   });
 
+/** Exposes a leader that gives a new node a vote before it has caught up, or never aborts a catch-up or a transfer. */
 export const unreachableNode: Trial = {
   name: 'unreachable-node',
   title: 'A new node that never replies',
@@ -108,12 +111,12 @@ export const unreachableNode: Trial = {
   runs: 1,
   nodes: () => nodesNamed(4),
   play(run, seed, { transfers }) {
-    const [member = '', stranger = ''] = followers(run);
-    changeTo(run, others(run, stranger));
-    // It lacks an entry, so that it has to catch up.
-    stopOthers(run, others(run, stranger));
+    const [member = '', newNode = ''] = followers(run);
+    changeTo(run, others(run, newNode));
+    // The node to be added misses an entry, so that it has to catch up.
+    stopOthers(run, others(run, newNode));
     serve(run, 'x=1');
-    stopOthers(run, others(run, member, stranger));
+    stopOthers(run, others(run, member, newNode));
     run.change(leaderId(run), ...nodesNamed(4));
     run.runFor(200);
     serve(run, 'x=2');
@@ -121,10 +124,11 @@ export const unreachableNode: Trial = {
       run.transfer(leaderId(run), member);
       serve(run, 'x=3');
     }
-    changeTo(run, others(run, member, stranger));
+    changeTo(run, others(run, member, newNode));
   },
 };
 
+/** Exposes a voter that refuses a candidate outside its own configuration. */
 export const newMemberLeads: Trial = {
   name: 'new-member-leads',
   title: 'A new member gets votes from nodes that do not know it',
@@ -138,7 +142,7 @@ export const newMemberLeads: Trial = {
     replicate(run, 'x=1');
     const leader = leaderId(run);
     stopOthers(run, others(run, added, unaware));
-    changeWithout(run, unaware, added);
+    addWhileMemberIsDown(run, unaware, added);
     isolate(run, other);
     run.request(leader, 'x=2');
     const lastIndexOf = (id: NodeId) => logAt(run, id).lastIndex;
@@ -157,14 +161,15 @@ export const newMemberLeads: Trial = {
   },
 };
 
-/** Adds a node while a member is down. */
-function changeWithout(run: Run, down: NodeId, added: NodeId): void {
+/** Adds a node while the member `down` is down, and so misses the change. */
+function addWhileMemberIsDown(run: Run, down: NodeId, added: NodeId): void {
   run.restart(added);
   run.change(leaderId(run), ...run.cluster.nodes);
   waitFor(run, appliedWithinMs, () => areVoters(run, run.cluster.nodes));
   replicate(run, `without=${down}`);
 }
 
+/** Exposes a deadlock in which the only node that can win won't campaign, because an uncommitted configuration removes it. */
 export const lastOfTwo: Trial = {
   name: 'last-of-two',
   title: 'Two nodes, and a change that only one of them stores',
@@ -173,32 +178,36 @@ export const lastOfTwo: Trial = {
   runs: 1,
   nodes: () => nodesNamed(2),
   play(run) {
-    changeAlone(run, followers(run));
+    crashAfterEachConfiguration(run, followers(run));
     changeTo(run, nodesNamed(2));
     changeTo(run, [leaderId(run)]);
     stopOthers(run, [leaderId(run)]);
-    // Enough for a snapshot. With it, a node knows even after a restart that it has no vote.
+    // Enough entries for a snapshot, from which the removed node knows even after a restart that it is no voter.
     for (let value = 0; value < 20; value++) run.request(leaderId(run), `x=${value}`);
-    changeAlone(run, nodesNamed(2));
+    crashAfterEachConfiguration(run, nodesNamed(2));
   },
 };
 
-/** Both nodes crash after each entry of a change, before it gets to the other one. Everything else arrives, so a new node catches up. */
-function changeAlone(run: Run, voters: readonly NodeId[]): void {
+/** Crashes both nodes after each configuration entry, before it is replicated. Other messages arrive, so a new node catches up. */
+function crashAfterEachConfiguration(run: Run, voters: readonly NodeId[]): void {
   serve(run, `alone=${voters.length}`);
   const { nodes } = run.cluster;
   const leader = leaderId(run);
   const known = [groupsOf(run.stateOf(leader))];
   // A leader may step down in the step in which it appends its removal.
-  const hasNext = (id: NodeId) =>
+  const hasNewConfiguration = (id: NodeId) =>
     (id === leader || leads(run, id)) &&
     !known.some((groups) => isSame(groups, groupsOf(run.stateOf(id))));
   restartAll(run);
   run.change(leader, ...voters);
   for (let isOver = false; !isOver;) {
-    for (let waitedMs = 0; waitedMs < appliedWithinMs && !nodes.some(hasNext); waitedMs++)
+    for (
+      let waitedMs = 0;
+      waitedMs < appliedWithinMs && !nodes.some(hasNewConfiguration);
+      waitedMs++
+    )
       run.runFor(1);
-    const next = nodes.find(hasNext);
+    const next = nodes.find(hasNewConfiguration);
     if (next !== undefined) known.push(groupsOf(run.stateOf(next)));
     // A joint configuration is followed by the new one.
     isOver = next === undefined || !isJoint(run, next);

@@ -1,5 +1,4 @@
-// Trials of nodes that are cut off: a leader that hears nobody must give up, and a node that returns must not disturb a
-// leader that the others hear.
+// Trials of partitions: a leader without a quorum must step down, and a node that rejoins must not depose a healthy leader.
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -9,6 +8,7 @@ import type { Trial } from '../trial.ts';
 import { expect, isolate, leads, miss, nodesNamed, others, restartAll } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
+/** Exposes a missing CheckQuorum, or one that counts learners. The partition is one-way, so heartbeats still suppress elections. */
 export const deafLeader: Trial = {
   name: 'deaf-leader',
   title: 'A leader that hears too few nodes steps down',
@@ -22,13 +22,13 @@ export const deafLeader: Trial = {
     const deaf = expect(run, symptoms.leaderBlocks, (run) => {
       const { id } = elect(run);
       const voters = run.stateOf(id).configuration?.flat() ?? run.cluster.nodes;
-      const heard = withNewNodes ? beginToAdd(run, id, voters) : others(run, id).slice(0, 1);
+      const heard = withNewNodes ? addStuckLearner(run, id, voters) : others(run, id).slice(0, 1);
       const unheard = others(run, id, ...heard);
       for (const each of unheard) run.cut(each, id);
       const isReplaced = () =>
         others(run, id).some((each) => run.cluster.isUp(each) && leads(run, each));
       if (waitFor(run, leaderWithinMs, isReplaced)) return id;
-      // It has stepped down. Without PreVote, it may ask for votes so often that those who grant them never time out.
+      // The leader has stepped down. Without PreVote, it may ask for votes so often that those who grant them never time out.
       if (run.stateOf(id).role === 'candidate') {
         isolate(run, id);
         if (waitFor(run, leaderWithinMs, isReplaced)) return id;
@@ -39,14 +39,14 @@ export const deafLeader: Trial = {
       );
     });
     if (withNewNodes) return;
-    // Now the others do not hear it either. Without PreVote, it would keep disturbing them with new terms.
+    // Isolate the old leader in both directions. Without PreVote, it would keep disrupting the others with new terms.
     isolate(run, deaf);
     replicate(run, 'x=1', others(run, deaf));
   },
 };
 
-/** The leader is asked to add two nodes. One of them stays down, so the other one, which is returned, never gets a vote. */
-function beginToAdd(run: Run, leader: NodeId, voters: readonly NodeId[]): NodeId[] {
+/** Asks the leader to add two nodes. One stays down, so the other remains a learner. Returns that learner. */
+function addStuckLearner(run: Run, leader: NodeId, voters: readonly NodeId[]): NodeId[] {
   restartAll(run);
   const [heard, ...down] = others(run, ...voters);
   for (const id of down) run.crash(id);
@@ -54,6 +54,7 @@ function beginToAdd(run: Run, leader: NodeId, voters: readonly NodeId[]): NodeId
   return heard === undefined ? [] : [heard];
 }
 
+/** Exposes a missing or wrong PreVote, with which a node that rejoins forces a new term on the cluster. */
 export const quietReturn: Trial = {
   name: 'quiet-return',
   title: 'A node that comes back disturbs nobody',

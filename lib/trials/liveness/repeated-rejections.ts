@@ -1,4 +1,5 @@
-// A repair after which so many copies of a rejection arrive that a leader may go back by more than it sends at once.
+// Exposes a leader that never recovers from backing off too far. After a repair, so many duplicates of a rejection arrive that
+// nextIndex may fall by more than one batch.
 
 import { field } from '../../checks/steps.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -9,10 +10,10 @@ import { Steering } from '../drivers/steering.ts';
 import { expect, miss, missedIn } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** For three nodes. A leader may go back as far as it likes, if it also comes forward again. */
+/** Needs three nodes. A leader may back off as far as it likes, as long as it advances again and commits the next command. */
 export function repeatRejections(run: Run, repair = repairAndCommit): void {
   const batch = batchSizeOf(run.cluster.node);
-  // Without a limit, every request reaches the end of the log, wherever it starts.
+  // Without a batch limit, every request reaches the end of the log, wherever it starts.
   if (batch === undefined) return;
   const steer = new Steering(run);
   const notSteered = missedIn(() => {
@@ -22,7 +23,7 @@ export function repeatRejections(run: Run, repair = repairAndCommit): void {
       steer.dropWaiting();
     }
     steer.act('drop', rejection);
-    // The copies took time. If C started an election, nextIndex would be reset.
+    // A heartbeat resets C's election timer, because a new election would reset nextIndex and hide the bug.
     steer.beat('A');
     steer.talk(['A', 'C']);
   });
@@ -53,7 +54,7 @@ function repairAndCommit(steer: Steering, batch: number): Envelope {
   return rejection ?? miss('C rejects nothing');
 }
 
-/** The same, but the repair has got just as far as the index that C rejected, so the rejection looks like the latest one. */
+/** Like `repairAndCommit`, but stops once C's log reaches the index that it rejected, so that the stale rejection looks current. */
 export function repairUpToRejection(steer: Steering, batch: number): Envelope {
   steer.elect('B', 'A', 'C');
   steer.fill('B', batch);
@@ -71,7 +72,7 @@ export function repairUpToRejection(steer: Steering, batch: number): Envelope {
   return rejection ?? miss('C rejects nothing');
 }
 
-/** Raft sets no minimum speed, so the wait starts over as long as a leader tries an index that it has not tried yet. */
+/** Expects one more command to be applied. Raft sets no minimum speed, so the wait restarts while the leader probes new indexes. */
 function commitAgain(run: Run): void {
   const tried = new Set<unknown>();
   run.listen(({ sent = [] }) => {

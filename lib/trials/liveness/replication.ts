@@ -1,4 +1,4 @@
-// Trials of the log: commands reach every node, also when leaders change and logs differ.
+// Trials of log replication: commands reach every node, even if leaders change and logs diverge.
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -16,6 +16,7 @@ import type { Trial } from '../trial.ts';
 import { expect, isolate, logAt, miss, nodesNamed, oneRunOfEach, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
+/** Exposes replication that fails even without faults, such as a follower that never stores an entry. */
 export const replicates: Trial = {
   name: 'replicates',
   title: 'Every node applies a command',
@@ -29,24 +30,25 @@ export const replicates: Trial = {
   },
 };
 
+/** Exposes a voter that compares logs by length before their last terms, or that misses a newer term when it refuses a candidate. */
 export const longerButOlder: Trial = {
   name: 'longer-but-older',
   title: 'A newer log wins over a longer one',
   paper: '§5.4.1',
   says: 'One node has the longer log, and the other the newer one. The node with the newer log is elected. The better log also wins if the other node is in a newer term.',
   ...oneRunOfEach(
-    ...[meetNewerLog, meetNewerLog, meetNewerTerm].map((play) => ({ size: 3, play })),
+    ...[electNewerLog, electNewerLog, electDespiteNewerTerm].map((play) => ({ size: 3, play })),
   ),
 };
 
-function meetNewerLog(run: Run): void {
+function electNewerLog(run: Run): void {
   const first = elect(run).id;
   isolate(run, first);
   for (let value = 1; value <= 6; value++) run.request(first, `lost=${value}`);
   replicate(run, 'kept=1', others(run, first));
   const second = currentLeader(run, others(run, first)).id;
-  // Every node is alone for a long time. Then the third one is heard once more, with its newer term if it has one, and
-  // crashes. The other two have to elect one of themselves.
+  // Every node is isolated for a long time. Then the other two hear from the third once more, and learn its term if that is newer.
+  // It crashes, so they have to elect one of themselves.
   const [third = second] = others(run, first, second);
   run.partition([first], [second], [third]);
   run.runFor(1000);
@@ -65,8 +67,8 @@ function meetNewerLog(run: Run): void {
   });
 }
 
-/** Only the old leader can win, and only once it has learned the term of a candidate that nobody has heard. */
-function meetNewerTerm(run: Run): void {
+/** Only the old leader has the log to win, and it must first learn the newer term of a candidate that was partitioned from it. */
+function electDespiteNewerTerm(run: Run): void {
   const first = elect(run);
   isolate(run, first.id);
   run.request(first.id, 'kept=1');
@@ -96,6 +98,7 @@ export function crashBeforeCommit(run: Run, command: Command): void {
   run.heal();
 }
 
+/** Exposes bugs around a change of leader, such as a follower that commits unverified entries of its log after a heartbeat. */
 export const successor: Trial = {
   name: 'successor',
   title: 'A new leader goes on where the old one stopped',
@@ -112,7 +115,7 @@ export const successor: Trial = {
       run.cut(leader.id, others(run, leader.id)[0] ?? leader.id);
       for (let value = 1; value < 6; value++) run.request(leader.id, `x=${value}`);
       last.sendTo(leader);
-      // Not so long that it stands for election.
+      // Too short for the follower's election timeout.
       run.runFor(30);
       run.heal();
       last.untilApplied();
@@ -122,6 +125,7 @@ export const successor: Trial = {
   },
 };
 
+/** Exposes a leader whose backoff never finds the matching index, or a follower that never truncates its conflicting entries. */
 export const repairsLogs: Trial = {
   name: 'repairs-logs',
   title: 'A log with wrong and missing entries is repaired',
@@ -147,6 +151,7 @@ function returnTwoLeadersLater(run: Run): void {
   replicate(run, 'x=6');
 }
 
+/** Exposes a new leader that appends no no-op, and so can't commit the entries of earlier terms. */
 export const inheritedEntries: Trial = {
   name: 'inherited-entries',
   title: 'A new leader commits the entries that it finds',

@@ -15,6 +15,7 @@ import type { ShortRun, Trial } from '../trial.ts';
 import { expect, logAt, miss, nodesNamed, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
+/** Exposes entries that are acknowledged before they are on disk, or that a restart doesn't restore. */
 export const powerFailure: Trial = {
   name: 'power-failure',
   title: 'Finished commands survive a power failure',
@@ -25,16 +26,16 @@ export const powerFailure: Trial = {
   play(run) {
     for (const key of ['a', 'b']) {
       run.runFor(200, { requestEveryMs: 25 });
-      survive(run, key);
+      survivePowerFailure(run, key);
     }
   },
 };
 
-const survive = (run: Run, key: string) =>
+const survivePowerFailure = (run: Run, key: string) =>
   expect(run, symptoms.commandLost, (run) => {
     const before = new Command(run, `${key}=1`);
     before.untilApplied();
-    // This one is under way.
+    // This command is still in flight when the power fails.
     run.request(currentLeader(run).id, `${key}=2`);
     run.runFor(10);
     for (const node of run.cluster.nodes) run.attempt({ type: 'crash', node });
@@ -58,7 +59,7 @@ const survive = (run: Run, key: string) =>
 
 const downtimeMs = 1000;
 
-/** A leader that sends ever fewer heartbeats to a silent follower reaches it only after it has timed out and begun a newer term. */
+/** Exposes a leader that backs off its heartbeats to a silent follower. After a restart, that follower times out and deposes it. */
 export const followerRestarts: ShortRun = {
   name: 'follower-restarts',
   runs: 1,
@@ -71,12 +72,12 @@ export const followerRestarts: ShortRun = {
       const [follower = 'B'] = others(run, leader.id);
       run.crash(follower);
       run.runFor(downtimeMs);
-      const ledOn = stillLeads(run, leader);
+      const ledUntilRestart = stillLeads(run, leader);
       run.restart(follower);
       if (!waitFor(run, 2 * electionTimeout.high, () => !stillLeads(run, leader))) return;
       miss(
         `${follower} restarts after ${downtimeMs} ms, and no message is lost; ` +
-          `${leader.id} stops leading term ${leader.term} ${ledOn ? 'after' : 'even before'} that`,
+          `${leader.id} stops leading term ${leader.term} ${ledUntilRestart ? 'after' : 'even before'} that`,
       );
     }),
 };

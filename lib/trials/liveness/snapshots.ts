@@ -1,5 +1,5 @@
-// Trials of nodes that fall behind. One is away until the entries that it lacks are discarded. Another stores everything, but
-// its replies are lost, so the leader does not know that.
+// Trials of snapshots: nodes compact their logs, and a follower catches up even if the leader has compacted the entries that it
+// lacks, or that the leader thinks it lacks.
 
 import type { Random } from '../../cluster/random.ts';
 import { randomFrom } from '../../cluster/random.ts';
@@ -20,20 +20,21 @@ import type { Trial } from '../trial.ts';
 import { expect, isolate, logAt, miss, nodesNamed, others, restartAll } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** A node misses some commands, which change this many keys. Returns the leader. */
+/** Isolates `away` while the others commit `count` commands that write `keys` different keys. Returns the leader. */
 function missCommands(run: Run, away: NodeId, count: number, keys: number): NodeId {
-  const near = others(run, away);
+  const connected = others(run, away);
   isolate(run, away);
-  const leader = currentLeader(run, near).id;
+  const leader = currentLeader(run, connected).id;
   for (let number = 1; number < count; number++) {
     run.request(leader, `k${number % keys}=${run.steps}`);
     run.runFor(5);
   }
-  replicate(run, `k0=${run.steps}`, near);
+  replicate(run, `k0=${run.steps}`, connected);
   run.heal();
-  return currentLeader(run, near).id;
+  return currentLeader(run, connected).id;
 }
 
+/** Exposes a leader that sends no snapshot when a follower needs compacted entries, or doesn't retransmit a lost chunk. */
 export const leftBehind: Trial = {
   name: 'left-behind',
   title: 'A node that was away for a long time catches up',
@@ -46,7 +47,7 @@ export const leftBehind: Trial = {
   play(run, seed) {
     const [away = 'A', other = 'B'] = others(run, elect(run).id);
     missCommands(run, away, 24, 3);
-    // In every other run another node crashes, so that both others are needed.
+    // In odd seeds, the other follower crashes, so the quorum needs the lagging one.
     if (seed % 2 === 1) run.crash(other);
     run.runFor(200, { requestEveryMs: 20, drop: 0.2, duplicate: 0.2 });
     replicate(run, 'x=1');
@@ -54,7 +55,7 @@ export const leftBehind: Trial = {
   },
 };
 
-/** A node misses a single command again and again, so that in some round it is the last one of a snapshot. */
+/** Exposes an off-by-one at the snapshot's boundary. A follower misses one command per round, until that is a snapshot's last entry. */
 function missOneByOne(run: Run): void {
   for (let round = 1; round <= 6; round++) {
     expect(run, symptoms.neverApplied, (run) => {
@@ -69,18 +70,18 @@ function missOneByOne(run: Run): void {
   }
 }
 
-/** The nodes of a round: the leader, the one that needs a snapshot, and the third one. */
-interface Three {
+/** The nodes of a snapshot transfer: the leader, the follower that needs the snapshot, and the other follower. */
+interface TransferNodes {
   readonly leader: NodeId;
   readonly away: NodeId;
   readonly other: NodeId;
 }
 
-/** A node that compacts its log only after many more entries sends no snapshot, however long we wait. */
+/** A node that compacts only after many more entries sends no snapshot, however long we wait. */
 const snapshotWithinMs = 600;
 
-/** Lets the first chunk arrive, and the reply to it. The third node does not hear what the leader has committed. */
-function beginSnapshot(run: Run, { leader, other }: Three): void {
+/** Lets the first chunk and its reply arrive. The other follower is cut off from the leader's messages, so its commitIndex may lag. */
+function beginSnapshot(run: Run, { leader, other }: TransferNodes): void {
   let hasBegun = false;
   run.listen(({ event, node }) => {
     if (event?.type === 'InstallSnapshotReply' && node === leader) hasBegun = true;
@@ -89,48 +90,49 @@ function beginSnapshot(run: Run, { leader, other }: Three): void {
   waitFor(run, snapshotWithinMs, () => hasBegun);
 }
 
-/** What goes wrong while a node needs a snapshot. */
+/** The faults that interrupt a snapshot transfer. */
 const interruptions = {
-  lastReplyIsLost(run: Run, { away }: Three) {
+  lastReplyIsLost(run: Run, { away }: TransferNodes) {
     const before = run.stateOf(away).snapshot?.lastIncludedIndex;
     waitFor(run, snapshotWithinMs, () => run.stateOf(away).snapshot?.lastIncludedIndex !== before);
     run.dropAll();
   },
-  receiverRestarts(run: Run, nodes: Three) {
+  receiverRestarts(run: Run, nodes: TransferNodes) {
     beginSnapshot(run, nodes);
     run.crash(nodes.away);
     run.restart(nodes.away);
   },
-  leaderCrashes(run: Run, nodes: Three) {
+  leaderCrashes(run: Run, nodes: TransferNodes) {
     beginSnapshot(run, nodes);
     run.crash(nodes.leader);
   },
-  leaderIsCutOff(run: Run, nodes: Three) {
+  leaderIsCutOff(run: Run, nodes: TransferNodes) {
     beginSnapshot(run, nodes);
     isolate(run, nodes.leader);
     elect(run, [nodes.away, nodes.other]);
   },
-  // Now the leader needs the node for a majority.
-  otherCrashes: (run: Run, { other }: Three) => void run.crash(other),
+  // Now the quorum needs the follower that is catching up.
+  otherCrashes: (run: Run, { other }: TransferNodes) => void run.crash(other),
 };
 
 const fewKeys = 3;
-/** With this many keys, a snapshot takes longer than an election timeout. */
+/** With this many keys, sending a snapshot takes longer than an election timeout. */
 const manyKeys = 24;
 
 /** A node misses so much that it needs a snapshot, and the snapshot is interrupted. */
-const missSnapshot = (keys: number, interrupt: (run: Run, nodes: Three) => void) => (run: Run) => {
-  const [away = 'B'] = others(run, currentLeader(run).id);
-  const leader = missCommands(run, away, Math.max(12, keys), keys);
-  const [other = 'C'] = others(run, leader, away);
-  interrupt(run, { leader, away, other });
-  run.heal();
-  replicate(run, `x=${run.steps}`);
-  restartAll(run);
-};
+const interruptedTransfer =
+  (keys: number, interrupt: (run: Run, nodes: TransferNodes) => void) => (run: Run) => {
+    const [away = 'B'] = others(run, currentLeader(run).id);
+    const leader = missCommands(run, away, Math.max(12, keys), keys);
+    const [other = 'C'] = others(run, leader, away);
+    interrupt(run, { leader, away, other });
+    run.heal();
+    replicate(run, `x=${run.steps}`);
+    restartAll(run);
+  };
 
-/** Clients keep writing, so the leader takes new snapshots faster than it can send one. */
-function writeOn(run: Run): void {
+/** Exposes a leader that restarts the transfer at each new snapshot. Clients write so fast that it would never finish one. */
+function catchUpUnderWrites(run: Run): void {
   const [away = 'B'] = others(run, currentLeader(run).id);
   missCommands(run, away, 20, 12);
   expect(run, symptoms.neverCatchesUp, (run) => {
@@ -147,7 +149,7 @@ function writeOn(run: Run): void {
   });
 }
 
-/** The leader crashes when each follower has its whole log in a snapshot, which alone knows the last term then (§7). */
+/** Crashes the leader when each follower's whole log is compacted, so that the election depends on lastIncludedTerm (§7). */
 function electFromSnapshot(run: Run): void {
   const followers = () => others(run, currentLeader(run).id);
   const isCompacted = (id: NodeId) => {
@@ -164,15 +166,16 @@ function electFromSnapshot(run: Run): void {
   run.restart(leader);
 }
 
-/** The rounds of each run. What a node keeps of one snapshot may spoil the next. */
+/** The rounds of each run. One run has several, because state left over from one transfer may break the next. */
 const rounds: readonly (readonly ((run: Run) => void)[])[] = [
-  Object.values(interruptions).map((interrupt) => missSnapshot(fewKeys, interrupt)),
-  [missSnapshot(manyKeys, interruptions.otherCrashes)],
-  [missSnapshot(manyKeys, interruptions.leaderIsCutOff)],
-  [writeOn],
+  Object.values(interruptions).map((interrupt) => interruptedTransfer(fewKeys, interrupt)),
+  [interruptedTransfer(manyKeys, interruptions.otherCrashes)],
+  [interruptedTransfer(manyKeys, interruptions.leaderIsCutOff)],
+  [catchUpUnderWrites],
   [electFromSnapshot],
 ];
 
+/** Exposes a snapshot transfer that never resumes or never ends after an interruption. */
 export const interrupted: Trial = {
   name: 'interrupted-snapshots',
   title: 'A snapshot arrives, whatever interrupts it',
@@ -188,6 +191,7 @@ export const interrupted: Trial = {
   },
 };
 
+/** Exposes a follower that never acknowledges a request or snapshot that it already has, so that its matchIndex stays stale. */
 export const unheard: Trial = {
   name: 'unheard',
   title: 'A follower whose replies were lost is counted again',
@@ -204,7 +208,7 @@ export const unheard: Trial = {
   },
 };
 
-/** Both followers acknowledge some commands, and only one is heard to acknowledge two more. Then that one crashes. */
+/** Both followers acknowledge two commands. For two more, the replies of one are lost. Then the other follower crashes. */
 function loseReplies(run: Run, random: Random, round: number): void {
   const leader = currentLeader(run).id;
   const followers = others(run, leader);
@@ -227,22 +231,24 @@ function loseReplies(run: Run, random: Random, round: number): void {
   run.runFor(100);
 }
 
-const mostCommands = 120;
+const maxCommands = 120;
 
-/** A request and its reply, and the same once more to tell what is committed. */
+/** An AppendEntries and its reply, and a second round trip for the new commitIndex. */
 const hopsPerCommand = 4;
 
+/** Exposes a node that never compacts its log, or does so only as leader. */
 export const shortLogs: Trial = {
   name: 'short-logs',
   title: 'Logs do not grow forever',
   paper: '§7, Fig. 12',
-  says: `Clients send ${mostCommands} commands. By then, each node has replaced some of them with a snapshot.`,
+  says: `Clients send ${maxCommands} commands. By then, each node has replaced some of them with a snapshot.`,
   runs: 1,
   nodes: () => nodesNamed(3),
   play: (run) =>
     expect(run, symptoms.logGrowsForever, (run) => {
-      const keepingAll = () => others(run).find((id) => logAt(run, id).lastIncludedIndex === 0);
-      for (let value = 1; value <= mostCommands && keepingAll(); value++) {
+      const findUncompacted = () =>
+        others(run).find((id) => logAt(run, id).lastIncludedIndex === 0);
+      for (let value = 1; value <= maxCommands && findUncompacted(); value++) {
         run.request(currentLeader(run).id, `x=${value}`);
         // No follower falls behind, so none gets the leader's snapshot in place of taking its own.
         for (let hops = 0; hops < hopsPerCommand; hops++) run.deliverAll();
@@ -252,9 +258,9 @@ export const shortLogs: Trial = {
       // Raft sets no minimum speed, so nodes that are still applying these commands get more time.
       for (let applied = -1; applied < appliedUpTo(run, end);) {
         applied = appliedUpTo(run, end);
-        waitFor(run, appliedWithinMs, () => !keepingAll());
+        waitFor(run, appliedWithinMs, () => !findUncompacted());
       }
-      const id = keepingAll();
+      const id = findUncompacted();
       if (id)
         miss(
           `${id} has lastApplied ${run.stateOf(id).lastApplied}, and still keeps all of its entries`,

@@ -1,4 +1,4 @@
-// Changes of members that can stall although a quorum is up: two under steady writes, and one whose leader can't finish it.
+// Exposes membership changes that stall although a quorum is up: two under constant writes, and one whose leader can't finish it.
 
 import { heartbeatInterval } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -37,14 +37,14 @@ export function stallChanges(run: Run, { transfers }: Abilities): void {
     removeDeafLeader(run);
 }
 
-/** With fewer writes in this time, nobody is blamed. Each allows for a catch-up round, and thesis §4.2.1 suggests ten. */
-const patience = { waitMs: 1000, writes: 30 };
+/** A node fails only if it had this many writes in this time. Each write allows for a catch-up round, and thesis §4.2.1 suggests ten. */
+const catchUpAllowance = { waitMs: 1000, writes: 30 };
 
 const askAgainEveryMs = 100;
 
 /**
- * A client that writes whenever one of some followers has stored the leader's last entry, before the leader hears of that. So the
- * load adapts to the speed of any design: they lack hardly any entry, but the leader never sees one of them with the whole log.
+ * A client that writes as soon as one of `followers` has stored the leader's last entry, before the acknowledgment arrives. So the
+ * load adapts to the speed of any design: the followers are almost caught up, but no matchIndex ever reaches the end of the log.
  */
 class BusyClient {
   writes = 0;
@@ -76,6 +76,7 @@ const onRefusal = (run: Run, then: () => void): void =>
     if (effects.some((effect) => effect.type === 'answer' && !effect.applied)) then();
   });
 
+/** Exposes a leader that promotes a learner only once its matchIndex reaches the end of the log. */
 const addUnderWrites = (run: Run): void =>
   expect(run, symptoms.neverPromoted, (run) => {
     replicate(run, 'before-writes=1');
@@ -88,20 +89,21 @@ const addUnderWrites = (run: Run): void =>
     onRefusal(run, () => (mustAsk = true));
     const client = new BusyClient(run, leader.id, [added]);
     const isVoter = () => votersOf(run, leader.id).includes(added);
-    for (let waitedMs = 0; waitedMs < patience.waitMs; waitedMs++) {
+    for (let waitedMs = 0; waitedMs < catchUpAllowance.waitMs; waitedMs++) {
       if (mustAsk && waitedMs % askAgainEveryMs === 0) {
         mustAsk = false;
         run.change(leader.id, ...voters, added);
       }
       run.runFor(1);
-      dropCopies(run);
+      dropDuplicates(run);
       if (!stillLeads(run, leader) || isVoter()) return;
       client.writeIfCaughtUp();
     }
-    // Raft sets no minimum speed, so it is blamed only if the end of the writes is what it was waiting for.
-    if (client.writes < patience.writes || !waitFor(run, 2 * heartbeatInterval, isVoter)) return;
+    // Raft sets no minimum speed, so the leader fails only if it promotes the learner as soon as the writes stop.
+    if (client.writes < catchUpAllowance.writes || !waitFor(run, 2 * heartbeatInterval, isVoter))
+      return;
     miss(
-      `in ${patience.waitMs} ms, ${added} reached the end of ${leader.id}'s log ${client.writes} times, but ${leader.id} made it a voter only when the writes stopped. ` +
+      `in ${catchUpAllowance.waitMs} ms, ${added} reached the end of ${leader.id}'s log ${client.writes} times, but ${leader.id} made it a voter only when the writes stopped. ` +
         `Each time, a new command arrived before ${added}'s reply. A new node has caught up if it takes less than an election ` +
         'timeout to get the entries that the leader had when the catch-up round began (thesis §4.2.1)',
     );
@@ -111,8 +113,9 @@ const addUnderWrites = (run: Run): void =>
 const removedWithinMs = 2000;
 
 /**
- * Two of five voters crash and are removed, while the leader always has an uncommitted entry. Removing only one would never make a
- * configuration joint. After a refusal, the administrator asks again, alternately for one voter at a time (thesis §4.1) and for both.
+ * Exposes a leader that leaves a joint configuration only when its whole log is committed. Two of five voters crash and are removed,
+ * while the leader always has an uncommitted entry. Removing only one would never make a configuration joint. After a refusal, the
+ * administrator asks again, alternately for one voter at a time (thesis §4.1) and for both.
  */
 export const removalUnderWrites: ShortRun = {
   name: 'removal-under-writes',
@@ -141,7 +144,7 @@ export const removalUnderWrites: ShortRun = {
           run.change(leader.id, ...wanted);
         }
         run.runFor(1);
-        dropCopies(run);
+        dropDuplicates(run);
         if (!stillLeads(run, leader)) return;
         if (!wanted || isChanging(run) || !areVoters(run, wanted)) continue;
         if (wanted.length === goal.length) return;
@@ -155,15 +158,15 @@ export const removalUnderWrites: ShortRun = {
     }),
 };
 
-/** A leader that answers every reply sends more copies of a request with each write. That flood would hide the cause. */
-function dropCopies(run: Run): void {
+/** Drops duplicates in flight. A leader that sends a request for every reply multiplies them with each write, which would hide the stall. */
+function dropDuplicates(run: Run): void {
   const copies = run.cluster.inFlight.filter(({ message }, place, all) =>
     all.slice(0, place).some((earlier) => sameContent(earlier.message, message)),
   );
   for (const copy of copies) run.act({ type: 'drop', message: run.cluster.addressOf(copy) });
 }
 
-/** Once the leader is no longer a voter, it hears from only half of the voters. With itself, that would be a majority. */
+/** Exposes a removed leader that counts itself in CheckQuorum. It hears from half of the voters, which is a majority only with itself. */
 const removeDeafLeader = (run: Run): void =>
   expect(run, symptoms.removalBlocks, (run) => {
     replicate(run, 'before-removal=1');

@@ -1,5 +1,5 @@
-// The trial of a steady leader: while no message is lost, one leader is elected and stays. After it has crashed, together with
-// as many others as a cluster can lose, the next one stays and serves its clients.
+// Exposes bugs of normal operation: a leader that is deposed without a fault, a request that is never answered, and a lost message
+// that is never retransmitted. It all has to work with a bare majority, too.
 
 import type { Run } from '../../cluster/run.ts';
 import type { ClientAnswer, ClientCommand, NodeId } from '../../node/contract.ts';
@@ -36,18 +36,21 @@ export const steadyLeader: Trial = {
       [1, 2, 3, 4].map((value) => ({ command: `together=${value}` })),
     );
     if (clients) {
-      serveTogether(run, everyKind(1));
-      // One client has missed its answer.
-      serveTogether(run, [...everyKind(1).slice(0, 1), ...everyKind(2).slice(1)]);
+      serveTogether(run, requestsOfEveryKind(1));
+      // The first client retries its last request, as if the answer had been lost.
+      serveTogether(run, [
+        ...requestsOfEveryKind(1).slice(0, 1),
+        ...requestsOfEveryKind(2).slice(1),
+      ]);
     }
     serveDespiteLoss(run, 'late=1', (leader, follower) => [leader, follower]);
     serveDespiteLoss(run, 'late=2', (leader, follower) => [follower, leader]);
-    askFollowers(run, [{ command: 'x=0' }, ...(clients ? everyKind(3) : [])]);
+    askFollowers(run, [{ command: 'x=0' }, ...(clients ? requestsOfEveryKind(3) : [])]);
   },
 };
 
-/** Each kind of request that a named client may send. There are several of those that a leader may handle as a batch. */
-function everyKind(sequence: number): ClientCommand[] {
+/** One request of each kind, each from its own client. Reads come twice, because a leader may handle them as a batch. */
+function requestsOfEveryKind(sequence: number): ClientCommand[] {
   const reads = (['index', 'lease'] as const).map((read) => ({ command: 'y?', read }));
   const others = ['y+=a', `y=${sequence}`, `y=0 if y=${sequence}`, 'y?'].map((command) => ({
     command,
@@ -59,7 +62,7 @@ function everyKind(sequence: number): ClientCommand[] {
   }));
 }
 
-/** Several requests arrive at once, so they may be finished together. Each needs its own answer, and a retry would hide its lack. */
+/** Exposes a leader that answers only one of the requests that commit together. The clients don't retry, which would hide that. */
 const serveTogether = (run: Run, requests: readonly ClientCommand[]) =>
   expect(run, symptoms.neverAnswered, (run) => {
     const leader = currentLeader(run);
@@ -71,7 +74,7 @@ const serveTogether = (run: Run, requests: readonly ClientCommand[]) =>
 /** Longer than a message takes, and shorter than any election timeout. */
 const lossMs = 30;
 
-/** The leader takes a command while the messages in one direction are lost. */
+/** Exposes a missing retransmission: the leader takes a command while the messages in one direction are lost. */
 const serveDespiteLoss = (
   run: Run,
   text: string,
@@ -89,7 +92,7 @@ const serveDespiteLoss = (
     command.untilApplied();
   });
 
-/** A follower refuses, and a property judges where it sends the client. It may also pass the request on (thesis §6.2). */
+/** Exposes a follower that ignores clients. It must refuse or forward a request (thesis §6.2). A property checks its leader hint. */
 const askFollowers = (run: Run, requests: readonly ClientCommand[]) =>
   expect(run, symptoms.followerIgnoresClient, (run) => {
     let answers: ClientAnswer[] = [];

@@ -1,5 +1,5 @@
-// The goal of surviving storms (storm.ts) and big moves (big-moves.ts). It has a name for each set of abilities that a chapter adds,
-// because lists of points use them.
+// Exposes bugs that need a combination of faults, which nemesis/storm.ts and nemesis/big-moves.ts inject. The goal has a separate
+// name for each set of abilities that a chapter adds, because lists of points use those names.
 
 import { electionTimeout, seededTiming } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -12,31 +12,35 @@ import { Storm } from '../nemesis/storm.ts';
 import type { Abilities, ShortRun, Trial } from '../trial.ts';
 import { nodesNamed } from '../trial.ts';
 
-/** What no mix gets to. */
-const directed: readonly { size: number; play: (run: Run, abilities: Abilities) => void }[] = [
-  { size: 1, play: beAlone },
+/** Scripts for the cases that no random mix of faults reaches. */
+const scriptedCases: readonly { size: number; play: (run: Run, abilities: Abilities) => void }[] = [
+  { size: 1, play: serveAsSingleNode },
   { size: 3, play: (run) => crashBetweenWrites(run, 2, 1) },
-  // The wrong entries reach beyond the snapshot that replaces them.
+  // The conflicting entries reach beyond the snapshot that replaces them.
   { size: 3, play: (run) => crashBetweenWrites(run, 14, 9) },
 ];
 
-/** The directed runs, and then storms with these workloads. The first `runs` of all seeds cover every pair of choices. */
+/** The scripted cases, and then storms with these workloads. The first `runs` seeds cover every pair of choices in a fault mix. */
 export function stormsOf(workloads: readonly Workload[]): Omit<ShortRun, 'name'> {
   const mixes = mixesOf(workloads);
-  const mixOf = (seed: number) => mixes.of(seed - directed.length);
+  const mixOf = (seed: number) => mixes.of(seed - scriptedCases.length);
   return {
-    runs: directed.length + mixes.covering.length,
-    nodes: (seed) => nodesNamed((directed[seed] ?? mixOf(seed)).size),
-    timing: (random, seed) => (directed[seed] ? seededTiming : mixOf(seed).workload.timing)(random),
+    runs: scriptedCases.length + mixes.covering.length,
+    nodes: (seed) => nodesNamed((scriptedCases[seed] ?? mixOf(seed)).size),
+    timing: (random, seed) =>
+      (scriptedCases[seed] ? seededTiming : mixOf(seed).workload.timing)(random),
     play(run, seed, abilities) {
-      if (directed[seed]) directed[seed].play(run, abilities);
+      if (scriptedCases[seed]) scriptedCases[seed].play(run, abilities);
       else new Storm(run, seed, mixOf(seed), abilities).play();
     },
   };
 }
 
-/** A single node is a majority. It gets no replies, so it must count itself in an election, a commit, and a check of the quorum. */
-function beAlone(run: Run, { clients }: Abilities): void {
+/**
+ * Exposes a node that looks for a quorum only when a reply arrives. A single node gets none, but must still win, commit, and stay
+ * leader.
+ */
+function serveAsSingleNode(run: Run, { clients }: Abilities): void {
   serve(run, 'alone=1');
   keepLeader(run, 2 * electionTimeout.high);
   run.crash('A');
@@ -50,13 +54,13 @@ function beAlone(run: Run, { clients }: Abilities): void {
 const storms = stormsOf(gradedWorkloads);
 
 /**
- * The storms, and then as many runs of big moves as make grading take about a tenth longer. The storms use only the abilities that are
- * `asked`, or else all. If a rubric has several of these goals, only the one that asks the most plays its big moves.
+ * The storms, and then `count` runs of big moves, chosen to make grading about a tenth longer. The storms use only the abilities in
+ * `asked`, or all if it is omitted. If a rubric has several of these goals, only the most demanding one plays its big moves.
  */
 function withBigMoves(count: number, asked?: Abilities): Omit<ShortRun, 'name'> {
   const runs = storms.runs + count;
   const isStorm = (seed: number) => seed < storms.runs || seed >= runs;
-  const asksMost = ({ clients, changes }: Abilities) =>
+  const isMostDemanding = ({ clients, changes }: Abilities) =>
     !asked || (asked.clients === clients && !changes);
   return {
     runs,
@@ -66,7 +70,7 @@ function withBigMoves(count: number, asked?: Abilities): Omit<ShortRun, 'name'> 
       (isStorm(seed) && storms.timing?.(random, seed)) || seededTiming(random),
     play(run, seed, abilities) {
       if (isStorm(seed)) storms.play(run, seed, asked ?? abilities);
-      else if (asksMost(abilities)) new BigMoves(run, abilities).play();
+      else if (isMostDemanding(abilities)) new BigMoves(run, abilities).play();
     },
   };
 }

@@ -1,4 +1,5 @@
-// The trial of handing over leadership: the chosen node leads soon, and if it doesn't, the cluster goes on anyway.
+// Exposes a leadership transfer that never ends: the leader keeps taking commands, so that the target never catches up, or it never
+// aborts a failed transfer, so that clients stay blocked.
 
 import type { Random } from '../../cluster/random.ts';
 import { randomFrom } from '../../cluster/random.ts';
@@ -29,9 +30,9 @@ export const underLoad: Trial = {
       insist(run, randomFrom(seed), abilities);
       return serve(run, 'x=1');
     }
-    handOver(run);
-    // Somebody who has handed over before leads like anybody else.
-    handOver(run);
+    transferDuringWrites(run);
+    // The second transfer shows whether the first has left any state behind.
+    transferDuringWrites(run);
     serve(run, 'y=1');
     failTransfer(run, 'y=2', loseTimeoutNow);
     failTransfer(run, 'y=3', (run, target) => run.crash(target));
@@ -41,7 +42,7 @@ export const underLoad: Trial = {
 /** Enough for the 110 commands of an attempt, if each takes a heartbeat. */
 const catchUpMs = 6000;
 
-const handOver = (run: Run) =>
+const transferDuringWrites = (run: Run) =>
   expect(run, symptoms.transferStarves, (run) => {
     const leader = elect(run);
     const [target = leader.id] = others(run, leader.id);
@@ -57,7 +58,7 @@ const handOver = (run: Run) =>
     ask(10);
     run.transfer(leader.id, target);
     const backlog = lastIndexOf(leader.id);
-    // These take two heartbeat intervals, which leaves little of an election timeout.
+    // These commands take two heartbeat intervals, which leaves little of an election timeout.
     ask(33);
     const isCatchingUp = lastIndexOf(leader.id) === backlog && lastIndexOf(target) < backlog;
     ask(67);
@@ -74,18 +75,22 @@ const handOver = (run: Run) =>
     miss(`${leader.id} was asked to hand over to ${target}, but ${target} does not lead`);
   });
 
-/** A transfer goes wrong. After about an election timeout, the leader must give it up (thesis §3.10). */
-function failTransfer(run: Run, command: string, spoil: (run: Run, target: NodeId) => unknown) {
+/** Starts a transfer, and injects a fault. After about an election timeout, the leader must abort it (thesis §3.10). */
+function failTransfer(
+  run: Run,
+  command: string,
+  injectFault: (run: Run, target: NodeId) => unknown,
+) {
   const leader = currentLeader(run).id;
   const [target = leader] = others(run, leader);
   run.transfer(leader, target);
-  spoil(run, target);
+  injectFault(run, target);
   serve(run, command);
-  // A property judges whether it may use its lease again.
+  // A property checks whether the leader may use its lease again.
   run.request(leader, { client: 'Ann', sequence: run.steps, command: 'y?', read: 'lease' });
 }
 
-/** The target keeps replying, but the first request to start an election is lost. */
+/** Drops the first TimeoutNow. The target keeps replying to everything else. */
 function loseTimeoutNow(run: Run): void {
   const find = () => run.cluster.inFlight.find(({ message }) => message.type === 'TimeoutNow');
   for (let waitedMs = 0; waitedMs < 200 && !find(); waitedMs++) run.runFor(1);
@@ -97,8 +102,8 @@ function loseTimeoutNow(run: Run): void {
 const askEveryMs = 60;
 
 /**
- * Administrators repeat their requests without waiting for an answer, and others ask for something else at the same time. In some
- * rounds, the node that should take over is down.
+ * Administrators repeat a transfer request without waiting for an answer, and mix in other transfers and membership changes. In
+ * every other round, the target is down.
  */
 export function insist(run: Run, random: Random, { changes }: Abilities): void {
   const { nodes } = run.cluster;

@@ -1,4 +1,4 @@
-// Runs whose logs are built to fit a node's batch size, so that a request ends just where a mistake does harm.
+// Scripts that fit the logs to a node's batch size, so that an AppendEntries ends exactly where a bug does harm.
 
 import { field } from '../../checks/steps.ts';
 import type { Envelope } from '../../cluster/step.ts';
@@ -10,18 +10,24 @@ import type { Steering } from '../drivers/steering.ts';
 import { steered } from '../drivers/steering.ts';
 import { logAt } from '../trial.ts';
 
-/** If a node has no limit, only a heartbeat ends early, and short logs are enough for that. */
-const fitted = (name: string, nodes: number, script: (steer: Steering, batch: number) => void) =>
-  steered(name, nodes, (steer) => script(steer, batchSizeOf(steer.run.cluster.node) ?? 2));
+/** A script that is given the node's batch size. Without a limit, only a heartbeat ends before the log does, and short logs are enough. */
+const fittedToBatch = (
+  name: string,
+  nodes: number,
+  script: (steer: Steering, batch: number) => void,
+) => steered(name, nodes, (steer) => script(steer, batchSizeOf(steer.run.cluster.node) ?? 2));
 
-/** All share one batch of C's term, which nobody knows to be committed. So a hint by term or by commitIndex skips all of it. */
-export const backByHint = fitted('back-by-a-hint', 3, (steer, batch) => {
+/**
+ * Exposes a follower that commits beyond the last entry of a request. All nodes share one batch of C's term, which nobody knows to
+ * be committed. So a backoff by term or to commitIndex skips that batch, and the next request ends before C's conflicting entries.
+ */
+export const backByHint = fittedToBatch('back-by-a-hint', 3, (steer, batch) => {
   steer.elect('C', 'A', 'B');
   steer.fill('C', batch);
   steer.spread('C', 'A');
   steer.spread('C', 'B');
   steer.fill('C', batch + 3);
-  // With an entry of B, A's first request doesn't fit C's log.
+  // A gets an entry of B's term, so that its first request fails C's consistency check.
   steer.elect('B', 'A', 'C');
   steer.depose('C', 'B');
   steer.fill('B', batch + 1);
@@ -31,10 +37,10 @@ export const backByHint = fitted('back-by-a-hint', 3, (steer, batch) => {
 });
 
 /**
- * A request for each index of one batch is late by two terms. C's rejections take even a leader without hints back to the start.
- * With five nodes, A and C commit nothing by themselves, so no snapshot replaces the batch.
+ * Exposes the same bug under a leader that uses no hints. A request for each index of one batch arrives two terms late, and C's
+ * rejections make A back off to the start. With five nodes, A and C are no quorum, so no snapshot replaces the batch.
  */
-export const backByOldRequests = fitted('back-by-old-requests', 5, (steer, batch) => {
+export const backByOldRequests = fittedToBatch('back-by-old-requests', 5, (steer, batch) => {
   const old = new Map<number, Envelope>();
   const keepCopy = (envelope: Envelope) => {
     const stored = steer.lastIndex('C');
@@ -42,7 +48,7 @@ export const backByOldRequests = fitted('back-by-old-requests', 5, (steer, batch
     return true;
   };
   steer.elect('A', 'B', 'C');
-  const keepLeading = signsOfLife(steer);
+  const keepLeading = keepQuorumAlive(steer);
   steer.beat('A');
   steer.talk(['A', 'C'], keepCopy);
   steer.replicate('A', 'C', keepCopy);
@@ -64,28 +70,28 @@ export const backByOldRequests = fitted('back-by-old-requests', 5, (steer, batch
   endBeforeConflict(steer, ['B', 'D'], [...old.values()].reverse());
 });
 
-/** Keeps a reply of B. The result delivers a copy if A has sent heartbeats since the last one, so that A passes CheckQuorum. */
-function signsOfLife(steer: Steering): () => void {
+/** Keeps A past CheckQuorum. Saves a reply of B, and returns a function that delivers a copy if A has sent two heartbeats since the last. */
+function keepQuorumAlive(steer: Steering): () => void {
   let reply: Envelope | undefined;
-  let beats = 0;
-  steer.run.listen(({ event }) => (beats += Number(event?.type === 'HeartbeatTimeout')));
+  let heartbeats = 0;
+  steer.run.listen(({ event }) => (heartbeats += Number(event?.type === 'HeartbeatTimeout')));
   steer.beat('A');
   steer.talk(['A', 'B'], (envelope) => {
     if (envelope.message.to === 'A') reply = steer.copy(envelope);
     return true;
   });
   return () => {
-    if (!reply || beats < 2) return;
-    beats = 0;
+    if (!reply || heartbeats < 2) return;
+    heartbeats = 0;
     steer.act('deliver', steer.copy(reply));
     steer.dropWaiting();
   };
 }
 
 /**
- * A leads, and C's log ends with wrong entries. Every request that would replace them is lost, so C accepts only those that end
- * earlier. It must neither commit its wrong entries nor be counted as storing A's (Fig. 2 AppendEntries 5, Leaders 3).
- * `quorum` are the followers with which A has a bare majority.
+ * A leads, and C's log ends with conflicting entries. Every request that would truncate them is lost, so C accepts only those that
+ * end earlier. C must neither commit its conflicting entries nor be counted as storing A's (Fig. 2 AppendEntries 5, Leaders 3).
+ * `quorum` lists the followers with which A has a bare majority.
  */
 function endBeforeConflict(
   steer: Steering,
@@ -93,15 +99,15 @@ function endBeforeConflict(
   oldRequests: readonly Envelope[],
 ): void {
   const { run } = steer;
-  const wrong = logAt(run, 'C');
+  const conflicting = logAt(run, 'C');
   const acknowledgments: Envelope[] = [];
   let rejection: Envelope | undefined;
   const keepsConflict = ({ message }: Envelope) => {
     if (message.to !== 'C') return true;
     const after = run.cluster.ask(run.stateOf('C'), message)?.state;
-    return !after || logOf(after).termAt(wrong.lastIndex) === wrong.lastTerm;
+    return !after || logOf(after).termAt(conflicting.lastIndex) === conflicting.lastTerm;
   };
-  // Acknowledgments are late, because they would move A forward again.
+  // Acknowledgments are delayed, because they would advance nextIndex again.
   const probe = () => {
     steer.beat('A');
     steer.talk(['A', 'C'], (envelope) => {
@@ -112,19 +118,19 @@ function endBeforeConflict(
     });
   };
   // Without a no-op, this heartbeat is empty.
-  if (logAt(run, 'A').lastTerm < wrong.lastTerm) probe();
-  steer.fill('A', wrong.lastIndex - 1);
+  if (logAt(run, 'A').lastTerm < conflicting.lastTerm) probe();
+  steer.fill('A', conflicting.lastIndex - 1);
   for (const request of oldRequests) {
     steer.act('deliver', request);
     steer.talk(['A', 'C'], ({ message }) => message.to === 'A');
   }
   probe();
   probe();
-  // Some leaders go back by one entry for each copy of a rejection. Now and then, we check whether this one still does.
+  // Some leaders decrement nextIndex for each copy of a rejection. At every eighth copy, we stop if it had no effect.
   const nextHeartbeats = () =>
     run.cluster.ask(run.stateOf('A'), { type: 'HeartbeatTimeout' })?.effects;
   if (rejection && acknowledgments.length === 0) {
-    for (let left = wrong.lastIndex; left > 0; left--) {
+    for (let left = conflicting.lastIndex; left > 0; left--) {
       const before = left % 8 === 0 && nextHeartbeats();
       steer.act('deliver', steer.copy(rejection));
       steer.dropWaiting();
@@ -132,18 +138,21 @@ function endBeforeConflict(
     }
     probe();
   }
-  // A commits one index at which C has a wrong entry, and is one copy short of committing the next.
+  // A commits one index at which C has a conflicting entry, and is one replica short of committing the next.
   for (const follower of quorum) steer.replicate('A', follower);
   probe();
-  steer.fill('A', wrong.lastIndex);
+  steer.fill('A', conflicting.lastIndex);
   for (const follower of quorum.slice(1)) steer.replicate('A', follower);
   for (const envelope of acknowledgments) steer.act('deliver', envelope);
   steer.beat('A');
   steer.talk(['A', 'C'], keepsConflict);
 }
 
-/** Figure 8, also for a leader with a no-op: B acknowledges a whole batch of old entries before it gets one of the new term. */
-export const batchOfOldEntries = fitted('batch-of-old-entries', 3, (steer, batch) => {
+/**
+ * Exposes a leader that commits entries of an earlier term by counting replicas (Fig. 8), even if it appends a no-op: B acknowledges
+ * a whole batch of old entries before it gets one of the new term.
+ */
+export const batchOfOldEntries = fittedToBatch('batch-of-old-entries', 3, (steer, batch) => {
   steer.elect('A', 'B', 'C');
   steer.fill('A', batch);
   steer.elect('C', 'A', 'B');

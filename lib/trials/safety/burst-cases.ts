@@ -1,6 +1,6 @@
-// The cases of the heavy runs (bursts.ts). Each step with a long log takes long to grade, so there are only a few.
+// Lists the cases that bursts.ts plays. Steps with long logs are slow to grade, so there are only a few.
 
-/** How many writes a burst has. Many are more than a batch of 32, and most go on beyond a snapshot of that many. */
+/** The least and the most writes in a burst. `many` overflows a batch of 32 entries, and `most` still does after a snapshot of `many`. */
 export const writes = {
   none: [0, 0],
   one: [1, 1],
@@ -11,34 +11,35 @@ export const writes = {
 
 export type Amount = keyof typeof writes;
 
+/** One run: the first leader is partitioned away, other leaders follow, and then it rejoins. */
 export interface Absence {
-  /** What the first leader commits. */
+  /** The burst that the first leader commits before any fault. */
   readonly agreed: Amount;
-  /** What it appends while it hears no replies. The others get as much of that as it sends without one, and it never learns so. */
+  /** The burst that it appends while all replies to it are lost. Followers store as much as it sends without an acknowledgment. */
   readonly unheard?: Amount;
-  /** What it appends once it is cut off. */
+  /** The burst that it appends after it is partitioned away, which can never commit. */
   readonly lost: Amount;
-  /** What the next leader commits in its place. */
+  /** The burst that the second leader commits in place of those entries. */
   readonly kept: Amount;
-  /** For each leader that is deposed after that: what it appends last, and sends in vain. */
+  /** One burst for each later leader that is deposed. It appends that burst while it is isolated. */
   readonly unsent: readonly Amount[];
-  /** In a cluster of five, a second node is away: together with the first leader, or from the start. */
+  /** In a cluster of five, a second node is partitioned away: together with the first leader, or from the start. */
   readonly second?: 'follows it' | 'misses all';
-  /** Whether the first leader is down while it is away, if nodes can restart. */
+  /** Whether the first leader also crashes until it rejoins. Ignored if nodes can't restart. */
   readonly isDown?: true;
-  /** Whether messages are lost, late, and arrive twice, and nodes crash in the middle of a step. */
+  /** Whether messages are lost, delayed, and duplicated at random, and nodes crash in the middle of a step. */
   readonly isRough?: true;
-  /** Whether leaders are told to change the members, and to hand over. */
+  /** Whether leaders are asked for membership changes and leadership transfers. */
   readonly hasOrders?: true;
-  /** Whether all messages of a long burst are under way at once. Otherwise, most are lost, and followers have to catch up. */
+  /** Whether all messages of a burst of `many` are in flight at once. Otherwise, most are lost, and followers have to catch up. */
   readonly isFlood?: true;
-  /** Whether the leader is deposed once more, while it repairs the log of the first one. */
+  /** Whether the last leader is deposed while it repairs the first leader's log. */
   readonly isInterrupted?: true;
-  /** Whether nodes crash before their last write in each kind of step, while that log is repaired. */
+  /** Whether nodes crash before the last disk write of each kind of step, while the first leader's log is repaired. */
   readonly isTorn?: true;
 }
 
-/** Those with fewer steps come first, because the first failure is the one that is explained. */
+/** Shorter runs come first, because the grader explains the first failure. */
 export const absences: readonly [Absence, ...Absence[]] = [
   { agreed: 'many', lost: 'few', kept: 'few', unsent: ['none'] },
   { agreed: 'few', lost: 'many', kept: 'few', unsent: ['many'], isDown: true, hasOrders: true },
@@ -61,6 +62,6 @@ export const absences: readonly [Absence, ...Absence[]] = [
     hasOrders: true,
   },
   { agreed: 'few', lost: 'few', kept: 'many', unsent: [], second: 'misses all', isRough: true },
-  // The others have short logs here, so that no snapshot takes the place of a repair.
+  // The followers' logs stay short here, so that the repair uses AppendEntries instead of a snapshot.
   { agreed: 'none', unheard: 'many', lost: 'one', kept: 'one', unsent: ['none'] },
 ];

@@ -1,5 +1,6 @@
-// Heavy runs: a node misses several leaders and their bursts of requests, and then comes back in the middle of the next burst.
-// Nothing has to happen in time, so the logs can agree and differ for longer than one message of entries, however slow a node is.
+// Exposes bugs that need long logs, such as indexes that are sorted as text, where "9" comes after "10". A node misses several
+// leaders and their bursts of writes, and rejoins in the middle of the next burst. These heavy runs have no deadlines, so even with
+// a slow node, logs can match and diverge for more than one batch.
 
 import type { Random, Timing } from '../../cluster/random.ts';
 import { heartbeatInterval, seededTiming } from '../../cluster/random.ts';
@@ -14,16 +15,16 @@ import { crashingOnce } from '../drivers/crash-points.ts';
 import type { Abilities, ShortRun } from '../trial.ts';
 import { logAt, nodesNamed, others, restartAll } from '../trial.ts';
 
-/** The run goes on after this long, whatever it was waiting for. That is enough for 60 entries if each takes a heartbeat. */
-const patienceMs = 3000;
+/** The script goes on after this long, whatever it was waiting for. That is enough for 60 entries if each takes a heartbeat. */
+const maxWaitMs = 3000;
 
-/** The run ends here, so that nodes that send much take no longer to grade. */
-const mostSteps = 1500;
+/** Caps a run, so that nodes that send many messages take no longer to grade. */
+const maxSteps = 1500;
 
-const absenceOf = (seed: number): Absence => absences[seed % absences.length] ?? absences[0];
+const burstCaseOf = (seed: number): Absence => absences[seed % absences.length] ?? absences[0];
 const fateOf = (seed: number) => fates[seed - absences.length];
 
-/** The copy of a message arrives after the next heartbeats. In a rough run, one message in ten may be later still. */
+/** A duplicate arrives two heartbeats late. With random faults, one message in ten takes up to 400 ms. */
 function timingOf(random: Random, { isRough }: Absence): Timing {
   const usual = seededTiming(random);
   const sent = new WeakSet<Message>();
@@ -38,102 +39,103 @@ function timingOf(random: Random, { isRough }: Absence): Timing {
 const entriesIn = ({ message }: Envelope): number =>
   'entries' in message && Array.isArray(message.entries) ? message.entries.length : 0;
 
+/** The first seeds play the burst cases, and the rest play the scripts of nemesis/late-messages.ts. */
 export const bursts: ShortRun = {
   name: 'bursts',
   runs: absences.length + fates.length,
-  nodes: (seed) => nodesNamed(!fateOf(seed) && absenceOf(seed).second ? 5 : 3),
-  timing: (random, seed) => timingOf(random, absenceOf(seed)),
+  nodes: (seed) => nodesNamed(!fateOf(seed) && burstCaseOf(seed).second ? 5 : 3),
+  timing: (random, seed) => timingOf(random, burstCaseOf(seed)),
   play(run, seed, abilities) {
     const fate = fateOf(seed);
     if (fate) new LateMessages(run, abilities).play(fate);
-    else new Bursts(run, absenceOf(seed), abilities).play();
+    else new Bursts(run, burstCaseOf(seed), abilities).play();
   },
 };
 
 class Bursts {
   private readonly run: Run;
-  private readonly absence: Absence;
+  private readonly burstCase: Absence;
   private readonly abilities: Abilities;
-  /** The nodes that the others do not hear. */
+  /** The nodes that are partitioned away from the majority. */
   private away: readonly NodeId[] = [];
   private requests = 0;
 
-  constructor(run: Run, absence: Absence, abilities: Abilities) {
+  constructor(run: Run, burstCase: Absence, abilities: Abilities) {
     this.run = run;
-    this.absence = absence;
+    this.burstCase = burstCase;
     this.abilities = abilities;
   }
 
   play(): void {
     const { run } = this;
-    const { agreed, unheard, lost, kept, unsent, second, isDown } = this.absence;
-    if (second === 'misses all') this.leave(run.random.pick(run.cluster.nodes));
-    const first = this.lead(agreed);
+    const { agreed, unheard, lost, kept, unsent, second, isDown } = this.burstCase;
+    if (second === 'misses all') this.partitionAway(run.random.pick(run.cluster.nodes));
+    const first = this.electAndCommit(agreed);
     if (first === undefined) return;
     const follower = run.random.pick(others(run, first, ...this.away));
     if (unheard) {
       for (const id of others(run, first)) this.act(() => run.cut(id, first));
-      this.burst(first, unheard);
+      this.sendBurst(first, unheard);
       this.wait(heartbeatInterval);
     }
-    this.leave(first, ...(second === 'follows it' ? [follower] : this.away));
-    this.order(first, follower);
-    this.burst(first, lost);
+    this.partitionAway(first, ...(second === 'follows it' ? [follower] : this.away));
+    this.toggleVoter(first, follower);
+    this.sendBurst(first, lost);
     this.wait(heartbeatInterval);
     if (isDown && this.abilities.restarts) this.crash(first);
-    let leader = this.lead(kept);
+    let leader = this.electAndCommit(kept);
     for (const amount of unsent) {
       if (leader === undefined) break;
-      this.order(leader, first);
+      this.toggleVoter(leader, first);
       this.depose(leader, amount);
-      leader = this.lead(kept === 'one' ? kept : 'few');
+      leader = this.electAndCommit(kept === 'one' ? kept : 'few');
     }
     // Only what is applied gets into a snapshot, and some nodes apply one entry at a time.
-    if (this.absence.isTorn) this.wait(patienceMs, () => this.hasApplied());
-    this.comeBack(first);
+    if (this.burstCase.isTorn) this.wait(maxWaitMs, () => this.hasApplied());
+    this.rejoin(first);
   }
 
-  /** Those who are not away elect a leader, and commit a burst. Returns the leader, if there is one. */
-  private lead(amount: Amount): NodeId | undefined {
-    this.wait(patienceMs, () => this.leader() !== undefined);
+  /** The majority side elects a leader, which commits a burst. Returns the leader, if there is one. */
+  private electAndCommit(amount: Amount): NodeId | undefined {
+    this.wait(maxWaitMs, () => this.leader() !== undefined);
     const leader = this.leader();
     if (leader === undefined) return undefined;
-    if (amount === 'many' && !this.absence.isFlood) {
+    if (amount === 'many' && !this.burstCase.isFlood) {
       this.split([leader]);
-      this.burst(leader, amount);
+      this.sendBurst(leader, amount);
       this.split();
     }
-    this.burst(leader, amount !== 'many' || this.absence.isFlood ? amount : 'few');
-    if (amount === 'many') this.settleWithCopies();
-    else this.wait(patienceMs, () => this.isSettled());
+    this.sendBurst(leader, amount !== 'many' || this.burstCase.isFlood ? amount : 'few');
+    if (amount === 'many') this.convergeWithDuplicates();
+    else this.wait(maxWaitMs, () => this.hasConverged());
     return this.leader();
   }
 
-  /** A message with a full batch arrives again when its receiver has gone on. */
-  private settleWithCopies(): void {
+  /** Waits for the logs to converge, and duplicates each request that is the largest so far. The copy is stale when it arrives. */
+  private convergeWithDuplicates(): void {
     const { run } = this;
     const { cluster } = run;
     const copies = new Set<Envelope | undefined>();
     let mostEntries = 1;
-    this.wait(patienceMs, () => {
+    this.wait(maxWaitMs, () => {
       const envelope = cluster.inFlight.find((each) => entriesIn(each) > mostEntries);
       if (envelope) {
         mostEntries = entriesIn(envelope);
         copies.add(run.act({ type: 'duplicate', message: cluster.addressOf(envelope) }).copy);
       }
-      return this.isSettled() && !cluster.inFlight.some((each) => copies.has(each));
+      return this.hasConverged() && !cluster.inFlight.some((each) => copies.has(each));
     });
   }
 
-  /** Ends the term of a leader. If the others need its vote and lack its last entries, it wins the next term, too. */
+  /** Ends a leader's term. If the others need its vote and lack its last entries, it wins the next term, too. */
   private depose(leader: NodeId, unsent: Amount): void {
     const { run, abilities } = this;
     const rest = others(run, leader, ...this.away);
     const term = run.stateOf(leader).currentTerm;
     const isDeposed = () => this.leader() !== leader || run.stateOf(leader).currentTerm !== term;
     this.split([leader]);
-    this.burst(leader, unsent);
-    if (this.absence.hasOrders && abilities.transfers && unsent !== 'many') {
+    this.sendBurst(leader, unsent);
+    if (this.burstCase.hasOrders && abilities.transfers && unsent !== 'many') {
       this.split();
       this.act(() => run.transfer(leader, run.random.pick(rest)), leader);
       this.wait(2 * heartbeatInterval, isDeposed);
@@ -143,35 +145,35 @@ class Bursts {
       this.crash(leader);
       this.act(() => run.attempt({ type: 'restart', node: leader }));
     } else {
-      this.wait(patienceMs, () => rest.some((id) => run.stateOf(id).role !== 'follower'));
-      // With PreVote, nobody disturbs it. It has to notice that it hears from nobody.
-      const isAsking = () => rest.some((id) => run.stateOf(id).role === 'pre-candidate');
-      this.wait(patienceMs, () => !isAsking() || isDeposed());
+      this.wait(maxWaitMs, () => rest.some((id) => run.stateOf(id).role !== 'follower'));
+      // With PreVote, no newer term deposes the leader, so we wait for CheckQuorum to do it.
+      const hasPreCandidate = () => rest.some((id) => run.stateOf(id).role === 'pre-candidate');
+      this.wait(maxWaitMs, () => !hasPreCandidate() || isDeposed());
     }
     this.split();
-    this.wait(patienceMs, isDeposed);
+    this.wait(maxWaitMs, isDeposed);
   }
 
-  /** Clients ask before the logs are repaired, so what they cause may be the first that the node hears. */
-  private comeBack(first: NodeId): void {
+  /** Heals the partition. Clients send requests before the repair, so their messages may be the first that the old leader receives. */
+  private rejoin(first: NodeId): void {
     const { run } = this;
-    this.leave();
+    this.partitionAway();
     this.act(() => restartAll(run));
     const leader = this.leader() ?? first;
     for (const node of new Set([leader, first])) this.read(node);
-    if (run.random.chance(0.5)) this.burst(leader, 'few');
-    if (this.absence.isTorn && this.abilities.restarts) this.tear(first);
+    if (run.random.chance(0.5)) this.sendBurst(leader, 'few');
+    if (this.burstCase.isTorn && this.abilities.restarts) this.crashDuringRepair(first);
     this.wait(heartbeatInterval);
-    if (this.absence.isInterrupted) this.depose(leader, 'few');
-    this.wait(patienceMs, () => this.isSettled());
+    if (this.burstCase.isInterrupted) this.depose(leader, 'few');
+    this.wait(maxWaitMs, () => this.hasConverged());
     const last = this.leader() ?? first;
     if (this.votersOf(last).includes(first)) return this.wait(heartbeatInterval);
-    this.order(last, first);
-    this.wait(patienceMs, () => this.votersOf(last).includes(first));
+    this.toggleVoter(last, first);
+    this.wait(maxWaitMs, () => this.votersOf(last).includes(first));
   }
 
-  /** Nodes crash between their writes until the repair of this one's log has begun, with entries or with a snapshot. */
-  private tear(node: NodeId): void {
+  /** Nodes crash between their disk writes until the repair of `node`'s log has begun, with entries or with a snapshot. */
+  private crashDuringRepair(node: NodeId): void {
     const { run } = this;
     const advance = crashingOnce(run, 'last');
     const extent = () => {
@@ -179,20 +181,22 @@ class Bursts {
       return `${lastIncludedIndex} ${lastIndex}`;
     };
     const before = extent();
-    const end = run.cluster.now + patienceMs;
-    while (run.cluster.now < end && !this.isOver && extent() === before && !this.isSettled())
+    const end = run.cluster.now + maxWaitMs;
+    while (run.cluster.now < end && !this.isOver && extent() === before && !this.hasConverged())
       advance(5);
   }
 
-  /** Requests come much faster than replies. Some are reads, and some writes are sent twice. */
-  private burst(node: NodeId, amount: Amount): void {
+  /** Sends requests without waiting for replies. Some are reads, and some writes are sent twice. */
+  private sendBurst(node: NodeId, amount: Amount): void {
     const { run, abilities } = this;
     const [fewest, most] = writes[amount];
     for (let left = run.random.between(fewest, most); left > 0; left--) {
-      const isNamed = abilities.clients && run.random.chance(amount === 'few' ? 0.4 : 0.05);
-      const request = isNamed ? this.named(`y+=${this.requests}`) : `x=${this.requests++}`;
+      const hasSession = abilities.clients && run.random.chance(amount === 'few' ? 0.4 : 0.05);
+      const request = hasSession
+        ? this.fromNewClient(`y+=${this.requests}`)
+        : `x=${this.requests++}`;
       this.act(() => run.request(node, request), node);
-      if (!isNamed) continue;
+      if (!hasSession) continue;
       if (run.random.chance(0.3)) this.act(() => run.request(node, request), node);
       this.read(node);
     }
@@ -201,18 +205,18 @@ class Bursts {
   private read(node: NodeId): void {
     if (!this.abilities.clients) return;
     for (const read of ['index', 'lease'] as const) {
-      this.act(() => this.run.request(node, { ...this.named('y?'), read }), node);
+      this.act(() => this.run.request(node, { ...this.fromNewClient('y?'), read }), node);
     }
   }
 
-  /** A client has one request under way at a time, so each is another one's. */
-  private named(command: string): ClientCommand {
+  /** A client may have only one request outstanding, so each request gets a new client. */
+  private fromNewClient(command: string): ClientCommand {
     return { client: `C${this.requests++}`, sequence: 1, command };
   }
 
   /** Asks a leader to remove a node that is a voter, or to add one that is not. */
-  private order(leader: NodeId, node: NodeId): void {
-    if (!this.absence.hasOrders || !this.abilities.changes) return;
+  private toggleVoter(leader: NodeId, node: NodeId): void {
+    if (!this.burstCase.hasOrders || !this.abilities.changes) return;
     const now = this.votersOf(leader);
     const voters = now.includes(node) ? now.filter((id) => id !== node) : [...now, node];
     if (voters.length > 0) this.act(() => this.run.change(leader, ...voters), leader);
@@ -222,12 +226,12 @@ class Bursts {
     return this.run.stateOf(id).configuration?.at(-1) ?? this.run.cluster.nodes;
   }
 
-  private leave(...away: NodeId[]): void {
+  private partitionAway(...away: NodeId[]): void {
     this.away = away;
     this.split();
   }
 
-  /** Only these groups, those who are away, and the rest hear each other. */
+  /** Partitions the network into these groups, the nodes that are away, and the rest. If that leaves one group, the network heals. */
   private split(...groups: NodeId[][]): void {
     const apart = [...groups, [...this.away]].filter(({ length }) => length > 0);
     const { run } = this;
@@ -240,7 +244,7 @@ class Bursts {
     this.act(() => this.run.crash(node), node);
   }
 
-  /** Of the running nodes that are not away, the leader of the latest term. */
+  /** The leader with the highest term among the running nodes that are not away. */
   private leader(): NodeId | undefined {
     const { run } = this;
     return others(run, ...this.away)
@@ -252,7 +256,7 @@ class Bursts {
   }
 
   /** Whether the voters that are not away have the log of their leader, which has committed all that it can. */
-  private isSettled(): boolean {
+  private hasConverged(): boolean {
     const { run, away } = this;
     const leader = this.leader();
     if (leader === undefined) return false;
@@ -273,21 +277,21 @@ class Bursts {
     return lastApplied >= commitIndex;
   }
 
-  private wait(mostMs: number, isDone = () => false): void {
-    const { run, absence, abilities } = this;
+  private wait(maxMs: number, isDone = () => false): void {
+    const { run, burstCase, abilities } = this;
     const mayCrash = abilities.restarts && this.away.length === 0;
     const crashes = mayCrash && { crashWithin: 0.02, restartEveryMs: 5 };
-    const faults = absence.isRough ? { drop: 0.05, duplicate: 0.05, ...crashes } : {};
-    const end = run.cluster.now + mostMs;
+    const faults = burstCase.isRough ? { drop: 0.05, duplicate: 0.05, ...crashes } : {};
+    const end = run.cluster.now + maxMs;
     while (run.cluster.now < end && !this.isOver && !isDone()) run.runFor(5, faults);
   }
 
-  /** Does something unless the run is over, or the node that it needs is down. */
+  /** Injects a fault or a request, unless the run is over or `node` is down. */
   private act(act: () => unknown, node?: NodeId): void {
     if (!this.isOver && (node === undefined || this.run.cluster.isUp(node))) act();
   }
 
   private get isOver(): boolean {
-    return this.run.violation !== undefined || this.run.steps > mostSteps;
+    return this.run.violation !== undefined || this.run.steps > maxSteps;
   }
 }

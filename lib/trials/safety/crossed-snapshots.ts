@@ -1,4 +1,5 @@
-// Runs in which every chunk of an older snapshot arrives after every chunk of a newer one from the same leader (Fig. 13).
+// Exposes a follower that mixes the chunks of two snapshots, for example by completing a newer one with the last chunk of an older
+// one (Fig. 13). Every chunk of the older snapshot arrives again between the chunks of the newer one, from the same leader.
 
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
@@ -6,46 +7,46 @@ import { Steering } from '../drivers/steering.ts';
 import type { ShortRun } from '../trial.ts';
 import { logAt, miss, missedIn, oneRunOfEach } from '../trial.ts';
 
-/** Nobody is asked to compact its log, so it may never happen. */
-const mostWrites = 40;
+/** Nodes decide for themselves when to compact, so we give up after this many writes. */
+const maxWrites = 40;
 
-/** A follower may start over with each old chunk, so they have to stop at some point. */
-const mostCrossings = 8;
+/** A follower may restart the transfer at each stale chunk, so we stop injecting them after this many new chunks. */
+const maxInterleavedChunks = 8;
 
-interface Crossing {
+interface SnapshotCase {
   /** The number of keys in the older snapshot. */
   readonly keys: number;
   /**
-   * Whether C lacks only entries that are late. Some leaders finish a snapshot that they have begun, and give it up only if those
-   * arrive. Others switch to the newer one anyway.
+   * Whether the entries that C lacks are only delayed, not lost. Some leaders abandon a snapshot in progress only if the follower
+   * catches up by entries. Others switch to the newer snapshot anyway.
    */
-  readonly isClose: boolean;
+  readonly getsDelayedEntries: boolean;
 }
 
-/** Most sizes of a chunk divide one of these numbers, so the older snapshot ends just where a chunk of the newer one does. */
-const crossings: readonly Crossing[] = [2, 12].flatMap((keys) =>
-  [true, false].map((isClose) => ({ keys, isClose })),
+/** Most chunk sizes divide one of these numbers, so the older snapshot ends exactly at a chunk boundary of the newer one. */
+const cases: readonly SnapshotCase[] = [2, 12].flatMap((keys) =>
+  [true, false].map((getsDelayedEntries) => ({ keys, getsDelayedEntries })),
 );
 
 export const crossedSnapshots: ShortRun = {
   name: 'crossed-snapshots',
   ...oneRunOfEach(
-    ...crossings.map((crossing) => ({
+    ...cases.map((snapshotCase) => ({
       size: 3,
-      play: (run: Run) => missedIn(() => cross(new Steering(run), crossing)),
+      play: (run: Run) => missedIn(() => interleaveChunks(new Steering(run), snapshotCase)),
     })),
   ),
 };
 
 const isChunk = ({ message }: Envelope) => message.type === 'InstallSnapshot';
 
-function cross(steer: Steering, { keys, isClose }: Crossing): void {
+function interleaveChunks(steer: Steering, { keys, getsDelayedEntries }: SnapshotCase): void {
   steer.elect('A', 'B', 'C');
   const keysUpTo = (length: number) => Array.from({ length }, (_, place) => `k${place}`);
-  const entries = writeUntilCompacted(steer, keysUpTo(keys), isClose);
+  const entries = writeUntilCompacted(steer, keysUpTo(keys), getsDelayedEntries);
   const oldChunks = sendAllButLastChunk(steer);
-  // C doesn't hear that these are committed, so the older snapshot is still news to it.
-  for (const envelope of isClose ? entries : []) steer.act('deliver', envelope);
+  // C doesn't learn that these entries are committed, so it still has a use for the older snapshot.
+  for (const envelope of getsDelayedEntries ? entries : []) steer.act('deliver', envelope);
   steer.talk(['A', 'C'], ({ message }) => message.to === 'A');
   // The next snapshot is longer, and differs in the last chunk of the older one.
   writeUntilCompacted(steer, keysUpTo(keys + 2).slice(-3), false);
@@ -54,7 +55,7 @@ function cross(steer: Steering, { keys, isClose }: Crossing): void {
   steer.talk(['A', 'C'], (envelope) => {
     if (!isChunk(envelope)) return true;
     chunks += 1;
-    if (chunks === 1 || chunks > mostCrossings) return true;
+    if (chunks === 1 || chunks > maxInterleavedChunks) return true;
     for (const old of oldChunks) {
       // The replies are lost, because each could start another stream of chunks.
       for (const reply of steer.act('deliver', steer.copy(old)).sent ?? [])
@@ -64,14 +65,14 @@ function cross(steer: Steering, { keys, isClose }: Crossing): void {
   });
 }
 
-/** Clients write each key, and go on until A discards an entry that C lacks. Returns the last requests to C, which are late. */
+/** Writes each key, and goes on until A compacts an entry that C lacks. Returns the last requests to C, which are still in flight. */
 function writeUntilCompacted(
   steer: Steering,
   keys: readonly string[],
   reachC: boolean,
 ): Envelope[] {
   const { run } = steer;
-  for (let count = 0; count < mostWrites; count++) {
+  for (let count = 0; count < maxWrites; count++) {
     const discarded = Math.max(logAt(run, 'A').lastIncludedIndex, steer.lastIndex('C'));
     run.request('A', `${keys[count % keys.length]}=${run.steps}`);
     steer.beat('A');
@@ -85,7 +86,7 @@ function writeUntilCompacted(
   return miss('A takes no snapshot');
 }
 
-/** The chunk that would complete the snapshot is lost. Returns a late copy of each chunk, including that one. */
+/** Drops the chunk that would complete the snapshot. Returns a delayed copy of each chunk, including that one. */
 function sendAllButLastChunk(steer: Steering): Envelope[] {
   const { cluster } = steer.run;
   const chunks: Envelope[] = [];

@@ -1,5 +1,6 @@
-// Runs in which a rival's requests for votes and pre-votes arrive after each step of an election and of the repair that follows.
-// The rival really sends them, and the network only delays them. No client reads, so timers that run out early break no lease.
+// Exposes a voter that grants a vote or pre-vote at the wrong moment, for example while its log is being repaired, because it
+// doesn't count a rejected AppendEntries as contact with the leader. A rival's delayed requests arrive after each step of an
+// election and a repair. No client reads, so timers that fire early break no lease.
 
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
@@ -9,21 +10,21 @@ import { beat, converse, holdBack, startElection, winElection, write } from '../
 import type { ShortRun } from '../trial.ts';
 import { leads, logAt, nodesNamed } from '../trial.ts';
 
-/** A timeout, and a round trip each for the pre-vote, the vote, rejected entries, and accepted ones. */
-const moments = 9;
+/** The steps to interrupt: a timeout, and a round trip each for the pre-vote, the vote, rejected entries, and accepted ones. */
+const stepsToInterrupt = 9;
 
-/** A is elected and repairs the log of B. The seed says after which step the requests of C reach the node that took it. */
+/** A is elected and repairs B's log. The seed picks a step, and C's requests reach the node that has just taken it. */
 export const awkwardRequests: ShortRun = {
   name: 'awkward-requests',
-  runs: moments,
+  runs: stepsToInterrupt,
   ignoresAbilities: true,
   nodes: () => nodesNamed(3),
   play(run, seed) {
     divergeLogs(run);
     // C asks for the term that A is about to win, and then for the next one.
-    const requests = [...stand(run, 'C'), ...stand(run, 'C')];
+    const requests = [...campaign(run, 'C'), ...campaign(run, 'C')];
     const late = holdBack(run);
-    const receiver = electAndRepair(run, seed % moments, late);
+    const receiver = electAndRepair(run, seed % stepsToInterrupt, late);
     for (const request of requests) {
       if (request.message.to === receiver && !run.violation)
         run.attempt({ type: 'deliver', message: run.cluster.addressOf(request) });
@@ -34,17 +35,17 @@ export const awkwardRequests: ShortRun = {
 
 /** B gets an entry that conflicts with a newer one of A and C. In the end, nobody leads. */
 function divergeLogs(run: Run): void {
-  lead(run, 'B', 'C');
-  const late = lead(run, 'C', 'A');
+  electWithEntry(run, 'B', 'C');
+  const late = electWithEntry(run, 'C', 'A');
   converse(run, ['C', 'A'], { late });
   if (logAt(run, 'A').lastIndex === 0) sendHeartbeat(run, 'C', 'A');
   sendHeartbeat(run, 'B', 'A');
-  stand(run, 'A');
+  campaign(run, 'A');
   sendHeartbeat(run, 'C', 'A');
 }
 
-/** A node wins, and gets an entry that it has not passed on yet. Returns the messages from before its election. */
-function lead(run: Run, leader: NodeId, voter: NodeId): Set<number> {
+/** Elects a leader, and gives it an entry that it has not replicated yet. Returns the messages from before its election. */
+function electWithEntry(run: Run, leader: NodeId, voter: NodeId): Set<number> {
   const late = holdBack(run);
   const until = () => leads(run, leader);
   winElection(run, leader, [voter], () => converse(run, [leader, voter], { late, until }));
@@ -60,7 +61,7 @@ function sendHeartbeat(run: Run, leader: NodeId, receiver: NodeId): void {
 }
 
 /** A node begins a term, with a pre-vote from B if it needs one. Returns its requests, which are all still in flight. */
-function stand(run: Run, candidate: NodeId): Envelope[] {
+function campaign(run: Run, candidate: NodeId): Envelope[] {
   const earlier = holdBack(run);
   const { currentTerm } = run.stateOf(candidate);
   startElection(run, [candidate, 'B'], candidate);
@@ -74,7 +75,7 @@ function stand(run: Run, candidate: NodeId): Envelope[] {
   );
 }
 
-/** A times out, and this many messages between A and B arrive. Returns the node that took the last step. */
+/** A starts an election, and up to `deliveries` messages between A and B arrive. Returns the node that took the last step. */
 function electAndRepair(run: Run, deliveries: number, late: ReadonlySet<number>): NodeId {
   const findNext = () =>
     run.cluster.inFlight.find(({ id, message }) => !late.has(id) && message.to !== 'C');

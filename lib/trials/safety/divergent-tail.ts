@@ -1,4 +1,5 @@
-// A run in which a former leader comes back with many entries that nobody else has (Fig. 7).
+// Exposes bugs in log repair, such as a follower that acknowledges its whole log instead of the part that the request matched. A
+// former leader rejoins with many uncommitted entries that nobody else has (Fig. 7).
 
 import type { Random } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -13,59 +14,60 @@ export const oldTail: ShortRun = {
   ignoresAbilities: true,
   runsBesideHeavy: 3,
   nodes: (seed) => nodesNamed(seed % 3 === 2 ? 5 : 3),
-  play: (run) => replaceOldTail(run, run.random),
+  play: (run) => repairDivergentTail(run, run.random),
 };
 
 /**
- * The first leader appends entries that reach everybody, and then more that reach nobody. The others elect two more leaders. The
- * last of them does not know what the first one has, and finds out with heartbeats.
+ * The first leader appends entries that reach everybody, and then more that reach nobody. The others hold two more elections. The
+ * last leader knows nothing about the first one's log, and probes it with heartbeats.
  */
-function replaceOldTail(run: Run, random: Random): void {
+function repairDivergentTail(run: Run, random: Random): void {
   const { nodes } = run.cluster;
   const first = random.pick(nodes);
   const others = nodes.filter((id) => id !== first);
   const second = random.pick(others);
   const last = random.pick(others);
-  const among = (group: readonly NodeId[]) =>
+  const deliverAmong = (group: readonly NodeId[]) =>
     exchange(run, random, group, { arrive: 1, duplicate: 0, most: 200 });
   const append = (node: NodeId, low: number, high: number) => {
     for (let left = random.between(low, high); left > 0; left--) write(run, node);
   };
   startElection(run, nodes, first);
-  among(nodes);
+  deliverAmong(nodes);
   append(first, 1, 5);
-  among(nodes);
+  deliverAmong(nodes);
   append(first, 4, 9);
   run.dropAll();
   startElection(run, others, second);
-  among(others);
-  // Sometimes, the first one asks for votes, and again once it has learned the term. Its log is longer, but older.
-  const asks = random.chance(0.4);
-  append(second, asks ? 1 : 4, asks ? 2 : 9);
-  if (asks) {
-    among(others);
+  deliverAmong(others);
+  // In some runs, the first leader campaigns instead, and again once it has learned the term. Its log is longer, but less up to
+  // date.
+  const firstCampaigns = random.chance(0.4);
+  append(second, firstCampaigns ? 1 : 4, firstCampaigns ? 2 : 9);
+  if (firstCampaigns) {
+    deliverAmong(others);
     run.dropAll();
     for (let times = 0; times < 2; times++) {
       startElection(run, nodes, first);
-      among(nodes);
+      deliverAmong(nodes);
     }
     return;
   }
-  // Sometimes, the next leader has to commit these.
-  if (random.chance(0.5)) among(others);
-  else among([second, last]);
+  // The second leader's entries reach either all of its followers or only the next leader, which then has to commit them.
+  if (random.chance(0.5)) deliverAmong(others);
+  else deliverAmong([second, last]);
   run.dropAll();
-  // A leader that hears from nobody steps down (thesis §6.2).
+  // Two timeouts without replies make the second leader step down under CheckQuorum (thesis §6.2).
   for (let count = 0; count < 2 && last !== second; count++) {
     run.attempt({ type: 'timeout', node: second, timer: 'election' });
   }
   startElection(run, others, last);
-  // Its first entries may be lost. Then the others hear only its heartbeats.
-  const isHeard = random.chance(0.5);
-  const until = () => !isHeard && leads(run, last);
+  // The last leader's first entries may be lost. Then its followers get only its heartbeats.
+  const entriesArrive = random.chance(0.5);
+  const until = () => !entriesArrive && leads(run, last);
   exchange(run, random, others, { arrive: 1, duplicate: 0, most: 200, until });
   append(last, 0, 2);
-  if (isHeard) among(others);
+  if (entriesArrive) deliverAmong(others);
   run.dropAll();
   const late = new Set<number>();
   const isShort = random.chance(0.5);

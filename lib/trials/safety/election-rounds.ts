@@ -1,4 +1,5 @@
-// Rounds of elections in which chance decides who hears what. They find the most mistakes for the fewest steps.
+// Plays rounds of elections in which a random subset of the nodes gets each message. They expose the most bugs per step, such as a
+// follower that accepts a stale leader.
 
 import { Clients } from '../../cluster/clients.ts';
 import type { Random } from '../../cluster/random.ts';
@@ -12,14 +13,14 @@ import { elect, replicate, serve } from '../drivers/expectations.ts';
 import type { Abilities, ShortRun, Trial } from '../trial.ts';
 import { leads, nodesNamed } from '../trial.ts';
 
-/** Once the members have changed, there may be too few of them to go on, so these runs have no goal. */
+/** A membership change may leave too few voters to make progress, so these runs check only safety. */
 const roundsOf = (name: string, size: number, runs: number): ShortRun => ({
   name,
   runs,
   nodes: () => nodesNamed(size),
   play(run, seed, abilities) {
     if (abilities.changes) changeMembers(run, run.random);
-    rounds(run, run.random, 8, abilities);
+    playRounds(run, run.random, 8, abilities);
   },
 });
 
@@ -29,9 +30,10 @@ export const roundsOfThree: ShortRun = {
   isVaried: true,
 };
 
-/** Only in a larger cluster can a candidate collect votes in several elections. */
+/** Exposes a candidate that keeps the votes of an earlier election. Of three nodes, the first vote that it receives already wins. */
 export const roundsOfFive: ShortRun = { ...roundsOf('rounds-of-five', 5, 6), runsBesideHeavy: 3 };
 
+/** Exposes state that outlives the faults and blocks progress, such as a nextIndex that never backs off far enough. */
 export const recovery: Trial = {
   name: 'recovery',
   title: 'Recovers after many leaders',
@@ -40,12 +42,12 @@ export const recovery: Trial = {
   runs: 12,
   nodes: () => nodesNamed(3),
   play(run, seed, abilities) {
-    rounds(run, run.random, 4, abilities);
+    playRounds(run, run.random, 4, abilities);
     // A new leader has to find out how far the logs agree.
     const { nodes } = run.cluster;
     const states = nodes.map((id) => run.stateOf(id));
     const followers = states.filter(({ role }) => role !== 'leader');
-    if (abilities.clients) letLeasesEnd(run);
+    if (abilities.clients) expireLeases(run);
     startElection(run, nodes, bestOf(followers.length > 0 ? followers : states));
     exchange(run, run.random, nodes, { arrive: 1, duplicate: 0 });
     elect(run);
@@ -56,53 +58,67 @@ export const recovery: Trial = {
 };
 
 /**
- * In each round, some nodes lose their leader, and one of them starts an election. What the leaders append then reaches only
- * some of the others. Messages of earlier rounds may arrive at any time.
+ * In each round, a random group loses its leader, and one of its nodes starts an election. What a leader then appends reaches only
+ * some followers. Messages of earlier rounds may arrive at any time.
  */
-function rounds(run: Run, random: Random, count: number, abilities: Abilities): void {
+function playRounds(run: Run, random: Random, count: number, abilities: Abilities): void {
   const { commands, restarts, clients } = abilities;
   const duplicate = random.pick([0, 0.1, 0.4]);
-  // Where fewer messages arrive at once, more of them arrive late.
+  // The chances that a message arrives in its round, and that one left over stays in flight for the next.
   const [arrive, keep] = random.pick([
     [1, 0],
     [0.9, 1],
     [0.7, 1],
   ]);
-  // Leaders that reach nobody leave logs behind that have little in common (Fig. 7).
-  const alone = random.pick([0.1, 0.4, 0.8]);
+  // Isolated leaders leave logs behind that have little in common (Fig. 7).
+  const isolationChance = random.pick([0.1, 0.4, 0.8]);
   const crashes = restarts ? random.pick([0, 0.3]) : 0;
   const { cluster } = run;
-  const ask = clients && random.chance(0.5) ? asking(run, random) : undefined;
-  /** The nodes that the last leader told what it appended. */
-  let told: readonly NodeId[] = [];
+  const ask = clients && random.chance(0.5) ? createClients(run, random) : undefined;
+  /** The last leader and the nodes that it replicated to. The next group tends to exclude them. */
+  let lastReached: readonly NodeId[] = [];
   let candidate: NodeId = '';
   for (let round = 0; round < count && !run.violation; round++) {
-    // In the end, a leader appends much that nobody gets, and the others go on without it.
-    const isLeft = round === count - 2;
-    const goesOn = round === count - 1;
+    // The next-to-last round isolates its leader, and in the last round, a bare majority goes on without it.
+    const isNextToLast = round === count - 2;
+    const isLast = round === count - 1;
     if (restarts && random.chance(0.3)) {
       const node = random.pick(cluster.nodes);
       run.attempt({ type: 'crash', node });
       run.attempt({ type: 'restart', node });
     }
     const all = cluster.nodes.length;
-    const size = goesOn || random.chance(0.7) ? Math.floor(all / 2) + 1 : random.between(2, all);
-    const group = sample(cluster.nodes, size, random, goesOn || random.chance(0.7) ? told : []);
+    const size = isLast || random.chance(0.7) ? Math.floor(all / 2) + 1 : random.between(2, all);
+    const group = sample(
+      cluster.nodes,
+      size,
+      random,
+      isLast || random.chance(0.7) ? lastReached : [],
+    );
     const late = new Set(cluster.inFlight.filter(() => random.chance(0.5)).map(({ id }) => id));
-    if (ask) letLeasesEnd(run);
+    if (ask) expireLeases(run);
     if (random.chance(0.3)) stepDown(run, random, { arrive, duplicate });
-    // The same node may fail several times in a row. Only one whose log is good enough can win.
+    // The same candidate may lose several times in a row. It can win only if its log is up to date, so we favor the best log.
     if (!group.includes(candidate) || random.chance(0.5)) candidate = random.pick(group);
     if (random.chance(0.7)) candidate = bestOf(group.map((id) => run.stateOf(id)));
     startElection(run, group, candidate);
-    // Sometimes, the first messages of a new leader are late.
-    const isAlone = !goesOn && (isLeft || random.chance(alone));
-    const isSilent = isAlone || random.chance(0.5);
-    const until = () => isSilent && leads(run, candidate);
+    // In some rounds, a new leader's first AppendEntries are delayed.
+    const isIsolated = !isLast && (isNextToLast || random.chance(isolationChance));
+    const delaysFirstAppend = isIsolated || random.chance(0.5);
+    const until = () => delaysFirstAppend && leads(run, candidate);
     exchange(run, random, group, { arrive, duplicate, late, until, crashes });
     for (const id of group) {
       if (!leads(run, id)) continue;
-      told = lead(run, random, { id, group, isAlone, arrive, duplicate, crashes, commands, ask });
+      lastReached = appendAndReplicate(run, random, {
+        id,
+        group,
+        isIsolated,
+        arrive,
+        duplicate,
+        crashes,
+        commands,
+        ask,
+      });
     }
     for (const envelope of [...cluster.inFlight]) {
       if (!random.chance(keep)) run.attempt({ type: 'drop', message: cluster.addressOf(envelope) });
@@ -110,20 +126,21 @@ function rounds(run: Run, random: Random, count: number, abilities: Abilities): 
   }
 }
 
-interface Leader extends Exchange {
+/** A leader of one round, and the faults of its messages. */
+interface RoundLeader extends Exchange {
   readonly id: NodeId;
-  /** The nodes that it asked for their vote. */
+  /** The nodes that took part in the election. */
   readonly group: readonly NodeId[];
-  /** Whether it reaches nobody. */
-  readonly isAlone: boolean;
-  /** Whether it takes commands. */
+  /** Whether it is isolated, so that its entries reach no follower. */
+  readonly isIsolated: boolean;
+  /** Whether the nodes have a log, and so take commands. */
   readonly commands: true | undefined;
-  /** What its named clients ask for. */
+  /** Returns the next request of a client with a session, addressed to `node`. */
   readonly ask: ((node: NodeId) => Act | undefined) | undefined;
 }
 
-/** Clients that ask this node next, and ask again until they are answered. */
-function asking(run: Run, random: Random): Leader['ask'] {
+/** Creates two clients with sessions, which retry until they are answered. */
+function createClients(run: Run, random: Random): RoundLeader['ask'] {
   const clients = new Clients(['Ann', 'Ben'], random, { keys: ['x'], deaf: 0.1, late: 0.1 });
   run.listen((step) => clients.see(step));
   return (node) => {
@@ -132,7 +149,7 @@ function asking(run: Run, random: Random): Leader['ask'] {
   };
 }
 
-/** A leader that has heard from nobody steps down (thesis §6.2), and then gets replies that were late. */
+/** Makes a leader step down by CheckQuorum (thesis §6.2), and then delivers delayed messages, such as replies to it. */
 function stepDown(run: Run, random: Random, chances: Exchange): void {
   const { nodes } = run.cluster;
   const leader = nodes.find((id) => leads(run, id));
@@ -142,59 +159,66 @@ function stepDown(run: Run, random: Random, chances: Exchange): void {
   if (!leads(run, leader)) exchange(run, random, nodes, { ...chances, most: 9 });
 }
 
-/** The first leader begins to change the members, so that the next ones find an unfinished change in their logs. */
+/** The first leader starts a membership change, so that later leaders find an unfinished change in their logs. */
 function changeMembers(run: Run, random: Random): void {
   const { nodes } = run.cluster;
   const node = random.pick(nodes);
   run.attempt({ type: 'timeout', node, timer: 'election' });
   exchange(run, random, nodes, { arrive: 1, duplicate: 0 });
-  // Another change may come too early.
+  // A second request may arrive while the first change is still in progress.
   for (let left = random.between(1, 2); left > 0; left--) {
     const voters = sample(nodes, random.between(1, nodes.length - 1), random);
     run.attempt({ type: 'change', node, voters });
   }
 }
 
-/** By the time that a node no longer waits for a leader, that leader has sent some heartbeats (thesis §6.4.1). */
-function letLeasesEnd(run: Run): void {
+/**
+ * Fires an election timeout's worth of heartbeats. These rounds have no clock, but leases must expire before an election (thesis
+ * §6.4.1).
+ */
+function expireLeases(run: Run): void {
   for (const node of run.cluster.nodes) {
     for (let sent = 0; sent < electionTimeout.low; sent += heartbeatInterval) beat(run, node);
   }
 }
 
-/** A leader gets some commands. Returns the nodes that it tells. */
-function lead(run: Run, random: Random, leader: Leader): readonly NodeId[] {
-  const { id, group, isAlone, commands, ask, ...chances } = leader;
+/** A leader takes some commands, and replicates them to random nodes. Returns those nodes, including the leader. */
+function appendAndReplicate(run: Run, random: Random, leader: RoundLeader): readonly NodeId[] {
+  const { id, group, isIsolated, commands, ask, ...chances } = leader;
   const { cluster } = run;
-  // Also nodes that it did not ask for their vote may hear from it.
-  const near = random.chance(0.5) ? group : cluster.nodes;
-  const others = isAlone ? [] : sample(near, random.between(1, near.length), random);
-  const hears = [...new Set([id, ...others])];
-  // Only its term tells an entry from another one with the same command.
-  const different = random.pick([1, Infinity]);
+  // Its entries may also reach nodes that took no part in the election.
+  const reachable = random.chance(0.5) ? group : cluster.nodes;
+  const others = isIsolated ? [] : sample(reachable, random.between(1, reachable.length), random);
+  const getEntries = [...new Set([id, ...others])];
+  // Sometimes all commands are the same, so that only the term distinguishes two entries at one index.
+  const distinctCommands = random.pick([1, Infinity]);
   const request = () =>
-    ({ type: 'request', node: id, command: `x=${run.steps % different}` }) as const;
-  for (let left = random.pick(isAlone ? [1, 4, 9] : [0, 1, 4, 9]); commands && left > 0; left--) {
+    ({ type: 'request', node: id, command: `x=${run.steps % distinctCommands}` }) as const;
+  for (
+    let left = random.pick(isIsolated ? [1, 4, 9] : [0, 1, 4, 9]);
+    commands && left > 0;
+    left--
+  ) {
     run.attempt(ask?.(id) ?? request());
   }
-  // Sometimes, the entries do not arrive in time, and the next heartbeat does.
+  // Sometimes the next heartbeat overtakes the entries.
   const isLate = random.chance(0.3);
-  if (!isLate) exchange(run, random, hears, chances);
+  if (!isLate) exchange(run, random, getEntries, chances);
   const late = isLate ? holdBack(run) : new Set<number>();
   if (isLate || random.chance(0.5)) beat(run, id);
-  // Some that missed the entries hear the heartbeat.
-  const hearing = !isAlone && random.chance(0.5) ? group : hears;
-  exchange(run, random, hearing, { ...chances, late });
-  // What it appends after that reaches nobody in time, so the others have only some of the entries of its term.
+  // The heartbeat may reach followers that missed the entries.
+  const getHeartbeat = !isIsolated && random.chance(0.5) ? group : getEntries;
+  exchange(run, random, getHeartbeat, { ...chances, late });
+  // These last entries are not delivered in this round, so followers have only a prefix of the term's entries.
   if (commands && random.chance(0.3)) {
     for (let left = random.between(1, 4); left > 0; left--) {
       run.attempt(request());
     }
   }
-  return hears;
+  return getEntries;
 }
 
-/** Some of the items. Those to avoid are left out first. */
+/** Picks `size` random items, and includes those in `avoid` only if there are too few others. */
 function sample<T>(
   items: readonly T[],
   size: number,
@@ -203,8 +227,8 @@ function sample<T>(
 ): T[] {
   const left = [...items];
   while (left.length > size) {
-    const worse = left.filter((item) => avoid.includes(item));
-    left.splice(left.indexOf(random.pick(worse.length > 0 ? worse : left)), 1);
+    const avoided = left.filter((item) => avoid.includes(item));
+    left.splice(left.indexOf(random.pick(avoided.length > 0 ? avoided : left)), 1);
   }
   return left;
 }

@@ -1,4 +1,5 @@
-// Runs on a clock, in conditions that are far rougher than any real network, because coincidences are what finds mistakes.
+// Exposes races, such as a duplicated vote that is counted twice. Timeouts and latencies are random and overlap far more than on any
+// real network, and random faults come on top.
 
 import { Clients } from '../../cluster/clients.ts';
 import type { Random, Timing } from '../../cluster/random.ts';
@@ -16,32 +17,39 @@ export const rough: ShortRun = {
   runsBesideHeavy: 8,
   isVaried: true,
   nodes: (seed) => nodesNamed([3, 5, 4][seed % 3] ?? 3),
-  timing: roughTiming,
+  timing: drawTiming,
   play(run, seed, abilities) {
-    const during = roughConditions(randomFrom(seed), abilities);
+    const conditions = roughConditions(randomFrom(seed), abilities);
     while (run.steps < stepsPerRun && !run.violation && run.cluster.now < 100 * stepsPerRun) {
-      run.runFor(100, during);
+      run.runFor(100, conditions);
     }
   },
 };
 
-/** Most messages are fast in some runs and slow in others, and any of them may be overtaken by a timeout. */
-function roughTiming(random: Random): Timing {
-  const fast = random.pick([0, 0.6, 0.8, 0.95]);
+/** Each run draws its own share of slow messages, and any message may be overtaken by a timeout. */
+function drawTiming(random: Random): Timing {
+  const fastChance = random.pick([0, 0.6, 0.8, 0.95]);
   const slowestMs = random.pick([100, 300, 1000]);
   const longestMs = random.pick([100, 200, 400, 800]);
   return {
-    latency: () => (random.chance(fast) ? random.between(1, 10) : random.between(1, slowestMs)),
+    latency: () =>
+      random.chance(fastChance) ? random.between(1, 10) : random.between(1, slowestMs),
     election: () => random.between(10, longestMs),
     heartbeat: () => random.between(10, longestMs),
     contact: () => random.between(10, longestMs),
   };
 }
 
-/** Here, timers keep no promises, so nobody can rely on a lease. */
-const hasty = { keys: ['x'], reads: ['index'], deaf: 0.1, late: 0.1, patience: 200 } as const;
+/** These clients never ask for lease reads, because leases are unsafe if timers may fire at any time. */
+const clientOptions = {
+  keys: ['x'],
+  reads: ['index'],
+  deaf: 0.1,
+  late: 0.1,
+  patience: 200,
+} as const;
 
-/** A run without some of the faults goes further in the others, so each run draws its own faults and load. */
+/** Swarm testing: each run draws its own subset of faults and load, because one kind of fault can keep a run from exploring another. */
 function roughConditions(random: Random, abilities: Abilities): Faults & Load {
   const { commands, restarts, changes, transfers = false, clients } = abilities;
   const isCalm = random.chance(0.3);
@@ -55,7 +63,7 @@ function roughConditions(random: Random, abilities: Abilities): Faults & Load {
     ...(restarts && { crashWithin: random.pick([0, 0.02, 0.1]) }),
     ...(changes && { administerEveryMs: random.pick([100, 300]), transfers }),
     ...(clients && random.chance(0.5)
-      ? { clients: new Clients(['Ann', 'Ben'], random, hasty) }
+      ? { clients: new Clients(['Ann', 'Ben'], random, clientOptions) }
       : commands && { requestEveryMs: random.pick([50, 100, 300]) }),
   };
 }

@@ -1,4 +1,4 @@
-// A run in which a follower has missed more committed entries than fit into one request.
+// Exposes a follower that adopts leaderCommit even if the request brings only some of the committed entries.
 
 import { batchSizeOf } from '../drivers/batch-size.ts';
 import { steered } from '../drivers/steering.ts';
@@ -6,9 +6,9 @@ import { steered } from '../drivers/steering.ts';
 /** A leader may probe first, and go on only with a heartbeat. */
 const beatsToCatchUp = 3;
 
-/** C hears of a commitIndex beyond the entries that it gets (Fig. 2 AppendEntries 5). No log needs a repair. */
+/** C misses more than one batch, so leaderCommit is beyond the entries that it gets (Fig. 2 AppendEntries 5). No logs conflict. */
 export const farBehind = steered('far-behind', 3, (steer) => {
-  // If a node has no limit, only a heartbeat ends early, and a short log is enough for that.
+  // Without a batch limit, only a heartbeat ends before the log does, and a short log is enough.
   const batch = batchSizeOf(steer.run.cluster.node) ?? 2;
   steer.elect('A', 'B', 'C');
   while (steer.lastIndex('A') <= batch) {

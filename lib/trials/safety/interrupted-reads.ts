@@ -1,4 +1,4 @@
-// Runs in which clients read at a node whose time as leader has been interrupted, by a crash or by another leader (thesis §6.4).
+// Scripts in which clients read at a node whose leadership was interrupted, by a crash or by another leader (thesis §6.4).
 
 import type { Run } from '../../cluster/run.ts';
 import { startElection } from '../drivers/deliver.ts';
@@ -6,7 +6,10 @@ import { currentLeader, elect, replicate, serve } from '../drivers/expectations.
 import type { ShortRun } from '../trial.ts';
 import { isolate, nodesNamed, others, restartAll } from '../trial.ts';
 
-/** After a restart, a state machine is behind until its node hears what is committed. That also holds for the only node. */
+/**
+ * Exposes a stale read after a restart, when the state machine is behind until the node learns what is committed. Even the only node
+ * of a cluster must not answer at once.
+ */
 export const readsAfterRestart: ShortRun = {
   name: 'reads-after-restart',
   runs: 2,
@@ -25,10 +28,10 @@ export const readsAfterRestart: ShortRun = {
   },
 };
 
-/** Longer than a client waits, so that a read is too late if it needs as many heartbeats as this term had. */
+/** Longer than a client waits. So a later read times out if it waits for a heartbeat counter to get back to its value of this term. */
 const firstTermMs = 3000;
 
-/** A leader is deposed while a read waits, and is elected again. What is left of that read must not hold up the next ones. */
+/** Exposes a pending read that survives its term and blocks later reads. A leader is deposed during a read, and is elected again. */
 export function leadAgainAfterRead(run: Run): void {
   run.runFor(firstTermMs);
   const first = currentLeader(run).id;

@@ -1,4 +1,4 @@
-// Runs in which a leader gets a rejection that has long been out of date.
+// Scripts in which a leader receives a stale rejection of an AppendEntries.
 
 import { roundTripsToRecover } from '../../checks/properties/append-replies.ts';
 import { field } from '../../checks/steps.ts';
@@ -10,7 +10,10 @@ import { beat, converse, holdBack, startElection, write } from '../drivers/deliv
 import type { ShortRun } from '../trial.ts';
 import { leads, nodesNamed } from '../trial.ts';
 
-/** A leads, then B, and then A again. Only now do the heartbeats of its first term arrive. */
+/**
+ * Exposes a leader that steps down at any rejection. A leads, then B, and then A again. Only then do the heartbeats of A's first
+ * term arrive, and get rejected.
+ */
 export const lateHeartbeats: ShortRun = {
   name: 'late-heartbeats',
   runs: 1,
@@ -29,11 +32,14 @@ export const lateHeartbeats: ShortRun = {
       converse(run, nodes, { late });
     }
     converse(run, nodes);
-    letRecover(run, 'A');
+    letNextIndexRecover(run, 'A');
   },
 };
 
-/** C misses some entries, and rejects what the next leader sends. Once it has caught up, each rejection arrives again. */
+/**
+ * Exposes a leader that backs off at every duplicate rejection, even below index 1. C misses some entries, and rejects what the next
+ * leader sends. Once it has caught up, each rejection arrives again.
+ */
 export const lateRejections: ShortRun = {
   name: 'late-rejections',
   runs: 2,
@@ -49,27 +55,28 @@ export const lateRejections: ShortRun = {
     };
     startElection(run, nodes, 'A');
     converse(run, nodes);
-    // With an empty log, a rejection sends the leader back to the very first index.
+    // In even seeds, C's log has none of the commands, so the leader backs off to the start of the log.
     if (seed % 2 === 1) append('A', nodes);
     append('A', ['A', 'B']);
     append('A', ['A', 'B']);
     startElection(run, nodes, 'B');
     const late = new Set<number>();
     const copied = (message: Message) => field(message, 'success') === false;
-    // A leader that goes back one entry with each heartbeat needs this many.
+    // A leader that backs off by one entry per heartbeat needs this many.
     for (let beats = 0; beats < 4; beats++) {
       converse(run, nodes, { late, copied });
       beat(run, 'B');
     }
     converse(run, nodes, { late });
     converse(run, nodes);
-    letRecover(run, 'B');
+    letNextIndexRecover(run, 'B');
   },
 };
 
 /**
- * C has entries that A lacks when A leads again. It rejects the messages of A's first term, the newest first. That may send A far
- * back, so that its next message ends before the logs differ, although its leaderCommit does not.
+ * Exposes a follower that commits up to the end of its own log instead of the request's. A leads again, and C has entries that A
+ * lacks. C rejects the delayed requests of A's first term, the newest first. A may then back off so far that its next request ends
+ * before the logs diverge, although its leaderCommit is beyond that point.
  */
 export const sentTooFarBack: ShortRun = {
   name: 'sent-too-far-back',
@@ -92,7 +99,7 @@ export const sentTooFarBack: ShortRun = {
     };
     const copied = ({ type, to }: Message) => type === 'AppendEntries' && to === 'C';
     elect('A');
-    // More entries than fit into one of our messages.
+    // More entries than our own nodes send in one batch.
     for (let count = 0; count < 4; count++) {
       request('A');
       converse(run, cluster.nodes, { late, copied });
@@ -115,8 +122,8 @@ export const sentTooFarBack: ShortRun = {
   },
 };
 
-/** The leader sends a heartbeat, and more of them while it has a nextIndex that its log does not have. */
-function letRecover(run: Run, leader: NodeId): void {
+/** Gives the leader a heartbeat, and a few more while any nextIndex is out of range, so that it can correct itself. */
+function letNextIndexRecover(run: Run, leader: NodeId): void {
   for (let beats = 0; beats < roundTripsToRecover && !run.violation; beats++) {
     beat(run, leader);
     converse(run, run.cluster.nodes);

@@ -1,4 +1,4 @@
-// Runs in which snapshots are late, arrive twice, and are replaced by newer ones (Fig. 13), while nodes restart.
+// Scripts in which snapshots are delayed, duplicated, and replaced by newer ones (Fig. 13), or hold a voter's whole log.
 
 import type { Random } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -7,6 +7,7 @@ import { beat, converse, exchange, startElection, write } from '../drivers/deliv
 import type { Abilities, ShortRun } from '../trial.ts';
 import { logAt, nodesNamed } from '../trial.ts';
 
+/** Exposes a follower that installs a stale snapshot, and so rolls back its state. */
 export const lateSnapshots: ShortRun = {
   name: 'late-snapshots',
   runs: 4,
@@ -27,27 +28,27 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
   const late = new Set<number>();
   // With one key and without sessions, a snapshot fits in one message.
   const keys = random.pick([['x'], ['x', 'y', 'z']]);
-  const isNamed = clients && random.chance(0.5);
+  const hasSession = clients && random.chance(0.5);
   let sequence = 0;
   const ask = () => {
     sequence += 1;
     const command = `${keys[sequence % keys.length]}${clients ? '+=' : '='}${sequence % 10}`;
-    const client = isNamed && { client: 'Ann', sequence };
+    const client = hasSession && { client: 'Ann', sequence };
     run.attempt({ type: 'request', node: leader, command, ...client });
   };
   /** Copies of an old command may arrive late, and must not be executed again (§8). */
-  const askAgain = () => {
+  const retryOldCommand = () => {
     const old = { client: 'Ben', sequence: 1, command: 'x+=0' };
-    if (isNamed) run.attempt({ type: 'request', node: leader, ...old });
+    if (hasSession) run.attempt({ type: 'request', node: leader, ...old });
   };
-  askAgain();
+  retryOldCommand();
   for (let round = 0; round < 10 && !run.violation; round++) {
     const away = random.pick(nodes.filter((id) => id !== leader));
-    const near = nodes.filter((id) => id !== away);
-    // Nodes that learn of different numbers of entries at once compact their logs at different indexes.
+    const connected = nodes.filter((id) => id !== away);
+    // Bursts of random sizes make the nodes compact their logs at different indexes.
     for (let bursts = random.between(2, 4); bursts > 0; bursts--) {
       for (let left = random.between(1, 4); left > 0; left--) ask();
-      exchange(run, random, near, { arrive: 1, duplicate: 0, most: 60, late });
+      exchange(run, random, connected, { arrive: 1, duplicate: 0, most: 60, late });
     }
     beat(run, leader);
     const most = random.between(1, 12);
@@ -56,19 +57,20 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
       if (message.type === 'InstallSnapshot' && random.chance(0.5)) late.add(id);
     }
     if (random.chance(0.7)) {
-      leader = random.pick(near);
+      leader = random.pick(connected);
       if (random.chance(0.5)) {
         run.attempt({ type: 'crash', node: leader });
         run.attempt({ type: 'restart', node: leader });
       }
       startElection(run, nodes, leader);
-      exchange(run, random, near, { arrive: 1, duplicate: 0, most: 60, late });
-      askAgain();
+      exchange(run, random, connected, { arrive: 1, duplicate: 0, most: 60, late });
+      retryOldCommand();
     }
     if (random.chance(0.5)) late.clear();
   }
 }
 
+/** Exposes a follower that installs the same snapshot twice, and so undoes the commands that it applied in between. */
 export const snapshotAgain: ShortRun = {
   name: 'snapshot-again',
   runs: 1,
@@ -82,7 +84,7 @@ function repeatSnapshot(run: Run): void {
   startElection(run, nodes, 'A');
   converse(run, nodes);
   const isCompacted = () => logAt(run, 'A').lastIncludedIndex > logAt(run, 'C').lastIndex;
-  // Nobody is asked to compact its log, so it may never happen.
+  // Nodes decide for themselves when to compact, so it may never happen.
   for (let count = 0; count < 40 && !isCompacted() && !run.violation; count++) {
     write(run, 'A');
     beat(run, 'A');
@@ -90,18 +92,19 @@ function repeatSnapshot(run: Run): void {
     run.dropAll();
   }
   const late = new Set<number>();
-  const rounds = (count: number, copied?: (message: Message) => boolean) => {
+  const sendHeartbeats = (count: number, copied?: (message: Message) => boolean) => {
     for (let left = count; left > 0; left--) {
       beat(run, 'A');
       converse(run, nodes, { late, copied });
     }
   };
-  rounds(3, ({ type }) => type === 'InstallSnapshot');
+  sendHeartbeats(3, ({ type }) => type === 'InstallSnapshot');
   write(run, 'A');
-  rounds(2);
+  sendHeartbeats(2);
   converse(run, nodes);
 }
 
+/** Exposes a voter that ignores its snapshot when it compares logs, so that a fully compacted log looks empty (§5.4.1, §7). */
 export const voteAfterSnapshot: ShortRun = {
   name: 'vote-after-snapshot',
   runs: 1,

@@ -1,4 +1,5 @@
-// A run in which clients read right after an election, while replies to the last leader are still on their way (thesis §6.4).
+// Exposes a new leader that answers a read before it has committed an entry of its term, or that confirms a read with replies to
+// older heartbeats (thesis §6.4). Clients also retry old commands, which must not be executed twice.
 
 import type { Random } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -16,17 +17,17 @@ export const readsAfterElection: ShortRun = {
 };
 
 /**
- * The first leader sends many heartbeats. The last one is late. Then a node that has everything is elected, maybe the same one
+ * The first leader sends many heartbeats, and the last one is delayed. Then a node with the whole log is elected, maybe the same one
  * again, and clients read before and after its first entry is committed.
  */
 function readAfterElection(run: Run, random: Random): void {
   const { nodes } = run.cluster;
   const first = random.pick(nodes);
   const others = nodes.filter((id) => id !== first);
-  const near = [first, ...others.slice(0, others.length / 2)];
-  const far = others.filter((id) => !near.includes(id));
+  const upToDate = [first, ...others.slice(0, others.length / 2)];
+  const lagging = others.filter((id) => !upToDate.includes(id));
   const late = new Set<number>();
-  const among = (...group: NodeId[]) =>
+  const deliverAmong = (...group: NodeId[]) =>
     exchange(run, random, group, { arrive: 1, duplicate: 0, most: 100, late });
   const ask = (node: NodeId, client: string, sequence: number, command: string) =>
     run.attempt({
@@ -38,14 +39,14 @@ function readAfterElection(run: Run, random: Random): void {
       ...(isRead(command) && { read: 'index' }),
     });
   startElection(run, nodes, first);
-  among(...nodes);
+  deliverAmong(...nodes);
   for (let beats = random.between(3, 9); beats > 0; beats--) {
     beat(run, first);
-    among(...nodes);
+    deliverAmong(...nodes);
   }
   beat(run, first);
   holdBack(run, late);
-  // The others miss these. Two of them come again when they would do something else.
+  // The lagging nodes miss these commands. Two are retried later, when executing them again would change x.
   const commands = [
     ['Dan', 1, 'x+=0'],
     ['Ann', 1, 'x=1'],
@@ -59,36 +60,36 @@ function readAfterElection(run: Run, random: Random): void {
     ask(first, client, sequence, command);
     // Dan asks again before his command is committed, so it may be in the log twice.
     if (client === 'Dan') ask(first, client, sequence, command);
-    among(...near);
+    deliverAmong(...upToDate);
   }
   for (const envelope of [...run.cluster.inFlight]) {
     if (late.has(envelope.id)) continue;
     run.attempt({ type: 'drop', message: run.cluster.addressOf(envelope) });
   }
-  const next = random.pick(near.slice(0, 2));
-  startElection(run, next === first ? nodes : [next, ...far], next);
+  const next = random.pick(upToDate.slice(0, 2));
+  startElection(run, next === first ? nodes : [next, ...lagging], next);
   const until = () => leads(run, next);
-  exchange(run, random, [next, ...far], { arrive: 1, duplicate: 0, most: 100, late, until });
+  exchange(run, random, [next, ...lagging], { arrive: 1, duplicate: 0, most: 100, late, until });
   ask(next, 'Ben', 1, 'x?');
-  // A read may wait for a heartbeat. The others reject these, which confirms the leader and commits nothing.
+  // A read may wait for a heartbeat. The lagging nodes reject these, which confirms the leadership but commits nothing.
   for (let beats = 0; beats < 3; beats++) beat(run, next);
-  among(next, ...far);
-  // After the second read, the late heartbeats arrive first.
+  deliverAmong(next, ...lagging);
+  // The delayed heartbeats arrive before those of the second read. Their replies must not confirm it.
   const old = new Set(late);
   late.clear();
   ask(next, 'Ben', 2, 'x?');
   for (const { id } of run.cluster.inFlight) if (!old.has(id)) late.add(id);
-  among(next, ...far);
+  deliverAmong(next, ...lagging);
   late.clear();
-  among(next, ...far);
-  // Dan did not get his answer.
+  deliverAmong(next, ...lagging);
+  // Dan retries at the new leader, as if his answer had been lost.
   ask(next, 'Dan', 1, 'x+=0');
-  among(next, ...far);
-  // Once the first leader follows the next one, it has no lease.
+  deliverAmong(next, ...lagging);
+  // If the first leader is now a follower, it must not use its old lease.
   beat(run, next);
-  among(...nodes);
+  deliverAmong(...nodes);
   beat(run, next);
-  among(...nodes);
+  deliverAmong(...nodes);
   const read = { client: 'Eve', sequence: 1, command: 'x?', read: 'lease' } as const;
   run.attempt({ type: 'request', node: first, ...read });
 }

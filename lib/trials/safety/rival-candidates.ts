@@ -1,4 +1,4 @@
-// Runs in which two candidates of the same term ask the same voters (§5.2).
+// Exposes a node that votes twice in one term: two candidates of the same term ask the same voters (§5.2).
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -6,24 +6,27 @@ import { converse, holdBack, startElection } from '../drivers/deliver.ts';
 import type { ShortRun } from '../trial.ts';
 import { nodesNamed } from '../trial.ts';
 
-/** With a seed that is odd, the voters hear from the winner before they hear from its rival. */
+/** A and B campaign at once. In odd seeds, the voters hear from the winner, A, before B's requests arrive. */
 export const rivals: ShortRun = {
   name: 'rivals',
   runs: 2,
   ignoresAbilities: true,
   nodes: () => nodesNamed(5),
   play(run, seed) {
-    const ofA = stand(run, 'A');
-    const late = stand(run, 'B', ofA);
+    const requestsOfA = campaign(run, 'A');
+    const late = campaign(run, 'B', requestsOfA);
     if (seed % 2 === 1) {
-      for (const id of ofA) late.delete(id);
+      for (const id of requestsOfA) late.delete(id);
       converse(run, run.cluster.nodes, { late });
     }
-    askEverybody(run);
+    deliverVoteRequests(run);
   },
 };
 
-/** One of the two was told to stand by its leader (thesis §3.10). The seed decides which of them is heard first. */
+/**
+ * Exposes a voter that lets a leadership transfer override its earlier vote (thesis §3.10). B campaigns because of a TimeoutNow, and
+ * C because of a timeout. The seed decides whose requests arrive first.
+ */
 export const rivalOfSuccessor: ShortRun = {
   name: 'rival-of-successor',
   runs: 2,
@@ -36,22 +39,22 @@ export const rivalOfSuccessor: ShortRun = {
     const handOver = () =>
       run.attempt({ type: 'deliver', message: { type: 'TimeoutNow', from: 'A', to: 'B' } });
     if (seed % 2 === 1) handOver();
-    stand(run, 'C', holdBack(run));
+    campaign(run, 'C', holdBack(run));
     handOver();
-    askEverybody(run);
+    deliverVoteRequests(run);
   },
 };
 
 /** A node becomes a candidate, after a pre-vote if it needs one. Returns all messages that have not arrived by then. */
-function stand(run: Run, candidate: NodeId, late = new Set<number>()): Set<number> {
+function campaign(run: Run, candidate: NodeId, late = new Set<number>()): Set<number> {
   const { nodes } = run.cluster;
   startElection(run, nodes, candidate);
   converse(run, nodes, { late, until: () => run.stateOf(candidate).role === 'candidate' });
   return holdBack(run);
 }
 
-/** A node that hears from a leader may refuse only for now, so nobody does any more. */
-function askEverybody(run: Run): void {
+/** Delivers all requests. The contact timers expire first, because a voter that has just heard from a leader may ignore candidates. */
+function deliverVoteRequests(run: Run): void {
   const { nodes } = run.cluster;
   for (const node of nodes) run.attempt({ type: 'timeout', node, timer: 'contact' });
   converse(run, nodes);

@@ -1,5 +1,5 @@
-// Every small case of committing, voting, and repair. Only the network and the timers steer the nodes, and no field of a message is read, so
-// these runs fit any design. A run that does not get to its case ends with `miss`.
+// Enumerates every small case of committing, voting, and log repair. The scripts control only the network, the timers, and the
+// clients, and read no design's own fields, so they fit any design. A run that can't reach its case ends with `miss`.
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -18,10 +18,10 @@ import { endless, leads, logAt, miss, oneRunOfEach, others } from '../trial.ts';
 /** No case has a longer log. */
 const maxEntries = 3;
 
-/** A leader that goes back one entry with each heartbeat, and then sends one with each, needs this many. */
+/** A leader that backs off by one entry per heartbeat, and then sends one entry per heartbeat, needs this many. */
 const maxBeats = 2 * (maxEntries + 2);
 
-/** Nodes that talk without end would use up their limits in so many runs. */
+/** There are so many cases that nodes that never stop sending would otherwise use up their grading limits here. */
 const maxSteps = 200;
 
 const upTo = (last: number) => Array.from({ length: last + 1 }, (_, each) => each);
@@ -41,7 +41,7 @@ function casesOf<Case>(
   return { ...about, ...oneRunOfEach(...scripts) };
 }
 
-/** The voters hear the candidate in this order. Nobody hears of its victory yet. */
+/** Elects a candidate, whose requests reach the voters in the given order. Its first AppendEntries stay in flight. */
 function elect(run: Run, candidate: NodeId, voters: readonly NodeId[], late: Set<number>): void {
   const until = () => leads(run, candidate);
   if (until()) return;
@@ -60,62 +60,70 @@ function fill(run: Run, node: NodeId, length: number): void {
   if (logAt(run, node).lastIndex !== length) miss(`${node} does not have ${length} entries`);
 }
 
-/** A leader and one follower talk until their logs end alike. */
-function copy(run: Run, leader: NodeId, follower: NodeId, late: Set<number>): void {
+/** Delivers messages between a leader and one follower until their logs end with the same index and term. */
+function replicateTo(run: Run, leader: NodeId, follower: NodeId, late: Set<number>): void {
   for (let beats = 0; beats <= maxBeats && !run.violation; beats++) {
     if (beats > 0) beat(run, leader);
     converse(run, [leader, follower], { late });
-    const its = logAt(run, leader);
-    const theirs = logAt(run, follower);
-    if (its.lastIndex === theirs.lastIndex && its.lastTerm === theirs.lastTerm) return;
+    const leaderLog = logAt(run, leader);
+    const followerLog = logAt(run, follower);
+    if (
+      leaderLog.lastIndex === followerLog.lastIndex &&
+      leaderLog.lastTerm === followerLog.lastTerm
+    )
+      return;
   }
   miss(`${follower} does not get the log of ${leader}`);
 }
 
 /**
- * How many followers get the first entry, and how many of those the others. Followers are interchangeable, and get an entry one
- * after the other, so a run also passes through the cases in which fewer of them have the last one. Three nodes come first, because
- * two tell a reader less.
+ * The cases of committing: `first` followers get entry 1, and `later` of those also get entries 2 and 3. Followers are
+ * interchangeable and get an entry one at a time, so a run also passes through the cases in which fewer have the last entry.
+ * Clusters of three come first, because a failure with two nodes tells a reader less.
  */
-const spreads = [3, 2, 4, 5].flatMap((size) =>
+const commitCases = [3, 2, 4, 5].flatMap((size) =>
   upTo(size - 1).flatMap((first) => upTo(first).map((later) => ({ size, first, later }))),
 );
 
+/** Exposes a wrong quorum for committing, such as a leader of five nodes that commits once one follower has the entry. */
 export const smallCommits = casesOf(
   {
     name: 'small-commits',
     covers: 'committing (2 to 5 nodes, each follower with 0 to 3 entries of the current term)',
   },
-  spreads,
+  commitCases,
   (run, { first, later }) => {
     const followers = others(run, 'A');
     const late = new Set<number>();
-    // Some leaders count only when their heartbeat is due.
-    const letCount = () => beat(run, 'A')?.sent?.forEach(({ id }) => late.add(id));
+    // Some leaders advance commitIndex only at a heartbeat.
+    const letLeaderCommit = () => beat(run, 'A')?.sent?.forEach(({ id }) => late.add(id));
     elect(run, 'A', followers, late);
     for (let length = 1; length <= maxEntries; length++) {
       fill(run, 'A', length);
       for (const follower of followers.slice(0, length === 1 ? first : later)) {
-        if (length === maxEntries) letCount();
-        copy(run, 'A', follower, late);
+        if (length === maxEntries) letLeaderCommit();
+        replicateTo(run, 'A', follower, late);
       }
     }
-    letCount();
+    letLeaderCommit();
   },
 );
 
-/** Two logs begin with `shared` entries. The first leader has `older` more of the same term, and the second `newer` of its own. */
-interface Pair {
+/**
+ * The logs of A and B. Both begin with `shared` entries. A has `older` more of the same term, and B has `newer` of a later term. For
+ * example, shared 1, older 2, and newer 1 give A the terms 1 1 1, and B the terms 1 2.
+ */
+interface LogPair {
   readonly shared: number;
   readonly older: number;
   readonly newer: number;
-  /** A is the first leader, and B the second. */
+  /** Which of A and B asks the other for its vote. */
   readonly candidate: NodeId;
 }
 
-const entriesIn = ({ shared, older, newer }: Pair) => 2 * shared + older + newer;
+const entriesIn = ({ shared, older, newer }: LogPair) => 2 * shared + older + newer;
 
-const pairs = upTo(maxEntries)
+const logPairs = upTo(maxEntries)
   .flatMap((shared) =>
     upTo(maxEntries - shared).flatMap((older) =>
       upTo(maxEntries - shared).flatMap((newer) =>
@@ -132,7 +140,7 @@ const pairs = upTo(maxEntries)
   )
   .sort((one, other) => entriesIn(one) - entriesIn(other));
 
-/** A leader hears of a later term, which its rival begins but does not win. No log changes. */
+/** Makes a leader step down without changing a log: its rival starts a later term, but does not win it. */
 function depose(run: Run, leader: NodeId, rival: NodeId, late: Set<number>): void {
   const isLater = () =>
     (run.stateOf(rival).currentTerm ?? 0) > (run.stateOf(leader).currentTerm ?? 0);
@@ -156,13 +164,17 @@ function depose(run: Run, leader: NodeId, rival: NodeId, late: Set<number>): voi
 }
 
 /** Gives A and B their logs. Then the candidate asks the other for a vote, and wins in any case, because C has no entries. */
-function vote(run: Run, { shared, older, newer, candidate }: Pair, late: Set<number>): NodeId {
+function buildLogsAndVote(
+  run: Run,
+  { shared, older, newer, candidate }: LogPair,
+  late: Set<number>,
+): NodeId {
   const voter = candidate === 'A' ? 'B' : 'A';
   if (shared + older > 0) {
     elect(run, 'A', ['C'], late);
     if (shared > 0) {
       fill(run, 'A', shared);
-      copy(run, 'A', 'B', late);
+      replicateTo(run, 'A', 'B', late);
     }
     fill(run, 'A', shared + older);
     holdBack(run, late);
@@ -182,21 +194,23 @@ function vote(run: Run, { shared, older, newer, candidate }: Pair, late: Set<num
 
 const twoLogs = 'two logs of 0 to 3 entries from two terms';
 
+/** Exposes a voter that compares logs wrongly, or not at all (§5.4.1). */
 export const smallVotes = casesOf(
   { name: 'small-votes', covers: `voting (${twoLogs})` },
-  pairs,
-  (run, pair) => vote(run, pair, new Set()),
+  logPairs,
+  (run, pair) => buildLogsAndVote(run, pair, new Set()),
 );
 
+/** Exposes a wrong consistency check or truncation, such as a follower that ignores prevLogTerm (§5.3). */
 export const smallRepairs = casesOf(
   { name: 'small-repairs', covers: `voting and repair (${twoLogs})` },
-  pairs,
+  logPairs,
   (run, pair) => {
     const late = new Set<number>();
-    const voter = vote(run, pair, late);
+    const voter = buildLogsAndVote(run, pair, late);
     const { candidate, shared, older, newer } = pair;
     // Only an entry of the new leader is sure to replace those that it lacks.
     fill(run, candidate, shared + (candidate === 'A' ? older : newer) + 1);
-    copy(run, candidate, voter, late);
+    replicateTo(run, candidate, voter, late);
   },
 );

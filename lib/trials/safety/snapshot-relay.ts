@@ -1,19 +1,20 @@
-// A run in which each node that has caught up leads next, and repairs another. So it passes on what it has only received itself.
+// Exposes a node that installs a snapshot but passes it on wrongly, for example with a stale lastIncludedTerm. Each node that has
+// caught up leads next, and repairs another.
 
 import type { NodeId } from '../../node/contract.ts';
 import type { Steering } from '../drivers/steering.ts';
 import { steered } from '../drivers/steering.ts';
 import { logAt } from '../trial.ts';
 
-/** As many as we recommend between two snapshots. */
+/** The number of entries that we recommend between two snapshots. */
 const entriesPerRound = 10;
 
-/** No later leader has a majority while it repairs a log, so it applies nothing of its own first. */
+/** The snapshot goes from A to D to E. D and E reach no quorum while they repair a log, so they apply no entry of their own first. */
 export const relay = steered('relay', 5, (steer) => {
   steer.elect('A', 'B', 'C');
   while (logAt(steer.run, 'A').lastIncludedIndex === 0) commitRound(steer, 'A', 'B', 'C');
   steer.replicate('A', 'D');
-  // These have to be replaced when it is A's turn.
+  // These entries stay uncommitted, and E has to replace them when it repairs A's log.
   steer.fill('A', steer.lastIndex('A') + 2);
   steer.elect('D', 'B', 'C');
   steer.replicate('D', 'E');
@@ -21,7 +22,7 @@ export const relay = steered('relay', 5, (steer) => {
   steer.replicate('E', 'A');
 });
 
-/** Clients write, and the leader applies all of it. */
+/** Clients write a round of entries, and the leader commits and applies them all. */
 function commitRound(steer: Steering, leader: NodeId, ...followers: NodeId[]): void {
   steer.fill(leader, steer.lastIndex(leader) + entriesPerRound);
   while ((steer.run.stateOf(leader).lastApplied ?? 0) < steer.lastIndex(leader)) {

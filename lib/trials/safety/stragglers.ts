@@ -1,4 +1,4 @@
-// Runs in which a late message reaches a node that may have forgotten why it has to refuse or ignore it.
+// Scripts in which a delayed message reaches a node that may have forgotten why it has to reject or ignore it.
 
 import type { Envelope } from '../../cluster/step.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -7,7 +7,7 @@ import { startElection } from '../drivers/deliver.ts';
 import type { Steering } from '../drivers/steering.ts';
 import { steered } from '../drivers/steering.ts';
 
-/** Whether a message leaves the logs of A's followers as long as they are. */
+/** Whether a message is for A, or leaves the length of its receiver's log unchanged. */
 function bringsNoEntry({ run }: Steering, { message }: Envelope): boolean {
   if (message.to === 'A') return true;
   const before = run.stateOf(message.to);
@@ -18,7 +18,7 @@ function bringsNoEntry({ run }: Steering, { message }: Envelope): boolean {
 const voters = ['C', 'E'];
 
 /** A node begins a term, after a pre-vote if it needs one. Returns its requests for votes, which are late. */
-function stand(steer: Steering, candidate: NodeId): Envelope[] {
+function campaign(steer: Steering, candidate: NodeId): Envelope[] {
   const { run } = steer;
   const { currentTerm } = run.stateOf(candidate);
   const requests: Envelope[] = [];
@@ -35,15 +35,15 @@ function stand(steer: Steering, candidate: NodeId): Envelope[] {
  * The voters elect A, hear from it, and are then asked by B in the same term (§5.2). If they took A's no-op, they would refuse
  * B for its log alone. So they lack an earlier entry, and reject what A sends.
  */
-function askAfterVictory(steer: Steering, restarts: boolean): void {
+function requestVotesAfterElection(steer: Steering, restarts: boolean): void {
   const { run } = steer;
   steer.elect('D', 'A', 'B', ...voters);
   steer.fill('D', 1);
   steer.spread('D', 'A');
   steer.spread('D', 'B');
-  const ofA = stand(steer, 'A');
-  const ofB = stand(steer, 'B');
-  for (const request of ofA) steer.act('deliver', request);
+  const requestsOfA = campaign(steer, 'A');
+  const requestsOfB = campaign(steer, 'B');
+  for (const request of requestsOfA) steer.act('deliver', request);
   steer.talk(['A', ...voters], (envelope) => bringsNoEntry(steer, envelope));
   steer.beat('A');
   steer.talk(['A', ...voters], (envelope) => bringsNoEntry(steer, envelope));
@@ -51,25 +51,32 @@ function askAfterVictory(steer: Steering, restarts: boolean): void {
     run.crash(node);
     run.restart(node);
   }
-  // A voter may stand by its leader until either timer runs out (thesis §4.2.3).
+  // A voter may ignore candidates until one of these timers expires (thesis §4.2.3).
   for (const timer of ['contact', 'election'] as const) {
     for (const node of voters) run.attempt({ type: 'timeout', node, timer });
     steer.dropWaiting();
-    for (const request of ofB) steer.act('deliver', steer.copy(request));
+    for (const request of requestsOfB) steer.act('deliver', steer.copy(request));
     steer.talk(['B', ...voters]);
   }
 }
 
-export const lateRival = steered('late-rival', 5, (steer) => askAfterVictory(steer, false));
-
-export const rivalAfterRestart = steered('rival-after-restart', 5, (steer) =>
-  askAfterVictory(steer, true),
+/** Exposes a voter that clears votedFor when it hears from the leader of its term. */
+export const lateRival = steered('late-rival', 5, (steer) =>
+  requestVotesAfterElection(steer, false),
 );
 
-/** A leader that numbers its requests may use the same numbers after a restart. Then only its term shows that a reply is old. */
+/** Exposes a voter that doesn't restore votedFor after a restart. */
+export const rivalAfterRestart = steered('rival-after-restart', 5, (steer) =>
+  requestVotesAfterElection(steer, true),
+);
+
+/**
+ * Exposes a leader that counts acknowledgments of an earlier term. A leader that numbers its requests may reuse the numbers after a
+ * restart, and then only the term shows that a reply is stale.
+ */
 export const repliesAfterRestart = steered('replies-after-restart', 3, (steer) => {
   const { run } = steer;
-  const old: Envelope[] = [];
+  const staleReplies: Envelope[] = [];
   const lead = (arrives: (envelope: Envelope) => boolean) => {
     steer.elect('A', 'B', 'C');
     for (let left = 3; left > 0; left--) {
@@ -79,14 +86,14 @@ export const repliesAfterRestart = steered('replies-after-restart', 3, (steer) =
     }
   };
   lead((envelope) => {
-    if (envelope.message.to === 'A') old.push(steer.copy(envelope));
+    if (envelope.message.to === 'A') staleReplies.push(steer.copy(envelope));
     return true;
   });
   for (const follower of ['B', 'C']) steer.replicate('A', follower);
   run.crash('A');
   run.restart('A');
   lead((envelope) => bringsNoEntry(steer, envelope));
-  for (const reply of old) steer.act('deliver', reply);
+  for (const reply of staleReplies) steer.act('deliver', reply);
   // Some leaders commit only with a heartbeat.
   steer.beat('A');
 });
