@@ -19,7 +19,7 @@ import { mustBeReplaceable } from '../../lib/terminal/output.ts';
 import { subcommand, named, UsageError } from '../../lib/terminal/flags.ts';
 import { writeTrace } from '../../lib/trace/files.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
-import { nodesNamed, tryOut } from '../../lib/trials/trial.ts';
+import { nodesNamed, playTrial } from '../../lib/trials/trial.ts';
 import { aboutChapter, chapterFrom } from './common/choose-chapter.ts';
 
 interface Flags {
@@ -161,7 +161,7 @@ async function searchAtRandom(subject: Subject, flags: Flags): Promise<Found> {
   }
   for (const trial of chapter.trials) {
     for (let seed = firstSeed; seed < firstSeed + trialSeeds; seed++) {
-      const { run, problem } = tryOut(trial, node, seed, properties, chapter.rubric.abilities);
+      const { run, problem } = playTrial(trial, node, seed, properties, chapter.rubric.abilities);
       if (problem === undefined) continue;
       const about = {
         chapter: chapter.name,

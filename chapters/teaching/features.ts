@@ -8,8 +8,12 @@ import { gradedBy, rubricOf } from '../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { exactlyOnce } from '../../lib/trials/liveness/clients.ts';
 import { majorityElects } from '../../lib/trials/liveness/elections.ts';
-import { shortLogs } from '../../lib/trials/liveness/snapshots.ts';
-import { repairsLogs, replicates, successor } from '../../lib/trials/liveness/replication.ts';
+import { logCompaction } from '../../lib/trials/liveness/snapshots.ts';
+import {
+  repairsLogs,
+  replicates,
+  successorCommits,
+} from '../../lib/trials/liveness/replication.ts';
 import { removeAndAdd } from '../../lib/trials/liveness/membership.ts';
 import { powerFailure } from '../../lib/trials/liveness/restarts.ts';
 import { stormsWithClients, stormsWithRestarts } from '../../lib/trials/liveness/survive-storms.ts';
@@ -42,7 +46,7 @@ const choices = {
       ...upToRepair.features,
       commitRule,
       persistence,
-      { goals: [majorityElects, successor, repairsLogs, stormsWithRestarts] },
+      { goals: [majorityElects, successorCommits, repairsLogs, stormsWithRestarts] },
     ],
     chapter: chapter8,
   },
@@ -52,7 +56,7 @@ const choices = {
     features: [sessions, { goals: [exactlyOnce, stormsWithClients] }],
     chapter: chapter9,
   },
-  snapshots: { features: [snapshots, { goals: [shortLogs] }], chapter: chapter10 },
+  snapshots: { features: [snapshots, { goals: [logCompaction] }], chapter: chapter10 },
   membership: { features: [{ goals: [removeAndAdd] }, membership], chapter: chapter11 },
 } satisfies Record<FeatureName, Choice>;
 

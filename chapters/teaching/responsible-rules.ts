@@ -1,10 +1,10 @@
 // For a requirement that several rules have to meet: tells from the step that violates it which rule is responsible.
 
 import type { Requirement } from '../../lib/checks/requirements/requirement.ts';
-import { exchangeIn, requestIn } from '../../lib/checks/requirements/requests.ts';
+import { exchangeIn, parseAppendEntries } from '../../lib/checks/requirements/requests.ts';
 import type { NodeStep } from '../../lib/checks/property.ts';
 import { groupsOf, isMajority } from '../../lib/checks/quorums.ts';
-import { isVote, ledBefore, termOf } from '../../lib/checks/steps.ts';
+import { isGrantedVote, ledBefore, termOf } from '../../lib/checks/steps.ts';
 import { sameContent } from '../../lib/node/canonical.ts';
 import { isMessage } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
@@ -77,7 +77,7 @@ export const ofEndlessRejection: ResponsibleRules = (breach) => {
 
 /** Until logs are repaired, a follower rightly rejects entries that conflict. */
 export const ofRejection: ResponsibleRules = ({ event, received, before }) => {
-  const { prevLogIndex = 0, entries = [] } = requestIn(event, received?.sender) ?? {};
+  const { prevLogIndex = 0, entries = [] } = parseAppendEntries(event, received?.sender) ?? {};
   const conflict = logOf(before).firstConflict(prevLogIndex + 1, entries);
   return [conflict === undefined ? 'check-consistency' : 'truncate-conflict'];
 };
@@ -85,9 +85,10 @@ export const ofRejection: ResponsibleRules = ({ event, received, before }) => {
 /** The count of votes is private. But a shortened run has a stale, repeated, or earlier vote only if the failure needs it. */
 export const ofElection: ResponsibleRules = ({ state, event: last, history }) => {
   if (last?.type === 'TimeoutNow') return ['obey-timeout-now'];
-  if (last?.type === 'RequestVoteReply' && isMessage(last) && !isVote(last)) return ['count-vote'];
+  if (last?.type === 'RequestVoteReply' && isMessage(last) && !isGrantedVote(last))
+    return ['count-vote'];
   const votes = history.flatMap(({ event, received, state: then }) =>
-    event && isMessage(event) && isVote(event) && received
+    event && isMessage(event) && isGrantedVote(event) && received
       ? { voter: received.sender, isCurrent: termOf(then) === termOf(state) }
       : [],
   );

@@ -6,12 +6,11 @@ import type { Step } from '../cluster/step.ts';
 import type { NodeId } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
 
+export { leads } from '../trials/trial.ts';
+
 export const three = ['A', 'B', 'C'];
 export const four = [...three, 'D'];
 export const five = [...four, 'E'];
-
-export const leads = (run: Run, ...ids: NodeId[]): boolean =>
-  ids.every((id) => run.stateOf(id).role === 'leader');
 
 export const commitIndexOf = (run: Run, id: NodeId): number => run.stateOf(id).commitIndex ?? 0;
 export const lastIndexOf = (run: Run, id: NodeId): number => logOf(run.stateOf(id)).lastIndex;

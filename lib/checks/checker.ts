@@ -2,13 +2,13 @@
 
 import type { NodeEvent, NodeId, NodeState } from '../node/contract.ts';
 import { isFromLeader } from './steps.ts';
-import type { Contact, NodeStep, Property, Sent, Violation } from './property.ts';
+import type { LeaderContact, NodeStep, Property, MessageOrigin, Violation } from './property.ts';
 
 /** Checks one step after another, and returns each step's first violation. */
 export type Checker = (now: NodeStep) => Violation | undefined;
 
 /** `report` gets every violation, even several in one step. With `onError`, a property that throws doesn't stop the others. */
-export function checkerOf(
+export function createChecker(
   properties: readonly Property[],
   report?: (violation: Violation, property: Property) => void,
   onError?: (error: unknown, property: Property) => void,
@@ -47,7 +47,7 @@ export function checkerOf(
 
 /** Adds `received` and `contact` to each step, from the steps before it. */
 function trackHistory(): (step: NodeStep, before: NodeStep | undefined) => NodeStep {
-  const messages = new Map<NodeEvent, Sent>();
+  const messages = new Map<NodeEvent, MessageOrigin>();
   const contactOf = trackLeaderContact();
   return (step, before) => {
     const { event, interrupted = event, lost, state, effects = [] } = step;
@@ -68,8 +68,8 @@ function trackHistory(): (step: NodeStep, before: NodeStep | undefined) => NodeS
 function trackLeaderContact(): (
   now: NodeStep,
   before: NodeState,
-  received: Sent | undefined,
-) => Contact {
+  received: MessageOrigin | undefined,
+) => LeaderContact {
   /**
    * The term of the leader that each node has heard from. Undefined if we can't tell whether it thinks so: after a restart, if
    * its election timer fires before its contact timer, or if the run doesn't begin with fresh nodes.

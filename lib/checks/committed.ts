@@ -7,17 +7,17 @@ import type { NodeStep } from './property.ts';
 import { ledBefore } from './steps.ts';
 
 /** The last index that a snapshot covers. */
-export const coveredBy = (state: NodeState): number =>
+export const lastSnapshotIndex = (state: NodeState): number =>
   Math.max(logOf(state).lastIncludedIndex, state.snapshot?.lastIncludedIndex ?? 0);
 
-export class Committed {
+export class CommittedEntries {
   /** The snapshots with which the run begins. No step shows their entries, but we wrote them, so they are trusted. */
-  readonly given: Snapshot[] = [];
+  readonly initialSnapshots: Snapshot[] = [];
   private readonly entries = new Map<number, Entry>();
 
   /** Records the entries that a step commits. Call it for every step of the run. */
   see({ state: after, lost: state = after, effects = [] }: NodeStep, before?: NodeStep): void {
-    if (!before && state.snapshot) this.given.push(state.snapshot);
+    if (!before && state.snapshot) this.initialSnapshots.push(state.snapshot);
     const { commitIndex = 0 } = state;
     const log = logOf(state);
     // If the only voter crashes before it writes a new entry, that entry was never committed.

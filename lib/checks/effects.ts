@@ -57,7 +57,7 @@ export const writtenBeforeSent =
  * Returns the name of the lease read that a node receives in a step, unless it is a retry. Only an answer in that same step
  * certainly relies on the lease: a later one may have been confirmed earlier, and only have waited for an entry to be applied.
  */
-export function newLeaseReads(): (now: NodeStep) => string | undefined {
+export function trackNewLeaseReads(): (now: NodeStep) => string | undefined {
   const seen = new Set<string>();
   return ({ node, event }) => {
     const request = requestIn(event);
@@ -73,7 +73,7 @@ export function newLeaseReads(): (now: NodeStep) => string | undefined {
  * Tracks the names of the client commands that have entered any log. Any node may answer a retry of one from its sessions (thesis
  * §6.3), and we can't read those, because each node has its own fields for them.
  */
-export function loggedCommands(): (now: NodeStep, before?: NodeStep) => ReadonlySet<string> {
+export function trackLoggedCommands(): (now: NodeStep, before?: NodeStep) => ReadonlySet<string> {
   const names = new Set<string>();
   return ({ state, event, interrupted = event }, before) => {
     const log = logOf(state);

@@ -22,7 +22,7 @@ export const precedes = ({ answered }: Operation, { invoked }: Operation): boole
   answered !== undefined && answered < invoked;
 
 /** The same operation, but still pending. */
-export const unanswered = ({ client, sequence, command, invoked }: Operation): Operation => ({
+export const asPending = ({ client, sequence, command, invoked }: Operation): Operation => ({
   client,
   sequence,
   command,
@@ -37,7 +37,7 @@ export const nameOf = ({ client, sequence }: Partial<ClientCommand>): string =>
 export const keyIn = (command: string): string => keyOf(command) ?? command;
 
 /** Describes a result, to follow the client's name: `read x = 1`. */
-export function sayTold(command: string, result: string | null): string {
+export function sayClientOutcome(command: string, result: string | null): string {
   if (isRead(command)) {
     const key = command.slice(0, -1);
     return result === null ? `read that ${key} has no value` : `read ${key} = ${result}`;

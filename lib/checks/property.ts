@@ -23,9 +23,9 @@ export interface NodeStep {
   /** The event that the node handled. Absent if it crashed during the step. */
   readonly event?: NodeEvent | undefined;
   /** If the node handled a message that was sent during the run: the sender's state at that time. */
-  readonly received?: Sent | undefined;
+  readonly received?: MessageOrigin | undefined;
   /** Whether the node had recently heard from a leader, before the step. */
-  readonly contact?: Contact | undefined;
+  readonly contact?: LeaderContact | undefined;
   /** The event that the node was handling when it crashed. */
   readonly interrupted?: NodeEvent | undefined;
   /** If it crashed during the step, only the effects before the crash. Check them against `lost ?? state`. */
@@ -42,7 +42,7 @@ export interface NodeStep {
 }
 
 /** Where a message came from: its sender's state right after the step that sent it. */
-export interface Sent {
+export interface MessageOrigin {
   readonly sender: NodeState;
   /** If the message is an RPC reply: the requester's state when it sent the request. */
   readonly asked?: NodeState;
@@ -51,7 +51,7 @@ export interface Sent {
   readonly senderBefore?: NodeState | undefined;
 }
 
-export interface Contact {
+export interface LeaderContact {
   /** The node may have heard from a leader since its last election or contact timeout. */
   readonly hears: boolean;
   /** It has certainly heard from the leader of its term since then. */

@@ -18,14 +18,18 @@ export const isMajority = (groups: Configuration, nodes: ReadonlySet<NodeId>): b
   groups.every((group) => 2 * countIn(group, nodes) > group.length);
 
 /** True if the nodes intersect every majority of each group. In a group of even size, half are enough for that. */
-export const meetsMajorities = (groups: Configuration, nodes: ReadonlySet<NodeId>): boolean =>
+export const intersectsEveryQuorum = (groups: Configuration, nodes: ReadonlySet<NodeId>): boolean =>
   groups.every((group) => 2 * countIn(group, nodes) >= group.length);
 
 /**
  * Says how many of the voters are among `nodes`: `of 3 nodes, 1`, or `in the joint configuration, of the nodes A B C, 1, and of A D
  * E, 2`.
  */
-export function sayShare(groups: Configuration, what: string, nodes: ReadonlySet<NodeId>): string {
+export function sayVoterCount(
+  groups: Configuration,
+  what: string,
+  nodes: ReadonlySet<NodeId>,
+): string {
   const [group = [], other] = groups;
   const some = countIn(group, nodes);
   return other
@@ -33,7 +37,7 @@ export function sayShare(groups: Configuration, what: string, nodes: ReadonlySet
     : `of ${group.length} ${group.length === 1 ? what.replace(/s$/, '') : what}, ${some}`;
 }
 
-export const isSame = (one: Configuration, other: Configuration): boolean =>
+export const isSameConfiguration = (one: Configuration, other: Configuration): boolean =>
   one.length === other.length &&
   one.every((group, place) => group.toSorted().join() === other[place]?.toSorted().join());
 
@@ -41,9 +45,9 @@ export const isSame = (one: Configuration, other: Configuration): boolean =>
  * True if `next` may directly follow `before`: it enters or leaves joint consensus, or adds or removes at most one voter. In each
  * case, every old quorum intersects every new one (§6, thesis §4.1).
  */
-export function follows(before: Configuration, next: Configuration): boolean {
-  if (before.length > 1) return isSame(before.slice(-1), next);
-  if (next.length > 1) return isSame(before, next.slice(0, 1));
+export function isSafeTransition(before: Configuration, next: Configuration): boolean {
+  if (before.length > 1) return isSameConfiguration(before.slice(-1), next);
+  if (next.length > 1) return isSameConfiguration(before, next.slice(0, 1));
   const oldVoters = before.flat();
   const newVoters = next.flat();
   const removed = oldVoters.filter((id) => !newVoters.includes(id));
@@ -65,8 +69,11 @@ export function configurationsIn({ state }: NodeStep, before?: NodeStep): Config
 }
 
 /** True for a quorum of any configuration of the step, since a node may count first and then change it. */
-export const isEnough = (nodes: ReadonlySet<NodeId>, now: NodeStep, before?: NodeStep): boolean =>
-  configurationsIn(now, before).some((groups) => isMajority(groups, nodes));
+export const isQuorumInStep = (
+  nodes: ReadonlySet<NodeId>,
+  now: NodeStep,
+  before?: NodeStep,
+): boolean => configurationsIn(now, before).some((groups) => isMajority(groups, nodes));
 
 /** Made on first use, because that is slow, and a correct node never needs it. */
 let orListFormat: Intl.ListFormat | undefined;
@@ -75,7 +82,7 @@ let orListFormat: Intl.ListFormat | undefined;
  * Reports that a node acted without a quorum: `A needs a majority of A B C, and has received no vote from B or C`. It names the
  * first group that lacks a majority. The sentence is about what has reached the node, because the others may have sent more.
  */
-export function tooFew(
+export function reportMissingQuorum(
   nodes: ReadonlySet<NodeId>,
   state: NodeState,
   lacks: (others: string) => string,

@@ -53,14 +53,14 @@ export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {
 }
 
 /** Describes the end of a log: `3 with term 2`. The index alone would make two different logs read the same. */
-export const sayEnd = ({ lastIndex, lastTerm }: Log) => `${lastIndex} with term ${lastTerm}`;
+export const sayLogEnd = ({ lastIndex, lastTerm }: Log) => `${lastIndex} with term ${lastTerm}`;
 
 export const sayLog = (state: NodeState) =>
-  `the log of ${state.id} ends at ${sayEnd(logOf(state))}`;
+  `the log of ${state.id} ends at ${sayLogEnd(logOf(state))}`;
 
 /** Describes the two logs that a voter compares. `candidate` is its state when it asked, since its log may have changed. */
 export const sayComparison = (candidate: NodeState, voter: NodeState): string =>
-  `${candidate.id} asked with a log that ends at ${sayEnd(logOf(candidate))}, and ${sayLog(voter)}`;
+  `${candidate.id} asked with a log that ends at ${sayLogEnd(logOf(candidate))}, and ${sayLog(voter)}`;
 
 /** `sayComparison` in parentheses, or nothing for nodes that have no logs yet. */
 export const sayLogs = (candidate: NodeState, voter: NodeState): string =>
@@ -69,7 +69,10 @@ export const sayLogs = (candidate: NodeState, voter: NodeState): string =>
 export const field = (message: Message, name: string): unknown => Reflect.get(message, name);
 
 /** Whether the node granted a vote or a pre-vote; undefined if it did not reply. */
-export const answerTo = (effects: readonly Effect[] = [], type: string): boolean | undefined => {
+export const voteGrantedIn = (
+  effects: readonly Effect[] = [],
+  type: string,
+): boolean | undefined => {
   const found = effects.find((effect) => effect.type === 'send' && effect.message.type === type);
   return found?.type === 'send' ? field(found.message, 'voteGranted') === true : undefined;
 };
@@ -78,7 +81,7 @@ export const answerTo = (effects: readonly Effect[] = [], type: string): boolean
 export const isPreVote = (event: NodeEvent) =>
   event.type.endsWith('PreVote') || (isMessage(event) && field(event, 'preVote') === true);
 
-export const isVote = (message: Message): boolean =>
+export const isGrantedVote = (message: Message): boolean =>
   message.type === 'RequestVoteReply' &&
   !isPreVote(message) &&
   field(message, 'voteGranted') === true;
@@ -102,7 +105,7 @@ export function saySentVote(message: Message, voter: NodeState, candidate = mess
  * number of messages, so this overapproximates: use it to excuse a voter. To require something of a voter, use
  * `trackTransferElections`.
  */
-export class Successors {
+export class TransferTargets {
   private readonly chosen = new Set<string>();
 
   see(now: NodeStep, before: NodeStep | undefined): void {
@@ -122,7 +125,7 @@ export class Successors {
 }
 
 /** Tells whether a step handles a RequestVote that is certainly part of a leadership transfer: TimeoutNow began its term. */
-export function transfers(): (
+export function trackTransferElections(): (
   now: NodeStep,
   before: Pick<NodeStep, 'state'> | undefined,
 ) => boolean {

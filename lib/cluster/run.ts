@@ -2,7 +2,7 @@
 // schedules, replays, searches and people at a terminal all drive a cluster through this class.
 
 import type { Checker } from '../checks/checker.ts';
-import { checkerOf } from '../checks/checker.ts';
+import { createChecker } from '../checks/checker.ts';
 import type { NodeStep, Property, Violation } from '../checks/property.ts';
 import { differences } from '../node/canonical.ts';
 import type { ClientCommand, NodeId, NodeState, RaftNode, TimerName } from '../node/contract.ts';
@@ -60,7 +60,7 @@ export class Run {
     const { timing = usual } = options;
     this.random = randomFrom(seed ?? 0);
     this.cluster = new Cluster(node, timing(this.random, seed ?? 0), options);
-    this.check = checkerOf(properties);
+    this.check = createChecker(properties);
     const atStart = nodes.map((id) => this.check({ step: 0, node: id, state: this.stateOf(id) }));
     this.violation = atStart.find((found) => found !== undefined);
   }

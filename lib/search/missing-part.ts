@@ -11,7 +11,7 @@ import { chapterNumber } from '../chapter/files.ts';
 import { record, allScenarios, mustHold } from '../chapter/scenario.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import type { Trial } from '../trials/trial.ts';
-import { nodesNamed, tryOut } from '../trials/trial.ts';
+import { nodesNamed, playTrial } from '../trials/trial.ts';
 import { searchInPasses } from './exhaustive/passes.ts';
 import { finish } from './finish.ts';
 import { searchRandomly } from './random.ts';
@@ -212,7 +212,7 @@ class Search {
     const { trials, rubric } = this.chapter;
     const properties = mustHold(this.chapter);
     for (const trial of trials) {
-      const { run } = tryOut(trial, this.node, 0, properties, rubric.abilities);
+      const { run } = playTrial(trial, this.node, 0, properties, rubric.abilities);
       const found = this.shortRun({ nodes: run.cluster.nodes, acts: run.acts }, properties);
       if (found) return found;
     }
@@ -221,7 +221,7 @@ class Search {
 
   private tryOut(trial: Trial, node: RuleNode, seed: number) {
     const { properties, rubric } = this.chapter;
-    return tryOut(trial, node, seed, properties, rubric.abilities);
+    return playTrial(trial, node, seed, properties, rubric.abilities);
   }
 
   private failed(trial: Trial, seed: number): FailedTrial | undefined {

@@ -3,9 +3,9 @@
 import type { Property } from '../checks/property.ts';
 import type { Run } from '../cluster/run.ts';
 import type { RaftNode } from '../node/contract.ts';
-import { rough } from '../trials/safety/extreme-timing.ts';
+import { extremeTiming } from '../trials/safety/extreme-timing.ts';
 import type { Abilities } from '../trials/trial.ts';
-import { nodesNamed, tryOut } from '../trials/trial.ts';
+import { nodesNamed, playTrial } from '../trials/trial.ts';
 import type { FailingRun } from './shorten.ts';
 import { shorten } from './shorten.ts';
 
@@ -38,8 +38,9 @@ interface RandomProgress {
 
 /** The run of one seed. */
 function randomRun({ node, properties, nodes, abilities }: RandomSearch, seed: number): Run {
-  const sized = nodes === undefined ? rough : { ...rough, nodes: () => nodesNamed(nodes) };
-  return tryOut(sized, node, seed, properties, abilities).run;
+  const sized =
+    nodes === undefined ? extremeTiming : { ...extremeTiming, nodes: () => nodesNamed(nodes) };
+  return playTrial(sized, node, seed, properties, abilities).run;
 }
 
 /**

@@ -118,7 +118,7 @@ export function missedIn(play: () => unknown): Missed | undefined {
 }
 
 /** A new run with the nodes and the timing of a trial, before its first act. */
-export function startOf(
+export function emptyRunOf(
   trial: ShortRun,
   node: RaftNode,
   seed: number,
@@ -137,26 +137,26 @@ const floodMessage = (when: string) =>
   `the nodes send more and more messages, so the run is stopped ${when}`;
 
 /** Says which limit on messages or steps a run has exceeded; undefined if it may go on. */
-export function floodIn({ steps, cluster }: Run): string | undefined {
-  if (steps > maxSteps) return endless();
+export function floodReason({ steps, cluster }: Run): string | undefined {
+  if (steps > maxSteps) return tooManyStepsMessage();
   if (cluster.inFlight.length <= maxInFlight) return undefined;
   return floodMessage(`with more than ${maxInFlight.toLocaleString('en-US')} in flight`);
 }
 
-export const endless = (limit = maxSteps): string =>
+export const tooManyStepsMessage = (limit = maxSteps): string =>
   floodMessage(`after ${limit.toLocaleString('en-US')} steps`);
 
 /** Plays one run of a trial, the same for the same seed. `problem` describes a violated property, or else a missed goal. */
-export function tryOut(
+export function playTrial(
   trial: ShortRun,
   node: RaftNode,
   seed: number,
   properties: readonly Property[],
   abilities: Abilities,
 ): { readonly run: Run; readonly problem: string | undefined; readonly harm?: string } {
-  const run = startOf(trial, node, seed, properties);
+  const run = emptyRunOf(trial, node, seed, properties);
   run.listen(() => {
-    const flood = floodIn(run);
+    const flood = floodReason(run);
     if (flood !== undefined) miss(flood, symptoms.flood);
   });
   const missed = missedIn(() => trial.play(run, seed, abilities));
@@ -172,7 +172,9 @@ export const nodesNamed = (count: number): readonly NodeId[] =>
 export const others = ({ cluster }: Run, ...ids: readonly NodeId[]): NodeId[] =>
   cluster.nodes.filter((id) => !ids.includes(id));
 
-export const leads = (run: Run, id: NodeId): boolean => run.stateOf(id).role === 'leader';
+/** Whether each of these nodes has the role of leader. */
+export const leads = (run: Run, ...ids: NodeId[]): boolean =>
+  ids.every((id) => run.stateOf(id).role === 'leader');
 
 export const logAt = (run: Run, id: NodeId): Log => logOf(run.stateOf(id));
 

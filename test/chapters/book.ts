@@ -5,7 +5,7 @@ import { chapters } from '../../chapters/chapters.ts';
 import { chapterNumber } from '../../lib/chapter/files.ts';
 import { replayBehavior } from '../../lib/chapter/replay.ts';
 import { allScenarios, mustHold, nodeOf, propertyNamed } from '../../lib/chapter/scenario.ts';
-import { tryOut } from '../../lib/trials/trial.ts';
+import { playTrial } from '../../lib/trials/trial.ts';
 import { replayFolder, sayShare } from '../stored-traces.ts';
 import { chapterNamed, frozen, runNamed } from '../support.ts';
 
@@ -38,7 +38,7 @@ export function testChapter(name: string): void {
   test(`the node of ${name} reaches its goals`, async (t) => {
     // A chapter without rules of its own has no goals of its own.
     const reached = (rulesFrom ? [] : trials).filter((trial) => {
-      const { problem } = tryOut(trial, node, 7, mustHold(chapter), rubric.abilities);
+      const { problem } = playTrial(trial, node, 7, mustHold(chapter), rubric.abilities);
       t.equal(problem, undefined, trial.name);
       return problem === undefined;
     });

@@ -6,8 +6,8 @@ import { randomFrom } from '../../lib/cluster/random.ts';
 import { Run } from '../../lib/cluster/run.ts';
 import { Log } from '../../lib/node/log.ts';
 import { mustHold } from '../../lib/chapter/scenario.ts';
-import { elect, serve } from '../../lib/trials/drivers/expectations.ts';
-import { insist } from '../../lib/trials/liveness/transfers.ts';
+import { waitForLeader, expectAnswered } from '../../lib/trials/drivers/expectations.ts';
+import { repeatTransferRequests } from '../../lib/trials/liveness/transfers.ts';
 import { nodesNamed, others } from '../../lib/trials/trial.ts';
 import { addressOf, correctionIn, placeIn } from '../../apps/website/browser/run/address.ts';
 import { play } from '../../apps/website/browser/run/live-run.ts';
@@ -22,7 +22,7 @@ test('clients are served while an administrator keeps asking for a transfer', (t
     for (const fault of ['the target is down', 'the leader hears nobody']) {
       const properties = mustHold(chapter);
       const run = new Run(chapter.node, { nodes: nodesNamed(3), seed: 1, properties });
-      const leader = elect(run).id;
+      const leader = waitForLeader(run).id;
       const [target, other] = others(run, leader);
       if (fault === 'the target is down') run.crash(target);
       else for (const id of [target, other]) run.cut(id, leader);
@@ -62,8 +62,8 @@ test('the cluster serves again after repeated and overlapping requests of admini
     for (let seed = 0; seed < 12; seed++) {
       const properties = mustHold(chapter);
       const run = new Run(chapter.node, { nodes: nodesNamed(5), seed, properties });
-      insist(run, randomFrom(seed), chapter.rubric.abilities);
-      serve(run, 'last=1');
+      repeatTransferRequests(run, randomFrom(seed), chapter.rubric.abilities);
+      expectAnswered(run, 'last=1');
       t.equal(run.violation, undefined, `${chapter.name}, seed ${seed}`);
     }
   }

@@ -12,7 +12,7 @@ import type { StartRecord } from '../../database/record.ts';
 import { readRecords } from '../../database/read-records.ts';
 import { recordedTiming, Replay } from '../../database/replay.ts';
 import {
-  answersAreResults,
+  answersMatchFirstExecution,
   linearizability,
   machineFollowsLog,
 } from '../../../lib/checks/properties/client.ts';
@@ -34,7 +34,7 @@ import type { Trace } from '../../../lib/trace/trace.ts';
 const maxShown = 1000;
 
 /** These execute the commands themselves, to compare. */
-const ofUnlimitedStore = [linearizability, machineFollowsLog, answersAreResults];
+const ofUnlimitedStore = [linearizability, machineFollowsLog, answersMatchFirstExecution];
 
 /**
  * Replays what the nodes in a folder have written down. Returns what is wrong, why the records end early, how many steps there

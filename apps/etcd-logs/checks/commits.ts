@@ -1,13 +1,13 @@
 // Checks what leaders and followers commit, as far as a log shows it.
 
-import { followersOnlyLearn } from '../../../lib/checks/properties/follower.ts';
+import { followersNeverCommitAhead } from '../../../lib/checks/properties/follower.ts';
 import { commitNeedsMajority, commitNeedsOwnTerm } from '../../../lib/checks/properties/leader.ts';
 import {
   commitIndexNeverDecreases,
   leaderCompleteness,
   stateMachineSafety,
 } from '../../../lib/checks/properties/log.ts';
-import { isMajority, sayShare } from '../../../lib/checks/quorums.ts';
+import { isMajority, sayVoterCount } from '../../../lib/checks/quorums.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { LogCheck } from '../check.ts';
 import { onlyTerms } from '../check.ts';
@@ -45,7 +45,7 @@ const storedByMajority: LogCheck = {
       // A leader may have counted just before it changed the configuration.
       const groups = [configuration, before?.configuration ?? configuration];
       if (groups.some((each) => isMajority(each, storers))) return undefined;
-      const share = sayShare(configuration, 'nodes', storers);
+      const share = sayVoterCount(configuration, 'nodes', storers);
       const says = `${share} have told ${node} that they store the entry at ${committed}`;
       return [{ step: before?.line ?? now.line, says }, sayCommits(leader)];
     },
@@ -64,7 +64,7 @@ const ofOwnTerm: LogCheck = {
 };
 
 const followersLearn: LogCheck = {
-  property: followersOnlyLearn,
+  property: followersNeverCommitAhead,
   watch:
     () =>
     (now, before, { logs, leaders }) => {

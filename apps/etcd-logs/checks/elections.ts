@@ -8,11 +8,11 @@ import {
   termsNeverDecrease,
   voteIsKept,
 } from '../../../lib/checks/properties/election.ts';
-import { isMajority, sayShare } from '../../../lib/checks/quorums.ts';
+import { isMajority, sayVoterCount } from '../../../lib/checks/quorums.ts';
 import {
   staleLeadersChangeNothing,
   timeoutsStartElections,
-  votesGoToCurrentTerms,
+  staleCandidatesGetNoVote,
 } from '../../../lib/checks/properties/rpc-handling.ts';
 import { leadersAreElected } from '../../../lib/checks/properties/vote-counting.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
@@ -71,7 +71,7 @@ const oneVote: LogCheck = {
 };
 
 const noVoteForOldTerms: LogCheck = {
-  property: votesGoToCurrentTerms,
+  property: staleCandidatesGetNoVote,
   watch:
     () =>
     ({ event, node, currentTerm, message }) => {
@@ -99,7 +99,7 @@ const elected: LogCheck = {
       }
       const candidacy = leaders.candidacyOf(node);
       if (!candidacy || !groups || isMajority(groups, candidacy.voters)) return undefined;
-      const share = sayShare(groups, 'nodes', candidacy.voters);
+      const share = sayVoterCount(groups, 'nodes', candidacy.voters);
       return [{ step: candidacy.line, says: `${share} voted for ${node} in term ${term}` }, leads];
     },
 };

@@ -1,13 +1,13 @@
 // Checks how logs grow, and what nodes say about them, as far as a log of events shows it.
 
-import { matchIndexIsTrue } from '../../../lib/checks/properties/leader.ts';
+import { matchIndexIsReplicated } from '../../../lib/checks/properties/leader.ts';
 import { leaderAppendOnly, logMatching } from '../../../lib/checks/properties/log.ts';
 import { changesOverlap } from '../../../lib/checks/properties/membership.ts';
 import { startsFromDisk } from '../../../lib/checks/properties/persistence.ts';
 import type { Contradiction } from '../../../lib/checks/property.ts';
-import { follows, isSame } from '../../../lib/checks/quorums.ts';
+import { isSafeTransition, isSameConfiguration } from '../../../lib/checks/quorums.ts';
 import { sayVoters } from '../../../lib/trace/words.ts';
-import { votesGoToGoodLogs } from '../../../lib/checks/properties/rpc-handling.ts';
+import { electionRestriction } from '../../../lib/checks/properties/rpc-handling.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { LogCheck } from '../check.ts';
 import { onlyTerms } from '../check.ts';
@@ -84,7 +84,7 @@ const sayTold = (node: NodeId, upTo: number) =>
   `${node} tells the leader that it stores its log up to ${upTo}`;
 
 const toldTruly: LogCheck = {
-  property: matchIndexIsTrue,
+  property: matchIndexIsReplicated,
   watch() {
     /** Up to where each node has told the leader of a term that it stores its log. */
     const told = new Map<NodeId, Told>();
@@ -114,7 +114,7 @@ interface Told {
 }
 
 const votesGoToGood: LogCheck = {
-  property: votesGoToGoodLogs,
+  property: electionRestriction,
   watch:
     () =>
     ({ node, event, message, lastIndex }, _before, { logs }) => {
@@ -230,7 +230,8 @@ const overlapping: LogCheck = {
       if (!was || !configuration || was === configuration) return undefined;
       // A snapshot skips the changes before it.
       if (logs.causeOf(node)?.message.type === 'InstallSnapshot') return undefined;
-      if (isSame(was, configuration) || follows(was, configuration)) return undefined;
+      if (isSameConfiguration(was, configuration) || isSafeTransition(was, configuration))
+        return undefined;
       return [
         { step: before.line, says: `the voters of ${node} are ${sayVoters(was)}` },
         `the voters of ${node} are ${sayVoters(configuration)}`,

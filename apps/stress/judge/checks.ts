@@ -11,7 +11,7 @@ import {
   logMatching,
   stateMachineSafety,
 } from '../../../lib/checks/properties/log.ts';
-import { votesGoToGoodLogs } from '../../../lib/checks/properties/rpc-handling.ts';
+import { electionRestriction } from '../../../lib/checks/properties/rpc-handling.ts';
 import type { Property } from '../../../lib/checks/property.ts';
 import { leadersAreElected } from '../../../lib/checks/properties/vote-counting.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
@@ -57,7 +57,7 @@ const [entries, lastLog, voteGranted, success, leaderCommit] = [
 export const checks = {
   oneVote: rule(oneVotePerTerm, 'A node voted twice in one term', 'RequestVote', voteGranted),
   upToDate: rule(
-    votesGoToGoodLogs,
+    electionRestriction,
     'A candidate with an outdated log got a vote',
     lastLog,
     voteGranted,

@@ -4,7 +4,7 @@ import { KeyHistory } from '../../../lib/checks/linearizability/history.ts';
 import type { Operation } from '../../../lib/checks/operation.ts';
 import type { Budget } from '../../../lib/checks/linearizability/search.ts';
 import { Undecided } from '../../../lib/checks/linearizability/search.ts';
-import { smallestPart } from '../../../lib/checks/linearizability/counterexample.ts';
+import { findCounterexample } from '../../../lib/checks/linearizability/counterexample.ts';
 import type { Sent } from './message.ts';
 import type { Body } from './recording.ts';
 import type { Exhibit, Proof } from './checks.ts';
@@ -157,7 +157,7 @@ function sayTold(asked: Body, told: Body): string {
 }
 
 function proofOf({ history, calls }: Key, last: Call, budget: Budget): Proof {
-  const found = unlessUndecided(() => smallestPart([...history.operations.values()], budget));
+  const found = unlessUndecided(() => findCounterexample([...history.operations.values()], budget));
   const callOf = ({ invoked }: Operation) => calls.get(invoked) ?? [];
   const [main = last] = found ? [callOf(found.unexplained)].flat() : [];
   const seen = main.body.type === 'read' ? main.answer?.[1].value : main.body.from;

@@ -1,7 +1,7 @@
 // Draws what clients were told in a run, if no order of their commands explains it.
 
-import type { Part } from '../../../lib/checks/linearizability/counterexample.ts';
-import { Watch } from '../../../lib/checks/linearizability/monitor.ts';
+import type { MinimalCounterexample } from '../../../lib/checks/linearizability/counterexample.ts';
+import { LinearizabilityMonitor } from '../../../lib/checks/linearizability/monitor.ts';
 import type { Trace, TraceStep } from '../../../lib/trace/trace.ts';
 import { crashesWithin, effectOf, onceForEach } from '../../../lib/trace/trace.ts';
 import { historyPicture } from '../../../lib/story/diagram/history.ts';
@@ -9,8 +9,8 @@ import { contradictionFile, pathBetween } from './links.ts';
 import { markdown } from '../../../lib/story/walkthrough/markdown.ts';
 
 /** What clients contradict each other in; undefined when some order explains all their answers. */
-export const contradictionIn = onceForEach(({ steps }): Part | undefined => {
-  const watch = new Watch();
+export const contradictionIn = onceForEach(({ steps }): MinimalCounterexample | undefined => {
+  const watch = new LinearizabilityMonitor();
   for (const step of steps) {
     const found = watch.see(seenIn(step));
     if (found) return found;

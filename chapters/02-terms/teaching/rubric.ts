@@ -3,15 +3,15 @@
 import {
   electionsStartTerms,
   newerTermIsAdopted,
-  termIsKept,
+  termNeverDecreasesWhileRunning,
 } from '../../../lib/checks/properties/election.ts';
 import { lingeringLeader, needlessElections, slowElections } from '../../../lib/checks/harms.ts';
 import {
-  repliesTellTheTerm,
+  repliesCarryCurrentTerm,
   staleLeadersChangeNothing,
 } from '../../../lib/checks/properties/rpc-handling.ts';
-import { newerTermIsTold } from '../../../lib/checks/properties/pre-vote.ts';
-import { oldRepliesDoNoHarm } from '../../../lib/checks/properties/append-replies.ts';
+import { staleLeadersAreToldTheTerm } from '../../../lib/checks/properties/pre-vote.ts';
+import { staleRejectionsDoNotDepose } from '../../../lib/checks/properties/append-replies.ts';
 import { departure, unsafe } from '../../../lib/checks/stakes.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
@@ -26,11 +26,11 @@ import { rubric as before } from '../../01-roles/teaching/rubric.ts';
 const terms: Feature = {
   messages: { AppendEntries: ['term'], AppendEntriesReply: ['term', 'success'] },
   checks: [
-    unsafe(termIsKept, 'A node can take part in a term that is over.'),
+    unsafe(termNeverDecreasesWhileRunning, 'A node can take part in a term that is over.'),
     departure(electionsStartTerms, slowElections),
     departure(newerTermIsAdopted, 'A node stays in a term that is over.'),
-    departure(oldRepliesDoNoHarm, needlessElections),
-    departure(repliesTellTheTerm, lingeringLeader),
+    departure(staleRejectionsDoNotDepose, needlessElections),
+    departure(repliesCarryCurrentTerm, lingeringLeader),
     departure(staleLeadersChangeNothing, 'A leader whose term is over is still obeyed.'),
   ],
   goals: [scatteredTerms],
@@ -41,5 +41,5 @@ export const rubric = rubricOf([...before.features, terms], {
   idea: [oldLeader],
   goals: [leaderCrashes],
   // From chapter 3 on, the next election removes a leader that is not told.
-  checks: [departure(newerTermIsTold, lingeringLeader)],
+  checks: [departure(staleLeadersAreToldTheTerm, lingeringLeader)],
 });

@@ -1,7 +1,7 @@
 // How chapter 3 is graded.
 
 import {
-  candidatesWait,
+  candidatesDoNotGiveUpEarly,
   candidateVotesForItself,
   electionSafety,
   oneVotePerTerm,
@@ -13,19 +13,16 @@ import { slowElections, twoLeaders } from '../../../lib/checks/harms.ts';
 import {
   timeoutsStartElections,
   votesAreNotRefused,
-  votesGoToCurrentTerms,
+  staleCandidatesGetNoVote,
 } from '../../../lib/checks/properties/rpc-handling.ts';
 import { departure, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
 import { leadersAreElected, voteCountsOnce } from '../../../lib/checks/properties/vote-counting.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { electionQuorums } from '../../../lib/trials/liveness/bare-majority.ts';
-import {
-  evenSplit,
-  majorityElects,
-  twoDigitTerms,
-} from '../../../lib/trials/liveness/elections.ts';
-import { rivals } from '../../../lib/trials/safety/rival-candidates.ts';
+import { evenSplit, majorityElects } from '../../../lib/trials/liveness/elections.ts';
+import { twoDigitTerms } from '../../../lib/trials/safety/two-digit-terms.ts';
+import { rivalCandidates } from '../../../lib/trials/safety/rival-candidates.ts';
 import { steadyLeader } from '../../../lib/trials/liveness/steady-leader.ts';
 import { rubric as before } from '../../02-terms/teaching/rubric.ts';
 
@@ -40,16 +37,16 @@ const voting: Feature = {
     departure(oneVotePerTerm, forgottenVote),
     departure(candidateVotesForItself, forgottenVote),
     departure(voteIsKept, forgottenVote),
-    departure(candidatesWait, slowElections),
+    departure(candidatesDoNotGiveUpEarly, slowElections),
     departure(voterResetsTimer, 'A voter may start an election against its own candidate.'),
     departure(refusalKeepsTimer, 'A candidate that cannot win keeps the others from trying.'),
     departure(timeoutsStartElections, slowElections),
     departure(votesAreNotRefused, slowElections),
-    departure(votesGoToCurrentTerms, 'A vote goes to a candidate that cannot use it.'),
+    departure(staleCandidatesGetNoVote, 'A vote goes to a candidate that cannot use it.'),
   ],
   goals: [steadyLeader, evenSplit],
   furtherRuns: [{ goal: steadyLeader, script: electionQuorums }, { script: twoDigitTerms }],
-  shortRuns: [rivals],
+  shortRuns: [rivalCandidates],
 };
 
 export const rubric = rubricOf([...before.features, voting], { idea: [majorityElects] });

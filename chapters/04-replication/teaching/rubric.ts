@@ -1,11 +1,11 @@
 // How chapter 4 is graded.
 
 import {
-  answersAreTrue,
+  answersFollowCommit,
   answersFollowApplying,
   appliesInOrder,
   clientsAreSentToLeaders,
-  committedStays,
+  committedEntriesAreKept,
   machinesAgree,
   onlyOwnClientsAreAnswered,
 } from '../../../lib/checks/properties/state-machine.ts';
@@ -15,9 +15,9 @@ import {
   commitIndexOnlyGrows,
   commitIsInLog,
   entriesComeFromLeaders,
-  followersOnlyLearn,
-  onlyConflictsDelete,
-  onlyLeadersCreate,
+  followersNeverCommitAhead,
+  onlyConflictsTruncate,
+  onlyLeadersCreateEntries,
   onlyLeadersReplicate,
 } from '../../../lib/checks/properties/follower.ts';
 import {
@@ -28,16 +28,16 @@ import {
   wrongAnswer,
 } from '../../../lib/checks/harms.ts';
 import {
-  acknowledgmentsMoveOn,
+  acknowledgmentsAdvanceNextIndex,
   commitNeedsMajority,
   commitNeedsOwnTerm,
   halfDoesNotCommit,
   matchIndexIsReset,
-  matchIndexIsTrue,
+  matchIndexIsReplicated,
   matchIndexOnlyGrows,
-  newLeaderKnowsNothing,
+  matchIndexStartsAtZero,
   nextIndexAfterMatchIndex,
-  oldRepliesCountForNothing,
+  staleRepliesAreIgnored,
 } from '../../../lib/checks/properties/leader.ts';
 import {
   leaderAppendOnly,
@@ -47,13 +47,16 @@ import {
 } from '../../../lib/checks/properties/log.ts';
 import {
   staleEntriesAreRejected,
-  votesGoToGoodLogs,
+  electionRestriction,
 } from '../../../lib/checks/properties/rpc-handling.ts';
 import {
-  heartbeatsAreChecked,
-  onlyMatchingEntriesCount,
+  heartbeatsGetConsistencyCheck,
+  onlyMatchingEntriesCommit,
 } from '../../../lib/checks/properties/heartbeat.ts';
-import { exchangesEnd, nextIndexIsAnIndex } from '../../../lib/checks/properties/append-replies.ts';
+import {
+  replicationHasNoLivelock,
+  nextIndexIsInRange,
+} from '../../../lib/checks/properties/append-replies.ts';
 import { departure, difference, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
 import { finishesAtOnce } from '../../../lib/checks/properties/advisory.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
@@ -64,9 +67,13 @@ import {
   singleFaults,
 } from '../../../lib/trials/liveness/bare-majority.ts';
 import { farBehind } from '../../../lib/trials/safety/far-behind.ts';
-import { lateRejections, sentTooFarBack } from '../../../lib/trials/safety/late-rejections.ts';
-import { longerButOlder, replicates, successor } from '../../../lib/trials/liveness/replication.ts';
-import { oldTail } from '../../../lib/trials/safety/divergent-tail.ts';
+import { lateRejections, excessiveBackoff } from '../../../lib/trials/safety/late-rejections.ts';
+import {
+  longerButOlder,
+  replicates,
+  successorCommits,
+} from '../../../lib/trials/liveness/replication.ts';
+import { divergentTail } from '../../../lib/trials/safety/divergent-tail.ts';
 import { smallCommits, smallVotes } from '../../../lib/trials/safety/small-cases.ts';
 import { steadyLeader } from '../../../lib/trials/liveness/steady-leader.ts';
 import { rubric as before } from '../../03-voting/teaching/rubric.ts';
@@ -81,36 +88,36 @@ const replication: Feature = {
     guarantee(logMatching, differentLogs),
     guarantee(leaderCompleteness, lostEntry),
     guarantee(stateMachineSafety, differentCommands),
-    unsafe(votesGoToGoodLogs, lostEntry),
+    unsafe(electionRestriction, lostEntry),
     unsafe(staleEntriesAreRejected, lostEntry),
     unsafe(matchIndexIsReset, lostEntry),
-    unsafe(matchIndexIsTrue, lostEntry),
-    unsafe(oldRepliesCountForNothing, lostEntry),
+    unsafe(matchIndexIsReplicated, lostEntry),
+    unsafe(staleRepliesAreIgnored, lostEntry),
     unsafe(commitNeedsMajority, lostEntry),
-    unsafe(onlyConflictsDelete, lostEntry),
-    unsafe(committedStays, lostEntry),
-    unsafe(onlyLeadersCreate, differentLogs),
+    unsafe(onlyConflictsTruncate, lostEntry),
+    unsafe(committedEntriesAreKept, lostEntry),
+    unsafe(onlyLeadersCreateEntries, differentLogs),
     unsafe(entriesComeFromLeaders, lostEntry),
-    unsafe(followersOnlyLearn, differentCommands),
+    unsafe(followersNeverCommitAhead, differentCommands),
     unsafe(commitIsInLog, differentCommands),
-    unsafe(onlyMatchingEntriesCount, differentCommands),
+    unsafe(onlyMatchingEntriesCommit, differentCommands),
     unsafe(appliesInOrder, wrongState),
     unsafe(machineFollowsLog, wrongState),
     unsafe(machinesAgree, wrongState),
-    unsafe(answersAreTrue, wrongAnswer),
+    unsafe(answersFollowCommit, wrongAnswer),
     departure(
-      heartbeatsAreChecked,
+      heartbeatsGetConsistencyCheck,
       'A follower tells its leader that their logs match, and they do not.',
     ),
     departure(onlyLeadersReplicate, 'A node that does not lead acts as if it did.'),
-    departure(newLeaderKnowsNothing, 'A new leader assumes what it cannot know.'),
+    departure(matchIndexStartsAtZero, 'A new leader assumes what it cannot know.'),
     departure(matchIndexOnlyGrows, wastedMessages),
-    departure(acknowledgmentsMoveOn, wastedMessages),
-    departure(nextIndexIsAnIndex, 'A leader can lose its place in the log of a follower.'),
+    departure(acknowledgmentsAdvanceNextIndex, wastedMessages),
+    departure(nextIndexIsInRange, 'A leader can lose its place in the log of a follower.'),
     departure(commitIndexOnlyGrows, 'A node forgets that an entry is committed.'),
     departure(answersFollowApplying, 'A client is answered too early.'),
     departure(clientsAreSentToLeaders, 'A client is not told where the leader is.'),
-    difference(exchangesEnd, wastedMessages),
+    difference(replicationHasNoLivelock, wastedMessages),
     difference(
       halfDoesNotCommit,
       'The leader commits an entry that only half of the nodes store. That is safe with fixed members, but the paper asks for a majority.',
@@ -129,7 +136,7 @@ const replication: Feature = {
     script,
   })),
   smallCases: [smallCommits],
-  shortRuns: [oldTail, lateRejections, sentTooFarBack, farBehind],
+  shortRuns: [divergentTail, lateRejections, excessiveBackoff, farBehind],
 };
 
 /** For each chapter whose exercise asks for the rule. */
@@ -147,7 +154,7 @@ export const rubric = rubricOf([...before.features, replication], {
       'A leader commits less than a majority has stored, so its clients wait for later events.',
     ),
   ],
-  goals: [successor],
+  goals: [successorCommits],
   // From chapter 5 on, these runs go on to the repair.
   smallCases: [smallVotes],
   // Until chapter 6, the protocol itself can lose a committed entry (Fig. 8).

@@ -3,16 +3,19 @@
 import { commitNeedsOwnTerm } from '../../../lib/checks/properties/leader.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { awkwardRequests } from '../../../lib/trials/safety/delayed-vote-requests.ts';
+import { delayedVoteRequests } from '../../../lib/trials/safety/delayed-vote-requests.ts';
 import { bursts } from '../../../lib/trials/safety/bursts.ts';
-import { backByHint, backByOldRequests } from '../../../lib/trials/safety/batch-boundaries.ts';
+import {
+  backoffByHint,
+  backoffByOldRequests,
+} from '../../../lib/trials/safety/batch-boundaries.ts';
 import { repairsLogs } from '../../../lib/trials/liveness/replication.ts';
-import { leadsAgain } from '../../../lib/trials/safety/stale-match-index.ts';
+import { staleMatchIndex } from '../../../lib/trials/safety/stale-match-index.ts';
 import {
   lateRival,
   repliesAfterRestart,
   rivalAfterRestart,
-} from '../../../lib/trials/safety/stragglers.ts';
+} from '../../../lib/trials/safety/stale-votes-and-replies.ts';
 import { ifNodesRestart } from '../../../lib/trials/trial.ts';
 import { smallRepairs } from '../../../lib/trials/safety/small-cases.ts';
 import { rubric as before } from '../../04-replication/teaching/rubric.ts';
@@ -20,15 +23,15 @@ import { rubric as before } from '../../04-replication/teaching/rubric.ts';
 const repair: Feature = {
   abilities: { repairs: true },
   smallCases: [smallRepairs],
-  furtherRuns: [{ script: awkwardRequests }],
+  furtherRuns: [{ script: delayedVoteRequests }],
   heavyRuns: [
     bursts,
-    leadsAgain,
+    staleMatchIndex,
     lateRival,
     ifNodesRestart(rivalAfterRestart),
     ifNodesRestart(repliesAfterRestart),
-    backByHint,
-    backByOldRequests,
+    backoffByHint,
+    backoffByOldRequests,
   ],
 };
 

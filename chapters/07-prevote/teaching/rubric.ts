@@ -3,8 +3,8 @@
 import { lingeringLeader, needlessElections } from '../../../lib/checks/harms.ts';
 import {
   electionsNeedPreVotes,
-  newerTermIsTold,
-  preVotesAreHonest,
+  staleLeadersAreToldTheTerm,
+  preVotesPredictVotes,
   preVotesChangeNothing,
   refusalsEndWithContactTimer,
   stalePreVotesAreRefused,
@@ -12,23 +12,23 @@ import {
 import { departure, difference } from '../../../lib/checks/stakes.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { quietReturn } from '../../../lib/trials/liveness/partitions.ts';
+import { rejoinWithoutDisruption } from '../../../lib/trials/liveness/partitions.ts';
 import { rubric as before } from '../../06-partitions/teaching/rubric.ts';
 
 export const preVote: Feature = {
   abilities: { preVote: true },
   checks: [
     departure(preVotesChangeNothing, 'A node disturbs the others just by asking for a pre-vote.'),
-    departure(preVotesAreHonest, 'A pre-vote does not tell a node whether it could win.'),
+    departure(preVotesPredictVotes, 'A pre-vote does not tell a node whether it could win.'),
     departure(electionsNeedPreVotes, needlessElections),
-    departure(newerTermIsTold, lingeringLeader),
+    departure(staleLeadersAreToldTheTerm, lingeringLeader),
     difference(stalePreVotesAreRefused, 'A node in an older term learns of the newer one later.'),
   ],
-  goals: [quietReturn],
+  goals: [rejoinWithoutDisruption],
 };
 
 export const rubric = rubricOf([...before.features, preVote], {
-  idea: [quietReturn],
+  idea: [rejoinWithoutDisruption],
   checks: [
     difference(
       refusalsEndWithContactTimer,

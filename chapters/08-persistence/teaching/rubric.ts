@@ -16,12 +16,12 @@ import {
   startsFromDisk,
   termIsWrittenFirst,
   voteStaysOnDisk,
-  writtenBeforeSaid,
+  persistedBeforePromised,
 } from '../../../lib/checks/properties/persistence.ts';
 import { departure, difference, unsafe } from '../../../lib/checks/stakes.ts';
 import {
   leaderWritesBeforeSending,
-  oldVoteLeavesDisk,
+  staleVoteIsClearedOnDisk,
 } from '../../../lib/checks/properties/advisory.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
@@ -32,7 +32,7 @@ import { rubric as before } from '../../07-prevote/teaching/rubric.ts';
 
 /** Also for Paxos. */
 export const promisesOnDisk = [
-  unsafe(writtenBeforeSaid, 'After a crash, a node can break a promise.'),
+  unsafe(persistedBeforePromised, 'After a crash, a node can break a promise.'),
   unsafe(startsFromDisk, 'After a crash, a node can break a promise.'),
   departure(termIsWrittenFirst, 'After a crash, a node forgets a term that others have heard of.'),
   departure(restartsAsFollower, 'A node goes on in a role that has ended with its crash.'),
@@ -61,7 +61,7 @@ export const rubric = rubricOf([...before.features, persistence], {
       'A leader sends entries before it writes them. That is safe, as long as it writes them before it counts its own copy (thesis §10.2.1).',
     ),
     difference(
-      oldVoteLeavesDisk,
+      staleVoteIsClearedOnDisk,
       'A node writes a new term beside its old vote, so after a crash it refuses votes that it could grant.',
     ),
   ],

@@ -1,10 +1,10 @@
 // How chapter 9 is graded. A node may send every read through its log. If it does not, its reads must be linearizable.
 
 import {
-  answersAreResults,
+  answersMatchFirstExecution,
   linearizability,
   readsAreFresh,
-  votersKeepQuiet,
+  votersHonorLeases,
 } from '../../../lib/checks/properties/client.ts';
 import { staleRead, wrongAnswer } from '../../../lib/checks/harms.ts';
 import { readsAreConfirmed, waitingReadsAreRefused } from '../../../lib/checks/properties/read.ts';
@@ -12,12 +12,8 @@ import { difference, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
 import { finishesAtOnce } from '../../../lib/checks/properties/advisory.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import {
-  exactlyOnce,
-  readsAtOldLeader,
-  retries,
-  usesLeases,
-} from '../../../lib/trials/liveness/clients.ts';
+import { exactlyOnce, clientRetries } from '../../../lib/trials/liveness/clients.ts';
+import { readsAtOldLeader, usesLeases } from '../../../lib/trials/safety/stale-reads.ts';
 import { readsAfterRestart } from '../../../lib/trials/safety/interrupted-reads.ts';
 import { readsAfterElection } from '../../../lib/trials/safety/reads-after-election.ts';
 import { stormsWithClients } from '../../../lib/trials/liveness/survive-storms.ts';
@@ -29,17 +25,17 @@ export const sessions: Feature = {
   abilities: { clients: true },
   checks: [
     guarantee(linearizability, wrongAnswer),
-    unsafe(answersAreResults, wrongAnswer),
+    unsafe(answersMatchFirstExecution, wrongAnswer),
     unsafe(readsAreFresh, staleRead),
     unsafe(readsAreConfirmed, staleRead),
-    unsafe(votersKeepQuiet, staleRead, usesLeases),
+    unsafe(votersHonorLeases, staleRead, usesLeases),
     // A client that numbers its requests asks again, so Raft needs no such answer.
     difference(
       waitingReadsAreRefused,
       'A client waits for its timeout before it asks another node.',
     ),
   ],
-  goals: [retries],
+  goals: [clientRetries],
   shortRuns: [readsAfterElection, readsAtOldLeader, readsAfterRestart],
 };
 

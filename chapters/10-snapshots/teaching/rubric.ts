@@ -2,14 +2,14 @@
 
 import { differentLogs, lostEntry, wrongAnswer } from '../../../lib/checks/harms.ts';
 import {
-  chunkIsSignOfLife,
+  chunkResetsElectionTimer,
   oldSnapshotsChangeNothing,
-  oneStreamOfChunks,
+  repliesDoNotMultiplyChunks,
   snapshotCoversLog,
   snapshotIsApplied,
-  snapshotIsTrue,
-  snapshotKeepsWhatFollows,
-  snapshotsNameTheirEnd,
+  snapshotMatchesAppliedState,
+  snapshotKeepsLogSuffix,
+  lastIncludedTermIsCorrect,
   snapshotsReplaceConflicts,
 } from '../../../lib/checks/properties/snapshot.ts';
 import { departure, difference, unsafe } from '../../../lib/checks/stakes.ts';
@@ -18,35 +18,38 @@ import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { crossedSnapshots } from '../../../lib/trials/safety/crossed-snapshots.ts';
 import {
-  interrupted,
-  leftBehind,
-  shortLogs,
-  unheard,
+  interruptedSnapshots,
+  catchUpBySnapshot,
+  logCompaction,
+  lostAcknowledgments,
 } from '../../../lib/trials/liveness/snapshots.ts';
 import {
   lateSnapshots,
-  snapshotAgain,
+  duplicateSnapshot,
   voteAfterSnapshot,
 } from '../../../lib/trials/safety/late-snapshots.ts';
-import { relay } from '../../../lib/trials/safety/snapshot-relay.ts';
+import { snapshotRelay } from '../../../lib/trials/safety/snapshot-relay.ts';
 import { stormsWithClients } from '../../../lib/trials/liveness/survive-storms.ts';
 import { rubric as before } from '../../09-clients/teaching/rubric.ts';
 
 export const snapshots: Feature = {
   checks: [
     unsafe(snapshotCoversLog, lostEntry),
-    unsafe(snapshotsNameTheirEnd, lostEntry),
-    unsafe(snapshotIsTrue, wrongAnswer),
-    unsafe(snapshotKeepsWhatFollows, lostEntry),
+    unsafe(lastIncludedTermIsCorrect, lostEntry),
+    unsafe(snapshotMatchesAppliedState, wrongAnswer),
+    unsafe(snapshotKeepsLogSuffix, lostEntry),
     unsafe(snapshotsReplaceConflicts, differentLogs),
     unsafe(oldSnapshotsChangeNothing, wrongAnswer),
     departure(snapshotIsApplied, 'A node does not use the snapshot that it has.'),
-    departure(chunkIsSignOfLife, 'A node may start an election while it receives a snapshot.'),
-    difference(oneStreamOfChunks, 'Each heartbeat starts one more stream of chunks.'),
+    departure(
+      chunkResetsElectionTimer,
+      'A node may start an election while it receives a snapshot.',
+    ),
+    difference(repliesDoNotMultiplyChunks, 'Each heartbeat starts one more stream of chunks.'),
   ],
-  goals: [leftBehind, unheard, interrupted],
-  shortRuns: [lateSnapshots, snapshotAgain, voteAfterSnapshot, crossedSnapshots],
-  heavyRuns: [relay],
+  goals: [catchUpBySnapshot, lostAcknowledgments, interruptedSnapshots],
+  shortRuns: [lateSnapshots, duplicateSnapshot, voteAfterSnapshot, crossedSnapshots],
+  heavyRuns: [snapshotRelay],
 };
 
 /** For each chapter whose exercise asks for compact-log. */
@@ -56,7 +59,7 @@ export const compactsDisk = difference(
 );
 
 export const rubric = rubricOf([...before.features, snapshots], {
-  idea: [shortLogs, leftBehind],
+  idea: [logCompaction, catchUpBySnapshot],
   checks: [compactsDisk],
   goals: [stormsWithClients],
 });

@@ -1,11 +1,14 @@
 // How chapter 12 is graded.
 
-import { electionSafety, termIsKept } from '../../../lib/checks/properties/election.ts';
+import {
+  electionSafety,
+  termNeverDecreasesWhileRunning,
+} from '../../../lib/checks/properties/election.ts';
 import { twoLeaders } from '../../../lib/checks/harms.ts';
 import { guarantee, unsafe } from '../../../lib/checks/stakes.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
-import { rough } from '../../../lib/trials/safety/extreme-timing.ts';
+import { extremeTiming } from '../../../lib/trials/safety/extreme-timing.ts';
 import { roundsOfFive, roundsOfThree } from '../../../lib/trials/safety/election-rounds.ts';
 import { promisesOnDisk } from '../../08-persistence/teaching/rubric.ts';
 import { requirements } from '../../teaching/requirements.ts';
@@ -31,7 +34,7 @@ const paxos: Feature = {
     guarantee(oneValueIsChosen, twoValues),
     guarantee(learnedIsChosen, 'A node can learn a value that is not chosen.'),
     guarantee(electionSafety, twoLeaders),
-    unsafe(termIsKept, twoValues),
+    unsafe(termNeverDecreasesWhileRunning, twoValues),
     unsafe(acceptedIsOnDisk, twoValues),
     ...promisesOnDisk,
   ],
@@ -40,7 +43,7 @@ const paxos: Feature = {
     { property: promisesAreKept, rules: () => ['accept'], explains: 'unsafety' },
     { property: acceptedIsOnDisk, rules: () => ['accept'], needs: acceptedIsOnDisk },
   ],
-  shortRuns: [rivalProposals, roundsOfThree, roundsOfFive, rough],
+  shortRuns: [rivalProposals, roundsOfThree, roundsOfFive, extremeTiming],
 };
 
 export const rubric = rubricOf([paxos], { idea: [paxosStorms] });

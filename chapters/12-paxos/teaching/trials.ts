@@ -1,6 +1,6 @@
 // The trials of Paxos: through the storms that Raft survives, and one value is chosen when they are over.
 
-import { exchange } from '../../../lib/trials/drivers/deliver.ts';
+import { deliverAtRandom } from '../../../lib/trials/drivers/deliver.ts';
 import type { Faults } from '../../../lib/cluster/schedule.ts';
 import { stormyTiming } from '../../../lib/trials/nemesis/fault-mixes.ts';
 import type { ShortRun, Trial } from '../../../lib/trials/trial.ts';
@@ -70,7 +70,7 @@ export const rivalProposals: ShortRun = {
       run.attempt({ type: 'timeout', node, timer: 'election' });
       const group = cluster.nodes.filter((id) => id === node || random.chance(0.6));
       const most = random.between(2, 5 * group.length);
-      exchange(run, random, group, { arrive: 0.9, duplicate: 0.1, most });
+      deliverAtRandom(run, random, group, { arrive: 0.9, duplicate: 0.1, maxMessages: most });
       if (random.chance(0.5)) run.dropAll();
     }
   },

@@ -4,7 +4,11 @@ import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { gradedBy, rubricOf } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { majorityElects } from '../../../lib/trials/liveness/elections.ts';
-import { repairsLogs, replicates, successor } from '../../../lib/trials/liveness/replication.ts';
+import {
+  repairsLogs,
+  replicates,
+  successorCommits,
+} from '../../../lib/trials/liveness/replication.ts';
 import { chapter as voting } from '../../03-voting/teaching/chapter.ts';
 import { chapter as replication } from '../../04-replication/teaching/chapter.ts';
 import { chapter as backoff } from '../../05-conflict-backoff/teaching/chapter.ts';
@@ -59,7 +63,7 @@ export const milestonesWithoutDisk: readonly Assignment[] = [
     ...gradedBy(
       rubricOf([...backoff.rubric.features, commitRule], {
         idea: [replicates],
-        goals: [majorityElects, successor, repairsLogs],
+        goals: [majorityElects, successorCommits, repairsLogs],
       }),
     ),
     scenariosFrom: [partitions],

@@ -1,13 +1,13 @@
 // Shrinks a history that is not linearizable to a minimal counterexample, which a person can check by eye.
 
 import type { Operation } from '../operation.ts';
-import { keyIn, unanswered } from '../operation.ts';
-import type { Fact } from './reason.ts';
+import { keyIn, asPending } from '../operation.ts';
+import type { OperationFact } from './reason.ts';
 import { reasonOf, unexplainedOf } from './reason.ts';
 import type { Budget } from './search.ts';
-import { explain, unlimited } from './search.ts';
+import { findLinearization, unlimited } from './search.ts';
 
-export interface Part {
+export interface MinimalCounterexample {
   readonly key: string;
   /** The position of the first answer with which the history is no longer linearizable. */
   readonly at: number;
@@ -33,7 +33,10 @@ export interface Part {
  * part without one proves the violation. And keeping more only rules out more orders, so if no single operation can be removed,
  * no subset is a counterexample.
  */
-export function smallestPart(operations: readonly Operation[], budget = unlimited): Part {
+export function findCounterexample(
+  operations: readonly Operation[],
+  budget = unlimited,
+): MinimalCounterexample {
   const at = findFirstViolation(operations, budget);
   const known = historyUpTo(operations, at);
   const contradicts = (kept: readonly Operation[]) =>
@@ -64,7 +67,8 @@ function findFirstViolation(operations: readonly Operation[], budget: Budget): n
   let high = answers.length - 1;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (explain(historyUpTo(operations, answers[middle] ?? 0), [], budget)) low = middle + 1;
+    if (findLinearization(historyUpTo(operations, answers[middle] ?? 0), [], budget))
+      low = middle + 1;
     else high = middle;
   }
   return answers[low] ?? 0;
@@ -74,9 +78,7 @@ function findFirstViolation(operations: readonly Operation[], budget: Budget): n
 const historyUpTo = (operations: readonly Operation[], position: number): readonly Operation[] =>
   operations
     .filter(({ invoked }) => invoked <= position)
-    .map((operation) =>
-      (operation.answered ?? 0) <= position ? operation : unanswered(operation),
-    );
+    .map((operation) => ((operation.answered ?? 0) <= position ? operation : asPending(operation)));
 
 const lastPositionOf = ({ invoked, answered = invoked }: Operation) => answered;
 
@@ -88,7 +90,7 @@ export const contradictory = (
   operations: readonly Operation[],
   others: readonly Operation[],
   budget = unlimited,
-): boolean => !explain(operations, others, budget);
+): boolean => !findLinearization(operations, others, budget);
 
 /** A minimal subset of the candidates that is enough together with `kept`. `isQuorumInStep` must be monotonic (QuickXplain, Junker 2004). */
 function findMinimalSubset(
@@ -122,7 +124,7 @@ function contextOf(
     const rest = part.filter((each) => each !== operation);
     const explains = (some: readonly Operation[]) =>
       !contradictory(rest, [operation, ...some], budget);
-    const order = explain(rest, [operation, ...others], budget) ?? [];
+    const order = findLinearization(rest, [operation, ...others], budget) ?? [];
     const used = others.filter((other) => order.includes(other));
     return findMinimalSubset(explains, [], true, used);
   });
@@ -134,8 +136,8 @@ function findWeakestFacts(
   part: readonly Operation[],
   others: readonly Operation[],
   budget: Budget,
-): readonly Fact[] {
-  const facts = part.map((operation): Fact => ({ operation, known: 'result' }));
+): readonly OperationFact[] {
+  const facts = part.map((operation): OperationFact => ({ operation, known: 'result' }));
   for (const [at, { operation }] of facts.entries()) {
     for (const known of ['once', 'invoked', 'answered'] as const) {
       const weaker = facts.map((fact, place) => (place === at ? { operation, known } : fact));
@@ -148,9 +150,9 @@ function findWeakestFacts(
 }
 
 /** An operation, reduced to what the fact says about it. */
-function reduceToFact({ operation, known }: Fact): Operation {
+function reduceToFact({ operation, known }: OperationFact): Operation {
   const { answered } = operation;
-  const asked = unanswered(operation);
+  const asked = asPending(operation);
   if (known === 'once') return { ...asked, invoked: -Infinity };
   if (known === 'invoked' || answered === undefined) return asked;
   return known === 'answered' ? { ...asked, answered } : operation;

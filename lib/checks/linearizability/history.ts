@@ -5,7 +5,7 @@ import { execute } from '../../node/key-value.ts';
 import type { Operation } from '../operation.ts';
 import { nameOf } from '../operation.ts';
 import type { Budget } from './search.ts';
-import { explain, unlimited } from './search.ts';
+import { findLinearization, unlimited } from './search.ts';
 
 /**
  * Most answers just extend the current linearization. Only one that doesn't starts a new search, which is slow if many operations
@@ -54,7 +54,7 @@ export class KeyHistory {
   }
 
   private search(budget: Budget): boolean {
-    const order = explain([...this.operations.values()], [], budget);
+    const order = findLinearization([...this.operations.values()], [], budget);
     if (order) this.adopt(order);
     return order !== undefined;
   }

@@ -7,11 +7,11 @@ import { logOf } from '../../node/log.ts';
 import { KeyHistory } from './history.ts';
 import type { Operation } from '../operation.ts';
 import { keyIn, nameOf, requestIn } from '../operation.ts';
-import type { Part } from './counterexample.ts';
-import { smallestPart } from './counterexample.ts';
+import type { MinimalCounterexample } from './counterexample.ts';
+import { findCounterexample } from './counterexample.ts';
 
 /** Each key is checked separately, because linearizability is local: a history is linearizable if and only if that of each key is. */
-export class Watch {
+export class LinearizabilityMonitor {
   private readonly keys = new Map<string, KeyHistory>();
   /** The history that each operation belongs to, by the operation's name. */
   private readonly histories = new Map<string, KeyHistory>();
@@ -48,7 +48,9 @@ export class Watch {
     event,
     interrupted,
     effects = [],
-  }: Pick<NodeStep, 'step' | 'event' | 'interrupted' | 'effects'>): Part | undefined {
+  }: Pick<NodeStep, 'step' | 'event' | 'interrupted' | 'effects'>):
+    | MinimalCounterexample
+    | undefined {
     const request = requestIn(event ?? interrupted);
     if (request) {
       // A command for which no client is named is an operation of its own, and never answered.
@@ -63,7 +65,7 @@ export class Watch {
       // Only the first answer counts.
       if (!known || !operation || operation.answered !== undefined) continue;
       if (!known.answer({ ...operation, answered: step, result: effect.result }))
-        return smallestPart([...known.operations.values()]);
+        return findCounterexample([...known.operations.values()]);
     }
     return undefined;
   }

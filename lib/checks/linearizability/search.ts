@@ -37,7 +37,7 @@ export class Undecided extends Error {}
  * A linearization of the operations on one key; undefined if there is none. A `free` operation may take effect any number of
  * times, or never, while it is in progress, and its result is ignored. Throws Undecided.
  */
-export function explain(
+export function findLinearization(
   operations: readonly Operation[],
   free: readonly Operation[] = [],
   budget = unlimited,

@@ -47,7 +47,7 @@ export const leaderWritesBeforeSending = everyStep({
   }),
 });
 
-export const oldVoteLeavesDisk = everyStep({
+export const staleVoteIsClearedOnDisk = everyStep({
   name: 'A new term is written without the old vote',
   paper: 'Fig. 2 Persistent state; our own addition',
   says: 'A node that has not voted in its term has no vote after a restart, either.',

@@ -26,7 +26,7 @@ const progressOf = (leader: NodeState, follower: NodeState) => [
   [leader, follower].map((node) => [logOf(node).lastIndex, node.commitIndex, node.lastApplied]),
 ];
 
-export const exchangesEnd = everyStep({
+export const replicationHasNoLivelock = everyStep({
   name: 'A leader does not repeat itself forever',
   paper: '§5.2, §5.3, Fig. 2 Leaders 1 and 3; our own addition',
   says: 'A leader does not answer each reply of a follower with the same entries, or with no entries. Otherwise, the two would go on forever.',
@@ -74,7 +74,7 @@ export const exchangesEnd = everyStep({
 /** Some leaders recover from a nextIndex that is out of range. They get this many round trips to do so. */
 export const roundTripsToRecover = 10;
 
-export const nextIndexIsAnIndex = everyStep({
+export const nextIndexIsInRange = everyStep({
   name: 'nextIndex is an index to send from',
   paper: '§5.3, Fig. 2 nextIndex',
   says: 'nextIndex is at least 1, and at most one more than the last index of the leader.',
@@ -114,7 +114,7 @@ export const nextIndexIsAnIndex = everyStep({
   },
 });
 
-export const oldRepliesDoNoHarm = everyStep({
+export const staleRejectionsDoNotDepose = everyStep({
   name: 'A leader survives a late rejection',
   paper: '§5.1, Fig. 2 All Servers 2, nextIndex',
   says: 'A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term.',

@@ -4,7 +4,7 @@ import type { NodeId, TimerName } from '../../node/contract.ts';
 import { isMessage, timeoutEvent, timerNames } from '../../node/contract.ts';
 import { messagesIn } from '../effects.ts';
 import { everyStep } from '../property.ts';
-import { groupsOf, isMajority, isSame } from '../quorums.ts';
+import { groupsOf, isMajority, isSameConfiguration } from '../quorums.ts';
 import { sayVoters } from '../../trace/words.ts';
 import { ledBefore } from '../steps.ts';
 
@@ -37,7 +37,11 @@ export const leadersHearQuorum = everyStep({
       const groups = groupsOf(state);
       const leader = leaders.get(node);
       // A leader may start counting again when the voters change.
-      if (!leader || !ledBefore(before.state, state) || !isSame(groupsOf(before.state), groups)) {
+      if (
+        !leader ||
+        !ledBefore(before.state, state) ||
+        !isSameConfiguration(groupsOf(before.state), groups)
+      ) {
         leaders.set(node, { timeouts: noTimeouts, heardAt: new Map() });
         return undefined;
       }

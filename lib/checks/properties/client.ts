@@ -1,8 +1,8 @@
 // Checks what clients can observe: answers are linearizable, a retried command is executed only once, and no read is stale.
 
 import type { Operation } from '../operation.ts';
-import { nameOf, requestIn, sayTold } from '../operation.ts';
-import { Watch } from '../linearizability/monitor.ts';
+import { nameOf, requestIn, sayClientOutcome } from '../operation.ts';
+import { LinearizabilityMonitor } from '../linearizability/monitor.ts';
 import type { Entry } from '../../node/log.ts';
 import type { KeyValues } from '../../node/key-value.ts';
 import { execute, isRead } from '../../node/key-value.ts';
@@ -10,11 +10,11 @@ import type { CommandResult, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { sayValue } from '../../trace/words.ts';
-import { Committed } from '../committed.ts';
+import { CommittedEntries } from '../committed.ts';
 import { messagesIn } from '../effects.ts';
 import type { Fact, NodeStep } from '../property.ts';
 import { everyStep } from '../property.ts';
-import { Successors, isVote, saySentVote, termIn, termOf } from '../steps.ts';
+import { TransferTargets, isGrantedVote, saySentVote, termIn, termOf } from '../steps.ts';
 
 /** Invariant: the history of requests and answers is linearizable (§8). Only an answer can break that, so each is checked. */
 export const linearizability = everyStep({
@@ -22,7 +22,7 @@ export const linearizability = everyStep({
   paper: '§8, thesis §6.3, §6.4',
   says: 'Each command seems to take effect in a single instant between its request and its answer.',
   watch() {
-    const watch = new Watch();
+    const watch = new LinearizabilityMonitor();
     let newestLeader: NodeState | undefined;
     /** The latest state of each node in which no read was waiting. */
     const idle = new Map<NodeId, NodeState>();
@@ -79,7 +79,7 @@ const nameIn = (about: Pick<CommandResult, 'client' | 'sequence'>): string | und
 function describeLatest(operations: readonly Operation[]): Fact {
   const facts = operations.map(({ client, command, invoked, answered, result }): Fact => {
     if (answered === undefined) return { step: invoked, says: `${client} asks: ${command}` };
-    const says = sayTold(command, result ?? null);
+    const says = sayClientOutcome(command, result ?? null);
     return { step: answered, says: `${client} ${says}` };
   });
   return facts.sort((a, b) => b.step - a.step)[0] ?? { step: 0, says: 'nothing is set' };
@@ -93,15 +93,15 @@ class ReferenceStateMachine {
   hasSkipped = false;
   private readonly lastSequence = new Map<string, number>();
 
-  private readonly committed: Committed;
+  private readonly committed: CommittedEntries;
 
-  constructor(committed: Committed) {
+  constructor(committed: CommittedEntries) {
     this.committed = committed;
   }
 
   /** A node's next entry. If that was compacted before the run began, this first restores the snapshot that covers it. */
   entryOf(state: NodeState, upTo: number): Entry | undefined {
-    const given = this.committed.given.find(
+    const given = this.committed.initialSnapshots.find(
       ({ lastIncludedIndex: end }) => end > this.index && end <= logOf(state).lastIncludedIndex,
     );
     if (given) {
@@ -144,7 +144,7 @@ export const machineFollowsLog = everyStep({
   says: 'The state machine holds the result of the applied entries.',
   watch() {
     const nodes = new Map<NodeId, ReferenceStateMachine>();
-    const committed = new Committed();
+    const committed = new CommittedEntries();
     return (now, before) => {
       committed.see(now, before);
       const { node, state, lost, restarted } = now;
@@ -159,7 +159,7 @@ export const machineFollowsLog = everyStep({
       nodes.set(node, model);
       for (let entry; (entry = model.entryOf(state, lastApplied));) model.next(entry);
       const machine = machineOf(state);
-      // Compare as text, and only our keys: a node may store numbers as numbers, or store something for a no-op.
+      // Compare as text, and only our keys: a node may store numbers, or store something for a no-op.
       const isRight = Object.entries(model.store).every(
         ([key, value]) => !machine || sayValue(machine[key]) === value,
       );
@@ -175,14 +175,14 @@ export const machineFollowsLog = everyStep({
 });
 
 /** Invariant: retries are idempotent. Every answer to a write has the result of its first execution (§8, thesis §6.3). */
-export const answersAreResults = everyStep({
+export const answersMatchFirstExecution = everyStep({
   name: 'An answer is the result of the command',
   paper: '§8, thesis §6.3',
   says: 'A client gets the result that its command had when it was executed, no matter how late the answer is.',
   watch() {
     const results = new Map<string, { readonly result: string | null; readonly fact: Fact }>();
     const nodes = new Map<NodeId, ReferenceStateMachine>();
-    const committed = new Committed();
+    const committed = new CommittedEntries();
     return (now, before) => {
       committed.see(now, before);
       const { step, node, state: after, lost, restarted, effects = [] } = now;
@@ -246,14 +246,14 @@ export const readsAreFresh = everyStep({
  * Invariant, for leases: after it answers a leader, a node votes in no later term until a timer fires, except in a leadership
  * transfer (thesis §4.2.3, §6.4.1).
  */
-export const votersKeepQuiet = everyStep({
+export const votersHonorLeases = everyStep({
   name: 'A node that hears from a leader does not vote',
   paper: 'thesis §4.2.3, §6.4.1; after a restart, our own addition',
   says: 'A node that has replied to a leader does not vote until one of its timers says that it has waited long enough, unless the leader has handed over to that candidate.',
   needsHistory: true,
   watch() {
     const promised = new Map<NodeId, Fact & { readonly term: number }>();
-    const successors = new Successors();
+    const successors = new TransferTargets();
     return (now, before) => {
       const { step, node, state: after, lost: state = after, event, interrupted = event } = now;
       successors.see(now, before);
@@ -263,7 +263,7 @@ export const votersKeepQuiet = everyStep({
         const promise = promised.get(node);
         const term = termIn(message, state);
         // A late vote in the term of that leader elects nobody else.
-        if (promise && isVote(message) && term !== promise.term) {
+        if (promise && isGrantedVote(message) && term !== promise.term) {
           const says = saySentVote(message, state);
           // A leadership transfer (chapter 11) releases the voters from that promise.
           if (![promise.term, term - 1].some((led) => successors.has(message.to, led)))

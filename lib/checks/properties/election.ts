@@ -12,11 +12,11 @@ import {
   hasResigned,
   inTerm,
   isPreVote,
-  isVote,
+  isGrantedVote,
   ledBefore,
   termIn,
   termOf,
-  transfers,
+  trackTransferElections,
 } from '../steps.ts';
 
 /** Invariant: currentTerm increases monotonically (Fig. 2). By induction, it is enough to compare consecutive steps. */
@@ -35,7 +35,7 @@ export const termsNeverDecrease = everyStep({
 });
 
 /** The same invariant, except across a restart: Figure 2 requires a term on stable storage only before the node answers an RPC. */
-export const termIsKept = everyStep({
+export const termNeverDecreasesWhileRunning = everyStep({
   ...termsNeverDecrease,
   watch() {
     const breaks = termsNeverDecrease.watch();
@@ -84,7 +84,8 @@ export const electionSafety = agreement({
 /** Describes a node's vote. If it sends none, this says only `has votedFor`, since the value may be left over from an earlier term. */
 function sayVote({ node, state, effects }: NodeStep): string {
   const { votedFor } = state;
-  const votes = votedFor === node ? state.role !== 'follower' : messagesIn(effects).some(isVote);
+  const votes =
+    votedFor === node ? state.role !== 'follower' : messagesIn(effects).some(isGrantedVote);
   return `${node} ${votes ? 'votes for' : 'has votedFor'} ${votedFor} in term ${termOf(state)}`;
 }
 
@@ -143,7 +144,7 @@ export const voteIsKept = everyStep({
   },
 });
 
-export const candidatesWait = everyStep({
+export const candidatesDoNotGiveUpEarly = everyStep({
   name: 'A candidate waits while it can still win',
   paper: '§5.2',
   says: 'A candidate goes on until it wins, somebody else does, or its election timer runs out, even if a voter refuses or a rival asks for its vote.',
@@ -180,7 +181,7 @@ export const newerTermIsAdopted = everyStep({
   says: 'A node that receives a message from a newer term adopts that term. Only a candidate may be ignored, by a node that hears from a leader.',
   needsHistory: true,
   watch() {
-    const isTransfer = transfers();
+    const isTransfer = trackTransferElections();
     return ifCompleted((now, before) => {
       const { node, state, event, effects = [], contact } = now;
       const byTransfer = isTransfer(now, { state: before });
@@ -209,7 +210,8 @@ export const voterResetsTimer = everyStep({
     const isOther = votedFor !== null && votedFor !== undefined && votedFor !== node;
     if (!isNew || !isOther || !event || resetsElectionTimer(effects)) return undefined;
     // A votedFor that is left over from an earlier term is another mistake.
-    if (before.state.votedFor === votedFor && !messagesIn(effects).some(isVote)) return undefined;
+    if (before.state.votedFor === votedFor && !messagesIn(effects).some(isGrantedVote))
+      return undefined;
     return [sayVote(now), `${node} does not reset its election timer`];
   },
 });
@@ -251,7 +253,7 @@ export const newerTermKeepsTimer = everyStep({
   },
 });
 
-export const someTimerRuns = everyStep({
+export const roleTimerIsRunning = everyStep({
   name: 'Nobody waits forever',
   paper: '§5.2, Fig. 2 Followers 2, Leaders 1',
   says: 'A leader has its heartbeat timer running, and every other node its election timer.',

@@ -4,14 +4,14 @@ import type { NodeId } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import type { Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
-import { coveredBy } from '../committed.ts';
+import { lastSnapshotIndex } from '../committed.ts';
 import { messagesIn } from '../effects.ts';
 import type { Watch } from '../property.ts';
 import { everyStep, ifCompleted } from '../property.ts';
 import { hasResigned, isFromLeader, termOf } from '../steps.ts';
 
 /** Invariant: a follower never raises its commitIndex beyond the highest that it has heard of (§5.3). Only a leader commits. */
-export const followersOnlyLearn = everyStep({
+export const followersNeverCommitAhead = everyStep({
   name: 'A follower commits only what its leader has committed',
   paper: '§5.3, Fig. 2 AppendEntries 5',
   says: 'A node that does not lead raises its commitIndex no further than the commitIndex of a leader whose message it has received.',
@@ -27,8 +27,12 @@ export const followersOnlyLearn = everyStep({
       const heard = Math.max(heardCommitIndex.get(node) ?? 0, received?.sender.commitIndex ?? 0);
       heardCommitIndex.set(node, heard);
       if (role === 'leader' || was === 'leader') return undefined;
-      if (commitIndex <= Math.max(known, heard, coveredBy(before))) return undefined;
-      if (received && coveredBy(state) === commitIndex && event.type === 'InstallSnapshot') {
+      if (commitIndex <= Math.max(known, heard, lastSnapshotIndex(before))) return undefined;
+      if (
+        received &&
+        lastSnapshotIndex(state) === commitIndex &&
+        event.type === 'InstallSnapshot'
+      ) {
         const { id, commitIndex: committed = 0 } = received.sender;
         return [
           `the snapshot from ${id} goes up to ${commitIndex}, although ${id} had committed only up to ${committed}`,
@@ -42,7 +46,7 @@ export const followersOnlyLearn = everyStep({
 });
 
 /** Excuses a follower that buffers entries and appends them in a later step. Its log is then a prefix of its leader's. */
-export const unlessFromLeader = (judge: Watch) => (): Watch => {
+export const allowBufferedEntries = (judge: Watch) => (): Watch => {
   const leaders = new Map<number, Log>();
   return (now, before) => {
     const { state, lost = state } = now;
@@ -57,11 +61,11 @@ export const unlessFromLeader = (judge: Watch) => (): Watch => {
 };
 
 /** Invariant: every entry is created by a leader (§5.3). Log Matching needs an index and a term to identify one entry. */
-export const onlyLeadersCreate = everyStep({
+export const onlyLeadersCreateEntries = everyStep({
   name: 'Only a leader creates entries',
   paper: '§5.3, Fig. 2 Leaders 2',
   says: 'The log of a node that doesn’t lead grows only by what a leader sends.',
-  watch: unlessFromLeader((now, before) => {
+  watch: allowBufferedEntries((now, before) => {
     const { node, state, event } = now;
     if (state.role === 'leader' || !event || isFromLeader(now)) return undefined;
     const { lastIndex } = logOf(state);
@@ -122,12 +126,12 @@ export const onlyLeadersReplicate = everyStep({
  * held an entry, the two logs agree up to there, so nothing in its message can conflict with that entry or with an earlier one.
  * Any other entry may go, even while the follower refuses the message.
  */
-export const onlyConflictsDelete = everyStep({
+export const onlyConflictsTruncate = everyStep({
   name: 'Only a conflict deletes entries',
   paper: '§5.3, Fig. 2 AppendEntries 3',
   says: 'A node deletes entries only if its leader sends others. Otherwise, it could delete one that is committed.',
   needsHistory: true,
-  watch: unlessFromLeader((now, before) => {
+  watch: allowBufferedEntries((now, before) => {
     const { node, state, event, received } = now;
     if (!before || !event || before.state.log === state.log) return undefined;
     // `snapshotKeepsLogSuffix` checks what a snapshot may delete.
@@ -140,7 +144,7 @@ export const onlyConflictsDelete = everyStep({
     const deletes = `${node} handles ${event.type} and deletes it`;
     if (!isFromLeader(now)) return [stores, deletes];
     if (
-      index <= coveredBy(state) ||
+      index <= lastSnapshotIndex(state) ||
       !received ||
       logOf(received.sender).termAt(index) !== lost.term
     )

@@ -10,7 +10,7 @@ import { everyStep, ifCompleted } from '../property.ts';
 import { field, isFromLeader, termOf } from '../steps.ts';
 
 /** Invariant: a follower commits only entries that match its leader's log (§5.3). It is checked whenever commitIndex rises. */
-export const onlyMatchingEntriesCount = everyStep({
+export const onlyMatchingEntriesCommit = everyStep({
   name: 'Only entries that match the leader count',
   paper: '§5.3, Fig. 2 AppendEntries 2 and 5',
   says: 'After a message of its leader, a follower commits only entries that the leader has, too.',
@@ -45,7 +45,7 @@ const extrasOf = (message: Message): string[] =>
     .filter(([name]) => !usualFields.has(name))
     .map((extra) => canonical(extra));
 
-export const heartbeatsAreChecked = everyStep({
+export const heartbeatsGetConsistencyCheck = everyStep({
   name: 'A heartbeat is checked like entries',
   paper: '§5.3, Fig. 2 AppendEntries 2',
   says: 'A follower accepts a heartbeat only if its log matches at prevLogIndex.',

@@ -9,14 +9,14 @@ import {
   configurationsIn,
   groupsOf,
   isMajority,
-  isSame,
-  meetsMajorities,
-  sayShare,
+  isSameConfiguration,
+  intersectsEveryQuorum,
+  sayVoterCount,
 } from '../quorums.ts';
 import { decidesCommits, ledBefore, termOf } from '../steps.ts';
 
 /** Invariant: within a term, a follower's log matches its leader's up to matchIndex (Fig. 2). Checked whenever either side changes. */
-export const matchIndexIsTrue = everyStep({
+export const matchIndexIsReplicated = everyStep({
   name: 'matchIndex is true',
   paper: '§5.3, Fig. 2 matchIndex',
   says: 'A follower stores everything that its leader counts as stored by it.',
@@ -95,7 +95,7 @@ export const nextIndexAfterMatchIndex = everyStep({
   },
 });
 
-export const acknowledgmentsMoveOn = everyStep({
+export const acknowledgmentsAdvanceNextIndex = everyStep({
   name: 'An acknowledgment moves nextIndex on',
   paper: '§5.3, Fig. 2 Leaders 3',
   says: 'When a leader learns that a follower stores more, it sends the entries after that next. Otherwise, it would send them forever.',
@@ -156,7 +156,7 @@ function watchCommits(
       state,
       log,
       storedBy,
-      (known) => groups.some((each) => meetsMajorities(each, known)),
+      (known) => groups.some((each) => intersectsEveryQuorum(each, known)),
       groups,
     );
     return says === undefined ? undefined : [says, `${node} commits up to ${commitIndex}`];
@@ -171,7 +171,7 @@ function sayReplicaCount(
 ): string {
   // A leader may leave a joint configuration in the step that commits it.
   const groups = configurations.find(({ length }) => length > 1) ?? groupsOf(leader);
-  const share = sayShare(groups, leader.configuration ? 'voters' : 'nodes', stored);
+  const share = sayVoterCount(groups, leader.configuration ? 'voters' : 'nodes', stored);
   return `${share} ever stored the entry that ${leader.id} has at ${leader.commitIndex}`;
 }
 
@@ -220,7 +220,8 @@ export const halfDoesNotCommit = everyStep({
       const was = before?.state ?? state;
       isFixedAndEven =
         groupsOf(state).every((group) => group.length % 2 === 0) &&
-        (was.configuration === state.configuration || isSame(groupsOf(was), groupsOf(state)));
+        (was.configuration === state.configuration ||
+          isSameConfiguration(groupsOf(was), groupsOf(state)));
       return isFixedAndEven ? watch(now, before) : undefined;
     };
   },
@@ -283,7 +284,7 @@ export const matchIndexOnlyGrows = everyStep({
   },
 });
 
-export const newLeaderKnowsNothing = everyStep({
+export const matchIndexStartsAtZero = everyStep({
   name: 'A new leader knows nothing yet',
   paper: 'Fig. 2 matchIndex',
   says: 'A leader begins its term without knowing what any follower stores.',
@@ -314,7 +315,7 @@ export const matchIndexIsReset = everyStep({
 });
 
 /** Invariant: a reply to an RPC of an earlier term never raises matchIndex. Either log may have been truncated since then. */
-export const oldRepliesCountForNothing = everyStep({
+export const staleRepliesAreIgnored = everyStep({
   name: 'A reply counts only in the term of its request',
   paper: '§5.1, §5.3, Fig. 2 matchIndex',
   says: 'A leader learns nothing about a log from a reply to something that it sent in an earlier term.',

@@ -8,8 +8,22 @@ import { sayValue, sayVoters } from '../../trace/words.ts';
 import { watchMajorityOfLogs } from './leader.ts';
 import type { Contradiction, NodeStep } from '../property.ts';
 import { everyStep, ifCompleted } from '../property.ts';
-import { follows, isEnough, isMajority, isSame, tooFew } from '../quorums.ts';
-import { decidesCommits, field, ledBefore, sayEnd, Successors, termIn, termOf } from '../steps.ts';
+import {
+  isSafeTransition,
+  isQuorumInStep,
+  isMajority,
+  isSameConfiguration,
+  reportMissingQuorum,
+} from '../quorums.ts';
+import {
+  decidesCommits,
+  field,
+  ledBefore,
+  sayLogEnd,
+  TransferTargets,
+  termIn,
+  termOf,
+} from '../steps.ts';
 
 /**
  * The latest configuration in a log up to `upTo`, or else the snapshot's, with its index. A log may keep entries that its snapshot
@@ -50,7 +64,7 @@ export const configurationIsLatest = everyStep({
         return undefined;
       const found =
         findLatestConfiguration(logOf(state), snapshot).configuration ?? first.get(node);
-      if (!found || isSame(found, configuration)) return undefined;
+      if (!found || isSameConfiguration(found, configuration)) return undefined;
       return [
         `${node} stores the voters ${sayVoters(found)}`,
         `${node} uses the voters ${sayVoters(configuration)}`,
@@ -115,7 +129,7 @@ export const changesOverlap = everyStep({
   paper: '§6, thesis §4.1, §4.3, Fig. 4.2, Fig. 4.3',
   says: 'A configuration differs from the previous one by at most one voter, or is joint and has the previous one as its old voters. After a joint configuration come its new voters alone.',
   breaks: checkAppendedConfigurations((leader, log, index, next, previous) =>
-    previous && !follows(previous, next)
+    previous && !isSafeTransition(previous, next)
       ? `the voters were ${previous.length > 1 ? 'the joint groups ' : ''}${sayVoters(previous)}`
       : undefined,
   ),
@@ -204,7 +218,7 @@ export const snapshotHoldsMembers = everyStep({
           : known.get(end);
       if (!state.configuration || !found) return undefined;
       known.set(end, found);
-      if (configuration && isSame(found, configuration)) return undefined;
+      if (configuration && isSameConfiguration(found, configuration)) return undefined;
       const holds = configuration ? sayVoters(configuration) : sayValue(null);
       return [
         `the voters up to ${upTo} are ${sayVoters(found)}`,
@@ -230,7 +244,7 @@ export const newVotersHaveCaughtUp = everyStep({
           asked.delete(`${id} ${currentTerm} ${voter}`);
           if (!start || hasCaughtUp || voters.includes(voter) || voter === id) continue;
           const stored = logs.get(voter) ?? Log.empty;
-          return `the log of ${id} ended at ${sayEnd(start)} when it was asked to add ${voter}, whose log now ends at ${sayEnd(stored)}`;
+          return `the log of ${id} ended at ${sayLogEnd(start)} when it was asked to add ${voter}, whose log now ends at ${sayLogEnd(stored)}`;
         }
         return undefined;
       },
@@ -252,13 +266,13 @@ export const newVotersHaveCaughtUp = everyStep({
   },
 });
 
-export const leaderIsLeftInPeace = everyStep({
+export const candidatesDoNotDisruptLeader = everyStep({
   name: 'A leader is not disturbed',
   paper: '§6, thesis §4.2.3',
   says: 'A node that leads, or hears from a leader, adopts no newer term from a candidate, unless that leader asked for the election.',
   needsHistory: true,
   watch() {
-    const successors = new Successors();
+    const successors = new TransferTargets();
     return (now, before) => {
       successors.see(now, before);
       const { node, state, event, received, contact, isRunning } = now;
@@ -290,7 +304,7 @@ const hasReadableMatchIndex = ({ state }: NodeStep, before?: NodeStep): boolean 
   !Array.isArray(before?.state.matchIndex);
 
 /** Invariant: a commit needs a quorum, which in joint consensus is a majority of each group (§6). */
-export const everyGroupCommits = everyStep({
+export const commitNeedsJointQuorum = everyStep({
   name: 'Every group of voters commits',
   paper: '§6, thesis §4.1, §4.3',
   says: 'A leader commits an entry only when it knows that a majority of each group of voters has stored it.',
@@ -332,9 +346,14 @@ function checkQuorumByMatchIndex(
   // The step that commits a joint configuration may also end it, but both groups have to store it first.
   const joint = was.length > 1 ? findLatestConfiguration(logOf(before.state), snapshot).index : 0;
   if (known < joint && joint <= commitIndex && !isMajority(was, replicasOf(joint)))
-    return tooFew(replicasOf(joint), before.state, stored(joint), `commits up to ${commitIndex}`);
+    return reportMissingQuorum(
+      replicasOf(joint),
+      before.state,
+      stored(joint),
+      `commits up to ${commitIndex}`,
+    );
   const replicas = replicasOf(commitIndex);
-  return isEnough(replicas, now, before)
+  return isQuorumInStep(replicas, now, before)
     ? undefined
-    : tooFew(replicas, state, stored(commitIndex), `commits up to ${commitIndex}`);
+    : reportMissingQuorum(replicas, state, stored(commitIndex), `commits up to ${commitIndex}`);
 }

@@ -8,8 +8,8 @@ import { Log, logOf } from '../../node/log.ts';
 import { startedTermOf, writtenBeforeSent } from '../effects.ts';
 import type { NodeStep } from '../property.ts';
 import { everyStep } from '../property.ts';
-import { configurationsIn, groupsOf, meetsMajorities, sayShare } from '../quorums.ts';
-import { decidesCommits, field, isPreVote, sayEnd, termOf } from '../steps.ts';
+import { configurationsIn, groupsOf, intersectsEveryQuorum, sayVoterCount } from '../quorums.ts';
+import { decidesCommits, field, isPreVote, sayLogEnd, termOf } from '../steps.ts';
 
 /**
  * The log that a node would recover from a disk. If the log lacks the snapshot's last entry, the snapshot replaces it, even before
@@ -27,7 +27,7 @@ function durableLog(saved: Saved): Log {
  * Invariant: the term, vote, and entries that a message vouches for are durable before it is sent (Fig. 2), so no crash undoes
  * them.
  */
-export const writtenBeforeSaid = everyStep({
+export const persistedBeforePromised = everyStep({
   name: 'Nothing is promised before it is written',
   paper: '§5, Fig. 2 Persistent state',
   says: 'A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are durable on its disk.',
@@ -94,7 +94,7 @@ function sayMissingState(message: Message, memory: NodeState, saved: Saved): str
   const isSame = inMemory.lastIndex === onDisk.lastIndex && inMemory.lastTerm === onDisk.lastTerm;
   return isSame
     ? undefined
-    : `a log that ends at ${sayEnd(onDisk)}, instead of ${sayEnd(inMemory)},`;
+    : `a log that ends at ${sayLogEnd(onDisk)}, instead of ${sayLogEnd(inMemory)},`;
 }
 
 /** Invariant: every quorum has a node on which a committed entry is durable (thesis §3.8). Only synced writes count. */
@@ -120,8 +120,8 @@ export const committedIsOnDisk = everyStep({
         [...disks].flatMap(([id, log]) => (log.mayHold(commitIndex, term) ? [id] : [])),
       );
       const groups = configurationsIn(now, before);
-      if (groups.some((each) => meetsMajorities(each, written))) return undefined;
-      const share = sayShare(groupsOf(state), 'disks', written);
+      if (groups.some((each) => intersectsEveryQuorum(each, written))) return undefined;
+      const share = sayVoterCount(groupsOf(state), 'disks', written);
       return [
         `${share} would keep the entry at ${commitIndex} in a crash`,
         `${node} commits up to ${commitIndex}`,

@@ -6,9 +6,9 @@ import { list } from '../../trace/words.ts';
 import { messagesIn, resetsElectionTimer } from '../effects.ts';
 import type { NodeStep } from '../property.ts';
 import { everyStep, ifCompleted } from '../property.ts';
-import { groupsOf, isMajority, tooFew } from '../quorums.ts';
+import { groupsOf, isMajority, reportMissingQuorum } from '../quorums.ts';
 import {
-  answerTo,
+  voteGrantedIn,
   field,
   hasResigned,
   isFromLeader,
@@ -16,7 +16,7 @@ import {
   isUpToDate,
   sayComparison,
   sayLogs,
-  Successors,
+  TransferTargets,
   termOf,
 } from '../steps.ts';
 
@@ -46,16 +46,16 @@ export const preVotesChangeNothing = everyStep({
   }),
 });
 
-export const preVotesAreHonest = everyStep({
+export const preVotesPredictVotes = everyStep({
   name: 'A pre-vote says what a vote would be',
   paper: 'thesis §9.6, §4.2.3',
   says: 'A node says yes to a pre-vote only if it neither leads nor hears from a leader, and the log of the candidate is up to date. If all of that holds, it may say no only if it is a candidate itself, or in a newer term.',
   needsHistory: true,
   watch() {
-    const successors = new Successors();
+    const successors = new TransferTargets();
     const judge = ifCompleted(({ event, received, effects, state, contact }, before) => {
       if (!received || !event || !isPreVote(event)) return undefined;
-      const granted = answerTo(effects, `${event.type}Reply`);
+      const granted = voteGrantedIn(effects, `${event.type}Reply`);
       const { sender } = received;
       // Granting a stale pre-vote deposes nobody, since that election is in no newer term. `stalePreVotesAreRefused` reports it.
       if (termOf(sender) < termOf(before)) return undefined;
@@ -97,7 +97,7 @@ export const refusalsEndWithContactTimer = everyStep({
     if (before.role !== 'follower' || !contact?.follows || hasOtherReason) return undefined;
     // A node may also measure that time with its heartbeat timer.
     if (isRunning('contact') || isRunning('heartbeat')) return undefined;
-    if (answerTo(effects, `${event.type}Reply`) !== false) return undefined;
+    if (voteGrantedIn(effects, `${event.type}Reply`) !== false) return undefined;
     return [
       `only the election timer of ${node} is running`,
       `${node} says no to the pre-vote of ${sender.id}, because it has heard from a leader`,
@@ -115,7 +115,7 @@ export const stalePreVotesAreRefused = everyStep({
     const { sender } = received;
     if (termOf(sender) >= termOf(before)) return undefined;
     const asks = `${sender.id} asked in term ${termOf(sender)}, and ${before.id} is in term ${termOf(before)}`;
-    if (answerTo(effects, `${event.type}Reply`)) return [asks, `${before.id} says yes`];
+    if (voteGrantedIn(effects, `${event.type}Reply`)) return [asks, `${before.id} says yes`];
     // A node that hears from a leader leaves it to the leader to tell the candidate.
     if (contact?.hears || before.role === 'leader' || tellsTerm(before, sender, effects))
       return undefined;
@@ -172,7 +172,7 @@ export const electionsNeedPreVotes = everyStep({
         return [late.join(' and '), `${node} stands for election in term ${termOf(state)}`];
       const lacks = (others: string) =>
         `since it last asked, it has received no yes for term ${term + 1} from ${others}`;
-      return tooFew(voters.add(node), state, lacks, 'stands for election');
+      return reportMissingQuorum(voters.add(node), state, lacks, 'stands for election');
     });
   },
 });
@@ -181,7 +181,7 @@ export const electionsNeedPreVotes = everyStep({
  * Liveness. Without PreVote, a node may ignore a stale leader, because its own next election deposes that leader. With PreVote,
  * it could be stuck in its newer term forever: it doesn't follow the leader, and the others refuse its pre-votes.
  */
-export const newerTermIsTold = everyStep({
+export const staleLeadersAreToldTheTerm = everyStep({
   name: 'A node in an older term is told the newer one',
   paper: '§5.1, Fig. 2 AppendEntries 1',
   says: 'A node replies with its own term to a leader of an older one.',

@@ -3,11 +3,11 @@
 import type { NodeId } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { isRead } from '../../node/key-value.ts';
-import { loggedCommands, newLeaseReads } from '../effects.ts';
+import { trackLoggedCommands, trackNewLeaseReads } from '../effects.ts';
 import { nameOf, requestIn } from '../operation.ts';
 import type { Fact } from '../property.ts';
 import { everyStep } from '../property.ts';
-import { configurationsIn, isEnough, tooFew } from '../quorums.ts';
+import { configurationsIn, isQuorumInStep, reportMissingQuorum } from '../quorums.ts';
 
 /**
  * Invariant: a ReadIndex read waits until a quorum has replied to a message sent after it arrived (thesis §6.4). That shows that
@@ -31,8 +31,8 @@ export const readsAreConfirmed = everyStep({
     /** The reads that still wait for a quorum, and the step at which each arrived. */
     const reads = new Map<string, { readonly node: NodeId; readonly since: number }>();
     const confirmed = new Set<string>();
-    const logged = loggedCommands();
-    const leaseReadIn = newLeaseReads();
+    const logged = trackLoggedCommands();
+    const leaseReadIn = trackNewLeaseReads();
     return (now, before) => {
       const inLog = logged(now, before);
       const leaseRead = leaseReadIn(now);
@@ -56,7 +56,7 @@ export const readsAreConfirmed = everyStep({
         if (asker !== node) continue;
         const nodes = confirmersSince(since);
         // A follower may ask its leader for the read index (thesis §6.4), so it needs only one reply.
-        if (before?.state.role === 'leader' ? !isEnough(nodes, now, before) : nodes.size < 2)
+        if (before?.state.role === 'leader' ? !isQuorumInStep(nodes, now, before) : nodes.size < 2)
           continue;
         reads.delete(name);
         confirmed.add(name);
@@ -72,7 +72,7 @@ export const readsAreConfirmed = everyStep({
           return [`${node} is ${state.role}`, `${node} answers ${effect.command} by lease`];
         const waiting = reads.get(`${node} ${nameOf(effect)}`);
         if (!waiting) continue;
-        return tooFew(
+        return reportMissingQuorum(
           confirmersSince(waiting.since),
           state,
           (others) =>
@@ -94,7 +94,7 @@ export const waitingReadsAreRefused = everyStep({
   watch() {
     /** By node and client: the latest read that it took as the leader, until it answers. */
     const waiting = new Map<NodeId, Map<string | undefined, WaitingRead>>();
-    const logged = loggedCommands();
+    const logged = trackLoggedCommands();
     return (now, before) => {
       const inLog = logged(now, before);
       const { step, node, state, event, effects = [] } = now;

@@ -4,11 +4,11 @@
 import type { NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { messagesIn, resetsElectionTimer } from '../effects.ts';
-import { unlessFromLeader } from './follower.ts';
+import { allowBufferedEntries } from './follower.ts';
 import { everyStep, ifCompleted } from '../property.ts';
 import { groupsOf } from '../quorums.ts';
 import {
-  answerTo,
+  voteGrantedIn,
   field,
   hasResigned,
   inTerm,
@@ -22,7 +22,7 @@ import {
 } from '../steps.ts';
 
 /** Invariant: the election restriction (§5.4.1), on which Leader Completeness rests. It is checked against the candidate's real log. */
-export const votesGoToGoodLogs = everyStep({
+export const electionRestriction = everyStep({
   name: 'Only an up-to-date candidate gets a vote',
   paper: '§5.4.1, Fig. 2 RequestVote 2',
   says: 'A node votes only for a candidate whose log is at least as up to date as its own.',
@@ -30,12 +30,12 @@ export const votesGoToGoodLogs = everyStep({
   breaks: ifCompleted(({ event, received, effects }, before) => {
     if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
     const { sender } = received;
-    if (!answerTo(effects, 'RequestVoteReply') || isUpToDate(sender, before)) return undefined;
+    if (!voteGrantedIn(effects, 'RequestVoteReply') || isUpToDate(sender, before)) return undefined;
     return [sayComparison(sender, before), `${before.id} votes for ${sender.id}`];
   }),
 });
 
-export const votesGoToCurrentTerms = everyStep({
+export const staleCandidatesGetNoVote = everyStep({
   name: 'A candidate of an older term gets no vote',
   paper: '§5.1, Fig. 2 RequestVote 1',
   says: 'A node rejects a request for a vote if its term is older than its own.',
@@ -43,7 +43,7 @@ export const votesGoToCurrentTerms = everyStep({
   breaks: ifCompleted(({ event, received, effects }, before) => {
     if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
     const term = termOf(received.sender);
-    if (term >= termOf(before) || !answerTo(effects, 'RequestVoteReply')) return undefined;
+    if (term >= termOf(before) || !voteGrantedIn(effects, 'RequestVoteReply')) return undefined;
     return [
       `${before.id} is in term ${termOf(before)}`,
       `${before.id} votes for ${received.sender.id}, which asked in term ${term}`,
@@ -53,7 +53,7 @@ export const votesGoToCurrentTerms = everyStep({
 
 const repliesWithTerm = ['RequestVoteReply', 'AppendEntriesReply', 'InstallSnapshotReply'];
 
-export const repliesTellTheTerm = everyStep({
+export const repliesCarryCurrentTerm = everyStep({
   name: 'A reply tells the current term',
   paper: '§5.1, Fig. 2 Results',
   says: 'A node replies with its own term, so that a leader or a candidate of an older term learns of the newer one.',
@@ -99,7 +99,7 @@ export const votesAreNotRefused = everyStep({
         !isUpToDate(sender, before)
       )
         return undefined;
-      if (before.role === 'leader' || answerTo(effects, 'RequestVoteReply') !== false)
+      if (before.role === 'leader' || voteGrantedIn(effects, 'RequestVoteReply') !== false)
         return undefined;
       const isOutsideConfiguration = before.configuration?.flat().includes(sender.id) === false;
       const also = isOutsideConfiguration
@@ -119,7 +119,7 @@ export const staleEntriesAreRejected = everyStep({
   paper: '§5.1, §5.4.3, Fig. 2 AppendEntries 1',
   says: 'A leader whose term is over cannot change the log of a node that knows a newer term.',
   needsHistory: true,
-  watch: unlessFromLeader(
+  watch: allowBufferedEntries(
     ifCompleted(({ event, received, state }, before) => {
       // A leader may append entries of its own while it handles any event.
       if (!received || event?.type !== 'AppendEntries' || state.role === 'leader') return undefined;
@@ -172,7 +172,7 @@ export const staleLeadersChangeNothing = everyStep({
         `${before.id} ${what} for a message that ${received.sender.id} sent in term ${term}`,
       ];
     });
-    return unlessFromLeader(judge)();
+    return allowBufferedEntries(judge)();
   },
 });
 
@@ -222,7 +222,7 @@ export const timeoutsStartElections = everyStep({
   }),
 });
 
-export const leadersSpeakAtOnce = everyStep({
+export const newLeaderSendsHeartbeats = everyStep({
   name: 'A new leader speaks up',
   paper: '§5.2, Fig. 2 Leaders 1',
   says: 'A leader sends a heartbeat to every other node as soon as it is elected.',

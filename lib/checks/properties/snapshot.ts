@@ -6,7 +6,7 @@ import { publicPart } from '../../node/contract.ts';
 import { afterWrite } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';
 import { sayValue } from '../../trace/words.ts';
-import { Committed } from '../committed.ts';
+import { CommittedEntries } from '../committed.ts';
 import { resetsElectionTimer } from '../effects.ts';
 import type { Claim, Fact } from '../property.ts';
 import { agreement, everyStep, ifCompleted } from '../property.ts';
@@ -42,12 +42,12 @@ export const snapshotCoversLog = everyStep({
 });
 
 /** Invariant: lastIncludedTerm is the term of the committed entry at lastIncludedIndex (§7). It stands in for that entry in elections. */
-export const snapshotsNameTheirEnd = everyStep({
+export const lastIncludedTermIsCorrect = everyStep({
   name: 'A snapshot has the term of its last entry',
   paper: '§7, Fig. 12, Fig. 13',
   says: 'lastIncludedTerm is the term of the last entry that a snapshot replaces.',
   watch() {
-    const committed = new Committed();
+    const committed = new CommittedEntries();
     return (now, before) => {
       committed.see(now, before);
       const { node, state } = now;
@@ -128,7 +128,7 @@ function* replicatedState(holder: object): Generator<readonly [name: string, hel
 }
 
 /** Invariant: a snapshot equals the state after its last entry (§7). By Log Matching, an index and a term identify that state. */
-export const snapshotIsTrue = agreement({
+export const snapshotMatchesAppliedState = agreement({
   name: 'A snapshot is the state after its last entry',
   paper: '§7, §8, thesis §6.3',
   says: 'Nodes that have applied the same entries, one by one or with a snapshot, have the same state and the same sessions.',
@@ -157,7 +157,7 @@ export const snapshotIsTrue = agreement({
 });
 
 /** Invariant: a snapshot of a prefix of the log leaves the rest in place (Fig. 13). The node may have acknowledged those entries. */
-export const snapshotKeepsWhatFollows = everyStep({
+export const snapshotKeepsLogSuffix = everyStep({
   name: 'A snapshot deletes no entry that follows it',
   paper: '§7, Fig. 13 InstallSnapshot 6',
   says: 'A node that has the last entry of a snapshot keeps the entries after it.',
@@ -173,7 +173,7 @@ export const snapshotKeepsWhatFollows = everyStep({
   },
 });
 
-export const chunkIsSignOfLife = everyStep({
+export const chunkResetsElectionTimer = everyStep({
   name: 'A chunk is a sign of life',
   paper: '§7, Fig. 13, §5.2',
   says: 'A node that receives a part of a snapshot from the leader of its term follows it and resets its election timer.',
@@ -209,7 +209,7 @@ export const snapshotsReplaceConflicts = everyStep({
   }),
 });
 
-export const oneStreamOfChunks = everyStep({
+export const repliesDoNotMultiplyChunks = everyStep({
   name: 'Replies do not multiply chunks',
   paper: '§7, Fig. 13; our own addition',
   says: 'A leader does not send a chunk once for each of two replies in a row that ask for it.',

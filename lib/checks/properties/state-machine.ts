@@ -6,14 +6,14 @@ import { isRead, keyOf } from '../../node/key-value.ts';
 import type { Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { sayValue } from '../../trace/words.ts';
-import { Committed, coveredBy } from '../committed.ts';
+import { CommittedEntries, lastSnapshotIndex } from '../committed.ts';
 import type { Property } from '../property.ts';
 import { agreement, everyStep, ifCompleted } from '../property.ts';
-import { isSame } from '../quorums.ts';
+import { isSameConfiguration } from '../quorums.ts';
 import { hasResigned } from '../steps.ts';
 
 /** Invariant: a node never truncates its log at or below its commitIndex (§5.3, §5.4). Each change to the log is checked. */
-export const committedStays = everyStep({
+export const committedEntriesAreKept = everyStep({
   name: 'A committed entry stays',
   paper: '§5.3, §5.4',
   says: 'A node never deletes or changes an entry that it knows to be committed.',
@@ -42,7 +42,7 @@ export const appliesInOrder = everyStep({
       const { lastApplied = 0 } = state;
       // `machineFollowsLog` checks a state machine inside the node's state. An external one sees only the apply effects.
       const hasMachine = 'machine' in state;
-      const covered = coveredBy(state);
+      const covered = lastSnapshotIndex(state);
       // After a restart, an external state machine starts from the snapshot, or empty.
       if (restarted || step === 0)
         last.set(node, { step, index: restarted && !hasMachine ? covered : lastApplied });
@@ -100,7 +100,11 @@ function nextToApply(log: Log, applied: number, limit: number): number {
 }
 
 /** Whether a membership change or a leadership transfer may be reported as done. Only a change to other voters needs an entry. */
-function isAdminRequestDone(command: string, state: NodeState, committed: Committed): boolean {
+function isAdminRequestDone(
+  command: string,
+  state: NodeState,
+  committed: CommittedEntries,
+): boolean {
   const [verb, ...voters] = command.split(' ');
   if (keyOf(command) !== undefined || !state.configuration) return false;
   if (verb !== 'voters') return verb === 'leader';
@@ -111,7 +115,7 @@ function isAdminRequestDone(command: string, state: NodeState, committed: Commit
   );
   const known = [snapshot, ...entries].map((each) => each?.configuration);
   if (log.lastConfigurationIndex <= commitIndex) known.push(configuration);
-  return known.some((each) => each && isSame(each, [voters]));
+  return known.some((each) => each && isSameConfiguration(each, [voters]));
 }
 
 /** Checks that a node reports success only for a command that it has applied, or that is in its log up to `limit`. */
@@ -119,7 +123,7 @@ const watchAnswersUpTo =
   (limit: 'commitIndex' | 'lastApplied', done: string): Property['watch'] =>
   () => {
     const applied = new Map<NodeId, Set<string>>();
-    const committed = new Committed();
+    const committed = new CommittedEntries();
     return (now, before) => {
       committed.see(now, before);
       const { node, state: after, lost: state = after, effects = [] } = now;
@@ -146,7 +150,7 @@ const watchAnswersUpTo =
   };
 
 /** Invariant: a client is told of success only after the commit (§5.3). Until then, a new leader may overwrite the entry. */
-export const answersAreTrue = everyStep({
+export const answersFollowCommit = everyStep({
   name: 'A client hears only of committed commands',
   paper: '§5.3, §8, Fig. 2 Leaders 2',
   says: 'A node tells a client that a command was applied only if it is committed.',
@@ -164,12 +168,13 @@ export const answersFollowApplying = everyStep({
 function isInSnapshot(
   state: NodeState,
   { command, client = '', sequence = Infinity }: CommandResult & { readonly command: string },
-  committed: Committed,
+  committed: CommittedEntries,
 ): boolean {
-  for (let index = coveredBy(state); index > 0; index--) {
+  for (let index = lastSnapshotIndex(state); index > 0; index--) {
     const entry = committed.entryAt(state, index);
     // The only voter may discard an entry in the step that appends it. Then it could be any command.
-    if (!entry && committed.given.every((given) => given.lastIncludedIndex < index)) return true;
+    if (!entry && committed.initialSnapshots.every((given) => given.lastIncludedIndex < index))
+      return true;
     // Of entries that were compacted before the run began, only the sessions are left.
     if (!entry) return (state.snapshot?.sessions?.[client]?.sequence ?? 0) >= sequence;
     if (entry.command === command) return true;

@@ -3,15 +3,15 @@
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import { isRead } from '../../node/key-value.ts';
 import { Log, logOf } from '../../node/log.ts';
-import { loggedCommands, newLeaseReads, resetsElectionTimer } from '../effects.ts';
+import { trackLoggedCommands, trackNewLeaseReads, resetsElectionTimer } from '../effects.ts';
 import { nameOf } from '../operation.ts';
 import type { Fact } from '../property.ts';
 import { everyStep } from '../property.ts';
-import { groupsOf, isEnough } from '../quorums.ts';
+import { groupsOf, isQuorumInStep } from '../quorums.ts';
 import { sayVoters } from '../../trace/words.ts';
-import { answerTo, isUpToDate, sayEnd, termOf, transfers } from '../steps.ts';
+import { voteGrantedIn, isUpToDate, sayLogEnd, termOf, trackTransferElections } from '../steps.ts';
 
-export const successorIsComplete = everyStep({
+export const successorHasCaughtUp = everyStep({
   name: 'A successor stores the whole log',
   paper: 'thesis §3.10',
   says: 'A leader tells another node to start an election only when that node stores the whole log.',
@@ -36,8 +36,8 @@ export const successorIsComplete = everyStep({
         const maySend = isNewer || isRemoved || other.mayHold(log.lastIndex, log.lastTerm);
         if (maySend) timeoutNowSent.add(about);
         if (timeoutNowSent.has(about)) continue;
-        const tells = `${node} tells ${to}, whose log ends at ${sayEnd(other)}, to start an election`;
-        const ends = `the log of ${node} ends at ${sayEnd(log)}`;
+        const tells = `${node} tells ${to}, whose log ends at ${sayLogEnd(other)}, to start an election`;
+        const ends = `the log of ${node} ends at ${sayLogEnd(log)}`;
         return [ends, tells];
       }
       return undefined;
@@ -52,8 +52,8 @@ export const noLeaseAfterTransfer = everyStep({
   says: 'A leader that has told another node to start an election answers no read from a lease for the rest of its term, even if it gives the transfer up.',
   watch() {
     const timeoutNowSent = new Map<NodeId, { step: number; term: number; to: NodeId }>();
-    const logged = loggedCommands();
-    const leaseReadIn = newLeaseReads();
+    const logged = trackLoggedCommands();
+    const leaseReadIn = trackNewLeaseReads();
     return (now, earlier) => {
       const { step, node, state, effects = [] } = now;
       const inLog = logged(now, earlier);
@@ -68,7 +68,7 @@ export const noLeaseAfterTransfer = everyStep({
         const byLease = nameOf(effect) === leaseRead && isRead(effect.command);
         if (!byLease || inLog.has(nameOf(effect))) continue;
         // The only voter needs no lease, because nobody can be elected without its vote.
-        if (isEnough(new Set([node]), now, earlier)) continue;
+        if (isQuorumInStep(new Set([node]), now, earlier)) continue;
         const tells = `${node} tells ${before.to} to start an election`;
         return [{ step: before.step, says: tells }, `${node} answers ${effect.command} at once`];
       }
@@ -77,7 +77,7 @@ export const noLeaseAfterTransfer = everyStep({
   },
 });
 
-export const obeysCurrentLeader = everyStep({
+export const staleTimeoutNowIsIgnored = everyStep({
   name: 'Nobody obeys a former leader',
   paper: '§5.1, thesis §3.10',
   says: 'A node starts an election at once only when the leader of its own term asks for it.',
@@ -97,7 +97,7 @@ export const successorGetsVotes = everyStep({
   says: 'A node votes for a candidate whom the leader has told to start an election, even while it leads or hears from that leader.',
   needsHistory: true,
   watch() {
-    const isTransfer = transfers();
+    const isTransfer = trackTransferElections();
     return (now, before) => {
       const { node, state, received, effects } = now;
       if (!isTransfer(now, before) || !before || !received) return undefined;
@@ -108,7 +108,7 @@ export const successorGetsVotes = everyStep({
         termOf(sender) > termOf(before.state) &&
         isUpToDate(sender, before.state);
       const refuses =
-        termOf(state) < termOf(sender) || answerTo(effects, 'RequestVoteReply') === false;
+        termOf(state) < termOf(sender) || voteGrantedIn(effects, 'RequestVoteReply') === false;
       if (!deservesVote || !refuses) return undefined;
       return [
         `${sender.id} was told to start an election, and asks in term ${termOf(sender)}`,

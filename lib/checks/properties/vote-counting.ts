@@ -5,8 +5,8 @@ import { isMessage } from '../../node/contract.ts';
 import { messagesIn } from '../effects.ts';
 import type { Fact } from '../property.ts';
 import { everyStep } from '../property.ts';
-import { isEnough, tooFew } from '../quorums.ts';
-import { isPreVote, isVote, ledBefore, saySentVote, termIn, termOf } from '../steps.ts';
+import { isQuorumInStep, reportMissingQuorum } from '../quorums.ts';
+import { isPreVote, isGrantedVote, ledBefore, saySentVote, termIn, termOf } from '../steps.ts';
 
 /** Invariant: every leader was elected by a quorum in its term (§5.2). It is checked in the step in which a node takes office. */
 export const leadersAreElected = everyStep({
@@ -25,16 +25,16 @@ export const leadersAreElected = everyStep({
     return (now, before) => {
       const { node, state, event, interrupted = event } = now;
       const term = termOf(state);
-      if (interrupted && isMessage(interrupted) && isVote(interrupted)) {
+      if (interrupted && isMessage(interrupted) && isGrantedVote(interrupted)) {
         votersOf(node, termIn(interrupted, now.received?.sender ?? state)).add(interrupted.from);
       }
       // A run may begin in the middle of an election.
       if (!before && state.votedFor) votersOf(state.votedFor, term).add(node);
       if (state.role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
       const voters = votersOf(node, term);
-      if (isEnough(voters, now, before)) return undefined;
+      if (isQuorumInStep(voters, now, before)) return undefined;
       const lacks = (others: string) => `has received no vote of term ${term} from ${others}`;
-      return tooFew(voters, state, lacks, `leads term ${term}`);
+      return reportMissingQuorum(voters, state, lacks, `leads term ${term}`);
     };
   },
 });
@@ -68,7 +68,7 @@ export const voteCountsOnce = everyStep({
       if (state.role === 'leader' && !lost) leaders.add(`${node} ${termOf(state)}`);
       for (const message of messagesIn(effects)) {
         const asks = message.type === 'RequestVote' && !isPreVote(message);
-        if (!asks && !isVote(message)) continue;
+        if (!asks && !isGrantedVote(message)) continue;
         const candidate = asks ? node : message.to;
         const term = termIn(message, state);
         const says = saySentVote(message, state, candidate);

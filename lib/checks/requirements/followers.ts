@@ -9,10 +9,10 @@ import { messagesIn } from '../effects.ts';
 import type { Contradiction, NodeStep, Watch } from '../property.ts';
 import { everyStep, ifCompleted } from '../property.ts';
 import { field, termOf } from '../steps.ts';
-import type { Request } from './requests.ts';
-import { requestIn, sayRequest, successIn } from './requests.ts';
+import type { AppendRequest } from './requests.ts';
+import { parseAppendEntries, sayRequest, successIn } from './requests.ts';
 
-interface HandledRequest extends Request {
+interface HandledRequest extends AppendRequest {
   /** The follower's log before and after the step. */
   readonly old: Log;
   readonly log: Log;
@@ -25,7 +25,7 @@ interface HandledRequest extends Request {
 const onRequest = (judge: (handled: HandledRequest, now: NodeStep) => string | false): Watch =>
   ifCompleted((now, before): Contradiction | undefined => {
     const { node, state, event, received } = now;
-    const request = requestIn(event, received?.sender);
+    const request = parseAppendEntries(event, received?.sender);
     if (!request || !received || termOf(received.sender) < termOf(before)) return undefined;
     const old = logOf(before);
     // How a node treats the part that it has compacted is up to it.
@@ -85,7 +85,7 @@ export const conflictIsDeleted = everyStep({
   }),
 });
 
-export const agreementIsKept = everyStep({
+export const matchingEntriesAreKept = everyStep({
   name: 'An entry without a conflict is kept',
   paper: '§5.3, Fig. 2 AppendEntries 3',
   says: 'A follower deletes entries only from a conflict on. A late request may end before entries that it has already acknowledged.',
@@ -127,7 +127,7 @@ export const newEntriesAreAppended = everyStep({
 });
 
 /** A node may defer work, so an omission is reported only after this many missed chances in a row. */
-export const chances = 3;
+export const maxMissedChances = 3;
 
 /** Reports a node's omission once it has happened `maxMissedChances` times. A step for which `isDone` holds resets the count. */
 const reportIfRepeated =
@@ -137,7 +137,7 @@ const reportIfRepeated =
       const found = findOmission(now, before);
       const count = isDone(now, before) ? 0 : (counts.get(now.node) ?? 0) + (found ? 1 : 0);
       counts.set(now.node, count);
-      return count >= chances ? found : undefined;
+      return count >= maxMissedChances ? found : undefined;
     };
   };
 

@@ -9,7 +9,7 @@ import type { Fact, NodeStep, Watch } from '../property.ts';
 import { everyStep } from '../property.ts';
 import { groupsOf, isMajority } from '../quorums.ts';
 import { ledBefore, termOf } from '../steps.ts';
-import { chances } from './followers.ts';
+import { maxMissedChances } from './followers.ts';
 import { exchangeIn, sayRequest } from './requests.ts';
 
 /** Starts a new watch whenever a node begins to lead, and shows it only that leader's steps. */
@@ -40,11 +40,11 @@ export const heartbeatsReachAll = everyStep({
       if (isHeartbeat(now))
         for (const id of peers) missedHeartbeats.set(id, (missedHeartbeats.get(id) ?? 0) + 1);
       for (const { to } of messagesIn(effects)) missedHeartbeats.delete(to);
-      const neglected = peers.filter((id) => (missedHeartbeats.get(id) ?? 0) >= chances);
+      const neglected = peers.filter((id) => (missedHeartbeats.get(id) ?? 0) >= maxMissedChances);
       if (neglected.length === 0) return undefined;
       return [
         `${node} leads term ${termOf(state)}`,
-        `${node} sends nothing to ${list(neglected)} for ${chances} heartbeat timeouts in a row`,
+        `${node} sends nothing to ${list(neglected)} for ${maxMissedChances} heartbeat timeouts in a row`,
       ];
     };
   }),
@@ -74,7 +74,7 @@ function watchObligation(
     heartbeats = since ? heartbeats + (isHeartbeat(now) ? 1 : 0) : 0;
     if (says !== undefined) since ??= { step: now.step, says };
     if (isMet(now, before)) since = undefined;
-    return since && heartbeats >= chances
+    return since && heartbeats >= maxMissedChances
       ? [since, `${heartbeats} heartbeats later, ${now.node} ${sayUnmet(now)}`]
       : undefined;
   };
@@ -191,7 +191,7 @@ export const rejectionsBackUp = everyStep({
   watch: watchStalledReplication(({ isAccepted }) => !isAccepted, 'has gone no further back'),
 });
 
-export const acceptanceMovesOn = everyStep({
+export const acceptanceAdvancesNextIndex = everyStep({
   name: 'A leader moves on after an acknowledgment',
   paper: '§5.3, Fig. 2 Leaders 3',
   says: 'When a follower accepts entries, the leader raises nextIndex and matchIndex for it.',

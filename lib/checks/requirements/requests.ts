@@ -10,7 +10,7 @@ import { messagesIn } from '../effects.ts';
 import type { NodeStep } from '../property.ts';
 import { field, termOf } from '../steps.ts';
 
-export interface Request {
+export interface AppendRequest {
   readonly prevLogIndex: number;
   readonly prevLogTerm: number;
   readonly entries: readonly Entry[];
@@ -32,7 +32,10 @@ export function prevLogIndexIn(message: Message): number | undefined {
  * Reads an AppendEntries against its sender's log. Without a field `prevLogIndex`, that works only if its entries occur at exactly
  * one place in that log.
  */
-export function requestIn(message?: NodeEvent, sender?: NodeState): Request | undefined {
+export function parseAppendEntries(
+  message?: NodeEvent,
+  sender?: NodeState,
+): AppendRequest | undefined {
   if (message?.type !== 'AppendEntries' || !isMessage(message) || !sender) return undefined;
   const log = logOf(sender);
   const sent = field(message, 'entries') ?? Object.values(message).find(Array.isArray);
@@ -51,7 +54,11 @@ export function requestIn(message?: NodeEvent, sender?: NodeState): Request | un
   return { prevLogIndex, prevLogTerm, entries, end: prevLogIndex + entries.length };
 }
 
-export const sayRequest = ({ prevLogIndex, prevLogTerm, entries: { length } }: Request): string =>
+export const sayRequest = ({
+  prevLogIndex,
+  prevLogTerm,
+  entries: { length },
+}: AppendRequest): string =>
   `prevLogIndex ${prevLogIndex}, prevLogTerm ${prevLogTerm}, and ${length || 'no'} ${length === 1 ? 'entry' : 'entries'}`;
 
 /** Whether a follower accepts in this step; undefined if it doesn't say. */
@@ -68,5 +75,5 @@ export function exchangeIn({ state, event, received }: NodeStep) {
   const { sender: follower, asked, handled: sent } = received ?? {};
   if (!follower || !asked || !sent || termOf(asked) !== termOf(state)) return undefined;
   const isAccepted = field(event, 'success') === true;
-  return { follower, sent, request: requestIn(sent, asked), isAccepted };
+  return { follower, sent, request: parseAppendEntries(sent, asked), isAccepted };
 }

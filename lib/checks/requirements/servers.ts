@@ -7,11 +7,11 @@ import { logOf } from '../../node/log.ts';
 import { list } from '../../trace/words.ts';
 import { messagesIn, startedTermOf } from '../effects.ts';
 import { sayShortLog } from '../properties/log.ts';
-import { repliesTellTheTerm } from '../properties/rpc-handling.ts';
+import { repliesCarryCurrentTerm } from '../properties/rpc-handling.ts';
 import type { Fact, NodeStep, Property } from '../property.ts';
 import { everyStep, ifCompleted } from '../property.ts';
 import { groupsOf, isMajority } from '../quorums.ts';
-import { field, isPreVote, isVote, sayLog, termIn, termOf } from '../steps.ts';
+import { field, isPreVote, isGrantedVote, sayLog, termIn, termOf } from '../steps.ts';
 import { prevLogIndexIn } from './requests.ts';
 
 export const newerTermDeposes = everyStep({
@@ -52,18 +52,19 @@ export const votesAreRecorded = everyStep({
   paper: '§5.2, Fig. 2 votedFor, RequestVote 2',
   says: 'A node that grants its vote records the candidate in votedFor.',
   breaks: ifCompleted(({ node, state: { votedFor }, effects }) => {
-    const vote = messagesIn(effects).find(isVote);
+    const vote = messagesIn(effects).find(isGrantedVote);
     if (!vote || votedFor === vote.to) return undefined;
     return [`${node} grants ${vote.to} its vote`, `${node} has votedFor ${votedFor ?? 'none'}`];
   }),
 });
 
 /** Of all replies with a wrong term, only a vote explains a second leader: it counts in another election. */
-export const votesTellTheTerm: Property = {
-  ...repliesTellTheTerm,
+export const votesCarryCurrentTerm: Property = {
+  ...repliesCarryCurrentTerm,
   watch() {
-    const check = repliesTellTheTerm.watch();
-    return (now, before) => (messagesIn(now.effects).some(isVote) ? check(now, before) : undefined);
+    const check = repliesCarryCurrentTerm.watch();
+    return (now, before) =>
+      messagesIn(now.effects).some(isGrantedVote) ? check(now, before) : undefined;
   },
 };
 
@@ -79,7 +80,7 @@ export const majoritiesElect = everyStep({
       // A candidate that asks for pre-votes again has given this election up.
       if (messagesIn(effects).some(isPreVote)) votes.delete(election);
       if (state.role !== 'candidate' || !event || !isMessage(event)) return undefined;
-      if (!isVote(event) || termIn(event, state) !== termOf(state)) return undefined;
+      if (!isGrantedVote(event) || termIn(event, state) !== termOf(state)) return undefined;
       const voters = votes.get(election)?.add(event.from);
       if (!voters || !isMajority(groupsOf(state), voters)) return undefined;
       return [
@@ -90,7 +91,7 @@ export const majoritiesElect = everyStep({
   },
 });
 
-export const leadersDoNotStand = everyStep({
+export const leadersStartNoElection = everyStep({
   name: 'A leader starts no election',
   paper: '§5.2, Fig. 2 Followers 2, Candidates 4',
   says: 'Only followers and candidates start an election when their election timer runs out.',
@@ -114,7 +115,7 @@ function sayWrongField(
   return typeof said === 'number' && said !== truth ? `${name} ${said}` : undefined;
 }
 
-export const candidatesTellTheTruth = everyStep({
+export const requestVoteDescribesLog = everyStep({
   name: "RequestVote describes the candidate's log",
   paper: '§5.4.1, Fig. 2 RequestVote Arguments',
   says: "lastLogIndex and lastLogTerm are the index and the term of the candidate's last entry.",
@@ -129,7 +130,7 @@ export const candidatesTellTheTruth = everyStep({
   },
 });
 
-export const leadersTellTheTruth = everyStep({
+export const appendEntriesDescribesLog = everyStep({
   name: "AppendEntries describes the leader's log",
   paper: '§5.3, Fig. 2 AppendEntries Arguments',
   says: "prevLogTerm is the term of the leader's entry at prevLogIndex, the entries are those right after it, and leaderCommit is its commitIndex.",
@@ -167,7 +168,7 @@ export const leadersTellTheTruth = everyStep({
 });
 
 /** A leader may recover from going too far back, so this objects only once such a request changes a log. */
-export const requestsBeginInLog = everyStep({
+export const prevLogIndexIsNotNegative = everyStep({
   name: 'A leader backs up no further than its first entry',
   paper: '§5.3, Fig. 2 nextIndex',
   says: 'The first entry has index 1, so nextIndex is at least 1, and prevLogIndex at least 0.',
@@ -191,7 +192,7 @@ export const requestsBeginInLog = everyStep({
   },
 });
 
-export const commitIndexStartsOver = everyStep({
+export const restartCommitsNothing = everyStep({
   name: 'A restart commits nothing',
   paper: 'Fig. 2 Volatile state on all servers',
   says: 'A stored entry need not be committed, so a node that restarts waits to learn which are.',
@@ -221,16 +222,16 @@ export const logsFollowSnapshots = everyStep({
   },
 });
 
-export type Persistent = 'currentTerm' | 'votedFor' | 'log';
+export type PersistentField = 'currentTerm' | 'votedFor' | 'log';
 
-function differs(name: Persistent, state: NodeState, other: NodeState | Saved): boolean {
+function differs(name: PersistentField, state: NodeState, other: NodeState | Saved): boolean {
   if (name !== 'log') return Boolean(state[name]) && state[name] !== other[name];
   const [own, theirs] = [logOf(state), logOf(other)];
   return own.firstDifference(theirs) <= Math.max(own.lastIndex, theirs.lastIndex);
 }
 
 /** What a step changes, and why that is not on the disk in time. `saved` is the disk after the step. */
-function sayUnpersistedChange(name: Persistent, now: NodeStep, saved: Saved): string {
+function sayUnpersistedChange(name: PersistentField, now: NodeStep, saved: Saved): string {
   const { lost, state: after, effects = [] } = now;
   const state = lost ?? after;
   const change = name === 'log' ? 'changes its log' : `sets ${name} to ${state[name]}`;
@@ -248,7 +249,7 @@ function sayUnpersistedChange(name: Persistent, now: NodeStep, saved: Saved): st
  * Traces a violation of `durability` back to the step that changed this field without persisting it. A node may write late, so that
  * step alone is no violation.
  */
-export const changeIsWritten = (name: Persistent, durability: Property): Property =>
+export const changeIsWritten = (name: PersistentField, durability: Property): Property =>
   everyStep({
     name: `A change of ${name} is written in time`,
     paper: 'Fig. 2 Persistent state',

@@ -4,7 +4,7 @@ import type { Assignment } from '../../chapter/assignment.ts';
 import { ruleNamed } from '../../chapter/assignment.ts';
 import type { Rubric } from '../../chapter/rubric.ts';
 import { startingFrom } from '../../chapter/start.ts';
-import { checkerOf } from '../../checks/checker.ts';
+import { createChecker } from '../../checks/checker.ts';
 import { messagesIn } from '../../checks/effects.ts';
 import type { Requirement } from '../../checks/requirements/requirement.ts';
 import type { NodeStep, Violation } from '../../checks/property.ts';
@@ -33,7 +33,7 @@ export function blameByRequirements(
     breaks: (now) => void steps.push(now),
   });
   let cause: Cause | 'unknown' | undefined;
-  const check = checkerOf(
+  const check = createChecker(
     [recorder, ...requirements.map(({ property }) => property)],
     (found, property) => {
       const requirement = requirements.find((each) => each.property === property);

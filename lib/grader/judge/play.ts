@@ -1,7 +1,7 @@
 // Plays one run with the nodes of a submission, and notes all that goes wrong in it. The run goes on after a violation, because
 // its goal is judged only by whether it is reached.
 
-import { checkerOf } from '../../checks/checker.ts';
+import { createChecker } from '../../checks/checker.ts';
 import type { Property, Violation } from '../../checks/property.ts';
 import type { Check } from '../../checks/stakes.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
@@ -11,7 +11,7 @@ import type { Act } from '../../cluster/step.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { Rubric } from '../../chapter/rubric.ts';
 import { startingFrom } from '../../chapter/start.ts';
-import { floodIn, Missed, startOf } from '../../trials/trial.ts';
+import { floodReason, Missed, emptyRunOf } from '../../trials/trial.ts';
 import type { Plan } from './plans.ts';
 import { runPolicies } from './run-policies.ts';
 
@@ -87,7 +87,7 @@ function playAndWatch(
   let stopped: Error | undefined;
   let isComplete = false;
   try {
-    const run = startOf(script, startingFrom(start, node), seed);
+    const run = emptyRunOf(script, startingFrom(start, node), seed);
     acts = run.acts;
     watch.begin(run, watching.alsoWatched);
     run.listen(({ error }) => {
@@ -97,7 +97,7 @@ function playAndWatch(
       // A node that throws has done nothing in that step. Trials stop as soon as a run has a violation.
       run.violation = goal ? undefined : watch.unsafe;
       if (error !== undefined && throws.length >= watching.maxThrows) throw new Abandoned(error);
-      const flood = floodIn(run);
+      const flood = floodReason(run);
       if (flood !== undefined) throw new FloodError(flood);
     });
     script.play(run, seed, abilities);
@@ -144,7 +144,7 @@ class Watch {
       ...(tolerates ? [tolerates] : []),
       ...alsoWatched,
     ]);
-    const check = checkerOf(
+    const check = createChecker(
       [...this.held],
       (violation, property) => {
         this.held.delete(property);

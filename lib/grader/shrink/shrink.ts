@@ -5,7 +5,7 @@ import { startingFrom } from '../../chapter/start.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import { runActs, shorten } from '../../search/shorten.ts';
 import { shortenMiss } from '../../search/shorten-miss.ts';
-import { expect, Missed, missedIn, startOf } from '../../trials/trial.ts';
+import { expect, Missed, missedIn, emptyRunOf } from '../../trials/trial.ts';
 import { play } from '../judge/play.ts';
 import type { BrokenCheck, FailedStep, Failure, MissedGoal } from '../judge/verdict.ts';
 import type { StepBudget } from './step-budget.ts';
@@ -62,7 +62,7 @@ function shrinkViolation(
 export const runStarterFor =
   ({ plan: { script, seed }, start }: Failure) =>
   (node: RaftNode) =>
-    startOf(script, startingFrom(start, node), seed);
+    emptyRunOf(script, startingFrom(start, node), seed);
 
 const settingFor = ({ nodes, start, check }: Failure, node: RaftNode) => ({
   node: startingFrom(start, node),

@@ -9,7 +9,7 @@ import type { Assignment } from '../../chapter/assignment.ts';
 import { safetyOf } from '../../chapter/rubric.ts';
 import { root } from '../../root.ts';
 import type { Schedule } from '../../search/shorten.ts';
-import { endless } from '../../trials/trial.ts';
+import { tooManyStepsMessage } from '../../trials/trial.ts';
 import type { RunDiagnosis } from './diagnose-run.ts';
 import { diagnoseRun } from './diagnose-run.ts';
 import { planReplay } from '../judge/plans.ts';
@@ -53,7 +53,7 @@ export class TestRun extends WaitingRun {
     };
     this.listen(() => {
       if (this.violation) throw errorAt(this.violation);
-      if (this.steps > maxSteps) throw new Error(endless(maxSteps));
+      if (this.steps > maxSteps) throw new Error(tooManyStepsMessage(maxSteps));
     });
   }
 }

@@ -1,7 +1,7 @@
 // Draws answers that contradict each other: a bar for each command, from the request to the answer.
 
 import type { Operation } from '../../checks/operation.ts';
-import type { Part } from '../../checks/linearizability/counterexample.ts';
+import type { MinimalCounterexample } from '../../checks/linearizability/counterexample.ts';
 import { sayResult } from '../../trace/words.ts';
 import { drawKey } from './key.ts';
 import { colors, style } from './style.ts';
@@ -27,7 +27,13 @@ const beginOf = ({ invoked }: Operation) => 2 * invoked;
 const endOf = ({ answered = Infinity }: Operation) => 2 * answered + 1;
 
 /** Draws a part of a history. Time is not to scale, so that short bars can be seen. */
-export function historyPicture({ key, part, context, unexplained, reason }: Part): string {
+export function historyPicture({
+  key,
+  part,
+  context,
+  unexplained,
+  reason,
+}: MinimalCounterexample): string {
   const operations = [...part, ...context].sort((one, other) => one.invoked - other.invoked);
   const moments = [...new Set(operations.flatMap((each) => [beginOf(each), endOf(each)]))];
   moments.sort((one, other) => (one < other ? -1 : 1));

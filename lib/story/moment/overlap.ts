@@ -1,6 +1,6 @@
 // Finds two configurations that are in use at once, and a majority of each, as far apart as they can be (thesis §4.1).
 
-import { groupsOf, isSame } from '../../checks/quorums.ts';
+import { groupsOf, isSameConfiguration } from '../../checks/quorums.ts';
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import type { Moment } from './moment.ts';
@@ -35,7 +35,7 @@ function changeIn(state: NodeState, upTo = Infinity) {
 /** True for a faulty node that uses other voters than the latest in its log. */
 function ignoresItsLog(state: NodeState): boolean {
   const latest = (changeIn(state) ?? state.snapshot)?.configuration;
-  return !!latest && !isSame(latest, groupsOf(state));
+  return !!latest && !isSameConfiguration(latest, groupsOf(state));
 }
 
 /** The voters with the lowest ranks. */
@@ -57,9 +57,10 @@ export function overlapIn({ world, contradiction }: Moment): Overlap | undefined
   // With all rules, a node with an abandoned change can't win an election, so its majorities would be a false alarm.
   if (rival && !contradiction) return undefined;
   const older = (rival ?? changeIn(state, index - 1) ?? state.snapshot)?.configuration;
-  if (older?.length !== 1 || newer.length !== 1 || isSame(older, newer)) return undefined;
+  if (older?.length !== 1 || newer.length !== 1 || isSameConfiguration(older, newer))
+    return undefined;
   const [behind = [], ahead = []] = [older, newer].map((configuration) =>
-    states.flatMap((each) => (isSame(groupsOf(each), configuration) ? each.id : [])),
+    states.flatMap((each) => (isSameConfiguration(groupsOf(each), configuration) ? each.id : [])),
   );
   if (behind.length === 0 || ahead.length === 0) return undefined;
   const next = newer.flat();

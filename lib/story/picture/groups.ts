@@ -1,6 +1,6 @@
 // Decides which nodes stand together, and what is drawn around them: the sides of a partition, groups of voters, or data centers.
 
-import { groupsOf, isMajority, isSame } from '../../checks/quorums.ts';
+import { groupsOf, isMajority, isSameConfiguration } from '../../checks/quorums.ts';
 import type { World } from '../../cluster/world.ts';
 import { islandsOf } from '../../cluster/world.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -70,8 +70,8 @@ function namedVotersIn(world: World): [nodes: readonly NodeId[], label: string][
       [next, 'new voters'],
     ];
   const leaders = leadersIn(world);
-  const own = leaders.find((each) => isSame(groupsOf(each), [old]));
-  const rival = leaders.find((each) => !isSame(groupsOf(each), [old]));
+  const own = leaders.find((each) => isSameConfiguration(groupsOf(each), [old]));
+  const rival = leaders.find((each) => !isSameConfiguration(groupsOf(each), [old]));
   if (!own || !rival) return [[old, 'voters']];
   return [
     [old, `${own.id}’s voters`],
@@ -126,7 +126,9 @@ export function groupingOf({ moment: { world }, topics, sites, isAsking }: Scene
 /** Each side counts by its own voters. If those differ, two sides can both be a majority. */
 function sideOf(world: World, nodes: readonly NodeId[], isAsking = false): Outline {
   const groups = votersIn(world, nodes);
-  const isAgreed = islandsOf(world).every((side) => isSame(votersIn(world, side), groups));
+  const isAgreed = islandsOf(world).every((side) =>
+    isSameConfiguration(votersIn(world, side), groups),
+  );
   const running = new Set(nodes.filter((id) => !world.down.has(id)));
   const lacking = isAsking ? [] : groups.filter((group) => !isMajority([group], running));
   const named = (lacking.length > 0 ? lacking : groups)

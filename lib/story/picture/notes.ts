@@ -1,6 +1,6 @@
 // Chooses the few words that stand below a node.
 
-import { groupsOf, isSame } from '../../checks/quorums.ts';
+import { groupsOf, isSameConfiguration } from '../../checks/quorums.ts';
 import { electionTimeout } from '../../cluster/random.ts';
 import { islandsOf } from '../../cluster/world.ts';
 import { fieldOf, recordIn, roundOf } from '../moment/happened.ts';
@@ -153,7 +153,7 @@ const ownVoters: Finder = ({ configuration, id }, { topics, moment: { world } })
   const voters = configuration.map((group) => group.join('')).join('+');
   return (
     isInvolved &&
-    !isSame(configuration, shown) &&
+    !isSameConfiguration(configuration, shown) &&
     quiet(configuration.length > 1 ? 'its voters: joint' : `its voters: ${voters}`)
   );
 };

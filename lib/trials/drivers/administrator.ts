@@ -1,10 +1,11 @@
 // Plays the administrator in a trial: requests membership changes, and starts and stops the nodes that join and leave.
 
 import type { Run } from '../../cluster/run.ts';
+import type { Step } from '../../cluster/step.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { list } from '../../trace/words.ts';
-import { currentLeader, leaderOf, replicate, stillLeads, waitFor } from './expectations.ts';
+import { currentLeader, leaderOf, expectReplicated, stillLeads, waitFor } from './expectations.ts';
 import { expect, leads, miss, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
@@ -14,6 +15,13 @@ const retries = { waitMs: 1000, max: 12 };
 /** A leader may refuse until it has given up an earlier change, which may take ten catch-up rounds (thesis §4.2.1). */
 const afterRefusalMs = 500;
 
+const refuses = ({ effects = [] }: Step): boolean =>
+  effects.some((effect) => effect.type === 'answer' && !effect.applied);
+
+/** Calls back whenever a node refuses a request, from now on. */
+export const onRefusal = (run: Run, then: () => void): void =>
+  run.listen((step) => refuses(step) && then());
+
 export const votersOf = (run: Run, id: NodeId): readonly NodeId[] => [
   ...new Set(run.stateOf(id).configuration?.flat() ?? run.cluster.nodes),
 ];
@@ -22,7 +30,7 @@ export const isJoint = (run: Run, id: NodeId): boolean =>
   (run.stateOf(id).configuration ?? []).length > 1;
 
 /** Whether a leader has a configuration that is joint, or not committed yet. */
-export const isChanging = (run: Run): boolean =>
+export const isChangeInProgress = (run: Run): boolean =>
   run.cluster.nodes.some((id) => {
     const state = run.stateOf(id);
     const isUncommitted = logOf(state).lastConfigurationIndex > (state.commitIndex ?? 0);
@@ -43,12 +51,12 @@ function allAgreeOnVoters(run: Run, voters: readonly NodeId[]): boolean {
 }
 
 /** Crashes the nodes that are not members. Without PreVote, their terms would grow without end (thesis §4.2.3). */
-export function stopOthers(run: Run, voters: readonly NodeId[]): void {
+export function crashAllExcept(run: Run, voters: readonly NodeId[]): void {
   for (const node of others(run, ...voters)) run.attempt({ type: 'crash', node });
 }
 
 /** Asks every leader for a random change: it draws a node twice, and each time removes it if it is a voter, or else adds it. */
-export function askForOthers(run: Run): void {
+export function requestRandomChange(run: Run): void {
   const { cluster, random } = run;
   for (const id of cluster.nodes) {
     if (!cluster.isUp(id) || !leads(run, id)) continue;
@@ -63,7 +71,7 @@ export function askForOthers(run: Run): void {
  * Keeps asking the leader until these nodes are the voters, or until `isFarEnough` holds. The nodes that the last change
  * removes keep running.
  */
-export const changeTo = (
+export const changeVotersTo = (
   run: Run,
   voters: readonly NodeId[],
   isFarEnough: (run: Run) => boolean = () => false,
@@ -74,15 +82,15 @@ export const changeTo = (
     for (let times = 0; times < retries.max; times++) {
       const members = votersOf(run, currentLeader(run).id);
       // Until all members have a configuration, a new leader may truncate it, and then the former members are needed again.
-      if (allAgreeOnVoters(run, members)) stopOthers(run, [...members, ...voters]);
+      if (allAgreeOnVoters(run, members)) crashAllExcept(run, [...members, ...voters]);
       // A leader may change the members only after it has committed an entry of its own term.
-      replicate(run, `before-change=${run.steps}`);
+      expectReplicated(run, `before-change=${run.steps}`);
       const leader = currentLeader(run);
       // A node may support only changes of one voter at a time (thesis §4.1).
-      const wanted = refusals < 2 ? voters : oneStep(votersOf(run, leader.id), voters);
+      const wanted =
+        refusals < 2 ? voters : nextSingleServerChange(votersOf(run, leader.id), voters);
       for (const node of wanted) run.attempt({ type: 'restart', node });
-      const { effects = [] } = run.change(leader.id, ...wanted);
-      isRefused = effects.some((effect) => effect.type === 'answer' && !effect.applied);
+      isRefused = refuses(run.change(leader.id, ...wanted));
       if (isRefused) {
         refusals += 1;
         if (refusals > 2) run.runFor(afterRefusalMs);
@@ -98,7 +106,7 @@ export const changeTo = (
         if (isFarEnough(run)) return;
         // A joining node may have deposed the leader with its higher term. If it kept running, it could depose the next leader,
         // too.
-        if (isChangeLost()) stopOthers(run, members);
+        if (isChangeLost()) crashAllExcept(run, members);
       }
       if (areVoters(run, voters)) return;
     }
@@ -110,7 +118,10 @@ export const changeTo = (
   });
 
 /** The voters after one single-server change toward `goal`, adding before removing: from A B C toward A B D, that is A B C D. */
-export function oneStep(now: readonly NodeId[], goal: readonly NodeId[]): readonly NodeId[] {
+export function nextSingleServerChange(
+  now: readonly NodeId[],
+  goal: readonly NodeId[],
+): readonly NodeId[] {
   const missing = goal.find((id) => !now.includes(id));
   const extra = now.find((id) => !goal.includes(id));
   return missing === undefined ? now.filter((id) => id !== extra) : [...now, missing];

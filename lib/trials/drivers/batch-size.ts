@@ -45,8 +45,8 @@ function measureBatches(node: RaftNode, lag: number): number[] {
   missedIn(() => {
     steer.elect('A', 'B');
     // A leader may refuse commands while many are uncommitted.
-    missedIn(() => steer.fill('A', lag));
-    steer.spread('A', 'B');
+    missedIn(() => steer.appendUpTo('A', lag));
+    steer.replicateWithoutLastAck('A', 'B');
   });
   return batches;
 }

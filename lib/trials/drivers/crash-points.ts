@@ -10,7 +10,7 @@ import type { NodeEvent, NodeId } from '../../node/contract.ts';
 import { timeoutEvent } from '../../node/contract.ts';
 import { sameContent } from '../../node/canonical.ts';
 import { afterWrites } from '../../node/disk.ts';
-import { currentLeader, replicate } from './expectations.ts';
+import { currentLeader, expectReplicated } from './expectations.ts';
 import { isolate, others } from '../trial.ts';
 
 /** A point in a step at which a node has made some of its disk writes, but not all. */
@@ -22,7 +22,7 @@ interface CrashPoint {
 }
 
 /** The crash points of the step that a node would take for this event. The step is not taken. */
-export function gapsBetweenWrites(cluster: Cluster, node: NodeId, event: NodeEvent): CrashPoint[] {
+export function crashPointsOf(cluster: Cluster, node: NodeId, event: NodeEvent): CrashPoint[] {
   const { effects = [] } = cluster.ask(cluster.stateOf(node), event) ?? {};
   const writes = effects.flatMap((effect, place) =>
     effect.type === 'persist' ? { fields: Object.keys(effect.fields).join(), end: place + 1 } : [],
@@ -41,7 +41,7 @@ const phaseMs = 600;
  * with entries or with a snapshot.
  */
 export function crashBetweenWrites(run: Run, lost: number, kept: number): void {
-  const advance = crashingOnce(run);
+  const advance = crashOncePerPoint(run);
   advance(phaseMs);
   const old = currentLeader(run).id;
   isolate(run, old);
@@ -53,18 +53,21 @@ export function crashBetweenWrites(run: Run, lost: number, kept: number): void {
   }
   run.heal();
   advance(phaseMs);
-  replicate(run, 'whole=1');
+  expectReplicated(run, 'whole=1');
 }
 
 /**
  * Returns a function that runs the cluster for a while, and crashes a node at each kind of crash point that it has not tried
  * yet. The node restarts at once. It may never take the same step again, so `from` chooses which point of a step to try first.
  */
-export function crashingOnce(run: Run, from: 'first' | 'last' = 'first'): (forMs: number) => void {
+export function crashOncePerPoint(
+  run: Run,
+  from: 'first' | 'last' = 'first',
+): (forMs: number) => void {
   const { cluster } = run;
   const tried = new Set<string>();
   const handle = (act: NodeAct, node: NodeId, event: NodeEvent) => {
-    const points = gapsBetweenWrites(cluster, node, event).filter(({ kind }) => !tried.has(kind));
+    const points = crashPointsOf(cluster, node, event).filter(({ kind }) => !tried.has(kind));
     // A node may end a step with a write that changes nothing, and a crash before that one shows nothing.
     const losesSomething = ({ crashAfter }: CrashPoint) => {
       const { effects = [] } = cluster.ask(cluster.stateOf(node), event) ?? {};

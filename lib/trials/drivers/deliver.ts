@@ -6,7 +6,7 @@ import type { Run } from '../../cluster/run.ts';
 import type { Message, NodeId, NodeState } from '../../node/contract.ts';
 import { isReply } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import { gapsBetweenWrites } from './crash-points.ts';
+import { crashPointsOf } from './crash-points.ts';
 import { leads, miss } from '../trial.ts';
 
 /** Makes the nodes of a group lose contact with their leader, and then makes `candidate` start an election. */
@@ -49,7 +49,7 @@ function timeOutAndDropRequests(run: Run, nodes: readonly NodeId[]): void {
   }
 }
 
-export interface Exchange {
+export interface RandomDelivery {
   /** The chance that a message is delivered. Otherwise, it stays in flight. */
   readonly arrive: number;
   /** The chance that the network duplicates a message that it delivers. */
@@ -57,9 +57,9 @@ export interface Exchange {
   /** The ids of delayed messages, which stay in flight. */
   readonly late?: Set<number>;
   /** Whether the messages that a node sends on getting a reply, such as a retry after a rejection, are added to `late`. */
-  readonly isShort?: boolean;
+  readonly delaysFollowUps?: boolean;
   /** The most messages to consider; random if not given. */
-  readonly most?: number;
+  readonly maxMessages?: number;
   /** The chance that a node crashes and restarts between two writes, if a message makes it write more than once. */
   readonly crashes?: number;
   /** Delivery stops as soon as this holds. */
@@ -67,16 +67,24 @@ export interface Exchange {
 }
 
 /** Delivers the messages within a group in random order, including those that the deliveries cause. */
-export function exchange(
+export function deliverAtRandom(
   run: Run,
   random: Random,
   group: readonly NodeId[],
-  { arrive, duplicate, late, isShort, until, crashes = 0, ...limits }: Exchange,
+  {
+    arrive,
+    duplicate,
+    late,
+    delaysFollowUps: isShort,
+    until,
+    crashes = 0,
+    ...limits
+  }: RandomDelivery,
 ): void {
   const { cluster } = run;
   const considered = new Set<number>();
   // A small limit leaves some requests and replies in flight.
-  const most = limits.most ?? (random.chance(0.7) ? 60 : random.between(1, 12));
+  const most = limits.maxMessages ?? (random.chance(0.7) ? 60 : random.between(1, 12));
   for (let count = 0; count < most && !run.violation; count++) {
     const waiting = cluster.inFlight.filter(
       ({ id, message: { from, to } }) =>
@@ -101,15 +109,15 @@ export function exchange(
 }
 
 /** Fires the heartbeat timer of a node, if it is running. */
-export const beat = (run: Run, node: NodeId) =>
+export const fireHeartbeat = (run: Run, node: NodeId) =>
   run.attempt({ type: 'timeout', node, timer: 'heartbeat' });
 
 /** Sends a node a write with a value that no other step of the run has. */
-export const write = (run: Run, node: NodeId) =>
+export const sendUniqueWrite = (run: Run, node: NodeId) =>
   run.attempt({ type: 'request', node, command: `x=${run.steps}` });
 
 /** Adds the id of every message in flight to `late`, and returns that set. */
-export function holdBack({ cluster }: Run, late = new Set<number>()): Set<number> {
+export function delayAllInFlight({ cluster }: Run, late = new Set<number>()): Set<number> {
   for (const { id } of cluster.inFlight) late.add(id);
   return late;
 }
@@ -118,7 +126,7 @@ interface Conversation {
   /** The ids of delayed messages, which stay in flight. */
   readonly late?: Set<number>;
   /** Selects the messages to duplicate. Each copy is added to `late`, so that a script can deliver it when it is stale. */
-  readonly copied?: ((message: Message) => boolean) | undefined;
+  readonly keepsCopyOf?: ((message: Message) => boolean) | undefined;
   /** Delivery stops as soon as this holds. */
   readonly until?: () => boolean;
 }
@@ -127,10 +135,10 @@ interface Conversation {
 const maxDeliveries = 200;
 
 /** Delivers the messages within a group in the order in which they were sent, including those that the deliveries cause. */
-export function converse(
+export function deliverInOrder(
   run: Run,
   group: readonly NodeId[],
-  { late, copied, until }: Conversation = {},
+  { late, keepsCopyOf: copied, until }: Conversation = {},
 ): void {
   const { cluster } = run;
   for (let count = 0; count < maxDeliveries && !run.violation && !until?.(); count++) {
@@ -148,12 +156,12 @@ export function converse(
 
 /** A random `crashAfter` between two disk writes of the receiver; undefined if the message causes fewer than two. */
 function pickCrashPoint({ cluster }: Run, random: Random, message: Message): number | undefined {
-  const points = gapsBetweenWrites(cluster, message.to, message);
+  const points = crashPointsOf(cluster, message.to, message);
   return points.length > 0 ? random.pick(points).crashAfter : undefined;
 }
 
 /** The node with the most up-to-date log (§5.4.1). */
-export function bestOf(states: readonly NodeState[]): NodeId {
+export function mostUpToDateOf(states: readonly NodeState[]): NodeId {
   const better = (one: NodeState, other: NodeState) => {
     const mine = logOf(one);
     const theirs = logOf(other);

@@ -33,7 +33,7 @@ export function waitFor<T>(run: Run, withinMs: number, find: () => T): T {
  * Combines the expectations in `check` into one, along with their setup, such as a client load. The shrinker then repeats all
  * of `check`, and not only the part that failed.
  */
-export function asWhole(run: Run, check: (run: Run) => unknown): void {
+export function expectAsWhole(run: Run, check: (run: Run) => unknown): void {
   const after = run.steps;
   const missed = missedIn(() => check(run));
   if (!missed) return;
@@ -82,7 +82,11 @@ const describeRoles = (run: Run, among?: readonly NodeId[]): string =>
     .join(', ');
 
 /** Waits until all running members, or those among some nodes, have followed one leader for a moment. */
-export const elect = (run: Run, among?: readonly NodeId[], withinMs = leaderWithinMs): Leader =>
+export const waitForLeader = (
+  run: Run,
+  among?: readonly NodeId[],
+  withinMs = leaderWithinMs,
+): Leader =>
   expect(run, symptoms.noLeader, (run) => {
     let leader = leaderOf(run, among);
     let sinceMs = 0;
@@ -98,10 +102,10 @@ export const elect = (run: Run, among?: readonly NodeId[], withinMs = leaderWith
 
 /** The leader that the nodes follow now, or else the next one. */
 export const currentLeader = (run: Run, among?: readonly NodeId[]): Leader =>
-  leaderOf(run, among) ?? elect(run, among);
+  leaderOf(run, among) ?? waitForLeader(run, among);
 
 /** Lets the cluster run for a while, in which its leader must not change. */
-export const keepLeader = (run: Run, forMs: number, load: Load = {}): Leader =>
+export const expectStableLeader = (run: Run, forMs: number, load: Load = {}): Leader =>
   expect(run, symptoms.unstableLeader, (run) => {
     const leader = currentLeader(run);
     for (let waitedMs = 0; waitedMs < forMs; waitedMs += 100) {
@@ -113,11 +117,11 @@ export const keepLeader = (run: Run, forMs: number, load: Load = {}): Leader =>
   });
 
 /** The sum of lastApplied over all nodes, each capped at `index`. It grows as long as some node is catching up. */
-export const appliedUpTo = (run: Run, index: number): number =>
+export const totalAppliedUpTo = (run: Run, index: number): number =>
   run.cluster.nodes.reduce((sum, id) => sum + Math.min(index, run.stateOf(id).lastApplied ?? 0), 0);
 
 /** A client's command, which is tracked from the request to its log index and its answer, and retried if needed. */
-export class Command {
+export class TrackedCommand {
   readonly request: ClientCommand;
   /** Its index in the log of the leader that was asked last. */
   index: number | undefined;
@@ -197,13 +201,13 @@ export class Command {
       const withinMs = appliedWithinMs + repairPerEntryMs * lastIndex;
       let waitedMs = 0;
       let deadlineMs = withinMs;
-      let applied = appliedUpTo(run, lastIndex);
+      let applied = totalAppliedUpTo(run, lastIndex);
       for (; waitedMs < deadlineMs && !isDone() && stillLeads(run, leader); waitedMs += 5) {
         if (this.shouldRetry()) this.sendTo(leader);
         run.runFor(5);
         // Raft sets no minimum speed, so a node that is still catching up gets more time.
-        if (appliedUpTo(run, lastIndex) <= applied) continue;
-        applied = appliedUpTo(run, lastIndex);
+        if (totalAppliedUpTo(run, lastIndex) <= applied) continue;
+        applied = totalAppliedUpTo(run, lastIndex);
         deadlineMs = Math.max(deadlineMs, waitedMs + 2 * appliedWithinMs);
       }
       if (isDone() || stillLeads(run, leader)) return { id: leader.id, waitedMs };
@@ -221,9 +225,15 @@ export class Command {
 }
 
 /** Sends a command to the leader, and expects the answer that it was applied. */
-export const serve = (run: Run, request: string | ClientCommand, among?: readonly NodeId[]) =>
-  expect(run, symptoms.neverAnswered, (run) => new Command(run, request).untilAnswered(among));
+export const expectAnswered = (
+  run: Run,
+  request: string | ClientCommand,
+  among?: readonly NodeId[],
+) =>
+  expect(run, symptoms.neverAnswered, (run) =>
+    new TrackedCommand(run, request).untilAnswered(among),
+  );
 
 /** Sends a command to the leader, and expects every running member to apply it, and all entries before it. */
-export const replicate = (run: Run, command: string, among?: readonly NodeId[]): void =>
-  expect(run, symptoms.neverApplied, (run) => new Command(run, command).untilApplied(among));
+export const expectReplicated = (run: Run, command: string, among?: readonly NodeId[]): void =>
+  expect(run, symptoms.neverApplied, (run) => new TrackedCommand(run, command).untilApplied(among));

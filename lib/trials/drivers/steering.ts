@@ -4,7 +4,7 @@
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope, Step } from '../../cluster/step.ts';
 import type { Message, NodeId } from '../../node/contract.ts';
-import { beat, winElection } from './deliver.ts';
+import { fireHeartbeat, winElection } from './deliver.ts';
 import type { ShortRun } from '../trial.ts';
 import { leads, logAt, miss, missedIn, oneRunOfEach } from '../trial.ts';
 
@@ -55,7 +55,10 @@ export class Steering {
    * Delivers the messages within a group in order, including those that they cause, if `arrives` allows. Drops all others that
    * are not delayed.
    */
-  talk(group: readonly NodeId[], arrives: (envelope: Envelope) => boolean = () => true): void {
+  deliverWithin(
+    group: readonly NodeId[],
+    arrives: (envelope: Envelope) => boolean = () => true,
+  ): void {
     for (let [next] = this.waiting; next; [next] = this.waiting) {
       const { from, to } = next.message;
       if (group.includes(from) && group.includes(to) && arrives(next)) this.act('deliver', next);
@@ -67,19 +70,19 @@ export class Steering {
   elect(candidate: NodeId, ...voters: NodeId[]): void {
     this.dropWaiting();
     winElection(this.run, candidate, voters, () =>
-      this.talk([candidate, ...voters], ({ message }) => !isReplication(message)),
+      this.deliverWithin([candidate, ...voters], ({ message }) => !isReplication(message)),
     );
   }
 
   /** Makes a stale leader step down. It learns the new term from a reply of `informed`, so its log stays as it is. */
   depose(old: NodeId, informed: NodeId): void {
     if (!leads(this.run, old)) return;
-    beat(this.run, old);
-    this.talk([old, informed]);
+    fireHeartbeat(this.run, old);
+    this.deliverWithin([old, informed]);
   }
 
   /** Sends commands until the leader's log ends at this index. No other node gets the entries. */
-  fill(leader: NodeId, lastIndex: number): void {
+  appendUpTo(leader: NodeId, lastIndex: number): void {
     while (this.lastIndex(leader) < lastIndex) {
       this.append(leader);
       this.dropWaiting();
@@ -93,26 +96,27 @@ export class Steering {
     const before = this.lastIndex(leader);
     run.request(leader, `x=${1000 + run.steps}`);
     // A leader may collect commands until its next heartbeat.
-    if (this.lastIndex(leader) === before) beat(run, leader);
+    if (this.lastIndex(leader) === before) fireHeartbeat(run, leader);
     if (this.lastIndex(leader) === before) miss(`${leader} takes no more commands`);
   }
 
   /** Replicates the leader's whole log to a follower, but drops the last acknowledgment, so the leader doesn't know it. */
-  spread(leader: NodeId, follower: NodeId): void {
+  replicateWithoutLastAck(leader: NodeId, follower: NodeId): void {
     this.replicate(leader, follower, () => !this.isCaughtUp(leader, follower));
   }
 
   /** Delivers messages between a leader and one follower until the follower has the leader's whole log. */
   replicate(leader: NodeId, follower: NodeId, arrives?: (envelope: Envelope) => boolean): void {
     while (!this.isCaughtUp(leader, follower)) {
-      if (this.waiting.length === 0) this.beat(leader);
-      this.talk([leader, follower], arrives);
+      if (this.waiting.length === 0) this.fireHeartbeat(leader);
+      this.deliverWithin([leader, follower], arrives);
     }
   }
 
-  beat(leader: NodeId): void {
+  fireHeartbeat(leader: NodeId): void {
     this.checkLimits();
-    if (!leads(this.run, leader) || !beat(this.run, leader)) miss(`${leader} sends no heartbeat`);
+    if (!leads(this.run, leader) || !fireHeartbeat(this.run, leader))
+      miss(`${leader} sends no heartbeat`);
   }
 
   private isCaughtUp(leader: NodeId, follower: NodeId): boolean {
@@ -126,7 +130,7 @@ export class Steering {
 }
 
 /** A run that follows a steering script. If the nodes can't be steered any further, it ends without a failure. */
-export const steered = (
+export const steeredRun = (
   name: string,
   nodes: number,
   script: (steer: Steering) => void,

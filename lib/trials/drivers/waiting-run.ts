@@ -8,7 +8,7 @@ import { noOp } from '../../node/key-value.ts';
 import type { Entry } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import type { RuleNode } from '../../rules/node.ts';
-import { Command, currentLeader } from './expectations.ts';
+import { TrackedCommand, currentLeader } from './expectations.ts';
 import { Missed } from '../trial.ts';
 
 /** A chapter's reference node. A run infers `State` from it, but its `step` takes any state, so that any node can wrap it. */
@@ -74,7 +74,7 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
 
   /** Sends a command to the leader, and waits until every node of its group has applied it. Throws if they don't. */
   commit(command: string): void {
-    this.explainingWait(() => new Command(this, command).untilApplied(largestGroup(this)));
+    this.explainingWait(() => new TrackedCommand(this, command).untilApplied(largestGroup(this)));
   }
 
   /** Runs `wait`. If it fails, the error names the likely cause: a violated property, or a missing seed. */

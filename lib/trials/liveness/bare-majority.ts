@@ -14,12 +14,12 @@ import type { NodeId } from '../../node/contract.ts';
 import type { Leader } from '../drivers/expectations.ts';
 import {
   appliedWithinMs,
-  asWhole,
-  Command,
+  expectAsWhole,
+  TrackedCommand,
   currentLeader,
   leaderOf,
   leaderWithinMs,
-  serve,
+  expectAnswered,
   stillLeads,
   waitFor,
 } from '../drivers/expectations.ts';
@@ -76,7 +76,7 @@ function expectWithCircumstances(
   run: Run,
   check: (run: Run, circumstances: string[]) => void,
 ): void {
-  asWhole(run, (run) => {
+  expectAsWhole(run, (run) => {
     const { nodes } = run.cluster;
     const up = nodes.filter((id) => run.cluster.isUp(id));
     const circumstances = [`${up.length} of ${nodes.length} nodes are up`];
@@ -134,8 +134,9 @@ export const leaderQuorums: ShortRun = {
     crashMinority(run, leader.id);
     expectWithCircumstances(run, (run) => {
       const leader = currentLeader(run);
-      serve(run, 'x=1');
-      if (clients) for (const read of ['index', 'lease'] as const) serve(run, readBy(read, 1));
+      expectAnswered(run, 'x=1');
+      if (clients)
+        for (const read of ['index', 'lease'] as const) expectAnswered(run, readBy(read, 1));
       // The first check of the quorum may still count replies from before the crashes.
       if (checkQuorum) run.runFor(2 * electionTimeout.high);
       expectToLead(run, leader);
@@ -193,7 +194,7 @@ export const singleFaults: ShortRun = {
     electWithoutC(run);
     expectWithCircumstances(run, (run, circumstances) => {
       const leader = currentLeader(run);
-      const command = new Command(run, 'x=1');
+      const command = new TrackedCommand(run, 'x=1');
       const messages: Envelope[] = [];
       run.listen(({ sent = [] }) =>
         messages.push(...sent.filter(({ message }) => run.cluster.isUp(message.to))),
@@ -210,7 +211,7 @@ export const singleFaults: ShortRun = {
       expect(run, symptoms.neverAnswered, () => command.untilAnswered());
       expect(run, symptoms.neverApplied, () => command.untilApplied());
       // A fault that comes after the commit can stall only the next write.
-      serve(run, 'x=2');
+      expectAnswered(run, 'x=2');
       expectToLead(run, leader);
     });
   },

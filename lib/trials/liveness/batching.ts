@@ -2,7 +2,12 @@
 
 import type { Run } from '../../cluster/run.ts';
 import type { ClientCommand } from '../../node/contract.ts';
-import { Command, currentLeader, replicate, waitFor } from '../drivers/expectations.ts';
+import {
+  TrackedCommand,
+  currentLeader,
+  expectReplicated,
+  waitFor,
+} from '../drivers/expectations.ts';
 import type { Trial } from '../trial.ts';
 import { expect, isolate, miss, nodesNamed, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
@@ -27,7 +32,7 @@ function expectBatching(
   requestOf: (number: number) => ClientCommand,
 ): void {
   expect(run, symptoms[`${what}Flood`], (run) => {
-    replicate(run, 'x=0');
+    expectReplicated(run, 'x=0');
     const leader = currentLeader(run);
     const [follower = leader.id] = others(run, leader.id);
     const sent = countMessagesTo(run, follower);
@@ -35,7 +40,7 @@ function expectBatching(
       run.request(leader.id, requestOf(number));
       run.runFor(pauseMs);
     }
-    new Command(run, requestOf(requests)).untilAnswered();
+    new TrackedCommand(run, requestOf(requests)).untilAnswered();
     if (2 * sent() <= requests) return;
     miss(
       `for ${requests} ${what}s, ${follower} was sent ${sent()} messages; expected at most ${requests / 2}`,
@@ -84,7 +89,7 @@ export const largeMessages: Trial = {
   nodes: () => nodesNamed(3),
   play: (run) =>
     expect(run, symptoms.slowCatchUp, (run) => {
-      replicate(run, 'x=0');
+      expectReplicated(run, 'x=0');
       const leader = currentLeader(run);
       const [away = leader.id] = others(run, leader.id);
       isolate(run, away);

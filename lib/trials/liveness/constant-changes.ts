@@ -5,15 +5,16 @@ import { Clients } from '../../cluster/clients.ts';
 import type { Random } from '../../cluster/random.ts';
 import { randomFrom, seededTiming } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
-import { isChanging, isJoint, votersOf } from '../drivers/administrator.ts';
-import { goOnWithFewest } from '../nemesis/interrupted-changes.ts';
+import { isChangeInProgress, isJoint, votersOf } from '../drivers/administrator.ts';
+import { expectMinimalQuorumServes } from '../nemesis/interrupted-changes.ts';
 import type { Abilities, Trial } from '../trial.ts';
 import { leads, nodesNamed } from '../trial.ts';
 
 /** How long the administrators send requests. After `low`, they stop as soon as a change is in progress, and at `high` in any case. */
 const busyMs = { low: 2000, high: 2600 };
 
-const isOver = (run: Run) => run.cluster.now >= (isChanging(run) ? busyMs.low : busyMs.high);
+const isOver = (run: Run) =>
+  run.cluster.now >= (isChangeInProgress(run) ? busyMs.low : busyMs.high);
 
 export const constantChanges: Trial = {
   name: 'constant-changes',
@@ -38,7 +39,7 @@ export const constantChanges: Trial = {
       run.runFor(random.between(1, 25), { duplicate: 0.1, ...load });
       disturbLeader(run, random, abilities);
     }
-    goOnWithFewest(run, seed % 2 === 0 ? 'goes' : 'stays', abilities);
+    expectMinimalQuorumServes(run, seed % 2 === 0 ? 'goes' : 'stays', abilities);
   },
 };
 

@@ -2,9 +2,15 @@
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
-import { beat, converse, holdBack, startElection, winElection, write } from '../drivers/deliver.ts';
-import { elect, keepLeader, leaderWithinMs, stillLeads, waitFor } from '../drivers/expectations.ts';
-import type { ShortRun, Trial } from '../trial.ts';
+import { fireHeartbeat } from '../drivers/deliver.ts';
+import {
+  waitForLeader,
+  expectStableLeader,
+  leaderWithinMs,
+  stillLeads,
+  waitFor,
+} from '../drivers/expectations.ts';
+import type { Trial } from '../trial.ts';
 import { expect, isolate, leads, miss, missedIn, nodesNamed, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
@@ -20,10 +26,10 @@ export const leaderCrashes: Trial = {
     const awaitStableLeader = () => {
       // Before nodes vote, two of them may become leader at the same time. Then neither may stay.
       for (let tries = 1; tries < 5; tries++) {
-        const leader = elect(run);
-        if (!missedIn(() => keepLeader(run, 500))) return leader;
+        const leader = waitForLeader(run);
+        if (!missedIn(() => expectStableLeader(run, 500))) return leader;
       }
-      return keepLeader(run, 500);
+      return expectStableLeader(run, 500);
     };
     run.crash(awaitStableLeader().id);
     run.crash(awaitStableLeader().id);
@@ -41,15 +47,15 @@ export const oldLeader: Trial = {
   nodes: () => nodesNamed(3),
   play: (run) =>
     expect(run, symptoms.leadersConfused, (run) => {
-      const old = elect(run);
+      const old = waitForLeader(run);
       isolate(run, old.id);
-      const next = elect(run, others(run, old.id));
+      const next = waitForLeader(run, others(run, old.id));
       if (next.term <= old.term) miss(`${old.id} and ${next.id} both lead term ${next.term}`);
       const isContested = stillLeads(run, old);
       run.heal();
       // The stale leader's heartbeat is the first message after the partition heals.
-      beat(run, old.id);
-      elect(run);
+      fireHeartbeat(run, old.id);
+      waitForLeader(run);
       if (isContested && !stillLeads(run, next))
         miss(`${next.id} led term ${next.term}, and gave way to ${old.id} of term ${old.term}`);
     }),
@@ -78,7 +84,7 @@ export const majorityElects: Trial = {
   nodes: () => nodesNamed(5),
   play(run) {
     expectNoMinorityLeader(run, 1000, ['A', 'B', 'C'], ['D', 'E']);
-    elect(run, ['A', 'B', 'C']);
+    waitForLeader(run, ['A', 'B', 'C']);
   },
 };
 
@@ -99,7 +105,7 @@ export const evenSplit: Trial = {
       run.runFor(400);
     }
     run.heal();
-    elect(run);
+    waitForLeader(run);
   },
 };
 
@@ -113,46 +119,13 @@ export const scatteredTerms: Trial = {
   ignoresAbilities: true,
   nodes: () => nodesNamed(5),
   play(run) {
-    const first = elect(run).id;
+    const first = waitForLeader(run).id;
     const [away = 'A'] = others(run, first);
     run.crash(first);
     isolate(run, away);
-    run.crash(elect(run, others(run, away)).id);
+    run.crash(waitForLeader(run, others(run, away)).id);
     run.heal();
-    elect(run, undefined, 2 * leaderWithinMs);
-    keepLeader(run, 400);
-  },
-};
-
-/**
- * Exposes terms that are compared as text, where "9" comes after "10". Leaders take turns up to term 9. That term's leader misses
- * the next election, and then campaigns with its stale log. With PreVote, other runs seldom reach term 10.
- */
-export const twoDigitTerms: ShortRun = {
-  name: 'two-digit-terms',
-  runs: 1,
-  nodes: () => nodesNamed(3),
-  play(run, seed, { commands }) {
-    const late = new Set<number>();
-    const lead = (leader: NodeId, ...voters: NodeId[]) =>
-      winElection(run, leader, voters, () => converse(run, [leader, ...voters], { late }));
-    const append = (leader: NodeId, ...followers: NodeId[]) => {
-      if (commands) write(run, leader);
-      beat(run, leader);
-      converse(run, [leader, ...followers], { late });
-    };
-    let [old, next, voter] = ['C', 'A', 'B'];
-    for (let turn = 0; turn < 9 && (run.stateOf(old).currentTerm ?? 0) < 9; turn++) {
-      lead(next, voter, old);
-      [old, next, voter] = [next, voter, old];
-    }
-    append(old, next, voter);
-    lead(next, voter);
-    append(next, voter);
-    // The old leader learns of the new term from a reply, so its log stays as it is.
-    holdBack(run, late);
-    append(old, voter);
-    startElection(run, [old, voter], old);
-    converse(run, [old, voter], { late });
+    waitForLeader(run, undefined, 2 * leaderWithinMs);
+    expectStableLeader(run, 400);
   },
 };

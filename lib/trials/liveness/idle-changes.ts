@@ -4,11 +4,11 @@
 import type { Run } from '../../cluster/run.ts';
 import type { Act } from '../../cluster/step.ts';
 import type { NodeId } from '../../node/contract.ts';
-import { areVoters, stopOthers, votersOf } from '../drivers/administrator.ts';
+import { onRefusal, areVoters, crashAllExcept, votersOf } from '../drivers/administrator.ts';
 import {
   appliedWithinMs,
   currentLeader,
-  replicate,
+  expectReplicated,
   stillLeads,
   waitFor,
 } from '../drivers/expectations.ts';
@@ -19,8 +19,8 @@ import { symptoms } from '../symptoms.ts';
 /** A leader may refuse until it has applied the last change, and told its followers. */
 const refusals = { most: 5, pauseMs: 200 };
 
-export function changeQuietly(run: Run, { transfers }: Abilities): void {
-  replicate(run, 'x=1');
+export function changeWhileIdle(run: Run, { transfers }: Abilities): void {
+  expectReplicated(run, 'x=1');
   removeTwoInARow(run);
   addWhileVoterIsDown(run);
   if (transfers) transferToCrashedNode(run);
@@ -33,9 +33,7 @@ const followersOf = (run: Run, leader: NodeId) =>
 /** Sends an administrator's request once, and waits until it is done or refused, or the time is up. */
 function ask(run: Run, request: Act, isDone: () => boolean): 'done' | 'refused' | 'unanswered' {
   let isRefused = false;
-  run.listen(({ effects = [] }) => {
-    isRefused ||= effects.some((effect) => effect.type === 'answer' && !effect.applied);
-  });
+  onRefusal(run, () => (isRefused = true));
   run.act(request);
   waitFor(run, 3 * appliedWithinMs, () => isRefused || isDone());
   if (isDone()) return 'done';
@@ -50,7 +48,7 @@ const removeTwoInARow = (run: Run) =>
   expect(run, symptoms.changeNeedsCommand, (run) => {
     const leader = currentLeader(run);
     // A new leader may need a command, to commit an entry of its own term.
-    replicate(run, 'x=2');
+    expectReplicated(run, 'x=2');
     for (const removed of followersOf(run, leader.id).slice(0, 2)) {
       const voters = votersOf(run, leader.id).filter((id) => id !== removed);
       for (let times = 1; askForVoters(run, leader.id, voters) !== 'done'; times++) {
@@ -59,7 +57,7 @@ const removeTwoInARow = (run: Run) =>
           miss(`${leader.id} is asked ${times} times to remove ${removed}, and does not`);
         run.runFor(refusals.pauseMs);
       }
-      stopOthers(run, voters);
+      crashAllExcept(run, voters);
     }
   });
 
@@ -71,14 +69,14 @@ const addWhileVoterIsDown = (run: Run) =>
     const [added] = others(run, ...votersOf(run, id));
     if (down === undefined || added === undefined || rest.length === 0) return;
     run.crash(down);
-    replicate(run, 'x=3');
+    expectReplicated(run, 'x=3');
     const leader = currentLeader(run);
     run.attempt({ type: 'restart', node: added });
     const outcome = askForVoters(run, leader.id, [...votersOf(run, leader.id), added]);
     if (outcome === 'unanswered' && stillLeads(run, leader))
       miss(`while ${down} is down, ${leader.id} neither adds ${added} nor refuses`);
     run.restart(down);
-    replicate(run, 'x=4');
+    expectReplicated(run, 'x=4');
   });
 
 /**
@@ -95,7 +93,7 @@ const transferToCrashedNode = (run: Run) =>
     if (ask(run, { type: 'transfer', node: leader.id, target }, isOver) === 'unanswered')
       miss(`${leader.id} is asked to hand over to ${target}, which is down, and never answers`);
     run.restart(target);
-    replicate(run, 'x=5');
+    expectReplicated(run, 'x=5');
   });
 
 /** Exposes a follower that ignores an administrator. It must refuse (thesis Fig. 4.1), or forward the request. */

@@ -1,22 +1,29 @@
 // Trials of membership changes: each change finishes, and quorums follow the new configuration.
 
-import { groupsOf, isSame } from '../../checks/quorums.ts';
+import { groupsOf, isSameConfiguration } from '../../checks/quorums.ts';
 import { electionTimeout, seededTiming } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
-import { areVoters, changeTo, isJoint, stopOthers, votersOf } from '../drivers/administrator.ts';
+import {
+  onRefusal,
+  areVoters,
+  changeVotersTo,
+  isJoint,
+  crashAllExcept,
+  votersOf,
+} from '../drivers/administrator.ts';
 import {
   appliedWithinMs,
   currentLeader,
-  elect,
-  keepLeader,
-  replicate,
-  serve,
+  waitForLeader,
+  expectStableLeader,
+  expectReplicated,
+  expectAnswered,
   stillLeads,
   waitFor,
 } from '../drivers/expectations.ts';
 import { interruptChanges } from '../nemesis/interrupted-changes.ts';
-import { changeQuietly } from './idle-changes.ts';
+import { changeWhileIdle } from './idle-changes.ts';
 import { stallChanges } from './stalled-changes.ts';
 import type { Trial } from '../trial.ts';
 import { expect, isolate, leads, logAt, miss, nodesNamed, others, restartAll } from '../trial.ts';
@@ -35,13 +42,13 @@ export const removeAndAdd: Trial = {
   nodes: () => nodesNamed(5),
   play(run) {
     const [first = '', second = '', third = ''] = followers(run);
-    changeTo(run, others(run, first));
-    changeTo(run, others(run, first, second));
-    stopOthers(run, others(run, first, second, third));
-    replicate(run, 'x=1');
+    changeVotersTo(run, others(run, first));
+    changeVotersTo(run, others(run, first, second));
+    crashAllExcept(run, others(run, first, second, third));
+    expectReplicated(run, 'x=1');
     run.restart(third);
-    changeTo(run, others(run, first));
-    replicate(run, 'x=2');
+    changeVotersTo(run, others(run, first));
+    expectReplicated(run, 'x=2');
   },
 };
 
@@ -64,34 +71,32 @@ export const changesOfMembers: Trial = {
     seededTiming(random, hasConstantWrites(seed) ? { low: 15, high: 15 } : undefined),
   play(run, seed, abilities) {
     if (hasConstantWrites(seed)) return stallChanges(run, abilities);
-    if (seed % 8 === 3) return changeQuietly(run, abilities);
+    if (seed % 8 === 3) return changeWhileIdle(run, abilities);
     if (seed % 2 === 1) return interruptChanges(run, abilities);
-    changeTo(run, others(run, followers(run)[0] ?? ''));
+    changeVotersTo(run, others(run, followers(run)[0] ?? ''));
     // The removed node still runs, and may not know that it was removed.
-    keepLeader(run, 500);
-    changeTo(run, followers(run));
-    serve(run, 'x=1');
+    expectStableLeader(run, 500);
+    changeVotersTo(run, followers(run));
+    expectAnswered(run, 'x=1');
     addDespiteLosses(run);
-    changeTo(run, followers(run).slice(0, 2));
-    serve(run, 'x=2');
-    changeTo(run, followers(run).slice(-3));
-    serve(run, 'x=3');
+    changeVotersTo(run, followers(run).slice(0, 2));
+    expectAnswered(run, 'x=2');
+    changeVotersTo(run, followers(run).slice(-3));
+    expectAnswered(run, 'x=3');
   },
 };
 
 /** Exposes a catch-up that is never retried. The leader is asked once to add a node, which is down for longer than a round may take. */
 const addDespiteLosses = (run: Run) =>
   expect(run, symptoms.changeStuckAfterLoss, (run) => {
-    replicate(run, 'before-losses=1');
+    expectReplicated(run, 'before-losses=1');
     const leader = currentLeader(run);
     const [added] = others(run, ...votersOf(run, leader.id));
     if (added === undefined) return;
     const voters = [...votersOf(run, leader.id), added];
     run.attempt({ type: 'crash', node: added });
     let isRefused = false;
-    run.listen(({ effects = [] }) => {
-      isRefused ||= effects.some((effect) => effect.type === 'answer' && !effect.applied);
-    });
+    onRefusal(run, () => (isRefused = true));
     run.change(leader.id, ...voters);
     run.dropAll();
     run.runFor(electionTimeout.high + 100);
@@ -112,19 +117,19 @@ export const unreachableNode: Trial = {
   nodes: () => nodesNamed(4),
   play(run, seed, { transfers }) {
     const [member = '', newNode = ''] = followers(run);
-    changeTo(run, others(run, newNode));
+    changeVotersTo(run, others(run, newNode));
     // The node to be added misses an entry, so that it has to catch up.
-    stopOthers(run, others(run, newNode));
-    serve(run, 'x=1');
-    stopOthers(run, others(run, member, newNode));
+    crashAllExcept(run, others(run, newNode));
+    expectAnswered(run, 'x=1');
+    crashAllExcept(run, others(run, member, newNode));
     run.change(leaderId(run), ...nodesNamed(4));
     run.runFor(200);
-    serve(run, 'x=2');
+    expectAnswered(run, 'x=2');
     if (transfers) {
       run.transfer(leaderId(run), member);
-      serve(run, 'x=3');
+      expectAnswered(run, 'x=3');
     }
-    changeTo(run, others(run, member, newNode));
+    changeVotersTo(run, others(run, member, newNode));
   },
 };
 
@@ -138,10 +143,10 @@ export const newMemberLeads: Trial = {
   nodes: () => nodesNamed(4),
   play(run) {
     const [added = '', unaware = '', other = ''] = followers(run);
-    changeTo(run, others(run, added));
-    replicate(run, 'x=1');
+    changeVotersTo(run, others(run, added));
+    expectReplicated(run, 'x=1');
     const leader = leaderId(run);
-    stopOthers(run, others(run, added, unaware));
+    crashAllExcept(run, others(run, added, unaware));
     addWhileMemberIsDown(run, unaware, added);
     isolate(run, other);
     run.request(leader, 'x=2');
@@ -157,7 +162,7 @@ export const newMemberLeads: Trial = {
         `only ${added} can win, and it needs the vote of ${unaware}, whose configuration lacks it`,
       );
     });
-    serve(run, 'x=3');
+    expectAnswered(run, 'x=3');
   },
 };
 
@@ -166,11 +171,11 @@ function addWhileMemberIsDown(run: Run, down: NodeId, added: NodeId): void {
   run.restart(added);
   run.change(leaderId(run), ...run.cluster.nodes);
   waitFor(run, appliedWithinMs, () => areVoters(run, run.cluster.nodes));
-  replicate(run, `without=${down}`);
+  expectReplicated(run, `without=${down}`);
 }
 
 /** Exposes a deadlock in which the only node that can win won't campaign, because an uncommitted configuration removes it. */
-export const lastOfTwo: Trial = {
+export const twoNodeChanges: Trial = {
   name: 'last-of-two',
   title: 'Two nodes, and a change that only one of them stores',
   paper: 'thesis §4.1, §4.2.2, Fig. 4.6',
@@ -179,9 +184,9 @@ export const lastOfTwo: Trial = {
   nodes: () => nodesNamed(2),
   play(run) {
     crashAfterEachConfiguration(run, followers(run));
-    changeTo(run, nodesNamed(2));
-    changeTo(run, [leaderId(run)]);
-    stopOthers(run, [leaderId(run)]);
+    changeVotersTo(run, nodesNamed(2));
+    changeVotersTo(run, [leaderId(run)]);
+    crashAllExcept(run, [leaderId(run)]);
     // Enough entries for a snapshot, from which the removed node knows even after a restart that it is no voter.
     for (let value = 0; value < 20; value++) run.request(leaderId(run), `x=${value}`);
     crashAfterEachConfiguration(run, nodesNamed(2));
@@ -190,14 +195,14 @@ export const lastOfTwo: Trial = {
 
 /** Crashes both nodes after each configuration entry, before it is replicated. Other messages arrive, so a new node catches up. */
 function crashAfterEachConfiguration(run: Run, voters: readonly NodeId[]): void {
-  serve(run, `alone=${voters.length}`);
+  expectAnswered(run, `alone=${voters.length}`);
   const { nodes } = run.cluster;
   const leader = leaderId(run);
   const known = [groupsOf(run.stateOf(leader))];
   // A leader may step down in the step in which it appends its removal.
   const hasNewConfiguration = (id: NodeId) =>
     (id === leader || leads(run, id)) &&
-    !known.some((groups) => isSame(groups, groupsOf(run.stateOf(id))));
+    !known.some((groups) => isSameConfiguration(groups, groupsOf(run.stateOf(id))));
   restartAll(run);
   run.change(leader, ...voters);
   for (let isOver = false; !isOver;) {
@@ -215,5 +220,5 @@ function crashAfterEachConfiguration(run: Run, voters: readonly NodeId[]): void 
     for (const id of nodes) run.crash(id);
     restartAll(run);
   }
-  elect(run);
+  waitForLeader(run);
 }

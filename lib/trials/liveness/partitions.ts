@@ -2,8 +2,14 @@
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
-import { changeTo } from '../drivers/administrator.ts';
-import { elect, leaderWithinMs, replicate, stillLeads, waitFor } from '../drivers/expectations.ts';
+import { changeVotersTo } from '../drivers/administrator.ts';
+import {
+  waitForLeader,
+  leaderWithinMs,
+  expectReplicated,
+  stillLeads,
+  waitFor,
+} from '../drivers/expectations.ts';
 import type { Trial } from '../trial.ts';
 import { expect, isolate, leads, miss, nodesNamed, others, restartAll } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
@@ -18,9 +24,9 @@ export const deafLeader: Trial = {
   nodes: () => nodesNamed(5),
   play(run, seed, { changes }) {
     const withNewNodes = changes === true && seed % 2 === 1;
-    if (withNewNodes) changeTo(run, nodesNamed(3));
+    if (withNewNodes) changeVotersTo(run, nodesNamed(3));
     const deaf = expect(run, symptoms.leaderBlocks, (run) => {
-      const { id } = elect(run);
+      const { id } = waitForLeader(run);
       const voters = run.stateOf(id).configuration?.flat() ?? run.cluster.nodes;
       const heard = withNewNodes ? addStuckLearner(run, id, voters) : others(run, id).slice(0, 1);
       const unheard = others(run, id, ...heard);
@@ -41,7 +47,7 @@ export const deafLeader: Trial = {
     if (withNewNodes) return;
     // Isolate the old leader in both directions. Without PreVote, it would keep disrupting the others with new terms.
     isolate(run, deaf);
-    replicate(run, 'x=1', others(run, deaf));
+    expectReplicated(run, 'x=1', others(run, deaf));
   },
 };
 
@@ -55,7 +61,7 @@ function addStuckLearner(run: Run, leader: NodeId, voters: readonly NodeId[]): N
 }
 
 /** Exposes a missing or wrong PreVote, with which a node that rejoins forces a new term on the cluster. */
-export const quietReturn: Trial = {
+export const rejoinWithoutDisruption: Trial = {
   name: 'quiet-return',
   title: 'A node that comes back disturbs nobody',
   paper: 'thesis §9.6',
@@ -68,7 +74,7 @@ export const quietReturn: Trial = {
     for (let returns = 0; returns < 2; returns++) {
       expect(run, symptoms.leaderDeposed, (run) => {
         const { cluster } = run;
-        const leader = elect(run);
+        const leader = waitForLeader(run);
         const away = others(run, leader.id)[seed % 2] ?? leader.id;
         isolate(run, away);
         run.runFor(450, load);
@@ -83,6 +89,6 @@ export const quietReturn: Trial = {
         );
       });
     }
-    replicate(run, 'x=1');
+    expectReplicated(run, 'x=1');
   },
 };

@@ -5,7 +5,7 @@ import { field } from '../../checks/steps.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
 import { batchSizeOf } from '../drivers/batch-size.ts';
-import { Command } from '../drivers/expectations.ts';
+import { TrackedCommand } from '../drivers/expectations.ts';
 import { Steering } from '../drivers/steering.ts';
 import { expect, miss, missedIn } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
@@ -24,8 +24,8 @@ export function repeatRejections(run: Run, repair = repairAndCommit): void {
     }
     steer.act('drop', rejection);
     // A heartbeat resets C's election timer, because a new election would reset nextIndex and hide the bug.
-    steer.beat('A');
-    steer.talk(['A', 'C']);
+    steer.fireHeartbeat('A');
+    steer.deliverWithin(['A', 'C']);
   });
   if (!notSteered) expect(run, symptoms.neverApplied, commitAgain);
 }
@@ -34,22 +34,22 @@ export function repeatRejections(run: Run, repair = repairAndCommit): void {
 function repairAndCommit(steer: Steering, batch: number): Envelope {
   const { run } = steer;
   steer.elect('C', 'A', 'B');
-  steer.fill('C', 1);
+  steer.appendUpTo('C', 1);
   steer.elect('B', 'A', 'C');
   steer.depose('C', 'B');
-  steer.fill('B', 2);
-  steer.spread('B', 'A');
+  steer.appendUpTo('B', 2);
+  steer.replicateWithoutLastAck('B', 'A');
   steer.elect('A', 'B', 'C');
   run.crash('B');
   let rejection: Envelope | undefined;
-  steer.fill('A', batch + 2);
+  steer.appendUpTo('A', batch + 2);
   steer.replicate('A', 'C', (envelope) => {
     if (field(envelope.message, 'success') === false) rejection ??= steer.copy(envelope);
     return true;
   });
   // Some leaders commit only with a heartbeat.
-  steer.beat('A');
-  steer.talk(['A', 'C']);
+  steer.fireHeartbeat('A');
+  steer.deliverWithin(['A', 'C']);
   if (run.stateOf('A').commitIndex !== steer.lastIndex('A')) miss('A does not commit');
   return rejection ?? miss('C rejects nothing');
 }
@@ -57,14 +57,14 @@ function repairAndCommit(steer: Steering, batch: number): Envelope {
 /** Like `repairAndCommit`, but stops once C's log reaches the index that it rejected, so that the stale rejection looks current. */
 export function repairUpToRejection(steer: Steering, batch: number): Envelope {
   steer.elect('B', 'A', 'C');
-  steer.fill('B', batch);
-  steer.spread('B', 'A');
+  steer.appendUpTo('B', batch);
+  steer.replicateWithoutLastAck('B', 'A');
   steer.elect('A', 'B', 'C');
   steer.run.crash('B');
   let rejection: Envelope | undefined;
   while (steer.lastIndex('C') < batch) {
-    steer.beat('A');
-    steer.talk(['A', 'C'], (envelope) => {
+    steer.fireHeartbeat('A');
+    steer.deliverWithin(['A', 'C'], (envelope) => {
       if (field(envelope.message, 'success') === false) rejection ??= steer.copy(envelope);
       return envelope.message.to === 'A' || steer.lastIndex('C') < batch;
     });
@@ -78,7 +78,7 @@ function commitAgain(run: Run): void {
   run.listen(({ sent = [] }) => {
     for (const { message } of sent) tried.add(field(message, 'prevLogIndex'));
   });
-  const command = new Command(run, 'new=1');
+  const command = new TrackedCommand(run, 'new=1');
   for (;;) {
     const before = tried.size;
     const missed = missedIn(() => command.untilApplied());

@@ -4,11 +4,11 @@ import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
 import {
   appliedWithinMs,
-  Command,
+  TrackedCommand,
   currentLeader,
-  elect,
+  waitForLeader,
   leaderWithinMs,
-  replicate,
+  expectReplicated,
   waitFor,
 } from '../drivers/expectations.ts';
 import { repairUpToRejection, repeatRejections } from './repeated-rejections.ts';
@@ -26,7 +26,7 @@ export const replicates: Trial = {
   ignoresAbilities: true,
   nodes: () => nodesNamed(3),
   play(run) {
-    for (const value of [1, 2, 3]) replicate(run, `x=${value}`);
+    for (const value of [1, 2, 3]) expectReplicated(run, `x=${value}`);
   },
 };
 
@@ -42,10 +42,10 @@ export const longerButOlder: Trial = {
 };
 
 function electNewerLog(run: Run): void {
-  const first = elect(run).id;
+  const first = waitForLeader(run).id;
   isolate(run, first);
   for (let value = 1; value <= 6; value++) run.request(first, `lost=${value}`);
-  replicate(run, 'kept=1', others(run, first));
+  expectReplicated(run, 'kept=1', others(run, first));
   const second = currentLeader(run, others(run, first)).id;
   // Every node is isolated for a long time. Then the other two hear from the third once more, and learn its term if that is newer.
   // It crashes, so they have to elect one of themselves.
@@ -62,14 +62,14 @@ function electNewerLog(run: Run): void {
   expect(run, symptoms.staleLogWins, (run) => {
     const lastTermOf = (id: NodeId) => logAt(run, id).lastTerm;
     const isOlder = lastTermOf(first) < lastTermOf(second);
-    const { id } = elect(run, undefined, 2 * leaderWithinMs);
+    const { id } = waitForLeader(run, undefined, 2 * leaderWithinMs);
     if (isOlder && id === first) miss(`${first} leads, although the log of ${second} was newer`);
   });
 }
 
 /** Only the old leader has the log to win, and it must first learn the newer term of a candidate that was partitioned from it. */
 function electDespiteNewerTerm(run: Run): void {
-  const first = elect(run);
+  const first = waitForLeader(run);
   isolate(run, first.id);
   run.request(first.id, 'kept=1');
   const candidate = () =>
@@ -81,11 +81,11 @@ function electDespiteNewerTerm(run: Run): void {
   // With CheckQuorum, the old leader steps down, so no reply to a heartbeat tells it the term.
   run.runFor(1000);
   run.heal();
-  elect(run, undefined, 2 * leaderWithinMs);
+  waitForLeader(run, undefined, 2 * leaderWithinMs);
 }
 
 /** The leader crashes after all others have stored an entry, but before they can tell it. */
-export function crashBeforeCommit(run: Run, command: Command): void {
+export function crashBeforeCommit(run: Run, command: TrackedCommand): void {
   // The replies to earlier entries arrive first.
   run.runFor(60);
   const leader = currentLeader(run);
@@ -99,7 +99,7 @@ export function crashBeforeCommit(run: Run, command: Command): void {
 }
 
 /** Exposes bugs around a change of leader, such as a follower that commits unverified entries of its log after a heartbeat. */
-export const successor: Trial = {
+export const successorCommits: Trial = {
   name: 'successor',
   title: 'A new leader goes on where the old one stopped',
   paper: '§5.3, §5.4.2',
@@ -109,8 +109,8 @@ export const successor: Trial = {
   nodes: () => nodesNamed(3),
   play(run) {
     expect(run, symptoms.neverApplied, (run) => {
-      const leader = elect(run);
-      const last = new Command(run, 'x=6');
+      const leader = waitForLeader(run);
+      const last = new TrackedCommand(run, 'x=6');
       // One follower misses more entries than fit into a message.
       run.cut(leader.id, others(run, leader.id)[0] ?? leader.id);
       for (let value = 1; value < 6; value++) run.request(leader.id, `x=${value}`);
@@ -120,8 +120,8 @@ export const successor: Trial = {
       run.heal();
       last.untilApplied();
     });
-    crashBeforeCommit(run, new Command(run, 'old=1'));
-    replicate(run, 'new=1');
+    crashBeforeCommit(run, new TrackedCommand(run, 'old=1'));
+    expectReplicated(run, 'new=1');
   },
 };
 
@@ -139,16 +139,16 @@ export const repairsLogs: Trial = {
 };
 
 function returnTwoLeadersLater(run: Run): void {
-  replicate(run, 'x=1');
+  expectReplicated(run, 'x=1');
   const first = currentLeader(run).id;
   const rest = others(run, first);
   isolate(run, first);
   for (const value of [1, 2, 3]) run.request(first, `lost=${value}`);
-  for (const value of [2, 3, 4, 5]) replicate(run, `x=${value}`, rest);
+  for (const value of [2, 3, 4, 5]) expectReplicated(run, `x=${value}`, rest);
   run.crash(currentLeader(run, rest).id);
-  elect(run, rest);
+  waitForLeader(run, rest);
   run.heal();
-  replicate(run, 'x=6');
+  expectReplicated(run, 'x=6');
 }
 
 /** Exposes a new leader that appends no no-op, and so can't commit the entries of earlier terms. */
@@ -160,9 +160,9 @@ export const inheritedEntries: Trial = {
   runs: 1,
   nodes: () => nodesNamed(3),
   play(run) {
-    crashBeforeCommit(run, new Command(run, 'x=1'));
+    crashBeforeCommit(run, new TrackedCommand(run, 'x=1'));
     expect(run, symptoms.commitNeedsCommand, (run) => {
-      const { id } = elect(run);
+      const { id } = waitForLeader(run);
       const { lastIndex } = logAt(run, id);
       const committed = () => run.stateOf(id).commitIndex ?? 0;
       if (waitFor(run, appliedWithinMs, () => committed() >= lastIndex)) return;

@@ -4,10 +4,10 @@
 import { electionTimeout } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import {
-  Command,
+  TrackedCommand,
   currentLeader,
-  elect,
-  replicate,
+  waitForLeader,
+  expectReplicated,
   stillLeads,
   waitFor,
 } from '../drivers/expectations.ts';
@@ -33,7 +33,7 @@ export const powerFailure: Trial = {
 
 const survivePowerFailure = (run: Run, key: string) =>
   expect(run, symptoms.commandLost, (run) => {
-    const before = new Command(run, `${key}=1`);
+    const before = new TrackedCommand(run, `${key}=1`);
     before.untilApplied();
     // This command is still in flight when the power fails.
     run.request(currentLeader(run).id, `${key}=2`);
@@ -45,7 +45,7 @@ const survivePowerFailure = (run: Run, key: string) =>
       run.runFor(20);
     }
     // Without a no-op, a leader commits older entries only together with a new one (§5.4.2).
-    replicate(run, `${key}=3`);
+    expectReplicated(run, `${key}=3`);
     const { index = 0, request } = before;
     for (const id of run.cluster.nodes) {
       const log = logAt(run, id);
@@ -68,7 +68,7 @@ export const followerRestarts: ShortRun = {
   nodes: () => nodesNamed(3),
   play: (run) =>
     expect(run, symptoms.leaderDeposed, (run) => {
-      const leader = elect(run);
+      const leader = waitForLeader(run);
       const [follower = 'B'] = others(run, leader.id);
       run.crash(follower);
       run.runFor(downtimeMs);

@@ -6,13 +6,13 @@ import { randomFrom } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
 import {
-  appliedUpTo,
+  totalAppliedUpTo,
   appliedWithinMs,
-  Command,
+  TrackedCommand,
   currentLeader,
-  elect,
+  waitForLeader,
   leaderOf,
-  replicate,
+  expectReplicated,
   waitFor,
 } from '../drivers/expectations.ts';
 import { stormyTiming } from '../nemesis/fault-mixes.ts';
@@ -29,13 +29,13 @@ function missCommands(run: Run, away: NodeId, count: number, keys: number): Node
     run.request(leader, `k${number % keys}=${run.steps}`);
     run.runFor(5);
   }
-  replicate(run, `k0=${run.steps}`, connected);
+  expectReplicated(run, `k0=${run.steps}`, connected);
   run.heal();
   return currentLeader(run, connected).id;
 }
 
 /** Exposes a leader that sends no snapshot when a follower needs compacted entries, or doesn't retransmit a lost chunk. */
-export const leftBehind: Trial = {
+export const catchUpBySnapshot: Trial = {
   name: 'left-behind',
   title: 'A node that was away for a long time catches up',
   paper: '§7, Fig. 13',
@@ -45,12 +45,12 @@ export const leftBehind: Trial = {
   runs: 2,
   nodes: () => nodesNamed(3),
   play(run, seed) {
-    const [away = 'A', other = 'B'] = others(run, elect(run).id);
+    const [away = 'A', other = 'B'] = others(run, waitForLeader(run).id);
     missCommands(run, away, 24, 3);
     // In odd seeds, the other follower crashes, so the quorum needs the lagging one.
     if (seed % 2 === 1) run.crash(other);
     run.runFor(200, { requestEveryMs: 20, drop: 0.2, duplicate: 0.2 });
-    replicate(run, 'x=1');
+    expectReplicated(run, 'x=1');
     if (seed % 2 === 0) missOneByOne(run);
   },
 };
@@ -60,7 +60,7 @@ function missOneByOne(run: Run): void {
   for (let round = 1; round <= 6; round++) {
     expect(run, symptoms.neverApplied, (run) => {
       const leader = currentLeader(run);
-      const command = new Command(run, `y=${round}`);
+      const command = new TrackedCommand(run, `y=${round}`);
       isolate(run, others(run, leader.id)[0] ?? leader.id);
       command.sendTo(leader);
       run.runFor(60);
@@ -109,7 +109,7 @@ const interruptions = {
   leaderIsCutOff(run: Run, nodes: TransferNodes) {
     beginSnapshot(run, nodes);
     isolate(run, nodes.leader);
-    elect(run, [nodes.away, nodes.other]);
+    waitForLeader(run, [nodes.away, nodes.other]);
   },
   // Now the quorum needs the follower that is catching up.
   otherCrashes: (run: Run, { other }: TransferNodes) => void run.crash(other),
@@ -127,7 +127,7 @@ const interruptedTransfer =
     const [other = 'C'] = others(run, leader, away);
     interrupt(run, { leader, away, other });
     run.heal();
-    replicate(run, `x=${run.steps}`);
+    expectReplicated(run, `x=${run.steps}`);
     restartAll(run);
   };
 
@@ -158,11 +158,11 @@ function electFromSnapshot(run: Run): void {
   };
   // Each node decides by itself when to compact its log, so it may never happen.
   for (let count = 0; count < 20 && !followers().every(isCompacted); count++)
-    replicate(run, `x=${count}`);
+    expectReplicated(run, `x=${count}`);
   const leader = currentLeader(run).id;
   const rest = followers();
   run.crash(leader);
-  elect(run, rest);
+  waitForLeader(run, rest);
   run.restart(leader);
 }
 
@@ -176,7 +176,7 @@ const rounds: readonly (readonly ((run: Run) => void)[])[] = [
 ];
 
 /** Exposes a snapshot transfer that never resumes or never ends after an interruption. */
-export const interrupted: Trial = {
+export const interruptedSnapshots: Trial = {
   name: 'interrupted-snapshots',
   title: 'A snapshot arrives, whatever interrupts it',
   paper: '§7, Fig. 13, thesis §6.2',
@@ -192,7 +192,7 @@ export const interrupted: Trial = {
 };
 
 /** Exposes a follower that never acknowledges a request or snapshot that it already has, so that its matchIndex stays stale. */
-export const unheard: Trial = {
+export const lostAcknowledgments: Trial = {
   name: 'unheard',
   title: 'A follower whose replies were lost is counted again',
   paper: '§5.3, §7',
@@ -226,7 +226,7 @@ function loseReplies(run: Run, random: Random, round: number): void {
   ask('y');
   run.crash(other);
   run.heal();
-  replicate(run, `z=${round}`);
+  expectReplicated(run, `z=${round}`);
   run.restart(other);
   run.runFor(100);
 }
@@ -237,7 +237,7 @@ const maxCommands = 120;
 const hopsPerCommand = 4;
 
 /** Exposes a node that never compacts its log, or does so only as leader. */
-export const shortLogs: Trial = {
+export const logCompaction: Trial = {
   name: 'short-logs',
   title: 'Logs do not grow forever',
   paper: '§7, Fig. 12',
@@ -256,8 +256,8 @@ export const shortLogs: Trial = {
       }
       const end = Math.max(...others(run).map((id) => logAt(run, id).lastIndex));
       // Raft sets no minimum speed, so nodes that are still applying these commands get more time.
-      for (let applied = -1; applied < appliedUpTo(run, end);) {
-        applied = appliedUpTo(run, end);
+      for (let applied = -1; applied < totalAppliedUpTo(run, end);) {
+        applied = totalAppliedUpTo(run, end);
         waitFor(run, appliedWithinMs, () => !findUncompacted());
       }
       const id = findUncompacted();

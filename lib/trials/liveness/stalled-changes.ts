@@ -6,18 +6,19 @@ import { sameContent } from '../../node/canonical.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { list } from '../../trace/words.ts';
 import {
+  onRefusal,
   areVoters,
-  changeTo,
-  isChanging,
-  oneStep,
-  stopOthers,
+  changeVotersTo,
+  isChangeInProgress,
+  nextSingleServerChange,
+  crashAllExcept,
   votersOf,
 } from '../drivers/administrator.ts';
 import {
   appliedWithinMs,
   currentLeader,
   leaderWithinMs,
-  replicate,
+  expectReplicated,
   stillLeads,
   waitFor,
 } from '../drivers/expectations.ts';
@@ -29,8 +30,8 @@ import { symptoms } from '../symptoms.ts';
 export function stallChanges(run: Run, { transfers }: Abilities): void {
   const { id } = currentLeader(run);
   const voters = [id, ...others(run, id).slice(1)];
-  changeTo(run, voters);
-  stopOthers(run, voters);
+  changeVotersTo(run, voters);
+  crashAllExcept(run, voters);
   addUnderWrites(run);
   // This needs CheckQuorum. Membership can be graded without it, but transfers never are.
   if (transfers && waitFor(run, appliedWithinMs, () => areVoters(run, run.cluster.nodes)))
@@ -70,16 +71,10 @@ class BusyClient {
   }
 }
 
-/** Calls back whenever a node refuses a request. */
-const onRefusal = (run: Run, then: () => void): void =>
-  run.listen(({ effects = [] }) => {
-    if (effects.some((effect) => effect.type === 'answer' && !effect.applied)) then();
-  });
-
 /** Exposes a leader that promotes a learner only once its matchIndex reaches the end of the log. */
 const addUnderWrites = (run: Run): void =>
   expect(run, symptoms.neverPromoted, (run) => {
-    replicate(run, 'before-writes=1');
+    expectReplicated(run, 'before-writes=1');
     const leader = currentLeader(run);
     const voters = votersOf(run, leader.id);
     const [added] = others(run, ...voters);
@@ -125,11 +120,11 @@ export const removalUnderWrites: ShortRun = {
   nodes: () => nodesNamed(5),
   play: (run) =>
     expect(run, symptoms.changeStarves, (run) => {
-      replicate(run, 'before-writes=1');
+      expectReplicated(run, 'before-writes=1');
       const leader = currentLeader(run);
       const followers = others(run, leader.id).slice(0, 2);
       const goal = [leader.id, ...followers];
-      stopOthers(run, goal);
+      crashAllExcept(run, goal);
       const client = new BusyClient(run, leader.id, followers);
       let refusals = 0;
       let wanted: readonly NodeId[] | undefined;
@@ -140,13 +135,14 @@ export const removalUnderWrites: ShortRun = {
       for (let waitedMs = 0; waitedMs < removedWithinMs; waitedMs++) {
         client.writeIfCaughtUp();
         if (!wanted && waitedMs % askAgainEveryMs === 0) {
-          wanted = refusals % 2 === 0 ? goal : oneStep(votersOf(run, leader.id), goal);
+          wanted =
+            refusals % 2 === 0 ? goal : nextSingleServerChange(votersOf(run, leader.id), goal);
           run.change(leader.id, ...wanted);
         }
         run.runFor(1);
         dropDuplicates(run);
         if (!stillLeads(run, leader)) return;
-        if (!wanted || isChanging(run) || !areVoters(run, wanted)) continue;
+        if (!wanted || isChangeInProgress(run) || !areVoters(run, wanted)) continue;
         if (wanted.length === goal.length) return;
         wanted = undefined;
       }
@@ -169,7 +165,7 @@ function dropDuplicates(run: Run): void {
 /** Exposes a removed leader that counts itself in CheckQuorum. It hears from half of the voters, which is a majority only with itself. */
 const removeDeafLeader = (run: Run): void =>
   expect(run, symptoms.removalBlocks, (run) => {
-    replicate(run, 'before-removal=1');
+    expectReplicated(run, 'before-removal=1');
     const leader = currentLeader(run);
     const { id } = leader;
     const voters = votersOf(run, id).filter((voter) => voter !== id);

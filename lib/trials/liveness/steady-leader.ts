@@ -5,10 +5,10 @@ import type { Run } from '../../cluster/run.ts';
 import type { ClientAnswer, ClientCommand, NodeId } from '../../node/contract.ts';
 import {
   appliedWithinMs,
-  Command,
+  TrackedCommand,
   currentLeader,
-  elect,
-  keepLeader,
+  waitForLeader,
+  expectStableLeader,
   waitFor,
 } from '../drivers/expectations.ts';
 import type { Trial } from '../trial.ts';
@@ -23,13 +23,13 @@ export const steadyLeader: Trial = {
   runs: 3,
   nodes: (seed) => nodesNamed(3 + (seed % 3)),
   play(run, seed, { commands, clients }) {
-    const first = elect(run).id;
-    keepLeader(run, 400);
+    const first = waitForLeader(run).id;
+    expectStableLeader(run, 400);
     // As many nodes are down as a cluster can survive.
     const tolerated = Math.floor((run.cluster.nodes.length - 1) / 2);
     for (const id of [first, ...others(run, first)].slice(0, tolerated)) run.crash(id);
-    elect(run);
-    keepLeader(run, 400, commands ? { requestEveryMs: 40 } : {});
+    waitForLeader(run);
+    expectStableLeader(run, 400, commands ? { requestEveryMs: 40 } : {});
     if (!commands) return;
     serveTogether(
       run,
@@ -66,7 +66,9 @@ function requestsOfEveryKind(sequence: number): ClientCommand[] {
 const serveTogether = (run: Run, requests: readonly ClientCommand[]) =>
   expect(run, symptoms.neverAnswered, (run) => {
     const leader = currentLeader(run);
-    const commands = requests.map((request) => new Command(run, request, { isPatient: true }));
+    const commands = requests.map(
+      (request) => new TrackedCommand(run, request, { isPatient: true }),
+    );
     for (const command of commands) command.sendTo(leader);
     for (const command of commands) command.untilAnswered();
   });
@@ -82,7 +84,7 @@ const serveDespiteLoss = (
 ) =>
   expect(run, symptoms.commandStuckAfterLoss, (run) => {
     const leader = currentLeader(run);
-    const command = new Command(run, text);
+    const command = new TrackedCommand(run, text);
     run.dropAll();
     for (const id of others(run, leader.id)) run.cut(...link(leader.id, id));
     command.sendTo(leader);

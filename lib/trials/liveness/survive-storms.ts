@@ -5,9 +5,9 @@ import { electionTimeout, seededTiming } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import { crashBetweenWrites } from '../drivers/crash-points.ts';
 import { BigMoves } from '../nemesis/big-moves.ts';
-import { keepLeader, replicate, serve } from '../drivers/expectations.ts';
+import { expectStableLeader, expectReplicated, expectAnswered } from '../drivers/expectations.ts';
 import type { Workload } from '../nemesis/fault-mixes.ts';
-import { gradedWorkloads, mixesOf } from '../nemesis/fault-mixes.ts';
+import { gradedWorkloads, faultMixesOf } from '../nemesis/fault-mixes.ts';
 import { Storm } from '../nemesis/storm.ts';
 import type { Abilities, ShortRun, Trial } from '../trial.ts';
 import { nodesNamed } from '../trial.ts';
@@ -22,7 +22,7 @@ const scriptedCases: readonly { size: number; play: (run: Run, abilities: Abilit
 
 /** The scripted cases, and then storms with these workloads. The first `runs` seeds cover every pair of choices in a fault mix. */
 export function stormsOf(workloads: readonly Workload[]): Omit<ShortRun, 'name'> {
-  const mixes = mixesOf(workloads);
+  const mixes = faultMixesOf(workloads);
   const mixOf = (seed: number) => mixes.of(seed - scriptedCases.length);
   return {
     runs: scriptedCases.length + mixes.covering.length,
@@ -41,13 +41,13 @@ export function stormsOf(workloads: readonly Workload[]): Omit<ShortRun, 'name'>
  * leader.
  */
 function serveAsSingleNode(run: Run, { clients }: Abilities): void {
-  serve(run, 'alone=1');
-  keepLeader(run, 2 * electionTimeout.high);
+  expectAnswered(run, 'alone=1');
+  expectStableLeader(run, 2 * electionTimeout.high);
   run.crash('A');
   run.restart('A');
-  replicate(run, 'alone=2');
+  expectReplicated(run, 'alone=2');
   for (const read of clients ? (['index', 'lease'] as const) : []) {
-    serve(run, { client: 'Ann', sequence: run.steps, command: 'alone?', read });
+    expectAnswered(run, { client: 'Ann', sequence: run.steps, command: 'alone?', read });
   }
 }
 

@@ -8,9 +8,9 @@ import type { NodeId } from '../../node/contract.ts';
 import { votersOf } from '../drivers/administrator.ts';
 import {
   currentLeader,
-  elect,
+  waitForLeader,
   leaderOf,
-  serve,
+  expectAnswered,
   stillLeads,
   waitFor,
 } from '../drivers/expectations.ts';
@@ -18,7 +18,7 @@ import type { Abilities, Trial } from '../trial.ts';
 import { expect, leads, logAt, miss, nodesNamed, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-export const underLoad: Trial = {
+export const transferUnderLoad: Trial = {
   name: 'handing-over-under-load',
   title: 'Leadership is handed over under load',
   paper: 'thesis §3.10, §4.2.3, §6.4.1',
@@ -27,13 +27,13 @@ export const underLoad: Trial = {
   nodes: (seed) => nodesNamed(seed % 2 === 0 ? 3 : 5),
   play(run, seed, abilities) {
     if (seed % 2 === 1) {
-      insist(run, randomFrom(seed), abilities);
-      return serve(run, 'x=1');
+      repeatTransferRequests(run, randomFrom(seed), abilities);
+      return expectAnswered(run, 'x=1');
     }
     transferDuringWrites(run);
     // The second transfer shows whether the first has left any state behind.
     transferDuringWrites(run);
-    serve(run, 'y=1');
+    expectAnswered(run, 'y=1');
     failTransfer(run, 'y=2', loseTimeoutNow);
     failTransfer(run, 'y=3', (run, target) => run.crash(target));
   },
@@ -44,7 +44,7 @@ const catchUpMs = 6000;
 
 const transferDuringWrites = (run: Run) =>
   expect(run, symptoms.transferStarves, (run) => {
-    const leader = elect(run);
+    const leader = waitForLeader(run);
     const [target = leader.id] = others(run, leader.id);
     const ask = (count: number) => {
       for (let left = count; left > 0 && stillLeads(run, leader); left--) {
@@ -85,7 +85,7 @@ function failTransfer(
   const [target = leader] = others(run, leader);
   run.transfer(leader, target);
   injectFault(run, target);
-  serve(run, command);
+  expectAnswered(run, command);
   // A property checks whether the leader may use its lease again.
   run.request(leader, { client: 'Ann', sequence: run.steps, command: 'y?', read: 'lease' });
 }
@@ -105,10 +105,10 @@ const askEveryMs = 60;
  * Administrators repeat a transfer request without waiting for an answer, and mix in other transfers and membership changes. In
  * every other round, the target is down.
  */
-export function insist(run: Run, random: Random, { changes }: Abilities): void {
+export function repeatTransferRequests(run: Run, random: Random, { changes }: Abilities): void {
   const { nodes } = run.cluster;
   for (let round = 0; round < 4 && !run.violation; round++) {
-    const first = elect(run).id;
+    const first = waitForLeader(run).id;
     const target = random.pick(votersOf(run, first).filter((id) => id !== first));
     const isDown = round % 2 === 1;
     if (isDown) run.crash(target);

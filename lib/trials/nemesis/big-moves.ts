@@ -5,10 +5,10 @@
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { isReply } from '../../node/contract.ts';
-import { askForOthers, isChanging } from '../drivers/administrator.ts';
-import { leaderWithinMs, replicate, waitFor } from '../drivers/expectations.ts';
-import { bringBack, canWin, hasMajority, leadersAmong } from './minimal-quorum.ts';
-import { serveDespiteFaults } from './lasting-faults.ts';
+import { requestRandomChange, isChangeInProgress } from '../drivers/administrator.ts';
+import { leaderWithinMs, expectReplicated, waitFor } from '../drivers/expectations.ts';
+import { healAndRestartAll, canWin, hasMajority, leadersAmong } from './minimal-quorum.ts';
+import { expectAnswersDespiteFaults } from './lasting-faults.ts';
 import type { Abilities } from '../trial.ts';
 import { isolate, others } from '../trial.ts';
 
@@ -49,15 +49,15 @@ export class BigMoves {
       random.pick(faults)();
       if (left === 1) break;
       this.waitForCheckQuorum();
-      if (random.chance(0.5)) bringBack(run);
+      if (random.chance(0.5)) healAndRestartAll(run);
       this.elect();
-      if (random.chance(0.5)) bringBack(run);
+      if (random.chance(0.5)) healAndRestartAll(run);
       run.runFor(random.pick([0, 60, 120]));
     }
-    serveDespiteFaults(run, random.pick(['stays', 'goes']), abilities);
+    expectAnswersDespiteFaults(run, random.pick(['stays', 'goes']), abilities);
     this.waitForCheckQuorum();
-    bringBack(run);
-    replicate(run, 'everybody=1');
+    healAndRestartAll(run);
+    expectReplicated(run, 'everybody=1');
   }
 
   /** A random partition, an isolated node, one-way cuts to and from a node, crashes, a quick restart, and a lossy network. */
@@ -127,9 +127,9 @@ export class BigMoves {
     const { run } = this;
     // A leader may change the members only after it has committed an entry of its own term.
     if (this.leader !== undefined) run.request(this.leader, `before-change=${run.steps}`);
-    for (let times = 0; times < 4 && !isChanging(run); times++) {
-      askForOthers(run);
-      waitFor(run, 60, () => isChanging(run));
+    for (let times = 0; times < 4 && !isChangeInProgress(run); times++) {
+      requestRandomChange(run);
+      waitFor(run, 60, () => isChangeInProgress(run));
     }
   }
 

@@ -2,7 +2,7 @@
 
 import type { Random, Timing } from '../../cluster/random.ts';
 import { seededTiming } from '../../cluster/random.ts';
-import { Combinations } from './pairwise.ts';
+import { PairwiseCombinations } from './pairwise.ts';
 
 /** Latencies vary enough to reorder messages, and one message in twenty is delayed by up to 400 ms more. */
 export const stormyTiming = (random: Random): Timing => ({
@@ -46,7 +46,7 @@ export const gradedWorkloads: readonly Workload[] = [
   { timing: stormyTiming, clients: 2, pauseMs: 400, keys: 3, earlyClients: 0 },
 ];
 
-export interface Mix {
+export interface FaultMix {
   readonly size: number;
   readonly workload: Workload;
   /** Whether messages and answers are lost or arrive twice. */
@@ -54,21 +54,21 @@ export interface Mix {
   readonly crashes: 'none' | 'between steps' | 'within steps';
   readonly partitions: 'none' | 'at random' | 'around the leader';
   /** Whether all links to one node are cut at the start of each phase, so that it falls behind. Ignored with two nodes. */
-  readonly isOneAway: boolean;
+  readonly hasDeafNode: boolean;
   /** Whether administrators request membership changes and leadership transfers during the storm. */
-  readonly hasOrders: boolean;
+  readonly hasAdminRequests: boolean;
   /** What happens to the other nodes after the storm, while a minimal quorum must serve the clients. */
   readonly minority: 'down' | 'cut off';
 }
 
-export const mixesOf = (workloads: readonly Workload[]) =>
-  new Combinations<Mix>({
+export const faultMixesOf = (workloads: readonly Workload[]) =>
+  new PairwiseCombinations<FaultMix>({
     size: [3, 5, 2],
     workload: workloads,
     isLossy: [true, false],
     crashes: ['none', 'between steps', 'within steps'],
     partitions: ['none', 'at random', 'around the leader'],
-    isOneAway: [true, false],
-    hasOrders: [true, false],
+    hasDeafNode: [true, false],
+    hasAdminRequests: [true, false],
     minority: ['down', 'cut off'],
   });

@@ -1,21 +1,21 @@
 // Interrupts membership changes by crashing all nodes but a minimal quorum, which must still serve clients and finish the
 // change. This exposes wrong quorums in a joint configuration (§6), and a new leader that never ends one.
 
-import { isMajority, isSame } from '../../checks/quorums.ts';
+import { isMajority, isSameConfiguration } from '../../checks/quorums.ts';
 import { Clients } from '../../cluster/clients.ts';
 import { randomFrom } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
-import { changeTo, isJoint, votersOf } from '../drivers/administrator.ts';
+import { changeVotersTo, isJoint, votersOf } from '../drivers/administrator.ts';
 import {
   appliedWithinMs,
   currentLeader,
-  serve,
+  expectAnswered,
   stillLeads,
   waitFor,
 } from '../drivers/expectations.ts';
 import type { Outage } from './minimal-quorum.ts';
-import { withFewest } from './minimal-quorum.ts';
+import { withMinimalQuorum } from './minimal-quorum.ts';
 import type { Abilities } from '../trial.ts';
 import { expect, miss, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
@@ -40,7 +40,7 @@ const interruptions: readonly Interruption[] = [
 /** Three of five nodes are the voters. They are replaced again and again, and each change is interrupted. */
 export function interruptChanges(run: Run, abilities: Abilities): void {
   const { id } = currentLeader(run);
-  changeTo(run, [id, ...others(run, id).slice(0, 2)]);
+  changeVotersTo(run, [id, ...others(run, id).slice(0, 2)]);
   for (const interruption of interruptions) interrupt(run, interruption, abilities);
 }
 
@@ -50,39 +50,44 @@ function interrupt(run: Run, interruption: Interruption, abilities: Abilities): 
   const old = votersOf(run, id);
   const nodes = [...new Set([id, ...old, ...others(run, id)])];
   const voters = nodes.filter((_, place) => interruption.places.includes(place));
-  changeTo(run, voters, (run) => {
-    const hasChanged = (node: NodeId) => !isSame(run.stateOf(node).configuration ?? [old], [old]);
+  changeVotersTo(run, voters, (run) => {
+    const hasChanged = (node: NodeId) =>
+      !isSameConfiguration(run.stateOf(node).configuration ?? [old], [old]);
     return isMajority([old], new Set(old.filter(hasChanged)));
   });
   run.dropAll();
-  goOnWithFewest(run, interruption.leader, abilities);
+  expectMinimalQuorumServes(run, interruption.leader, abilities);
 }
 
 /**
  * Makes clients pause before they follow a redirect. Followers point to a crashed leader until they elect another, and retrying
  * at once would use up most steps of a run.
  */
-export const unhurried = { redirect: 40 };
+export const slowRedirects = { redirect: 40 };
 
 /** Crashes all nodes but a minimal quorum, and expects progress from it while a client keeps writing. */
-export function goOnWithFewest(run: Run, leader: Outage['leader'], abilities: Abilities): void {
-  withFewest(run, { rest: 'down', leader }, (run, kept) => {
+export function expectMinimalQuorumServes(
+  run: Run,
+  leader: Outage['leader'],
+  abilities: Abilities,
+): void {
+  withMinimalQuorum(run, { rest: 'down', leader }, (run, kept) => {
     const clients = new Clients(['Wes'], randomFrom(run.steps), {
-      ...unhurried,
+      ...slowRedirects,
       keys: ['w'],
       pause: 150,
       isAnonymous: true,
     });
-    run.underLoad({ clients }, () => goOn(run, kept, abilities));
+    run.underLoad({ clients }, () => expectProgress(run, kept, abilities));
   });
 }
 
 /** Expects these nodes to serve a write and every kind of read, and to end a joint configuration that is in their leader's log. */
-export function goOn(run: Run, among: readonly NodeId[], { clients }: Abilities): void {
-  serve(run, `majority=${run.steps}`, among);
+export function expectProgress(run: Run, among: readonly NodeId[], { clients }: Abilities): void {
+  expectAnswered(run, `majority=${run.steps}`, among);
   if (among.some((id) => isJoint(run, id))) expectJointEnds(run, among);
   for (const read of clients ? (['index', 'lease'] as const) : []) {
-    serve(run, { client: 'Zoe', sequence: run.steps, command: 'majority?', read }, among);
+    expectAnswered(run, { client: 'Zoe', sequence: run.steps, command: 'majority?', read }, among);
   }
 }
 
@@ -92,7 +97,7 @@ const expectJointEnds = (run: Run, among: readonly NodeId[]): void =>
       const leader = currentLeader(run, among);
       const isOver = () => !isJoint(run, leader.id) || !stillLeads(run, leader);
       if (!waitFor(run, appliedWithinMs, isOver)) miss(`${leader.id} leads, but never ends it`);
-      serve(run, `after-change=${run.steps}`, among);
+      expectAnswered(run, `after-change=${run.steps}`, among);
       if (!isJoint(run, leader.id)) return;
     }
   });

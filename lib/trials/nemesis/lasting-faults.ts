@@ -4,9 +4,9 @@
 import type { Run } from '../../cluster/run.ts';
 import type { ClientCommand, NodeId } from '../../node/contract.ts';
 import { list } from '../../trace/words.ts';
-import { asWhole, leaderWithinMs, repairPerEntryMs } from '../drivers/expectations.ts';
+import { expectAsWhole, leaderWithinMs, repairPerEntryMs } from '../drivers/expectations.ts';
 import type { Outage } from './minimal-quorum.ts';
-import { fewestOf, leadersAmong, whileEnough } from './minimal-quorum.ts';
+import { findMinimalQuorum, leadersAmong, whileQuorumHolds } from './minimal-quorum.ts';
 import type { Abilities } from '../trial.ts';
 import { logAt, miss, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
@@ -14,11 +14,15 @@ import { symptoms } from '../symptoms.ts';
 const retryEveryMs = 300;
 
 /** Repairs only a minimal quorum. Then a new command must be answered, and so must a retry of each client's latest request. */
-export function serveDespiteFaults(run: Run, leader: Outage['leader'], abilities: Abilities): void {
-  const kept = fewestOf(run, run.cluster.nodes, { leader });
+export function expectAnswersDespiteFaults(
+  run: Run,
+  leader: Outage['leader'],
+  abilities: Abilities,
+): void {
+  const kept = findMinimalQuorum(run, run.cluster.nodes, { leader });
   repairOnly(run, kept, abilities);
-  asWhole(run, (run) =>
-    whileEnough(run, kept, () => {
+  expectAsWhole(run, (run) =>
+    whileQuorumHolds(run, kept, () => {
       for (const request of [{ command: 'majority=1' }, ...latestRequests(run)])
         askEveryLeader(run, request);
     }),

@@ -4,14 +4,19 @@
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
 import type { NodeId } from '../../node/contract.ts';
-import { beat, converse, holdBack, startElection } from '../drivers/deliver.ts';
+import {
+  fireHeartbeat,
+  deliverInOrder,
+  delayAllInFlight,
+  startElection,
+} from '../drivers/deliver.ts';
 import type { Abilities } from '../trial.ts';
 import { others } from '../trial.ts';
 
 /** What happens to the first leader while the messages are delayed. There is one run for each. */
-export const fates = ['stays', 'restarts', 'is deposed'] as const;
+export const leaderFates = ['stays', 'restarts', 'is deposed'] as const;
 
-export type Fate = (typeof fates)[number];
+export type LeaderFate = (typeof leaderFates)[number];
 
 /** This many heartbeats take longer than an election timeout, after which a leader aborts a transfer (thesis §3.10). */
 const heartbeatsToAbortTransfer = 7;
@@ -37,7 +42,7 @@ export class LateMessages {
     this.abilities = abilities;
   }
 
-  play(fate: Fate): void {
+  play(fate: LeaderFate): void {
     const { run } = this;
     const { nodes } = run.cluster;
     const first = run.random.pick(nodes);
@@ -101,7 +106,7 @@ export class LateMessages {
       for (const { id } of [...all.slice(0, lateAtEachEnd), ...all.slice(-lateAtEachEnd)])
         late.delete(id);
     }
-    converse(run, run.cluster.nodes, { late });
+    deliverInOrder(run, run.cluster.nodes, { late });
   }
 
   private elect(
@@ -114,9 +119,9 @@ export class LateMessages {
       // Some nodes ignore RequestVote until their own election timer runs out (leader stickiness, thesis §4.2.3).
       const voters = tries === 1 ? group.filter((id) => id !== node) : [];
       for (const id of voters) run.attempt({ type: 'timeout', node: id, timer: 'election' });
-      holdBack(this.run, this.late);
+      delayAllInFlight(this.run, this.late);
       startElection(run, group, node);
-      converse(run, group, { late, copied: () => this.isCopying, until });
+      deliverInOrder(run, group, { late, keepsCopyOf: () => this.isCopying, until });
     }
   }
 
@@ -128,9 +133,9 @@ export class LateMessages {
 
   /** Fires the leader's heartbeat, and delivers the messages within the group. All others are delayed. */
   private heartbeatWithin(leader: NodeId, group: readonly NodeId[]): void {
-    beat(this.run, leader);
-    converse(this.run, group, { late: this.late, copied: () => this.isCopying });
-    holdBack(this.run, this.late);
+    fireHeartbeat(this.run, leader);
+    deliverInOrder(this.run, group, { late: this.late, keepsCopyOf: () => this.isCopying });
+    delayAllInFlight(this.run, this.late);
   }
 
   private write(node: NodeId, count: number): void {

@@ -7,7 +7,7 @@ import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
 import type { Configuration } from '../../node/log.ts';
 import { list, sayVoters } from '../../trace/words.ts';
-import { asWhole } from '../drivers/expectations.ts';
+import { expectAsWhole } from '../drivers/expectations.ts';
 import { leads, logAt, missedIn, others, restartAll } from '../trial.ts';
 
 export interface Outage {
@@ -24,7 +24,7 @@ const maxQuorumChoices = 4;
  * Keeps only a minimal quorum, and runs `demand` on it. If the configuration changes meanwhile, so that those nodes are too few
  * or no longer minimal, it chooses again. Afterward, all nodes are up and connected.
  */
-export function withFewest(
+export function withMinimalQuorum(
   run: Run,
   outage: Outage,
   demand: (run: Run, kept: readonly NodeId[]) => void,
@@ -32,19 +32,19 @@ export function withFewest(
   let kept: readonly NodeId[] = [];
   for (let choices = 0; choices < maxQuorumChoices; choices++) {
     const isStillQuorum = decidingNode(run, kept) !== undefined;
-    if (!isStillQuorum) bringBack(run);
-    const fewest = fewestOf(run, isStillQuorum ? kept : run.cluster.nodes, outage);
+    if (!isStillQuorum) healAndRestartAll(run);
+    const fewest = findMinimalQuorum(run, isStillQuorum ? kept : run.cluster.nodes, outage);
     if (fewest.length === kept.length && isStillQuorum) break;
     const rest = others(run, ...fewest);
     if (outage.rest === 'down') for (const node of rest) run.attempt({ type: 'crash', node });
     else if (rest.length > 0) run.partition(rest, [...fewest]);
-    asWhole(run, (run) => whileEnough(run, fewest, () => demand(run, fewest)));
+    expectAsWhole(run, (run) => whileQuorumHolds(run, fewest, () => demand(run, fewest)));
     kept = fewest;
   }
-  bringBack(run);
+  healAndRestartAll(run);
 }
 
-export function bringBack(run: Run): void {
+export function healAndRestartAll(run: Run): void {
   run.heal();
   restartAll(run);
 }
@@ -82,7 +82,7 @@ function decidingNode(run: Run, nodes: readonly NodeId[]): NodeId | undefined {
  * The smallest quorum among these nodes, with or without a leader as requested if possible; all of them if there is none. Ties
  * go to the shortest logs, which need the most repair.
  */
-export function fewestOf(
+export function findMinimalQuorum(
   run: Run,
   nodes: readonly NodeId[],
   { leader }: Pick<Outage, 'leader'>,
@@ -110,7 +110,7 @@ class QuorumLost extends Error {}
  * Runs `demand`, but abandons it without a failure once these nodes are no quorum: a leader may go on with a change that it was
  * asked for earlier.
  */
-export function whileEnough(run: Run, kept: readonly NodeId[], demand: () => void): void {
+export function whileQuorumHolds(run: Run, kept: readonly NodeId[], demand: () => void): void {
   if (others(run, ...kept).length === 0) return demand();
   let deciding = decidingNode(run, kept);
   if (deciding === undefined) return;

@@ -12,7 +12,7 @@ type Factors<Choice> = { readonly [Name in keyof Choice]: readonly Choice[Name][
  */
 const candidatesPerChoice = 60;
 
-export class Combinations<Choice extends object> {
+export class PairwiseCombinations<Choice extends object> {
   /** The covering array: choices for the first seeds, which together have every pair of values of two factors. */
   readonly covering: readonly Choice[];
   private readonly factors: readonly (readonly [string, readonly unknown[]])[];

@@ -10,11 +10,22 @@ import { heartbeatInterval, randomFrom } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { Faults, Load } from '../../cluster/schedule.ts';
 import type { ClientCommand } from '../../node/contract.ts';
-import { askForOthers, changeTo, isChanging, stopOthers } from '../drivers/administrator.ts';
-import { asWhole, currentLeader, replicate, serve, waitFor } from '../drivers/expectations.ts';
-import { withFewest } from './minimal-quorum.ts';
-import { goOn, unhurried } from './interrupted-changes.ts';
-import type { Mix } from './fault-mixes.ts';
+import {
+  requestRandomChange,
+  changeVotersTo,
+  isChangeInProgress,
+  crashAllExcept,
+} from '../drivers/administrator.ts';
+import {
+  expectAsWhole,
+  currentLeader,
+  expectReplicated,
+  expectAnswered,
+  waitFor,
+} from '../drivers/expectations.ts';
+import { withMinimalQuorum } from './minimal-quorum.ts';
+import { expectProgress, slowRedirects } from './interrupted-changes.ts';
+import type { FaultMix } from './fault-mixes.ts';
 import type { Abilities } from '../trial.ts';
 import { expect, isolate, leads, miss, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
@@ -33,10 +44,10 @@ const clientNames = ['Ann', 'Ben', 'Cleo', 'Dan', 'Eve', 'Finn', 'Gus', 'Hal'];
 export class Storm {
   private readonly run: Run;
   private readonly seed: number;
-  private readonly mix: Mix;
+  private readonly mix: FaultMix;
   private readonly abilities: Abilities;
 
-  constructor(run: Run, seed: number, mix: Mix, abilities: Abilities) {
+  constructor(run: Run, seed: number, mix: FaultMix, abilities: Abilities) {
     this.run = run;
     this.seed = seed;
     this.mix = mix;
@@ -47,15 +58,15 @@ export class Storm {
     const { run, mix, abilities } = this;
     const firstRequest = this.preloadStore();
     this.injectFaults();
-    withFewest(
+    withMinimalQuorum(
       run,
       { rest: mix.minority, leader: this.seed % 2 === 0 ? 'stays' : 'goes' },
-      (run, kept) => this.underLoad(run, () => goOn(run, kept, abilities)),
+      (run, kept) => this.underLoad(run, () => expectProgress(run, kept, abilities)),
     );
-    this.expectUnderLoad((run) => replicate(run, 'everybody=1'));
-    if (abilities.changes && !mix.hasOrders) this.removeMembers();
+    this.expectUnderLoad((run) => expectReplicated(run, 'everybody=1'));
+    if (abilities.changes && !mix.hasAdminRequests) this.removeMembers();
     // This also ends any change that is left over from the storm.
-    if (abilities.changes) this.expectUnderLoad((run) => changeTo(run, run.cluster.nodes));
+    if (abilities.changes) this.expectUnderLoad((run) => changeVotersTo(run, run.cluster.nodes));
     // A stale duplicate of the very first request arrives. It needs no answer, but with sessions, it must not be executed
     // again.
     if (firstRequest) run.request(currentLeader(run).id, firstRequest);
@@ -79,8 +90,9 @@ export class Storm {
     const { run, mix, abilities } = this;
     const { changes, transfers = false } = abilities;
     const clients = this.clientsFor(run, mix.isLossy ? { deaf: 0.1, late: 0.1 } : {});
-    const adminRequests = changes && mix.hasOrders && { administerEveryMs: 150, transfers };
-    const deafNode = mix.isOneAway && mix.size > 2 ? run.random.pick(run.cluster.nodes) : undefined;
+    const adminRequests = changes && mix.hasAdminRequests && { administerEveryMs: 150, transfers };
+    const deafNode =
+      mix.hasDeafNode && mix.size > 2 ? run.random.pick(run.cluster.nodes) : undefined;
     for (let timeMs = 0; timeMs < stormDurationMs; timeMs += phaseMs) {
       const leader = run.cluster.nodes.findLast((id) => leads(run, id));
       if (mix.partitions === 'around the leader' && leader !== undefined) isolate(run, leader);
@@ -93,8 +105,8 @@ export class Storm {
   /** Prolongs the faults until a leader is in the middle of a membership change, or `phaseMs` has passed. */
   private beginChange(during: Faults & Load): void {
     const { run } = this;
-    for (let waitedMs = 0; waitedMs < phaseMs && !isChanging(run); waitedMs += 5) {
-      if (waitedMs % 50 === 0) askForOthers(run);
+    for (let waitedMs = 0; waitedMs < phaseMs && !isChangeInProgress(run); waitedMs += 5) {
+      if (waitedMs % 50 === 0) requestRandomChange(run);
       run.runFor(5, during);
     }
   }
@@ -107,17 +119,17 @@ export class Storm {
     const { run } = this;
     const { nodes } = run.cluster;
     const rest = others(run, run.random.pick(nodes));
-    this.expectUnderLoad((run) => changeTo(run, rest));
+    this.expectUnderLoad((run) => changeVotersTo(run, rest));
     if (rest.length > 1) {
-      this.expectUnderLoad((run) => serve(run, 'removed=1'));
-      stopOthers(run, rest);
+      this.expectUnderLoad((run) => expectAnswered(run, 'removed=1'));
+      crashAllExcept(run, rest);
       run.change(currentLeader(run).id, ...nodes);
-      this.expectUnderLoad((run) => changeTo(run, rest.slice(1)));
+      this.expectUnderLoad((run) => changeVotersTo(run, rest.slice(1)));
     }
   }
 
   private expectUnderLoad(expectation: (run: Run, clients: Clients) => unknown): void {
-    asWhole(this.run, (run) => this.underLoad(run, (clients) => expectation(run, clients)));
+    expectAsWhole(this.run, (run) => this.underLoad(run, (clients) => expectation(run, clients)));
   }
 
   /**
@@ -125,7 +137,7 @@ export class Storm {
    * shortened.
    */
   private underLoad(run: Run, play: (clients: Clients) => unknown): void {
-    const clients = this.clientsFor(run, unhurried).resume(run.acts);
+    const clients = this.clientsFor(run, slowRedirects).resume(run.acts);
     run.underLoad({ clients }, () => play(clients));
   }
 
@@ -140,7 +152,7 @@ export class Storm {
   }
 }
 
-const faultsOf = ({ isLossy, crashes, partitions }: Mix): Faults => ({
+const faultsOf = ({ isLossy, crashes, partitions }: FaultMix): Faults => ({
   ...(isLossy && { drop: 0.1, duplicate: 0.1 }),
   ...(partitions === 'at random' && { partitionEveryMs: 300 }),
   ...(crashes === 'between steps' && { crashEveryMs: 300, restartEveryMs: 200 }),

@@ -7,7 +7,7 @@ import type { NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { batchSizeOf } from '../drivers/batch-size.ts';
 import type { Steering } from '../drivers/steering.ts';
-import { steered } from '../drivers/steering.ts';
+import { steeredRun } from '../drivers/steering.ts';
 import { logAt } from '../trial.ts';
 
 /** A script that is given the node's batch size. Without a limit, only a heartbeat ends before the log does, and short logs are enough. */
@@ -15,23 +15,23 @@ const fittedToBatch = (
   name: string,
   nodes: number,
   script: (steer: Steering, batch: number) => void,
-) => steered(name, nodes, (steer) => script(steer, batchSizeOf(steer.run.cluster.node) ?? 2));
+) => steeredRun(name, nodes, (steer) => script(steer, batchSizeOf(steer.run.cluster.node) ?? 2));
 
 /**
  * Exposes a follower that commits beyond the last entry of a request. All nodes share one batch of C's term, which nobody knows to
  * be committed. So a backoff by term or to commitIndex skips that batch, and the next request ends before C's conflicting entries.
  */
-export const backByHint = fittedToBatch('back-by-a-hint', 3, (steer, batch) => {
+export const backoffByHint = fittedToBatch('back-by-a-hint', 3, (steer, batch) => {
   steer.elect('C', 'A', 'B');
-  steer.fill('C', batch);
-  steer.spread('C', 'A');
-  steer.spread('C', 'B');
-  steer.fill('C', batch + 3);
+  steer.appendUpTo('C', batch);
+  steer.replicateWithoutLastAck('C', 'A');
+  steer.replicateWithoutLastAck('C', 'B');
+  steer.appendUpTo('C', batch + 3);
   // A gets an entry of B's term, so that its first request fails C's consistency check.
   steer.elect('B', 'A', 'C');
   steer.depose('C', 'B');
-  steer.fill('B', batch + 1);
-  steer.spread('B', 'A');
+  steer.appendUpTo('B', batch + 1);
+  steer.replicateWithoutLastAck('B', 'A');
   steer.elect('A', 'B', 'C');
   endBeforeConflict(steer, ['B'], []);
 });
@@ -40,7 +40,7 @@ export const backByHint = fittedToBatch('back-by-a-hint', 3, (steer, batch) => {
  * Exposes the same bug under a leader that uses no hints. A request for each index of one batch arrives two terms late, and C's
  * rejections make A back off to the start. With five nodes, A and C are no quorum, so no snapshot replaces the batch.
  */
-export const backByOldRequests = fittedToBatch('back-by-old-requests', 5, (steer, batch) => {
+export const backoffByOldRequests = fittedToBatch('back-by-old-requests', 5, (steer, batch) => {
   const old = new Map<number, Envelope>();
   const keepCopy = (envelope: Envelope) => {
     const stored = steer.lastIndex('C');
@@ -49,22 +49,22 @@ export const backByOldRequests = fittedToBatch('back-by-old-requests', 5, (steer
   };
   steer.elect('A', 'B', 'C');
   const keepLeading = keepQuorumAlive(steer);
-  steer.beat('A');
-  steer.talk(['A', 'C'], keepCopy);
+  steer.fireHeartbeat('A');
+  steer.deliverWithin(['A', 'C'], keepCopy);
   steer.replicate('A', 'C', keepCopy);
   while (steer.lastIndex('A') < batch) {
     keepLeading();
     steer.append('A');
     steer.replicate('A', 'C', keepCopy);
   }
-  steer.beat('A');
-  steer.talk(['A', 'C'], keepCopy);
+  steer.fireHeartbeat('A');
+  steer.deliverWithin(['A', 'C'], keepCopy);
   keepLeading();
-  steer.spread('A', 'B');
-  steer.spread('A', 'D');
+  steer.replicateWithoutLastAck('A', 'B');
+  steer.replicateWithoutLastAck('A', 'D');
   steer.elect('C', 'A', 'B', 'D');
   steer.depose('A', 'C');
-  steer.fill('C', batch + 2);
+  steer.appendUpTo('C', batch + 2);
   steer.elect('A', 'B', 'C', 'D');
   steer.depose('C', 'A');
   endBeforeConflict(steer, ['B', 'D'], [...old.values()].reverse());
@@ -75,8 +75,8 @@ function keepQuorumAlive(steer: Steering): () => void {
   let reply: Envelope | undefined;
   let heartbeats = 0;
   steer.run.listen(({ event }) => (heartbeats += Number(event?.type === 'HeartbeatTimeout')));
-  steer.beat('A');
-  steer.talk(['A', 'B'], (envelope) => {
+  steer.fireHeartbeat('A');
+  steer.deliverWithin(['A', 'B'], (envelope) => {
     if (envelope.message.to === 'A') reply = steer.copy(envelope);
     return true;
   });
@@ -109,8 +109,8 @@ function endBeforeConflict(
   };
   // Acknowledgments are delayed, because they would advance nextIndex again.
   const probe = () => {
-    steer.beat('A');
-    steer.talk(['A', 'C'], (envelope) => {
+    steer.fireHeartbeat('A');
+    steer.deliverWithin(['A', 'C'], (envelope) => {
       const success = field(envelope.message, 'success');
       if (success === true) acknowledgments.push(steer.delay(envelope));
       if (success === false) rejection ??= steer.copy(envelope);
@@ -119,10 +119,10 @@ function endBeforeConflict(
   };
   // Without a no-op, this heartbeat is empty.
   if (logAt(run, 'A').lastTerm < conflicting.lastTerm) probe();
-  steer.fill('A', conflicting.lastIndex - 1);
+  steer.appendUpTo('A', conflicting.lastIndex - 1);
   for (const request of oldRequests) {
     steer.act('deliver', request);
-    steer.talk(['A', 'C'], ({ message }) => message.to === 'A');
+    steer.deliverWithin(['A', 'C'], ({ message }) => message.to === 'A');
   }
   probe();
   probe();
@@ -141,11 +141,11 @@ function endBeforeConflict(
   // A commits one index at which C has a conflicting entry, and is one replica short of committing the next.
   for (const follower of quorum) steer.replicate('A', follower);
   probe();
-  steer.fill('A', conflicting.lastIndex);
+  steer.appendUpTo('A', conflicting.lastIndex);
   for (const follower of quorum.slice(1)) steer.replicate('A', follower);
   for (const envelope of acknowledgments) steer.act('deliver', envelope);
-  steer.beat('A');
-  steer.talk(['A', 'C'], keepsConflict);
+  steer.fireHeartbeat('A');
+  steer.deliverWithin(['A', 'C'], keepsConflict);
 }
 
 /**
@@ -154,16 +154,19 @@ function endBeforeConflict(
  */
 export const batchOfOldEntries = fittedToBatch('batch-of-old-entries', 3, (steer, batch) => {
   steer.elect('A', 'B', 'C');
-  steer.fill('A', batch);
+  steer.appendUpTo('A', batch);
   steer.elect('C', 'A', 'B');
   steer.depose('A', 'C');
-  steer.fill('C', 1);
+  steer.appendUpTo('C', 1);
   steer.elect('A', 'B');
-  steer.fill('A', batch + 1);
+  steer.appendUpTo('A', batch + 1);
   while (steer.lastIndex('B') < batch) {
-    steer.beat('A');
-    steer.talk(['A', 'B'], ({ message }) => message.to === 'A' || steer.lastIndex('B') < batch);
+    steer.fireHeartbeat('A');
+    steer.deliverWithin(
+      ['A', 'B'],
+      ({ message }) => message.to === 'A' || steer.lastIndex('B') < batch,
+    );
   }
   // Some leaders commit only with a heartbeat.
-  steer.beat('A');
+  steer.fireHeartbeat('A');
 });

@@ -8,10 +8,10 @@ import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
 import type { ClientCommand, Message, NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import type { Absence, Amount } from './burst-cases.ts';
-import { absences, writes } from './burst-cases.ts';
-import { fates, LateMessages } from '../nemesis/late-messages.ts';
-import { crashingOnce } from '../drivers/crash-points.ts';
+import type { BurstCase, BurstSize } from './burst-cases.ts';
+import { burstCases, burstSizes } from './burst-cases.ts';
+import { leaderFates, LateMessages } from '../nemesis/late-messages.ts';
+import { crashOncePerPoint } from '../drivers/crash-points.ts';
 import type { Abilities, ShortRun } from '../trial.ts';
 import { logAt, nodesNamed, others, restartAll } from '../trial.ts';
 
@@ -21,11 +21,12 @@ const maxWaitMs = 3000;
 /** Caps a run, so that nodes that send many messages take no longer to grade. */
 const maxSteps = 1500;
 
-const burstCaseOf = (seed: number): Absence => absences[seed % absences.length] ?? absences[0];
-const fateOf = (seed: number) => fates[seed - absences.length];
+const burstCaseOf = (seed: number): BurstCase =>
+  burstCases[seed % burstCases.length] ?? burstCases[0];
+const fateOf = (seed: number) => leaderFates[seed - burstCases.length];
 
 /** A duplicate arrives two heartbeats late. With random faults, one message in ten takes up to 400 ms. */
-function timingOf(random: Random, { isRough }: Absence): Timing {
+function timingOf(random: Random, { hasRandomFaults: isRough }: BurstCase): Timing {
   const usual = seededTiming(random);
   const sent = new WeakSet<Message>();
   const latency = (message: Message) => {
@@ -42,8 +43,8 @@ const entriesIn = ({ message }: Envelope): number =>
 /** The first seeds play the burst cases, and the rest play the scripts of nemesis/late-messages.ts. */
 export const bursts: ShortRun = {
   name: 'bursts',
-  runs: absences.length + fates.length,
-  nodes: (seed) => nodesNamed(!fateOf(seed) && burstCaseOf(seed).second ? 5 : 3),
+  runs: burstCases.length + leaderFates.length,
+  nodes: (seed) => nodesNamed(!fateOf(seed) && burstCaseOf(seed).secondAbsentNode ? 5 : 3),
   timing: (random, seed) => timingOf(random, burstCaseOf(seed)),
   play(run, seed, abilities) {
     const fate = fateOf(seed);
@@ -54,13 +55,13 @@ export const bursts: ShortRun = {
 
 class Bursts {
   private readonly run: Run;
-  private readonly burstCase: Absence;
+  private readonly burstCase: BurstCase;
   private readonly abilities: Abilities;
   /** The nodes that are partitioned away from the majority. */
   private away: readonly NodeId[] = [];
   private requests = 0;
 
-  constructor(run: Run, burstCase: Absence, abilities: Abilities) {
+  constructor(run: Run, burstCase: BurstCase, abilities: Abilities) {
     this.run = run;
     this.burstCase = burstCase;
     this.abilities = abilities;
@@ -68,35 +69,43 @@ class Bursts {
 
   play(): void {
     const { run } = this;
-    const { agreed, unheard, lost, kept, unsent, second, isDown } = this.burstCase;
-    if (second === 'misses all') this.partitionAway(run.random.pick(run.cluster.nodes));
-    const first = this.electAndCommit(agreed);
+    const {
+      committedFirst,
+      unacknowledged,
+      appendedInMinority,
+      committedNext,
+      appendedBeforeDeposed,
+      secondAbsentNode,
+      isDown,
+    } = this.burstCase;
+    if (secondAbsentNode === 'misses all') this.partitionAway(run.random.pick(run.cluster.nodes));
+    const first = this.electAndCommit(committedFirst);
     if (first === undefined) return;
     const follower = run.random.pick(others(run, first, ...this.away));
-    if (unheard) {
+    if (unacknowledged) {
       for (const id of others(run, first)) this.act(() => run.cut(id, first));
-      this.sendBurst(first, unheard);
+      this.sendBurst(first, unacknowledged);
       this.wait(heartbeatInterval);
     }
-    this.partitionAway(first, ...(second === 'follows it' ? [follower] : this.away));
+    this.partitionAway(first, ...(secondAbsentNode === 'follows it' ? [follower] : this.away));
     this.toggleVoter(first, follower);
-    this.sendBurst(first, lost);
+    this.sendBurst(first, appendedInMinority);
     this.wait(heartbeatInterval);
     if (isDown && this.abilities.restarts) this.crash(first);
-    let leader = this.electAndCommit(kept);
-    for (const amount of unsent) {
+    let leader = this.electAndCommit(committedNext);
+    for (const amount of appendedBeforeDeposed) {
       if (leader === undefined) break;
       this.toggleVoter(leader, first);
       this.depose(leader, amount);
-      leader = this.electAndCommit(kept === 'one' ? kept : 'few');
+      leader = this.electAndCommit(committedNext === 'one' ? committedNext : 'few');
     }
     // Only what is applied gets into a snapshot, and some nodes apply one entry at a time.
-    if (this.burstCase.isTorn) this.wait(maxWaitMs, () => this.hasApplied());
+    if (this.burstCase.hasTornWrites) this.wait(maxWaitMs, () => this.hasApplied());
     this.rejoin(first);
   }
 
   /** The majority side elects a leader, which commits a burst. Returns the leader, if there is one. */
-  private electAndCommit(amount: Amount): NodeId | undefined {
+  private electAndCommit(amount: BurstSize): NodeId | undefined {
     this.wait(maxWaitMs, () => this.leader() !== undefined);
     const leader = this.leader();
     if (leader === undefined) return undefined;
@@ -128,14 +137,14 @@ class Bursts {
   }
 
   /** Ends a leader's term. If the others need its vote and lack its last entries, it wins the next term, too. */
-  private depose(leader: NodeId, unsent: Amount): void {
+  private depose(leader: NodeId, unsent: BurstSize): void {
     const { run, abilities } = this;
     const rest = others(run, leader, ...this.away);
     const term = run.stateOf(leader).currentTerm;
     const isDeposed = () => this.leader() !== leader || run.stateOf(leader).currentTerm !== term;
     this.split([leader]);
     this.sendBurst(leader, unsent);
-    if (this.burstCase.hasOrders && abilities.transfers && unsent !== 'many') {
+    if (this.burstCase.hasAdminRequests && abilities.transfers && unsent !== 'many') {
       this.split();
       this.act(() => run.transfer(leader, run.random.pick(rest)), leader);
       this.wait(2 * heartbeatInterval, isDeposed);
@@ -162,9 +171,9 @@ class Bursts {
     const leader = this.leader() ?? first;
     for (const node of new Set([leader, first])) this.read(node);
     if (run.random.chance(0.5)) this.sendBurst(leader, 'few');
-    if (this.burstCase.isTorn && this.abilities.restarts) this.crashDuringRepair(first);
+    if (this.burstCase.hasTornWrites && this.abilities.restarts) this.crashDuringRepair(first);
     this.wait(heartbeatInterval);
-    if (this.burstCase.isInterrupted) this.depose(leader, 'few');
+    if (this.burstCase.interruptsRepair) this.depose(leader, 'few');
     this.wait(maxWaitMs, () => this.hasConverged());
     const last = this.leader() ?? first;
     if (this.votersOf(last).includes(first)) return this.wait(heartbeatInterval);
@@ -175,7 +184,7 @@ class Bursts {
   /** Nodes crash between their disk writes until the repair of `node`'s log has begun, with entries or with a snapshot. */
   private crashDuringRepair(node: NodeId): void {
     const { run } = this;
-    const advance = crashingOnce(run, 'last');
+    const advance = crashOncePerPoint(run, 'last');
     const extent = () => {
       const { lastIncludedIndex, lastIndex } = logAt(run, node);
       return `${lastIncludedIndex} ${lastIndex}`;
@@ -187,9 +196,9 @@ class Bursts {
   }
 
   /** Sends requests without waiting for replies. Some are reads, and some writes are sent twice. */
-  private sendBurst(node: NodeId, amount: Amount): void {
+  private sendBurst(node: NodeId, amount: BurstSize): void {
     const { run, abilities } = this;
-    const [fewest, most] = writes[amount];
+    const [fewest, most] = burstSizes[amount];
     for (let left = run.random.between(fewest, most); left > 0; left--) {
       const hasSession = abilities.clients && run.random.chance(amount === 'few' ? 0.4 : 0.05);
       const request = hasSession
@@ -216,7 +225,7 @@ class Bursts {
 
   /** Asks a leader to remove a node that is a voter, or to add one that is not. */
   private toggleVoter(leader: NodeId, node: NodeId): void {
-    if (!this.burstCase.hasOrders || !this.abilities.changes) return;
+    if (!this.burstCase.hasAdminRequests || !this.abilities.changes) return;
     const now = this.votersOf(leader);
     const voters = now.includes(node) ? now.filter((id) => id !== node) : [...now, node];
     if (voters.length > 0) this.act(() => this.run.change(leader, ...voters), leader);
@@ -281,7 +290,7 @@ class Bursts {
     const { run, burstCase, abilities } = this;
     const mayCrash = abilities.restarts && this.away.length === 0;
     const crashes = mayCrash && { crashWithin: 0.02, restartEveryMs: 5 };
-    const faults = burstCase.isRough ? { drop: 0.05, duplicate: 0.05, ...crashes } : {};
+    const faults = burstCase.hasRandomFaults ? { drop: 0.05, duplicate: 0.05, ...crashes } : {};
     const end = run.cluster.now + maxMs;
     while (run.cluster.now < end && !this.isOver && !isDone()) run.runFor(5, faults);
   }

@@ -47,12 +47,12 @@ function interleaveChunks(steer: Steering, { keys, getsDelayedEntries }: Snapsho
   const oldChunks = sendAllButLastChunk(steer);
   // C doesn't learn that these entries are committed, so it still has a use for the older snapshot.
   for (const envelope of getsDelayedEntries ? entries : []) steer.act('deliver', envelope);
-  steer.talk(['A', 'C'], ({ message }) => message.to === 'A');
+  steer.deliverWithin(['A', 'C'], ({ message }) => message.to === 'A');
   // The next snapshot is longer, and differs in the last chunk of the older one.
   writeUntilCompacted(steer, keysUpTo(keys + 2).slice(-3), false);
   let chunks = 0;
-  steer.beat('A');
-  steer.talk(['A', 'C'], (envelope) => {
+  steer.fireHeartbeat('A');
+  steer.deliverWithin(['A', 'C'], (envelope) => {
     if (!isChunk(envelope)) return true;
     chunks += 1;
     if (chunks === 1 || chunks > maxInterleavedChunks) return true;
@@ -75,13 +75,13 @@ function writeUntilCompacted(
   for (let count = 0; count < maxWrites; count++) {
     const discarded = Math.max(logAt(run, 'A').lastIncludedIndex, steer.lastIndex('C'));
     run.request('A', `${keys[count % keys.length]}=${run.steps}`);
-    steer.beat('A');
+    steer.fireHeartbeat('A');
     const requests = steer.waiting.filter(({ message }) => message.to === 'C');
     for (const envelope of requests) steer.delay(envelope);
-    steer.talk(['A', 'B']);
+    steer.deliverWithin(['A', 'B']);
     if (count + 1 >= keys.length && logAt(run, 'A').lastIncludedIndex > discarded) return requests;
     for (const envelope of requests) steer.act(reachC ? 'deliver' : 'drop', envelope);
-    steer.talk(['A', 'C']);
+    steer.deliverWithin(['A', 'C']);
   }
   return miss('A takes no snapshot');
 }
@@ -90,8 +90,8 @@ function writeUntilCompacted(
 function sendAllButLastChunk(steer: Steering): Envelope[] {
   const { cluster } = steer.run;
   const chunks: Envelope[] = [];
-  steer.beat('A');
-  steer.talk(['A', 'C'], (envelope) => {
+  steer.fireHeartbeat('A');
+  steer.deliverWithin(['A', 'C'], (envelope) => {
     if (!isChunk(envelope)) return true;
     chunks.push(steer.copy(envelope));
     const before = cluster.stateOf('C');

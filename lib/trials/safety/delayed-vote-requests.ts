@@ -6,7 +6,14 @@ import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { isReply } from '../../node/contract.ts';
-import { beat, converse, holdBack, startElection, winElection, write } from '../drivers/deliver.ts';
+import {
+  fireHeartbeat,
+  deliverInOrder,
+  delayAllInFlight,
+  startElection,
+  winElection,
+  sendUniqueWrite,
+} from '../drivers/deliver.ts';
 import type { ShortRun } from '../trial.ts';
 import { leads, logAt, nodesNamed } from '../trial.ts';
 
@@ -14,7 +21,7 @@ import { leads, logAt, nodesNamed } from '../trial.ts';
 const stepsToInterrupt = 9;
 
 /** A is elected and repairs B's log. The seed picks a step, and C's requests reach the node that has just taken it. */
-export const awkwardRequests: ShortRun = {
+export const delayedVoteRequests: ShortRun = {
   name: 'awkward-requests',
   runs: stepsToInterrupt,
   ignoresAbilities: true,
@@ -22,14 +29,14 @@ export const awkwardRequests: ShortRun = {
   play(run, seed) {
     divergeLogs(run);
     // C asks for the term that A is about to win, and then for the next one.
-    const requests = [...campaign(run, 'C'), ...campaign(run, 'C')];
-    const late = holdBack(run);
+    const requests = [...beginTermWithB(run, 'C'), ...beginTermWithB(run, 'C')];
+    const late = delayAllInFlight(run);
     const receiver = electAndRepair(run, seed % stepsToInterrupt, late);
     for (const request of requests) {
       if (request.message.to === receiver && !run.violation)
         run.attempt({ type: 'deliver', message: run.cluster.addressOf(request) });
     }
-    converse(run, ['A', 'B'], { late });
+    deliverInOrder(run, ['A', 'B'], { late });
   },
 };
 
@@ -37,37 +44,37 @@ export const awkwardRequests: ShortRun = {
 function divergeLogs(run: Run): void {
   electWithEntry(run, 'B', 'C');
   const late = electWithEntry(run, 'C', 'A');
-  converse(run, ['C', 'A'], { late });
+  deliverInOrder(run, ['C', 'A'], { late });
   if (logAt(run, 'A').lastIndex === 0) sendHeartbeat(run, 'C', 'A');
   sendHeartbeat(run, 'B', 'A');
-  campaign(run, 'A');
+  beginTermWithB(run, 'A');
   sendHeartbeat(run, 'C', 'A');
 }
 
 /** Elects a leader, and gives it an entry that it has not replicated yet. Returns the messages from before its election. */
 function electWithEntry(run: Run, leader: NodeId, voter: NodeId): Set<number> {
-  const late = holdBack(run);
+  const late = delayAllInFlight(run);
   const until = () => leads(run, leader);
-  winElection(run, leader, [voter], () => converse(run, [leader, voter], { late, until }));
-  if (logAt(run, leader).lastIndex === 0) write(run, leader);
+  winElection(run, leader, [voter], () => deliverInOrder(run, [leader, voter], { late, until }));
+  if (logAt(run, leader).lastIndex === 0) sendUniqueWrite(run, leader);
   return late;
 }
 
 /** If the receiver is in a newer term, its reply deposes the leader. */
 function sendHeartbeat(run: Run, leader: NodeId, receiver: NodeId): void {
-  const late = holdBack(run);
-  beat(run, leader);
-  converse(run, [leader, receiver], { late });
+  const late = delayAllInFlight(run);
+  fireHeartbeat(run, leader);
+  deliverInOrder(run, [leader, receiver], { late });
 }
 
 /** A node begins a term, with a pre-vote from B if it needs one. Returns its requests, which are all still in flight. */
-function campaign(run: Run, candidate: NodeId): Envelope[] {
-  const earlier = holdBack(run);
+function beginTermWithB(run: Run, candidate: NodeId): Envelope[] {
+  const earlier = delayAllInFlight(run);
   const { currentTerm } = run.stateOf(candidate);
   startElection(run, [candidate, 'B'], candidate);
-  converse(run, [candidate, 'B'], {
+  deliverInOrder(run, [candidate, 'B'], {
     late: new Set(earlier),
-    copied: (message) => !isReply(message),
+    keepsCopyOf: (message) => !isReply(message),
     until: () => run.stateOf(candidate).currentTerm !== currentTerm,
   });
   return run.cluster.inFlight.filter(
@@ -83,8 +90,8 @@ function electAndRepair(run: Run, deliveries: number, late: ReadonlySet<number>)
   startElection(run, ['A', 'B'], 'A');
   for (let count = 0; count < deliveries && !run.violation; count++) {
     // Some leaders go on only when they have a new entry, and others when their heartbeat is due.
-    if (!findNext()) write(run, 'A');
-    if (!findNext()) beat(run, 'A');
+    if (!findNext()) sendUniqueWrite(run, 'A');
+    if (!findNext()) fireHeartbeat(run, 'A');
     const next = findNext();
     if (!next) break;
     run.act({ type: 'deliver', message: run.cluster.addressOf(next) });

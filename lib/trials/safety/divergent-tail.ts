@@ -4,11 +4,16 @@
 import type { Random } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
-import { beat, exchange, startElection, write } from '../drivers/deliver.ts';
+import {
+  fireHeartbeat,
+  deliverAtRandom,
+  startElection,
+  sendUniqueWrite,
+} from '../drivers/deliver.ts';
 import type { ShortRun } from '../trial.ts';
 import { leads, nodesNamed } from '../trial.ts';
 
-export const oldTail: ShortRun = {
+export const divergentTail: ShortRun = {
   name: 'old-tail',
   runs: 5,
   ignoresAbilities: true,
@@ -28,9 +33,9 @@ function repairDivergentTail(run: Run, random: Random): void {
   const second = random.pick(others);
   const last = random.pick(others);
   const deliverAmong = (group: readonly NodeId[]) =>
-    exchange(run, random, group, { arrive: 1, duplicate: 0, most: 200 });
+    deliverAtRandom(run, random, group, { arrive: 1, duplicate: 0, maxMessages: 200 });
   const append = (node: NodeId, low: number, high: number) => {
-    for (let left = random.between(low, high); left > 0; left--) write(run, node);
+    for (let left = random.between(low, high); left > 0; left--) sendUniqueWrite(run, node);
   };
   startElection(run, nodes, first);
   deliverAmong(nodes);
@@ -65,14 +70,20 @@ function repairDivergentTail(run: Run, random: Random): void {
   // The last leader's first entries may be lost. Then its followers get only its heartbeats.
   const entriesArrive = random.chance(0.5);
   const until = () => !entriesArrive && leads(run, last);
-  exchange(run, random, others, { arrive: 1, duplicate: 0, most: 200, until });
+  deliverAtRandom(run, random, others, { arrive: 1, duplicate: 0, maxMessages: 200, until });
   append(last, 0, 2);
   if (entriesArrive) deliverAmong(others);
   run.dropAll();
   const late = new Set<number>();
   const isShort = random.chance(0.5);
   for (let beats = 0; beats < 3 && !run.violation; beats++) {
-    beat(run, last);
-    exchange(run, random, nodes, { arrive: 1, duplicate: 0, most: 200, late, isShort });
+    fireHeartbeat(run, last);
+    deliverAtRandom(run, random, nodes, {
+      arrive: 1,
+      duplicate: 0,
+      maxMessages: 200,
+      late,
+      delaysFollowUps: isShort,
+    });
   }
 }

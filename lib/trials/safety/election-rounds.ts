@@ -7,9 +7,15 @@ import { electionTimeout, heartbeatInterval } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { Act } from '../../cluster/step.ts';
 import type { NodeId } from '../../node/contract.ts';
-import type { Exchange } from '../drivers/deliver.ts';
-import { beat, bestOf, exchange, holdBack, startElection } from '../drivers/deliver.ts';
-import { elect, replicate, serve } from '../drivers/expectations.ts';
+import type { RandomDelivery } from '../drivers/deliver.ts';
+import {
+  fireHeartbeat,
+  mostUpToDateOf,
+  deliverAtRandom,
+  delayAllInFlight,
+  startElection,
+} from '../drivers/deliver.ts';
+import { waitForLeader, expectReplicated, expectAnswered } from '../drivers/expectations.ts';
 import type { Abilities, ShortRun, Trial } from '../trial.ts';
 import { leads, nodesNamed } from '../trial.ts';
 
@@ -48,12 +54,12 @@ export const recovery: Trial = {
     const states = nodes.map((id) => run.stateOf(id));
     const followers = states.filter(({ role }) => role !== 'leader');
     if (abilities.clients) expireLeases(run);
-    startElection(run, nodes, bestOf(followers.length > 0 ? followers : states));
-    exchange(run, run.random, nodes, { arrive: 1, duplicate: 0 });
-    elect(run);
+    startElection(run, nodes, mostUpToDateOf(followers.length > 0 ? followers : states));
+    deliverAtRandom(run, run.random, nodes, { arrive: 1, duplicate: 0 });
+    waitForLeader(run);
     if (!abilities.repairs) return;
-    serve(run, 'y=1');
-    replicate(run, 'y=2');
+    expectAnswered(run, 'y=1');
+    expectReplicated(run, 'y=2');
   },
 };
 
@@ -100,13 +106,13 @@ function playRounds(run: Run, random: Random, count: number, abilities: Abilitie
     if (random.chance(0.3)) stepDown(run, random, { arrive, duplicate });
     // The same candidate may lose several times in a row. It can win only if its log is up to date, so we favor the best log.
     if (!group.includes(candidate) || random.chance(0.5)) candidate = random.pick(group);
-    if (random.chance(0.7)) candidate = bestOf(group.map((id) => run.stateOf(id)));
+    if (random.chance(0.7)) candidate = mostUpToDateOf(group.map((id) => run.stateOf(id)));
     startElection(run, group, candidate);
     // In some rounds, a new leader's first AppendEntries are delayed.
     const isIsolated = !isLast && (isNextToLast || random.chance(isolationChance));
     const delaysFirstAppend = isIsolated || random.chance(0.5);
     const until = () => delaysFirstAppend && leads(run, candidate);
-    exchange(run, random, group, { arrive, duplicate, late, until, crashes });
+    deliverAtRandom(run, random, group, { arrive, duplicate, late, until, crashes });
     for (const id of group) {
       if (!leads(run, id)) continue;
       lastReached = appendAndReplicate(run, random, {
@@ -127,7 +133,7 @@ function playRounds(run: Run, random: Random, count: number, abilities: Abilitie
 }
 
 /** A leader of one round, and the faults of its messages. */
-interface RoundLeader extends Exchange {
+interface RoundLeader extends RandomDelivery {
   readonly id: NodeId;
   /** The nodes that took part in the election. */
   readonly group: readonly NodeId[];
@@ -150,13 +156,13 @@ function createClients(run: Run, random: Random): RoundLeader['ask'] {
 }
 
 /** Makes a leader step down by CheckQuorum (thesis §6.2), and then delivers delayed messages, such as replies to it. */
-function stepDown(run: Run, random: Random, chances: Exchange): void {
+function stepDown(run: Run, random: Random, chances: RandomDelivery): void {
   const { nodes } = run.cluster;
   const leader = nodes.find((id) => leads(run, id));
   if (leader === undefined) return;
   run.attempt({ type: 'timeout', node: leader, timer: 'election' });
   run.attempt({ type: 'timeout', node: leader, timer: 'election' });
-  if (!leads(run, leader)) exchange(run, random, nodes, { ...chances, most: 9 });
+  if (!leads(run, leader)) deliverAtRandom(run, random, nodes, { ...chances, maxMessages: 9 });
 }
 
 /** The first leader starts a membership change, so that later leaders find an unfinished change in their logs. */
@@ -164,7 +170,7 @@ function changeMembers(run: Run, random: Random): void {
   const { nodes } = run.cluster;
   const node = random.pick(nodes);
   run.attempt({ type: 'timeout', node, timer: 'election' });
-  exchange(run, random, nodes, { arrive: 1, duplicate: 0 });
+  deliverAtRandom(run, random, nodes, { arrive: 1, duplicate: 0 });
   // A second request may arrive while the first change is still in progress.
   for (let left = random.between(1, 2); left > 0; left--) {
     const voters = sample(nodes, random.between(1, nodes.length - 1), random);
@@ -178,7 +184,8 @@ function changeMembers(run: Run, random: Random): void {
  */
 function expireLeases(run: Run): void {
   for (const node of run.cluster.nodes) {
-    for (let sent = 0; sent < electionTimeout.low; sent += heartbeatInterval) beat(run, node);
+    for (let sent = 0; sent < electionTimeout.low; sent += heartbeatInterval)
+      fireHeartbeat(run, node);
   }
 }
 
@@ -203,12 +210,12 @@ function appendAndReplicate(run: Run, random: Random, leader: RoundLeader): read
   }
   // Sometimes the next heartbeat overtakes the entries.
   const isLate = random.chance(0.3);
-  if (!isLate) exchange(run, random, getEntries, chances);
-  const late = isLate ? holdBack(run) : new Set<number>();
-  if (isLate || random.chance(0.5)) beat(run, id);
+  if (!isLate) deliverAtRandom(run, random, getEntries, chances);
+  const late = isLate ? delayAllInFlight(run) : new Set<number>();
+  if (isLate || random.chance(0.5)) fireHeartbeat(run, id);
   // The heartbeat may reach followers that missed the entries.
   const getHeartbeat = !isIsolated && random.chance(0.5) ? group : getEntries;
-  exchange(run, random, getHeartbeat, { ...chances, late });
+  deliverAtRandom(run, random, getHeartbeat, { ...chances, late });
   // These last entries are not delivered in this round, so followers have only a prefix of the term's entries.
   if (commands && random.chance(0.3)) {
     for (let left = random.between(1, 4); left > 0; left--) {

@@ -11,7 +11,7 @@ import { nodesNamed } from '../trial.ts';
 /** A run ends after this many steps. */
 const stepsPerRun = 200;
 
-export const rough: ShortRun = {
+export const extremeTiming: ShortRun = {
   name: 'rough',
   runs: 12,
   runsBesideHeavy: 8,

@@ -1,13 +1,13 @@
 // Exposes a follower that adopts leaderCommit even if the request brings only some of the committed entries.
 
 import { batchSizeOf } from '../drivers/batch-size.ts';
-import { steered } from '../drivers/steering.ts';
+import { steeredRun } from '../drivers/steering.ts';
 
 /** A leader may probe first, and go on only with a heartbeat. */
 const beatsToCatchUp = 3;
 
 /** C misses more than one batch, so leaderCommit is beyond the entries that it gets (Fig. 2 AppendEntries 5). No logs conflict. */
-export const farBehind = steered('far-behind', 3, (steer) => {
+export const farBehind = steeredRun('far-behind', 3, (steer) => {
   // Without a batch limit, only a heartbeat ends before the log does, and a short log is enough.
   const batch = batchSizeOf(steer.run.cluster.node) ?? 2;
   steer.elect('A', 'B', 'C');
@@ -16,10 +16,10 @@ export const farBehind = steered('far-behind', 3, (steer) => {
     steer.replicate('A', 'B');
   }
   // Some leaders commit only with a heartbeat.
-  steer.beat('A');
-  steer.talk(['A', 'B']);
+  steer.fireHeartbeat('A');
+  steer.deliverWithin(['A', 'B']);
   for (let left = beatsToCatchUp; left > 0; left--) {
-    steer.beat('A');
-    steer.talk(['A', 'B', 'C']);
+    steer.fireHeartbeat('A');
+    steer.deliverWithin(['A', 'B', 'C']);
   }
 });

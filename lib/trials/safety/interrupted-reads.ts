@@ -2,7 +2,12 @@
 
 import type { Run } from '../../cluster/run.ts';
 import { startElection } from '../drivers/deliver.ts';
-import { currentLeader, elect, replicate, serve } from '../drivers/expectations.ts';
+import {
+  currentLeader,
+  waitForLeader,
+  expectReplicated,
+  expectAnswered,
+} from '../drivers/expectations.ts';
 import type { ShortRun } from '../trial.ts';
 import { isolate, nodesNamed, others, restartAll } from '../trial.ts';
 
@@ -16,7 +21,7 @@ export const readsAfterRestart: ShortRun = {
   nodes: (seed) => nodesNamed(seed % 2 === 0 ? 1 : 3),
   play(run, seed, { restarts }) {
     if (!restarts) return;
-    serve(run, { client: 'Ann', sequence: 1, command: 'x=1' });
+    expectAnswered(run, { client: 'Ann', sequence: 1, command: 'x=1' });
     const { nodes } = run.cluster;
     for (const node of nodes) run.crash(node);
     restartAll(run);
@@ -24,7 +29,7 @@ export const readsAfterRestart: ShortRun = {
       for (const read of ['index', 'lease'] as const)
         run.request(node, { client: `${read}-${node}`, sequence: 1, command: 'x?', read });
     }
-    elect(run);
+    waitForLeader(run);
   },
 };
 
@@ -37,9 +42,9 @@ export function leadAgainAfterRead(run: Run): void {
   const first = currentLeader(run).id;
   isolate(run, first);
   run.request(first, { client: 'Cleo', sequence: 1, command: 'x?', read: 'index' });
-  elect(run, others(run, first));
+  waitForLeader(run, others(run, first));
   run.heal();
-  replicate(run, 'y=1');
+  expectReplicated(run, 'y=1');
   const second = currentLeader(run).id;
   if (second === first) return;
   run.crash(second);

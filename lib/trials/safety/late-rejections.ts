@@ -6,7 +6,13 @@ import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
 import type { Message, NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import { beat, converse, holdBack, startElection, write } from '../drivers/deliver.ts';
+import {
+  fireHeartbeat,
+  deliverInOrder,
+  delayAllInFlight,
+  startElection,
+  sendUniqueWrite,
+} from '../drivers/deliver.ts';
 import type { ShortRun } from '../trial.ts';
 import { leads, nodesNamed } from '../trial.ts';
 
@@ -24,14 +30,14 @@ export const lateHeartbeats: ShortRun = {
     const late = new Set<number>();
     const copied = ({ type }: Message) => type === 'AppendEntries';
     startElection(run, nodes, 'A');
-    converse(run, nodes, { late, copied });
+    deliverInOrder(run, nodes, { late, keepsCopyOf: copied });
     for (const leader of ['B', 'A']) {
       startElection(run, nodes, leader);
-      converse(run, nodes, { late });
-      beat(run, leader);
-      converse(run, nodes, { late });
+      deliverInOrder(run, nodes, { late });
+      fireHeartbeat(run, leader);
+      deliverInOrder(run, nodes, { late });
     }
-    converse(run, nodes);
+    deliverInOrder(run, nodes);
     letNextIndexRecover(run, 'A');
   },
 };
@@ -48,13 +54,13 @@ export const lateRejections: ShortRun = {
   play(run, seed) {
     const { nodes } = run.cluster;
     const append = (node: NodeId, group: readonly NodeId[]) => {
-      write(run, node);
-      beat(run, node);
-      converse(run, group);
+      sendUniqueWrite(run, node);
+      fireHeartbeat(run, node);
+      deliverInOrder(run, group);
       run.dropAll();
     };
     startElection(run, nodes, 'A');
-    converse(run, nodes);
+    deliverInOrder(run, nodes);
     // In even seeds, C's log has none of the commands, so the leader backs off to the start of the log.
     if (seed % 2 === 1) append('A', nodes);
     append('A', ['A', 'B']);
@@ -64,11 +70,11 @@ export const lateRejections: ShortRun = {
     const copied = (message: Message) => field(message, 'success') === false;
     // A leader that backs off by one entry per heartbeat needs this many.
     for (let beats = 0; beats < 4; beats++) {
-      converse(run, nodes, { late, copied });
-      beat(run, 'B');
+      deliverInOrder(run, nodes, { late, keepsCopyOf: copied });
+      fireHeartbeat(run, 'B');
     }
-    converse(run, nodes, { late });
-    converse(run, nodes);
+    deliverInOrder(run, nodes, { late });
+    deliverInOrder(run, nodes);
     letNextIndexRecover(run, 'B');
   },
 };
@@ -78,7 +84,7 @@ export const lateRejections: ShortRun = {
  * lacks. C rejects the delayed requests of A's first term, the newest first. A may then back off so far that its next request ends
  * before the logs diverge, although its leaderCommit is beyond that point.
  */
-export const sentTooFarBack: ShortRun = {
+export const excessiveBackoff: ShortRun = {
   name: 'sent-too-far-back',
   runs: 1,
   ignoresAbilities: true,
@@ -89,44 +95,44 @@ export const sentTooFarBack: ShortRun = {
     const deliver = (envelope: Envelope) =>
       run.attempt({ type: 'deliver', message: cluster.addressOf(envelope) });
     const request = (node: NodeId) => {
-      write(run, node);
-      beat(run, node);
+      sendUniqueWrite(run, node);
+      fireHeartbeat(run, node);
     };
     const elect = (node: NodeId) => {
       startElection(run, cluster.nodes, node);
       const until = () => leads(run, node);
-      converse(run, cluster.nodes, { late, until });
+      deliverInOrder(run, cluster.nodes, { late, until });
     };
     const copied = ({ type, to }: Message) => type === 'AppendEntries' && to === 'C';
     elect('A');
     // More entries than our own nodes send in one batch.
     for (let count = 0; count < 4; count++) {
       request('A');
-      converse(run, cluster.nodes, { late, copied });
+      deliverInOrder(run, cluster.nodes, { late, keepsCopyOf: copied });
     }
-    beat(run, 'A');
-    converse(run, cluster.nodes, { late, copied });
+    fireHeartbeat(run, 'A');
+    deliverInOrder(run, cluster.nodes, { late, keepsCopyOf: copied });
     const old = [...cluster.inFlight];
     elect('C');
     request('C');
-    holdBack(run, late);
+    delayAllInFlight(run, late);
     elect('A');
     request('A');
-    converse(run, ['A', 'B'], { late });
+    deliverInOrder(run, ['A', 'B'], { late });
     for (const envelope of old.reverse()) {
       if (!run.violation) deliver(envelope)?.sent?.forEach(deliver);
     }
-    holdBack(run, late);
-    beat(run, 'A');
-    converse(run, cluster.nodes, { late });
+    delayAllInFlight(run, late);
+    fireHeartbeat(run, 'A');
+    deliverInOrder(run, cluster.nodes, { late });
   },
 };
 
 /** Gives the leader a heartbeat, and a few more while any nextIndex is out of range, so that it can correct itself. */
 function letNextIndexRecover(run: Run, leader: NodeId): void {
   for (let beats = 0; beats < roundTripsToRecover && !run.violation; beats++) {
-    beat(run, leader);
-    converse(run, run.cluster.nodes);
+    fireHeartbeat(run, leader);
+    deliverInOrder(run, run.cluster.nodes);
     const state = run.stateOf(leader);
     const end = logOf(state).lastIndex + 1;
     if (Object.values(state.nextIndex ?? {}).every((index) => index >= 1 && index <= end)) return;

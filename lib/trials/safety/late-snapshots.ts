@@ -3,7 +3,13 @@
 import type { Random } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { Message } from '../../node/contract.ts';
-import { beat, converse, exchange, startElection, write } from '../drivers/deliver.ts';
+import {
+  fireHeartbeat,
+  deliverInOrder,
+  deliverAtRandom,
+  startElection,
+  sendUniqueWrite,
+} from '../drivers/deliver.ts';
 import type { Abilities, ShortRun } from '../trial.ts';
 import { logAt, nodesNamed } from '../trial.ts';
 
@@ -24,7 +30,7 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
   const { nodes } = cluster;
   let leader = random.pick(nodes);
   startElection(run, nodes, leader);
-  exchange(run, random, nodes, { arrive: 1, duplicate: 0, most: 100 });
+  deliverAtRandom(run, random, nodes, { arrive: 1, duplicate: 0, maxMessages: 100 });
   const late = new Set<number>();
   // With one key and without sessions, a snapshot fits in one message.
   const keys = random.pick([['x'], ['x', 'y', 'z']]);
@@ -48,11 +54,17 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
     // Bursts of random sizes make the nodes compact their logs at different indexes.
     for (let bursts = random.between(2, 4); bursts > 0; bursts--) {
       for (let left = random.between(1, 4); left > 0; left--) ask();
-      exchange(run, random, connected, { arrive: 1, duplicate: 0, most: 60, late });
+      deliverAtRandom(run, random, connected, { arrive: 1, duplicate: 0, maxMessages: 60, late });
     }
-    beat(run, leader);
+    fireHeartbeat(run, leader);
     const most = random.between(1, 12);
-    exchange(run, random, nodes, { arrive: 0.9, duplicate: 0.4, most, late, crashes: 0.3 });
+    deliverAtRandom(run, random, nodes, {
+      arrive: 0.9,
+      duplicate: 0.4,
+      maxMessages: most,
+      late,
+      crashes: 0.3,
+    });
     for (const { id, message } of [...cluster.inFlight]) {
       if (message.type === 'InstallSnapshot' && random.chance(0.5)) late.add(id);
     }
@@ -63,7 +75,7 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
         run.attempt({ type: 'restart', node: leader });
       }
       startElection(run, nodes, leader);
-      exchange(run, random, connected, { arrive: 1, duplicate: 0, most: 60, late });
+      deliverAtRandom(run, random, connected, { arrive: 1, duplicate: 0, maxMessages: 60, late });
       retryOldCommand();
     }
     if (random.chance(0.5)) late.clear();
@@ -71,7 +83,7 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
 }
 
 /** Exposes a follower that installs the same snapshot twice, and so undoes the commands that it applied in between. */
-export const snapshotAgain: ShortRun = {
+export const duplicateSnapshot: ShortRun = {
   name: 'snapshot-again',
   runs: 1,
   nodes: () => nodesNamed(3),
@@ -82,26 +94,26 @@ export const snapshotAgain: ShortRun = {
 function repeatSnapshot(run: Run): void {
   const { nodes } = run.cluster;
   startElection(run, nodes, 'A');
-  converse(run, nodes);
+  deliverInOrder(run, nodes);
   const isCompacted = () => logAt(run, 'A').lastIncludedIndex > logAt(run, 'C').lastIndex;
   // Nodes decide for themselves when to compact, so it may never happen.
   for (let count = 0; count < 40 && !isCompacted() && !run.violation; count++) {
-    write(run, 'A');
-    beat(run, 'A');
-    converse(run, ['A', 'B']);
+    sendUniqueWrite(run, 'A');
+    fireHeartbeat(run, 'A');
+    deliverInOrder(run, ['A', 'B']);
     run.dropAll();
   }
   const late = new Set<number>();
   const sendHeartbeats = (count: number, copied?: (message: Message) => boolean) => {
     for (let left = count; left > 0; left--) {
-      beat(run, 'A');
-      converse(run, nodes, { late, copied });
+      fireHeartbeat(run, 'A');
+      deliverInOrder(run, nodes, { late, keepsCopyOf: copied });
     }
   };
   sendHeartbeats(3, ({ type }) => type === 'InstallSnapshot');
-  write(run, 'A');
+  sendUniqueWrite(run, 'A');
   sendHeartbeats(2);
-  converse(run, nodes);
+  deliverInOrder(run, nodes);
 }
 
 /** Exposes a voter that ignores its snapshot when it compares logs, so that a fully compacted log looks empty (§5.4.1, §7). */
@@ -115,7 +127,7 @@ export const voteAfterSnapshot: ShortRun = {
 /** C misses some entries, and asks B for its vote when all of them are in B's snapshot. */
 function askCompactedVoter(run: Run): void {
   startElection(run, run.cluster.nodes, 'A');
-  converse(run, run.cluster.nodes);
+  deliverInOrder(run, run.cluster.nodes);
   run.partition(['A', 'B'], ['C']);
   const isCompacted = () => {
     const { lastIncludedIndex, lastIndex } = logAt(run, 'B');
@@ -125,11 +137,11 @@ function askCompactedVoter(run: Run): void {
     run.attempt({ type: 'request', node: 'A', command: `x=${count}` });
     // B may get the entry with one heartbeat, and learn that it is committed with the next.
     for (let beats = 0; beats < 2; beats++) {
-      beat(run, 'A');
-      converse(run, ['A', 'B']);
+      fireHeartbeat(run, 'A');
+      deliverInOrder(run, ['A', 'B']);
     }
   }
   run.partition(['A'], ['B', 'C']);
   startElection(run, ['B', 'C'], 'C');
-  converse(run, ['B', 'C']);
+  deliverInOrder(run, ['B', 'C']);
 }

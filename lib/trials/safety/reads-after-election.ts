@@ -5,7 +5,12 @@ import type { Random } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { isRead } from '../../node/key-value.ts';
-import { beat, exchange, holdBack, startElection } from '../drivers/deliver.ts';
+import {
+  fireHeartbeat,
+  deliverAtRandom,
+  delayAllInFlight,
+  startElection,
+} from '../drivers/deliver.ts';
 import type { ShortRun } from '../trial.ts';
 import { leads, nodesNamed } from '../trial.ts';
 
@@ -28,7 +33,7 @@ function readAfterElection(run: Run, random: Random): void {
   const lagging = others.filter((id) => !upToDate.includes(id));
   const late = new Set<number>();
   const deliverAmong = (...group: NodeId[]) =>
-    exchange(run, random, group, { arrive: 1, duplicate: 0, most: 100, late });
+    deliverAtRandom(run, random, group, { arrive: 1, duplicate: 0, maxMessages: 100, late });
   const ask = (node: NodeId, client: string, sequence: number, command: string) =>
     run.attempt({
       type: 'request',
@@ -41,11 +46,11 @@ function readAfterElection(run: Run, random: Random): void {
   startElection(run, nodes, first);
   deliverAmong(...nodes);
   for (let beats = random.between(3, 9); beats > 0; beats--) {
-    beat(run, first);
+    fireHeartbeat(run, first);
     deliverAmong(...nodes);
   }
-  beat(run, first);
-  holdBack(run, late);
+  fireHeartbeat(run, first);
+  delayAllInFlight(run, late);
   // The lagging nodes miss these commands. Two are retried later, when executing them again would change x.
   const commands = [
     ['Dan', 1, 'x+=0'],
@@ -69,10 +74,16 @@ function readAfterElection(run: Run, random: Random): void {
   const next = random.pick(upToDate.slice(0, 2));
   startElection(run, next === first ? nodes : [next, ...lagging], next);
   const until = () => leads(run, next);
-  exchange(run, random, [next, ...lagging], { arrive: 1, duplicate: 0, most: 100, late, until });
+  deliverAtRandom(run, random, [next, ...lagging], {
+    arrive: 1,
+    duplicate: 0,
+    maxMessages: 100,
+    late,
+    until,
+  });
   ask(next, 'Ben', 1, 'x?');
   // A read may wait for a heartbeat. The lagging nodes reject these, which confirms the leadership but commits nothing.
-  for (let beats = 0; beats < 3; beats++) beat(run, next);
+  for (let beats = 0; beats < 3; beats++) fireHeartbeat(run, next);
   deliverAmong(next, ...lagging);
   // The delayed heartbeats arrive before those of the second read. Their replies must not confirm it.
   const old = new Set(late);
@@ -86,9 +97,9 @@ function readAfterElection(run: Run, random: Random): void {
   ask(next, 'Dan', 1, 'x+=0');
   deliverAmong(next, ...lagging);
   // If the first leader is now a follower, it must not use its old lease.
-  beat(run, next);
+  fireHeartbeat(run, next);
   deliverAmong(...nodes);
-  beat(run, next);
+  fireHeartbeat(run, next);
   deliverAmong(...nodes);
   const read = { client: 'Eve', sequence: 1, command: 'x?', read: 'lease' } as const;
   run.attempt({ type: 'request', node: first, ...read });

@@ -2,22 +2,22 @@
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
-import { converse, holdBack, startElection } from '../drivers/deliver.ts';
+import { deliverInOrder, delayAllInFlight, startElection } from '../drivers/deliver.ts';
 import type { ShortRun } from '../trial.ts';
 import { nodesNamed } from '../trial.ts';
 
 /** A and B campaign at once. In odd seeds, the voters hear from the winner, A, before B's requests arrive. */
-export const rivals: ShortRun = {
+export const rivalCandidates: ShortRun = {
   name: 'rivals',
   runs: 2,
   ignoresAbilities: true,
   nodes: () => nodesNamed(5),
   play(run, seed) {
-    const requestsOfA = campaign(run, 'A');
-    const late = campaign(run, 'B', requestsOfA);
+    const requestsOfA = becomeCandidate(run, 'A');
+    const late = becomeCandidate(run, 'B', requestsOfA);
     if (seed % 2 === 1) {
       for (const id of requestsOfA) late.delete(id);
-      converse(run, run.cluster.nodes, { late });
+      deliverInOrder(run, run.cluster.nodes, { late });
     }
     deliverVoteRequests(run);
   },
@@ -27,35 +27,35 @@ export const rivals: ShortRun = {
  * Exposes a voter that lets a leadership transfer override its earlier vote (thesis §3.10). B campaigns because of a TimeoutNow, and
  * C because of a timeout. The seed decides whose requests arrive first.
  */
-export const rivalOfSuccessor: ShortRun = {
+export const rivalOfTransferTarget: ShortRun = {
   name: 'rival-of-successor',
   runs: 2,
   nodes: () => nodesNamed(5),
   play(run, seed) {
     const { nodes } = run.cluster;
     startElection(run, nodes, 'A');
-    converse(run, nodes);
+    deliverInOrder(run, nodes);
     run.attempt({ type: 'transfer', node: 'A', target: 'B' });
     const handOver = () =>
       run.attempt({ type: 'deliver', message: { type: 'TimeoutNow', from: 'A', to: 'B' } });
     if (seed % 2 === 1) handOver();
-    campaign(run, 'C', holdBack(run));
+    becomeCandidate(run, 'C', delayAllInFlight(run));
     handOver();
     deliverVoteRequests(run);
   },
 };
 
 /** A node becomes a candidate, after a pre-vote if it needs one. Returns all messages that have not arrived by then. */
-function campaign(run: Run, candidate: NodeId, late = new Set<number>()): Set<number> {
+function becomeCandidate(run: Run, candidate: NodeId, late = new Set<number>()): Set<number> {
   const { nodes } = run.cluster;
   startElection(run, nodes, candidate);
-  converse(run, nodes, { late, until: () => run.stateOf(candidate).role === 'candidate' });
-  return holdBack(run);
+  deliverInOrder(run, nodes, { late, until: () => run.stateOf(candidate).role === 'candidate' });
+  return delayAllInFlight(run);
 }
 
 /** Delivers all requests. The contact timers expire first, because a voter that has just heard from a leader may ignore candidates. */
 function deliverVoteRequests(run: Run): void {
   const { nodes } = run.cluster;
   for (const node of nodes) run.attempt({ type: 'timeout', node, timer: 'contact' });
-  converse(run, nodes);
+  deliverInOrder(run, nodes);
 }

@@ -4,16 +4,16 @@
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
 import {
-  beat,
-  converse,
-  holdBack,
+  fireHeartbeat,
+  deliverInOrder,
+  delayAllInFlight,
   maxElections,
   startElection,
   winElection,
-  write,
+  sendUniqueWrite,
 } from '../drivers/deliver.ts';
 import type { SmallCases } from '../trial.ts';
-import { endless, leads, logAt, miss, oneRunOfEach, others } from '../trial.ts';
+import { tooManyStepsMessage, leads, logAt, miss, oneRunOfEach, others } from '../trial.ts';
 
 /** No case has a longer log. */
 const maxEntries = 3;
@@ -34,7 +34,7 @@ function casesOf<Case>(
   const scripts = cases.map((each) => ({
     size: each.size,
     play(run: Run) {
-      run.listen(() => run.steps > maxSteps && miss(endless(maxSteps)));
+      run.listen(() => run.steps > maxSteps && miss(tooManyStepsMessage(maxSteps)));
       play(run, each);
     },
   }));
@@ -47,24 +47,25 @@ function elect(run: Run, candidate: NodeId, voters: readonly NodeId[], late: Set
   if (until()) return;
   winElection(run, candidate, voters, () => {
     // The second round is for the votes that follow pre-votes.
-    for (const voter of [...voters, ...voters]) converse(run, [candidate, voter], { late, until });
+    for (const voter of [...voters, ...voters])
+      deliverInOrder(run, [candidate, voter], { late, until });
   });
 }
 
 /** Clients fill a leader's log. A no-op takes the place of a command. */
 function fill(run: Run, node: NodeId, length: number): void {
   for (let left = length - logAt(run, node).lastIndex; left > 0 && !run.violation; left--)
-    write(run, node);
+    sendUniqueWrite(run, node);
   // Some leaders collect commands until their heartbeat is due.
-  if (logAt(run, node).lastIndex < length) beat(run, node);
+  if (logAt(run, node).lastIndex < length) fireHeartbeat(run, node);
   if (logAt(run, node).lastIndex !== length) miss(`${node} does not have ${length} entries`);
 }
 
 /** Delivers messages between a leader and one follower until their logs end with the same index and term. */
 function replicateTo(run: Run, leader: NodeId, follower: NodeId, late: Set<number>): void {
   for (let beats = 0; beats <= maxBeats && !run.violation; beats++) {
-    if (beats > 0) beat(run, leader);
-    converse(run, [leader, follower], { late });
+    if (beats > 0) fireHeartbeat(run, leader);
+    deliverInOrder(run, [leader, follower], { late });
     const leaderLog = logAt(run, leader);
     const followerLog = logAt(run, follower);
     if (
@@ -96,7 +97,7 @@ export const smallCommits = casesOf(
     const followers = others(run, 'A');
     const late = new Set<number>();
     // Some leaders advance commitIndex only at a heartbeat.
-    const letLeaderCommit = () => beat(run, 'A')?.sent?.forEach(({ id }) => late.add(id));
+    const letLeaderCommit = () => fireHeartbeat(run, 'A')?.sent?.forEach(({ id }) => late.add(id));
     elect(run, 'A', followers, late);
     for (let length = 1; length <= maxEntries; length++) {
       fill(run, 'A', length);
@@ -147,19 +148,19 @@ function depose(run: Run, leader: NodeId, rival: NodeId, late: Set<number>): voi
   if (!leads(run, leader)) return;
   for (let tries = 0; tries < maxElections && !isLater() && !run.violation; tries++) {
     startElection(run, [rival, 'C'], rival);
-    converse(run, [rival, 'C'], { late, until: isLater });
-    holdBack(run, late);
+    deliverInOrder(run, [rival, 'C'], { late, until: isLater });
+    delayAllInFlight(run, late);
   }
   if (!isLater()) miss(`${rival} begins no later term`);
   const request = run.cluster.inFlight.findLast(
     ({ message: { type, from, to } }) => type === 'RequestVote' && from === rival && to === leader,
   );
   if (request) run.act({ type: 'deliver', message: run.cluster.addressOf(request) });
-  holdBack(run, late);
+  delayAllInFlight(run, late);
   // A leader may ignore candidates (thesis §4.2.3), but not the reply to its heartbeat.
-  if (leads(run, leader)) beat(run, leader);
-  converse(run, [leader, rival], { late });
-  holdBack(run, late);
+  if (leads(run, leader)) fireHeartbeat(run, leader);
+  deliverInOrder(run, [leader, rival], { late });
+  delayAllInFlight(run, late);
   if (leads(run, leader)) miss(`${leader} does not step down`);
 }
 
@@ -177,12 +178,12 @@ function buildLogsAndVote(
       replicateTo(run, 'A', 'B', late);
     }
     fill(run, 'A', shared + older);
-    holdBack(run, late);
+    delayAllInFlight(run, late);
   }
   if (newer > 0) {
     elect(run, 'B', ['C'], late);
     fill(run, 'B', shared + newer);
-    holdBack(run, late);
+    delayAllInFlight(run, late);
   }
   depose(run, 'A', 'B', late);
   depose(run, 'B', 'A', late);

@@ -3,19 +3,19 @@
 
 import type { NodeId } from '../../node/contract.ts';
 import type { Steering } from '../drivers/steering.ts';
-import { steered } from '../drivers/steering.ts';
+import { steeredRun } from '../drivers/steering.ts';
 import { logAt } from '../trial.ts';
 
 /** The number of entries that we recommend between two snapshots. */
 const entriesPerRound = 10;
 
 /** The snapshot goes from A to D to E. D and E reach no quorum while they repair a log, so they apply no entry of their own first. */
-export const relay = steered('relay', 5, (steer) => {
+export const snapshotRelay = steeredRun('relay', 5, (steer) => {
   steer.elect('A', 'B', 'C');
   while (logAt(steer.run, 'A').lastIncludedIndex === 0) commitRound(steer, 'A', 'B', 'C');
   steer.replicate('A', 'D');
   // These entries stay uncommitted, and E has to replace them when it repairs A's log.
-  steer.fill('A', steer.lastIndex('A') + 2);
+  steer.appendUpTo('A', steer.lastIndex('A') + 2);
   steer.elect('D', 'B', 'C');
   steer.replicate('D', 'E');
   steer.elect('E', 'B', 'C');
@@ -24,9 +24,9 @@ export const relay = steered('relay', 5, (steer) => {
 
 /** Clients write a round of entries, and the leader commits and applies them all. */
 function commitRound(steer: Steering, leader: NodeId, ...followers: NodeId[]): void {
-  steer.fill(leader, steer.lastIndex(leader) + entriesPerRound);
+  steer.appendUpTo(leader, steer.lastIndex(leader) + entriesPerRound);
   while ((steer.run.stateOf(leader).lastApplied ?? 0) < steer.lastIndex(leader)) {
-    steer.beat(leader);
-    steer.talk([leader, ...followers]);
+    steer.fireHeartbeat(leader);
+    steer.deliverWithin([leader, ...followers]);
   }
 }

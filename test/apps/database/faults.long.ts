@@ -9,7 +9,7 @@ import { setTimeout } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import test from 'tape';
 import type { Operation } from '../../../lib/checks/operation.ts';
-import { explain } from '../../../lib/checks/linearizability/search.ts';
+import { findLinearization } from '../../../lib/checks/linearizability/search.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import { Client } from '../../../apps/database/client.ts';
 import { newCluster } from '../../../apps/cli/database/cluster.ts';
@@ -165,7 +165,7 @@ test(`clients do not notice faults (seed ${seed})`, async (t) => {
     const all = [...histories.values()];
     const count = all.reduce((sum, { length }) => sum + length, 0);
     t.deepEqual(
-      [...histories].filter(([, operations]) => !explain(operations)).map(([key]) => key),
+      [...histories].filter(([, operations]) => !findLinearization(operations)).map(([key]) => key),
       [],
       `${count} operations during ${faults} faults are linearizable`,
     );

@@ -6,12 +6,12 @@ import type { Clients } from '../../../chapters/09-clients/state.ts';
 import { whose } from '../../../chapters/09-clients/state.ts';
 import { deliverNewest, exchange, three } from '../../../lib/chapter/attack-moves.ts';
 import {
-  answersAreTrue,
+  answersFollowCommit,
   appliesInOrder,
   machinesAgree,
 } from '../../../lib/checks/properties/state-machine.ts';
 import {
-  answersAreResults,
+  answersMatchFirstExecution,
   machineFollowsLog,
   readsAreFresh,
 } from '../../../lib/checks/properties/client.ts';
@@ -157,7 +157,7 @@ export const clients: readonly Harm[] = [
     },
   },
   {
-    property: answersAreTrue,
+    property: answersFollowCommit,
     mistake: 'A leader answers a client as soon as it has appended the command.',
     ...inChapter(chapter, replacing(chapter9.clients, answerAtOnce)),
     nodes: three,
@@ -181,7 +181,7 @@ export const clients: readonly Harm[] = [
     },
   },
   {
-    property: answersAreResults,
+    property: answersMatchFirstExecution,
     ...fromZoo('sessions-without-results'),
     mistake: 'A node answers a repeated command without the result that it had.',
     nodes: three,

@@ -12,7 +12,7 @@ import {
   logOnDiskIsInOrder,
   startsFromDisk,
   voteStaysOnDisk,
-  writtenBeforeSaid,
+  persistedBeforePromised,
 } from '../../../lib/checks/properties/persistence.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import { replacing } from '../../../lib/rules/node.ts';
@@ -68,7 +68,7 @@ function votesTwice(run: Run, crash: () => void, forgotten: string): void {
 
 export const disks: readonly Harm[] = [
   {
-    property: writtenBeforeSaid,
+    property: persistedBeforePromised,
     mistake: 'A follower acknowledges entries before it writes them to disk.',
     ...fromLesson(chapter, 'reply-too-early'),
     repair: {

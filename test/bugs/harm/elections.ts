@@ -6,8 +6,8 @@ import * as chapter12 from '../../../chapters/12-paxos/paxos.ts';
 import { acceptedIsOnDisk } from '../../../chapters/12-paxos/teaching/properties.ts';
 import type { Paxos } from '../../../chapters/12-paxos/state.ts';
 import { four, three } from '../../../lib/chapter/attack-moves.ts';
-import { termIsKept } from '../../../lib/checks/properties/election.ts';
-import { votesGoToGoodLogs } from '../../../lib/checks/properties/rpc-handling.ts';
+import { termNeverDecreasesWhileRunning } from '../../../lib/checks/properties/election.ts';
+import { electionRestriction } from '../../../lib/checks/properties/rpc-handling.ts';
 import { voteCountsOnce } from '../../../lib/checks/properties/vote-counting.ts';
 import { leadersAreElected } from '../../../lib/checks/properties/vote-counting.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
@@ -47,7 +47,7 @@ function proposeToB(run: Run, node: string, value: string): void {
 
 export const elections: readonly Harm[] = [
   {
-    property: termIsKept,
+    property: termNeverDecreasesWhileRunning,
     mistake: 'A node adopts any term that differs from its own, even an older one.',
     ...inChapter('03-voting', replacing(chapter3.voting, adoptAnyTerm)),
     nodes: three,
@@ -122,7 +122,7 @@ export const elections: readonly Harm[] = [
     },
   },
   {
-    property: votesGoToGoodLogs,
+    property: electionRestriction,
     mistake: "A node votes without comparing the candidate's log with its own.",
     ...leavingOut('04-replication', {
       rule: 'grant-vote',

@@ -4,17 +4,17 @@ import * as chapter4 from '../../../chapters/04-replication/replication.ts';
 import type { Replication } from '../../../chapters/04-replication/state.ts';
 import { lastIndexOf } from '../../../chapters/04-replication/state.ts';
 import { deliverNewest, five, three } from '../../../lib/chapter/attack-moves.ts';
-import { committedStays } from '../../../lib/checks/properties/state-machine.ts';
+import { committedEntriesAreKept } from '../../../lib/checks/properties/state-machine.ts';
 import {
   commitIsInLog,
   entriesComeFromLeaders,
-  followersOnlyLearn,
-  onlyConflictsDelete,
-  onlyLeadersCreate,
+  followersNeverCommitAhead,
+  onlyConflictsTruncate,
+  onlyLeadersCreateEntries,
 } from '../../../lib/checks/properties/follower.ts';
-import { matchIndexIsTrue } from '../../../lib/checks/properties/leader.ts';
+import { matchIndexIsReplicated } from '../../../lib/checks/properties/leader.ts';
 import { staleEntriesAreRejected } from '../../../lib/checks/properties/rpc-handling.ts';
-import { onlyMatchingEntriesCount } from '../../../lib/checks/properties/heartbeat.ts';
+import { onlyMatchingEntriesCommit } from '../../../lib/checks/properties/heartbeat.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import { replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
@@ -126,7 +126,7 @@ export const followers: readonly Harm[] = [
     },
   },
   {
-    property: matchIndexIsTrue,
+    property: matchIndexIsReplicated,
     ...fromZoo('always-cut-after-prev'),
     nodes: three,
     script: (run) => lateMessage(run, "A's matchIndex says that B stores it"),
@@ -140,7 +140,7 @@ export const followers: readonly Harm[] = [
     },
   },
   {
-    property: committedStays,
+    property: committedEntriesAreKept,
     ...fromZoo('always-cut-after-prev'),
     nodes: three,
     script: (run) =>
@@ -155,7 +155,7 @@ export const followers: readonly Harm[] = [
     },
   },
   {
-    property: onlyConflictsDelete,
+    property: onlyConflictsTruncate,
     mistake: 'A node that starts an election deletes the entries after its commitIndex.',
     ...inChapter('04-replication', replacing(chapter4.replication, deleteUncommitted)),
     nodes: three,
@@ -180,7 +180,7 @@ export const followers: readonly Harm[] = [
     },
   },
   {
-    property: onlyLeadersCreate,
+    property: onlyLeadersCreateEntries,
     ...fromZoo('follower-appends-command'),
     mistake: "A follower appends a client's command to its own log.",
     nodes: three,
@@ -205,7 +205,7 @@ export const followers: readonly Harm[] = [
     },
   },
   {
-    property: followersOnlyLearn,
+    property: followersNeverCommitAhead,
     mistake: 'A follower commits every entry that it stores, whatever leaderCommit says.',
     ...inChapter('04-replication', replacing(chapter4.replication, commitWhatIsStored)),
     nodes: five,
@@ -254,7 +254,7 @@ export const followers: readonly Harm[] = [
     },
   },
   {
-    property: onlyMatchingEntriesCount,
+    property: onlyMatchingEntriesCommit,
     ...fromZoo('heartbeat-not-checked'),
     mistake: 'A follower skips the consistency check if a message has no entries.',
     nodes: three,

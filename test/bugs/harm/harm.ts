@@ -1,6 +1,6 @@
 // A run in which one mistake breaks an `unsafe` check, and then a guarantee. Says what such a run consists of, and watches it.
 
-import { checkerOf } from '../../../lib/checks/checker.ts';
+import { createChecker } from '../../../lib/checks/checker.ts';
 import type { Property, Violation } from '../../../lib/checks/property.ts';
 import type { ClusterOptions } from '../../../lib/cluster/cluster.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
@@ -91,7 +91,7 @@ export function violationsIn(
   properties: readonly Property[],
 ): ReadonlyMap<Property, Violation> {
   const found = new Map<Property, Violation>();
-  const check = checkerOf(properties, (violation, property) => {
+  const check = createChecker(properties, (violation, property) => {
     if (!found.has(property)) found.set(property, violation);
   });
   for (const node of run.cluster.nodes) check({ step: 0, node, state: run.stateOf(node) });

@@ -7,7 +7,7 @@ import {
   commitNeedsMajority,
   commitNeedsOwnTerm,
   matchIndexIsReset,
-  oldRepliesCountForNothing,
+  staleRepliesAreIgnored,
 } from '../../../lib/checks/properties/leader.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import { replacing } from '../../../lib/rules/node.ts';
@@ -83,7 +83,7 @@ export const leaders: readonly Harm[] = [
     },
   },
   {
-    property: oldRepliesCountForNothing,
+    property: staleRepliesAreIgnored,
     mistake: 'A leader counts an acknowledgment without looking at its term.',
     ...leavingOut('06-partitions', {
       rule: 'count-acknowledgment',

@@ -3,10 +3,10 @@
 
 import { setByBen } from '../../../chapters/09-clients/scenarios/requests.ts';
 import { exchange, three } from '../../../lib/chapter/attack-moves.ts';
-import { votersKeepQuiet } from '../../../lib/checks/properties/client.ts';
+import { votersHonorLeases } from '../../../lib/checks/properties/client.ts';
 import {
   noLeaseAfterTransfer,
-  obeysCurrentLeader,
+  staleTimeoutNowIsIgnored,
 } from '../../../lib/checks/properties/transfer.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Harm } from './harm.ts';
@@ -24,7 +24,7 @@ function staleRead(run: Run, old: string, leader: string, follower: string, but 
 
 export const leases: readonly Harm[] = [
   {
-    property: votersKeepQuiet,
+    property: votersHonorLeases,
     ...fromZoo('lease-without-vote-block'),
     mistake: 'A node votes for a candidate although it has just heard from a leader.',
     nodes: three,
@@ -86,7 +86,7 @@ export const leases: readonly Harm[] = [
     },
   },
   {
-    property: obeysCurrentLeader,
+    property: staleTimeoutNowIsIgnored,
     mistake: 'A node obeys TimeoutNow without looking at its term.',
     ...leavingOut('11-membership', {
       rule: 'obey-timeout-now',

@@ -5,7 +5,7 @@ import { exchange, five, four, three } from '../../../lib/chapter/attack-moves.t
 import {
   changesOverlap,
   configurationIsLatest,
-  everyGroupCommits,
+  commitNeedsJointQuorum,
   oneChangeAtATime,
   snapshotHoldsMembers,
 } from '../../../lib/checks/properties/membership.ts';
@@ -80,7 +80,7 @@ export const members: readonly Harm[] = [
     },
   },
   {
-    property: everyGroupCommits,
+    property: commitNeedsJointQuorum,
     ...fromZoo('strangers-count'),
     mistake: 'A leader counts a new node toward a quorum while that node is still catching up.',
     nodes: four,

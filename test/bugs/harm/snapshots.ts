@@ -5,9 +5,9 @@ import { deliverNewest, exchange, three } from '../../../lib/chapter/attack-move
 import { oldSnapshotsChangeNothing } from '../../../lib/checks/properties/snapshot.ts';
 import {
   snapshotCoversLog,
-  snapshotIsTrue,
-  snapshotKeepsWhatFollows,
-  snapshotsNameTheirEnd,
+  snapshotMatchesAppliedState,
+  snapshotKeepsLogSuffix,
+  lastIncludedTermIsCorrect,
   snapshotsReplaceConflicts,
 } from '../../../lib/checks/properties/snapshot.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
@@ -42,7 +42,7 @@ export const snapshots: readonly Harm[] = [
     },
   },
   {
-    property: snapshotsNameTheirEnd,
+    property: lastIncludedTermIsCorrect,
     ...fromZoo('end-of-a-stale-term'),
     nodes: three,
     script(run) {
@@ -88,7 +88,7 @@ export const snapshots: readonly Harm[] = [
     },
   },
   {
-    property: snapshotIsTrue,
+    property: snapshotMatchesAppliedState,
     ...fromZoo('snapshot-without-sessions'),
     nodes: three,
     script(run) {
@@ -119,7 +119,7 @@ export const snapshots: readonly Harm[] = [
     },
   },
   {
-    property: snapshotKeepsWhatFollows,
+    property: snapshotKeepsLogSuffix,
     mistake: 'A node discards its whole log whenever it installs a snapshot.',
     ...leavingOut(chapter, {
       rule: 'discard-log',

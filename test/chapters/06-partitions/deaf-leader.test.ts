@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { mustHold } from '../../../lib/chapter/scenario.ts';
-import { tryOut } from '../../../lib/trials/trial.ts';
+import { playTrial } from '../../../lib/trials/trial.ts';
 import { chapterNamed } from '../../support.ts';
 
 test('a deaf leader is replaced, whichever nodes clients ask', (t) => {
@@ -10,6 +10,6 @@ test('a deaf leader is replaced, whichever nodes clients ask', (t) => {
   const { node, trials, rubric } = chapter;
   const trial = trials.find(({ name }) => name === 'deaf-leader');
   for (const seed of [33, 67])
-    t.equal(tryOut(trial, node, seed, mustHold(chapter), rubric.abilities).problem, undefined);
+    t.equal(playTrial(trial, node, seed, mustHold(chapter), rubric.abilities).problem, undefined);
   t.end();
 });

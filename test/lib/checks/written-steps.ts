@@ -1,6 +1,6 @@
 // Steps that are written by hand, to show a check exactly one situation.
 
-import { checkerOf } from '../../../lib/checks/checker.ts';
+import { createChecker } from '../../../lib/checks/checker.ts';
 
 export const step = (node, fields, event, ...effects) => ({
   node,
@@ -12,7 +12,7 @@ export const step = (node, fields, event, ...effects) => ({
 export const send = (message) => ({ type: 'send', message });
 
 export function violationIn(property, ...steps) {
-  const check = checkerOf([property]);
+  const check = createChecker([property]);
   return steps.map((each, place) => check({ ...each, step: place })).find(Boolean);
 }
 

@@ -5,7 +5,7 @@ import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { partName } from '../../../lib/rules/node.ts';
 import { nodesFor, propertiesFor } from '../../../lib/search/missing-part.ts';
 import { runActs } from '../../../lib/search/shorten.ts';
-import { tryOut } from '../../../lib/trials/trial.ts';
+import { playTrial } from '../../../lib/trials/trial.ts';
 import { knownFindings } from '../../../apps/website/markdown/known-findings.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -45,7 +45,7 @@ longTest('each trial that a page names for a missing part fails without that par
     const { chapter, seed, problem } = finding;
     const trial = chapter.trials.find((each) => each.name === name);
     if (!trial) throw new Error(`there is no trial ${name}`);
-    const found = tryOut(
+    const found = playTrial(
       trial,
       nodesFor(chapter, finding).node,
       seed,

@@ -9,8 +9,8 @@ import { withFeatures } from '../../../chapters/teaching/features.ts';
 import { featureNames } from '../../../chapters/teaching/feature-names.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { selectChecksForNode, play } from '../../../lib/grader/judge/play.ts';
-import { twoDigitTerms } from '../../../lib/trials/liveness/elections.ts';
-import { Missed, tryOut } from '../../../lib/trials/trial.ts';
+import { twoDigitTerms } from '../../../lib/trials/safety/two-digit-terms.ts';
+import { Missed, playTrial } from '../../../lib/trials/trial.ts';
 import { bugs } from '../../bugs/bugs.ts';
 import { hosts } from '../../plain/family/hosts.ts';
 import { nodeWith } from '../../plain/family/node.ts';
@@ -124,7 +124,7 @@ test('from chapter 3 on, our node gets to a term of two digits', (t) => {
   const all = [...chapters, ...milestones, withFeatures([])];
   for (const { name, node, rubric } of all.filter(({ name }) => !/^(01|02|12)/.test(name))) {
     const { script } = rubric.furtherRuns.find((each) => each.script === twoDigitTerms);
-    const { run, problem } = tryOut(script, node, 0, [], rubric.abilities);
+    const { run, problem } = playTrial(script, node, 0, [], rubric.abilities);
     t.equal(problem, undefined);
     t.ok(run.stateOf('A').currentTerm >= 10, name);
   }

@@ -1,12 +1,12 @@
 // What the trial of handing over under load asks of members of the family.
 
 import test from 'tape';
-import { underLoad } from '../../../lib/trials/liveness/transfers.ts';
-import { tryOut } from '../../../lib/trials/trial.ts';
+import { transferUnderLoad } from '../../../lib/trials/liveness/transfers.ts';
+import { playTrial } from '../../../lib/trials/trial.ts';
 import { designOf } from './design.ts';
 import { nodeWith } from './node.ts';
 
-const harmOf = (node) => tryOut(underLoad, node, 0, [], { transfers: true }).harm;
+const harmOf = (node) => playTrial(transferUnderLoad, node, 0, [], { transfers: true }).harm;
 
 test('a leader may give up on a target that cannot catch up within an election timeout', (t) => {
   for (const seed of [518, 530, 556])

@@ -7,7 +7,7 @@ import { partName } from '../../../../lib/rules/node.ts';
 import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
 import type { FailedTrial, MissingPartResult } from '../../../../lib/search/missing-part.ts';
 import { nodesFor, sayMissing } from '../../../../lib/search/missing-part.ts';
-import { maxSteps, miss, missedIn, startOf } from '../../../../lib/trials/trial.ts';
+import { maxSteps, miss, missedIn, emptyRunOf } from '../../../../lib/trials/trial.ts';
 import type { LiveRun } from './live-run.ts';
 import { asRecorded } from './live-run.ts';
 
@@ -60,7 +60,7 @@ function missedGoal(
 ) {
   const trial = chapter.trials.find((each) => each.name === name);
   if (!trial) throw new Error(`chapter ${chapter.name} has no trial ${name}`);
-  const run = startOf(trial, node, seed);
+  const run = emptyRunOf(trial, node, seed);
   run.listen(() => run.steps > maxSteps && miss(problem));
   const missed = missedIn(() => trial.play(run, seed, chapter.rubric.abilities));
   const first = missed?.expectation?.after ?? Math.max(0, run.steps - mostShown);

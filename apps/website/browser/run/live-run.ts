@@ -3,7 +3,7 @@
 
 import { chapters } from '../../../../chapters/chapters.ts';
 import type { NodeStep, Violation } from '../../../../lib/checks/property.ts';
-import { checkerOf } from '../../../../lib/checks/checker.ts';
+import { createChecker } from '../../../../lib/checks/checker.ts';
 import { isExpiry, leadUpTo } from '../../../../lib/cluster/expire.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import { nodeStepOf } from '../../../../lib/cluster/run.ts';
@@ -120,7 +120,7 @@ function replay(live: LiveRun, goOn?: (run: Run) => void): Played {
     ...(own && !judged ? faultsOf(chapter) : chapter.properties),
     ...violated,
   ]);
-  const checkers = [...properties].map((property) => checkerOf([property]));
+  const checkers = [...properties].map((property) => createChecker([property]));
   const checkStep = (now: NodeStep) => {
     for (const check of checkers) {
       const found = check(now);

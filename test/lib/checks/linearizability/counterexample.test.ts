@@ -3,15 +3,15 @@
 import test from 'tape';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
 import type { Operation } from '../../../../lib/checks/operation.ts';
-import { keyIn, nameOf, unanswered } from '../../../../lib/checks/operation.ts';
-import type { Part } from '../../../../lib/checks/linearizability/counterexample.ts';
+import { keyIn, nameOf, asPending } from '../../../../lib/checks/operation.ts';
+import type { MinimalCounterexample } from '../../../../lib/checks/linearizability/counterexample.ts';
 import { contradictory } from '../../../../lib/checks/linearizability/counterexample.ts';
 import { randomHistory } from './random-history.ts';
-import { explain } from '../../../../lib/checks/linearizability/search.ts';
+import { findLinearization } from '../../../../lib/checks/linearizability/search.ts';
 import { explains, isOrderOf } from './brute-force.ts';
 import { contradictionIn, historyOf } from './histories.ts';
 
-function contradictionOf(...lines: readonly string[]): Part {
+function contradictionOf(...lines: readonly string[]): MinimalCounterexample {
   const found = contradictionIn(historyOf(...lines));
   if (!found) throw new Error('expected a contradiction');
   return found;
@@ -118,7 +118,10 @@ test('without any one of its operations a part no longer contradicts, whatever t
 });
 
 /** Whether a part contradicts, and each of it is needed, as an order that anybody can follow shows. */
-function isMinimal(history: readonly Operation[], { part, at, key }: Part): boolean {
+function isMinimal(
+  history: readonly Operation[],
+  { part, at, key }: MinimalCounterexample,
+): boolean {
   const names = part.map(nameOf);
   const others = history.filter(
     (operation) =>
@@ -128,8 +131,8 @@ function isMinimal(history: readonly Operation[], { part, at, key }: Part): bool
   );
   const isExplained = part.every((operation) => {
     const rest = part.filter((each) => each !== operation);
-    const order = explain(rest, [operation, ...others]) ?? [];
-    const told = order.map((each) => (rest.includes(each) ? each : unanswered(each)));
+    const order = findLinearization(rest, [operation, ...others]) ?? [];
+    const told = order.map((each) => (rest.includes(each) ? each : asPending(each)));
     const kept = order.filter((each) => rest.includes(each));
     return isOrderOf(kept, rest) && explains(told);
   });

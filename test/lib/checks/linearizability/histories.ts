@@ -2,8 +2,8 @@
 
 import type { Operation } from '../../../../lib/checks/operation.ts';
 import { keyIn } from '../../../../lib/checks/operation.ts';
-import type { Part } from '../../../../lib/checks/linearizability/counterexample.ts';
-import { Watch } from '../../../../lib/checks/linearizability/monitor.ts';
+import type { MinimalCounterexample } from '../../../../lib/checks/linearizability/counterexample.ts';
+import { LinearizabilityMonitor } from '../../../../lib/checks/linearizability/monitor.ts';
 
 /**
  * Reads lines such as `K1 x? from 1 to 4 told 1`; without `to` the outcome is unknown, and `told none` is no value. A
@@ -26,8 +26,8 @@ export function historyOf(...lines: readonly string[]): readonly Operation[] {
 }
 
 /** The first contradiction in a history, as a watch of the run finds it. */
-export function contradictionIn(history: readonly Operation[]): Part | undefined {
-  const watch = new Watch();
+export function contradictionIn(history: readonly Operation[]): MinimalCounterexample | undefined {
+  const watch = new LinearizabilityMonitor();
   const steps = history.flatMap((operation) => {
     const { client, sequence, command, invoked, answered, result = null } = operation;
     const asked = { type: 'ClientRequest', client, sequence, command } as const;

@@ -1,7 +1,7 @@
 // The checker on histories whose verdict is known, and against brute force.
 
 import test from 'tape';
-import { explain } from '../../../../lib/checks/linearizability/search.ts';
+import { findLinearization } from '../../../../lib/checks/linearizability/search.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
 import { explains, isLinearizable, isOrderOf } from './brute-force.ts';
 import { byKey, contradictionIn, historyOf } from './histories.ts';
@@ -38,7 +38,7 @@ test('the checker and brute force agree on random small histories', (t) => {
       unknown: 0.15,
       broken: random.pick([0, 0.6, 1]),
     });
-    const orders = byKey(history).map((operations) => explain(operations));
+    const orders = byKey(history).map((operations) => findLinearization(operations));
     const hasOrder = orders.every((order) => order !== undefined);
     if (hasOrder !== isLinearizable(history)) disagreed.push(seed);
     if (history.some(({ answered }) => answered === undefined)) counts.unknown += 1;

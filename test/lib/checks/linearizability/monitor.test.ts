@@ -2,11 +2,11 @@
 
 import test from 'tape';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
-import { unanswered } from '../../../../lib/checks/operation.ts';
+import { asPending } from '../../../../lib/checks/operation.ts';
 import { randomHistory } from './random-history.ts';
-import { Watch } from '../../../../lib/checks/linearizability/monitor.ts';
+import { LinearizabilityMonitor } from '../../../../lib/checks/linearizability/monitor.ts';
 import { byKey, contradictionIn } from './histories.ts';
-import { explain } from '../../../../lib/checks/linearizability/search.ts';
+import { findLinearization } from '../../../../lib/checks/linearizability/search.ts';
 
 test('a watch finds each contradiction at the answer at which the checker first sees one', (t) => {
   const wrong: number[] = [];
@@ -19,10 +19,10 @@ test('a watch finds each contradiction at the answer at which the checker first 
       history
         .filter(({ invoked }) => invoked <= position)
         .map((operation) =>
-          (operation.answered ?? 0) <= position ? operation : unanswered(operation),
+          (operation.answered ?? 0) <= position ? operation : asPending(operation),
         );
     const holds = (position: number) =>
-      byKey(until(position)).every((operations) => explain(operations) !== undefined);
+      byKey(until(position)).every((operations) => findLinearization(operations) !== undefined);
     if (at !== undefined) contradictions += 1;
     const isRight = at === undefined ? holds(Infinity) : !holds(at) && holds(at - 1);
     if (!isRight) wrong.push(seed);
@@ -35,7 +35,7 @@ test('a watch finds each contradiction at the answer at which the checker first 
 test('only the first answer to an operation counts', (t) => {
   const about = { client: 'K1', sequence: 1, command: 'x?' };
   const answer = { type: 'answer', applied: true, leaderId: null, ...about } as const;
-  const watch = new Watch();
+  const watch = new LinearizabilityMonitor();
   t.equal(watch.see({ step: 1, event: { type: 'ClientRequest', ...about } }), undefined);
   t.equal(watch.see({ step: 2, effects: [{ ...answer, result: null }] }), undefined);
   t.equal(watch.see({ step: 3, effects: [{ ...answer, result: '9' }] }), undefined);
@@ -43,7 +43,7 @@ test('only the first answer to an operation counts', (t) => {
 });
 
 test('a run may begin with data, and while a command is under way', (t) => {
-  const watch = new Watch();
+  const watch = new LinearizabilityMonitor();
   const state = {
     id: 'A',
     peers: [],

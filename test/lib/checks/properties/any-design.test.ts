@@ -1,16 +1,16 @@
 // A check neither switches itself off for a field or a design, nor accuses a design that is correct.
 
 import test from 'tape';
-import { heartbeatsAreChecked } from '../../../../lib/checks/properties/heartbeat.ts';
+import { heartbeatsGetConsistencyCheck } from '../../../../lib/checks/properties/heartbeat.ts';
 import {
-  everyGroupCommits,
-  leaderIsLeftInPeace,
+  commitNeedsJointQuorum,
+  candidatesDoNotDisruptLeader,
   leaderStaysUntilRemoved,
 } from '../../../../lib/checks/properties/membership.ts';
 import { timeoutsStartElections } from '../../../../lib/checks/properties/rpc-handling.ts';
 import {
-  snapshotIsTrue,
-  snapshotsNameTheirEnd,
+  snapshotMatchesAppliedState,
+  lastIncludedTermIsCorrect,
 } from '../../../../lib/checks/properties/snapshot.ts';
 import { compacted, entries, isBroken, send, step } from '../written-steps.ts';
 
@@ -60,7 +60,7 @@ test('without hearsLeader, the timers of a follower tell whether it may adopt th
   const asks = { type: 'RequestVote', from: 'C', to: 'B', term: 3 };
   const isAccused = (timers: string[], ...between) =>
     isBroken(
-      leaderIsLeftInPeace,
+      candidatesDoNotDisruptLeader,
       step('B'),
       step('A', { role: 'leader' }, tick, send(append)),
       step('B', {}, append),
@@ -78,7 +78,7 @@ test('without matchIndex, the logs tell whether a majority of the voters stores 
   const fields = { log: entries(2), configuration: [['A', 'B', 'C', 'D']] };
   const isAccused = (...followers: string[]) =>
     isBroken(
-      everyGroupCommits,
+      commitNeedsJointQuorum,
       step('A', { ...fields, role: 'leader' }),
       ...followers.map((id) => step(id, fields)),
       step('A', { ...fields, role: 'leader', commitIndex: 1 }, tick),
@@ -92,7 +92,7 @@ test('an extra field excuses a heartbeat from the consistency check only if it s
   const request = { type: 'AppendEntries', from: 'A', to: 'B', prevLogIndex: 1, prevLogTerm: 2 };
   const isAccused = (ofEntries, ofHeartbeat) =>
     isBroken(
-      heartbeatsAreChecked,
+      heartbeatsGetConsistencyCheck,
       step('B'),
       step('B', {}, { ...request, entries: entries(2), ...ofEntries }),
       step('B', {}, { ...request, entries: [], ...ofHeartbeat }, send({ success: true })),
@@ -106,7 +106,7 @@ test('an extra field excuses a heartbeat from the consistency check only if it s
 test('a snapshot is compared with a state machine that has no sessions', (t) => {
   const applied = step('A', { log: entries(2), lastApplied: 1, machine: { x: '2' } });
   const isAccused = (machine) =>
-    isBroken(snapshotIsTrue, applied, step('B', compacted(1, 1, [], { machine })));
+    isBroken(snapshotMatchesAppliedState, applied, step('B', compacted(1, 1, [], { machine })));
   t.ok(isAccused({}));
   t.notOk(isAccused({ x: '2' }));
   t.end();
@@ -115,7 +115,7 @@ test('a snapshot is compared with a state machine that has no sessions', (t) => 
 test('a snapshot that arrives has the term of the committed entry, whoever has compacted that since', (t) => {
   const isAccused = (term: number) =>
     isBroken(
-      snapshotsNameTheirEnd,
+      lastIncludedTermIsCorrect,
       step('A', { role: 'leader', log: entries(term), commitIndex: 1 }),
       step('B', compacted(1, 1, []), { type: 'InstallSnapshot', from: 'C', to: 'B' }),
     );

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { leadersHearQuorum } from '../../../../lib/checks/properties/check-quorum.ts';
-import { checkerOf } from '../../../../lib/checks/checker.ts';
+import { createChecker } from '../../../../lib/checks/checker.ts';
 
 const heartbeats = Array.from({ length: 6 }, () => ({ type: 'HeartbeatTimeout' }));
 const timeout = { type: 'ElectionTimeout' };
@@ -12,7 +12,7 @@ const replies = (nodes: string) =>
 
 /** A leads for ten rounds, with voters such as `ABC ADE`. Returns the round in which it is accused, from 1. */
 function accusedIn(eventsIn, votersIn = (_round) => 'ABCDE', timers = ['election', 'heartbeat']) {
-  const check = checkerOf([leadersHearQuorum]);
+  const check = createChecker([leadersHearQuorum]);
   const isRunning = (timer) => timers.includes(timer);
   check({ step: 0, node: 'A', state: { id: 'A', role: 'candidate' } });
   for (let round = 1; round <= 10; round++) {

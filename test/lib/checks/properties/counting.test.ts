@@ -1,7 +1,10 @@
 // What the checks count, and what they say about it.
 
 import test from 'tape';
-import { chances, commitsAreLearned } from '../../../../lib/checks/requirements/followers.ts';
+import {
+  maxMissedChances,
+  commitsAreLearned,
+} from '../../../../lib/checks/requirements/followers.ts';
 import { halfDoesNotCommit } from '../../../../lib/checks/properties/leader.ts';
 import { electionsNeedPreVotes } from '../../../../lib/checks/properties/pre-vote.ts';
 import { entries, isBroken, send, step, violationIn } from '../written-steps.ts';
@@ -18,7 +21,7 @@ test('a follower has to commit up to leaderCommit or the end of the request, whi
       commitsAreLearned,
       step('A', { role: 'leader', log }, tick, send(request)),
       step('B', state),
-      ...Array(chances).fill(replies),
+      ...Array(maxMissedChances).fill(replies),
     );
   };
   t.ok(breaks(2, 2));

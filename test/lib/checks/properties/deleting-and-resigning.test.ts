@@ -1,14 +1,14 @@
 // Two kinds of steps that are easy to overlook: a follower deletes entries on its leader's message, and a leader commits as it resigns.
 
 import test from 'tape';
-import { checkerOf } from '../../../../lib/checks/checker.ts';
-import { onlyConflictsDelete } from '../../../../lib/checks/properties/follower.ts';
+import { createChecker } from '../../../../lib/checks/checker.ts';
+import { onlyConflictsTruncate } from '../../../../lib/checks/properties/follower.ts';
 import {
   commitNeedsMajority,
   commitNeedsOwnTerm,
 } from '../../../../lib/checks/properties/leader.ts';
 import { leaderCompleteness } from '../../../../lib/checks/properties/log.ts';
-import { everyGroupCommits } from '../../../../lib/checks/properties/membership.ts';
+import { commitNeedsJointQuorum } from '../../../../lib/checks/properties/membership.ts';
 import { committedIsOnDisk } from '../../../../lib/checks/properties/persistence.ts';
 import { Log } from '../../../../lib/node/log.ts';
 
@@ -23,7 +23,7 @@ function stepOf(id: string, fields: object, more: object = {}) {
 
 test('a follower keeps each entry that the sender held, unless a snapshot covers it', (t) => {
   const isAccused = (after: object) => {
-    const check = checkerOf([onlyConflictsDelete]);
+    const check = createChecker([onlyConflictsTruncate]);
     const message = { type: 'AppendEntries', from: 'A', to: 'B' };
     check(
       stepOf('A', { role: 'leader', log: logWith(1, 3) }, { effects: [{ type: 'send', message }] }),
@@ -42,14 +42,14 @@ const commitChecks = [
   commitNeedsMajority,
   commitNeedsOwnTerm,
   committedIsOnDisk,
-  everyGroupCommits,
+  commitNeedsJointQuorum,
   leaderCompleteness,
 ];
 
 /** A has removed itself, and becomes a follower in the step in which it commits. Then C is elected. */
 function brokenBy(isOnC: boolean, after: object = {}, type = 'AppendEntriesReply') {
   const broken: string[] = [];
-  const check = checkerOf(commitChecks, ({ property }) => broken.push(property));
+  const check = createChecker(commitChecks, ({ property }) => broken.push(property));
   const log = logWith(3);
   const ofC = isOnC ? { log } : {};
   const ofA = {

@@ -12,13 +12,13 @@ import {
   staleEntriesAreRejected,
   staleLeadersChangeNothing,
 } from '../../../../lib/checks/properties/rpc-handling.ts';
-import { writtenBeforeSaid } from '../../../../lib/checks/properties/persistence.ts';
+import { persistedBeforePromised } from '../../../../lib/checks/properties/persistence.ts';
 import {
-  preVotesAreHonest,
+  preVotesPredictVotes,
   preVotesChangeNothing,
 } from '../../../../lib/checks/properties/pre-vote.ts';
 import { readsAreConfirmed } from '../../../../lib/checks/properties/read.ts';
-import { oldRepliesDoNoHarm } from '../../../../lib/checks/properties/append-replies.ts';
+import { staleRejectionsDoNotDepose } from '../../../../lib/checks/properties/append-replies.ts';
 import { snapshotIsApplied } from '../../../../lib/checks/properties/snapshot.ts';
 import { noLeaseAfterTransfer } from '../../../../lib/checks/properties/transfer.ts';
 import { compacted, entries, isBroken, send, step, withDisk } from '../written-steps.ts';
@@ -46,8 +46,8 @@ test('a follower may load a snapshot later, or apply the entries that it has kep
 test('a follower may acknowledge a snapshot on disk before it discards the log there', (t) => {
   const state = compacted(3, 3, []);
   const replies = step('B', state, install, send({ type: 'InstallSnapshotReply', to: 'A' }));
-  t.notOk(isBroken(writtenBeforeSaid, withDisk(replies, { ...state, log: entries(1) })));
-  t.ok(isBroken(writtenBeforeSaid, withDisk(replies, { log: entries(1) })));
+  t.notOk(isBroken(persistedBeforePromised, withDisk(replies, { ...state, log: entries(1) })));
+  t.ok(isBroken(persistedBeforePromised, withDisk(replies, { log: entries(1) })));
   t.end();
 });
 
@@ -76,7 +76,7 @@ test('a removed leader may resign while it handles any event', (t) => {
   const preVote = { ...append, type: 'PreVote' };
   for (const [property, event] of [
     [staleLeadersChangeNothing, stale],
-    [oldRepliesDoNoHarm, rejection],
+    [staleRejectionsDoNotDepose, rejection],
     [preVotesChangeNothing, preVote],
     [refusalKeepsTimer, preVote],
   ]) {
@@ -177,7 +177,7 @@ test('a successor that has not begun its term yet may grant a pre-vote', (t) => 
   const takeOver = { type: 'TimeoutNow', from: 'A', to: 'B', term: 2 };
   const breaks = (event) =>
     isBroken(
-      preVotesAreHonest,
+      preVotesPredictVotes,
       step('B'),
       step('A', { role: 'leader' }, tick, send(append)),
       step('B', {}, append),

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import {
-  answersAreTrue,
+  answersFollowCommit,
   appliesInOrder,
   clientsAreSentToLeaders,
 } from '../../../../lib/checks/properties/state-machine.ts';
@@ -13,17 +13,20 @@ import {
   matchIndexOnlyGrows,
 } from '../../../../lib/checks/properties/leader.ts';
 import { stateMachineSafety } from '../../../../lib/checks/properties/log.ts';
-import { changesOverlap, everyGroupCommits } from '../../../../lib/checks/properties/membership.ts';
+import {
+  changesOverlap,
+  commitNeedsJointQuorum,
+} from '../../../../lib/checks/properties/membership.ts';
 import {
   timeoutsStartElections,
   votesAreNotRefused,
 } from '../../../../lib/checks/properties/rpc-handling.ts';
 import { committedIsOnDisk } from '../../../../lib/checks/properties/persistence.ts';
 import {
-  snapshotKeepsWhatFollows,
+  snapshotKeepsLogSuffix,
   snapshotsReplaceConflicts,
 } from '../../../../lib/checks/properties/snapshot.ts';
-import { successorIsComplete } from '../../../../lib/checks/properties/transfer.ts';
+import { successorHasCaughtUp } from '../../../../lib/checks/properties/transfer.ts';
 import { compacted, entries, isBroken, send, step, withDisk } from '../written-steps.ts';
 
 const tick = { type: 'HeartbeatTimeout' };
@@ -48,7 +51,7 @@ test('a snapshot of a new configuration is not taken for the configuration befor
   t.end();
 });
 
-const commitChecks = [commitNeedsMajority, committedIsOnDisk, everyGroupCommits];
+const commitChecks = [commitNeedsMajority, committedIsOnDisk, commitNeedsJointQuorum];
 
 /** Which checks object if A appends these changes, and commits the first although nobody else has it. */
 const objections = (was: object, ...log) =>
@@ -118,8 +121,8 @@ test('a snapshot may come with the entries after it', (t) => {
   t.notOk(breaks(snapshotsReplaceConflicts, entries(1, 1, 1), entries(3)));
   t.ok(breaks(snapshotsReplaceConflicts, entries(1, 1, 1), entries(1)));
   t.ok(breaks(snapshotsReplaceConflicts, entries(1), entries(1)), 'an old entry moves up');
-  t.notOk(breaks(snapshotKeepsWhatFollows, entries(2, 2, 2, 2), entries(3)));
-  t.ok(breaks(snapshotKeepsWhatFollows, entries(2, 2, 2, 2), entries(2)));
+  t.notOk(breaks(snapshotKeepsLogSuffix, entries(2, 2, 2, 2), entries(3)));
+  t.ok(breaks(snapshotKeepsLogSuffix, entries(2, 2, 2, 2), entries(2)));
   t.end();
 });
 
@@ -141,7 +144,7 @@ test('a node may answer from a snapshot whose entry no step has shown', (t) => {
   const answer = { type: 'answer', command: 'x=7', applied: true };
   const breaks = (log) =>
     isBroken(
-      answersAreTrue,
+      answersFollowCommit,
       leader({ log }),
       step('B'),
       leader(firstIsDone, tick),
@@ -207,7 +210,7 @@ test('the only voter may win in the step in which its timer runs out', (t) => {
 test('a leader may append an entry in the step in which it sends TimeoutNow', (t) => {
   const breaks = (log) =>
     isBroken(
-      successorIsComplete,
+      successorHasCaughtUp,
       step('B', { log }),
       leader({ log: entries(2) }),
       leader({ log: entries(2, 2) }, tick, send({ type: 'TimeoutNow', to: 'B' })),

@@ -2,12 +2,12 @@
 
 import test from 'tape';
 import { appliesInOrder } from '../../../../lib/checks/properties/state-machine.ts';
-import { votersKeepQuiet } from '../../../../lib/checks/properties/client.ts';
-import { candidatesWait } from '../../../../lib/checks/properties/election.ts';
+import { votersHonorLeases } from '../../../../lib/checks/properties/client.ts';
+import { candidatesDoNotGiveUpEarly } from '../../../../lib/checks/properties/election.ts';
 import {
-  followersOnlyLearn,
-  onlyConflictsDelete,
-  onlyLeadersCreate,
+  followersNeverCommitAhead,
+  onlyConflictsTruncate,
+  onlyLeadersCreateEntries,
 } from '../../../../lib/checks/properties/follower.ts';
 import { isBroken, send, step } from '../written-steps.ts';
 
@@ -26,13 +26,13 @@ test('a follower may store and commit later what its leader has sent, but nothin
       step('B', was, append),
       step('B', is, tick),
     );
-  t.notOk(later(onlyLeadersCreate, {}, { log: [entry] }));
-  t.ok(later(onlyLeadersCreate, {}, { log: [{ term: 2, command: 'x=2' }] }));
+  t.notOk(later(onlyLeadersCreateEntries, {}, { log: [entry] }));
+  t.ok(later(onlyLeadersCreateEntries, {}, { log: [{ term: 2, command: 'x=2' }] }));
   const old = { log: [{ term: 1, command: 'x=0' }] };
-  t.notOk(later(onlyConflictsDelete, old, { log: [entry] }));
-  t.ok(later(onlyConflictsDelete, old, { log: [] }));
-  t.notOk(later(followersOnlyLearn, {}, { commitIndex: 1 }));
-  t.ok(later(followersOnlyLearn, {}, { commitIndex: 2 }));
+  t.notOk(later(onlyConflictsTruncate, old, { log: [entry] }));
+  t.ok(later(onlyConflictsTruncate, old, { log: [] }));
+  t.notOk(later(followersNeverCommitAhead, {}, { commitIndex: 1 }));
+  t.ok(later(followersNeverCommitAhead, {}, { commitIndex: 2 }));
   t.end();
 });
 
@@ -42,7 +42,7 @@ test('a voter may measure its wait by any timer, and a pre-vote is no vote', (t)
   const vote = { type: 'RequestVoteReply', from: 'B', to: 'C', term: 3, voteGranted: true };
   const votes = (message, ...between) =>
     isBroken(
-      votersKeepQuiet,
+      votersHonorLeases,
       step('B', {}, append, send(reply)),
       ...between,
       step('B', {}, asks, send(message)),
@@ -73,7 +73,7 @@ test('an entry without a command may be applied as a no-op, but not as a write',
 test('a candidate may yield to a rival only if it cannot win, or only asks for pre-votes', (t) => {
   const yields = (peers, term, ...effects) =>
     isBroken(
-      candidatesWait,
+      candidatesDoNotGiveUpEarly,
       step('A', { role: 'candidate', votedFor: 'A', peers }, tick, ...effects),
       step('A', { votedFor: 'A', peers }, { type: 'RequestVote', from: 'B', to: 'A', term }),
     );

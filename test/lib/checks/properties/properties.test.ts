@@ -3,7 +3,7 @@
 
 import test from 'tape';
 import { chapters } from '../../../../chapters/chapters.ts';
-import { checkerOf } from '../../../../lib/checks/checker.ts';
+import { createChecker } from '../../../../lib/checks/checker.ts';
 import { describeViolation } from '../../../../lib/checks/property.ts';
 import type { NodeState } from '../../../../lib/node/contract.ts';
 import { Log } from '../../../../lib/node/log.ts';
@@ -36,7 +36,7 @@ function stateFrom(line: string): NodeState {
 
 /** The first violation when a run shows these states one after the other. */
 function violationIn(property: string, states: readonly NodeState[]) {
-  const check = checkerOf([propertyNamed(property, chapters)]);
+  const check = createChecker([propertyNamed(property, chapters)]);
   const found = states.map((state, index) => check({ step: index + 1, node: state.id, state }));
   return found.find((violation) => violation !== undefined);
 }
@@ -200,7 +200,7 @@ test('a node that has replied to a leader votes only for a candidate that the le
   const request = message('RequestVote', 'B', 'C', { term: 2 });
   const vote = message('RequestVoteReply', 'C', 'B', { term: 2, voteGranted: true });
   const votesAfter = (type: string) => {
-    const check = checkerOf([
+    const check = createChecker([
       propertyNamed('A node that hears from a leader does not vote', chapters),
     ]);
     const handle = (step: number, node: string, event: typeof heartbeat, said: typeof reply) => {

@@ -1,14 +1,17 @@
 // What a check says is true at the step that it names: it tells sent from received, and applied from installed.
 
 import test from 'tape';
-import { candidatesWait, voteIsKept } from '../../../../lib/checks/properties/election.ts';
-import { followersOnlyLearn } from '../../../../lib/checks/properties/follower.ts';
 import {
-  matchIndexIsTrue,
-  oldRepliesCountForNothing,
+  candidatesDoNotGiveUpEarly,
+  voteIsKept,
+} from '../../../../lib/checks/properties/election.ts';
+import { followersNeverCommitAhead } from '../../../../lib/checks/properties/follower.ts';
+import {
+  matchIndexIsReplicated,
+  staleRepliesAreIgnored,
 } from '../../../../lib/checks/properties/leader.ts';
 import { stateMachineSafety } from '../../../../lib/checks/properties/log.ts';
-import { votesGoToGoodLogs } from '../../../../lib/checks/properties/rpc-handling.ts';
+import { electionRestriction } from '../../../../lib/checks/properties/rpc-handling.ts';
 import { sayViolation } from '../../../../lib/checks/property.ts';
 import { snapshotCoversLog } from '../../../../lib/checks/properties/snapshot.ts';
 import { leadersAreElected } from '../../../../lib/checks/properties/vote-counting.ts';
@@ -38,7 +41,7 @@ test('a vote or a refusal that is still in flight is not denied', (t) => {
   );
   t.equal(
     said(
-      candidatesWait,
+      candidatesDoNotGiveUpEarly,
       ...start(vote('B', false)),
       step('A', { peers: ['B', 'C'] }, vote('C', false)),
     ),
@@ -52,7 +55,7 @@ test('a late message tells of its sender as it was then', (t) => {
   const voter = { log: entries(2) };
   t.equal(
     said(
-      votesGoToGoodLogs,
+      electionRestriction,
       step('A', { log: [] }, tick, send(request)),
       step('A', voter, tick),
       step('B', voter),
@@ -64,7 +67,7 @@ test('a late message tells of its sender as it was then', (t) => {
   const reply = { type: 'AppendEntriesReply', from: 'B', to: 'A' };
   t.match(
     said(
-      oldRepliesCountForNothing,
+      staleRepliesAreIgnored,
       step('A', { role: 'leader', currentTerm: 1 }, tick, send(append)),
       step('B', { currentTerm: 1 }, append, send(reply)),
       step('A', { role: 'leader' }, tick),
@@ -79,7 +82,7 @@ test('a false leaderCommit is not passed off as what the follower hears', (t) =>
   const append = { type: 'AppendEntries', from: 'A', to: 'B', leaderCommit: 1 };
   t.match(
     said(
-      followersOnlyLearn,
+      followersNeverCommitAhead,
       step('A', { role: 'leader', commitIndex: 0 }, tick, send(append)),
       step('B', {}),
       step('B', { commitIndex: 1 }, append),
@@ -102,7 +105,7 @@ test('two entries at one index are shown to differ', (t) => {
   const leader = { role: 'leader', peers: ['A'], log: entries(2) };
   t.match(
     said(
-      matchIndexIsTrue,
+      matchIndexIsReplicated,
       step('A', { log: entries(1) }),
       step('B', { ...leader, matchIndex: { A: 0 } }),
       step('B', { ...leader, matchIndex: { A: 1 } }, tick),
@@ -146,7 +149,7 @@ test('a follower that installs too long a snapshot is told whose snapshot it is'
   const snapshot = { lastIncludedIndex: 4, lastIncludedTerm: 1, machine: {} };
   t.match(
     said(
-      followersOnlyLearn,
+      followersNeverCommitAhead,
       step('A', { role: 'leader', commitIndex: 1 }, tick, send(install)),
       step('B', {}),
       step('B', { commitIndex: 4, snapshot }, install),

@@ -3,30 +3,30 @@
 import test from 'tape';
 import { clientsAreSentToLeaders } from '../../../../lib/checks/properties/state-machine.ts';
 import {
-  onlyConflictsDelete,
+  onlyConflictsTruncate,
   onlyLeadersReplicate,
 } from '../../../../lib/checks/properties/follower.ts';
-import { acknowledgmentsMoveOn } from '../../../../lib/checks/properties/leader.ts';
-import { repliesTellTheTerm } from '../../../../lib/checks/properties/rpc-handling.ts';
+import { acknowledgmentsAdvanceNextIndex } from '../../../../lib/checks/properties/leader.ts';
+import { repliesCarryCurrentTerm } from '../../../../lib/checks/properties/rpc-handling.ts';
 import type { NodeStep, Property } from '../../../../lib/checks/property.ts';
 import type { Effect, NodeState } from '../../../../lib/node/contract.ts';
 import {
-  everyGroupCommits,
-  leaderIsLeftInPeace,
+  commitNeedsJointQuorum,
+  candidatesDoNotDisruptLeader,
 } from '../../../../lib/checks/properties/membership.ts';
 import { readsAreConfirmed } from '../../../../lib/checks/properties/read.ts';
 import type { KeyValues } from '../../../../lib/node/key-value.ts';
 import type { Entry } from '../../../../lib/node/log.ts';
 import { Log } from '../../../../lib/node/log.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
-import { snapshotIsTrue } from '../../../../lib/checks/properties/snapshot.ts';
+import { snapshotMatchesAppliedState } from '../../../../lib/checks/properties/snapshot.ts';
 import { successorGetsVotes } from '../../../../lib/checks/properties/transfer.ts';
 import {
   groupsOf,
   isMajority,
-  meetsMajorities,
-  sayShare,
-  tooFew,
+  intersectsEveryQuorum,
+  sayVoterCount,
+  reportMissingQuorum,
 } from '../../../../lib/checks/quorums.ts';
 import { replayBehavior } from '../../../../lib/chapter/replay.ts';
 import { propertyNamed } from '../../../../lib/chapter/scenario.ts';
@@ -103,7 +103,7 @@ test('a follower neither sends entries, deletes them by itself, nor sends client
   const sends = says(onlyLeadersReplicate, {}, {}, { type: 'send', message });
   t.equal(sends, 'A sends AppendEntries to C');
   const log = Log.of([{ term: 1, command: 'x=1' }]);
-  const deletes = says(onlyConflictsDelete, { log }, { log: Log.empty });
+  const deletes = says(onlyConflictsTruncate, { log }, { log: Log.empty });
   t.equal(deletes, 'A handles Late and deletes it');
   const answer = { type: 'answer', command: 'x=1', applied: false, leaderId: 'A' } as const;
   t.equal(says(clientsAreSentToLeaders, {}, {}, answer), 'A sends a client to itself');
@@ -113,7 +113,7 @@ test('a follower neither sends entries, deletes them by itself, nor sends client
 test('a node replies with its own term', (t) => {
   const reply = (term: number) => {
     const message = { type: 'AppendEntriesReply', from: 'A', to: 'B', term };
-    return says(repliesTellTheTerm, {}, {}, { type: 'send', message });
+    return says(repliesCarryCurrentTerm, {}, {}, { type: 'send', message });
   };
   t.equal(reply(1), 'A replies to B with term 1');
   t.equal(reply(2), undefined);
@@ -123,8 +123,11 @@ test('a node replies with its own term', (t) => {
 test('a leader does not send again what was just acknowledged', (t) => {
   const was = { role: 'leader', matchIndex: { B: 0, C: 0 }, nextIndex: { B: 1, C: 1 } } as const;
   const is = { matchIndex: { B: 1, C: 0 } };
-  t.equal(says(acknowledgmentsMoveOn, was, is), 'A still has nextIndex 1 for B');
-  t.equal(says(acknowledgmentsMoveOn, was, { ...is, nextIndex: { B: 2, C: 1 } }), undefined);
+  t.equal(says(acknowledgmentsAdvanceNextIndex, was, is), 'A still has nextIndex 1 for B');
+  t.equal(
+    says(acknowledgmentsAdvanceNextIndex, was, { ...is, nextIndex: { B: 2, C: 1 } }),
+    undefined,
+  );
   t.end();
 });
 
@@ -141,7 +144,7 @@ test('a leader that commits is not accused for a reply that it has counted and f
     matchIndex: { B: 0, C: 1 },
   };
   const commitsWith = (matchIndex: object) =>
-    everyGroupCommits.watch()(
+    commitNeedsJointQuorum.watch()(
       { step: 2, node: 'A', event, state: { ...state, commitIndex: 1, matchIndex } },
       { step: 1, node: 'A', state },
     );
@@ -170,11 +173,11 @@ test('a majority of two groups is a majority of each', (t) => {
   t.ok(isMajority(joint, new Set(['A', 'C', 'D'])));
   t.notOk(isMajority(joint, new Set(['C', 'D', 'E'])), 'one of three old voters');
   t.notOk(isMajority(joint, new Set(['A', 'B', 'X'])), 'no new voter');
-  t.ok(meetsMajorities([['A', 'B']], new Set(['A'])), 'half of two share a node with both');
-  t.notOk(meetsMajorities([['A', 'B', 'C']], new Set(['A'])));
-  t.equal(sayShare([['B']], 'nodes', new Set(['A'])), 'of 1 node, 0');
+  t.ok(intersectsEveryQuorum([['A', 'B']], new Set(['A'])), 'half of two share a node with both');
+  t.notOk(intersectsEveryQuorum([['A', 'B', 'C']], new Set(['A'])));
+  t.equal(sayVoterCount([['B']], 'nodes', new Set(['A'])), 'of 1 node, 0');
   t.deepEqual(
-    tooFew(
+    reportMissingQuorum(
       new Set(['A']),
       { id: 'A', configuration: [['B']] },
       (others) => `has no vote from ${others}`,
@@ -183,7 +186,7 @@ test('a majority of two groups is a majority of each', (t) => {
     ['A needs the only voter, B, and has no vote from B', 'A leads'],
   );
   t.equal(
-    sayShare(joint, 'nodes', new Set(['C', 'D'])),
+    sayVoterCount(joint, 'nodes', new Set(['C', 'D'])),
     'in the joint configuration, of the nodes A B C, 1, and of C D E, 2',
   );
   t.deepEqual(
@@ -210,7 +213,7 @@ test('any node may answer a read at once if it went into the log, whatever its f
 });
 
 test('snapshots are compared even if nodes have their own names for the state machine', (t) => {
-  const watch = snapshotIsTrue.watch();
+  const watch = snapshotMatchesAppliedState.watch();
   const install = (step: number, node: string, machine: KeyValues) => {
     const snapshot = { lastIncludedIndex: 2, lastIncludedTerm: 1, machine, sessions: {} };
     const state = { id: node, peers: [], role: 'follower', snapshot, keys: machine } as const;
@@ -223,7 +226,7 @@ test('snapshots are compared even if nodes have their own names for the state ma
 });
 
 test('a vote that a leader has asked for may be late, even if its candidate was asked again since then', (t) => {
-  const watch = leaderIsLeftInPeace.watch();
+  const watch = candidatesDoNotDisruptLeader.watch();
   const node = (id: string, currentTerm: number, more: object = {}) => ({
     ...{ id, peers: [], role: 'candidate' as const, currentTerm },
     ...more,

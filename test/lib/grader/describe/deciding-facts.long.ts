@@ -17,7 +17,7 @@ import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { replacing } from '../../../../lib/rules/node.ts';
 import { rulesFor } from '../../../../lib/rules/rule.ts';
 import { readsAfterElection } from '../../../../lib/trials/safety/reads-after-election.ts';
-import { tryOut } from '../../../../lib/trials/trial.ts';
+import { playTrial } from '../../../../lib/trials/trial.ts';
 import { filledInExercise } from '../../../../apps/grader/exercises/exercises.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
@@ -35,7 +35,7 @@ test('a new leader whose read waits only for the next heartbeat gives a stale an
   const node = replacing(clients, waitsForHeartbeat);
   const problems = planRuns(assignmentNamed('09-clients')!, 1)
     .filter(({ script }) => script.name === readsAfterElection.name)
-    .map(({ seed }) => tryOut(readsAfterElection, node, seed, [linearizability], {}).problem);
+    .map(({ seed }) => playTrial(readsAfterElection, node, seed, [linearizability], {}).problem);
   t.match(problems.join(), /Ben read/);
   t.end();
 });

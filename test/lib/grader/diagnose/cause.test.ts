@@ -1,7 +1,7 @@
 // The cause of a failure is a rule: by swapping for a list of rules, and by the lines of Figure 2 for any other node.
 
 import test from 'tape';
-import { leadersTellTheTruth } from '../../../../lib/checks/requirements/servers.ts';
+import { appendEntriesDescribesLog } from '../../../../lib/checks/requirements/servers.ts';
 import { FirstIndexValidator } from '../../../../lib/grader/contract/first-index.ts';
 import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
@@ -173,7 +173,12 @@ test("a request that points past its leader's log breaks a line", (t) => {
   const objection = (prevLogIndex) => {
     const message = { type: 'AppendEntries', from: 'A', to: 'B', prevLogIndex, prevLogTerm: 1 };
     const effects = [{ type: 'send', message }];
-    return leadersTellTheTruth.watch()({ step: 1, node: 'A', state: withOneEntry, effects })?.[1];
+    return appendEntriesDescribesLog.watch()({
+      step: 1,
+      node: 'A',
+      state: withOneEntry,
+      effects,
+    })?.[1];
   };
   t.deepEqual([1, 2].map(objection), [undefined, 'A sends B prevLogIndex 2']);
   t.end();

@@ -3,7 +3,7 @@
 import test from 'tape';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { usesLeases } from '../../../../lib/trials/liveness/clients.ts';
+import { usesLeases } from '../../../../lib/trials/safety/stale-reads.ts';
 import { designOf, features } from '../../../plain/family/design.ts';
 import { assignmentFor } from '../../../plain/family/marks.ts';
 import { withOtherNames } from '../../../plain/family/names.ts';

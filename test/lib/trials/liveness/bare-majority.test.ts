@@ -7,7 +7,7 @@ import { assess } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { isPassed } from '../../../../lib/grader/report/report.ts';
 import { singleFaults } from '../../../../lib/trials/liveness/bare-majority.ts';
-import { tryOut } from '../../../../lib/trials/trial.ts';
+import { playTrial } from '../../../../lib/trials/trial.ts';
 import { figure2With } from '../../../bugs/plain.ts';
 import { stalls } from '../../../bugs/stalls.ts';
 import { designOf } from '../../../plain/family/design.ts';
@@ -51,7 +51,7 @@ test('a leader may send only one entry per heartbeat', (t) => {
 test('each single fault leads to a different run', (t) => {
   const { node } = assignmentNamed('04-replication');
   const runs = Array.from({ length: singleFaults.runs }, (_, seed) =>
-    JSON.stringify(tryOut(singleFaults, node, seed, [], {}).run.acts),
+    JSON.stringify(playTrial(singleFaults, node, seed, [], {}).run.acts),
   );
   t.equal(new Set(runs).size, runs.length);
   t.end();

@@ -3,7 +3,7 @@
 import test from 'tape';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { repairsLogs } from '../../../../lib/trials/liveness/replication.ts';
-import { tryOut } from '../../../../lib/trials/trial.ts';
+import { playTrial } from '../../../../lib/trials/trial.ts';
 import { hosts } from '../../../plain/family/hosts.ts';
 import { assignmentFor } from '../../../plain/family/marks.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
@@ -30,7 +30,7 @@ const afterOldAcknowledgment = (node, next) => ({
 const problemsOf = (node) =>
   planRuns(assignmentFor(design), 1)
     .filter(({ goal }) => goal === repairsLogs)
-    .flatMap(({ script, seed }) => tryOut(script, node, seed, [], {}).problem ?? []);
+    .flatMap(({ script, seed }) => playTrial(script, node, seed, [], {}).problem ?? []);
 
 for (const entriesPerMessage of [1, 8, 64, 100]) {
   (entriesPerMessage > 8 ? longTest : test)(

@@ -10,7 +10,7 @@ import { assess } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { deafLeader } from '../../../../lib/trials/liveness/partitions.ts';
 import { changesOfMembers } from '../../../../lib/trials/liveness/membership.ts';
-import { tryOut } from '../../../../lib/trials/trial.ts';
+import { playTrial } from '../../../../lib/trials/trial.ts';
 import { inChapter11 } from '../../../bugs/in-chapter.ts';
 import { textbookNode } from '../../../plain/family/textbook.ts';
 
@@ -61,8 +61,13 @@ test('a removed leader that counts itself among those it hears is told not to', 
 test('a removed leader has to step down only where CheckQuorum is asked for', (t) => {
   const { abilities } = withFeatures(['membership']).rubric;
   t.equal(
-    tryOut(changesOfMembers, textbookNode(['membership'], { changes: 'single' }), 2, [], abilities)
-      .problem,
+    playTrial(
+      changesOfMembers,
+      textbookNode(['membership'], { changes: 'single' }),
+      2,
+      [],
+      abilities,
+    ).problem,
     undefined,
   );
   for (const { name, rubric } of gradedChapters) {

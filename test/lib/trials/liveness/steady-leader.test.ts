@@ -2,13 +2,13 @@
 
 import test from 'tape';
 import { steadyLeader } from '../../../../lib/trials/liveness/steady-leader.ts';
-import { tryOut } from '../../../../lib/trials/trial.ts';
+import { playTrial } from '../../../../lib/trials/trial.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { chapterNamed } from '../../../support.ts';
 
 function problemOf({ chapter, node }) {
   const { abilities } = chapterNamed(chapter).rubric;
-  const problemIn = (seed) => tryOut(steadyLeader, node, seed, [], abilities).problem;
+  const problemIn = (seed) => playTrial(steadyLeader, node, seed, [], abilities).problem;
   return problemIn(0) ?? problemIn(1) ?? problemIn(2);
 }
 

@@ -4,7 +4,7 @@ import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { leadersHearQuorum } from '../../../../lib/checks/properties/check-quorum.ts';
 import { BigMoves } from '../../../../lib/trials/nemesis/big-moves.ts';
-import { nodesNamed, tryOut } from '../../../../lib/trials/trial.ts';
+import { nodesNamed, playTrial } from '../../../../lib/trials/trial.ts';
 import { stalls } from '../../../bugs/stalls.ts';
 import { designOf, firstWithFeatures } from '../../../plain/family/design.ts';
 import { assignmentFor } from '../../../plain/family/marks.ts';
@@ -21,7 +21,7 @@ const seedsFrom = (first, length) => Array.from({ length }, (_, place) => first 
 const problemsOf = (node, { rubric: { abilities } }, seeds, script = bigMoves): string[] =>
   seeds.flatMap((seed) => {
     const properties = abilities.checkQuorum ? [leadersHearQuorum] : [];
-    return tryOut(script, node, seed, properties, abilities).problem ?? [];
+    return playTrial(script, node, seed, properties, abilities).problem ?? [];
   });
 
 for (const [name, problem] of [

@@ -3,8 +3,11 @@
 import test from 'tape';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { currentLeader, replicate } from '../../../../lib/trials/drivers/expectations.ts';
-import { repairOnly, serveDespiteFaults } from '../../../../lib/trials/nemesis/lasting-faults.ts';
+import { currentLeader, expectReplicated } from '../../../../lib/trials/drivers/expectations.ts';
+import {
+  repairOnly,
+  expectAnswersDespiteFaults,
+} from '../../../../lib/trials/nemesis/lasting-faults.ts';
 import { missedIn, nodesNamed, others } from '../../../../lib/trials/trial.ts';
 
 const tolerant = withFeatures(['check-quorum', 'prevote']);
@@ -34,10 +37,10 @@ test('if either feature is not graded, the other nodes are cut off', (t) => {
 test('a deaf leader that blocks the majority is blamed only if CheckQuorum is graded', (t) => {
   const problemOf = ({ node }, { rubric }) => {
     const run = new Run(node, { nodes: nodesNamed(3), seed: 1 });
-    replicate(run, 'x=1');
+    expectReplicated(run, 'x=1');
     const { id } = currentLeader(run);
     for (const each of others(run, id)) run.cut(each, id);
-    return missedIn(() => serveDespiteFaults(run, 'goes', rubric.abilities))?.message;
+    return missedIn(() => expectAnswersDespiteFaults(run, 'goes', rubric.abilities))?.message;
   };
   const onlyPreVote = withFeatures(['prevote']);
   t.match(

@@ -6,12 +6,15 @@ import { withFeatures } from '../../../../chapters/teaching/features.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { changeTo, votersOf } from '../../../../lib/trials/drivers/administrator.ts';
-import { currentLeader, serve } from '../../../../lib/trials/drivers/expectations.ts';
-import { fewestOf, withFewest } from '../../../../lib/trials/nemesis/minimal-quorum.ts';
+import { changeVotersTo, votersOf } from '../../../../lib/trials/drivers/administrator.ts';
+import { currentLeader, expectAnswered } from '../../../../lib/trials/drivers/expectations.ts';
+import {
+  findMinimalQuorum,
+  withMinimalQuorum,
+} from '../../../../lib/trials/nemesis/minimal-quorum.ts';
 import { changesOfMembers, unreachableNode } from '../../../../lib/trials/liveness/membership.ts';
 import { stormsWithChanges } from '../../../../lib/trials/liveness/survive-storms.ts';
-import { nodesNamed, others, tryOut } from '../../../../lib/trials/trial.ts';
+import { nodesNamed, others, playTrial } from '../../../../lib/trials/trial.ts';
 import { tooMany } from '../../../bugs/too-many.ts';
 import { textbookNode } from '../../../plain/family/textbook.ts';
 import { majorityOfTheUnion } from '../../../bugs/edited.ts';
@@ -29,7 +32,7 @@ function fewest(states, leader = 'goes'): string {
     return { id, peers, role, configuration, log };
   };
   const run = new Run({ init, step: (state) => ({ state, effects: [] }) }, { nodes });
-  return fewestOf(run, nodes, { leader }).join('');
+  return findMinimalQuorum(run, nodes, { leader }).join('');
 }
 
 test('a joint configuration takes a majority of each group, and no more', (t) => {
@@ -61,12 +64,12 @@ test('a removed leader stays if nobody else can win', (t) => {
 
 test('nodes that their own change makes too few are not blamed, and get help', (t) => {
   const run = new Run(membership.node, { nodes: nodesNamed(3), seed: 1 });
-  serve(run, 'x=1');
+  expectAnswered(run, 'x=1');
   const { id } = currentLeader(run);
   const served = [];
-  withFewest(run, { rest: 'down', leader: 'stays' }, (run, kept) => {
-    if (votersOf(run, id).length === 3) changeTo(run, [id, ...others(run, ...kept)]);
-    serve(run, 'x=2', kept);
+  withMinimalQuorum(run, { rest: 'down', leader: 'stays' }, (run, kept) => {
+    if (votersOf(run, id).length === 3) changeVotersTo(run, [id, ...others(run, ...kept)]);
+    expectAnswered(run, 'x=2', kept);
     served.push(kept.toSorted());
   });
   t.deepEqual(served, [votersOf(run, id)]);
@@ -77,7 +80,7 @@ test('nodes that their own change makes too few are not blamed, and get help', (
 test('each mistake that needs too many nodes misses a goal', (t) => {
   for (const { name, node } of tooMany) {
     const misses = (goal, seed) =>
-      tryOut(goal, node, seed, [], membership.rubric.abilities).problem;
+      playTrial(goal, node, seed, [], membership.rubric.abilities).problem;
     t.ok(
       misses(changesOfMembers, 1) ?? misses(changesOfMembers, 0) ?? misses(unreachableNode, 0),
       name,
@@ -88,7 +91,7 @@ test('each mistake that needs too many nodes misses a goal', (t) => {
 
 test('without PreVote, new nodes whose terms are ahead do not keep a change from ending', (t) => {
   const { abilities } = withFeatures(['membership']).rubric;
-  const { problem } = tryOut(
+  const { problem } = playTrial(
     stormsWithChanges,
     textbookNode(['membership'], { changes: 'single' }),
     41,

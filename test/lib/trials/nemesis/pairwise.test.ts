@@ -1,7 +1,7 @@
 // The first few choices have every pair of values.
 
 import test from 'tape';
-import { Combinations } from '../../../../lib/trials/nemesis/pairwise.ts';
+import { PairwiseCombinations } from '../../../../lib/trials/nemesis/pairwise.ts';
 
 const factors = {
   size: [2, 3, 5],
@@ -11,7 +11,7 @@ const factors = {
 };
 
 test('a few choices cover every pair of values, and later seeds get others', (t) => {
-  const combinations = new Combinations(factors);
+  const combinations = new PairwiseCombinations(factors);
   const covering = combinations.covering.map((_, seed) => combinations.of(seed));
   const values = Object.entries(factors).flatMap(([name, all]) =>
     all.map((value) => ({ name, value })),

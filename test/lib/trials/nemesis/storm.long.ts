@@ -8,7 +8,7 @@ import {
   stormyTiming,
 } from '../../../../lib/trials/nemesis/fault-mixes.ts';
 import { stormsOf } from '../../../../lib/trials/liveness/survive-storms.ts';
-import { tryOut } from '../../../../lib/trials/trial.ts';
+import { playTrial } from '../../../../lib/trials/trial.ts';
 import { chapterNamed } from '../../../support.ts';
 import { inThisPart, isNightly } from '../../../tiers.ts';
 
@@ -34,7 +34,7 @@ for (const name of [
   test(`the rules of ${name} get through ${seeds.length} storms`, (t) => {
     const { node, properties, rubric } = chapterNamed(name);
     const problems = seeds.map((seed) => {
-      const { problem } = tryOut(storms, node, seed, properties, rubric.abilities);
+      const { problem } = playTrial(storms, node, seed, properties, rubric.abilities);
       return problem ? [`seed ${seed}: ${problem}`] : [];
     });
     t.deepEqual(problems.flat(), []);

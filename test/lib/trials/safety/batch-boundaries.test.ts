@@ -5,11 +5,11 @@ import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { batchSizeOf } from '../../../../lib/trials/drivers/batch-size.ts';
 import {
-  backByHint,
-  backByOldRequests,
+  backoffByHint,
+  backoffByOldRequests,
   batchOfOldEntries,
 } from '../../../../lib/trials/safety/batch-boundaries.ts';
-import { leadsAgain } from '../../../../lib/trials/safety/stale-match-index.ts';
+import { staleMatchIndex } from '../../../../lib/trials/safety/stale-match-index.ts';
 import { hosts } from '../../../plain/family/hosts.ts';
 import { assignmentFor, catchOf } from '../../../plain/family/marks.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
@@ -23,7 +23,7 @@ const mistakes = [
 const base = hosts['eight-by-term'];
 
 function tellsApart(t, design, planted, assignment = assignmentFor(design)) {
-  const trials = [leadsAgain, backByHint, backByOldRequests, batchOfOldEntries];
+  const trials = [staleMatchIndex, backoffByHint, backoffByOldRequests, batchOfOldEntries];
   const plans = planRuns(assignment, 1).filter(({ script }) => trials.includes(script));
   t.equal(catchOf(design, assignment, plans), undefined);
   for (const mistake of planted) t.ok(catchOf({ ...design, mistake }, assignment, plans), mistake);

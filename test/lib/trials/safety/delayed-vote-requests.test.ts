@@ -4,8 +4,8 @@ import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { awkwardRequests } from '../../../../lib/trials/safety/delayed-vote-requests.ts';
-import { startOf } from '../../../../lib/trials/trial.ts';
+import { delayedVoteRequests } from '../../../../lib/trials/safety/delayed-vote-requests.ts';
+import { emptyRunOf } from '../../../../lib/trials/trial.ts';
 import { preVote } from '../../../bugs/pre-vote.ts';
 import figure2 from '../../../plain/figure-2.ts';
 
@@ -13,11 +13,11 @@ const chapter = assignmentNamed('07-prevote');
 
 /** For each run, the event that a node handled just before the last requests of C, and their types. */
 function listInterruptions(node) {
-  return Array.from({ length: awkwardRequests.runs }, (_, seed) => {
-    const run = startOf(awkwardRequests, node, seed);
+  return Array.from({ length: delayedVoteRequests.runs }, (_, seed) => {
+    const run = emptyRunOf(delayedVoteRequests, node, seed);
     const steps = [];
     run.listen((step) => steps.push(step));
-    awkwardRequests.play(run, seed, {});
+    delayedVoteRequests.play(run, seed, {});
     const receiver = steps.findLast(({ event }) => event?.from === 'C').node;
     const start = steps.findLastIndex(({ event }) => event?.type === 'ElectionTimeout');
     const events = steps.slice(start).flatMap((step) => (step.node === receiver ? step.event : []));
@@ -52,7 +52,7 @@ test('requests for two terms arrive after each step, with and without PreVote', 
 });
 
 test('a follower that grants a pre-vote while its log is being repaired departs from the dissertation', (t) => {
-  const plans = planRuns(chapter, 1).filter(({ script }) => script === awkwardRequests);
+  const plans = planRuns(chapter, 1).filter(({ script }) => script === delayedVoteRequests);
   const listDepartures = (node) =>
     judge(chapter, node, 1, { plans }).departures.map(({ check }) => check.property.name);
   const { node } = preVote.find(({ name }) => name === 'conflict-is-no-contact');

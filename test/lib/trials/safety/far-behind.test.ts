@@ -4,14 +4,14 @@ import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { commitIsInLog } from '../../../../lib/checks/properties/follower.ts';
 import { farBehind } from '../../../../lib/trials/safety/far-behind.ts';
-import { tryOut } from '../../../../lib/trials/trial.ts';
+import { playTrial } from '../../../../lib/trials/trial.ts';
 import { hosts } from '../../../plain/family/hosts.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
 
 const { rubric } = assignmentNamed('capstone-replicate');
 
 const violationOf = (node) =>
-  tryOut(farBehind, node, 0, [commitIsInLog], rubric.abilities).run.violation;
+  playTrial(farBehind, node, 0, [commitIsInLog], rubric.abilities).run.violation;
 
 /** The same node, but it takes all of leaderCommit from a request that it accepts. */
 const withoutMinimum = (node) => ({

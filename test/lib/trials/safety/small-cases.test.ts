@@ -8,7 +8,7 @@ import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { runActs } from '../../../../lib/search/shorten.ts';
 import { smallCommits, smallVotes } from '../../../../lib/trials/safety/small-cases.ts';
-import { startOf } from '../../../../lib/trials/trial.ts';
+import { emptyRunOf } from '../../../../lib/trials/trial.ts';
 import { figure2With } from '../../../bugs/plain.ts';
 import figure2 from '../../../plain/figure-2.ts';
 
@@ -22,7 +22,7 @@ function inSmallCases(name, node) {
 function seenIn(cases, see) {
   const seen = new Set();
   for (let seed = 0; seed < cases.runs; seed++) {
-    const run = startOf(cases, figure2, seed);
+    const run = emptyRunOf(cases, figure2, seed);
     run.listen((step) => seen.add(see(step, run)));
     cases.play(run, seed, {});
   }

@@ -1,15 +1,15 @@
 // The relay gets to its end with different designs, and shows what a node makes of a snapshot that it has only received.
 
 import test from 'tape';
-import { snapshotsNameTheirEnd } from '../../../../lib/checks/properties/snapshot.ts';
-import { relay } from '../../../../lib/trials/safety/snapshot-relay.ts';
-import { logAt, tryOut } from '../../../../lib/trials/trial.ts';
+import { lastIncludedTermIsCorrect } from '../../../../lib/checks/properties/snapshot.ts';
+import { snapshotRelay } from '../../../../lib/trials/safety/snapshot-relay.ts';
+import { logAt, playTrial } from '../../../../lib/trials/trial.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
 import { paces } from '../../../plain/family/paces.ts';
 import { chapterNamed } from '../../../support.ts';
 
-const played = (node) => tryOut(relay, node, 0, [snapshotsNameTheirEnd], {});
+const played = (node) => playTrial(snapshotRelay, node, 0, [lastIncludedTermIsCorrect], {});
 
 test('the last node of the relay leads, and the first one ends up with its log', (t) => {
   for (const node of [chapterNamed('10-snapshots').node, ...Object.values(paces).map(nodeWith)]) {

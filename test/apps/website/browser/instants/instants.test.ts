@@ -10,7 +10,7 @@ import {
 } from '../../../../../apps/website/browser/instants/histories.ts';
 import { contradictionIn } from '../../../../../apps/website/markdown/contradiction.ts';
 import { precedes } from '../../../../../lib/checks/operation.ts';
-import { explain } from '../../../../../lib/checks/linearizability/search.ts';
+import { findLinearization } from '../../../../../lib/checks/linearizability/search.ts';
 import { root } from '../../../../../lib/root.ts';
 import { readTrace } from '../../../../../lib/trace/files.ts';
 
@@ -32,7 +32,7 @@ function ordersOf(operations) {
   ];
 }
 
-const isLinearizable = (operations) => explain(operations) !== undefined;
+const isLinearizable = (operations) => findLinearization(operations) !== undefined;
 
 test('the figure and the checker agree about every order, and about each history', (t) => {
   const found = histories.map(({ operations }) => {

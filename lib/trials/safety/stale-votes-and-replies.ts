@@ -5,7 +5,7 @@ import type { NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { startElection } from '../drivers/deliver.ts';
 import type { Steering } from '../drivers/steering.ts';
-import { steered } from '../drivers/steering.ts';
+import { steeredRun } from '../drivers/steering.ts';
 
 /** Whether a message is for A, or leaves the length of its receiver's log unchanged. */
 function bringsNoEntry({ run }: Steering, { message }: Envelope): boolean {
@@ -18,12 +18,12 @@ function bringsNoEntry({ run }: Steering, { message }: Envelope): boolean {
 const voters = ['C', 'E'];
 
 /** A node begins a term, after a pre-vote if it needs one. Returns its requests for votes, which are late. */
-function campaign(steer: Steering, candidate: NodeId): Envelope[] {
+function beginTermUnheard(steer: Steering, candidate: NodeId): Envelope[] {
   const { run } = steer;
   const { currentTerm } = run.stateOf(candidate);
   const requests: Envelope[] = [];
   startElection(run, [candidate, ...voters], candidate);
-  steer.talk([candidate, ...voters], (envelope) => {
+  steer.deliverWithin([candidate, ...voters], (envelope) => {
     if (run.stateOf(candidate).currentTerm === currentTerm) return true;
     if (envelope.message.type === 'RequestVote') requests.push(steer.delay(envelope));
     return false;
@@ -38,15 +38,15 @@ function campaign(steer: Steering, candidate: NodeId): Envelope[] {
 function requestVotesAfterElection(steer: Steering, restarts: boolean): void {
   const { run } = steer;
   steer.elect('D', 'A', 'B', ...voters);
-  steer.fill('D', 1);
-  steer.spread('D', 'A');
-  steer.spread('D', 'B');
-  const requestsOfA = campaign(steer, 'A');
-  const requestsOfB = campaign(steer, 'B');
+  steer.appendUpTo('D', 1);
+  steer.replicateWithoutLastAck('D', 'A');
+  steer.replicateWithoutLastAck('D', 'B');
+  const requestsOfA = beginTermUnheard(steer, 'A');
+  const requestsOfB = beginTermUnheard(steer, 'B');
   for (const request of requestsOfA) steer.act('deliver', request);
-  steer.talk(['A', ...voters], (envelope) => bringsNoEntry(steer, envelope));
-  steer.beat('A');
-  steer.talk(['A', ...voters], (envelope) => bringsNoEntry(steer, envelope));
+  steer.deliverWithin(['A', ...voters], (envelope) => bringsNoEntry(steer, envelope));
+  steer.fireHeartbeat('A');
+  steer.deliverWithin(['A', ...voters], (envelope) => bringsNoEntry(steer, envelope));
   for (const node of restarts ? voters : []) {
     run.crash(node);
     run.restart(node);
@@ -56,17 +56,17 @@ function requestVotesAfterElection(steer: Steering, restarts: boolean): void {
     for (const node of voters) run.attempt({ type: 'timeout', node, timer });
     steer.dropWaiting();
     for (const request of requestsOfB) steer.act('deliver', steer.copy(request));
-    steer.talk(['B', ...voters]);
+    steer.deliverWithin(['B', ...voters]);
   }
 }
 
 /** Exposes a voter that clears votedFor when it hears from the leader of its term. */
-export const lateRival = steered('late-rival', 5, (steer) =>
+export const lateRival = steeredRun('late-rival', 5, (steer) =>
   requestVotesAfterElection(steer, false),
 );
 
 /** Exposes a voter that doesn't restore votedFor after a restart. */
-export const rivalAfterRestart = steered('rival-after-restart', 5, (steer) =>
+export const rivalAfterRestart = steeredRun('rival-after-restart', 5, (steer) =>
   requestVotesAfterElection(steer, true),
 );
 
@@ -74,15 +74,15 @@ export const rivalAfterRestart = steered('rival-after-restart', 5, (steer) =>
  * Exposes a leader that counts acknowledgments of an earlier term. A leader that numbers its requests may reuse the numbers after a
  * restart, and then only the term shows that a reply is stale.
  */
-export const repliesAfterRestart = steered('replies-after-restart', 3, (steer) => {
+export const repliesAfterRestart = steeredRun('replies-after-restart', 3, (steer) => {
   const { run } = steer;
   const staleReplies: Envelope[] = [];
   const lead = (arrives: (envelope: Envelope) => boolean) => {
     steer.elect('A', 'B', 'C');
     for (let left = 3; left > 0; left--) {
       steer.append('A');
-      steer.beat('A');
-      steer.talk(run.cluster.nodes, arrives);
+      steer.fireHeartbeat('A');
+      steer.deliverWithin(run.cluster.nodes, arrives);
     }
   };
   lead((envelope) => {
@@ -95,5 +95,5 @@ export const repliesAfterRestart = steered('replies-after-restart', 3, (steer) =
   lead((envelope) => bringsNoEntry(steer, envelope));
   for (const reply of staleReplies) steer.act('deliver', reply);
   // Some leaders commit only with a heartbeat.
-  steer.beat('A');
+  steer.fireHeartbeat('A');
 });

@@ -5,7 +5,7 @@ import {
   lateRival,
   repliesAfterRestart,
   rivalAfterRestart,
-} from '../../../../lib/trials/safety/stragglers.ts';
+} from '../../../../lib/trials/safety/stale-votes-and-replies.ts';
 import type { ShortRun } from '../../../../lib/trials/trial.ts';
 import type { Design } from '../../../plain/family/design.ts';
 import { hostNames, hosts } from '../../../plain/family/hosts.ts';

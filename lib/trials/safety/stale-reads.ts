@@ -1,0 +1,111 @@
+// Runs in which clients read at a leader that has been replaced without knowing it (thesis §6.4).
+
+import type { Random, Timing } from '../../cluster/random.ts';
+import { electionTimeout, heartbeatInterval, seededTiming } from '../../cluster/random.ts';
+import { Run } from '../../cluster/run.ts';
+import type { NodeId, RaftNode } from '../../node/contract.ts';
+import { changeVotersTo } from '../drivers/administrator.ts';
+import {
+  TrackedCommand,
+  waitForLeader,
+  leaderOf,
+  expectAnswered,
+  waitFor,
+} from '../drivers/expectations.ts';
+import type { ShortRun } from '../trial.ts';
+import { leads, missedIn, nodesNamed, others, restartAll } from '../trial.ts';
+
+/** A lease must hold even if elections start as early as they may, and take almost no time. */
+const earliestElections = (random: Random): Timing => ({
+  ...seededTiming(random, { low: 1, high: 3 }),
+  election: () => electionTimeout.low + random.between(0, 30),
+});
+
+/** A client writes as soon as there is a new leader, and then others read at the old one. */
+function readAtOldLeader(run: Run, old: NodeId): void {
+  const write = new TrackedCommand(run, { client: 'Ben', sequence: 2, command: 'x=2' });
+  const next = () => others(run, old).find((id) => leads(run, id));
+  const id = waitFor(run, 1000, next);
+  if (id === undefined) return;
+  write.sendTo({ id, term: run.stateOf(id).currentTerm ?? 0 });
+  waitFor(run, 200, () => write.answer);
+  run.request(old, { client: 'Ann', sequence: 1, command: 'x?', read: 'lease' });
+  run.request(old, { client: 'Cleo', sequence: 1, command: 'x?', read: 'index' });
+  run.runFor(100);
+}
+
+/** Waits until just after the leader's next CheckQuorum, when fresh replies have arrived. It then takes two more checks to depose it. */
+const passQuorumCheck = (run: Run, leader: NodeId): void =>
+  run.runFor(
+    (run.cluster.timerDue(leader, 'election') ?? 0) - run.cluster.now + heartbeatInterval + 10,
+  );
+
+const sizes = [3, 3, 3, 4, 5, 6, 7];
+
+/**
+ * Exposes a deposed leader that serves a stale read, because it skips the quorum round or its lease is too long. It is partitioned
+ * away with the largest possible minority: two followers, in a cluster of seven.
+ */
+export const readsAtOldLeader: ShortRun = {
+  name: 'reads-at-old-leader',
+  runs: sizes.length,
+  nodes: (seed) => nodesNamed(sizes[seed % sizes.length] ?? 3),
+  timing: earliestElections,
+  play(run) {
+    expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x=1' });
+    const old = waitForLeader(run).id;
+    const minority = [old, ...others(run, old).toReversed()].slice(
+      0,
+      (run.cluster.nodes.length - 1) / 2,
+    );
+    const majority = others(run, ...minority);
+    passQuorumCheck(run, old);
+    run.partition(minority, majority);
+    // Only the first node of the majority can win. A split vote would give the old leader time to step down.
+    const voters = majority.slice(1);
+    for (const from of voters) for (const to of voters) if (from !== to) run.cut(from, to);
+    readAtOldLeader(run, old);
+    // The old leader learns of the new term while its reads are still pending.
+    run.heal();
+    run.runFor(2 * heartbeatInterval);
+  },
+};
+
+/** Exposes a leader that extends its lease with the replies of learners. It is partitioned away together with them. */
+export const leaseWithLearners: ShortRun = {
+  name: 'lease-with-learners',
+  runs: 2,
+  nodes: () => nodesNamed(7),
+  timing: earliestElections,
+  play(run, seed, { clients }) {
+    if (!clients) return;
+    const old = waitForLeader(run).id;
+    const [second = '', third = '', slow = '', ...learners] = others(run, old);
+    changeVotersTo(run, [old, second, third]);
+    expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x=1' });
+    if (waitForLeader(run).id !== old) return;
+    passQuorumCheck(run, old);
+    restartAll(run);
+    // One new node never catches up, so the others stay learners. With the leader, they are most of the nodes.
+    run.partition([old, ...learners], [second, third], [slow]);
+    run.change(old, ...run.cluster.nodes);
+    readAtOldLeader(run, old);
+  },
+};
+
+/** Whether a leader answers a read without contacting its followers. Only then does it matter how soon they may vote for another. */
+export function usesLeases(node: RaftNode): boolean {
+  const run = new Run(node, { nodes: nodesNamed(3), seed: 1 });
+  if (missedIn(() => expectAnswered(run, 'x=1'))) return false;
+  const leader = leaderOf(run)?.id ?? 'A';
+  // It may have a lease only for a part of each heartbeat interval.
+  return [1, 2, 3, 4, 5].some((sequence) => {
+    run.runFor(12);
+    const read = { client: 'Ann', sequence, command: 'x?', read: 'lease' } as const;
+    const { effects = [] } = run.request(leader, read);
+    // The same step may also answer an earlier read that went through the log.
+    return effects.some(
+      (effect) => effect.type === 'answer' && effect.applied && effect.sequence === sequence,
+    );
+  });
+}
