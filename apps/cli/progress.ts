@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { nextChapterCheckFor } from '../../chapters/teaching/exercises/next-chapter.ts';
 import { gapsOf, findTodoLines } from '../../lib/exercise/gaps.ts';
+import { nextStage, statusOf } from '../../lib/grader/exercise-status.ts';
 import { cleanLine } from '../../lib/grader/report/clean.ts';
 import { isPassed } from '../../lib/grader/report/report.ts';
 import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
@@ -12,8 +13,10 @@ import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { pageCommand, quoted, typed } from '../../lib/terminal/typed.ts';
 import { capstone, capstoneProgress } from './grade/capstone.ts';
 import { inProject, ownWork } from './common/project.ts';
+import { withCompilerError } from './watch/answer.ts';
 import { attacksIn } from './watch/attacks.ts';
-import { countSurvived, firstLost } from '../../lib/exercise/attack-progress.ts';
+import { factsOf } from './watch/exercise.ts';
+import { countSurvived } from '../../lib/exercise/attack-progress.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
 import { grade } from '../grader/grade.ts';
 import { courseAt } from '../grader/course/course.ts';
@@ -44,8 +47,9 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
   let unsolved: Chapter | undefined;
   for (const chapter of present) {
     const submission = await submissionAt(fileOf(chapter), { chapters: [chapter] });
-    const left = findTodoLines(textIn(submission, chapter)).size;
-    const rules = gapsOf(chapter, textIn(submission, chapter)).length;
+    const text = textIn(submission, chapter);
+    const left = findTodoLines(text).size;
+    const rules = gapsOf(chapter, text).length;
     const options = {
       course,
       workers,
@@ -54,15 +58,19 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
       runs: { folder: inProject('graded/runs') },
       skipsSandbox: true,
     };
-    const report = await grade(submission, options);
-    const { tests } = report;
-    const attacks = attacksIn(report);
-    const lost = firstLost(attacks);
+    const checked = await withCompilerError({}, (told) =>
+      grade(submission, { ...options, ...told }),
+    );
+    const { tests } = checked.report;
+    const attacks = attacksIn(checked.report);
     const passed = tests.filter(isPassed).length;
-    const passes = passed === tests.length && !lost;
-    const ahead = passes ? nextChapterCheckFor(chapter) : undefined;
-    const exposed = ahead && (await tryInNextChapter(ahead, submission, { workers }));
-    const isSolved = passes && !exposed;
+    const tested = { ...checked, text, attacks };
+    const ahead = nextStage(factsOf(tested, 'nextChapter')) && nextChapterCheckFor(chapter);
+    const nextChapterFailure = ahead && (await tryInNextChapter(ahead, submission, { workers }));
+    const { kind, problem = checked.error?.problem } = statusOf(
+      factsOf({ ...tested, nextChapterFailure }),
+    );
+    const isSolved = kind === 'solved';
     if (!isSolved) unsolved ??= chapter;
     const cells = [
       `${chapterNumber(chapter.name)}`.padStart(2),
@@ -73,11 +81,7 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
       isSolved ? '✓ solved' : '',
     ];
     process.stdout.write(`${cells.join(' ').trimEnd()}\n`);
-    if (exposed) process.stdout.write(`   ✗ ${cleanLine(exposed.says, 400)}\n`);
-    if (lost) {
-      const title = lost.problem?.says ?? `Attack ${attacks.indexOf(lost) + 1}: ${lost.name}`;
-      process.stdout.write(`   ✗ ${title}\n`);
-    }
+    if (problem) process.stdout.write(`   ✗ ${cleanLine(problem.says, 400)}\n`);
   }
   const own = await capstoneProgress(join(inner, '..', capstone), workers).finally(() =>
     workers.stop(),

@@ -34,6 +34,13 @@ export const countSurvived = (attacks: readonly Pick<AttackResult, 'status'>[]):
 export const firstLost = (attacks: readonly AttackResult[]): AttackResult | undefined =>
   attacks.find(({ status }) => status === 'lost');
 
+/** The tests can only settle a disputed attack. A loss stays as it was told `early`, with its prints. */
+export const settleAttacks = (
+  settled: readonly AttackResult[],
+  early: readonly AttackResult[],
+): AttackResult[] =>
+  settled.map((attack, place) => (early[place]?.status === attack.status ? early[place] : attack));
+
 /** The names of the attacks that a save has won, and of those that it has lost again. */
 export function compareSaves(before: readonly AttackResult[], after: readonly AttackResult[]) {
   const changed = (from: readonly AttackStatus[], to: AttackStatus) =>

@@ -1,6 +1,7 @@
 // Finds which of a student's earlier exercises makes a node fail. A rule may have parts from five chapters, so its name doesn't tell.
 
 import { chapterNumber } from '../chapter/files.ts';
+import type { Chapter } from '../chapter/scenario.ts';
 import type { StudentSource } from './carry.ts';
 import type { CarriedExercise } from './imports.ts';
 import type { Problem } from './problem.ts';
@@ -42,8 +43,18 @@ export const showsCodeOf = (exercises: readonly CarriedExercise[], { code }: Pro
   code.some(({ file }) => exercises.some(({ name }) => name === file));
 
 /** A correct earlier exercise can change the timing of a run, and so expose a mistake in the chapter at hand. */
-export const isInChapterAtHand = ({ code }: Problem, source: StudentSource): boolean =>
+const isInChapterAtHand = ({ code }: Problem, source: StudentSource): boolean =>
   code.length > 0 && code.every(({ file }) => file === source.file);
+
+/** The earlier chapter whose hints fit a problem. Undefined if those of the chapter at hand do. */
+export const chapterAtFault = (
+  { exercise, problem }: Pick<Fault<CarriedExercise>, 'exercise' | 'problem'>,
+  source: StudentSource,
+  chapters: readonly Chapter[],
+): Chapter | undefined =>
+  isInChapterAtHand(problem, source)
+    ? undefined
+    : chapters.find(({ name }) => name === exercise?.chapter);
 
 /** Names the faulty exercise in a problem, and puts its code first, unless the diagnosis clears it. */
 export function blameExercise(

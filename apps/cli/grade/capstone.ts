@@ -1,13 +1,11 @@
-// The capstone on the command line: what `watch`, `grade`, and `progress` say about it.
+// The capstone on the command line: its stages, and what `grade` and `progress` say about it.
 
-import { randomInt } from 'node:crypto';
-import { existsSync, statSync } from 'node:fs';
-import { dirname, relative } from 'node:path';
+import { existsSync } from 'node:fs';
+import { relative } from 'node:path';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { isFlawless, isReached, nextOf } from '../../../chapters/capstone/teaching/reached.ts';
 import { begunIn, gradeStages, stagesWith } from '../../grader/capstone.ts';
 import { courseAt } from '../../grader/course/course.ts';
-import type { ProgramFlags } from '../../grader/submission/programs.ts';
 import type { Workers } from '../../grader/jobs/workers.ts';
 import { testsOf } from '../../../lib/grader/score/score.ts';
 import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
@@ -20,21 +18,10 @@ import {
 import { quoteBehindBar, writeFailure, writeText } from '../../../lib/grader/report/text.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { styled, wrap } from '../../../lib/terminal/text.ts';
+import { wrap } from '../../../lib/terminal/text.ts';
 import { pageCommand, quoted, typed } from '../../../lib/terminal/typed.ts';
 import { list } from '../../../lib/trace/words.ts';
-import { afterCapstone } from '../common/choose-milestone.ts';
 import { inProject } from '../common/project.ts';
-import type { Answer, Checked, AnswerBody, Watched } from '../watch/answer.ts';
-import {
-  aboutFailure,
-  problemOf,
-  progressBar,
-  saying,
-  withCompilerError,
-  withSample,
-} from '../watch/answer.ts';
-import { withSources } from '../watch/source.ts';
 
 /** What it is called on a command line, and its folder in a project. */
 export const capstone = 'capstone';
@@ -58,11 +45,11 @@ export function stagesFor(
   return milestones.filter((each) => chosen.includes(each));
 }
 
-const testsIn = ({ name }: Assignment, report: Report): TestResult[] =>
+export const testsIn = ({ name }: Assignment, report: Report): TestResult[] =>
   redactHiddenTests(report).tests.filter(({ chapter }) => chapter === name);
 
 /** A stage that is reached, and what has cost points in it. */
-function sayStage(stage: Assignment, report: Report): string {
+export function sayStage(stage: Assignment, report: Report): string {
   if (isFlawless(stage, report.tests)) return `✓ ${stage.title}\n`;
   const tests = testsIn(stage, report);
   const head = `✓ ${stage.title}, but with ${formatScore(tests)}`;
@@ -77,21 +64,21 @@ function sayEarlier(stages: readonly Assignment[], report: Report, color: boolea
   return main ? ['', writeFailure(main, color).trimEnd()] : [];
 }
 
-const titleOf = (stage: Assignment) =>
+export const titleOf = (stage: Assignment) =>
   milestones.includes(stage)
     ? `Milestone ${milestones.indexOf(stage) + 1}, ${stage.title}`
     : stage.title;
 
-const sayLesson = () => `The lesson: ${pageCommand(capstone)}`;
+export const sayLesson = () => `The lesson: ${pageCommand(capstone)}`;
 
 /** What a stage asks for, and where to read about it. */
-const taskOf = (stage: Assignment) => [
+export const taskOf = (stage: Assignment) => [
   `${titleOf(stage)}: ${stage.adds}`,
   `The names to use: ${pageCommand('figure-2')}`,
   sayLesson(),
 ];
 
-const sayDone = (stages: readonly Assignment[], { submission }: Report) =>
+export const sayDone = (stages: readonly Assignment[], { submission }: Report) =>
   milestones.every((each) => stages.includes(each))
     ? `${submission} passes every milestone. Now run it as a database.`
     : `${submission} passes ${list(stages.map(({ title }) => title))}. No other milestone was checked.`;
@@ -148,107 +135,12 @@ export const sayReached = (stages: readonly Assignment[], report: Report, color:
   sayCourseFailures(stages, report, color) +
   sayVerdict(stages, report, color);
 
-const ownGrading = async (stages: readonly Assignment[], workers: Workers) => ({
+export const ownGrading = async (stages: readonly Assignment[], workers: Workers) => ({
   course: await courseAt(undefined, stages),
   workers,
   runs: { folder: inProject('graded/runs/capstone') },
   skipsSandbox: true,
 });
-
-/** The failure in the stage to work on, with what that stage asks for as its first hint. */
-function findingIn(stages: readonly Assignment[], report: Report): AnswerBody {
-  const next = nextOf(stages, report.tests);
-  const test = next && mainFailureOf(testsIn(next, report));
-  if (!test)
-    return withSample(
-      { kind: 'solved', problem: saying(sayDone(stages, report), sayLesson()) },
-      report,
-    );
-  const task = taskOf(next);
-  const failure = aboutFailure(test);
-  // A node without a failing run or a faulty line has hardly begun this stage, so its author needs the task.
-  return test.isMain || test.line !== undefined
-    ? {
-        ...failure,
-        hints: [
-          { heading: 'The task.', text: task.join('\n'), answer: [] },
-          ...(failure.hints ?? []),
-        ],
-      }
-    : { ...failure, problem: { ...problemOf(test), background: task } };
-}
-
-function answerTo(stages: readonly Assignment[], { report, error }: Checked): Answer {
-  const next = nextOf(stages, report.tests);
-  const reached = stages.filter((stage) => isReached(stage, report.tests));
-  const progress = [
-    `${progressBar(reached.length, stages.length)} reached`,
-    ...(next ? [`${titleOf(next)}: ${formatScore(testsIn(next, report))}`] : []),
-  ];
-  return {
-    ...(error ?? findingIn(stages, report)),
-    progress: [styled('strong', 'Capstone'), ...(error ? [] : progress)].join(' · '),
-    tests:
-      reached.map((stage) => sayStage(stage, report)).join('') +
-      writeText(redactHiddenTests(report), {
-        color: true,
-        isList: true,
-        ...(next && { only: next.name }),
-      }),
-    passes: next === undefined,
-  };
-}
-
-export async function watchedCapstone(
-  given: string | undefined,
-  { features, ...flags }: ProgramFlags & { readonly features?: Assignment },
-  workers: Workers,
-): Promise<Watched> {
-  const { path = capstoneFolder(), milestone } = afterCapstone(given);
-  if (!existsSync(path)) throw new UsageError(`There is no file ${path}.`);
-  const folder = statSync(path).isDirectory() ? path : dirname(path);
-  const stages = stagesFor(milestone ? [milestone] : [], features);
-  const grading = await ownGrading(stages, workers);
-  const seed = randomInt(1_000_000);
-  /** The most stages that a save has passed. */
-  let best: number | undefined;
-  const check: Watched['check'] = async (listener) => {
-    const options = { ...grading, seed, skipTypes: false };
-    const work = { path, ...flags, offersDebugger: true };
-    const { report, error } = await withCompilerError(listener, (told) =>
-      gradeStages(work, stages, { ...options, ...told }, ({ title }) =>
-        told.onMilestone?.(title),
-      ).then((graded) => withSources(graded, folder)),
-    );
-    const next = nextOf(stages, report.tests);
-    const count = next
-      ? stages.findIndex((stage) => !isFlawless(stage, report.tests))
-      : stages.length;
-    const passed =
-      count > (best ?? count) && next === stages[count] ? stages[count - 1] : undefined;
-    const answer = answerTo(stages, { report, error });
-    if (listener.signal?.aborted || (passed && error)) return answer;
-    best = Math.max(best ?? 0, count);
-    if (!passed || !next) return answer;
-    // For the save that passes a stage, it is no news that the next one fails.
-    return {
-      progress: `${styled('strong', 'Capstone')} · ${progressBar(count, stages.length)} reached`,
-      ...withSample(
-        {
-          kind: 'solved',
-          problem: saying(
-            `Your node passes ${passed.title}.`,
-            `Next is ${next.title}. ${next.adds}`,
-          ),
-        },
-        report,
-      ),
-      commands: ['Save again to see what is still missing.'],
-      nextMilestone: answer,
-    };
-  };
-  return { name: path, folder, check };
-}
 
 /** A line for `progress`. Empty if there is no such folder. */
 export async function capstoneProgress(path: string, workers: Workers): Promise<string> {

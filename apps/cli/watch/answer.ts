@@ -99,10 +99,7 @@ export function withSmokeTestFailure({ report, smokeTest }: Checked): Report {
   return { ...report, tests };
 }
 
-/**
- * Grades, and also returns the error that keeps the code from loading, or else its first type error.
- * Such an error comes first, because what a run makes of that line would send a student looking for a mistake about Raft.
- */
+/** Grades, and also returns the error that keeps the code from loading, or else its first type error. */
 export async function withCompilerError(
   listener: Listener,
   grade: (listener: Listener) => Promise<Report>,

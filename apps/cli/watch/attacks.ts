@@ -1,7 +1,12 @@
 // The attacks as `watch` and `progress` show them: a mark for each, what a save has changed, and the first one that is lost.
 
 import type { AttackResult } from '../../../lib/exercise/attack-progress.ts';
-import { compareSaves, countSurvived, firstLost } from '../../../lib/exercise/attack-progress.ts';
+import {
+  compareSaves,
+  countSurvived,
+  firstLost,
+  settleAttacks,
+} from '../../../lib/exercise/attack-progress.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
 import { drawEndOfRun } from '../../../lib/stepper/drawing/compact.ts';
 import type { ExerciseView } from '../../../lib/stepper/exercise.ts';
@@ -10,11 +15,11 @@ import { parseTrace } from '../../../lib/trace/format.ts';
 import { TraceError } from '../../../lib/trace/trace.ts';
 import type { AnswerBody } from './answer.ts';
 
-/** The tests can only settle a disputed attack. A loss stays as it was told `early`, with its prints. */
 export const attacksIn = ({ tests }: Report, early: readonly AttackResult[] = []): AttackResult[] =>
-  tests
-    .flatMap(({ attacks }) => attacks ?? [])
-    .map((settled, place) => (early[place]?.status === settled.status ? early[place] : settled));
+  settleAttacks(
+    tests.flatMap(({ attacks }) => attacks ?? []),
+    early,
+  );
 
 /** More marks than this leave no room for spaces between them. */
 const maxSpacedMarks = 10;

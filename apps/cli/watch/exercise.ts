@@ -1,4 +1,4 @@
-// Chooses the one thing to tell about a graded exercise: a compiler's error, a lost attack, a failing run, the next rule to write, or that it is solved.
+// Turns the status of a graded exercise into an answer of `watch`: a compiler's error, a lost attack, a failing run, the next rule to write, or that it is solved.
 
 import { chapterNumber, exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -13,7 +13,9 @@ import { chooseHints } from '../../../lib/exercise/hints.ts';
 import type { AttackResult } from '../../../lib/exercise/attack-progress.ts';
 import { firstLost } from '../../../lib/exercise/attack-progress.ts';
 import type { Problem, ShownCode } from '../../../lib/exercise/problem.ts';
-import { isPassed, mainFailureOf, formatScore } from '../../../lib/grader/report/report.ts';
+import type { Facts, Stage } from '../../../lib/grader/exercise-status.ts';
+import { failingTestIn, statusOf } from '../../../lib/grader/exercise-status.ts';
+import { isPassed, formatScore } from '../../../lib/grader/report/report.ts';
 import { writeText } from '../../../lib/grader/report/text.ts';
 import { textOf } from '../../../lib/root.ts';
 import type { ExerciseView } from '../../../lib/stepper/exercise.ts';
@@ -21,7 +23,7 @@ import { styled } from '../../../lib/terminal/text.ts';
 import { typed } from '../../../lib/terminal/typed.ts';
 import { aboutAttack, formatAttackBar, formatNews } from './attacks.ts';
 import type { Answer, Checked, AnswerBody } from './answer.ts';
-import { aboutFailure, progressBar, saying, withoutBlame, withSample } from './answer.ts';
+import { aboutFailure, problemOf, progressBar, withoutBlame, withSample } from './answer.ts';
 import { solved } from './solved.ts';
 
 /** What is known once the attacks are played. */
@@ -43,6 +45,30 @@ interface Graded extends Attacked, Checked {
   readonly next: Chapter | undefined;
   /** A failure that an earlier exercise brings in. */
   readonly earlier?: AnswerBody | undefined;
+  /** It takes back "solved", and leaves the points and the exit code as they are. */
+  readonly nextChapterFailure?: Problem | undefined;
+}
+
+type Known = Pick<
+  Graded,
+  'text' | 'attacks' | 'report' | 'error' | 'earlier' | 'nextChapterFailure'
+>;
+
+const failingTestOf = ({ report, text }: Known) =>
+  failingTestIn(report.tests, { excusesTodos: findTodoLines(text).size > 0 });
+
+/** What is known once the tests have ended. */
+export function factsOf(known: Known, ...remaining: Stage[]): Facts {
+  const test = failingTestOf(known);
+  return {
+    remaining,
+    hasCompilerError: known.error !== undefined,
+    hasTodos: findTodoLines(known.text).size > 0,
+    attacks: known.attacks,
+    testFailure: test && problemOf(test),
+    earlierFailure: known.earlier?.problem,
+    nextChapterFailure: known.nextChapterFailure,
+  };
 }
 
 /** A lost attack stays on the screen when the tests end. One without a story has to wait for their diagnosis. */
@@ -53,14 +79,9 @@ export function earlyAnswerTo(attacked: Attacked): Answer {
 
 export function answerTo(graded: Graded): Answer {
   const { text, report, error } = graded;
-  const finding =
-    error ??
-    graded.earlier ??
-    withGradedRun(lostAttack(graded), graded) ??
-    failingTest(graded) ??
-    withSample(brokenOffAttack(graded) ?? nextRule(graded) ?? solved(graded), report);
   return {
-    ...finding,
+    kind: 'waiting',
+    ...findingOf(graded),
     ...progressOf(graded),
     ...(!error && { status: formatScore(report.tests) }),
     tests: writeText(report, { color: true, isList: true }),
@@ -68,15 +89,19 @@ export function answerTo(graded: Graded): Answer {
   };
 }
 
-/** Takes back "solved", and leaves the points and the exit code as they are. */
-export const withNextChapterFailure = (
-  answer: Answer,
-  problem: Problem,
-  chapter: Chapter,
-): Answer => ({
-  ...answer,
-  ...withHints({ kind: 'wrong', problem }, problem.rules ?? [], chapter),
-});
+function findingOf(graded: Graded): AnswerBody | undefined {
+  const { kind, problem } = statusOf(factsOf(graded));
+  if (kind === 'compilerError') return graded.error;
+  if (kind === 'earlierFailure') return graded.earlier;
+  if (kind === 'lostAttack') return withGradedRun(lostAttack(graded), graded);
+  if (kind === 'testFailure') return failingTest(graded);
+  if (problem) {
+    const finding = withHints({ kind: 'wrong', problem }, problem.rules ?? [], graded.chapter);
+    return kind === 'brokenOff' ? withSample(finding, graded.report) : finding;
+  }
+  const finding = kind === 'solved' ? solved(graded) : nextRule(graded);
+  return finding && withSample(finding, graded.report);
+}
 
 function progressOf({ chapter, text, isBugHunt, attacks, attacksBefore = [] }: Attacked) {
   const title = styled('strong', `Chapter ${chapterNumber(chapter.name)}`);
@@ -127,20 +152,12 @@ function withGradedRun(
 }
 
 function failingTest(graded: Graded): AnswerBody | undefined {
-  const { chapter, report, text, exercise, isBugHunt } = graded;
-  const hasTodos = findTodoLines(text).size > 0;
-  const test = mainFailureOf(report.tests.filter((each) => !(hasTodos && each.waitsForTodo)));
+  const { chapter, exercise, isBugHunt } = graded;
+  const test = failingTestOf(graded);
   if (!test) return undefined;
   if (isBugHunt) return asBugHunt(aboutFailure(test, undefined, withoutBlame));
   const rules = test.problem?.rules ?? [];
   return withHints(aboutFailure(test, exercise), rules, chapter);
-}
-
-function brokenOffAttack({ chapter, attacks }: Attacked): AnswerBody | undefined {
-  const lost = firstLost(attacks);
-  if (!lost) return undefined;
-  const problem = lost.error ?? saying(`Your ${lost.rule} does not survive ${lost.name}.`);
-  return withHints({ kind: 'wrong', problem }, [lost.rule], chapter);
 }
 
 function nextRule(attacked: Attacked): AnswerBody | undefined {

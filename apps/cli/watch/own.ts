@@ -6,13 +6,13 @@ import { chapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import {
   blameExercise,
+  chapterAtFault,
   findFaultyExercise,
-  isInChapterAtHand,
   showsCodeOf,
 } from '../../../lib/exercise/faulty-exercise.ts';
 import { formatChapterNumbers, describeStudentShare } from '../../../lib/exercise/share.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
-import { mainFailureOf } from '../../../lib/grader/report/report.ts';
+import { failingTestIn } from '../../../lib/grader/exercise-status.ts';
 import type { OwnRaft } from '../../grader/submission/earlier-exercises.ts';
 import { openingOf } from '../../grader/own-runs.ts';
 import type { Submission } from '../../grader/submission/submissions.ts';
@@ -23,7 +23,7 @@ import { withHints } from './exercise.ts';
 /** Each call has the same seed. */
 export type Regrade = (submission: Submission, options: { writesRun: boolean }) => Promise<Report>;
 
-const failureIn = ({ tests }: Report) => mainFailureOf(tests.filter((each) => !each.waitsForTodo));
+const failureIn = ({ tests }: Report) => failingTestIn(tests, { excusesTodos: true });
 
 /** The failure to tell in place of a report's, if an earlier exercise brings it in, or if the report blames one without proof. */
 export async function earlierMistake(
@@ -55,8 +55,7 @@ export async function earlierMistake(
     ),
     problem: told,
   };
-  const earlier = gradedChapters.find(({ name }) => name === exercise?.chapter);
-  const faulty = earlier && !isInChapterAtHand(told, own.source) ? earlier : chapter;
+  const faulty = chapterAtFault({ exercise, problem: told }, own.source, gradedChapters) ?? chapter;
   return withHints(finding, [test.finding?.rule ?? []].flat(), faulty);
 }
 

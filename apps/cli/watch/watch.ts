@@ -5,6 +5,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { nextChapterCheckFor } from '../../../chapters/teaching/exercises/next-chapter.ts';
+import { nextStage } from '../../../lib/grader/exercise-status.ts';
 import { redactHiddenTests } from '../../../lib/grader/report/report.ts';
 import { bugFile, chapterNumber, exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -13,7 +14,8 @@ import { fileAt } from '../../../lib/grader/sandbox/submitted.ts';
 import { subcommand, UsageError } from '../../../lib/terminal/flags.ts';
 import { hasTerminal } from '../../../lib/terminal/full-screen.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
-import { capstone, watchedCapstone } from '../grade/capstone.ts';
+import { capstone } from '../grade/capstone.ts';
+import { watchedCapstone } from './capstone.ts';
 import { aboutChapter, gradedChapterFrom, featuresFrom } from '../common/choose-chapter.ts';
 import { grade } from '../../grader/grade.ts';
 import { inProject, ownWork } from '../common/project.ts';
@@ -26,7 +28,7 @@ import { openingOf } from '../../grader/own-runs.ts';
 import type { Watched } from './answer.ts';
 import { withCompilerError, withSmokeTestFailure } from './answer.ts';
 import { attacksIn } from './attacks.ts';
-import { answerTo, earlyAnswerTo, withNextChapterFailure } from './exercise.ts';
+import { answerTo, earlyAnswerTo, factsOf } from './exercise.ts';
 import { keepWatching, watchOnce } from './session.ts';
 import { withSources } from './source.ts';
 import { courseAt } from '../../grader/course/course.ts';
@@ -164,7 +166,7 @@ async function watchedExercise(
       }).then(redactHiddenTests);
     const attacks = isExercise ? attacksIn(checked.report, early) : [];
     if (attacks.length > 0) latestAttacks = attacks;
-    const tested = answerTo({
+    const tested = {
       ...saved,
       attacks,
       next,
@@ -175,18 +177,20 @@ async function watchedExercise(
         own && !checked.error
           ? await earlierMistake(chapter, own, checked.report, regrade)
           : undefined,
-    });
-    const ahead = isExercise && tested.kind === 'solved' ? nextChapterCheckFor(chapter) : undefined;
+    };
+    const isDue = isExercise && nextStage(factsOf(tested, 'nextChapter'));
+    const ahead = isDue ? nextChapterCheckFor(chapter) : undefined;
     if (ahead) listener.onNextChapter?.(chapterNumber(ahead.next.name));
-    const exposed =
+    const nextChapterFailure =
       ahead && (await tryInNextChapter(ahead, alone, { workers, signal: listener.signal }));
-    const answer = exposed ? withNextChapterFailure(tested, exposed, chapter) : tested;
+    const graded = { ...tested, nextChapterFailure };
+    const answer = answerTo(graded);
     const afterward = async () =>
       triedOnOwn(chapter, await withEarlierWork(alone, chapter, file), regrade);
     return {
       ...answer,
       ...(own && { note: describeStudentShare(own.share).join(' ') }),
-      ...(isExercise && !own && answer.kind === 'solved' && { afterward }),
+      ...(isExercise && !own && nextStage(factsOf(graded, 'ownRules')) && { afterward }),
       ...(answer.kind === 'solved' &&
         next &&
         existsSync(nextPath) && {

@@ -144,7 +144,11 @@ export function chapterNumber(chapter: string): number | undefined {
 }
 
 /** The failure to look at first; when nothing fails, the first test that never ran and says why. */
-export const mainFailureOf = (tests: readonly TestResult[]): TestResult | undefined =>
+export const mainFailureOf = <
+  Test extends Pick<TestResult, 'isMain' | 'finding' | 'status' | 'details'>,
+>(
+  tests: readonly Test[],
+): Test | undefined =>
   tests.find(({ isMain, finding }) => isMain ?? finding) ??
   tests.find(({ status }) => status === 'failed') ??
   tests.find(({ status, details }) => status === 'missing' && details !== '');

@@ -2,7 +2,7 @@
 
 import { countSurvived, firstLost } from '../../../../lib/exercise/attack-progress.ts';
 import { list } from '../../../../lib/trace/words.ts';
-import type { Tried } from './checker.ts';
+import type { Tried } from './tried.ts';
 
 /** More names would push the story out of view. */
 const maxNames = 2;

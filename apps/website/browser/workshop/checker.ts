@@ -10,16 +10,26 @@ import { chapterNumber, exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { StudentShare } from '../../../../lib/exercise/share.ts';
 import { compatibleExercises, isBlank } from '../../../../lib/exercise/carry.ts';
-import { blameExercise, findFaultyExercise } from '../../../../lib/exercise/faulty-exercise.ts';
+import {
+  blameExercise,
+  chapterAtFault,
+  findFaultyExercise,
+} from '../../../../lib/exercise/faulty-exercise.ts';
 import { measureStudentShare } from '../../../../lib/exercise/share.ts';
 import type { CarriedExercise } from '../../../../lib/exercise/imports.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
 import { gapsOf, findTodoLines } from '../../../../lib/exercise/gaps.ts';
 import type { TextsByPath } from '../../../../lib/exercise/rule-code.ts';
 import type { AttackResult } from '../../../../lib/exercise/attack-progress.ts';
-import { compareSaves, firstLost } from '../../../../lib/exercise/attack-progress.ts';
+import {
+  compareSaves,
+  firstLost,
+  settleAttacks,
+} from '../../../../lib/exercise/attack-progress.ts';
 import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
-import type { RaftNode } from '../../../../lib/node/contract.ts';
+import type { Stage } from '../../../../lib/grader/exercise-status.ts';
+import { nextStage, statusOf } from '../../../../lib/grader/exercise-status.ts';
+import { LimitError, ProgramError } from '../../../../lib/grader/sandbox/errors.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { inSite } from '../platform/in-site.ts';
@@ -32,30 +42,12 @@ import type { ExerciseData } from './exercise-data.ts';
 import { Graders } from './graders.ts';
 import type { GradingRequest, Judged } from './grading-worker.ts';
 import type { Linked } from './link.ts';
-import type { LostAttack } from './lost-attack.ts';
 import { replayFirstLost } from './lost-attack.ts';
 import { withShorterRun } from './shorter-run.ts';
+import type { Tried } from './tried.ts';
+import { factsOf } from './tried.ts';
 import type { Checked, TypeQuestion } from './types.ts';
 import { storageKey } from './work.ts';
-
-/** A student's rules, ready to run, and what the grader says about them. */
-export interface Tried extends Judged {
-  readonly text: string;
-  readonly node: RaftNode;
-  /** It is told in place of any other failure. */
-  readonly lost: LostAttack | undefined;
-  readonly news: ReturnType<typeof compareSaves>;
-  /** What they were judged against. */
-  readonly assignment: Assignment;
-  /** Whether only the attacks or the shortest runs were played, and the rest goes on. */
-  readonly isSmokeTest: boolean;
-  /** The verdict of the whole grading, if the failure that is shown is another one. */
-  readonly worst?: string;
-  /** The number of our next chapter, while the rules are tried inside it. */
-  readonly tryingInChapter?: number;
-  /** What has failed there. */
-  readonly exposed?: Problem;
-}
 
 /** A solved chapter, built on the student's earlier exercises. */
 export type OwnRaft =
@@ -67,6 +59,8 @@ export type OwnRaft =
       /** Whether any earlier exercise is part of it. */
       readonly isCarried: boolean;
       readonly problem: Problem | undefined;
+      /** The earlier chapter that has the mistake. */
+      readonly faulty?: Chapter | undefined;
     };
 
 export type Verdict = { readonly mistakes: readonly ExplainedCompilerError[] } & (
@@ -91,6 +85,8 @@ export type Verdict = { readonly mistakes: readonly ExplainedCompilerError[] } &
     }
 );
 
+type Judgment = Extract<Verdict, { kind: 'judged' }>;
+
 async function load<Content>(file: string): Promise<Content> {
   const response = await fetch(inSite(file)).catch(() => undefined);
   if (!response?.ok) throw new Error('The checker could not be loaded. Reload the page.');
@@ -98,6 +94,16 @@ async function load<Content>(file: string): Promise<Content> {
 }
 
 const dataOf = (exercise: string) => load<ExerciseData>(exercise.replace(/ts$/, 'json'));
+
+/** False only if the program itself is to blame. A crash of ours is thrown. */
+const loads = (program: string) =>
+  Sandbox.load(program).then(
+    () => true,
+    (error: unknown) => {
+      if (error instanceof ProgramError || error instanceof LimitError) return false;
+      throw error;
+    },
+  );
 
 export class Checker {
   readonly data: Promise<ExerciseData>;
@@ -107,7 +113,7 @@ export class Checker {
   private begun: Assignment | undefined;
   /** The milestone that has most recently passed every test, as have all before it. */
   private passed: Assignment | undefined;
-  /** How the attacks stood when the student last saw them. */
+  /** How the attacks stood after the last change. */
   private attacksSeen: readonly AttackResult[] = [];
   private readonly types: Asked<TypeQuestion>;
   private readonly graders: Graders;
@@ -168,7 +174,7 @@ export class Checker {
     const isBegun = (stage: Assignment) =>
       stage === assignment || ahead.indexOf(stage) <= ahead.indexOf(begun ?? assignment);
     const reached: Tried[] = [];
-    const verdictOn = (latest: Tried): Verdict => {
+    const verdictOn = (latest: Tried): Judgment => {
       const stages =
         latest.isReached || isBegun(latest.assignment) ? [...reached, latest] : [...reached];
       const last = stages.at(-1) ?? latest;
@@ -176,24 +182,25 @@ export class Checker {
       const tried =
         (last.isReached || !last.failed ? stages.find(({ failed }) => failed) : undefined) ?? last;
       const offered = last.isReached ? ahead[stages.length] : undefined;
-      const isSolved =
-        todos === 0 && !tried.failed && !firstLost(tried.attacks) && !last.isSmokeTest && !offered;
+      const isSolved = statusOf(factsOf(tried)).kind === 'solved' && !offered;
       return { kind: 'judged', mistakes, tried, stages, offered, isSolved };
     };
     const check = nextChapterCheckFor(assignment);
+    const grading = new AbortController();
+    const untilEnd = AbortSignal.any([signal, grading.signal]);
     let nextChapter: Promise<Problem | undefined> | undefined;
-    // An exercise that doesn't load there is not held back.
-    const inNextChapter = () =>
-      (nextChapter ??= check && this.tryInNextChapter(check, text, signal).catch(() => undefined));
-    const from = async (stage: Assignment, later: readonly Assignment[]): Promise<Verdict> => {
+    const inNextChapter = async () =>
+      (nextChapter ??= check && this.tryInNextChapter(check, text, untilEnd));
+    const from = async (stage: Assignment, later: readonly Assignment[]): Promise<Judgment> => {
       const shared = {
         later: later.map(({ name }) => name),
         passed: reached.flatMap(({ passed = [] }) => passed),
       };
       const last = await this.tried(stage, { ...checked, ...shared, text }, signal, (first) => {
         tell(verdictOn(first));
-        // The last check takes as long as all others, so a second worker begins it once the attacks are survived.
-        if (todos === 0 && mistakes.length === 0 && !firstLost(first.attacks)) void inNextChapter();
+        // That check takes as long as all others, so a second worker begins it early. If it throws, it does so again below.
+        if (nextStage({ ...factsOf(first), remaining: ['nextChapter'] }))
+          inNextChapter().catch(() => undefined);
       });
       const verdict = verdictOn(last);
       if (!last.isReached) return verdict;
@@ -208,20 +215,22 @@ export class Checker {
       // A student may have worked ahead.
       return from(next, rest);
     };
-    const verdict = await from(assignment, ahead.slice(1));
-    if (verdict.kind !== 'judged' || !verdict.isSolved || chaptersBefore(assignment).length === 0)
-      return verdict;
-    if (check) {
-      const unsolved = (more: Partial<Tried>): Verdict => ({
-        ...verdict,
-        tried: { ...verdict.tried, ...more },
-        isSolved: false,
-      });
-      tell(unsolved({ tryingInChapter: chapterNumber(check.next.name) }));
-      const exposed = await inNextChapter();
-      signal.throwIfAborted();
-      if (exposed) return unsolved({ exposed });
+    let verdict: Judgment;
+    try {
+      verdict = await from(assignment, ahead.slice(1));
+      if (nextStage(factsOf(verdict.tried)) === 'nextChapter') {
+        tell(verdict);
+        const nextChapterFailure = await inNextChapter();
+        signal.throwIfAborted();
+        const remaining = verdict.tried.remaining.filter((stage) => stage !== 'nextChapter');
+        const tried = { ...verdict.tried, remaining, nextChapterFailure };
+        verdict = { ...verdict, tried, isSolved: statusOf(factsOf(tried)).kind === 'solved' };
+      }
+    } finally {
+      // After a failure, nobody waits for the check that has begun early.
+      grading.abort();
     }
+    if (nextStage(factsOf(verdict.tried)) !== 'ownRules') return verdict;
     tell({ ...verdict, own: { kind: 'checking' } });
     const own = await this.ownRaft(assignment, text, signal).catch((error: unknown): OwnRaft => {
       signal.throwIfAborted();
@@ -259,6 +268,8 @@ export class Checker {
       earlier,
       path: exerciseFile(chapter),
     });
+    // An exercise that doesn't load in another chapter is not held back.
+    if (!(await loads(linked.program))) return undefined;
     const exercise = { ...linked, chapter: chapter.name, text, earlier, seed: 1 };
     return (await this.graders.judge({ ...exercise, plays: 'all' }, signal)).failed?.problem;
   }
@@ -279,10 +290,7 @@ export class Checker {
       this.types.ask<Linked>({ link: text, earlier: { carried, files } });
     const candidates = (await Promise.all(below.map(workOn))).flat();
     const carried = await compatibleExercises(candidates, async (some) =>
-      Sandbox.load((await link(some)).program).then(
-        () => true,
-        () => false,
-      ),
+      loads((await link(some)).program),
     );
     const source = sourceOn({ carried, files }, chapter, text);
     const share = measureStudentShare(chapter, source, { below, candidates, carried });
@@ -294,7 +302,8 @@ export class Checker {
     const withAll = await problemWith(carried);
     const fault = withAll && (await findFaultyExercise(carried, withAll, problemWith));
     const problem = fault?.exercise && blameExercise(fault.exercise, fault.problem, source);
-    return { kind: 'judged', share, isCarried: true, problem };
+    const faulty = problem && chapterAtFault({ ...fault, problem }, source, below);
+    return { kind: 'judged', share, isCarried: true, problem, faulty };
   }
 
   private async tried(
@@ -315,37 +324,36 @@ export class Checker {
     const before = this.attacksSeen;
     const node = await Sandbox.load(program);
     let lost = await replayFirstLost(assignment, attacks, asWritten);
-    const toTried = (judged: Judged, isSmokeTest: boolean): Tried => {
+    const check = nextChapterCheckFor(assignment);
+    const nextChapter = check && chapterNumber(check.next.name);
+    const afterTests: Stage[] = check ? ['nextChapter'] : [];
+    if (chaptersBefore(assignment).length > 0) afterTests.push('ownRules');
+    const known = { assignment, text, node, nextChapter, hasCompilerError: mistakes.length > 0 };
+    const toTried = (judged: Judged, ...running: Stage[]): Tried => {
       signal.throwIfAborted();
-      if (mistakes.length === 0) this.attacksSeen = judged.attacks;
+      this.attacksSeen = judged.attacks;
       const news = compareSaves(before, judged.attacks);
-      return { ...judged, assignment, text, node, lost, news, isSmokeTest };
+      return { ...judged, ...known, lost, news, remaining: [...running, ...afterTests] };
     };
-    if (attacks.length > 0) onSmokeTest(toTried(attacked, true));
+    if (attacks.length > 0) onSmokeTest(toTried(attacked, 'tests'));
     const smokeTest = lost
       ? undefined
       : await this.graders.judge<Judged | undefined>(
           { ...exercise, plays: 'smoke test', later: [assignment.name, ...later], passed },
           signal,
         );
-    if (smokeTest) onSmokeTest(toTried({ ...smokeTest, attacks }, true));
+    if (smokeTest) onSmokeTest(toTried({ ...smokeTest, attacks }, 'tests'));
     const inSmokeTest = smokeTest?.passed ?? [];
     const all = { ...exercise, later, passed: [...passed, ...inSmokeTest] };
     const judged = await this.graders.judge({ ...all, plays: 'all' }, signal);
-    const settled = judged.attacks.length > 0 ? judged.attacks : attacks;
+    const settled = judged.attacks.length > 0 ? settleAttacks(judged.attacks, attacks) : attacks;
     // Once safety is known, another attack may be the first that is lost. Otherwise, the student keeps their place in the run.
-    const name = firstLost(settled)?.name;
-    if (name !== firstLost(attacks)?.name) {
-      const next = [...attacks, ...settled].filter((each) => each.name === name);
-      lost = await replayFirstLost(assignment, next, asWritten);
-    }
-    return toTried(
-      {
-        ...withShorterRun(judged, smokeTest),
-        attacks: settled,
-        passed: [...inSmokeTest, ...(judged.passed ?? [])],
-      },
-      false,
-    );
+    if (firstLost(settled) !== firstLost(attacks))
+      lost = await replayFirstLost(assignment, settled, asWritten);
+    return toTried({
+      ...withShorterRun(judged, smokeTest),
+      attacks: settled,
+      passed: [...inSmokeTest, ...(judged.passed ?? [])],
+    });
   }
 }

@@ -10,6 +10,7 @@ import type { PassedRuns } from '../../../../lib/grader/judge/lookahead.ts';
 import { Lookahead } from '../../../../lib/grader/judge/lookahead.ts';
 import { Precheck } from '../../../../lib/grader/judge/precheck.ts';
 import { reportAttacks } from '../../../../lib/grader/report/attack-results.ts';
+import { failingTestIn } from '../../../../lib/grader/exercise-status.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import type { Diagnosis } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { smokeTestOptions, isConclusiveVerdict } from '../../../../lib/grader/judge/smoke-test.ts';
@@ -131,10 +132,7 @@ async function judged(exercise: GradingRequest): Promise<Judged | undefined> {
   const traced = hasThrown(verdict) ? await Sandbox.loadTraced(program, map) : undefined;
   const { diagnosis, results } = explained({ traced });
   // A todo that our rule has filled is no failure.
-  const failures = results.filter(
-    ({ status, waitsForTodo }) => status !== 'passed' && (!waitsForTodo || verdict.gap),
-  );
-  const main = failures.find(({ isMain }) => isMain) ?? failures[0];
+  const main = failingTestIn(results, { excusesTodos: verdict.gap === undefined });
   const run = diagnosis && runOf(diagnosis);
   const check = main?.isMain ? diagnosis?.of.check : undefined;
   // The page links to a check's harm run, so the text leaves out the command for it.

@@ -10,11 +10,10 @@ export function Hints({ verdict }: { readonly verdict: Verdict }) {
   const [asked, setAsked] = useState({ topic: '', count: 0 });
   if (verdict.kind !== 'judged' || verdict.mistakes.length > 0) return null;
   const { tried, own } = verdict;
-  const ofEarlierWork = own?.kind === 'judged' ? own.problem : undefined;
-  const problem = ofEarlierWork ?? problemOf(tried);
+  const onOwn = own?.kind === 'judged' ? own : undefined;
+  const problem = onOwn?.problem ?? problemOf(tried);
   if (!problem) return null;
-  // This chapter's hints are not about the code of an earlier one.
-  const hints = chooseHints(problem, ofEarlierWork ? {} : tried.assignment);
+  const hints = chooseHints(problem, onOwn?.faulty ?? tried.assignment);
   if (hints.length === 0) return null;
   const topic = JSON.stringify(problem.hints ?? [problem.rules, problem.answer?.[0]]);
   const count = asked.topic === topic ? asked.count : 0;

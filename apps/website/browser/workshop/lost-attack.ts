@@ -4,7 +4,6 @@ import type { Attack } from '../../../../lib/chapter/attack.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { AttackResult } from '../../../../lib/exercise/attack-progress.ts';
 import { firstLost } from '../../../../lib/exercise/attack-progress.ts';
-import type { Problem } from '../../../../lib/exercise/problem.ts';
 import { Printout } from '../../../../lib/grader/diagnose/printed-output.ts';
 import type { AttackLoss } from '../../../../lib/grader/judge/attacks.ts';
 import { judgeAttack } from '../../../../lib/grader/judge/attacks.ts';
@@ -13,7 +12,6 @@ import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 export interface LostAttack {
   readonly attack: Attack;
   readonly loss: AttackLoss;
-  readonly problem: Problem;
   /** What the student's rule prints in the run. */
   readonly printed: readonly string[];
 }
@@ -39,5 +37,5 @@ export async function replayFirstLost(
     if (before && event) loss.node.step(before, event);
     return printout.lines.map((line) => `step ${place + 1}, ${line}`);
   });
-  return { attack, loss, problem, printed };
+  return { attack, loss, printed };
 }

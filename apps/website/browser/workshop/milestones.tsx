@@ -2,7 +2,7 @@
 
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { inSite } from '../platform/in-site.ts';
-import type { Tried } from './checker.ts';
+import type { Tried } from './tried.ts';
 
 interface Props {
   /** Those that were judged. The ones before them have passed. */

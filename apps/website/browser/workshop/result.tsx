@@ -10,7 +10,7 @@ import { Live } from '../figure/live.tsx';
 import type { LiveRun } from '../run/live-run.ts';
 import { asRecorded } from '../run/live-run.ts';
 import { SimulationView } from '../playground/simulation-view.tsx';
-import type { Tried } from './checker.ts';
+import type { Tried } from './tried.ts';
 import type { FailingRun } from './grading-worker.ts';
 import type { LostAttack } from './lost-attack.ts';
 import { problemOf } from './standing.ts';
@@ -47,7 +47,7 @@ export function Result({ chapter, tried, passed, isOld, asked }: Props) {
           ? 'Your rules, step by step'
           : 'Your rules, running';
   const isStuck =
-    tried !== undefined && problemOf(tried) !== undefined && !original && !tried.exposed;
+    tried !== undefined && problemOf(tried) !== undefined && !original && !tried.nextChapterFailure;
   const running = isStuck ? passed : tried;
   if (isStuck && !passed) return <h2 class="quiet">Your rules cannot run yet.</h2>;
   return (

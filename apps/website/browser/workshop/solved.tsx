@@ -5,7 +5,7 @@ import {
   survivedHeading,
 } from '../../../../chapters/teaching/exercises/after-solving.ts';
 import { inSite } from '../platform/in-site.ts';
-import type { Tried } from './checker.ts';
+import type { Tried } from './tried.ts';
 
 export function SolvedView({ tried: { assignment, attacks } }: { readonly tried: Tried }) {
   const survived = attacks.filter(({ status }) => status === 'survived');

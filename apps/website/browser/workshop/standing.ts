@@ -1,10 +1,11 @@
 // Decides what the bar below the editor may claim. It is green only if the rule that is being edited has run, and nothing has failed.
 
 import { findTodoLines } from '../../../../lib/exercise/gaps.ts';
-import { firstLost } from '../../../../lib/exercise/attack-progress.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
+import { runFailureOf, statusOf } from '../../../../lib/grader/exercise-status.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import type { Tried } from './checker.ts';
+import type { Tried } from './tried.ts';
+import { factsOf } from './tried.ts';
 
 export interface Standing {
   readonly mood: 'passes' | 'fails' | 'open';
@@ -12,40 +13,33 @@ export interface Standing {
   /** The line of a todo that keeps the current rule from running. */
   readonly todoLine?: number;
   /** The rule to write next. */
-  readonly next?: string;
+  readonly next?: string | undefined;
 }
 
-type Facts = Pick<
-  Tried,
-  'text' | 'attacks' | 'lost' | 'failed' | 'isSmokeTest' | 'tryingInChapter' | 'exposed'
->;
-
-/** The one problem to tell: the story of an attack, or else what the grader has found, or else why an attack broke off. */
-export function problemOf({ attacks, lost, failed, exposed }: Facts): Problem | undefined {
-  const told = lost ?? failed;
-  const attack = firstLost(attacks);
-  if (told || !attack) return told?.problem ?? exposed;
-  const says = `Your node does not survive ${attack.name}.`;
-  return attack.problem ?? attack.error ?? { says, rules: [attack.rule], facts: [], code: [] };
-}
+/** Beside a type error, it is shown only on request. */
+export const problemOf = (tried: Tried): Problem | undefined =>
+  runFailureOf(factsOf(tried))?.problem;
 
 /** `rule` is the one that is being edited. The capstone has none. */
-export function standingOf(chapter: Chapter, tried: Facts, rule: string | undefined): Standing {
-  const { text, isSmokeTest, tryingInChapter } = tried;
+export function standingOf(chapter: Chapter, tried: Tried, rule: string | undefined): Standing {
+  const { text, remaining, nextChapter } = tried;
   const problem = problemOf(tried);
   if (problem) return { mood: 'fails', says: problem.says };
-  if (isSmokeTest) return { mood: 'open', says: 'Nothing wrong so far.' };
-  if (tryingInChapter !== undefined)
+  if (remaining.includes('tests')) return { mood: 'open', says: 'Nothing wrong so far.' };
+  const { kind } = statusOf(factsOf(tried));
+  if (kind === 'solved') return { mood: 'passes', says: 'Solved. Every check passes.' };
+  if (kind === 'compilerError')
+    return { mood: 'fails', says: 'Not solved yet: the code has a type error.' };
+  if (kind === 'checking')
     return {
       mood: 'open',
-      says: `The tests pass. Trying your rules inside our chapter ${tryingInChapter}…`,
+      says: `The tests pass. Trying your rules inside our chapter ${nextChapter}…`,
     };
   const todos = findTodoLines(text, chapter);
   const todoLine = todos.get(rule ?? '');
   if (todoLine !== undefined)
     return { mood: 'open', says: `${rule} is not checked yet.`, todoLine };
   const [next] = todos.keys();
-  if (next === undefined) return { mood: 'passes', says: 'Solved. Every check passes.' };
   return {
     mood: 'passes',
     says: 'The rules that you have finished pass every check so far.',
@@ -54,12 +48,12 @@ export function standingOf(chapter: Chapter, tried: Facts, rule: string | undefi
 }
 
 /** What the dot of a finished rule may claim. While a run fails, only its attacks vouch for a rule that isn't blamed. */
-export function moodOfRule(tried: Facts, rule: string): Standing['mood'] {
-  const { text, attacks, isSmokeTest } = tried;
+export function moodOfRule(tried: Tried, rule: string): Standing['mood'] {
+  const { text, attacks, remaining } = tried;
   if (findTodoLines(text).has(rule)) return 'open';
   const problem = problemOf(tried);
   if (problem?.rules?.includes(rule)) return 'fails';
-  if (isSmokeTest) return 'open';
+  if (remaining.includes('tests')) return 'open';
   const own = attacks.filter((attack) => attack.rule === rule);
   return !problem || (own.length > 0 && own.every(({ status }) => status === 'survived'))
     ? 'passes'

@@ -52,6 +52,9 @@ export function Says(props: Props) {
         </p>
       )}
       {verdict.kind === 'error' && <h2>{verdict.message}</h2>}
+      {verdict.kind === 'judged' && (
+        <AttackProgress attacks={verdict.tried.attacks} news={verdict.tried.news} />
+      )}
       {verdict.kind === 'judged' &&
         // What a run makes of such a line would send a student looking for a mistake about Raft, or on to the next chapter.
         (verdict.mistakes.length > 0 ? (
@@ -72,7 +75,8 @@ export function Says(props: Props) {
 
 function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
   const { chapter, rule, tried, isSolved, offered, toLine, toRule, toMilestone, toCluster } = props;
-  const { assignment, text, lost, failed, worst, notes, isSmokeTest } = tried;
+  const { assignment, text, lost, failed, worst, notes } = tried;
+  const isSmokeTest = tried.remaining.includes('tests');
   const { printed } = lost ?? tried;
   const problem = problemOf(tried);
   const hasRun = (lost ?? failed?.run) !== undefined;
@@ -101,7 +105,6 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
   const withSteps = (words: string) => linked(words, /\b(step \d+)/);
   return (
     <>
-      <AttackProgress attacks={tried.attacks} news={tried.news} />
       {failed && !chapters.includes(chapter) && (
         <p class="won">
           {tried.isReached ? (

@@ -12,7 +12,8 @@ import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-err
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { setSolved } from '../platform/solved.ts';
 import { forget, onStored, store, stored } from '../platform/storage.ts';
-import type { Tried, Verdict } from './checker.ts';
+import type { Verdict } from './checker.ts';
+import type { Tried } from './tried.ts';
 import { Checker } from './checker.ts';
 import { chaptersBefore } from './earlier-work.ts';
 import { Editor } from './editor.ts';

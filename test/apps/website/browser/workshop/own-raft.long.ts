@@ -49,6 +49,15 @@ stay('a mistake that the next chapter exposes keeps this one unsolved', async (t
   t.equal(await page.getByRole('link', { name: /On to chapter/ }).count(), 0);
 });
 
+stay('if the check in the next chapter breaks down, this one is not solved', async (t, _, page) => {
+  const data = '**/05-conflict-backoff/exercise.json';
+  await page.route(data, (route) => route.fulfill({ body: 'cut off' }));
+  await write(page, solved('04-replication'));
+  await says(page, /JSON/);
+  t.equal(await page.evaluate(`localStorage.getItem('solved')`), null);
+  await page.unroute(data);
+});
+
 stay('a solved chapter says how much is the student’s, and what stands in', async (t, _, page) => {
   const blank = textOf(exerciseFile({ name: '03-voting' }));
   const said = await saidWith(page, '04-replication', {
@@ -96,6 +105,11 @@ for (const [what, mistake] of [
       t.match(await saidWith(page, '03-voting', { '02-terms': text }), /stays solved/);
       t.equal(await page.evaluate(`localStorage.getItem('solved')`), '03-voting');
       t.ok(await page.getByRole('link', { name: 'On to chapter 4' }).isVisible());
+      if (what === 'is wrong') {
+        await page.getByRole('button', { name: 'Hint', exact: true }).last().click();
+        const [question] = chapterNamed('02-terms').hints['refuse-stale-leader'];
+        t.ok((await page.locator('aside .hint').innerText()).includes(question), 'it has hints');
+      }
       t.deepEqual(await barriersIn(page), []);
       const link = ownRaftIn(page).getByRole('link', {
         name: `chapters/02-terms/exercise.ts:${line}`,

@@ -107,9 +107,8 @@ stay(
   async (t, _, page) => {
     await write(page, `${solutionText(roles)}\nexport const count: number = 'three';\n`);
     await says(page, 'No run has failed. Fix the code above first.');
-    const solved = page.getByText('Solved. Every check passes.');
-    await solved.waitFor({ state: 'attached' });
-    t.notOk(await solved.isVisible());
+    await page.getByText('Not solved yet').waitFor({ state: 'attached' });
+    t.equal(await page.evaluate(`localStorage.getItem('solved')`), null);
   },
 );
 

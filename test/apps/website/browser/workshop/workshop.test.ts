@@ -95,7 +95,7 @@ test('the first failure stays if it has a cause, and else gives way only to a sh
 });
 
 const standing = (text: string, rule: string, facts = {}) =>
-  standingOf(backoff, { text, attacks: [], isSmokeTest: false, ...facts }, rule);
+  standingOf(backoff, { text, attacks: [], remaining: [], ...facts }, rule);
 
 test('a rule with a todo, also in its helper, is neither green nor offered as the next', (t) => {
   const first = written(blankOf(backoff), 'truncate-conflict');
@@ -110,15 +110,13 @@ test('a rule with a todo, also in its helper, is neither green nor offered as th
   t.end();
 });
 
-test('an exercise is not solved while an attack is lost, and a story comes before any other failure', (t) => {
+test('the bar says "solved" only once nothing is left to check or to fix', (t) => {
   const says = (facts: object) => standing(written(blankOf(backoff)), 'jump-back', facts).says;
-  const attacks = [{ status: 'lost', error: { says: 'broken off' } }];
-  const failed = { problem: { says: 'diagnosis' } };
   t.match(says({}), /^Solved/);
-  t.equal(says({ isSmokeTest: true }), 'Nothing wrong so far.');
-  t.equal(says({ attacks }), 'broken off');
-  t.equal(says({ attacks, failed }), 'diagnosis');
-  t.equal(says({ attacks, failed, lost: { problem: { says: 'story' } } }), 'story');
+  t.equal(says({ remaining: ['tests'] }), 'Nothing wrong so far.');
+  t.match(says({ remaining: ['nextChapter'], nextChapter: 6 }), /inside our chapter 6/);
+  t.match(says({ hasCompilerError: true }), /^Not solved yet/);
+  t.equal(says({ hasCompilerError: true, failed: { problem: { says: 'a run' } } }), 'a run');
   t.end();
 });
 
@@ -129,7 +127,7 @@ test('while an attack is lost, a rule passes only if it survives all of its own'
     { rule: 'ahead', status: 'survived' },
     { rule: 'ahead', status: 'lost' },
   ];
-  const tried = { text: '', attacks, lost: { problem: { rules: ['blamed'] } } };
+  const tried = { text: '', attacks, remaining: [] };
   t.deepEqual(
     ['right', 'blamed', 'ahead', 'unattacked'].map((rule) => moodOfRule(tried, rule)),
     ['passes', 'fails', 'open', 'open'],

@@ -1,0 +1,31 @@
+// What the workshop knows about a student's rules so far.
+
+import type { Assignment } from '../../../../lib/chapter/assignment.ts';
+import type { compareSaves } from '../../../../lib/exercise/attack-progress.ts';
+import { findTodoLines } from '../../../../lib/exercise/gaps.ts';
+import type { Facts } from '../../../../lib/grader/exercise-status.ts';
+import type { RaftNode } from '../../../../lib/node/contract.ts';
+import type { Judged } from './grading-worker.ts';
+import type { LostAttack } from './lost-attack.ts';
+
+/** A student's rules, ready to run, and what the grader says about them. */
+export interface Tried
+  extends Judged, Pick<Facts, 'remaining' | 'hasCompilerError' | 'nextChapterFailure'> {
+  readonly text: string;
+  readonly node: RaftNode;
+  /** It is told in place of any other failure. */
+  readonly lost: LostAttack | undefined;
+  readonly news: ReturnType<typeof compareSaves>;
+  /** What they were judged against. */
+  readonly assignment: Assignment;
+  /** The verdict of the whole grading, if the failure that is shown is another one. */
+  readonly worst?: string;
+  /** The number of our next chapter, if the rules are to be tried inside it. */
+  readonly nextChapter: number | undefined;
+}
+
+export const factsOf = (tried: Tried): Facts => ({
+  ...tried,
+  hasTodos: findTodoLines(tried.text).size > 0,
+  testFailure: tried.failed?.problem,
+});

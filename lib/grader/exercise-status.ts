@@ -1,0 +1,84 @@
+// Decides what to check next in an exercise, which problem to show, and whether it is solved. `watch`, `progress`, and the workshop all ask here.
+
+import type { AttackResult } from '../exercise/attack-progress.ts';
+import { firstLost } from '../exercise/attack-progress.ts';
+import type { Problem } from '../exercise/problem.ts';
+import type { UnscoredResult } from './report/manifest.ts';
+import { isPassed, mainFailureOf } from './report/report.ts';
+
+/**
+ * In order: the chapter's own tests, our next chapter on top of the exercise, and the exercise on top of the student's earlier ones.
+ * The last one is a bonus, so an exercise is solved before it begins.
+ */
+const stages = ['tests', 'nextChapter', 'ownRules'] as const;
+
+export type Stage = (typeof stages)[number];
+
+/** What is known about an exercise so far. */
+export interface Facts {
+  /** The stages that apply to it, and have not ended yet. One that has crashed has not ended. */
+  readonly remaining: readonly Stage[];
+  /** Whether it has a type error, or does not load. */
+  readonly hasCompilerError: boolean;
+  readonly hasTodos: boolean;
+  readonly attacks: readonly AttackResult[];
+  readonly testFailure?: Problem | undefined;
+  /** What an earlier exercise brings in, if the student has asked to be tested on top of those. */
+  readonly earlierFailure?: Problem | undefined;
+  readonly nextChapterFailure?: Problem | undefined;
+}
+
+export interface RunFailure {
+  readonly kind:
+    | 'earlierFailure'
+    | 'lostAttack'
+    | 'testFailure'
+    | 'brokenOff'
+    | 'nextChapterFailure';
+  readonly problem: Problem;
+}
+
+export type Status =
+  | RunFailure
+  | { readonly kind: 'compilerError' | 'checking' | 'todo' | 'solved'; readonly problem?: never };
+
+/** The test to tell about. With `excusesTodos`, one that only waits for a rule to be written is no failure. */
+export function failingTestIn<Test extends UnscoredResult>(
+  tests: readonly Test[],
+  { excusesTodos }: { readonly excusesTodos: boolean },
+): Test | undefined {
+  const counted = tests.filter(({ waitsForTodo }) => !(excusesTodos && waitsForTodo));
+  return mainFailureOf(counted) ?? counted.find((test) => !isPassed(test));
+}
+
+/** The one run to tell about. An attack's story is the easiest to follow, but if the attack broke off, a test's diagnosis says more. */
+export function runFailureOf(facts: Facts): RunFailure | undefined {
+  const { earlierFailure, testFailure, nextChapterFailure } = facts;
+  const lost = firstLost(facts.attacks);
+  if (earlierFailure) return { kind: 'earlierFailure', problem: earlierFailure };
+  if (lost?.problem) return { kind: 'lostAttack', problem: lost.problem };
+  if (testFailure) return { kind: 'testFailure', problem: testFailure };
+  if (lost) {
+    const says = `Your ${lost.rule} does not survive ${lost.name}.`;
+    const problem = { says, facts: [], code: [], ...lost.error, rules: [lost.rule] };
+    return { kind: 'brokenOff', problem };
+  }
+  return nextChapterFailure && { kind: 'nextChapterFailure', problem: nextChapterFailure };
+}
+
+/** The tests always run, because they give the points. The later stages are only for an exercise that is finished, and faultless so far. */
+export function nextStage(facts: Facts): Stage | undefined {
+  const stage = stages.find((each) => facts.remaining.includes(each));
+  const isHeldBack = facts.hasCompilerError || facts.hasTodos || runFailureOf(facts);
+  return stage === 'tests' || !isHeldBack ? stage : undefined;
+}
+
+/** A compiler's error comes first, because what a run makes of that line would send a student looking for a mistake about Raft. */
+export function statusOf(facts: Facts): Status {
+  if (facts.hasCompilerError) return { kind: 'compilerError' };
+  const failure = runFailureOf(facts);
+  if (failure) return failure;
+  const stage = nextStage(facts);
+  if (stage === 'tests' || stage === 'nextChapter') return { kind: 'checking' };
+  return { kind: facts.hasTodos ? 'todo' : 'solved' };
+}

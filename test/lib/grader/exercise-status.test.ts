@@ -1,0 +1,75 @@
+// What is checked next in an exercise, which problem is shown, and when it is solved.
+
+import test from 'tape';
+import { failingTestIn, nextStage, statusOf } from '../../../lib/grader/exercise-status.ts';
+
+const about = (says: string) => ({ says, facts: [], code: [] });
+const factsWith = (given) => ({ remaining: [], attacks: [], ...given });
+const attack = (status: string, more = {}) => ({ name: 'a rival', rule: 'vote', status, ...more });
+
+/** Each comes before all that follow it. */
+const obstacles = [
+  ['compilerError', { hasCompilerError: true }],
+  ['earlierFailure', { earlierFailure: about('earlierFailure') }],
+  ['lostAttack', { attacks: [attack('lost', { problem: about('lostAttack') })] }],
+  ['testFailure', { testFailure: about('testFailure') }],
+  ['brokenOff', { attacks: [attack('lost', { error: about('brokenOff') })] }],
+  ['nextChapterFailure', { nextChapterFailure: about('nextChapterFailure') }],
+  ['todo', { hasTodos: true }],
+];
+
+test('of any two problems, the more basic one is shown, and each keeps an exercise unsolved', (t) => {
+  for (const [place, [kind, first]] of obstacles.entries())
+    for (const [other, second] of obstacles.slice(place)) {
+      const status = statusOf(factsWith({ ...second, ...first }));
+      t.deepEqual([status.kind, status.problem?.says ?? kind], [kind, kind], `${kind}, ${other}`);
+    }
+  t.end();
+});
+
+test('an exercise is solved once the tests and the next chapter have ended, before it is tried on earlier ones', (t) => {
+  for (const [remaining, stage, kind] of [
+    [['ownRules', 'nextChapter', 'tests'], 'tests', 'checking'],
+    [['nextChapter', 'ownRules'], 'nextChapter', 'checking'],
+    [['ownRules'], 'ownRules', 'solved'],
+    [[], undefined, 'solved'],
+  ]) {
+    const facts = factsWith({ remaining, attacks: [attack('survived'), attack('disputed')] });
+    t.deepEqual([nextStage(facts), statusOf(facts).kind], [stage, kind]);
+  }
+  t.end();
+});
+
+test('after any problem the tests still run, but no later stage does', (t) => {
+  for (const [kind, given] of obstacles) {
+    const stageWith = (stage: string) => nextStage(factsWith({ ...given, remaining: [stage] }));
+    t.deepEqual(
+      ['tests', 'nextChapter', 'ownRules'].map(stageWith),
+      ['tests', undefined, undefined],
+      kind,
+    );
+  }
+  t.end();
+});
+
+test('an attack that is lost without a story or an error names its rule', (t) => {
+  const { says, rules } = statusOf(factsWith({ attacks: [attack('lost')] })).problem;
+  t.deepEqual([says, rules], ['Your vote does not survive a rival.', ['vote']]);
+  t.end();
+});
+
+test('a diagnosed test comes before a failed one, and that before one that never ran', (t) => {
+  const tests = [
+    { status: 'passed' },
+    { status: 'missing', details: '' },
+    { status: 'missing', details: 'why' },
+    { status: 'failed' },
+    { status: 'failed', isMain: true },
+  ];
+  for (const [place, last] of tests.entries())
+    t.equal(failingTestIn(tests.slice(0, place + 1), {}), place === 0 ? undefined : last);
+  const waiting = { status: 'failed', waitsForTodo: true };
+  t.equal(failingTestIn([waiting], { excusesTodos: true }), undefined);
+  t.equal(failingTestIn([waiting], { excusesTodos: false }), waiting);
+  t.end();
+});
