@@ -46,7 +46,6 @@ export interface Trial extends Pick<RunOptions, 'timing'> {
   readonly runs: number;
   /** Its runs are the same for all abilities, so assignments that share it play them only once. */
   readonly ignoresAbilities?: boolean;
-  /** The nodes of the run with this seed. */
   nodes(seed: number): readonly NodeId[];
   /** Drives the run. Throws Missed if something does not happen in time. */
   play(run: Run, seed: number, abilities: Abilities): void;
@@ -130,7 +129,7 @@ export function emptyRunOf(
 /** A run with more steps counts as a message flood. The longest run of our own nodes has about a third as many. */
 export const maxSteps = 12_000;
 
-/** Each step looks through the messages in flight, so a flood would take minutes to get to `maxSteps`. */
+/** More messages in flight also count as a flood. Each step scans them all, so reaching `maxSteps` would take minutes. */
 export const maxInFlight = 3000;
 
 const floodMessage = (when: string) =>
@@ -168,11 +167,9 @@ export function playTrial(
 export const nodesNamed = (count: number): readonly NodeId[] =>
   ['A', 'B', 'C', 'D', 'E', 'F', 'G'].slice(0, count);
 
-/** All nodes but these. */
 export const others = ({ cluster }: Run, ...ids: readonly NodeId[]): NodeId[] =>
   cluster.nodes.filter((id) => !ids.includes(id));
 
-/** Whether each of these nodes has the role of leader. */
 export const leads = (run: Run, ...ids: NodeId[]): boolean =>
   ids.every((id) => run.stateOf(id).role === 'leader');
 
@@ -189,12 +186,12 @@ export function restartAll(run: Run): void {
 export function oneRunOfEach(
   ...scripts: readonly { readonly size: number; readonly play: (run: Run) => void }[]
 ): Pick<Trial, 'runs' | 'ignoresAbilities' | 'nodes' | 'play'> {
-  const at = (seed: number) => scripts[seed % scripts.length] ?? miss('there is no script');
+  const scriptOf = (seed: number) => scripts[seed % scripts.length] ?? miss('there is no script');
   return {
     runs: scripts.length,
     ignoresAbilities: true,
-    nodes: (seed) => nodesNamed(at(seed).size),
-    play: (run, seed) => at(seed).play(run),
+    nodes: (seed) => nodesNamed(scriptOf(seed).size),
+    play: (run, seed) => scriptOf(seed).play(run),
   };
 }
 

@@ -12,15 +12,15 @@ import { symptoms } from '../symptoms.ts';
 /** How long the administrator waits for a change before asking again, and how often it asks. */
 const retries = { waitMs: 1000, max: 12 };
 
-/** A leader may refuse until it has given up an earlier change, which may take ten catch-up rounds (thesis §4.2.1). */
+/** The pause after repeated refusals. A leader may first have to abort an earlier change, after up to ten catch-up rounds (thesis §4.2.1). */
 const afterRefusalMs = 500;
 
 const refuses = ({ effects = [] }: Step): boolean =>
   effects.some((effect) => effect.type === 'answer' && !effect.applied);
 
 /** Calls back whenever a node refuses a request, from now on. */
-export const onRefusal = (run: Run, then: () => void): void =>
-  run.listen((step) => refuses(step) && then());
+export const onRefusal = (run: Run, callback: () => void): void =>
+  run.listen((step) => refuses(step) && callback());
 
 export const votersOf = (run: Run, id: NodeId): readonly NodeId[] => [
   ...new Set(run.stateOf(id).configuration?.flat() ?? run.cluster.nodes),
@@ -45,9 +45,9 @@ export function areVoters(run: Run, voters: readonly NodeId[]): boolean {
 
 /** Whether every running node in `voters` has exactly `voters` as its configuration. */
 function allAgreeOnVoters(run: Run, voters: readonly NodeId[]): boolean {
-  const knows = (id: NodeId) =>
+  const hasTheseVoters = (id: NodeId) =>
     !isJoint(run, id) && votersOf(run, id).toSorted().join() === voters.toSorted().join();
-  return voters.filter((id) => run.cluster.isUp(id)).every(knows);
+  return voters.filter((id) => run.cluster.isUp(id)).every(hasTheseVoters);
 }
 
 /** Crashes the nodes that are not members. Without PreVote, their terms would grow without end (thesis §4.2.3). */
@@ -67,10 +67,7 @@ export function requestRandomChange(run: Run): void {
   }
 }
 
-/**
- * Keeps asking the leader until these nodes are the voters, or until `isFarEnough` holds. The nodes that the last change
- * removes keep running.
- */
+/** Retries until these nodes are the voters, or `isFarEnough` holds. The nodes that the last change removes keep running. */
 export const changeVotersTo = (
   run: Run,
   voters: readonly NodeId[],
@@ -83,29 +80,28 @@ export const changeVotersTo = (
       const members = votersOf(run, currentLeader(run).id);
       // Until all members have a configuration, a new leader may truncate it, and then the former members are needed again.
       if (allAgreeOnVoters(run, members)) crashAllExcept(run, [...members, ...voters]);
-      // A leader may change the members only after it has committed an entry of its own term.
+      // Write first, because a leader may change the members only after it has committed an entry of its own term.
       expectReplicated(run, `before-change=${run.steps}`);
       const leader = currentLeader(run);
-      // A node may support only changes of one voter at a time (thesis §4.1).
-      const wanted =
+      // After two refusals, change one voter at a time, which may be all that the node supports (thesis §4.1).
+      const nextVoters =
         refusals < 2 ? voters : nextSingleServerChange(votersOf(run, leader.id), voters);
-      for (const node of wanted) run.attempt({ type: 'restart', node });
-      isRefused = refuses(run.change(leader.id, ...wanted));
+      for (const node of nextVoters) run.attempt({ type: 'restart', node });
+      isRefused = refuses(run.change(leader.id, ...nextVoters));
       if (isRefused) {
         refusals += 1;
         if (refusals > 2) run.runFor(afterRefusalMs);
       } else {
         const isChangeLost = () => !stillLeads(run, leader) && allAgreeOnVoters(run, members);
         const isDeposed = () =>
-          (wanted.includes(leader.id) && !stillLeads(run, leader)) || isChangeLost();
+          (nextVoters.includes(leader.id) && !stillLeads(run, leader)) || isChangeLost();
         waitFor(
           run,
           retries.waitMs,
-          () => areVoters(run, wanted) || isDeposed() || isFarEnough(run),
+          () => areVoters(run, nextVoters) || isDeposed() || isFarEnough(run),
         );
         if (isFarEnough(run)) return;
-        // A joining node may have deposed the leader with its higher term. If it kept running, it could depose the next leader,
-        // too.
+        // A joining node may have deposed the leader with its higher term. Crash it, or it could depose the next one, too.
         if (isChangeLost()) crashAllExcept(run, members);
       }
       if (areVoters(run, voters)) return;
@@ -119,10 +115,10 @@ export const changeVotersTo = (
 
 /** The voters after one single-server change toward `goal`, adding before removing: from A B C toward A B D, that is A B C D. */
 export function nextSingleServerChange(
-  now: readonly NodeId[],
+  current: readonly NodeId[],
   goal: readonly NodeId[],
 ): readonly NodeId[] {
-  const missing = goal.find((id) => !now.includes(id));
-  const extra = now.find((id) => !goal.includes(id));
-  return missing === undefined ? now.filter((id) => id !== extra) : [...now, missing];
+  const missing = goal.find((id) => !current.includes(id));
+  const extra = current.find((id) => !goal.includes(id));
+  return missing === undefined ? current.filter((id) => id !== extra) : [...current, missing];
 }

@@ -1,6 +1,5 @@
 // Crashes nodes between two disk writes of one step, once for each kind of step. This exposes writes in an unsafe order, such
-// as discarding log entries before the snapshot that covers them is saved. Random crashes would rarely hit the few steps that
-// matter.
+// as discarding log entries before the snapshot that covers them is saved. Random crashes would rarely hit these steps.
 
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -24,8 +23,8 @@ interface CrashPoint {
 /** The crash points of the step that a node would take for this event. The step is not taken. */
 export function crashPointsOf(cluster: Cluster, node: NodeId, event: NodeEvent): CrashPoint[] {
   const { effects = [] } = cluster.ask(cluster.stateOf(node), event) ?? {};
-  const writes = effects.flatMap((effect, place) =>
-    effect.type === 'persist' ? { fields: Object.keys(effect.fields).join(), end: place + 1 } : [],
+  const writes = effects.flatMap((effect, index) =>
+    effect.type === 'persist' ? { fields: Object.keys(effect.fields).join(), end: index + 1 } : [],
   );
   const step = `${event.type} ${writes.map(({ fields }) => fields).join(' ')}`;
   return writes
@@ -33,22 +32,22 @@ export function crashPointsOf(cluster: Cluster, node: NodeId, event: NodeEvent):
     .map(({ end }, number) => ({ crashAfter: end, kind: `${step} ${number}` }));
 }
 
-/** Each crash may cost an election, so a phase leaves time for several. */
+/** The length of each phase of `crashBetweenWrites`. It allows for several elections, because each crash may cause one. */
 const phaseMs = 600;
 
 /**
- * A leader is cut off and appends `lost` entries, while the others commit `kept` ones. Then it comes back, and its log is repaired
+ * A leader is cut off and appends `lostCount` entries, while the others commit `keptCount` commands. Then it comes back, and its log is repaired
  * with entries or with a snapshot.
  */
-export function crashBetweenWrites(run: Run, lost: number, kept: number): void {
+export function crashBetweenWrites(run: Run, lostCount: number, keptCount: number): void {
   const advance = crashOncePerPoint(run);
   advance(phaseMs);
-  const old = currentLeader(run).id;
-  isolate(run, old);
-  for (let value = 1; value <= lost; value++) run.request(old, `lost=${value}`);
+  const oldLeader = currentLeader(run).id;
+  isolate(run, oldLeader);
+  for (let value = 1; value <= lostCount; value++) run.request(oldLeader, `lost=${value}`);
   advance(phaseMs);
-  for (let value = 1; value <= kept; value++) {
-    run.request(currentLeader(run, others(run, old)).id, `kept${value % 3}=${value}`);
+  for (let value = 1; value <= keptCount; value++) {
+    run.request(currentLeader(run, others(run, oldLeader)).id, `kept${value % 3}=${value}`);
     advance(30);
   }
   run.heal();
@@ -65,9 +64,9 @@ export function crashOncePerPoint(
   from: 'first' | 'last' = 'first',
 ): (forMs: number) => void {
   const { cluster } = run;
-  const tried = new Set<string>();
+  const triedKinds = new Set<string>();
   const handle = (act: NodeAct, node: NodeId, event: NodeEvent) => {
-    const points = crashPointsOf(cluster, node, event).filter(({ kind }) => !tried.has(kind));
+    const points = crashPointsOf(cluster, node, event).filter(({ kind }) => !triedKinds.has(kind));
     // A node may end a step with a write that changes nothing, and a crash before that one shows nothing.
     const losesSomething = ({ crashAfter }: CrashPoint) => {
       const { effects = [] } = cluster.ask(cluster.stateOf(node), event) ?? {};
@@ -77,7 +76,7 @@ export function crashOncePerPoint(
     const point = from === 'first' ? points[0] : points.findLast(losesSomething);
     run.act(point ? { ...act, crashAfter: point.crashAfter } : act);
     if (!point) return;
-    tried.add(point.kind);
+    triedKinds.add(point.kind);
     run.restart(node);
   };
   return (forMs) => {

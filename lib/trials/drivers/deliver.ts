@@ -1,5 +1,4 @@
-// Drives a run without its clock: fires timers by hand, and delivers the messages within a group of nodes, in order or at
-// random.
+// Drives a run without its clock: fires timers by hand, and delivers the messages within a group of nodes, in order or at random.
 
 import type { Random } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -19,7 +18,7 @@ export function startElection(run: Run, group: readonly NodeId[], candidate: Nod
   }
 }
 
-/** A candidate may need several elections: in the first, it may only learn that its term is stale. */
+/** The most elections to start for one candidate. In the first, it may only learn that its term is stale. */
 export const maxElections = 4;
 
 /** Starts elections until `candidate` wins a new term. `deliver` is the network: it delivers the messages of one election. */
@@ -56,7 +55,7 @@ export interface RandomDelivery {
   readonly duplicate: number;
   /** The ids of delayed messages, which stay in flight. */
   readonly late?: Set<number>;
-  /** Whether the messages that a node sends on getting a reply, such as a retry after a rejection, are added to `late`. */
+  /** Whether the messages that a node sends on getting a reply, such as a retry after a rejection, are added to `lateIds`. */
   readonly delaysFollowUps?: boolean;
   /** The most messages to consider; random if not given. */
   readonly maxMessages?: number;
@@ -74,25 +73,25 @@ export function deliverAtRandom(
   {
     arrive,
     duplicate,
-    late,
-    delaysFollowUps: isShort,
+    late: lateIds,
+    delaysFollowUps,
     until,
     crashes = 0,
     ...limits
   }: RandomDelivery,
 ): void {
   const { cluster } = run;
-  const considered = new Set<number>();
+  const consideredIds = new Set<number>();
   // A small limit leaves some requests and replies in flight.
-  const most = limits.maxMessages ?? (random.chance(0.7) ? 60 : random.between(1, 12));
-  for (let count = 0; count < most && !run.violation; count++) {
+  const limit = limits.maxMessages ?? (random.chance(0.7) ? 60 : random.between(1, 12));
+  for (let count = 0; count < limit && !run.violation; count++) {
     const waiting = cluster.inFlight.filter(
       ({ id, message: { from, to } }) =>
-        !considered.has(id) && !late?.has(id) && group.includes(from) && group.includes(to),
+        !consideredIds.has(id) && !lateIds?.has(id) && group.includes(from) && group.includes(to),
     );
     if (waiting.length === 0 || until?.()) return;
     const envelope = random.pick(waiting);
-    considered.add(envelope.id);
+    consideredIds.add(envelope.id);
     if (!random.chance(arrive)) continue;
     const message = cluster.addressOf(envelope);
     if (random.chance(duplicate)) run.act({ type: 'duplicate', message });
@@ -103,12 +102,11 @@ export function deliverAtRandom(
       run.attempt({ type: 'deliver', message, ...(crashAfter !== undefined && { crashAfter }) }) ??
       {};
     if (crashAfter !== undefined) run.attempt({ type: 'restart', node: message.to });
-    if (!isShort || !isReply(envelope.message)) continue;
-    for (const { id } of sent) late?.add(id);
+    if (!delaysFollowUps || !isReply(envelope.message)) continue;
+    for (const { id } of sent) lateIds?.add(id);
   }
 }
 
-/** Fires the heartbeat timer of a node, if it is running. */
 export const fireHeartbeat = (run: Run, node: NodeId) =>
   run.attempt({ type: 'timeout', node, timer: 'heartbeat' });
 
@@ -116,40 +114,40 @@ export const fireHeartbeat = (run: Run, node: NodeId) =>
 export const sendUniqueWrite = (run: Run, node: NodeId) =>
   run.attempt({ type: 'request', node, command: `x=${run.steps}` });
 
-/** Adds the id of every message in flight to `late`, and returns that set. */
-export function delayAllInFlight({ cluster }: Run, late = new Set<number>()): Set<number> {
-  for (const { id } of cluster.inFlight) late.add(id);
-  return late;
+/** Adds the id of every message in flight to `lateIds`, and returns that set. */
+export function delayAllInFlight({ cluster }: Run, lateIds = new Set<number>()): Set<number> {
+  for (const { id } of cluster.inFlight) lateIds.add(id);
+  return lateIds;
 }
 
-interface Conversation {
+interface OrderedDelivery {
   /** The ids of delayed messages, which stay in flight. */
   readonly late?: Set<number>;
-  /** Selects the messages to duplicate. Each copy is added to `late`, so that a script can deliver it when it is stale. */
+  /** Selects the messages to duplicate. Each copy is added to `lateIds`, so that a script can deliver it when it is stale. */
   readonly keepsCopyOf?: ((message: Message) => boolean) | undefined;
   /** Delivery stops as soon as this holds. */
   readonly until?: () => boolean;
 }
 
-/** Stops nodes that answer each other forever. */
+/** The limit for one call of `deliverInOrder`, in case nodes answer each other forever. */
 const maxDeliveries = 200;
 
 /** Delivers the messages within a group in the order in which they were sent, including those that the deliveries cause. */
 export function deliverInOrder(
   run: Run,
   group: readonly NodeId[],
-  { late, keepsCopyOf: copied, until }: Conversation = {},
+  { late: lateIds, keepsCopyOf, until }: OrderedDelivery = {},
 ): void {
   const { cluster } = run;
   for (let count = 0; count < maxDeliveries && !run.violation && !until?.(); count++) {
     const next = cluster.inFlight.find(
       ({ id, message: { from, to } }) =>
-        !late?.has(id) && group.includes(from) && group.includes(to),
+        !lateIds?.has(id) && group.includes(from) && group.includes(to),
     );
     if (!next) return;
     const message = cluster.addressOf(next);
-    const copy = copied?.(next.message) && run.act({ type: 'duplicate', message }).copy;
-    if (copy) late?.add(copy.id);
+    const copy = keepsCopyOf?.(next.message) && run.act({ type: 'duplicate', message }).copy;
+    if (copy) lateIds?.add(copy.id);
     run.act({ type: 'deliver', message });
   }
 }
@@ -162,10 +160,10 @@ function pickCrashPoint({ cluster }: Run, random: Random, message: Message): num
 
 /** The node with the most up-to-date log (§5.4.1). */
 export function mostUpToDateOf(states: readonly NodeState[]): NodeId {
-  const better = (one: NodeState, other: NodeState) => {
+  const compareLogs = (one: NodeState, other: NodeState) => {
     const mine = logOf(one);
     const theirs = logOf(other);
     return mine.lastTerm - theirs.lastTerm || mine.lastIndex - theirs.lastIndex;
   };
-  return states.reduce((best, each) => (better(each, best) > 0 ? each : best)).id;
+  return states.reduce((best, each) => (compareLogs(each, best) > 0 ? each : best)).id;
 }

@@ -1,5 +1,4 @@
-// The liveness checks that most trials share: once the faults stop, a cluster elects a leader, keeps it, and serves its
-// clients.
+// The liveness checks that most trials share: once the faults stop, a cluster elects a leader, keeps it, and serves its clients.
 
 import type { Run } from '../../cluster/run.ts';
 import type { Load } from '../../cluster/schedule.ts';
@@ -29,10 +28,7 @@ export function waitFor<T>(run: Run, withinMs: number, find: () => T): T {
   return find();
 }
 
-/**
- * Combines the expectations in `check` into one, along with their setup, such as a client load. The shrinker then repeats all
- * of `check`, and not only the part that failed.
- */
+/** Combines the expectations in `check` and their setup, such as a client load, so that the shrinker repeats all of it. */
 export function expectAsWhole(run: Run, check: (run: Run) => unknown): void {
   const after = run.steps;
   const missed = missedIn(() => check(run));
@@ -61,11 +57,11 @@ export function leaderOf(run: Run, among?: readonly NodeId[]): Leader | undefine
   const [leader, ...rivals] = up.filter(({ role }) => role === 'leader');
   if (!leader || rivals.length > 0) return undefined;
   const { id, currentTerm: term = 0 } = leader;
-  const agree = up.every(
+  const allFollow = up.every(
     ({ role, currentTerm = 0 }) =>
       currentTerm === term && (role === 'leader' || role === 'follower'),
   );
-  return agree ? { id, term } : undefined;
+  return allFollow ? { id, term } : undefined;
 }
 
 export const stillLeads = (run: Run, { id, term }: Leader): boolean => {
@@ -73,7 +69,7 @@ export const stillLeads = (run: Run, { id, term }: Leader): boolean => {
   return run.cluster.isUp(id) && role === 'leader' && currentTerm === term;
 };
 
-/** `A leads term 2, B is candidate in term 3`. */
+/** For example, `A is leader in term 2, B is candidate in term 3`. */
 const describeRoles = (run: Run, among?: readonly NodeId[]): string =>
   membersUp(run, among)
     .map(({ id, role, currentTerm: term }) =>
@@ -123,13 +119,13 @@ export const totalAppliedUpTo = (run: Run, index: number): number =>
 /** A client's command, which is tracked from the request to its log index and its answer, and retried if needed. */
 export class TrackedCommand {
   readonly request: ClientCommand;
-  /** Its index in the log of the leader that was asked last. */
+  /** The command's index in the log of the leader that it was last sent to. */
   index: number | undefined;
   answer: ClientAnswer | undefined;
   private readonly run: Run;
   /** Whether the client retries only after a refusal, and never after a timeout. For runs in which no message is lost. */
   private readonly isPatient: boolean;
-  private asked: (Leader & { readonly atMs: number }) | undefined;
+  private lastAttempt: (Leader & { readonly atMs: number }) | undefined;
 
   constructor(run: Run, request: string | ClientCommand, { isPatient = false } = {}) {
     this.run = run;
@@ -137,10 +133,10 @@ export class TrackedCommand {
     this.request = typeof request === 'string' ? { command: request } : request;
     const { command, client } = this.request;
     run.listen(({ node, before, after, effects = [] }) => {
-      if (node !== this.asked?.id || !after || this.answer?.applied) return;
+      if (node !== this.lastAttempt?.id || !after || this.answer?.applied) return;
       const log = logOf(after);
-      for (let at = logOf(before ?? after).lastIndex + 1; at <= log.lastIndex; at++) {
-        if (log.entryAt(at)?.command === command) this.index ??= at;
+      for (let index = logOf(before ?? after).lastIndex + 1; index <= log.lastIndex; index++) {
+        if (log.entryAt(index)?.command === command) this.index ??= index;
       }
       for (const effect of effects) {
         if (effect.type === 'apply' && effect.command === command) this.index ??= effect.index;
@@ -151,7 +147,7 @@ export class TrackedCommand {
   }
 
   sendTo(leader: Leader): void {
-    this.asked = { ...leader, atMs: this.run.cluster.now };
+    this.lastAttempt = { ...leader, atMs: this.run.cluster.now };
     this.index = this.answer = undefined;
     this.run.request(leader.id, this.request);
   }
@@ -175,12 +171,12 @@ export class TrackedCommand {
 
   /** Waits until every running member has applied the command. */
   untilApplied(among?: readonly NodeId[]): void {
-    const behind = () =>
+    const findLaggard = () =>
       membersUp(this.run, among).find(
         ({ lastApplied = 0 }) => lastApplied < (this.index ?? Infinity),
       );
-    const { id, waitedMs } = this.retryUntil(() => !behind(), among);
-    const state = behind();
+    const { id, waitedMs } = this.retryUntil(() => !findLaggard(), among);
+    const state = findLaggard();
     const { command } = this.request;
     if (!state) return;
     if (this.index === undefined) miss(`after ${waitedMs} ms, ${id} has not appended ${command}`);
@@ -194,8 +190,8 @@ export class TrackedCommand {
   private retryUntil(isDone: () => boolean, among?: readonly NodeId[]) {
     const { run } = this;
     for (let leaders = 1; ; leaders++) {
-      const isSent = this.asked && stillLeads(run, this.asked);
-      const leader = (isSent && this.asked) || currentLeader(run, among);
+      const isSent = this.lastAttempt && stillLeads(run, this.lastAttempt);
+      const leader = (isSent && this.lastAttempt) || currentLeader(run, among);
       if (!isSent) this.sendTo(leader);
       const { lastIndex } = logAt(run, leader.id);
       const withinMs = appliedWithinMs + repairPerEntryMs * lastIndex;
@@ -218,7 +214,7 @@ export class TrackedCommand {
 
   /** Any client retries after a refusal. One with a session also retries after a timeout, because duplicates are detected. */
   private shouldRetry(): boolean {
-    const waitedMs = this.run.cluster.now - (this.asked?.atMs ?? 0);
+    const waitedMs = this.run.cluster.now - (this.lastAttempt?.atMs ?? 0);
     if (this.answer) return !this.answer.applied && waitedMs >= 100;
     return this.request.client !== undefined && !this.isPatient && waitedMs >= 300;
   }

@@ -8,7 +8,7 @@ import { fireHeartbeat, winElection } from './deliver.ts';
 import type { ShortRun } from '../trial.ts';
 import { leads, logAt, miss, missedIn, oneRunOfEach } from '../trial.ts';
 
-/** Enough for a leader to back up through the longest log twice, by one entry with each heartbeat. */
+/** The step limit of a script: enough for a leader to back off through the longest log twice, by one entry per heartbeat. */
 const maxSteeredSteps = 2000;
 
 const isReplication = ({ type }: Message) => /^(AppendEntries|InstallSnapshot)/.test(type);
@@ -17,7 +17,7 @@ const isReplication = ({ type }: Message) => /^(AppendEntries|InstallSnapshot)/.
 export class Steering {
   readonly run: Run;
   /** The ids of delayed messages, which stay in flight until a script passes them to `act`. */
-  private readonly late = new Set<number>();
+  private readonly lateIds = new Set<number>();
 
   constructor(run: Run) {
     this.run = run;
@@ -29,11 +29,11 @@ export class Steering {
 
   /** The messages in flight that are not delayed, oldest first. */
   get waiting(): Envelope[] {
-    return this.run.cluster.inFlight.filter(({ id }) => !this.late.has(id));
+    return this.run.cluster.inFlight.filter(({ id }) => !this.lateIds.has(id));
   }
 
   delay(envelope: Envelope): Envelope {
-    this.late.add(envelope.id);
+    this.lateIds.add(envelope.id);
     return envelope;
   }
 
@@ -51,10 +51,7 @@ export class Steering {
     for (const envelope of this.waiting) this.act('drop', envelope);
   }
 
-  /**
-   * Delivers the messages within a group in order, including those that they cause, if `arrives` allows. Drops all others that
-   * are not delayed.
-   */
+  /** Delivers the messages within a group in order, and those that they cause, if `arrives` allows. Drops the rest, unless delayed. */
   deliverWithin(
     group: readonly NodeId[],
     arrives: (envelope: Envelope) => boolean = () => true,
@@ -62,7 +59,7 @@ export class Steering {
     for (let [next] = this.waiting; next; [next] = this.waiting) {
       const { from, to } = next.message;
       if (group.includes(from) && group.includes(to) && arrives(next)) this.act('deliver', next);
-      else if (!this.late.has(next.id)) this.act('drop', next);
+      else if (!this.lateIds.has(next.id)) this.act('drop', next);
     }
   }
 
@@ -74,11 +71,11 @@ export class Steering {
     );
   }
 
-  /** Makes a stale leader step down. It learns the new term from a reply of `informed`, so its log stays as it is. */
-  depose(old: NodeId, informed: NodeId): void {
-    if (!leads(this.run, old)) return;
-    fireHeartbeat(this.run, old);
-    this.deliverWithin([old, informed]);
+  /** Makes a stale leader step down. It learns the new term from a reply of `peer`, so its log stays as it is. */
+  depose(staleLeader: NodeId, peer: NodeId): void {
+    if (!leads(this.run, staleLeader)) return;
+    fireHeartbeat(this.run, staleLeader);
+    this.deliverWithin([staleLeader, peer]);
   }
 
   /** Sends commands until the leader's log ends at this index. No other node gets the entries. */
@@ -95,7 +92,7 @@ export class Steering {
     this.checkLimits();
     const before = this.lastIndex(leader);
     run.request(leader, `x=${1000 + run.steps}`);
-    // A leader may collect commands until its next heartbeat.
+    // Fire a heartbeat if nothing was appended, because a leader may buffer commands until then.
     if (this.lastIndex(leader) === before) fireHeartbeat(run, leader);
     if (this.lastIndex(leader) === before) miss(`${leader} takes no more commands`);
   }

@@ -49,16 +49,16 @@ const threeNodeSetup = {
   namesCircumstances: true,
 } as const;
 
-/** Takes fewer steps than `elect`, which also waits to see whether the leader is stable. */
+/** Waits for a leader in fewer steps than `waitForLeader`, which also checks that the leader lasts. */
 function awaitLeader(run: Run): void {
   waitFor(run, leaderWithinMs, () => leaderOf(run));
   run.runFor(roundTripMs);
 }
 
-/** Leaves a bare majority up: `kept`, and the last of the other nodes, which a smaller cluster lacks. Of seven, that is A, E, F, and G. */
-function crashMinority(run: Run, kept: NodeId): void {
+/** Leaves a bare majority up: `survivor`, and the nodes with the last IDs, which a smaller cluster lacks. For example, A, E, F, and G of seven. */
+function crashMinority(run: Run, survivor: NodeId): void {
   const followersNeeded = Math.floor(run.cluster.nodes.length / 2);
-  for (const id of others(run, kept).slice(0, -followersNeeded)) run.crash(id);
+  for (const id of others(run, survivor).slice(0, -followersNeeded)) run.crash(id);
 }
 
 function electWithoutC(run: Run): void {
@@ -87,7 +87,7 @@ function expectWithCircumstances(
   });
 }
 
-/** Small clusters come first, because the grader shows the first failure. From chapter 8 on, survive-storms.ts covers a single node. */
+/** The cluster sizes, small ones first, because the grader shows the first failure. survive-storms.ts covers a single node. */
 const sizes = [3, 2, 4, 5, 6, 7];
 
 const atEverySize = {
@@ -115,10 +115,10 @@ export const electionQuorums: ShortRun = {
   },
 };
 
-/** Longer than the four election timeouts for which CheckQuorum lets a leader go on without a majority. */
+/** The deadline for stepping down. It exceeds the four election timeouts for which our CheckQuorum check lets a leader lack a majority. */
 const stepsDownWithinMs = 5 * electionTimeout.high;
 
-const readBy = (read: 'index' | 'lease', sequence: number) =>
+const readRequest = (read: 'index' | 'lease', sequence: number) =>
   ({ client: read, sequence, command: 'x?', read }) as const;
 
 /**
@@ -136,15 +136,15 @@ export const leaderQuorums: ShortRun = {
       const leader = currentLeader(run);
       expectAnswered(run, 'x=1');
       if (clients)
-        for (const read of ['index', 'lease'] as const) expectAnswered(run, readBy(read, 1));
-      // The first check of the quorum may still count replies from before the crashes.
+        for (const read of ['index', 'lease'] as const) expectAnswered(run, readRequest(read, 1));
+      // Wait for two quorum checks, because the first may still count replies from before the crashes.
       if (checkQuorum) run.runFor(2 * electionTimeout.high);
       expectToLead(run, leader);
     });
     run.crash(others(run, leader.id).at(-1) ?? 'B');
     run.request(leader.id, 'x=2');
-    if (clients) run.request(leader.id, readBy('index', 2));
-    // Some leaders send at one heartbeat, and count the replies at the next.
+    if (clients) run.request(leader.id, readRequest('index', 2));
+    // Wait for two heartbeats, because some leaders send at one, and count the replies at the next.
     run.runFor(2 * heartbeatInterval + roundTripMs);
     if (checkQuorum) waitFor(run, stepsDownWithinMs, () => !stillLeads(run, leader));
   },
@@ -155,7 +155,7 @@ interface Fault {
   inject(run: Run, envelope: Envelope): void;
 }
 
-/** Long enough for the next heartbeat to overtake a message. */
+/** The delay of a late message: long enough for the next heartbeat to overtake it. */
 const delayMs = 1.5 * heartbeatInterval;
 
 const faults: readonly Fault[] = [
@@ -174,11 +174,11 @@ const faults: readonly Fault[] = [
   },
 ];
 
-/** Three round trips. With our nodes, they carry the entry, the new commitIndex, and an idle heartbeat. */
+/** The messages that may get a fault: three round trips. With our nodes, they carry the entry, the new commitIndex, and an idle heartbeat. */
 const messagesPerWrite = 6;
 
 const cases = faults.flatMap((fault) =>
-  Array.from({ length: messagesPerWrite }, (_, place) => ({ fault, place })),
+  Array.from({ length: messagesPerWrite }, (_, index) => ({ fault, index })),
 );
 
 /**
@@ -190,7 +190,7 @@ export const singleFaults: ShortRun = {
   name: 'single-faults',
   runs: cases.length,
   play(run, seed) {
-    const { fault, place } = cases[seed % cases.length] ?? miss('there is no such case');
+    const { fault, index } = cases[seed % cases.length] ?? miss('there is no such case');
     electWithoutC(run);
     expectWithCircumstances(run, (run, circumstances) => {
       const leader = currentLeader(run);
@@ -200,7 +200,7 @@ export const singleFaults: ShortRun = {
         messages.push(...sent.filter(({ message }) => run.cluster.isUp(message.to))),
       );
       command.sendTo(leader);
-      const envelope = waitFor(run, appliedWithinMs, () => messages[place]);
+      const envelope = waitFor(run, appliedWithinMs, () => messages[index]);
       if (envelope && run.cluster.inFlight.includes(envelope) && stillLeads(run, leader)) {
         const { type, from, to } = envelope.message;
         circumstances.push(`one ${type} from ${from} to ${to} ${fault.says}`);
@@ -210,7 +210,7 @@ export const singleFaults: ShortRun = {
       expectToLead(run, leader);
       expect(run, symptoms.neverAnswered, () => command.untilAnswered());
       expect(run, symptoms.neverApplied, () => command.untilApplied());
-      // A fault that comes after the commit can stall only the next write.
+      // Write once more, because a fault after the commit can stall only the next write.
       expectAnswered(run, 'x=2');
       expectToLead(run, leader);
     });
@@ -235,17 +235,17 @@ export const constantWrites: ShortRun = {
     expectWithCircumstances(run, (run, circumstances) => {
       const leader = currentLeader(run);
       const { id } = leader;
-      const committed = () => run.stateOf(id).commitIndex ?? 0;
+      const commitIndex = () => run.stateOf(id).commitIndex ?? 0;
       const target = logAt(run, id).lastIndex + entriesToCommit;
       circumstances.push(`${id} gets a write every ${writeEveryMs} ms`);
       expect(run, symptoms.commitStarves, (run) => {
-        let highest = committed();
+        let highest = commitIndex();
         for (let value = 1, stalledMs = 0; highest < target; value++) {
           run.request(id, `x=${value}`);
           run.runFor(writeEveryMs);
           expectToLead(run, leader);
-          stalledMs = committed() > highest ? 0 : stalledMs + writeEveryMs;
-          highest = Math.max(highest, committed());
+          stalledMs = commitIndex() > highest ? 0 : stalledMs + writeEveryMs;
+          highest = Math.max(highest, commitIndex());
           if (stalledMs < appliedWithinMs) continue;
           miss(
             `for ${appliedWithinMs} ms, its commitIndex does not get past ${highest}, and its log now ends at ${logAt(run, id).lastIndex}`,

@@ -21,29 +21,29 @@ function countMessagesTo(run: Run, node: string): () => number {
   return () => count;
 }
 
-/** About twenty requests arrive during one round trip. */
-const requests = 60;
+/** The size of a burst. About twenty of its requests arrive during one round trip. */
+const requestCount = 60;
 const pauseMs = 1;
 
 /** Sends the leader a burst of requests. It may send a follower at most one message for every two of them. */
 function expectBatching(
   run: Run,
-  what: 'read' | 'write',
+  kind: 'read' | 'write',
   requestOf: (number: number) => ClientCommand,
 ): void {
-  expect(run, symptoms[`${what}Flood`], (run) => {
+  expect(run, symptoms[`${kind}Flood`], (run) => {
     expectReplicated(run, 'x=0');
     const leader = currentLeader(run);
     const [follower = leader.id] = others(run, leader.id);
     const sent = countMessagesTo(run, follower);
-    for (let number = 1; number < requests; number++) {
+    for (let number = 1; number < requestCount; number++) {
       run.request(leader.id, requestOf(number));
       run.runFor(pauseMs);
     }
-    new TrackedCommand(run, requestOf(requests)).untilAnswered();
-    if (2 * sent() <= requests) return;
+    new TrackedCommand(run, requestOf(requestCount)).untilAnswered();
+    if (2 * sent() <= requestCount) return;
     miss(
-      `for ${requests} ${what}s, ${follower} was sent ${sent()} messages; expected at most ${requests / 2}`,
+      `for ${requestCount} ${kind}s, ${follower} was sent ${sent()} messages; expected at most ${requestCount / 2}`,
     );
   });
 }
@@ -53,7 +53,7 @@ export const batchedWrites: Trial = {
   name: 'batched-writes',
   title: 'Many writes share a message',
   paper: 'thesis §10.2.2',
-  says: `Clients send ${requests} writes, one each millisecond. The leader sends each follower at most half as many messages.`,
+  says: `Clients send ${requestCount} writes, one each millisecond. The leader sends each follower at most half as many messages.`,
   runs: 1,
   nodes: () => nodesNamed(3),
   play: (run) => expectBatching(run, 'write', (number) => ({ command: `x=${number}` })),
@@ -64,7 +64,7 @@ export const batchedReads: Trial = {
   name: 'batched-reads',
   title: 'Many reads share a round of messages',
   paper: 'thesis §6.4',
-  says: `Clients send ${requests} reads, one each millisecond. The leader sends each follower at most half as many messages.`,
+  says: `Clients send ${requestCount} reads, one each millisecond. The leader sends each follower at most half as many messages.`,
   runs: 1,
   nodes: () => nodesNamed(3),
   play: (run) =>
@@ -91,15 +91,15 @@ export const largeMessages: Trial = {
     expect(run, symptoms.slowCatchUp, (run) => {
       expectReplicated(run, 'x=0');
       const leader = currentLeader(run);
-      const [away = leader.id] = others(run, leader.id);
-      isolate(run, away);
+      const [follower = leader.id] = others(run, leader.id);
+      isolate(run, follower);
       for (let value = 1; value <= missedEntries; value++) run.request(leader.id, `x=${value}`);
       run.heal();
-      const sent = countMessagesTo(run, away);
-      waitFor(run, 3000, () => (run.stateOf(away).lastApplied ?? 0) > missedEntries);
+      const sent = countMessagesTo(run, follower);
+      waitFor(run, 3000, () => (run.stateOf(follower).lastApplied ?? 0) > missedEntries);
       if (sent() > maxMessages)
         miss(
-          `${away} was sent ${sent()} messages for ${missedEntries} entries; expected at most ${maxMessages}`,
+          `${follower} was sent ${sent()} messages for ${missedEntries} entries; expected at most ${maxMessages}`,
         );
     }),
 };

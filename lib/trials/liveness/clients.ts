@@ -9,7 +9,7 @@ import type { Trial } from '../trial.ts';
 import { expect, leads, miss, nodesNamed } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-const append = { client: 'Ann', sequence: 1, command: 'x+=a' };
+const appendRequest = { client: 'Ann', sequence: 1, command: 'x+=a' };
 
 /** Exposes missing or wrong deduplication, such as one session that all clients share. */
 export const exactlyOnce: Trial = {
@@ -21,8 +21,8 @@ export const exactlyOnce: Trial = {
   nodes: () => nodesNamed(3),
   play: (run) =>
     expect(run, symptoms.unsafeRetry, (run) => {
-      expectAnswered(run, append);
-      expectAnswered(run, append);
+      expectAnswered(run, appendRequest);
+      expectAnswered(run, appendRequest);
       const { result } = expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x?' });
       if (result === undefined) miss('the answer to x? has no result');
       if (result !== 'a')
@@ -39,24 +39,22 @@ export const clientRetries: Trial = {
   runs: 4,
   nodes: () => nodesNamed(3),
   play(run, seed) {
-    // Seed 0: the old leader commits the entry. 1: the new leader does, before the retry. 2: after the retry. 3: a leader is
-    // reelected.
+    // Seed 0: the old leader commits the entry. 1: the new leader does, before the retry. 2: after the retry. 3: a leader is reelected.
     if (seed % 4 === 3) leadAgainAfterRead(run);
     else if (seed % 4 === 0) {
-      expectAnswered(run, append);
+      expectAnswered(run, appendRequest);
       run.crash(currentLeader(run).id);
-    } else crashBeforeCommit(run, new TrackedCommand(run, append));
+    } else crashBeforeCommit(run, new TrackedCommand(run, appendRequest));
     if (seed % 4 === 2) retryAtNewLeader(run);
-    expectAnswered(run, append);
+    expectAnswered(run, appendRequest);
     expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x?', read: 'index' });
     expectAnswered(run, { client: 'Ben', sequence: 2, command: 'x?', read: 'lease' });
     expectAnswered(run, { client: 'Ann', sequence: 2, command: 'x+=b' });
   },
 };
 
-/** The client retries at the next leader as soon as that is elected. */
 function retryAtNewLeader(run: Run): void {
   const leader = () => run.cluster.nodes.find((id) => run.cluster.isUp(id) && leads(run, id));
   const node = waitFor(run, 1000, leader);
-  if (node !== undefined) run.request(node, append);
+  if (node !== undefined) run.request(node, appendRequest);
 }

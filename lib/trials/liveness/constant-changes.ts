@@ -57,8 +57,8 @@ function disturbLeader(run: Run, random: Random, { clients, transfers }: Abiliti
     for (let count = random.between(1, 2); count > 0; count--)
       run.transfer(leader, random.pick(nodes));
   } else if (random.chance(0.1)) {
-    const heard = random.pick(nodes);
-    for (const id of nodes) if (id !== leader && id !== heard) run.cut(leader, id);
+    const stillReachable = random.pick(nodes);
+    for (const id of nodes) if (id !== leader && id !== stillReachable) run.cut(leader, id);
   } else {
     const members = votersOf(run, leader);
     const voters = nodes.filter((id) => random.chance(members.includes(id) ? 0.2 : 0.9));

@@ -24,7 +24,7 @@ export const leaderCrashes: Trial = {
   nodes: () => nodesNamed(5),
   play(run) {
     const awaitStableLeader = () => {
-      // Before nodes vote, two of them may become leader at the same time. Then neither may stay.
+      // Allow several tries: nodes that don't implement voting yet may produce two leaders at once, and both may step down.
       for (let tries = 1; tries < 5; tries++) {
         const leader = waitForLeader(run);
         if (!missedIn(() => expectStableLeader(run, 500))) return leader;
@@ -65,9 +65,9 @@ export const oldLeader: Trial = {
 const expectNoMinorityLeader = (run: Run, forMs: number, ...groups: NodeId[][]) =>
   expect(run, symptoms.minorityLeads, (run) => {
     const { nodes } = run.cluster;
-    const tooFew = groups.filter((group) => 2 * group.length <= nodes.length).flat();
+    const minorityNodes = groups.filter((group) => 2 * group.length <= nodes.length).flat();
     run.partition(...groups);
-    const leader = waitFor(run, forMs, () => tooFew.find((id) => leads(run, id)));
+    const leader = waitFor(run, forMs, () => minorityNodes.find((id) => leads(run, id)));
     const group = groups.find((each) => leader !== undefined && each.includes(leader));
     if (group)
       miss(`${leader} leads, but it reaches only ${group.length} of ${nodes.length} nodes`);
@@ -120,10 +120,10 @@ export const scatteredTerms: Trial = {
   nodes: () => nodesNamed(5),
   play(run) {
     const first = waitForLeader(run).id;
-    const [away = 'A'] = others(run, first);
+    const [isolatedNode = 'A'] = others(run, first);
     run.crash(first);
-    isolate(run, away);
-    run.crash(waitForLeader(run, others(run, away)).id);
+    isolate(run, isolatedNode);
+    run.crash(waitForLeader(run, others(run, isolatedNode)).id);
     run.heal();
     waitForLeader(run, undefined, 2 * leaderWithinMs);
     expectStableLeader(run, 400);

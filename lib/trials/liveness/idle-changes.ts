@@ -16,22 +16,22 @@ import type { Abilities } from '../trial.ts';
 import { expect, leads, miss, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** A leader may refuse until it has applied the last change, and told its followers. */
-const refusals = { most: 5, pauseMs: 200 };
+/** How to retry a change. A leader may refuse it until it has applied the previous change, and told its followers. */
+const retries = { max: 5, pauseMs: 200 };
 
 export function changeWhileIdle(run: Run, { transfers }: Abilities): void {
   expectReplicated(run, 'x=1');
   removeTwoInARow(run);
   addWhileVoterIsDown(run);
   if (transfers) transferToCrashedNode(run);
-  askFollower(run, transfers === true);
+  administerAtFollower(run, transfers === true);
 }
 
 const followersOf = (run: Run, leader: NodeId) =>
   votersOf(run, leader).filter((id) => id !== leader && run.cluster.isUp(id));
 
 /** Sends an administrator's request once, and waits until it is done or refused, or the time is up. */
-function ask(run: Run, request: Act, isDone: () => boolean): 'done' | 'refused' | 'unanswered' {
+function submit(run: Run, request: Act, isDone: () => boolean): 'done' | 'refused' | 'unanswered' {
   let isRefused = false;
   onRefusal(run, () => (isRefused = true));
   run.act(request);
@@ -40,22 +40,22 @@ function ask(run: Run, request: Act, isDone: () => boolean): 'done' | 'refused' 
   return isRefused ? 'refused' : 'unanswered';
 }
 
-const askForVoters = (run: Run, node: NodeId, voters: readonly NodeId[]) =>
-  ask(run, { type: 'change', node, voters: voters.toSorted() }, () => areVoters(run, voters));
+const requestVoters = (run: Run, node: NodeId, voters: readonly NodeId[]) =>
+  submit(run, { type: 'change', node, voters: voters.toSorted() }, () => areVoters(run, voters));
 
 /** Exposes a leader that needs a client's command between two changes. */
 const removeTwoInARow = (run: Run) =>
   expect(run, symptoms.changeNeedsCommand, (run) => {
     const leader = currentLeader(run);
-    // A new leader may need a command, to commit an entry of its own term.
+    // Write first, so that the leader has committed an entry of its own term, as a change requires.
     expectReplicated(run, 'x=2');
-    for (const removed of followersOf(run, leader.id).slice(0, 2)) {
-      const voters = votersOf(run, leader.id).filter((id) => id !== removed);
-      for (let times = 1; askForVoters(run, leader.id, voters) !== 'done'; times++) {
+    for (const voter of followersOf(run, leader.id).slice(0, 2)) {
+      const voters = votersOf(run, leader.id).filter((id) => id !== voter);
+      for (let times = 1; requestVoters(run, leader.id, voters) !== 'done'; times++) {
         if (!stillLeads(run, leader)) return;
-        if (times === refusals.most)
-          miss(`${leader.id} is asked ${times} times to remove ${removed}, and does not`);
-        run.runFor(refusals.pauseMs);
+        if (times === retries.max)
+          miss(`${leader.id} is asked ${times} times to remove ${voter}, and does not`);
+        run.runFor(retries.pauseMs);
       }
       crashAllExcept(run, voters);
     }
@@ -66,23 +66,20 @@ const addWhileVoterIsDown = (run: Run) =>
   expect(run, symptoms.changeNeedsSpareNode, (run) => {
     const { id } = currentLeader(run);
     const [down, ...rest] = followersOf(run, id);
-    const [added] = others(run, ...votersOf(run, id));
-    if (down === undefined || added === undefined || rest.length === 0) return;
+    const [newNode] = others(run, ...votersOf(run, id));
+    if (down === undefined || newNode === undefined || rest.length === 0) return;
     run.crash(down);
     expectReplicated(run, 'x=3');
     const leader = currentLeader(run);
-    run.attempt({ type: 'restart', node: added });
-    const outcome = askForVoters(run, leader.id, [...votersOf(run, leader.id), added]);
+    run.attempt({ type: 'restart', node: newNode });
+    const outcome = requestVoters(run, leader.id, [...votersOf(run, leader.id), newNode]);
     if (outcome === 'unanswered' && stillLeads(run, leader))
-      miss(`while ${down} is down, ${leader.id} neither adds ${added} nor refuses`);
+      miss(`while ${down} is down, ${leader.id} neither adds ${newNode} nor refuses`);
     run.restart(down);
     expectReplicated(run, 'x=4');
   });
 
-/**
- * Exposes a transfer to a crashed node that is never answered. The leader must refuse, or abort after about an election timeout
- * (thesis §3.10).
- */
+/** Exposes an unanswered transfer to a crashed node. The leader must refuse, or abort after about an election timeout (thesis §3.10). */
 const transferToCrashedNode = (run: Run) =>
   expect(run, symptoms.transferFailsSilently, (run) => {
     const leader = currentLeader(run);
@@ -90,24 +87,25 @@ const transferToCrashedNode = (run: Run) =>
     if (target === undefined) return;
     run.crash(target);
     const isOver = () => !stillLeads(run, leader);
-    if (ask(run, { type: 'transfer', node: leader.id, target }, isOver) === 'unanswered')
+    if (submit(run, { type: 'transfer', node: leader.id, target }, isOver) === 'unanswered')
       miss(`${leader.id} is asked to hand over to ${target}, which is down, and never answers`);
     run.restart(target);
     expectReplicated(run, 'x=5');
   });
 
 /** Exposes a follower that ignores an administrator. It must refuse (thesis Fig. 4.1), or forward the request. */
-const askFollower = (run: Run, transfers: boolean) =>
+const administerAtFollower = (run: Run, transfers: boolean) =>
   expect(run, symptoms.followerIgnoresAdministrator, (run) => {
     const leader = currentLeader(run).id;
-    const [node, removed] = followersOf(run, leader);
-    if (node === undefined || removed === undefined) return;
-    const voters = votersOf(run, leader).filter((id) => id !== removed);
-    if (askForVoters(run, node, voters) === 'unanswered')
-      miss(
-        `the follower ${node} is asked to remove ${removed}, and neither refuses nor has it done`,
-      );
+    const [node, voter] = followersOf(run, leader);
+    if (node === undefined || voter === undefined) return;
+    const voters = votersOf(run, leader).filter((id) => id !== voter);
+    if (requestVoters(run, node, voters) === 'unanswered')
+      miss(`the follower ${node} is asked to remove ${voter}, and neither refuses nor has it done`);
     const hasMoved = () => !leads(run, leader);
-    if (transfers && ask(run, { type: 'transfer', node, target: node }, hasMoved) === 'unanswered')
+    if (
+      transfers &&
+      submit(run, { type: 'transfer', node, target: node }, hasMoved) === 'unanswered'
+    )
       miss(`the follower ${node} is asked for another leader, and neither refuses nor has it done`);
   });

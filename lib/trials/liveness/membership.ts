@@ -91,20 +91,22 @@ const addDespiteLosses = (run: Run) =>
   expect(run, symptoms.changeStuckAfterLoss, (run) => {
     expectReplicated(run, 'before-losses=1');
     const leader = currentLeader(run);
-    const [added] = others(run, ...votersOf(run, leader.id));
-    if (added === undefined) return;
-    const voters = [...votersOf(run, leader.id), added];
-    run.attempt({ type: 'crash', node: added });
+    const [newNode] = others(run, ...votersOf(run, leader.id));
+    if (newNode === undefined) return;
+    const voters = [...votersOf(run, leader.id), newNode];
+    run.attempt({ type: 'crash', node: newNode });
     let isRefused = false;
     onRefusal(run, () => (isRefused = true));
     run.change(leader.id, ...voters);
     run.dropAll();
     run.runFor(electionTimeout.high + 100);
-    run.restart(added);
+    run.restart(newNode);
     // The leader may also abort the change, if it tells the administrator (thesis §4.2.1).
     const isOver = () => areVoters(run, voters) || isRefused || !stillLeads(run, leader);
     if (waitFor(run, 3 * appliedWithinMs, isOver)) return;
-    miss(`the first messages to ${added} were lost, and ${leader.id} neither adds it nor gives up`);
+    miss(
+      `the first messages to ${newNode} were lost, and ${leader.id} neither adds it nor gives up`,
+    );
   });
 
 /** Exposes a leader that gives a new node a vote before it has caught up, or never aborts a catch-up or a transfer. */
@@ -118,7 +120,7 @@ export const unreachableNode: Trial = {
   play(run, seed, { transfers }) {
     const [member = '', newNode = ''] = followers(run);
     changeVotersTo(run, others(run, newNode));
-    // The node to be added misses an entry, so that it has to catch up.
+    // Write while the new node is down, so that it has to catch up.
     crashAllExcept(run, others(run, newNode));
     expectAnswered(run, 'x=1');
     crashAllExcept(run, others(run, member, newNode));
@@ -142,33 +144,33 @@ export const newMemberLeads: Trial = {
   runs: 1,
   nodes: () => nodesNamed(4),
   play(run) {
-    const [added = '', unaware = '', other = ''] = followers(run);
-    changeVotersTo(run, others(run, added));
+    const [newNode = '', staleVoter = '', other = ''] = followers(run);
+    changeVotersTo(run, others(run, newNode));
     expectReplicated(run, 'x=1');
     const leader = leaderId(run);
-    crashAllExcept(run, others(run, added, unaware));
-    addWhileMemberIsDown(run, unaware, added);
+    crashAllExcept(run, others(run, newNode, staleVoter));
+    addWhileMemberIsDown(run, staleVoter, newNode);
     isolate(run, other);
     run.request(leader, 'x=2');
     const lastIndexOf = (id: NodeId) => logAt(run, id).lastIndex;
-    waitFor(run, 100, () => lastIndexOf(added) > lastIndexOf(other));
+    waitFor(run, 100, () => lastIndexOf(newNode) > lastIndexOf(other));
     run.crash(leader);
     run.dropAll();
     run.heal();
-    run.restart(unaware);
+    run.restart(staleVoter);
     expect(run, symptoms.outsiderGetsNoVote, (run) => {
       if (waitFor(run, 6000, () => others(run, leader).some((id) => leads(run, id)))) return;
       miss(
-        `only ${added} can win, and it needs the vote of ${unaware}, whose configuration lacks it`,
+        `only ${newNode} can win, and it needs the vote of ${staleVoter}, whose configuration lacks it`,
       );
     });
     expectAnswered(run, 'x=3');
   },
 };
 
-/** Adds a node while the member `down` is down, and so misses the change. */
-function addWhileMemberIsDown(run: Run, down: NodeId, added: NodeId): void {
-  run.restart(added);
+/** Adds `newNode` while the member `down` is crashed, so that `down` never learns of the change. */
+function addWhileMemberIsDown(run: Run, down: NodeId, newNode: NodeId): void {
+  run.restart(newNode);
   run.change(leaderId(run), ...run.cluster.nodes);
   waitFor(run, appliedWithinMs, () => areVoters(run, run.cluster.nodes));
   expectReplicated(run, `without=${down}`);
@@ -198,11 +200,11 @@ function crashAfterEachConfiguration(run: Run, voters: readonly NodeId[]): void 
   expectAnswered(run, `alone=${voters.length}`);
   const { nodes } = run.cluster;
   const leader = leaderId(run);
-  const known = [groupsOf(run.stateOf(leader))];
+  const seenConfigurations = [groupsOf(run.stateOf(leader))];
   // A leader may step down in the step in which it appends its removal.
   const hasNewConfiguration = (id: NodeId) =>
     (id === leader || leads(run, id)) &&
-    !known.some((groups) => isSameConfiguration(groups, groupsOf(run.stateOf(id))));
+    !seenConfigurations.some((groups) => isSameConfiguration(groups, groupsOf(run.stateOf(id))));
   restartAll(run);
   run.change(leader, ...voters);
   for (let isOver = false; !isOver;) {
@@ -213,8 +215,8 @@ function crashAfterEachConfiguration(run: Run, voters: readonly NodeId[]): void 
     )
       run.runFor(1);
     const next = nodes.find(hasNewConfiguration);
-    if (next !== undefined) known.push(groupsOf(run.stateOf(next)));
-    // A joint configuration is followed by the new one.
+    if (next !== undefined) seenConfigurations.push(groupsOf(run.stateOf(next)));
+    // After a joint configuration, go around again for the final configuration.
     isOver = next === undefined || !isJoint(run, next);
     run.dropAll();
     for (const id of nodes) run.crash(id);

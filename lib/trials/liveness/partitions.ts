@@ -25,12 +25,14 @@ export const deafLeader: Trial = {
   play(run, seed, { changes }) {
     const withNewNodes = changes === true && seed % 2 === 1;
     if (withNewNodes) changeVotersTo(run, nodesNamed(3));
-    const deaf = expect(run, symptoms.leaderBlocks, (run) => {
+    const oldLeader = expect(run, symptoms.leaderBlocks, (run) => {
       const { id } = waitForLeader(run);
       const voters = run.stateOf(id).configuration?.flat() ?? run.cluster.nodes;
-      const heard = withNewNodes ? addStuckLearner(run, id, voters) : others(run, id).slice(0, 1);
-      const unheard = others(run, id, ...heard);
-      for (const each of unheard) run.cut(each, id);
+      const heardNodes = withNewNodes
+        ? addStuckLearner(run, id, voters)
+        : others(run, id).slice(0, 1);
+      const unheardNodes = others(run, id, ...heardNodes);
+      for (const each of unheardNodes) run.cut(each, id);
       const isReplaced = () =>
         others(run, id).some((each) => run.cluster.isUp(each) && leads(run, each));
       if (waitFor(run, leaderWithinMs, isReplaced)) return id;
@@ -46,18 +48,18 @@ export const deafLeader: Trial = {
     });
     if (withNewNodes) return;
     // Isolate the old leader in both directions. Without PreVote, it would keep disrupting the others with new terms.
-    isolate(run, deaf);
-    expectReplicated(run, 'x=1', others(run, deaf));
+    isolate(run, oldLeader);
+    expectReplicated(run, 'x=1', others(run, oldLeader));
   },
 };
 
 /** Asks the leader to add two nodes. One stays down, so the other remains a learner. Returns that learner. */
 function addStuckLearner(run: Run, leader: NodeId, voters: readonly NodeId[]): NodeId[] {
   restartAll(run);
-  const [heard, ...down] = others(run, ...voters);
+  const [heardNodes, ...down] = others(run, ...voters);
   for (const id of down) run.crash(id);
   run.change(leader, ...run.cluster.nodes);
-  return heard === undefined ? [] : [heard];
+  return heardNodes === undefined ? [] : [heardNodes];
 }
 
 /** Exposes a missing or wrong PreVote, with which a node that rejoins forces a new term on the cluster. */
@@ -71,21 +73,21 @@ export const rejoinWithoutDisruption: Trial = {
   play(run, seed) {
     // A node whose log has fallen behind could not win anyway, so some runs have no requests.
     const load = seed % 3 === 1 ? { requestEveryMs: 100 } : {};
-    for (let returns = 0; returns < 2; returns++) {
+    for (let round = 0; round < 2; round++) {
       expect(run, symptoms.leaderDeposed, (run) => {
         const { cluster } = run;
         const leader = waitForLeader(run);
-        const away = others(run, leader.id)[seed % 2] ?? leader.id;
-        isolate(run, away);
+        const follower = others(run, leader.id)[seed % 2] ?? leader.id;
+        isolate(run, follower);
         run.runFor(450, load);
-        // It returns just before its election timeout, and before the next heartbeat.
-        const dueAt = cluster.timerDue(away, 'election') ?? cluster.now;
+        // Heal the partition 1 ms before the follower's election timeout, so that it most likely times out before the next heartbeat.
+        const dueAt = cluster.timerDue(follower, 'election') ?? cluster.now;
         run.runFor(Math.max(0, dueAt - cluster.now - 1), load);
         run.heal();
         if (!waitFor(run, 200, () => !stillLeads(run, leader))) return;
         const { currentTerm } = run.stateOf(leader.id);
         miss(
-          `${leader.id} led term ${leader.term} until ${away} came back, and is now in term ${currentTerm}`,
+          `${leader.id} led term ${leader.term} until ${follower} came back, and is now in term ${currentTerm}`,
         );
       });
     }

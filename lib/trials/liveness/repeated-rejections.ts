@@ -10,15 +10,15 @@ import { Steering } from '../drivers/steering.ts';
 import { expect, miss, missedIn } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** Needs three nodes. A leader may back off as far as it likes, as long as it advances again and commits the next command. */
+/** Replays a stale rejection in a cluster of three. The leader may back off as far as it likes, but must commit the next command. */
 export function repeatRejections(run: Run, repair = repairAndCommit): void {
-  const batch = batchSizeOf(run.cluster.node);
+  const batchSize = batchSizeOf(run.cluster.node);
   // Without a batch limit, every request reaches the end of the log, wherever it starts.
-  if (batch === undefined) return;
+  if (batchSize === undefined) return;
   const steer = new Steering(run);
-  const notSteered = missedIn(() => {
-    const rejection = repair(steer, batch);
-    for (let copies = 0; copies <= batch; copies++) {
+  const setupFailure = missedIn(() => {
+    const rejection = repair(steer, batchSize);
+    for (let copies = 0; copies <= batchSize; copies++) {
       steer.act('deliver', steer.copy(rejection));
       steer.dropWaiting();
     }
@@ -27,11 +27,11 @@ export function repeatRejections(run: Run, repair = repairAndCommit): void {
     steer.fireHeartbeat('A');
     steer.deliverWithin(['A', 'C']);
   });
-  if (!notSteered) expect(run, symptoms.neverApplied, commitAgain);
+  if (!setupFailure) expect(run, symptoms.neverApplied, commitAgain);
 }
 
 /** B is down, and A has repaired C's log and committed more than a batch. Returns a copy of C's first rejection. */
-function repairAndCommit(steer: Steering, batch: number): Envelope {
+function repairAndCommit(steer: Steering, batchSize: number): Envelope {
   const { run } = steer;
   steer.elect('C', 'A', 'B');
   steer.appendUpTo('C', 1);
@@ -42,12 +42,12 @@ function repairAndCommit(steer: Steering, batch: number): Envelope {
   steer.elect('A', 'B', 'C');
   run.crash('B');
   let rejection: Envelope | undefined;
-  steer.appendUpTo('A', batch + 2);
+  steer.appendUpTo('A', batchSize + 2);
   steer.replicate('A', 'C', (envelope) => {
     if (field(envelope.message, 'success') === false) rejection ??= steer.copy(envelope);
     return true;
   });
-  // Some leaders commit only with a heartbeat.
+  // Give A a chance to commit: some leaders do so only at a heartbeat.
   steer.fireHeartbeat('A');
   steer.deliverWithin(['A', 'C']);
   if (run.stateOf('A').commitIndex !== steer.lastIndex('A')) miss('A does not commit');
@@ -55,18 +55,18 @@ function repairAndCommit(steer: Steering, batch: number): Envelope {
 }
 
 /** Like `repairAndCommit`, but stops once C's log reaches the index that it rejected, so that the stale rejection looks current. */
-export function repairUpToRejection(steer: Steering, batch: number): Envelope {
+export function repairUpToRejection(steer: Steering, batchSize: number): Envelope {
   steer.elect('B', 'A', 'C');
-  steer.appendUpTo('B', batch);
+  steer.appendUpTo('B', batchSize);
   steer.replicateWithoutLastAck('B', 'A');
   steer.elect('A', 'B', 'C');
   steer.run.crash('B');
   let rejection: Envelope | undefined;
-  while (steer.lastIndex('C') < batch) {
+  while (steer.lastIndex('C') < batchSize) {
     steer.fireHeartbeat('A');
     steer.deliverWithin(['A', 'C'], (envelope) => {
       if (field(envelope.message, 'success') === false) rejection ??= steer.copy(envelope);
-      return envelope.message.to === 'A' || steer.lastIndex('C') < batch;
+      return envelope.message.to === 'A' || steer.lastIndex('C') < batchSize;
     });
   }
   return rejection ?? miss('C rejects nothing');
@@ -74,15 +74,15 @@ export function repairUpToRejection(steer: Steering, batch: number): Envelope {
 
 /** Expects one more command to be applied. Raft sets no minimum speed, so the wait restarts while the leader probes new indexes. */
 function commitAgain(run: Run): void {
-  const tried = new Set<unknown>();
+  const probedIndexes = new Set<unknown>();
   run.listen(({ sent = [] }) => {
-    for (const { message } of sent) tried.add(field(message, 'prevLogIndex'));
+    for (const { message } of sent) probedIndexes.add(field(message, 'prevLogIndex'));
   });
   const command = new TrackedCommand(run, 'new=1');
   for (;;) {
-    const before = tried.size;
+    const before = probedIndexes.size;
     const missed = missedIn(() => command.untilApplied());
     if (!missed) return;
-    if (tried.size === before) throw missed;
+    if (probedIndexes.size === before) throw missed;
   }
 }

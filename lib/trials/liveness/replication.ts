@@ -86,14 +86,14 @@ function electDespiteNewerTerm(run: Run): void {
 
 /** The leader crashes after all others have stored an entry, but before they can tell it. */
 export function crashBeforeCommit(run: Run, command: TrackedCommand): void {
-  // The replies to earlier entries arrive first.
+  // Let the replies to earlier entries arrive first.
   run.runFor(60);
   const leader = currentLeader(run);
   const followers = others(run, leader.id).filter((id) => run.cluster.isUp(id));
   for (const id of followers) run.cut(id, leader.id);
   command.sendTo(leader);
-  const stores = (id: NodeId) => logAt(run, id).lastIndex >= (command.index ?? Infinity);
-  waitFor(run, 100, () => followers.every(stores));
+  const hasEntry = (id: NodeId) => logAt(run, id).lastIndex >= (command.index ?? Infinity);
+  waitFor(run, 100, () => followers.every(hasEntry));
   run.crash(leader.id);
   run.heal();
 }
@@ -111,11 +111,11 @@ export const successorCommits: Trial = {
     expect(run, symptoms.neverApplied, (run) => {
       const leader = waitForLeader(run);
       const last = new TrackedCommand(run, 'x=6');
-      // One follower misses more entries than fit into a message.
+      // Cut off one follower, so that it lags by more entries than our own nodes send in one batch.
       run.cut(leader.id, others(run, leader.id)[0] ?? leader.id);
       for (let value = 1; value < 6; value++) run.request(leader.id, `x=${value}`);
       last.sendTo(leader);
-      // Too short for the follower's election timeout.
+      // Heal the link before the follower's election timeout.
       run.runFor(30);
       run.heal();
       last.untilApplied();
@@ -164,10 +164,10 @@ export const inheritedEntries: Trial = {
     expect(run, symptoms.commitNeedsCommand, (run) => {
       const { id } = waitForLeader(run);
       const { lastIndex } = logAt(run, id);
-      const committed = () => run.stateOf(id).commitIndex ?? 0;
-      if (waitFor(run, appliedWithinMs, () => committed() >= lastIndex)) return;
+      const commitIndex = () => run.stateOf(id).commitIndex ?? 0;
+      if (waitFor(run, appliedWithinMs, () => commitIndex() >= lastIndex)) return;
       miss(
-        `${id} leads with a log that ends at ${lastIndex}, but its commitIndex stays at ${committed()}`,
+        `${id} leads with a log that ends at ${lastIndex}, but its commitIndex stays at ${commitIndex()}`,
       );
     });
   },

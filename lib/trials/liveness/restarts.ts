@@ -33,8 +33,8 @@ export const powerFailure: Trial = {
 
 const survivePowerFailure = (run: Run, key: string) =>
   expect(run, symptoms.commandLost, (run) => {
-    const before = new TrackedCommand(run, `${key}=1`);
-    before.untilApplied();
+    const tracked = new TrackedCommand(run, `${key}=1`);
+    tracked.untilApplied();
     // This command is still in flight when the power fails.
     run.request(currentLeader(run).id, `${key}=2`);
     run.runFor(10);
@@ -46,7 +46,7 @@ const survivePowerFailure = (run: Run, key: string) =>
     }
     // Without a no-op, a leader commits older entries only together with a new one (§5.4.2).
     expectReplicated(run, `${key}=3`);
-    const { index = 0, request } = before;
+    const { index = 0, request } = tracked;
     for (const id of run.cluster.nodes) {
       const log = logAt(run, id);
       if (index <= log.lastIncludedIndex || log.entryAt(index)?.command === request.command)
@@ -72,12 +72,12 @@ export const followerRestarts: ShortRun = {
       const [follower = 'B'] = others(run, leader.id);
       run.crash(follower);
       run.runFor(downtimeMs);
-      const ledUntilRestart = stillLeads(run, leader);
+      const wasLeaderAtRestart = stillLeads(run, leader);
       run.restart(follower);
       if (!waitFor(run, 2 * electionTimeout.high, () => !stillLeads(run, leader))) return;
       miss(
         `${follower} restarts after ${downtimeMs} ms, and no message is lost; ` +
-          `${leader.id} stops leading term ${leader.term} ${ledUntilRestart ? 'after' : 'even before'} that`,
+          `${leader.id} stops leading term ${leader.term} ${wasLeaderAtRestart ? 'after' : 'even before'} that`,
       );
     }),
 };

@@ -20,10 +20,10 @@ import type { Trial } from '../trial.ts';
 import { expect, isolate, logAt, miss, nodesNamed, others, restartAll } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** Isolates `away` while the others commit `count` commands that write `keys` different keys. Returns the leader. */
-function missCommands(run: Run, away: NodeId, count: number, keys: number): NodeId {
-  const connected = others(run, away);
-  isolate(run, away);
+/** Isolates `laggard` while the others commit `count` commands that write `keys` different keys. Returns the leader. */
+function commitWithout(run: Run, laggard: NodeId, count: number, keys: number): NodeId {
+  const connected = others(run, laggard);
+  isolate(run, laggard);
   const leader = currentLeader(run, connected).id;
   for (let number = 1; number < count; number++) {
     run.request(leader, `k${number % keys}=${run.steps}`);
@@ -45,18 +45,18 @@ export const catchUpBySnapshot: Trial = {
   runs: 2,
   nodes: () => nodesNamed(3),
   play(run, seed) {
-    const [away = 'A', other = 'B'] = others(run, waitForLeader(run).id);
-    missCommands(run, away, 24, 3);
+    const [laggard = 'A', other = 'B'] = others(run, waitForLeader(run).id);
+    commitWithout(run, laggard, 24, 3);
     // In odd seeds, the other follower crashes, so the quorum needs the lagging one.
     if (seed % 2 === 1) run.crash(other);
     run.runFor(200, { requestEveryMs: 20, drop: 0.2, duplicate: 0.2 });
     expectReplicated(run, 'x=1');
-    if (seed % 2 === 0) missOneByOne(run);
+    if (seed % 2 === 0) lagByOneEntry(run);
   },
 };
 
-/** Exposes an off-by-one at the snapshot's boundary. A follower misses one command per round, until that is a snapshot's last entry. */
-function missOneByOne(run: Run): void {
+/** Exposes an off-by-one at a snapshot's boundary. In each round, a follower lags by one entry, which may be the last of a snapshot. */
+function lagByOneEntry(run: Run): void {
   for (let round = 1; round <= 6; round++) {
     expect(run, symptoms.neverApplied, (run) => {
       const leader = currentLeader(run);
@@ -73,11 +73,11 @@ function missOneByOne(run: Run): void {
 /** The nodes of a snapshot transfer: the leader, the follower that needs the snapshot, and the other follower. */
 interface TransferNodes {
   readonly leader: NodeId;
-  readonly away: NodeId;
+  readonly laggard: NodeId;
   readonly other: NodeId;
 }
 
-/** A node that compacts only after many more entries sends no snapshot, however long we wait. */
+/** How long to wait for a snapshot transfer. The script then goes on, because a node that compacts rarely may send no snapshot at all. */
 const snapshotWithinMs = 600;
 
 /** Lets the first chunk and its reply arrive. The other follower is cut off from the leader's messages, so its commitIndex may lag. */
@@ -90,17 +90,20 @@ function beginSnapshot(run: Run, { leader, other }: TransferNodes): void {
   waitFor(run, snapshotWithinMs, () => hasBegun);
 }
 
-/** The faults that interrupt a snapshot transfer. */
 const interruptions = {
-  lastReplyIsLost(run: Run, { away }: TransferNodes) {
-    const before = run.stateOf(away).snapshot?.lastIncludedIndex;
-    waitFor(run, snapshotWithinMs, () => run.stateOf(away).snapshot?.lastIncludedIndex !== before);
+  lastReplyIsLost(run: Run, { laggard }: TransferNodes) {
+    const before = run.stateOf(laggard).snapshot?.lastIncludedIndex;
+    waitFor(
+      run,
+      snapshotWithinMs,
+      () => run.stateOf(laggard).snapshot?.lastIncludedIndex !== before,
+    );
     run.dropAll();
   },
   receiverRestarts(run: Run, nodes: TransferNodes) {
     beginSnapshot(run, nodes);
-    run.crash(nodes.away);
-    run.restart(nodes.away);
+    run.crash(nodes.laggard);
+    run.restart(nodes.laggard);
   },
   leaderCrashes(run: Run, nodes: TransferNodes) {
     beginSnapshot(run, nodes);
@@ -109,7 +112,7 @@ const interruptions = {
   leaderIsCutOff(run: Run, nodes: TransferNodes) {
     beginSnapshot(run, nodes);
     isolate(run, nodes.leader);
-    waitForLeader(run, [nodes.away, nodes.other]);
+    waitForLeader(run, [nodes.laggard, nodes.other]);
   },
   // Now the quorum needs the follower that is catching up.
   otherCrashes: (run: Run, { other }: TransferNodes) => void run.crash(other),
@@ -119,13 +122,13 @@ const fewKeys = 3;
 /** With this many keys, sending a snapshot takes longer than an election timeout. */
 const manyKeys = 24;
 
-/** A node misses so much that it needs a snapshot, and the snapshot is interrupted. */
+/** A follower falls so far behind that it needs a snapshot, and `interrupt` disturbs the transfer. */
 const interruptedTransfer =
   (keys: number, interrupt: (run: Run, nodes: TransferNodes) => void) => (run: Run) => {
-    const [away = 'B'] = others(run, currentLeader(run).id);
-    const leader = missCommands(run, away, Math.max(12, keys), keys);
-    const [other = 'C'] = others(run, leader, away);
-    interrupt(run, { leader, away, other });
+    const [laggard = 'B'] = others(run, currentLeader(run).id);
+    const leader = commitWithout(run, laggard, Math.max(12, keys), keys);
+    const [other = 'C'] = others(run, leader, laggard);
+    interrupt(run, { leader, laggard, other });
     run.heal();
     expectReplicated(run, `x=${run.steps}`);
     restartAll(run);
@@ -133,19 +136,19 @@ const interruptedTransfer =
 
 /** Exposes a leader that restarts the transfer at each new snapshot. Clients write so fast that it would never finish one. */
 function catchUpUnderWrites(run: Run): void {
-  const [away = 'B'] = others(run, currentLeader(run).id);
-  missCommands(run, away, 20, 12);
+  const [laggard = 'B'] = others(run, currentLeader(run).id);
+  commitWithout(run, laggard, 20, 12);
   expect(run, symptoms.neverCatchesUp, (run) => {
-    const missed = Math.max(...others(run).map((id) => run.stateOf(id).lastApplied ?? 0));
-    const applied = () => run.stateOf(away).lastApplied ?? 0;
-    // It may need two snapshots, and get each in many small chunks.
-    for (let count = 0; count < 250 && applied() < missed; count++) {
-      const leader = leaderOf(run, others(run, away));
+    const targetIndex = Math.max(...others(run).map((id) => run.stateOf(id).lastApplied ?? 0));
+    const applied = () => run.stateOf(laggard).lastApplied ?? 0;
+    // Allow five seconds, because the follower may need two snapshots, each in many small chunks.
+    for (let count = 0; count < 250 && applied() < targetIndex; count++) {
+      const leader = leaderOf(run, others(run, laggard));
       if (leader) run.request(leader.id, `k${count % 12}=${count}`);
       run.runFor(20);
     }
-    if (applied() < missed)
-      miss(`${away} has missed ${missed} entries, and is stuck at ${applied()}`);
+    if (applied() < targetIndex)
+      miss(`${laggard} has missed ${targetIndex} entries, and is stuck at ${applied()}`);
   });
 }
 
@@ -156,7 +159,7 @@ function electFromSnapshot(run: Run): void {
     const { lastIncludedIndex, lastIndex } = logAt(run, id);
     return lastIncludedIndex > 0 && lastIncludedIndex === lastIndex;
   };
-  // Each node decides by itself when to compact its log, so it may never happen.
+  // Write until the followers have compacted their whole logs. The loop is bounded, because that may never happen.
   for (let count = 0; count < 20 && !followers().every(isCompacted); count++)
     expectReplicated(run, `x=${count}`);
   const leader = currentLeader(run).id;
@@ -212,18 +215,18 @@ export const lostAcknowledgments: Trial = {
 function loseReplies(run: Run, random: Random, round: number): void {
   const leader = currentLeader(run).id;
   const followers = others(run, leader);
-  const [away = 'B', other = 'C'] = round % 2 === 0 ? followers : followers.toReversed();
-  const ask = (key: string) => {
+  const [laggard = 'B', other = 'C'] = round % 2 === 0 ? followers : followers.toReversed();
+  const writeTwice = (key: string) => {
     for (const value of [1, 2]) {
       run.request(leader, `${key}=${round}.${value}`);
-      // Nodes that get several entries at once compact their logs at other indexes.
+      // Vary the pause, so that nodes get entries in different batches, and compact their logs at different indexes.
       run.runFor(random.pick([1, 5, 10]));
     }
     run.runFor(70);
   };
-  ask('x');
-  run.cut(away, leader);
-  ask('y');
+  writeTwice('x');
+  run.cut(laggard, leader);
+  writeTwice('y');
   run.crash(other);
   run.heal();
   expectReplicated(run, `z=${round}`);
@@ -233,7 +236,7 @@ function loseReplies(run: Run, random: Random, round: number): void {
 
 const maxCommands = 120;
 
-/** An AppendEntries and its reply, and a second round trip for the new commitIndex. */
+/** The message delays per command: one round trip for the entry, and a second for the new commitIndex. */
 const hopsPerCommand = 4;
 
 /** Exposes a node that never compacts its log, or does so only as leader. */
@@ -254,10 +257,10 @@ export const logCompaction: Trial = {
         for (let hops = 0; hops < hopsPerCommand; hops++) run.deliverAll();
         run.runFor(1);
       }
-      const end = Math.max(...others(run).map((id) => logAt(run, id).lastIndex));
+      const lastIndex = Math.max(...others(run).map((id) => logAt(run, id).lastIndex));
       // Raft sets no minimum speed, so nodes that are still applying these commands get more time.
-      for (let applied = -1; applied < totalAppliedUpTo(run, end);) {
-        applied = totalAppliedUpTo(run, end);
+      for (let applied = -1; applied < totalAppliedUpTo(run, lastIndex);) {
+        applied = totalAppliedUpTo(run, lastIndex);
         waitFor(run, appliedWithinMs, () => !findUncompacted());
       }
       const id = findUncompacted();

@@ -33,15 +33,15 @@ export function stallChanges(run: Run, { transfers }: Abilities): void {
   changeVotersTo(run, voters);
   crashAllExcept(run, voters);
   addUnderWrites(run);
-  // This needs CheckQuorum. Membership can be graded without it, but transfers never are.
+  // The last part needs CheckQuorum. `transfers` implies it, whereas membership changes can be graded without it.
   if (transfers && waitFor(run, appliedWithinMs, () => areVoters(run, run.cluster.nodes)))
     removeDeafLeader(run);
 }
 
-/** A node fails only if it had this many writes in this time. Each write allows for a catch-up round, and thesis §4.2.1 suggests ten. */
+/** The least time and writes before a leader can fail. Each write allows for a catch-up round, and thesis §4.2.1 suggests ten. */
 const catchUpAllowance = { waitMs: 1000, writes: 30 };
 
-const askAgainEveryMs = 100;
+const retryEveryMs = 100;
 
 /**
  * A client that writes as soon as one of `followers` has stored the leader's last entry, before the acknowledgment arrives. So the
@@ -64,7 +64,7 @@ class BusyClient {
     const { run, leader, followers } = this;
     const { lastIndex } = logAt(run, leader);
     const isStored = followers.some((id) => logAt(run, id).lastIndex >= lastIndex);
-    // A leader may collect commands until its next heartbeat.
+    // Write only once per log index, because a leader may buffer commands until its next heartbeat.
     if (!isStored || lastIndex === this.lastIndexAtWrite) return;
     this.lastIndexAtWrite = lastIndex;
     run.request(leader, `x=${++this.writes}`);
@@ -77,17 +77,17 @@ const addUnderWrites = (run: Run): void =>
     expectReplicated(run, 'before-writes=1');
     const leader = currentLeader(run);
     const voters = votersOf(run, leader.id);
-    const [added] = others(run, ...voters);
-    if (added === undefined) return;
-    run.attempt({ type: 'restart', node: added });
-    let mustAsk = true;
-    onRefusal(run, () => (mustAsk = true));
-    const client = new BusyClient(run, leader.id, [added]);
-    const isVoter = () => votersOf(run, leader.id).includes(added);
+    const [learner] = others(run, ...voters);
+    if (learner === undefined) return;
+    run.attempt({ type: 'restart', node: learner });
+    let mustRequest = true;
+    onRefusal(run, () => (mustRequest = true));
+    const client = new BusyClient(run, leader.id, [learner]);
+    const isVoter = () => votersOf(run, leader.id).includes(learner);
     for (let waitedMs = 0; waitedMs < catchUpAllowance.waitMs; waitedMs++) {
-      if (mustAsk && waitedMs % askAgainEveryMs === 0) {
-        mustAsk = false;
-        run.change(leader.id, ...voters, added);
+      if (mustRequest && waitedMs % retryEveryMs === 0) {
+        mustRequest = false;
+        run.change(leader.id, ...voters, learner);
       }
       run.runFor(1);
       dropDuplicates(run);
@@ -98,13 +98,13 @@ const addUnderWrites = (run: Run): void =>
     if (client.writes < catchUpAllowance.writes || !waitFor(run, 2 * heartbeatInterval, isVoter))
       return;
     miss(
-      `in ${catchUpAllowance.waitMs} ms, ${added} reached the end of ${leader.id}'s log ${client.writes} times, but ${leader.id} made it a voter only when the writes stopped. ` +
-        `Each time, a new command arrived before ${added}'s reply. A new node has caught up if it takes less than an election ` +
+      `in ${catchUpAllowance.waitMs} ms, ${learner} reached the end of ${leader.id}'s log ${client.writes} times, but ${leader.id} made it a voter only when the writes stopped. ` +
+        `Each time, a new command arrived before ${learner}'s reply. A new node has caught up if it takes less than an election ` +
         'timeout to get the entries that the leader had when the catch-up round began (thesis §4.2.1)',
     );
   });
 
-/** No node has to catch up for a removal, so each of its phases takes only a few heartbeats, even in a slow design. */
+/** The deadline for a removal. No node has to catch up, so each phase takes only a few heartbeats, even in a slow design. */
 const removedWithinMs = 2000;
 
 /**
@@ -127,24 +127,24 @@ export const removalUnderWrites: ShortRun = {
       crashAllExcept(run, goal);
       const client = new BusyClient(run, leader.id, followers);
       let refusals = 0;
-      let wanted: readonly NodeId[] | undefined;
+      let nextVoters: readonly NodeId[] | undefined;
       onRefusal(run, () => {
         refusals++;
-        wanted = undefined;
+        nextVoters = undefined;
       });
       for (let waitedMs = 0; waitedMs < removedWithinMs; waitedMs++) {
         client.writeIfCaughtUp();
-        if (!wanted && waitedMs % askAgainEveryMs === 0) {
-          wanted =
+        if (!nextVoters && waitedMs % retryEveryMs === 0) {
+          nextVoters =
             refusals % 2 === 0 ? goal : nextSingleServerChange(votersOf(run, leader.id), goal);
-          run.change(leader.id, ...wanted);
+          run.change(leader.id, ...nextVoters);
         }
         run.runFor(1);
         dropDuplicates(run);
         if (!stillLeads(run, leader)) return;
-        if (!wanted || isChangeInProgress(run) || !areVoters(run, wanted)) continue;
-        if (wanted.length === goal.length) return;
-        wanted = undefined;
+        if (!nextVoters || isChangeInProgress(run) || !areVoters(run, nextVoters)) continue;
+        if (nextVoters.length === goal.length) return;
+        nextVoters = undefined;
       }
       const groups = run.stateOf(leader.id).configuration?.map((group) => group.join(' '));
       miss(
@@ -156,8 +156,8 @@ export const removalUnderWrites: ShortRun = {
 
 /** Drops duplicates in flight. A leader that sends a request for every reply multiplies them with each write, which would hide the stall. */
 function dropDuplicates(run: Run): void {
-  const copies = run.cluster.inFlight.filter(({ message }, place, all) =>
-    all.slice(0, place).some((earlier) => sameContent(earlier.message, message)),
+  const copies = run.cluster.inFlight.filter(({ message }, index, all) =>
+    all.slice(0, index).some((earlier) => sameContent(earlier.message, message)),
   );
   for (const copy of copies) run.act({ type: 'drop', message: run.cluster.addressOf(copy) });
 }
@@ -171,14 +171,15 @@ const removeDeafLeader = (run: Run): void =>
     const voters = votersOf(run, id).filter((voter) => voter !== id);
     if (voters.length < 2) return;
     run.change(id, ...voters);
-    const isGone = () => !stillLeads(run, leader);
-    // It may refuse, or hand over first.
-    if (!waitFor(run, appliedWithinMs, () => isGone() || !votersOf(run, id).includes(id))) return;
-    const heard = voters.slice(0, Math.floor(voters.length / 2));
-    for (const each of others(run, id, ...heard)) run.cut(each, id);
-    if (waitFor(run, leaderWithinMs, isGone)) return;
+    const hasSteppedDown = () => !stillLeads(run, leader);
+    // Wait until the leader appends its removal. It may instead refuse, or transfer leadership first.
+    if (!waitFor(run, appliedWithinMs, () => hasSteppedDown() || !votersOf(run, id).includes(id)))
+      return;
+    const heardVoters = voters.slice(0, Math.floor(voters.length / 2));
+    for (const each of others(run, id, ...heardVoters)) run.cut(each, id);
+    if (waitFor(run, leaderWithinMs, hasSteppedDown)) return;
     miss(
-      `${id} has appended a configuration with the voters ${list(voters)}. It has heard only from ${list(heard)} for ${leaderWithinMs} ms, ` +
+      `${id} has appended a configuration with the voters ${list(voters)}. It has heard only from ${list(heardVoters)} for ${leaderWithinMs} ms, ` +
         'but still leads. A leader that is not a voter must not count itself when it checks whether it hears from a majority ' +
         '(thesis §4.2.2, §6.2)',
     );

@@ -25,9 +25,9 @@ export const steadyLeader: Trial = {
   play(run, seed, { commands, clients }) {
     const first = waitForLeader(run).id;
     expectStableLeader(run, 400);
-    // As many nodes are down as a cluster can survive.
-    const tolerated = Math.floor((run.cluster.nodes.length - 1) / 2);
-    for (const id of [first, ...others(run, first)].slice(0, tolerated)) run.crash(id);
+    // Crash as many nodes as the cluster can tolerate, starting with the leader.
+    const maxFailures = Math.floor((run.cluster.nodes.length - 1) / 2);
+    for (const id of [first, ...others(run, first)].slice(0, maxFailures)) run.crash(id);
     waitForLeader(run);
     expectStableLeader(run, 400, commands ? { requestEveryMs: 40 } : {});
     if (!commands) return;
@@ -45,7 +45,7 @@ export const steadyLeader: Trial = {
     }
     serveDespiteLoss(run, 'late=1', (leader, follower) => [leader, follower]);
     serveDespiteLoss(run, 'late=2', (leader, follower) => [follower, leader]);
-    askFollowers(run, [{ command: 'x=0' }, ...(clients ? requestsOfEveryKind(3) : [])]);
+    expectFollowersAnswer(run, [{ command: 'x=0' }, ...(clients ? requestsOfEveryKind(3) : [])]);
   },
 };
 
@@ -55,9 +55,9 @@ function requestsOfEveryKind(sequence: number): ClientCommand[] {
   const others = ['y+=a', `y=${sequence}`, `y=0 if y=${sequence}`, 'y?'].map((command) => ({
     command,
   }));
-  return [...others, ...reads, ...reads].map((request, place) => ({
+  return [...others, ...reads, ...reads].map((request, index) => ({
     ...request,
-    client: `C${place + 1}`,
+    client: `C${index + 1}`,
     sequence,
   }));
 }
@@ -73,7 +73,7 @@ const serveTogether = (run: Run, requests: readonly ClientCommand[]) =>
     for (const command of commands) command.untilAnswered();
   });
 
-/** Longer than a message takes, and shorter than any election timeout. */
+/** How long the links stay cut: longer than a message takes, and shorter than any election timeout. */
 const lossMs = 30;
 
 /** Exposes a missing retransmission: the leader takes a command while the messages in one direction are lost. */
@@ -95,7 +95,7 @@ const serveDespiteLoss = (
   });
 
 /** Exposes a follower that ignores clients. It must refuse or forward a request (thesis §6.2). A property checks its leader hint. */
-const askFollowers = (run: Run, requests: readonly ClientCommand[]) =>
+const expectFollowersAnswer = (run: Run, requests: readonly ClientCommand[]) =>
   expect(run, symptoms.followerIgnoresClient, (run) => {
     let answers: ClientAnswer[] = [];
     run.listen(({ effects = [] }) =>
@@ -112,11 +112,11 @@ const askFollowers = (run: Run, requests: readonly ClientCommand[]) =>
         answers = [];
         run.request(follower, request);
         if (waitFor(run, appliedWithinMs, () => answers.some(isOwn))) continue;
-        const lack = answers.some((answer) => answer.command === command)
+        const problem = answers.some((answer) => answer.command === command)
           ? `no answer has the client ${client} and the sequence ${sequence}`
           : 'it has not been answered';
         miss(
-          `the follower ${follower} receives ${command}, and after ${appliedWithinMs} ms, ${lack}`,
+          `the follower ${follower} receives ${command}, and after ${appliedWithinMs} ms, ${problem}`,
         );
       }
     }

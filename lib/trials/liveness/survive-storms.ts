@@ -36,10 +36,7 @@ export function stormsOf(workloads: readonly Workload[]): Omit<ShortRun, 'name'>
   };
 }
 
-/**
- * Exposes a node that looks for a quorum only when a reply arrives. A single node gets none, but must still win, commit, and stay
- * leader.
- */
+/** Exposes a node that looks for a quorum only when a reply arrives. A single node gets no replies, but must still lead and commit. */
 function serveAsSingleNode(run: Run, { clients }: Abilities): void {
   expectAnswered(run, 'alone=1');
   expectStableLeader(run, 2 * electionTimeout.high);
@@ -55,13 +52,13 @@ const storms = stormsOf(gradedWorkloads);
 
 /**
  * The storms, and then `count` runs of big moves, chosen to make grading about a tenth longer. The storms use only the abilities in
- * `asked`, or all if it is omitted. If a rubric has several of these goals, only the most demanding one plays its big moves.
+ * `stormAbilities`, or all if it is omitted. If a rubric has several of these goals, only the most demanding one plays its big moves.
  */
-function withBigMoves(count: number, asked?: Abilities): Omit<ShortRun, 'name'> {
+function withBigMoves(count: number, stormAbilities?: Abilities): Omit<ShortRun, 'name'> {
   const runs = storms.runs + count;
   const isStorm = (seed: number) => seed < storms.runs || seed >= runs;
   const isMostDemanding = ({ clients, changes }: Abilities) =>
-    !asked || (asked.clients === clients && !changes);
+    !stormAbilities || (stormAbilities.clients === clients && !changes);
   return {
     runs,
     nodes: (seed) =>
@@ -69,15 +66,15 @@ function withBigMoves(count: number, asked?: Abilities): Omit<ShortRun, 'name'> 
     timing: (random, seed) =>
       (isStorm(seed) && storms.timing?.(random, seed)) || seededTiming(random),
     play(run, seed, abilities) {
-      if (isStorm(seed)) storms.play(run, seed, asked ?? abilities);
+      if (isStorm(seed)) storms.play(run, seed, stormAbilities ?? abilities);
       else if (isMostDemanding(abilities)) new BigMoves(run, abilities).play();
     },
   };
 }
 
-const says = (then: string) =>
+const says = (ending: string) =>
   'Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. ' +
-  `Then the load goes on, a bare majority serves its clients, ${then}. ` +
+  `Then the load goes on, a bare majority serves its clients, ${ending}. ` +
   'A working majority also serves them if the faults of the other nodes last.';
 
 export const stormsWithRestarts: Trial = {

@@ -39,15 +39,15 @@ export const transferUnderLoad: Trial = {
   },
 };
 
-/** Enough for the 110 commands of an attempt, if each takes a heartbeat. */
+/** How long the target gets to catch up: one heartbeat for each of the 110 writes (10 + 33 + 67) of the first attempt below. */
 const catchUpMs = 6000;
 
 const transferDuringWrites = (run: Run) =>
   expect(run, symptoms.transferStarves, (run) => {
     const leader = waitForLeader(run);
     const [target = leader.id] = others(run, leader.id);
-    const ask = (count: number) => {
-      for (let left = count; left > 0 && stillLeads(run, leader); left--) {
+    const sendWrites = (count: number) => {
+      for (let remaining = count; remaining > 0 && stillLeads(run, leader); remaining--) {
         run.request(leader.id, `x=${run.steps}`);
         run.runFor(3);
       }
@@ -55,21 +55,22 @@ const transferDuringWrites = (run: Run) =>
     const lastIndexOf = (id: NodeId) => logAt(run, id).lastIndex;
     const hasTakenOver = () =>
       waitFor(run, stillLeads(run, leader) ? 0 : 100, () => leads(run, target));
-    ask(10);
+    sendWrites(10);
     run.transfer(leader.id, target);
-    const backlog = lastIndexOf(leader.id);
-    // These commands take two heartbeat intervals, which leaves little of an election timeout.
-    ask(33);
-    const isCatchingUp = lastIndexOf(leader.id) === backlog && lastIndexOf(target) < backlog;
-    ask(67);
+    const indexAtTransfer = lastIndexOf(leader.id);
+    // Write for two heartbeat intervals, and then see whether the leader has stopped appending while the target still lags.
+    sendWrites(33);
+    const isCatchingUp =
+      lastIndexOf(leader.id) === indexAtTransfer && lastIndexOf(target) < indexAtTransfer;
+    sendWrites(67);
     if (hasTakenOver()) return;
     // A leader that stops taking commands, and gives up on a target that takes too long to catch up, does what it should
     // (thesis §3.10). So it is asked again when the target is only one entry behind.
     if (isCatchingUp && stillLeads(run, leader)) {
       waitFor(run, catchUpMs, () => lastIndexOf(target) === lastIndexOf(leader.id));
-      ask(1);
+      sendWrites(1);
       run.attempt({ type: 'transfer', node: leader.id, target });
-      ask(100);
+      sendWrites(100);
       if (hasTakenOver()) return;
     }
     miss(`${leader.id} was asked to hand over to ${target}, but ${target} does not lead`);
@@ -86,7 +87,7 @@ function failTransfer(
   run.transfer(leader, target);
   injectFault(run, target);
   expectAnswered(run, command);
-  // A property checks whether the leader may use its lease again.
+  // Send a lease read, so that a property can check whether the leader was right to use its lease again.
   run.request(leader, { client: 'Ann', sequence: run.steps, command: 'y?', read: 'lease' });
 }
 
@@ -98,13 +99,10 @@ function loseTimeoutNow(run: Run): void {
   if (envelope) run.act({ type: 'drop', message: run.cluster.addressOf(envelope) });
 }
 
-/** How often an impatient administrator asks. */
-const askEveryMs = 60;
+/** The longest pause between an administrator's requests. */
+const retryEveryMs = 60;
 
-/**
- * Administrators repeat a transfer request without waiting for an answer, and mix in other transfers and membership changes. In
- * every other round, the target is down.
- */
+/** Repeats a transfer request without waiting, mixed with other transfers and membership changes. In odd rounds, the target is down. */
 export function repeatTransferRequests(run: Run, random: Random, { changes }: Abilities): void {
   const { nodes } = run.cluster;
   for (let round = 0; round < 4 && !run.violation; round++) {
@@ -112,19 +110,20 @@ export function repeatTransferRequests(run: Run, random: Random, { changes }: Ab
     const target = random.pick(votersOf(run, first).filter((id) => id !== first));
     const isDown = round % 2 === 1;
     if (isDown) run.crash(target);
-    // Four voters have a majority without any one of them.
-    const left = random.pick(nodes);
-    const voters = nodes.filter((id) => id !== left);
+    // Remove one of the five nodes. The other four keep a quorum even if the target is down.
+    const removedNode = random.pick(nodes);
+    const voters = nodes.filter((id) => id !== removedNode);
     for (let count = 0; count < 5; count++) {
       const leader = leaderOf(run)?.id;
       if (leader !== undefined) {
-        const orders: (() => unknown)[] = [() => run.transfer(leader, target)];
-        if (changes) orders.push(() => run.change(leader, ...voters));
+        const requests: (() => unknown)[] = [() => run.transfer(leader, target)];
+        if (changes) requests.push(() => run.change(leader, ...voters));
         if (count > 0 && random.chance(0.3))
-          orders.unshift(() => run.transfer(leader, random.pick(nodes)));
-        for (const order of count > 0 && random.chance(0.5) ? orders.toReversed() : orders) order();
+          requests.unshift(() => run.transfer(leader, random.pick(nodes)));
+        for (const send of count > 0 && random.chance(0.5) ? requests.toReversed() : requests)
+          send();
       }
-      run.runFor(random.between(1, askEveryMs), { requestEveryMs: askEveryMs });
+      run.runFor(random.between(1, retryEveryMs), { requestEveryMs: retryEveryMs });
     }
     if (isDown) run.restart(target);
   }

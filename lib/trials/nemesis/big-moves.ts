@@ -15,7 +15,7 @@ import { isolate, others } from '../trial.ts';
 /** How long to try to get a chosen node elected. */
 const electWithinMs = 900;
 
-/** Shorter than any latency, so that a message can be dropped before it arrives. */
+/** How often `elect` looks for requests to drop: shorter than any latency, so that none arrives first. */
 const tickMs = 4;
 
 /** No round begins after this many steps, so that a design that sends many messages stays far below `maxSteps`. */
@@ -42,12 +42,16 @@ export class BigMoves {
     waitFor(run, leaderWithinMs, () => this.leader);
     const all = this.faults();
     const faults = [random.pick(all), random.pick(all), () => this.cutLeaderJustBelowQuorum()];
-    for (let left = random.between(2, 4); left > 0 && run.steps < lastMoveAtStep; left--) {
+    for (
+      let remaining = random.between(2, 4);
+      remaining > 0 && run.steps < lastMoveAtStep;
+      remaining--
+    ) {
       if (abilities.changes && random.chance(0.7)) this.beginChange();
       this.write(random.pick([1, 1, 3, 8]));
       run.runFor(random.pick([0, 0, 10, 60]));
       random.pick(faults)();
-      if (left === 1) break;
+      if (remaining === 1) break;
       this.waitForCheckQuorum();
       if (random.chance(0.5)) healAndRestartAll(run);
       this.elect();
@@ -65,35 +69,32 @@ export class BigMoves {
     const { run } = this;
     const { random, cluster } = run;
     const victim = () => (random.chance(0.7) && this.leader) || random.pick(cluster.nodes);
-    const some = (nodes: readonly NodeId[]) => nodes.filter(() => random.chance(0.5));
+    const subsetOf = (nodes: readonly NodeId[]) => nodes.filter(() => random.chance(0.5));
     const crash = (node: NodeId) => run.attempt({ type: 'crash', node });
     return [
-      (side = some(cluster.nodes)) => run.partition(side, others(run, ...side)),
+      (side = subsetOf(cluster.nodes)) => run.partition(side, others(run, ...side)),
       () => isolate(run, victim()),
-      (deaf = victim()) => some(others(run, deaf)).map((id) => run.cut(id, deaf)),
-      (mute = victim()) => some(others(run, mute)).map((id) => run.cut(mute, id)),
-      () => some(cluster.nodes).map(crash),
+      (deaf = victim()) => subsetOf(others(run, deaf)).map((id) => run.cut(id, deaf)),
+      (mute = victim()) => subsetOf(others(run, mute)).map((id) => run.cut(mute, id)),
+      () => subsetOf(cluster.nodes).map(crash),
       (id = victim()) => crash(id) && run.restart(id),
       () => run.runFor(100, { drop: 0.2, duplicate: 0.2 }),
     ];
   }
 
-  /**
-   * Cuts links until the leader hears as many nodes as it can without a quorum. This exposes a leader that miscounts a
-   * majority.
-   */
+  /** Exposes a leader that miscounts a majority: cuts links until it hears as many nodes as it can without a quorum. */
   private cutLeaderJustBelowQuorum(): void {
     const { run, leader } = this;
     if (leader === undefined) return;
-    const heard = [leader];
+    const heardNodes = [leader];
     const isOneWay = run.random.chance(0.5);
-    for (let left = others(run, leader); left.length > 0;) {
-      const id = run.random.pick(left);
-      left = left.filter((each) => each !== id);
-      if (hasMajority(run, leader, [...heard, id])) {
+    for (let remaining = others(run, leader); remaining.length > 0;) {
+      const id = run.random.pick(remaining);
+      remaining = remaining.filter((each) => each !== id);
+      if (hasMajority(run, leader, [...heardNodes, id])) {
         run.cut(id, leader);
         if (!isOneWay) run.cut(leader, id);
-      } else heard.push(id);
+      } else heardNodes.push(id);
     }
   }
 
@@ -116,8 +117,9 @@ export class BigMoves {
   private write(commands: number): void {
     const { run, leader, abilities } = this;
     if (leader === undefined) return;
-    for (let left = commands; left > 0; left--) {
-      const session = abilities.clients && left === 1 && { client: `Ann${run.steps}`, sequence: 1 };
+    for (let remaining = commands; remaining > 0; remaining--) {
+      const session = abilities.clients &&
+        remaining === 1 && { client: `Ann${run.steps}`, sequence: 1 };
       run.request(leader, { command: `x=${run.steps}`, ...session });
     }
   }
@@ -125,7 +127,7 @@ export class BigMoves {
   /** Requests random membership changes, and returns as soon as a leader has appended a configuration. */
   private beginChange(): void {
     const { run } = this;
-    // A leader may change the members only after it has committed an entry of its own term.
+    // Write first, because a leader may change the members only after it has committed an entry of its own term.
     if (this.leader !== undefined) run.request(this.leader, `before-change=${run.steps}`);
     for (let times = 0; times < 4 && !isChangeInProgress(run); times++) {
       requestRandomChange(run);
@@ -133,10 +135,7 @@ export class BigMoves {
     }
   }
 
-  /**
-   * Elects a chosen node by dropping the requests of all others. It is often a former leader, which may have stale state such
-   * as matchIndex.
-   */
+  /** Elects a chosen node by dropping the requests of all others. It favors former leaders, which may have a stale matchIndex. */
   private elect(): void {
     const { run, leader } = this;
     const { cluster, random } = run;
@@ -145,20 +144,21 @@ export class BigMoves {
     );
     if (electable.length === 0) return;
     const former = electable.filter((id) => this.formerLeaders.has(id));
-    const chosen = random.pick(former.length > 0 && random.chance(0.7) ? former : electable);
-    for (let waitedMs = 0; waitedMs < electWithinMs && this.leader !== chosen; waitedMs += tickMs) {
-      const lost = cluster.inFlight.filter(
-        ({ message }) => message.from !== chosen && !isReply(message),
+    const candidate = random.pick(former.length > 0 && random.chance(0.7) ? former : electable);
+    for (
+      let waitedMs = 0;
+      waitedMs < electWithinMs && this.leader !== candidate;
+      waitedMs += tickMs
+    ) {
+      const rivalRequests = cluster.inFlight.filter(
+        ({ message }) => message.from !== candidate && !isReply(message),
       );
-      for (const each of lost) run.act({ type: 'drop', message: cluster.addressOf(each) });
+      for (const each of rivalRequests) run.act({ type: 'drop', message: cluster.addressOf(each) });
       run.runFor(tickMs);
     }
   }
 
-  /**
-   * With CheckQuorum, waits until each leader without a quorum has stepped down, or for long enough that a check can tell that
-   * it does not.
-   */
+  /** With CheckQuorum, waits until each leader without a quorum has stepped down, or is late enough to violate a property. */
   private waitForCheckQuorum(): void {
     const { run } = this;
     const hasQuorum = (id: NodeId) => hasMajority(run, id, this.reachableFrom(id));

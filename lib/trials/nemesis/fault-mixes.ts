@@ -31,10 +31,7 @@ export interface Workload {
   /** The longest pause between an answer and the next request of a client. */
   readonly pauseMs: number;
   readonly keys: number;
-  /**
-   * The number of clients that each write a key of their own before the storm, so that snapshots are larger and some sessions
-   * are old.
-   */
+  /** How many clients each write their own key before the storm, so that snapshots are larger and some sessions are old. */
   readonly earlyClients: number;
 }
 

@@ -1,5 +1,5 @@
 // Interrupts membership changes by crashing all nodes but a minimal quorum, which must still serve clients and finish the
-// change. This exposes wrong quorums in a joint configuration (§6), and a new leader that never ends one.
+// change. This exposes wrong quorums in a joint configuration (§6), and a new leader that never leaves the joint configuration.
 
 import { isMajority, isSameConfiguration } from '../../checks/quorums.ts';
 import { Clients } from '../../cluster/clients.ts';
@@ -21,20 +21,17 @@ import { expect, miss, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 interface Interruption extends Pick<Outage, 'leader'> {
-  /**
-   * The new voters, as indexes into this order of the nodes: the leader, the other voters, the rest. If A leads A B C, then [0,
-   * 3, 4] is A D E.
-   */
-  readonly places: readonly number[];
+  /** The new voters, as indexes into [leader, ...other voters, ...non-voters]. If A leads A B C, then [0, 3, 4] is A D E. */
+  readonly voterIndexes: readonly number[];
 }
 
 const interruptions: readonly Interruption[] = [
   // From A B C to B C D: B and C are a majority of both groups, but only half of all four voters.
-  { places: [1, 2, 3], leader: 'goes' },
+  { voterIndexes: [1, 2, 3], leader: 'goes' },
   // From A B C to A D E, without A: no running node belongs to both groups.
-  { places: [0, 3, 4], leader: 'goes' },
+  { voterIndexes: [0, 3, 4], leader: 'goes' },
   // From A B C to A B D: A keeps leading, and must not wait for C, which it removes.
-  { places: [0, 1, 3], leader: 'stays' },
+  { voterIndexes: [0, 1, 3], leader: 'stays' },
 ];
 
 /** Three of five nodes are the voters. They are replaced again and again, and each change is interrupted. */
@@ -44,25 +41,22 @@ export function interruptChanges(run: Run, abilities: Abilities): void {
   for (const interruption of interruptions) interrupt(run, interruption, abilities);
 }
 
-/** Starts a change. Once a majority of the old voters stores its first entry, drops all messages and crashes the spare nodes. */
+/** Starts a change. Once a majority of the old voters stores its first entry, drops all messages and crashes all but a minimal quorum. */
 function interrupt(run: Run, interruption: Interruption, abilities: Abilities): void {
   const { id } = currentLeader(run);
-  const old = votersOf(run, id);
-  const nodes = [...new Set([id, ...old, ...others(run, id)])];
-  const voters = nodes.filter((_, place) => interruption.places.includes(place));
+  const oldVoters = votersOf(run, id);
+  const nodes = [...new Set([id, ...oldVoters, ...others(run, id)])];
+  const voters = nodes.filter((_, index) => interruption.voterIndexes.includes(index));
   changeVotersTo(run, voters, (run) => {
     const hasChanged = (node: NodeId) =>
-      !isSameConfiguration(run.stateOf(node).configuration ?? [old], [old]);
-    return isMajority([old], new Set(old.filter(hasChanged)));
+      !isSameConfiguration(run.stateOf(node).configuration ?? [oldVoters], [oldVoters]);
+    return isMajority([oldVoters], new Set(oldVoters.filter(hasChanged)));
   });
   run.dropAll();
   expectMinimalQuorumServes(run, interruption.leader, abilities);
 }
 
-/**
- * Makes clients pause before they follow a redirect. Followers point to a crashed leader until they elect another, and retrying
- * at once would use up most steps of a run.
- */
+/** Makes clients pause before a redirect. Otherwise, redirects to a crashed leader would use up most steps of a run. */
 export const slowRedirects = { redirect: 40 };
 
 /** Crashes all nodes but a minimal quorum, and expects progress from it while a client keeps writing. */
@@ -71,14 +65,14 @@ export function expectMinimalQuorumServes(
   leader: Outage['leader'],
   abilities: Abilities,
 ): void {
-  withMinimalQuorum(run, { rest: 'down', leader }, (run, kept) => {
+  withMinimalQuorum(run, { rest: 'down', leader }, (run, quorum) => {
     const clients = new Clients(['Wes'], randomFrom(run.steps), {
       ...slowRedirects,
       keys: ['w'],
       pause: 150,
       isAnonymous: true,
     });
-    run.underLoad({ clients }, () => expectProgress(run, kept, abilities));
+    run.underLoad({ clients }, () => expectProgress(run, quorum, abilities));
   });
 }
 

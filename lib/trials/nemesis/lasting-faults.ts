@@ -19,12 +19,12 @@ export function expectAnswersDespiteFaults(
   leader: Outage['leader'],
   abilities: Abilities,
 ): void {
-  const kept = findMinimalQuorum(run, run.cluster.nodes, { leader });
-  repairOnly(run, kept, abilities);
+  const quorum = findMinimalQuorum(run, run.cluster.nodes, { leader });
+  repairOnly(run, quorum, abilities);
   expectAsWhole(run, (run) =>
-    whileQuorumHolds(run, kept, () => {
+    whileQuorumHolds(run, quorum, () => {
       for (const request of [{ command: 'majority=1' }, ...latestRequests(run)])
-        askEveryLeader(run, request);
+        retryAtEveryLeader(run, request);
     }),
   );
 }
@@ -34,19 +34,19 @@ export function expectAnswersDespiteFaults(
  * PreVote and CheckQuorum. Without PreVote, a node that hears no leader deposes one after another (thesis §9.6). Without
  * CheckQuorum, a leader that hears no replies keeps its followers from electing another (thesis §6.2).
  */
-export function repairOnly(run: Run, kept: readonly NodeId[], abilities: Abilities): void {
+export function repairOnly(run: Run, quorum: readonly NodeId[], abilities: Abilities): void {
   const { cluster } = run;
   const toleratesPartialCuts = abilities.preVote && abilities.checkQuorum;
   const isCut = (from: NodeId, to: NodeId) =>
-    !cluster.connected(from, to) && !(kept.includes(from) && kept.includes(to));
+    !cluster.connected(from, to) && !(quorum.includes(from) && quorum.includes(to));
   const cuts = cluster.nodes.flatMap((from) =>
     cluster.nodes.filter((to) => isCut(from, to)).map((to) => ({ from, to })),
   );
-  const rest = others(run, ...kept);
+  const rest = others(run, ...quorum);
   if (toleratesPartialCuts || rest.length === 0) run.heal();
-  else run.partition(rest, [...kept]);
+  else run.partition(rest, [...quorum]);
   for (const { from, to } of cuts) if (cluster.connected(from, to)) run.cut(from, to);
-  for (const node of kept) run.attempt({ type: 'restart', node });
+  for (const node of quorum) run.attempt({ type: 'restart', node });
 }
 
 /** The latest request of each named client. They are read from the acts, so that a failing run can be shortened. */
@@ -64,7 +64,7 @@ function latestRequests({ acts }: Run): ClientCommand[] {
  * Keeps sending a request to every leader until one has applied it. Any answer counts: a node outside the repaired quorum may
  * lead another majority, and then the nodes never all agree on a leader.
  */
-function askEveryLeader(run: Run, request: ClientCommand): void {
+function retryAtEveryLeader(run: Run, request: ClientCommand): void {
   const { cluster } = run;
   const { command } = request;
   let isAnswered = false;
@@ -76,11 +76,11 @@ function askEveryLeader(run: Run, request: ClientCommand): void {
   const entries = Math.max(...cluster.nodes.map((id) => logAt(run, id).lastIndex));
   // One leader may have to step down before the next is elected, and that one may have to repair whole logs.
   const withinMs = 2 * leaderWithinMs + repairPerEntryMs * entries;
-  const askedAtMs = new Map<NodeId, number>();
+  const sentAtMs = new Map<NodeId, number>();
   for (let waitedMs = 0; waitedMs < withinMs; waitedMs += 5) {
     for (const id of leadersAmong(run)) {
-      if (waitedMs - (askedAtMs.get(id) ?? -Infinity) < retryEveryMs) continue;
-      askedAtMs.set(id, waitedMs);
+      if (waitedMs - (sentAtMs.get(id) ?? -Infinity) < retryEveryMs) continue;
+      sentAtMs.set(id, waitedMs);
       run.request(id, request);
     }
     if (!isAnswered) run.runFor(5);

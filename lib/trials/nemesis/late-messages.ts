@@ -18,22 +18,19 @@ export const leaderFates = ['stays', 'restarts', 'is deposed'] as const;
 
 export type LeaderFate = (typeof leaderFates)[number];
 
-/** This many heartbeats take longer than an election timeout, after which a leader aborts a transfer (thesis §3.10). */
+/** The heartbeats that make a leader abort a transfer, because together they exceed an election timeout (thesis §3.10). */
 const heartbeatsToAbortTransfer = 7;
 
-/** For each message type, sender, and receiver, this many of the oldest delayed messages arrive, and as many of the newest. */
-const lateAtEachEnd = 3;
+/** How many of the oldest delayed messages are delivered, and how many of the newest, per message type, sender, and receiver. */
+const oldestAndNewest = 3;
 
 const routeOf = ({ message: { type, from, to } }: Envelope) => `${type} ${from} ${to}`;
 
-/**
- * A run of three nodes with stale messages of all types. Timers fire in any order here, so no client reads: a lease relies on
- * clocks.
- */
+/** A run of three nodes with stale messages of all types. No client reads, because timers that fire in any order break leases. */
 export class LateMessages {
   private readonly run: Run;
   private readonly abilities: Abilities;
-  private readonly late = new Set<number>();
+  private readonly lateIds = new Set<number>();
   /** Whether the network keeps a delayed duplicate of each message that it delivers. */
   private isCopying = true;
 
@@ -59,26 +56,20 @@ export class LateMessages {
     this.deliverStaleMessages(first);
   }
 
-  /**
-   * The leader commits more entries without `target`. If it supports transfers, it first tries in vain to hand over to that
-   * node.
-   */
+  /** The leader commits more entries without `target`, after a failed transfer to `target` if it supports transfers. */
   private transferToUnreachable(target: NodeId, leader: NodeId): void {
     const { run } = this;
     const rest = others(run, target);
     if (this.abilities.transfers) {
       run.transfer(leader, target);
-      for (let left = heartbeatsToAbortTransfer; left > 0; left--)
+      for (let remaining = heartbeatsToAbortTransfer; remaining > 0; remaining--)
         this.heartbeatWithin(leader, rest);
       run.attempt({ type: 'timeout', node: leader, timer: 'contact' });
     }
     this.writeAndReplicate(leader, rest, 2);
   }
 
-  /**
-   * `second` deposes `first`, which has just got a command. `first` runs for leader again, but its requests are delayed, and
-   * the third node wins.
-   */
+  /** `second` deposes `first`, which has just got a command. Then `first` campaigns with delayed requests, and the third node wins. */
   private depose(first: NodeId, second: NodeId): void {
     const { run } = this;
     const { nodes } = run.cluster;
@@ -98,15 +89,15 @@ export class LateMessages {
 
   /** Delivers the delayed messages while the leader has new entries outstanding, so that it may take an old reply for a new one. */
   private deliverStaleMessages(leader: NodeId): void {
-    const { run, late } = this;
-    const old = [...run.cluster.inFlight];
+    const { run, lateIds } = this;
+    const staleMessages = [...run.cluster.inFlight];
     this.writeAndReplicate(leader, [], 3);
-    for (const route of new Set(old.map(routeOf))) {
-      const all = old.filter((each) => routeOf(each) === route);
-      for (const { id } of [...all.slice(0, lateAtEachEnd), ...all.slice(-lateAtEachEnd)])
-        late.delete(id);
+    for (const route of new Set(staleMessages.map(routeOf))) {
+      const all = staleMessages.filter((each) => routeOf(each) === route);
+      for (const { id } of [...all.slice(0, oldestAndNewest), ...all.slice(-oldestAndNewest)])
+        lateIds.delete(id);
     }
-    deliverInOrder(run, run.cluster.nodes, { late });
+    deliverInOrder(run, run.cluster.nodes, { late: lateIds });
   }
 
   private elect(
@@ -114,33 +105,33 @@ export class LateMessages {
     group: readonly NodeId[],
     until = () => this.run.stateOf(node).role === 'leader',
   ): void {
-    const { run, late } = this;
+    const { run, lateIds } = this;
     for (let tries = 0; tries < 3 && !until() && !run.violation; tries++) {
       // Some nodes ignore RequestVote until their own election timer runs out (leader stickiness, thesis §4.2.3).
       const voters = tries === 1 ? group.filter((id) => id !== node) : [];
       for (const id of voters) run.attempt({ type: 'timeout', node: id, timer: 'election' });
-      delayAllInFlight(this.run, this.late);
+      delayAllInFlight(this.run, this.lateIds);
       startElection(run, group, node);
-      deliverInOrder(run, group, { late, keepsCopyOf: () => this.isCopying, until });
+      deliverInOrder(run, group, { late: lateIds, keepsCopyOf: () => this.isCopying, until });
     }
   }
 
   /** Two heartbeats follow the writes, which is enough for most leaders to commit them. */
   private writeAndReplicate(leader: NodeId, group: readonly NodeId[], count: number): void {
     this.write(leader, count);
-    for (let left = 2; left > 0; left--) this.heartbeatWithin(leader, group);
+    for (let remaining = 2; remaining > 0; remaining--) this.heartbeatWithin(leader, group);
   }
 
   /** Fires the leader's heartbeat, and delivers the messages within the group. All others are delayed. */
   private heartbeatWithin(leader: NodeId, group: readonly NodeId[]): void {
     fireHeartbeat(this.run, leader);
-    deliverInOrder(this.run, group, { late: this.late, keepsCopyOf: () => this.isCopying });
-    delayAllInFlight(this.run, this.late);
+    deliverInOrder(this.run, group, { late: this.lateIds, keepsCopyOf: () => this.isCopying });
+    delayAllInFlight(this.run, this.lateIds);
   }
 
   private write(node: NodeId, count: number): void {
     const { run } = this;
-    for (let left = count; left > 0; left--) run.request(node, `x=${run.steps}`);
+    for (let remaining = count; remaining > 0; remaining--) run.request(node, `x=${run.steps}`);
   }
 
   private restart(node: NodeId): void {

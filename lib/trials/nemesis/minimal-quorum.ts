@@ -13,33 +13,33 @@ import { leads, logAt, missedIn, others, restartAll } from '../trial.ts';
 export interface Outage {
   /** What happens to the nodes outside the quorum. */
   readonly rest: 'down' | 'cut off';
-  /** Whether the quorum should include a current leader, if there is a choice. */
+  /** Whether the quorum should include a current leader ('stays') or exclude it ('goes'), if there is a choice. */
   readonly leader: 'stays' | 'goes';
 }
 
-/** A membership change in progress may call for another quorum: first of the joint configuration, then of the new one. */
+/** How often to choose a quorum. A change in progress may call for another: first of the joint configuration, then of the new one. */
 const maxQuorumChoices = 4;
 
 /**
- * Keeps only a minimal quorum, and runs `demand` on it. If the configuration changes meanwhile, so that those nodes are too few
+ * Keeps only a minimal quorum, and runs `check` on it. If the configuration changes meanwhile, so that those nodes are too few
  * or no longer minimal, it chooses again. Afterward, all nodes are up and connected.
  */
 export function withMinimalQuorum(
   run: Run,
   outage: Outage,
-  demand: (run: Run, kept: readonly NodeId[]) => void,
+  check: (run: Run, quorum: readonly NodeId[]) => void,
 ): void {
-  let kept: readonly NodeId[] = [];
+  let quorum: readonly NodeId[] = [];
   for (let choices = 0; choices < maxQuorumChoices; choices++) {
-    const isStillQuorum = decidingNode(run, kept) !== undefined;
+    const isStillQuorum = quorumWitness(run, quorum) !== undefined;
     if (!isStillQuorum) healAndRestartAll(run);
-    const fewest = findMinimalQuorum(run, isStillQuorum ? kept : run.cluster.nodes, outage);
-    if (fewest.length === kept.length && isStillQuorum) break;
-    const rest = others(run, ...fewest);
+    const smallest = findMinimalQuorum(run, isStillQuorum ? quorum : run.cluster.nodes, outage);
+    if (smallest.length === quorum.length && isStillQuorum) break;
+    const rest = others(run, ...smallest);
     if (outage.rest === 'down') for (const node of rest) run.attempt({ type: 'crash', node });
-    else if (rest.length > 0) run.partition(rest, [...fewest]);
-    expectAsWhole(run, (run) => whileQuorumHolds(run, fewest, () => demand(run, fewest)));
-    kept = fewest;
+    else if (rest.length > 0) run.partition(rest, [...smallest]);
+    expectAsWhole(run, (run) => whileQuorumHolds(run, smallest, () => check(run, smallest)));
+    quorum = smallest;
   }
   healAndRestartAll(run);
 }
@@ -69,10 +69,10 @@ export function canWin(run: Run, id: NodeId, nodes: readonly NodeId[]): boolean 
  * The node in whose configuration these nodes are a quorum; undefined if a correct Raft may stop with only them.
  *
  * Each node goes by the latest configuration in its own log (§6). A leader needs a majority of each of its groups, even if it has no
- * vote itself. One that lacks it may keep the others from voting (thesis §4.2.3), so this holds for every leader. Without a leader, some
+ * vote itself. A leader without that majority may keep the others from voting (thesis §4.2.3), so this holds for every leader. Without a leader, some
  * voter must be able to win. Nothing is expected of a node without a vote, which may be a learner or know that it was removed.
  */
-function decidingNode(run: Run, nodes: readonly NodeId[]): NodeId | undefined {
+function quorumWitness(run: Run, nodes: readonly NodeId[]): NodeId | undefined {
   const leaders = leadersAmong(run, nodes);
   if (leaders.length === 0) return nodes.find((id) => canWin(run, id, nodes));
   return leaders.every((id) => hasMajority(run, id, nodes)) ? leaders[0] : undefined;
@@ -91,39 +91,36 @@ export function findMinimalQuorum(
     Number(leadersAmong(run, some).length > 0 !== (leader === 'stays'));
   const entries = (some: readonly NodeId[]) =>
     some.reduce((sum, id) => sum + logAt(run, id).lastIndex, 0);
-  const [fewest = nodes] = nodes
+  const [smallest = nodes] = nodes
     .reduce<NodeId[][]>((sets, id) => sets.flatMap((set) => [set, [...set, id]]), [[]])
-    .filter((some) => decidingNode(run, some) !== undefined)
+    .filter((some) => quorumWitness(run, some) !== undefined)
     .sort(
       (one, other) =>
         isUnwanted(one) - isUnwanted(other) ||
         one.length - other.length ||
         entries(one) - entries(other),
     );
-  return fewest;
+  return smallest;
 }
 
 /** Aborts a liveness check whose nodes are no longer a quorum. */
 class QuorumLost extends Error {}
 
-/**
- * Runs `demand`, but abandons it without a failure once these nodes are no quorum: a leader may go on with a change that it was
- * asked for earlier.
- */
-export function whileQuorumHolds(run: Run, kept: readonly NodeId[], demand: () => void): void {
-  if (others(run, ...kept).length === 0) return demand();
-  let deciding = decidingNode(run, kept);
-  if (deciding === undefined) return;
+/** Runs `check`, but abandons it without a failure if a pending membership change makes these nodes too few for a quorum. */
+export function whileQuorumHolds(run: Run, quorum: readonly NodeId[], check: () => void): void {
+  if (others(run, ...quorum).length === 0) return check();
+  let witness = quorumWitness(run, quorum);
+  if (witness === undefined) return;
   let isWatching = true;
   run.listen(({ node }) => {
     if (!isWatching || node === undefined) return;
-    deciding = decidingNode(run, kept);
-    if (deciding === undefined) throw new QuorumLost();
+    witness = quorumWitness(run, quorum);
+    if (witness === undefined) throw new QuorumLost();
   });
   try {
-    const missed = missedIn(demand);
+    const missed = missedIn(check);
     if (!missed) return;
-    missed.message = `${missed.message}. ${explainQuorum(run, kept, deciding)}`;
+    missed.message = `${missed.message}. ${explainQuorum(run, quorum, witness)}`;
     throw missed;
   } catch (error) {
     if (!(error instanceof QuorumLost)) throw error;
@@ -132,28 +129,28 @@ export function whileQuorumHolds(run: Run, kept: readonly NodeId[], demand: () =
   }
 }
 
-function describeOutage(run: Run, kept: readonly NodeId[]): string {
+function describeOutage(run: Run, quorum: readonly NodeId[]): string {
   const { cluster } = run;
-  const rest = others(run, ...kept);
-  const are = `${list(kept)} ${kept.length > 1 ? 'are' : 'is'}`;
-  if (!rest.some((id) => cluster.isUp(id))) return `Only ${are} up`;
+  const rest = others(run, ...quorum);
+  const subject = `${list(quorum)} ${quorum.length > 1 ? 'are' : 'is'}`;
+  if (!rest.some((id) => cluster.isUp(id))) return `Only ${subject} up`;
   if (
     !rest.some((from) =>
-      kept.some((to) => cluster.connected(from, to) || cluster.connected(to, from)),
+      quorum.some((to) => cluster.connected(from, to) || cluster.connected(to, from)),
     )
   )
-    return `${are} up, and cut off only from ${list(rest)}`;
-  return `${are} up${kept.length > 1 ? ', and can reach each other' : ''}`;
+    return `${subject} up, and cut off only from ${list(rest)}`;
+  return `${subject} up${quorum.length > 1 ? ', and can reach each other' : ''}`;
 }
 
 /** `Only B and C are up. That is enough for a majority of the voters in B's latest configuration: A B C (§6)`. */
-function explainQuorum(run: Run, kept: readonly NodeId[], deciding: NodeId): string {
-  const enough = `${describeOutage(run, kept)}. That is enough for a majority of`;
-  const { configuration } = run.stateOf(deciding);
+function explainQuorum(run: Run, quorum: readonly NodeId[], witness: NodeId): string {
+  const enough = `${describeOutage(run, quorum)}. That is enough for a majority of`;
+  const { configuration } = run.stateOf(witness);
   if (!configuration) return `${enough} ${run.cluster.nodes.length} nodes`;
   const voters =
     configuration.length > 1
-      ? `each group of voters in ${deciding}'s joint`
-      : `the voters in ${deciding}'s latest`;
+      ? `each group of voters in ${witness}'s joint`
+      : `the voters in ${witness}'s latest`;
   return `${enough} ${voters} configuration: ${sayVoters(configuration)} (§6)`;
 }

@@ -21,13 +21,13 @@ export class PairwiseCombinations<Choice extends object> {
     this.factors = Object.entries<readonly unknown[]>(factors);
     const sizes = this.factors.map(([, values]) => values.length);
     const allPairs = sizes.reduce(
-      (sum, size, at) => sum + size * sizes.slice(at + 1).reduce((one, other) => one + other, 0),
+      (sum, size, i) => sum + size * sizes.slice(i + 1).reduce((one, other) => one + other, 0),
       0,
     );
     const covered = new Set<number>();
     const covering: Choice[] = [];
     for (let seed = 0; covered.size < allPairs; seed += candidatesPerChoice) {
-      const drawn = Array.from({ length: candidatesPerChoice }, (_, at) => this.draw(seed + at));
+      const drawn = Array.from({ length: candidatesPerChoice }, (_, i) => this.draw(seed + i));
       const gains = drawn.map(
         (indexes) => pairsIn(indexes).filter((pair) => !covered.has(pair)).length,
       );
@@ -51,7 +51,7 @@ export class PairwiseCombinations<Choice extends object> {
   }
 
   private choiceOf(indexes: readonly number[]): Choice {
-    const entries = this.factors.map(([name, values], at) => [name, values[indexes[at] ?? 0]]);
+    const entries = this.factors.map(([name, values], i) => [name, values[indexes[i] ?? 0]]);
     return Object.fromEntries(entries) as Choice;
   }
 }

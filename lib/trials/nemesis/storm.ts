@@ -1,5 +1,4 @@
-// A storm: the randomized test that combines all faults, like a Jepsen run. It has three phases, and clients send requests in
-// each:
+// A storm: the randomized test that combines all faults, like a Jepsen run. Clients send requests in all three phases:
 // 1. The nemesis injects the faults of a mix (fault-mixes.ts).
 // 2. Only a minimal quorum is left, and must serve the clients.
 // 3. All nodes return, and must catch up, complete membership changes if they support them, and answer every client.
@@ -30,13 +29,13 @@ import type { Abilities } from '../trial.ts';
 import { expect, isolate, leads, miss, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** Long enough for several elections. */
+/** How long the faults last: enough for several elections. */
 const stormDurationMs = 1500;
 
 /** The nemesis may isolate the leader once in each period of this length, which leaves time for an election. */
 const phaseMs = 500;
 
-/** A client may ask nodes that cannot help it many times in a row before it finds the leader by chance. */
+/** The deadline for the last answers. It is long, because a client may try many other nodes before it finds the leader by chance. */
 const answeredWithinMs = 10_000;
 
 const clientNames = ['Ann', 'Ben', 'Cleo', 'Dan', 'Eve', 'Finn', 'Gus', 'Hal'];
@@ -61,14 +60,13 @@ export class Storm {
     withMinimalQuorum(
       run,
       { rest: mix.minority, leader: this.seed % 2 === 0 ? 'stays' : 'goes' },
-      (run, kept) => this.underLoad(run, () => expectProgress(run, kept, abilities)),
+      (run, quorum) => this.underLoad(run, () => expectProgress(run, quorum, abilities)),
     );
     this.expectUnderLoad((run) => expectReplicated(run, 'everybody=1'));
     if (abilities.changes && !mix.hasAdminRequests) this.removeMembers();
     // This also ends any change that is left over from the storm.
     if (abilities.changes) this.expectUnderLoad((run) => changeVotersTo(run, run.cluster.nodes));
-    // A stale duplicate of the very first request arrives. It needs no answer, but with sessions, it must not be executed
-    // again.
+    // A stale duplicate of the very first request arrives. With sessions, it must not be executed again.
     if (firstRequest) run.request(currentLeader(run).id, firstRequest);
     this.expectUnderLoad(expectAllAnswered);
   }
@@ -103,18 +101,15 @@ export class Storm {
   }
 
   /** Prolongs the faults until a leader is in the middle of a membership change, or `phaseMs` has passed. */
-  private beginChange(during: Faults & Load): void {
+  private beginChange(conditions: Faults & Load): void {
     const { run } = this;
     for (let waitedMs = 0; waitedMs < phaseMs && !isChangeInProgress(run); waitedMs += 5) {
       if (waitedMs % 50 === 0) requestRandomChange(run);
-      run.runFor(5, during);
+      run.runFor(5, conditions);
     }
   }
 
-  /**
-   * Removes a member, crashes it, and asks to add it back. That change can't catch the node up, and must not block the removal
-   * of another member.
-   */
+  /** Removes a member, crashes it, and asks to add it back. That stuck change must not block the removal of another member. */
   private removeMembers(): void {
     const { run } = this;
     const { nodes } = run.cluster;
@@ -132,10 +127,7 @@ export class Storm {
     expectAsWhole(this.run, (run) => this.underLoad(run, (clients) => expectation(run, clients)));
   }
 
-  /**
-   * Runs `play` while the clients keep sending requests. They are rebuilt from the acts, so that a failing run can be
-   * shortened.
-   */
+  /** Runs `play` under client load. The clients are rebuilt from the acts, so that the shrinker can replay a failing run. */
   private underLoad(run: Run, play: (clients: Clients) => unknown): void {
     const clients = this.clientsFor(run, slowRedirects).resume(run.acts);
     run.underLoad({ clients }, () => play(clients));
@@ -161,7 +153,7 @@ const faultsOf = ({ isLossy, crashes, partitions }: FaultMix): Faults => ({
 
 const expectAllAnswered = (run: Run, clients: Clients) =>
   expect(run, symptoms.neverAnswered, (run) => {
-    const since = run.cluster.now;
-    if (waitFor(run, answeredWithinMs, () => !clients.unansweredSince(since))) return;
-    miss(`${clients.unansweredSince(since)} asks again and again, but gets no answer`);
+    const startMs = run.cluster.now;
+    if (waitFor(run, answeredWithinMs, () => !clients.unansweredSince(startMs))) return;
+    miss(`${clients.unansweredSince(startMs)} asks again and again, but gets no answer`);
   });

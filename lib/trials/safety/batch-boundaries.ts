@@ -10,27 +10,27 @@ import type { Steering } from '../drivers/steering.ts';
 import { steeredRun } from '../drivers/steering.ts';
 import { logAt } from '../trial.ts';
 
-/** A script that is given the node's batch size. Without a limit, only a heartbeat ends before the log does, and short logs are enough. */
+/** A run whose script gets the node's batch size. A node without a limit gets 2, because only its heartbeats end before its log does. */
 const fittedToBatch = (
   name: string,
-  nodes: number,
-  script: (steer: Steering, batch: number) => void,
-) => steeredRun(name, nodes, (steer) => script(steer, batchSizeOf(steer.run.cluster.node) ?? 2));
+  size: number,
+  script: (steer: Steering, batchSize: number) => void,
+) => steeredRun(name, size, (steer) => script(steer, batchSizeOf(steer.run.cluster.node) ?? 2));
 
 /**
  * Exposes a follower that commits beyond the last entry of a request. All nodes share one batch of C's term, which nobody knows to
  * be committed. So a backoff by term or to commitIndex skips that batch, and the next request ends before C's conflicting entries.
  */
-export const backoffByHint = fittedToBatch('back-by-a-hint', 3, (steer, batch) => {
+export const backoffByHint = fittedToBatch('back-by-a-hint', 3, (steer, batchSize) => {
   steer.elect('C', 'A', 'B');
-  steer.appendUpTo('C', batch);
+  steer.appendUpTo('C', batchSize);
   steer.replicateWithoutLastAck('C', 'A');
   steer.replicateWithoutLastAck('C', 'B');
-  steer.appendUpTo('C', batch + 3);
+  steer.appendUpTo('C', batchSize + 3);
   // A gets an entry of B's term, so that its first request fails C's consistency check.
   steer.elect('B', 'A', 'C');
   steer.depose('C', 'B');
-  steer.appendUpTo('B', batch + 1);
+  steer.appendUpTo('B', batchSize + 1);
   steer.replicateWithoutLastAck('B', 'A');
   steer.elect('A', 'B', 'C');
   endBeforeConflict(steer, ['B'], []);
@@ -40,37 +40,38 @@ export const backoffByHint = fittedToBatch('back-by-a-hint', 3, (steer, batch) =
  * Exposes the same bug under a leader that uses no hints. A request for each index of one batch arrives two terms late, and C's
  * rejections make A back off to the start. With five nodes, A and C are no quorum, so no snapshot replaces the batch.
  */
-export const backoffByOldRequests = fittedToBatch('back-by-old-requests', 5, (steer, batch) => {
-  const old = new Map<number, Envelope>();
+export const backoffByOldRequests = fittedToBatch('back-by-old-requests', 5, (steer, batchSize) => {
+  const requestsByLastIndex = new Map<number, Envelope>();
   const keepCopy = (envelope: Envelope) => {
-    const stored = steer.lastIndex('C');
-    if (envelope.message.to === 'C' && !old.has(stored)) old.set(stored, steer.copy(envelope));
+    const lastIndex = steer.lastIndex('C');
+    if (envelope.message.to === 'C' && !requestsByLastIndex.has(lastIndex))
+      requestsByLastIndex.set(lastIndex, steer.copy(envelope));
     return true;
   };
   steer.elect('A', 'B', 'C');
-  const keepLeading = keepQuorumAlive(steer);
+  const refreshQuorum = keepQuorumAlive(steer);
   steer.fireHeartbeat('A');
   steer.deliverWithin(['A', 'C'], keepCopy);
   steer.replicate('A', 'C', keepCopy);
-  while (steer.lastIndex('A') < batch) {
-    keepLeading();
+  while (steer.lastIndex('A') < batchSize) {
+    refreshQuorum();
     steer.append('A');
     steer.replicate('A', 'C', keepCopy);
   }
   steer.fireHeartbeat('A');
   steer.deliverWithin(['A', 'C'], keepCopy);
-  keepLeading();
+  refreshQuorum();
   steer.replicateWithoutLastAck('A', 'B');
   steer.replicateWithoutLastAck('A', 'D');
   steer.elect('C', 'A', 'B', 'D');
   steer.depose('A', 'C');
-  steer.appendUpTo('C', batch + 2);
+  steer.appendUpTo('C', batchSize + 2);
   steer.elect('A', 'B', 'C', 'D');
   steer.depose('C', 'A');
-  endBeforeConflict(steer, ['B', 'D'], [...old.values()].reverse());
+  endBeforeConflict(steer, ['B', 'D'], [...requestsByLastIndex.values()].reverse());
 });
 
-/** Keeps A past CheckQuorum. Saves a reply of B, and returns a function that delivers a copy if A has sent two heartbeats since the last. */
+/** Keeps CheckQuorum from deposing A. Returns a function that replays a reply of B, at most once per two heartbeats. */
 function keepQuorumAlive(steer: Steering): () => void {
   let reply: Envelope | undefined;
   let heartbeats = 0;
@@ -91,21 +92,21 @@ function keepQuorumAlive(steer: Steering): () => void {
 /**
  * A leads, and C's log ends with conflicting entries. Every request that would truncate them is lost, so C accepts only those that
  * end earlier. C must neither commit its conflicting entries nor be counted as storing A's (Fig. 2 AppendEntries 5, Leaders 3).
- * `quorum` lists the followers with which A has a bare majority.
+ * `quorumFollowers` lists the followers with which A has a bare majority.
  */
 function endBeforeConflict(
   steer: Steering,
-  quorum: readonly NodeId[],
+  quorumFollowers: readonly NodeId[],
   oldRequests: readonly Envelope[],
 ): void {
   const { run } = steer;
-  const conflicting = logAt(run, 'C');
+  const conflictingLog = logAt(run, 'C');
   const acknowledgments: Envelope[] = [];
   let rejection: Envelope | undefined;
   const keepsConflict = ({ message }: Envelope) => {
     if (message.to !== 'C') return true;
     const after = run.cluster.ask(run.stateOf('C'), message)?.state;
-    return !after || logOf(after).termAt(conflicting.lastIndex) === conflicting.lastTerm;
+    return !after || logOf(after).termAt(conflictingLog.lastIndex) === conflictingLog.lastTerm;
   };
   // Acknowledgments are delayed, because they would advance nextIndex again.
   const probe = () => {
@@ -117,21 +118,21 @@ function endBeforeConflict(
       return success !== true && keepsConflict(envelope);
     });
   };
-  // Without a no-op, this heartbeat is empty.
-  if (logAt(run, 'A').lastTerm < conflicting.lastTerm) probe();
-  steer.appendUpTo('A', conflicting.lastIndex - 1);
+  // If A has appended no no-op, probe now, while its heartbeat carries no entry of its term.
+  if (logAt(run, 'A').lastTerm < conflictingLog.lastTerm) probe();
+  steer.appendUpTo('A', conflictingLog.lastIndex - 1);
   for (const request of oldRequests) {
     steer.act('deliver', request);
     steer.deliverWithin(['A', 'C'], ({ message }) => message.to === 'A');
   }
   probe();
   probe();
-  // Some leaders decrement nextIndex for each copy of a rejection. At every eighth copy, we stop if it had no effect.
+  // Replay the rejection, because some leaders decrement nextIndex each time. Check every eighth copy, and stop if it had no effect.
   const nextHeartbeats = () =>
     run.cluster.ask(run.stateOf('A'), { type: 'HeartbeatTimeout' })?.effects;
   if (rejection && acknowledgments.length === 0) {
-    for (let left = conflicting.lastIndex; left > 0; left--) {
-      const before = left % 8 === 0 && nextHeartbeats();
+    for (let remaining = conflictingLog.lastIndex; remaining > 0; remaining--) {
+      const before = remaining % 8 === 0 && nextHeartbeats();
       steer.act('deliver', steer.copy(rejection));
       steer.dropWaiting();
       if (before && sameContent(before, nextHeartbeats())) break;
@@ -139,10 +140,10 @@ function endBeforeConflict(
     probe();
   }
   // A commits one index at which C has a conflicting entry, and is one replica short of committing the next.
-  for (const follower of quorum) steer.replicate('A', follower);
+  for (const follower of quorumFollowers) steer.replicate('A', follower);
   probe();
-  steer.appendUpTo('A', conflicting.lastIndex);
-  for (const follower of quorum.slice(1)) steer.replicate('A', follower);
+  steer.appendUpTo('A', conflictingLog.lastIndex);
+  for (const follower of quorumFollowers.slice(1)) steer.replicate('A', follower);
   for (const envelope of acknowledgments) steer.act('deliver', envelope);
   steer.fireHeartbeat('A');
   steer.deliverWithin(['A', 'C'], keepsConflict);
@@ -152,21 +153,21 @@ function endBeforeConflict(
  * Exposes a leader that commits entries of an earlier term by counting replicas (Fig. 8), even if it appends a no-op: B acknowledges
  * a whole batch of old entries before it gets one of the new term.
  */
-export const batchOfOldEntries = fittedToBatch('batch-of-old-entries', 3, (steer, batch) => {
+export const batchOfOldEntries = fittedToBatch('batch-of-old-entries', 3, (steer, batchSize) => {
   steer.elect('A', 'B', 'C');
-  steer.appendUpTo('A', batch);
+  steer.appendUpTo('A', batchSize);
   steer.elect('C', 'A', 'B');
   steer.depose('A', 'C');
   steer.appendUpTo('C', 1);
   steer.elect('A', 'B');
-  steer.appendUpTo('A', batch + 1);
-  while (steer.lastIndex('B') < batch) {
+  steer.appendUpTo('A', batchSize + 1);
+  while (steer.lastIndex('B') < batchSize) {
     steer.fireHeartbeat('A');
     steer.deliverWithin(
       ['A', 'B'],
-      ({ message }) => message.to === 'A' || steer.lastIndex('B') < batch,
+      ({ message }) => message.to === 'A' || steer.lastIndex('B') < batchSize,
     );
   }
-  // Some leaders commit only with a heartbeat.
+  // Give A a chance to commit: some leaders do so only at a heartbeat.
   steer.fireHeartbeat('A');
 });

@@ -15,7 +15,7 @@ import { crashOncePerPoint } from '../drivers/crash-points.ts';
 import type { Abilities, ShortRun } from '../trial.ts';
 import { logAt, nodesNamed, others, restartAll } from '../trial.ts';
 
-/** The script goes on after this long, whatever it was waiting for. That is enough for 60 entries if each takes a heartbeat. */
+/** The timeout of each wait, after which the script goes on anyway. It allows for 60 entries at one per heartbeat. */
 const maxWaitMs = 3000;
 
 /** Caps a run, so that nodes that send many messages take no longer to grade. */
@@ -23,31 +23,31 @@ const maxSteps = 1500;
 
 const burstCaseOf = (seed: number): BurstCase =>
   burstCases[seed % burstCases.length] ?? burstCases[0];
-const fateOf = (seed: number) => leaderFates[seed - burstCases.length];
+const leaderFateOf = (seed: number) => leaderFates[seed - burstCases.length];
 
 /** A duplicate arrives two heartbeats late. With random faults, one message in ten takes up to 400 ms. */
-function timingOf(random: Random, { hasRandomFaults: isRough }: BurstCase): Timing {
-  const usual = seededTiming(random);
-  const sent = new WeakSet<Message>();
+function timingOf(random: Random, { hasRandomFaults }: BurstCase): Timing {
+  const base = seededTiming(random);
+  const seenMessages = new WeakSet<Message>();
   const latency = (message: Message) => {
-    if (sent.has(message)) return 2 * heartbeatInterval + usual.latency(message);
-    sent.add(message);
-    return isRough && random.chance(0.1) ? random.between(15, 400) : usual.latency(message);
+    if (seenMessages.has(message)) return 2 * heartbeatInterval + base.latency(message);
+    seenMessages.add(message);
+    return hasRandomFaults && random.chance(0.1) ? random.between(15, 400) : base.latency(message);
   };
-  return { ...usual, latency };
+  return { ...base, latency };
 }
 
-const entriesIn = ({ message }: Envelope): number =>
+const entryCountOf = ({ message }: Envelope): number =>
   'entries' in message && Array.isArray(message.entries) ? message.entries.length : 0;
 
 /** The first seeds play the burst cases, and the rest play the scripts of nemesis/late-messages.ts. */
 export const bursts: ShortRun = {
   name: 'bursts',
   runs: burstCases.length + leaderFates.length,
-  nodes: (seed) => nodesNamed(!fateOf(seed) && burstCaseOf(seed).secondAbsentNode ? 5 : 3),
+  nodes: (seed) => nodesNamed(!leaderFateOf(seed) && burstCaseOf(seed).secondAbsentNode ? 5 : 3),
   timing: (random, seed) => timingOf(random, burstCaseOf(seed)),
   play(run, seed, abilities) {
-    const fate = fateOf(seed);
+    const fate = leaderFateOf(seed);
     if (fate) new LateMessages(run, abilities).play(fate);
     else new Bursts(run, burstCaseOf(seed), abilities).play();
   },
@@ -58,8 +58,8 @@ class Bursts {
   private readonly burstCase: BurstCase;
   private readonly abilities: Abilities;
   /** The nodes that are partitioned away from the majority. */
-  private away: readonly NodeId[] = [];
-  private requests = 0;
+  private minority: readonly NodeId[] = [];
+  private requestCount = 0;
 
   constructor(run: Run, burstCase: BurstCase, abilities: Abilities) {
     this.run = run;
@@ -81,41 +81,41 @@ class Bursts {
     if (secondAbsentNode === 'misses all') this.partitionAway(run.random.pick(run.cluster.nodes));
     const first = this.electAndCommit(committedFirst);
     if (first === undefined) return;
-    const follower = run.random.pick(others(run, first, ...this.away));
+    const follower = run.random.pick(others(run, first, ...this.minority));
     if (unacknowledged) {
       for (const id of others(run, first)) this.act(() => run.cut(id, first));
       this.sendBurst(first, unacknowledged);
       this.wait(heartbeatInterval);
     }
-    this.partitionAway(first, ...(secondAbsentNode === 'follows it' ? [follower] : this.away));
+    this.partitionAway(first, ...(secondAbsentNode === 'follows it' ? [follower] : this.minority));
     this.toggleVoter(first, follower);
     this.sendBurst(first, appendedInMinority);
     this.wait(heartbeatInterval);
     if (isDown && this.abilities.restarts) this.crash(first);
     let leader = this.electAndCommit(committedNext);
-    for (const amount of appendedBeforeDeposed) {
+    for (const size of appendedBeforeDeposed) {
       if (leader === undefined) break;
       this.toggleVoter(leader, first);
-      this.depose(leader, amount);
+      this.depose(leader, size);
       leader = this.electAndCommit(committedNext === 'one' ? committedNext : 'few');
     }
-    // Only what is applied gets into a snapshot, and some nodes apply one entry at a time.
-    if (this.burstCase.hasTornWrites) this.wait(maxWaitMs, () => this.hasApplied());
+    // Wait for the leader to apply its committed entries, because only applied entries get into a snapshot.
+    if (this.burstCase.hasTornWrites) this.wait(maxWaitMs, () => this.hasAppliedAll());
     this.rejoin(first);
   }
 
   /** The majority side elects a leader, which commits a burst. Returns the leader, if there is one. */
-  private electAndCommit(amount: BurstSize): NodeId | undefined {
+  private electAndCommit(size: BurstSize): NodeId | undefined {
     this.wait(maxWaitMs, () => this.leader() !== undefined);
     const leader = this.leader();
     if (leader === undefined) return undefined;
-    if (amount === 'many' && !this.burstCase.isFlood) {
+    if (size === 'many' && !this.burstCase.isFlood) {
       this.split([leader]);
-      this.sendBurst(leader, amount);
+      this.sendBurst(leader, size);
       this.split();
     }
-    this.sendBurst(leader, amount !== 'many' || this.burstCase.isFlood ? amount : 'few');
-    if (amount === 'many') this.convergeWithDuplicates();
+    this.sendBurst(leader, size !== 'many' || this.burstCase.isFlood ? size : 'few');
+    if (size === 'many') this.convergeWithDuplicates();
     else this.wait(maxWaitMs, () => this.hasConverged());
     return this.leader();
   }
@@ -127,9 +127,9 @@ class Bursts {
     const copies = new Set<Envelope | undefined>();
     let mostEntries = 1;
     this.wait(maxWaitMs, () => {
-      const envelope = cluster.inFlight.find((each) => entriesIn(each) > mostEntries);
+      const envelope = cluster.inFlight.find((each) => entryCountOf(each) > mostEntries);
       if (envelope) {
-        mostEntries = entriesIn(envelope);
+        mostEntries = entryCountOf(envelope);
         copies.add(run.act({ type: 'duplicate', message: cluster.addressOf(envelope) }).copy);
       }
       return this.hasConverged() && !cluster.inFlight.some((each) => copies.has(each));
@@ -137,14 +137,14 @@ class Bursts {
   }
 
   /** Ends a leader's term. If the others need its vote and lack its last entries, it wins the next term, too. */
-  private depose(leader: NodeId, unsent: BurstSize): void {
+  private depose(leader: NodeId, size: BurstSize): void {
     const { run, abilities } = this;
-    const rest = others(run, leader, ...this.away);
+    const rest = others(run, leader, ...this.minority);
     const term = run.stateOf(leader).currentTerm;
     const isDeposed = () => this.leader() !== leader || run.stateOf(leader).currentTerm !== term;
     this.split([leader]);
-    this.sendBurst(leader, unsent);
-    if (this.burstCase.hasAdminRequests && abilities.transfers && unsent !== 'many') {
+    this.sendBurst(leader, size);
+    if (this.burstCase.hasAdminRequests && abilities.transfers && size !== 'many') {
       this.split();
       this.act(() => run.transfer(leader, run.random.pick(rest)), leader);
       this.wait(2 * heartbeatInterval, isDeposed);
@@ -185,25 +185,30 @@ class Bursts {
   private crashDuringRepair(node: NodeId): void {
     const { run } = this;
     const advance = crashOncePerPoint(run, 'last');
-    const extent = () => {
+    const logBounds = () => {
       const { lastIncludedIndex, lastIndex } = logAt(run, node);
       return `${lastIncludedIndex} ${lastIndex}`;
     };
-    const before = extent();
-    const end = run.cluster.now + maxWaitMs;
-    while (run.cluster.now < end && !this.isOver && extent() === before && !this.hasConverged())
+    const before = logBounds();
+    const endMs = run.cluster.now + maxWaitMs;
+    while (
+      run.cluster.now < endMs &&
+      !this.isOver &&
+      logBounds() === before &&
+      !this.hasConverged()
+    )
       advance(5);
   }
 
   /** Sends requests without waiting for replies. Some are reads, and some writes are sent twice. */
-  private sendBurst(node: NodeId, amount: BurstSize): void {
+  private sendBurst(node: NodeId, size: BurstSize): void {
     const { run, abilities } = this;
-    const [fewest, most] = burstSizes[amount];
-    for (let left = run.random.between(fewest, most); left > 0; left--) {
-      const hasSession = abilities.clients && run.random.chance(amount === 'few' ? 0.4 : 0.05);
+    const [fewest, most] = burstSizes[size];
+    for (let remaining = run.random.between(fewest, most); remaining > 0; remaining--) {
+      const hasSession = abilities.clients && run.random.chance(size === 'few' ? 0.4 : 0.05);
       const request = hasSession
-        ? this.fromNewClient(`y+=${this.requests}`)
-        : `x=${this.requests++}`;
+        ? this.fromNewClient(`y+=${this.requestCount}`)
+        : `x=${this.requestCount++}`;
       this.act(() => run.request(node, request), node);
       if (!hasSession) continue;
       if (run.random.chance(0.3)) this.act(() => run.request(node, request), node);
@@ -220,7 +225,7 @@ class Bursts {
 
   /** A client may have only one request outstanding, so each request gets a new client. */
   private fromNewClient(command: string): ClientCommand {
-    return { client: `C${this.requests++}`, sequence: 1, command };
+    return { client: `C${this.requestCount++}`, sequence: 1, command };
   }
 
   /** Asks a leader to remove a node that is a voter, or to add one that is not. */
@@ -235,17 +240,17 @@ class Bursts {
     return this.run.stateOf(id).configuration?.at(-1) ?? this.run.cluster.nodes;
   }
 
-  private partitionAway(...away: NodeId[]): void {
-    this.away = away;
+  private partitionAway(...minority: NodeId[]): void {
+    this.minority = minority;
     this.split();
   }
 
-  /** Partitions the network into these groups, the nodes that are away, and the rest. If that leaves one group, the network heals. */
+  /** Partitions the network into `groups`, the minority, and the rest. If the first two are empty, the network heals. */
   private split(...groups: NodeId[][]): void {
-    const apart = [...groups, [...this.away]].filter(({ length }) => length > 0);
+    const sides = [...groups, [...this.minority]].filter(({ length }) => length > 0);
     const { run } = this;
     this.act(() =>
-      apart.length > 0 ? run.partition(...apart, others(run, ...apart.flat())) : run.heal(),
+      sides.length > 0 ? run.partition(...sides, others(run, ...sides.flat())) : run.heal(),
     );
   }
 
@@ -253,10 +258,10 @@ class Bursts {
     this.act(() => this.run.crash(node), node);
   }
 
-  /** The leader with the highest term among the running nodes that are not away. */
+  /** The running leader with the highest term outside the minority. */
   private leader(): NodeId | undefined {
     const { run } = this;
-    return others(run, ...this.away)
+    return others(run, ...this.minority)
       .filter((id) => run.cluster.isUp(id))
       .map((id) => run.stateOf(id))
       .filter(({ role }) => role === 'leader')
@@ -264,22 +269,22 @@ class Bursts {
       .at(-1)?.id;
   }
 
-  /** Whether the voters that are not away have the log of their leader, which has committed all that it can. */
+  /** Whether all voters outside the minority have their leader's log, and the leader has committed all that it can. */
   private hasConverged(): boolean {
-    const { run, away } = this;
+    const { run, minority } = this;
     const leader = this.leader();
     if (leader === undefined) return false;
     const state = run.stateOf(leader);
     const { lastIndex, lastTerm } = logOf(state);
-    const hasAll = (id: NodeId) => {
+    const hasLeaderLog = (id: NodeId) => {
       const log = logAt(run, id);
-      return away.includes(id) || (log.lastIndex === lastIndex && log.lastTerm === lastTerm);
+      return minority.includes(id) || (log.lastIndex === lastIndex && log.lastTerm === lastTerm);
     };
     const isCommitted = state.commitIndex === lastIndex || lastTerm !== state.currentTerm;
-    return isCommitted && this.votersOf(leader).every(hasAll);
+    return isCommitted && this.votersOf(leader).every(hasLeaderLog);
   }
 
-  private hasApplied(): boolean {
+  private hasAppliedAll(): boolean {
     const leader = this.leader();
     if (leader === undefined) return true;
     const { commitIndex = 0, lastApplied = commitIndex } = this.run.stateOf(leader);
@@ -288,11 +293,11 @@ class Bursts {
 
   private wait(maxMs: number, isDone = () => false): void {
     const { run, burstCase, abilities } = this;
-    const mayCrash = abilities.restarts && this.away.length === 0;
+    const mayCrash = abilities.restarts && this.minority.length === 0;
     const crashes = mayCrash && { crashWithin: 0.02, restartEveryMs: 5 };
     const faults = burstCase.hasRandomFaults ? { drop: 0.05, duplicate: 0.05, ...crashes } : {};
-    const end = run.cluster.now + maxMs;
-    while (run.cluster.now < end && !this.isOver && !isDone()) run.runFor(5, faults);
+    const endMs = run.cluster.now + maxMs;
+    while (run.cluster.now < endMs && !this.isOver && !isDone()) run.runFor(5, faults);
   }
 
   /** Injects a fault or a request, unless the run is over or `node` is down. */

@@ -7,7 +7,7 @@ import { Steering } from '../drivers/steering.ts';
 import type { ShortRun } from '../trial.ts';
 import { logAt, miss, missedIn, oneRunOfEach } from '../trial.ts';
 
-/** Nodes decide for themselves when to compact, so we give up after this many writes. */
+/** The most writes to send while waiting for a snapshot. Nodes decide for themselves when to compact, and may never do so. */
 const maxWrites = 40;
 
 /** A follower may restart the transfer at each stale chunk, so we stop injecting them after this many new chunks. */
@@ -42,7 +42,7 @@ const isChunk = ({ message }: Envelope) => message.type === 'InstallSnapshot';
 
 function interleaveChunks(steer: Steering, { keys, getsDelayedEntries }: SnapshotCase): void {
   steer.elect('A', 'B', 'C');
-  const keysUpTo = (length: number) => Array.from({ length }, (_, place) => `k${place}`);
+  const keysUpTo = (length: number) => Array.from({ length }, (_, index) => `k${index}`);
   const entries = writeUntilCompacted(steer, keysUpTo(keys), getsDelayedEntries);
   const oldChunks = sendAllButLastChunk(steer);
   // C doesn't learn that these entries are committed, so it still has a use for the older snapshot.
@@ -56,9 +56,9 @@ function interleaveChunks(steer: Steering, { keys, getsDelayedEntries }: Snapsho
     if (!isChunk(envelope)) return true;
     chunks += 1;
     if (chunks === 1 || chunks > maxInterleavedChunks) return true;
-    for (const old of oldChunks) {
+    for (const oldChunk of oldChunks) {
       // The replies are lost, because each could start another stream of chunks.
-      for (const reply of steer.act('deliver', steer.copy(old)).sent ?? [])
+      for (const reply of steer.act('deliver', steer.copy(oldChunk)).sent ?? [])
         steer.act('drop', reply);
     }
     return true;
@@ -69,18 +69,19 @@ function interleaveChunks(steer: Steering, { keys, getsDelayedEntries }: Snapsho
 function writeUntilCompacted(
   steer: Steering,
   keys: readonly string[],
-  reachC: boolean,
+  deliversToC: boolean,
 ): Envelope[] {
   const { run } = steer;
   for (let count = 0; count < maxWrites; count++) {
-    const discarded = Math.max(logAt(run, 'A').lastIncludedIndex, steer.lastIndex('C'));
+    const indexToCompactPast = Math.max(logAt(run, 'A').lastIncludedIndex, steer.lastIndex('C'));
     run.request('A', `${keys[count % keys.length]}=${run.steps}`);
     steer.fireHeartbeat('A');
     const requests = steer.waiting.filter(({ message }) => message.to === 'C');
     for (const envelope of requests) steer.delay(envelope);
     steer.deliverWithin(['A', 'B']);
-    if (count + 1 >= keys.length && logAt(run, 'A').lastIncludedIndex > discarded) return requests;
-    for (const envelope of requests) steer.act(reachC ? 'deliver' : 'drop', envelope);
+    if (count + 1 >= keys.length && logAt(run, 'A').lastIncludedIndex > indexToCompactPast)
+      return requests;
+    for (const envelope of requests) steer.act(deliversToC ? 'deliver' : 'drop', envelope);
     steer.deliverWithin(['A', 'C']);
   }
   return miss('A takes no snapshot');

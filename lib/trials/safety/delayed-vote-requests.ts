@@ -30,21 +30,21 @@ export const delayedVoteRequests: ShortRun = {
     divergeLogs(run);
     // C asks for the term that A is about to win, and then for the next one.
     const requests = [...beginTermWithB(run, 'C'), ...beginTermWithB(run, 'C')];
-    const late = delayAllInFlight(run);
-    const receiver = electAndRepair(run, seed % stepsToInterrupt, late);
+    const lateIds = delayAllInFlight(run);
+    const receiver = electAndRepair(run, seed % stepsToInterrupt, lateIds);
     for (const request of requests) {
       if (request.message.to === receiver && !run.violation)
         run.attempt({ type: 'deliver', message: run.cluster.addressOf(request) });
     }
-    deliverInOrder(run, ['A', 'B'], { late });
+    deliverInOrder(run, ['A', 'B'], { late: lateIds });
   },
 };
 
 /** B gets an entry that conflicts with a newer one of A and C. In the end, nobody leads. */
 function divergeLogs(run: Run): void {
   electWithEntry(run, 'B', 'C');
-  const late = electWithEntry(run, 'C', 'A');
-  deliverInOrder(run, ['C', 'A'], { late });
+  const lateIds = electWithEntry(run, 'C', 'A');
+  deliverInOrder(run, ['C', 'A'], { late: lateIds });
   if (logAt(run, 'A').lastIndex === 0) sendHeartbeat(run, 'C', 'A');
   sendHeartbeat(run, 'B', 'A');
   beginTermWithB(run, 'A');
@@ -53,49 +53,51 @@ function divergeLogs(run: Run): void {
 
 /** Elects a leader, and gives it an entry that it has not replicated yet. Returns the messages from before its election. */
 function electWithEntry(run: Run, leader: NodeId, voter: NodeId): Set<number> {
-  const late = delayAllInFlight(run);
+  const lateIds = delayAllInFlight(run);
   const until = () => leads(run, leader);
-  winElection(run, leader, [voter], () => deliverInOrder(run, [leader, voter], { late, until }));
+  winElection(run, leader, [voter], () =>
+    deliverInOrder(run, [leader, voter], { late: lateIds, until }),
+  );
   if (logAt(run, leader).lastIndex === 0) sendUniqueWrite(run, leader);
-  return late;
+  return lateIds;
 }
 
 /** If the receiver is in a newer term, its reply deposes the leader. */
 function sendHeartbeat(run: Run, leader: NodeId, receiver: NodeId): void {
-  const late = delayAllInFlight(run);
+  const lateIds = delayAllInFlight(run);
   fireHeartbeat(run, leader);
-  deliverInOrder(run, [leader, receiver], { late });
+  deliverInOrder(run, [leader, receiver], { late: lateIds });
 }
 
 /** A node begins a term, with a pre-vote from B if it needs one. Returns its requests, which are all still in flight. */
 function beginTermWithB(run: Run, candidate: NodeId): Envelope[] {
-  const earlier = delayAllInFlight(run);
+  const earlierIds = delayAllInFlight(run);
   const { currentTerm } = run.stateOf(candidate);
   startElection(run, [candidate, 'B'], candidate);
   deliverInOrder(run, [candidate, 'B'], {
-    late: new Set(earlier),
+    late: new Set(earlierIds),
     keepsCopyOf: (message) => !isReply(message),
     until: () => run.stateOf(candidate).currentTerm !== currentTerm,
   });
   return run.cluster.inFlight.filter(
-    ({ id, message }) => !earlier.has(id) && message.from === candidate,
+    ({ id, message }) => !earlierIds.has(id) && message.from === candidate,
   );
 }
 
 /** A starts an election, and up to `deliveries` messages between A and B arrive. Returns the node that took the last step. */
-function electAndRepair(run: Run, deliveries: number, late: ReadonlySet<number>): NodeId {
+function electAndRepair(run: Run, deliveries: number, lateIds: ReadonlySet<number>): NodeId {
   const findNext = () =>
-    run.cluster.inFlight.find(({ id, message }) => !late.has(id) && message.to !== 'C');
-  let last = 'A';
+    run.cluster.inFlight.find(({ id, message }) => !lateIds.has(id) && message.to !== 'C');
+  let lastReceiver = 'A';
   startElection(run, ['A', 'B'], 'A');
   for (let count = 0; count < deliveries && !run.violation; count++) {
-    // Some leaders go on only when they have a new entry, and others when their heartbeat is due.
+    // If nothing is in flight, prompt A: some leaders send only when they have a new entry, and others only at a heartbeat.
     if (!findNext()) sendUniqueWrite(run, 'A');
     if (!findNext()) fireHeartbeat(run, 'A');
     const next = findNext();
     if (!next) break;
     run.act({ type: 'deliver', message: run.cluster.addressOf(next) });
-    last = next.message.to;
+    lastReceiver = next.message.to;
   }
-  return last;
+  return lastReceiver;
 }

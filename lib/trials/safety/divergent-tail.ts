@@ -35,7 +35,8 @@ function repairDivergentTail(run: Run, random: Random): void {
   const deliverAmong = (group: readonly NodeId[]) =>
     deliverAtRandom(run, random, group, { arrive: 1, duplicate: 0, maxMessages: 200 });
   const append = (node: NodeId, low: number, high: number) => {
-    for (let left = random.between(low, high); left > 0; left--) sendUniqueWrite(run, node);
+    for (let remaining = random.between(low, high); remaining > 0; remaining--)
+      sendUniqueWrite(run, node);
   };
   startElection(run, nodes, first);
   deliverAmong(nodes);
@@ -45,8 +46,7 @@ function repairDivergentTail(run: Run, random: Random): void {
   run.dropAll();
   startElection(run, others, second);
   deliverAmong(others);
-  // In some runs, the first leader campaigns instead, and again once it has learned the term. Its log is longer, but less up to
-  // date.
+  // In some runs, the first leader campaigns instead, and again once it has learned the term. Its log is longer, but less up to date.
   const firstCampaigns = random.chance(0.4);
   append(second, firstCampaigns ? 1 : 4, firstCampaigns ? 2 : 9);
   if (firstCampaigns) {
@@ -74,16 +74,16 @@ function repairDivergentTail(run: Run, random: Random): void {
   append(last, 0, 2);
   if (entriesArrive) deliverAmong(others);
   run.dropAll();
-  const late = new Set<number>();
-  const isShort = random.chance(0.5);
-  for (let beats = 0; beats < 3 && !run.violation; beats++) {
+  const lateIds = new Set<number>();
+  const delaysFollowUps = random.chance(0.5);
+  for (let heartbeats = 0; heartbeats < 3 && !run.violation; heartbeats++) {
     fireHeartbeat(run, last);
     deliverAtRandom(run, random, nodes, {
       arrive: 1,
       duplicate: 0,
       maxMessages: 200,
-      late,
-      delaysFollowUps: isShort,
+      late: lateIds,
+      delaysFollowUps,
     });
   }
 }

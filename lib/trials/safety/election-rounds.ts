@@ -19,7 +19,7 @@ import { waitForLeader, expectReplicated, expectAnswered } from '../drivers/expe
 import type { Abilities, ShortRun, Trial } from '../trial.ts';
 import { leads, nodesNamed } from '../trial.ts';
 
-/** A membership change may leave too few voters to make progress, so these runs check only safety. */
+/** Runs of eight rounds. They check only safety, because a membership change may leave too few voters to make progress. */
 const roundsOf = (name: string, size: number, runs: number): ShortRun => ({
   name,
   runs,
@@ -49,7 +49,7 @@ export const recovery: Trial = {
   nodes: () => nodesNamed(3),
   play(run, seed, abilities) {
     playRounds(run, run.random, 4, abilities);
-    // A new leader has to find out how far the logs agree.
+    // Start one more election, so that a new leader has to find out how far the logs agree.
     const { nodes } = run.cluster;
     const states = nodes.map((id) => run.stateOf(id));
     const followers = states.filter(({ role }) => role !== 'leader');
@@ -70,8 +70,8 @@ export const recovery: Trial = {
 function playRounds(run: Run, random: Random, count: number, abilities: Abilities): void {
   const { commands, restarts, clients } = abilities;
   const duplicate = random.pick([0, 0.1, 0.4]);
-  // The chances that a message arrives in its round, and that one left over stays in flight for the next.
-  const [arrive, keep] = random.pick([
+  // The chance that a message arrives in its round, and the chance that an undelivered message stays in flight for the next round.
+  const [arrive, keepChance] = random.pick([
     [1, 0],
     [0.9, 1],
     [0.7, 1],
@@ -80,9 +80,9 @@ function playRounds(run: Run, random: Random, count: number, abilities: Abilitie
   const isolationChance = random.pick([0.1, 0.4, 0.8]);
   const crashes = restarts ? random.pick([0, 0.3]) : 0;
   const { cluster } = run;
-  const ask = clients && random.chance(0.5) ? createClients(run, random) : undefined;
+  const nextRequest = clients && random.chance(0.5) ? createClients(run, random) : undefined;
   /** The last leader and the nodes that it replicated to. The next group tends to exclude them. */
-  let lastReached: readonly NodeId[] = [];
+  let lastReplicas: readonly NodeId[] = [];
   let candidate: NodeId = '';
   for (let round = 0; round < count && !run.violation; round++) {
     // The next-to-last round isolates its leader, and in the last round, a bare majority goes on without it.
@@ -93,16 +93,19 @@ function playRounds(run: Run, random: Random, count: number, abilities: Abilitie
       run.attempt({ type: 'crash', node });
       run.attempt({ type: 'restart', node });
     }
-    const all = cluster.nodes.length;
-    const size = isLast || random.chance(0.7) ? Math.floor(all / 2) + 1 : random.between(2, all);
+    const clusterSize = cluster.nodes.length;
+    const size =
+      isLast || random.chance(0.7)
+        ? Math.floor(clusterSize / 2) + 1
+        : random.between(2, clusterSize);
     const group = sample(
       cluster.nodes,
       size,
       random,
-      isLast || random.chance(0.7) ? lastReached : [],
+      isLast || random.chance(0.7) ? lastReplicas : [],
     );
-    const late = new Set(cluster.inFlight.filter(() => random.chance(0.5)).map(({ id }) => id));
-    if (ask) expireLeases(run);
+    const lateIds = new Set(cluster.inFlight.filter(() => random.chance(0.5)).map(({ id }) => id));
+    if (nextRequest) expireLeases(run);
     if (random.chance(0.3)) stepDown(run, random, { arrive, duplicate });
     // The same candidate may lose several times in a row. It can win only if its log is up to date, so we favor the best log.
     if (!group.includes(candidate) || random.chance(0.5)) candidate = random.pick(group);
@@ -112,10 +115,10 @@ function playRounds(run: Run, random: Random, count: number, abilities: Abilitie
     const isIsolated = !isLast && (isNextToLast || random.chance(isolationChance));
     const delaysFirstAppend = isIsolated || random.chance(0.5);
     const until = () => delaysFirstAppend && leads(run, candidate);
-    deliverAtRandom(run, random, group, { arrive, duplicate, late, until, crashes });
+    deliverAtRandom(run, random, group, { arrive, duplicate, late: lateIds, until, crashes });
     for (const id of group) {
       if (!leads(run, id)) continue;
-      lastReached = appendAndReplicate(run, random, {
+      lastReplicas = appendAndReplicate(run, random, {
         id,
         group,
         isIsolated,
@@ -123,11 +126,12 @@ function playRounds(run: Run, random: Random, count: number, abilities: Abilitie
         duplicate,
         crashes,
         commands,
-        ask,
+        nextRequest,
       });
     }
     for (const envelope of [...cluster.inFlight]) {
-      if (!random.chance(keep)) run.attempt({ type: 'drop', message: cluster.addressOf(envelope) });
+      if (!random.chance(keepChance))
+        run.attempt({ type: 'drop', message: cluster.addressOf(envelope) });
     }
   }
 }
@@ -142,11 +146,11 @@ interface RoundLeader extends RandomDelivery {
   /** Whether the nodes have a log, and so take commands. */
   readonly commands: true | undefined;
   /** Returns the next request of a client with a session, addressed to `node`. */
-  readonly ask: ((node: NodeId) => Act | undefined) | undefined;
+  readonly nextRequest: ((node: NodeId) => Act | undefined) | undefined;
 }
 
 /** Creates two clients with sessions, which retry until they are answered. */
-function createClients(run: Run, random: Random): RoundLeader['ask'] {
+function createClients(run: Run, random: Random): RoundLeader['nextRequest'] {
   const clients = new Clients(['Ann', 'Ben'], random, { keys: ['x'], deaf: 0.1, late: 0.1 });
   run.listen((step) => clients.see(step));
   return (node) => {
@@ -172,57 +176,54 @@ function changeMembers(run: Run, random: Random): void {
   run.attempt({ type: 'timeout', node, timer: 'election' });
   deliverAtRandom(run, random, nodes, { arrive: 1, duplicate: 0 });
   // A second request may arrive while the first change is still in progress.
-  for (let left = random.between(1, 2); left > 0; left--) {
+  for (let remaining = random.between(1, 2); remaining > 0; remaining--) {
     const voters = sample(nodes, random.between(1, nodes.length - 1), random);
     run.attempt({ type: 'change', node, voters });
   }
 }
 
-/**
- * Fires an election timeout's worth of heartbeats. These rounds have no clock, but leases must expire before an election (thesis
- * §6.4.1).
- */
+/** Expires leases before an election (thesis §6.4.1). These rounds have no clock, so it fires an election timeout's worth of heartbeats. */
 function expireLeases(run: Run): void {
   for (const node of run.cluster.nodes) {
-    for (let sent = 0; sent < electionTimeout.low; sent += heartbeatInterval)
+    for (let elapsedMs = 0; elapsedMs < electionTimeout.low; elapsedMs += heartbeatInterval)
       fireHeartbeat(run, node);
   }
 }
 
 /** A leader takes some commands, and replicates them to random nodes. Returns those nodes, including the leader. */
 function appendAndReplicate(run: Run, random: Random, leader: RoundLeader): readonly NodeId[] {
-  const { id, group, isIsolated, commands, ask, ...chances } = leader;
+  const { id, group, isIsolated, commands, nextRequest, ...chances } = leader;
   const { cluster } = run;
   // Its entries may also reach nodes that took no part in the election.
   const reachable = random.chance(0.5) ? group : cluster.nodes;
   const others = isIsolated ? [] : sample(reachable, random.between(1, reachable.length), random);
-  const getEntries = [...new Set([id, ...others])];
+  const entryReceivers = [...new Set([id, ...others])];
   // Sometimes all commands are the same, so that only the term distinguishes two entries at one index.
   const distinctCommands = random.pick([1, Infinity]);
   const request = () =>
     ({ type: 'request', node: id, command: `x=${run.steps % distinctCommands}` }) as const;
   for (
-    let left = random.pick(isIsolated ? [1, 4, 9] : [0, 1, 4, 9]);
-    commands && left > 0;
-    left--
+    let remaining = random.pick(isIsolated ? [1, 4, 9] : [0, 1, 4, 9]);
+    commands && remaining > 0;
+    remaining--
   ) {
-    run.attempt(ask?.(id) ?? request());
+    run.attempt(nextRequest?.(id) ?? request());
   }
   // Sometimes the next heartbeat overtakes the entries.
-  const isLate = random.chance(0.3);
-  if (!isLate) deliverAtRandom(run, random, getEntries, chances);
-  const late = isLate ? delayAllInFlight(run) : new Set<number>();
-  if (isLate || random.chance(0.5)) fireHeartbeat(run, id);
+  const delaysEntries = random.chance(0.3);
+  if (!delaysEntries) deliverAtRandom(run, random, entryReceivers, chances);
+  const lateIds = delaysEntries ? delayAllInFlight(run) : new Set<number>();
+  if (delaysEntries || random.chance(0.5)) fireHeartbeat(run, id);
   // The heartbeat may reach followers that missed the entries.
-  const getHeartbeat = !isIsolated && random.chance(0.5) ? group : getEntries;
-  deliverAtRandom(run, random, getHeartbeat, { ...chances, late });
+  const heartbeatReceivers = !isIsolated && random.chance(0.5) ? group : entryReceivers;
+  deliverAtRandom(run, random, heartbeatReceivers, { ...chances, late: lateIds });
   // These last entries are not delivered in this round, so followers have only a prefix of the term's entries.
   if (commands && random.chance(0.3)) {
-    for (let left = random.between(1, 4); left > 0; left--) {
+    for (let remaining = random.between(1, 4); remaining > 0; remaining--) {
       run.attempt(request());
     }
   }
-  return getEntries;
+  return entryReceivers;
 }
 
 /** Picks `size` random items, and includes those in `avoid` only if there are too few others. */
@@ -232,10 +233,10 @@ function sample<T>(
   random: Random,
   avoid: readonly T[] = [],
 ): T[] {
-  const left = [...items];
-  while (left.length > size) {
-    const avoided = left.filter((item) => avoid.includes(item));
-    left.splice(left.indexOf(random.pick(avoided.length > 0 ? avoided : left)), 1);
+  const remaining = [...items];
+  while (remaining.length > size) {
+    const avoided = remaining.filter((item) => avoid.includes(item));
+    remaining.splice(remaining.indexOf(random.pick(avoided.length > 0 ? avoided : remaining)), 1);
   }
-  return left;
+  return remaining;
 }

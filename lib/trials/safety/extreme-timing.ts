@@ -8,7 +8,6 @@ import type { Faults, Load } from '../../cluster/schedule.ts';
 import type { Abilities, ShortRun } from '../trial.ts';
 import { nodesNamed } from '../trial.ts';
 
-/** A run ends after this many steps. */
 const stepsPerRun = 200;
 
 export const extremeTiming: ShortRun = {
@@ -19,7 +18,7 @@ export const extremeTiming: ShortRun = {
   nodes: (seed) => nodesNamed([3, 5, 4][seed % 3] ?? 3),
   timing: drawTiming,
   play(run, seed, abilities) {
-    const conditions = roughConditions(randomFrom(seed), abilities);
+    const conditions = drawFaultsAndLoad(randomFrom(seed), abilities);
     while (run.steps < stepsPerRun && !run.violation && run.cluster.now < 100 * stepsPerRun) {
       run.runFor(100, conditions);
     }
@@ -29,14 +28,14 @@ export const extremeTiming: ShortRun = {
 /** Each run draws its own share of slow messages, and any message may be overtaken by a timeout. */
 function drawTiming(random: Random): Timing {
   const fastChance = random.pick([0, 0.6, 0.8, 0.95]);
-  const slowestMs = random.pick([100, 300, 1000]);
-  const longestMs = random.pick([100, 200, 400, 800]);
+  const maxLatencyMs = random.pick([100, 300, 1000]);
+  const maxTimeoutMs = random.pick([100, 200, 400, 800]);
   return {
     latency: () =>
-      random.chance(fastChance) ? random.between(1, 10) : random.between(1, slowestMs),
-    election: () => random.between(10, longestMs),
-    heartbeat: () => random.between(10, longestMs),
-    contact: () => random.between(10, longestMs),
+      random.chance(fastChance) ? random.between(1, 10) : random.between(1, maxLatencyMs),
+    election: () => random.between(10, maxTimeoutMs),
+    heartbeat: () => random.between(10, maxTimeoutMs),
+    contact: () => random.between(10, maxTimeoutMs),
   };
 }
 
@@ -50,7 +49,7 @@ const clientOptions = {
 } as const;
 
 /** Swarm testing: each run draws its own subset of faults and load, because one kind of fault can keep a run from exploring another. */
-function roughConditions(random: Random, abilities: Abilities): Faults & Load {
+function drawFaultsAndLoad(random: Random, abilities: Abilities): Faults & Load {
   const { commands, restarts, changes, transfers = false, clients } = abilities;
   const isCalm = random.chance(0.3);
   const sometimes = () => !isCalm && random.chance(0.5);

@@ -3,22 +3,22 @@
 import { batchSizeOf } from '../drivers/batch-size.ts';
 import { steeredRun } from '../drivers/steering.ts';
 
-/** A leader may probe first, and go on only with a heartbeat. */
-const beatsToCatchUp = 3;
+/** The heartbeats that C gets. It needs several, because a leader may probe first, and send entries only at a later heartbeat. */
+const heartbeatsToCatchUp = 3;
 
 /** C misses more than one batch, so leaderCommit is beyond the entries that it gets (Fig. 2 AppendEntries 5). No logs conflict. */
 export const farBehind = steeredRun('far-behind', 3, (steer) => {
   // Without a batch limit, only a heartbeat ends before the log does, and a short log is enough.
-  const batch = batchSizeOf(steer.run.cluster.node) ?? 2;
+  const batchSize = batchSizeOf(steer.run.cluster.node) ?? 2;
   steer.elect('A', 'B', 'C');
-  while (steer.lastIndex('A') <= batch) {
+  while (steer.lastIndex('A') <= batchSize) {
     steer.append('A');
     steer.replicate('A', 'B');
   }
-  // Some leaders commit only with a heartbeat.
+  // Give A a chance to commit: some leaders do so only at a heartbeat.
   steer.fireHeartbeat('A');
   steer.deliverWithin(['A', 'B']);
-  for (let left = beatsToCatchUp; left > 0; left--) {
+  for (let remaining = heartbeatsToCatchUp; remaining > 0; remaining--) {
     steer.fireHeartbeat('A');
     steer.deliverWithin(['A', 'B', 'C']);
   }

@@ -11,10 +11,7 @@ import {
 import type { ShortRun } from '../trial.ts';
 import { isolate, nodesNamed, others, restartAll } from '../trial.ts';
 
-/**
- * Exposes a stale read after a restart, when the state machine is behind until the node learns what is committed. Even the only node
- * of a cluster must not answer at once.
- */
+/** Exposes a stale read after a restart: even a single node's state machine is behind until the node learns what is committed. */
 export const readsAfterRestart: ShortRun = {
   name: 'reads-after-restart',
   runs: 2,
@@ -33,7 +30,7 @@ export const readsAfterRestart: ShortRun = {
   },
 };
 
-/** Longer than a client waits. So a later read times out if it waits for a heartbeat counter to get back to its value of this term. */
+/** The length of the first term. It exceeds a client's timeout, so a later read fails if it waits for a heartbeat counter to get as high again. */
 const firstTermMs = 3000;
 
 /** Exposes a pending read that survives its term and blocks later reads. A leader is deposed during a read, and is elected again. */

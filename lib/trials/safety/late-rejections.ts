@@ -16,10 +16,7 @@ import {
 import type { ShortRun } from '../trial.ts';
 import { leads, nodesNamed } from '../trial.ts';
 
-/**
- * Exposes a leader that steps down at any rejection. A leads, then B, and then A again. Only then do the heartbeats of A's first
- * term arrive, and get rejected.
- */
+/** Exposes a leader that steps down at any rejection. A leads, then B, then A again, and only then do A's first heartbeats arrive. */
 export const lateHeartbeats: ShortRun = {
   name: 'late-heartbeats',
   runs: 1,
@@ -27,15 +24,15 @@ export const lateHeartbeats: ShortRun = {
   nodes: () => nodesNamed(3),
   play(run) {
     const { nodes } = run.cluster;
-    const late = new Set<number>();
-    const copied = ({ type }: Message) => type === 'AppendEntries';
+    const lateIds = new Set<number>();
+    const shouldCopy = ({ type }: Message) => type === 'AppendEntries';
     startElection(run, nodes, 'A');
-    deliverInOrder(run, nodes, { late, keepsCopyOf: copied });
+    deliverInOrder(run, nodes, { late: lateIds, keepsCopyOf: shouldCopy });
     for (const leader of ['B', 'A']) {
       startElection(run, nodes, leader);
-      deliverInOrder(run, nodes, { late });
+      deliverInOrder(run, nodes, { late: lateIds });
       fireHeartbeat(run, leader);
-      deliverInOrder(run, nodes, { late });
+      deliverInOrder(run, nodes, { late: lateIds });
     }
     deliverInOrder(run, nodes);
     letNextIndexRecover(run, 'A');
@@ -66,14 +63,14 @@ export const lateRejections: ShortRun = {
     append('A', ['A', 'B']);
     append('A', ['A', 'B']);
     startElection(run, nodes, 'B');
-    const late = new Set<number>();
-    const copied = (message: Message) => field(message, 'success') === false;
-    // A leader that backs off by one entry per heartbeat needs this many.
-    for (let beats = 0; beats < 4; beats++) {
-      deliverInOrder(run, nodes, { late, keepsCopyOf: copied });
+    const lateIds = new Set<number>();
+    const shouldCopy = (message: Message) => field(message, 'success') === false;
+    // Four heartbeats, because a leader may back off by only one entry per heartbeat.
+    for (let heartbeats = 0; heartbeats < 4; heartbeats++) {
+      deliverInOrder(run, nodes, { late: lateIds, keepsCopyOf: shouldCopy });
       fireHeartbeat(run, 'B');
     }
-    deliverInOrder(run, nodes, { late });
+    deliverInOrder(run, nodes, { late: lateIds });
     deliverInOrder(run, nodes);
     letNextIndexRecover(run, 'B');
   },
@@ -91,7 +88,7 @@ export const excessiveBackoff: ShortRun = {
   nodes: () => nodesNamed(3),
   play(run) {
     const { cluster } = run;
-    const late = new Set<number>();
+    const lateIds = new Set<number>();
     const deliver = (envelope: Envelope) =>
       run.attempt({ type: 'deliver', message: cluster.addressOf(envelope) });
     const request = (node: NodeId) => {
@@ -101,36 +98,36 @@ export const excessiveBackoff: ShortRun = {
     const elect = (node: NodeId) => {
       startElection(run, cluster.nodes, node);
       const until = () => leads(run, node);
-      deliverInOrder(run, cluster.nodes, { late, until });
+      deliverInOrder(run, cluster.nodes, { late: lateIds, until });
     };
-    const copied = ({ type, to }: Message) => type === 'AppendEntries' && to === 'C';
+    const shouldCopy = ({ type, to }: Message) => type === 'AppendEntries' && to === 'C';
     elect('A');
-    // More entries than our own nodes send in one batch.
+    // Replicate more entries than our own nodes send in one batch, and keep a copy of each request to C.
     for (let count = 0; count < 4; count++) {
       request('A');
-      deliverInOrder(run, cluster.nodes, { late, keepsCopyOf: copied });
+      deliverInOrder(run, cluster.nodes, { late: lateIds, keepsCopyOf: shouldCopy });
     }
     fireHeartbeat(run, 'A');
-    deliverInOrder(run, cluster.nodes, { late, keepsCopyOf: copied });
-    const old = [...cluster.inFlight];
+    deliverInOrder(run, cluster.nodes, { late: lateIds, keepsCopyOf: shouldCopy });
+    const oldMessages = [...cluster.inFlight];
     elect('C');
     request('C');
-    delayAllInFlight(run, late);
+    delayAllInFlight(run, lateIds);
     elect('A');
     request('A');
-    deliverInOrder(run, ['A', 'B'], { late });
-    for (const envelope of old.reverse()) {
+    deliverInOrder(run, ['A', 'B'], { late: lateIds });
+    for (const envelope of oldMessages.reverse()) {
       if (!run.violation) deliver(envelope)?.sent?.forEach(deliver);
     }
-    delayAllInFlight(run, late);
+    delayAllInFlight(run, lateIds);
     fireHeartbeat(run, 'A');
-    deliverInOrder(run, cluster.nodes, { late });
+    deliverInOrder(run, cluster.nodes, { late: lateIds });
   },
 };
 
 /** Gives the leader a heartbeat, and a few more while any nextIndex is out of range, so that it can correct itself. */
 function letNextIndexRecover(run: Run, leader: NodeId): void {
-  for (let beats = 0; beats < roundTripsToRecover && !run.violation; beats++) {
+  for (let heartbeats = 0; heartbeats < roundTripsToRecover && !run.violation; heartbeats++) {
     fireHeartbeat(run, leader);
     deliverInOrder(run, run.cluster.nodes);
     const state = run.stateOf(leader);

@@ -31,12 +31,12 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
   let leader = random.pick(nodes);
   startElection(run, nodes, leader);
   deliverAtRandom(run, random, nodes, { arrive: 1, duplicate: 0, maxMessages: 100 });
-  const late = new Set<number>();
+  const lateIds = new Set<number>();
   // With one key and without sessions, a snapshot fits in one message.
   const keys = random.pick([['x'], ['x', 'y', 'z']]);
   const hasSession = clients && random.chance(0.5);
   let sequence = 0;
-  const ask = () => {
+  const sendWrite = () => {
     sequence += 1;
     const command = `${keys[sequence % keys.length]}${clients ? '+=' : '='}${sequence % 10}`;
     const client = hasSession && { client: 'Ann', sequence };
@@ -44,29 +44,34 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
   };
   /** Copies of an old command may arrive late, and must not be executed again (§8). */
   const retryOldCommand = () => {
-    const old = { client: 'Ben', sequence: 1, command: 'x+=0' };
-    if (hasSession) run.attempt({ type: 'request', node: leader, ...old });
+    const oldRequest = { client: 'Ben', sequence: 1, command: 'x+=0' };
+    if (hasSession) run.attempt({ type: 'request', node: leader, ...oldRequest });
   };
   retryOldCommand();
   for (let round = 0; round < 10 && !run.violation; round++) {
-    const away = random.pick(nodes.filter((id) => id !== leader));
-    const connected = nodes.filter((id) => id !== away);
+    const laggard = random.pick(nodes.filter((id) => id !== leader));
+    const connected = nodes.filter((id) => id !== laggard);
     // Bursts of random sizes make the nodes compact their logs at different indexes.
     for (let bursts = random.between(2, 4); bursts > 0; bursts--) {
-      for (let left = random.between(1, 4); left > 0; left--) ask();
-      deliverAtRandom(run, random, connected, { arrive: 1, duplicate: 0, maxMessages: 60, late });
+      for (let remaining = random.between(1, 4); remaining > 0; remaining--) sendWrite();
+      deliverAtRandom(run, random, connected, {
+        arrive: 1,
+        duplicate: 0,
+        maxMessages: 60,
+        late: lateIds,
+      });
     }
     fireHeartbeat(run, leader);
-    const most = random.between(1, 12);
+    const maxMessages = random.between(1, 12);
     deliverAtRandom(run, random, nodes, {
       arrive: 0.9,
       duplicate: 0.4,
-      maxMessages: most,
-      late,
+      maxMessages,
+      late: lateIds,
       crashes: 0.3,
     });
     for (const { id, message } of [...cluster.inFlight]) {
-      if (message.type === 'InstallSnapshot' && random.chance(0.5)) late.add(id);
+      if (message.type === 'InstallSnapshot' && random.chance(0.5)) lateIds.add(id);
     }
     if (random.chance(0.7)) {
       leader = random.pick(connected);
@@ -75,10 +80,15 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
         run.attempt({ type: 'restart', node: leader });
       }
       startElection(run, nodes, leader);
-      deliverAtRandom(run, random, connected, { arrive: 1, duplicate: 0, maxMessages: 60, late });
+      deliverAtRandom(run, random, connected, {
+        arrive: 1,
+        duplicate: 0,
+        maxMessages: 60,
+        late: lateIds,
+      });
       retryOldCommand();
     }
-    if (random.chance(0.5)) late.clear();
+    if (random.chance(0.5)) lateIds.clear();
   }
 }
 
@@ -96,18 +106,18 @@ function repeatSnapshot(run: Run): void {
   startElection(run, nodes, 'A');
   deliverInOrder(run, nodes);
   const isCompacted = () => logAt(run, 'A').lastIncludedIndex > logAt(run, 'C').lastIndex;
-  // Nodes decide for themselves when to compact, so it may never happen.
+  // Write until A compacts an entry that C lacks. The loop is bounded, because a node may never compact.
   for (let count = 0; count < 40 && !isCompacted() && !run.violation; count++) {
     sendUniqueWrite(run, 'A');
     fireHeartbeat(run, 'A');
     deliverInOrder(run, ['A', 'B']);
     run.dropAll();
   }
-  const late = new Set<number>();
-  const sendHeartbeats = (count: number, copied?: (message: Message) => boolean) => {
-    for (let left = count; left > 0; left--) {
+  const lateIds = new Set<number>();
+  const sendHeartbeats = (count: number, shouldCopy?: (message: Message) => boolean) => {
+    for (let remaining = count; remaining > 0; remaining--) {
       fireHeartbeat(run, 'A');
-      deliverInOrder(run, nodes, { late, keepsCopyOf: copied });
+      deliverInOrder(run, nodes, { late: lateIds, keepsCopyOf: shouldCopy });
     }
   };
   sendHeartbeats(3, ({ type }) => type === 'InstallSnapshot');
@@ -121,11 +131,11 @@ export const voteAfterSnapshot: ShortRun = {
   name: 'vote-after-snapshot',
   runs: 1,
   nodes: () => nodesNamed(3),
-  play: askCompactedVoter,
+  play: requestVoteAfterCompaction,
 };
 
 /** C misses some entries, and asks B for its vote when all of them are in B's snapshot. */
-function askCompactedVoter(run: Run): void {
+function requestVoteAfterCompaction(run: Run): void {
   startElection(run, run.cluster.nodes, 'A');
   deliverInOrder(run, run.cluster.nodes);
   run.partition(['A', 'B'], ['C']);
@@ -136,7 +146,7 @@ function askCompactedVoter(run: Run): void {
   for (let count = 0; count < 40 && !isCompacted() && !run.violation; count++) {
     run.attempt({ type: 'request', node: 'A', command: `x=${count}` });
     // B may get the entry with one heartbeat, and learn that it is committed with the next.
-    for (let beats = 0; beats < 2; beats++) {
+    for (let heartbeats = 0; heartbeats < 2; heartbeats++) {
       fireHeartbeat(run, 'A');
       deliverInOrder(run, ['A', 'B']);
     }

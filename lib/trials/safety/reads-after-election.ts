@@ -31,10 +31,15 @@ function readAfterElection(run: Run, random: Random): void {
   const others = nodes.filter((id) => id !== first);
   const upToDate = [first, ...others.slice(0, others.length / 2)];
   const lagging = others.filter((id) => !upToDate.includes(id));
-  const late = new Set<number>();
+  const lateIds = new Set<number>();
   const deliverAmong = (...group: NodeId[]) =>
-    deliverAtRandom(run, random, group, { arrive: 1, duplicate: 0, maxMessages: 100, late });
-  const ask = (node: NodeId, client: string, sequence: number, command: string) =>
+    deliverAtRandom(run, random, group, {
+      arrive: 1,
+      duplicate: 0,
+      maxMessages: 100,
+      late: lateIds,
+    });
+  const sendRequest = (node: NodeId, client: string, sequence: number, command: string) =>
     run.attempt({
       type: 'request',
       node,
@@ -45,12 +50,12 @@ function readAfterElection(run: Run, random: Random): void {
     });
   startElection(run, nodes, first);
   deliverAmong(...nodes);
-  for (let beats = random.between(3, 9); beats > 0; beats--) {
+  for (let heartbeats = random.between(3, 9); heartbeats > 0; heartbeats--) {
     fireHeartbeat(run, first);
     deliverAmong(...nodes);
   }
   fireHeartbeat(run, first);
-  delayAllInFlight(run, late);
+  delayAllInFlight(run, lateIds);
   // The lagging nodes miss these commands. Two are retried later, when executing them again would change x.
   const commands = [
     ['Dan', 1, 'x+=0'],
@@ -62,13 +67,13 @@ function readAfterElection(run: Run, random: Random): void {
     ['Cleo', 1, 'x=4 if x=3'],
   ] as const;
   for (const [client, sequence, command] of commands) {
-    ask(first, client, sequence, command);
-    // Dan asks again before his command is committed, so it may be in the log twice.
-    if (client === 'Dan') ask(first, client, sequence, command);
+    sendRequest(first, client, sequence, command);
+    // Dan retries before his command is committed, so it may be in the log twice.
+    if (client === 'Dan') sendRequest(first, client, sequence, command);
     deliverAmong(...upToDate);
   }
   for (const envelope of [...run.cluster.inFlight]) {
-    if (late.has(envelope.id)) continue;
+    if (lateIds.has(envelope.id)) continue;
     run.attempt({ type: 'drop', message: run.cluster.addressOf(envelope) });
   }
   const next = random.pick(upToDate.slice(0, 2));
@@ -78,23 +83,23 @@ function readAfterElection(run: Run, random: Random): void {
     arrive: 1,
     duplicate: 0,
     maxMessages: 100,
-    late,
+    late: lateIds,
     until,
   });
-  ask(next, 'Ben', 1, 'x?');
+  sendRequest(next, 'Ben', 1, 'x?');
   // A read may wait for a heartbeat. The lagging nodes reject these, which confirms the leadership but commits nothing.
-  for (let beats = 0; beats < 3; beats++) fireHeartbeat(run, next);
+  for (let heartbeats = 0; heartbeats < 3; heartbeats++) fireHeartbeat(run, next);
   deliverAmong(next, ...lagging);
   // The delayed heartbeats arrive before those of the second read. Their replies must not confirm it.
-  const old = new Set(late);
-  late.clear();
-  ask(next, 'Ben', 2, 'x?');
-  for (const { id } of run.cluster.inFlight) if (!old.has(id)) late.add(id);
+  const oldIds = new Set(lateIds);
+  lateIds.clear();
+  sendRequest(next, 'Ben', 2, 'x?');
+  for (const { id } of run.cluster.inFlight) if (!oldIds.has(id)) lateIds.add(id);
   deliverAmong(next, ...lagging);
-  late.clear();
+  lateIds.clear();
   deliverAmong(next, ...lagging);
   // Dan retries at the new leader, as if his answer had been lost.
-  ask(next, 'Dan', 1, 'x+=0');
+  sendRequest(next, 'Dan', 1, 'x+=0');
   deliverAmong(next, ...lagging);
   // If the first leader is now a follower, it must not use its old lease.
   fireHeartbeat(run, next);

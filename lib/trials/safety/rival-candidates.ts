@@ -13,11 +13,11 @@ export const rivalCandidates: ShortRun = {
   ignoresAbilities: true,
   nodes: () => nodesNamed(5),
   play(run, seed) {
-    const requestsOfA = becomeCandidate(run, 'A');
-    const late = becomeCandidate(run, 'B', requestsOfA);
+    const requestIdsOfA = becomeCandidate(run, 'A');
+    const lateIds = becomeCandidate(run, 'B', requestIdsOfA);
     if (seed % 2 === 1) {
-      for (const id of requestsOfA) late.delete(id);
-      deliverInOrder(run, run.cluster.nodes, { late });
+      for (const id of requestIdsOfA) lateIds.delete(id);
+      deliverInOrder(run, run.cluster.nodes, { late: lateIds });
     }
     deliverVoteRequests(run);
   },
@@ -36,20 +36,23 @@ export const rivalOfTransferTarget: ShortRun = {
     startElection(run, nodes, 'A');
     deliverInOrder(run, nodes);
     run.attempt({ type: 'transfer', node: 'A', target: 'B' });
-    const handOver = () =>
+    const deliverTimeoutNow = () =>
       run.attempt({ type: 'deliver', message: { type: 'TimeoutNow', from: 'A', to: 'B' } });
-    if (seed % 2 === 1) handOver();
+    if (seed % 2 === 1) deliverTimeoutNow();
     becomeCandidate(run, 'C', delayAllInFlight(run));
-    handOver();
+    deliverTimeoutNow();
     deliverVoteRequests(run);
   },
 };
 
 /** A node becomes a candidate, after a pre-vote if it needs one. Returns all messages that have not arrived by then. */
-function becomeCandidate(run: Run, candidate: NodeId, late = new Set<number>()): Set<number> {
+function becomeCandidate(run: Run, candidate: NodeId, lateIds = new Set<number>()): Set<number> {
   const { nodes } = run.cluster;
   startElection(run, nodes, candidate);
-  deliverInOrder(run, nodes, { late, until: () => run.stateOf(candidate).role === 'candidate' });
+  deliverInOrder(run, nodes, {
+    late: lateIds,
+    until: () => run.stateOf(candidate).role === 'candidate',
+  });
   return delayAllInFlight(run);
 }
 

@@ -15,19 +15,19 @@ import {
 import type { SmallCases } from '../trial.ts';
 import { tooManyStepsMessage, leads, logAt, miss, oneRunOfEach, others } from '../trial.ts';
 
-/** No case has a longer log. */
+/** The most entries that a log has when a case is set up. */
 const maxEntries = 3;
 
-/** A leader that backs off by one entry per heartbeat, and then sends one entry per heartbeat, needs this many. */
-const maxBeats = 2 * (maxEntries + 2);
+/** The most heartbeats that a repair may take: a leader may back off by one entry per heartbeat, and then resend at the same pace. */
+const maxHeartbeats = 2 * (maxEntries + 2);
 
-/** There are so many cases that nodes that never stop sending would otherwise use up their grading limits here. */
+/** The step limit of one case. Without it, nodes that never stop sending would use up their grading limits on these many cases. */
 const maxSteps = 200;
 
 const upTo = (last: number) => Array.from({ length: last + 1 }, (_, each) => each);
 
 function casesOf<Case>(
-  about: Pick<SmallCases, 'name' | 'covers'>,
+  description: Pick<SmallCases, 'name' | 'covers'>,
   cases: readonly (Case & { readonly size: number })[],
   play: (run: Run, each: Case) => void,
 ): SmallCases {
@@ -38,34 +38,38 @@ function casesOf<Case>(
       play(run, each);
     },
   }));
-  return { ...about, ...oneRunOfEach(...scripts) };
+  return { ...description, ...oneRunOfEach(...scripts) };
 }
 
 /** Elects a candidate, whose requests reach the voters in the given order. Its first AppendEntries stay in flight. */
-function elect(run: Run, candidate: NodeId, voters: readonly NodeId[], late: Set<number>): void {
+function elect(run: Run, candidate: NodeId, voters: readonly NodeId[], lateIds: Set<number>): void {
   const until = () => leads(run, candidate);
   if (until()) return;
   winElection(run, candidate, voters, () => {
     // The second round is for the votes that follow pre-votes.
     for (const voter of [...voters, ...voters])
-      deliverInOrder(run, [candidate, voter], { late, until });
+      deliverInOrder(run, [candidate, voter], { late: lateIds, until });
   });
 }
 
-/** Clients fill a leader's log. A no-op takes the place of a command. */
-function fill(run: Run, node: NodeId, length: number): void {
-  for (let left = length - logAt(run, node).lastIndex; left > 0 && !run.violation; left--)
+/** Sends writes until a leader's log has `length` entries, counting any no-op. */
+function fillLog(run: Run, node: NodeId, length: number): void {
+  for (
+    let remaining = length - logAt(run, node).lastIndex;
+    remaining > 0 && !run.violation;
+    remaining--
+  )
     sendUniqueWrite(run, node);
-  // Some leaders collect commands until their heartbeat is due.
+  // Fire a heartbeat if entries are missing, because some leaders buffer commands until then.
   if (logAt(run, node).lastIndex < length) fireHeartbeat(run, node);
   if (logAt(run, node).lastIndex !== length) miss(`${node} does not have ${length} entries`);
 }
 
 /** Delivers messages between a leader and one follower until their logs end with the same index and term. */
-function replicateTo(run: Run, leader: NodeId, follower: NodeId, late: Set<number>): void {
-  for (let beats = 0; beats <= maxBeats && !run.violation; beats++) {
-    if (beats > 0) fireHeartbeat(run, leader);
-    deliverInOrder(run, [leader, follower], { late });
+function replicateTo(run: Run, leader: NodeId, follower: NodeId, lateIds: Set<number>): void {
+  for (let heartbeats = 0; heartbeats <= maxHeartbeats && !run.violation; heartbeats++) {
+    if (heartbeats > 0) fireHeartbeat(run, leader);
+    deliverInOrder(run, [leader, follower], { late: lateIds });
     const leaderLog = logAt(run, leader);
     const followerLog = logAt(run, follower);
     if (
@@ -78,12 +82,14 @@ function replicateTo(run: Run, leader: NodeId, follower: NodeId, late: Set<numbe
 }
 
 /**
- * The cases of committing: `first` followers get entry 1, and `later` of those also get entries 2 and 3. Followers are
+ * The cases of committing: `withFirstEntry` followers get entry 1, and `withAllEntries` of those also get 2 and 3. Followers are
  * interchangeable and get an entry one at a time, so a run also passes through the cases in which fewer have the last entry.
  * Clusters of three come first, because a failure with two nodes tells a reader less.
  */
 const commitCases = [3, 2, 4, 5].flatMap((size) =>
-  upTo(size - 1).flatMap((first) => upTo(first).map((later) => ({ size, first, later }))),
+  upTo(size - 1).flatMap((withFirstEntry) =>
+    upTo(withFirstEntry).map((withAllEntries) => ({ size, withFirstEntry, withAllEntries })),
+  ),
 );
 
 /** Exposes a wrong quorum for committing, such as a leader of five nodes that commits once one follower has the entry. */
@@ -93,17 +99,18 @@ export const smallCommits = casesOf(
     covers: 'committing (2 to 5 nodes, each follower with 0 to 3 entries of the current term)',
   },
   commitCases,
-  (run, { first, later }) => {
+  (run, { withFirstEntry, withAllEntries }) => {
     const followers = others(run, 'A');
-    const late = new Set<number>();
+    const lateIds = new Set<number>();
     // Some leaders advance commitIndex only at a heartbeat.
-    const letLeaderCommit = () => fireHeartbeat(run, 'A')?.sent?.forEach(({ id }) => late.add(id));
-    elect(run, 'A', followers, late);
+    const letLeaderCommit = () =>
+      fireHeartbeat(run, 'A')?.sent?.forEach(({ id }) => lateIds.add(id));
+    elect(run, 'A', followers, lateIds);
     for (let length = 1; length <= maxEntries; length++) {
-      fill(run, 'A', length);
-      for (const follower of followers.slice(0, length === 1 ? first : later)) {
+      fillLog(run, 'A', length);
+      for (const follower of followers.slice(0, length === 1 ? withFirstEntry : withAllEntries)) {
         if (length === maxEntries) letLeaderCommit();
-        replicateTo(run, 'A', follower, late);
+        replicateTo(run, 'A', follower, lateIds);
       }
     }
     letLeaderCommit();
@@ -122,7 +129,7 @@ interface LogPair {
   readonly candidate: NodeId;
 }
 
-const entriesIn = ({ shared, older, newer }: LogPair) => 2 * shared + older + newer;
+const entryCountOf = ({ shared, older, newer }: LogPair) => 2 * shared + older + newer;
 
 const logPairs = upTo(maxEntries)
   .flatMap((shared) =>
@@ -139,28 +146,28 @@ const logPairs = upTo(maxEntries)
       ),
     ),
   )
-  .sort((one, other) => entriesIn(one) - entriesIn(other));
+  .sort((one, other) => entryCountOf(one) - entryCountOf(other));
 
 /** Makes a leader step down without changing a log: its rival starts a later term, but does not win it. */
-function depose(run: Run, leader: NodeId, rival: NodeId, late: Set<number>): void {
-  const isLater = () =>
+function depose(run: Run, leader: NodeId, rival: NodeId, lateIds: Set<number>): void {
+  const hasLaterTerm = () =>
     (run.stateOf(rival).currentTerm ?? 0) > (run.stateOf(leader).currentTerm ?? 0);
   if (!leads(run, leader)) return;
-  for (let tries = 0; tries < maxElections && !isLater() && !run.violation; tries++) {
+  for (let tries = 0; tries < maxElections && !hasLaterTerm() && !run.violation; tries++) {
     startElection(run, [rival, 'C'], rival);
-    deliverInOrder(run, [rival, 'C'], { late, until: isLater });
-    delayAllInFlight(run, late);
+    deliverInOrder(run, [rival, 'C'], { late: lateIds, until: hasLaterTerm });
+    delayAllInFlight(run, lateIds);
   }
-  if (!isLater()) miss(`${rival} begins no later term`);
+  if (!hasLaterTerm()) miss(`${rival} begins no later term`);
   const request = run.cluster.inFlight.findLast(
     ({ message: { type, from, to } }) => type === 'RequestVote' && from === rival && to === leader,
   );
   if (request) run.act({ type: 'deliver', message: run.cluster.addressOf(request) });
-  delayAllInFlight(run, late);
+  delayAllInFlight(run, lateIds);
   // A leader may ignore candidates (thesis §4.2.3), but not the reply to its heartbeat.
   if (leads(run, leader)) fireHeartbeat(run, leader);
-  deliverInOrder(run, [leader, rival], { late });
-  delayAllInFlight(run, late);
+  deliverInOrder(run, [leader, rival], { late: lateIds });
+  delayAllInFlight(run, lateIds);
   if (leads(run, leader)) miss(`${leader} does not step down`);
 }
 
@@ -168,27 +175,27 @@ function depose(run: Run, leader: NodeId, rival: NodeId, late: Set<number>): voi
 function buildLogsAndVote(
   run: Run,
   { shared, older, newer, candidate }: LogPair,
-  late: Set<number>,
+  lateIds: Set<number>,
 ): NodeId {
   const voter = candidate === 'A' ? 'B' : 'A';
   if (shared + older > 0) {
-    elect(run, 'A', ['C'], late);
+    elect(run, 'A', ['C'], lateIds);
     if (shared > 0) {
-      fill(run, 'A', shared);
-      replicateTo(run, 'A', 'B', late);
+      fillLog(run, 'A', shared);
+      replicateTo(run, 'A', 'B', lateIds);
     }
-    fill(run, 'A', shared + older);
-    delayAllInFlight(run, late);
+    fillLog(run, 'A', shared + older);
+    delayAllInFlight(run, lateIds);
   }
   if (newer > 0) {
-    elect(run, 'B', ['C'], late);
-    fill(run, 'B', shared + newer);
-    delayAllInFlight(run, late);
+    elect(run, 'B', ['C'], lateIds);
+    fillLog(run, 'B', shared + newer);
+    delayAllInFlight(run, lateIds);
   }
-  depose(run, 'A', 'B', late);
-  depose(run, 'B', 'A', late);
+  depose(run, 'A', 'B', lateIds);
+  depose(run, 'B', 'A', lateIds);
   const { currentTerm: term } = run.stateOf(voter);
-  elect(run, candidate, [voter, 'C'], late);
+  elect(run, candidate, [voter, 'C'], lateIds);
   if (run.stateOf(candidate).currentTerm === term) miss(`${voter} may have voted already`);
   return voter;
 }
@@ -207,11 +214,11 @@ export const smallRepairs = casesOf(
   { name: 'small-repairs', covers: `voting and repair (${twoLogs})` },
   logPairs,
   (run, pair) => {
-    const late = new Set<number>();
-    const voter = buildLogsAndVote(run, pair, late);
+    const lateIds = new Set<number>();
+    const voter = buildLogsAndVote(run, pair, lateIds);
     const { candidate, shared, older, newer } = pair;
-    // Only an entry of the new leader is sure to replace those that it lacks.
-    fill(run, candidate, shared + (candidate === 'A' ? older : newer) + 1);
-    replicateTo(run, candidate, voter, late);
+    // Append one entry of the new term, because a follower truncates its extra entries only at a conflict.
+    fillLog(run, candidate, shared + (candidate === 'A' ? older : newer) + 1);
+    replicateTo(run, candidate, voter, lateIds);
   },
 );

@@ -3,10 +3,7 @@
 import type { Envelope } from '../../cluster/step.ts';
 import { steeredRun } from '../drivers/steering.ts';
 
-/**
- * B acknowledges three entries, which C then truncates from A's log. When A leads again, only D gets its new entries. If A still
- * counts B, it commits them with two replicas out of five.
- */
+/** B acknowledges three entries, which C truncates from A's log. A leads again, and replicates only to D. It must not count B. */
 export const staleMatchIndex = steeredRun('leads-again', 5, (steer) => {
   const staleReplies: Envelope[] = [];
   steer.elect('A', 'B', 'C');

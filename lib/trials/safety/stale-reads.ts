@@ -15,22 +15,22 @@ import {
 import type { ShortRun } from '../trial.ts';
 import { leads, missedIn, nodesNamed, others, restartAll } from '../trial.ts';
 
-/** A lease must hold even if elections start as early as they may, and take almost no time. */
+/** The worst timing for a lease: elections start as early as they may, and take almost no time. */
 const earliestElections = (random: Random): Timing => ({
   ...seededTiming(random, { low: 1, high: 3 }),
   election: () => electionTimeout.low + random.between(0, 30),
 });
 
 /** A client writes as soon as there is a new leader, and then others read at the old one. */
-function readAtOldLeader(run: Run, old: NodeId): void {
+function readAtOldLeader(run: Run, oldLeader: NodeId): void {
   const write = new TrackedCommand(run, { client: 'Ben', sequence: 2, command: 'x=2' });
-  const next = () => others(run, old).find((id) => leads(run, id));
-  const id = waitFor(run, 1000, next);
+  const findNewLeader = () => others(run, oldLeader).find((id) => leads(run, id));
+  const id = waitFor(run, 1000, findNewLeader);
   if (id === undefined) return;
   write.sendTo({ id, term: run.stateOf(id).currentTerm ?? 0 });
   waitFor(run, 200, () => write.answer);
-  run.request(old, { client: 'Ann', sequence: 1, command: 'x?', read: 'lease' });
-  run.request(old, { client: 'Cleo', sequence: 1, command: 'x?', read: 'index' });
+  run.request(oldLeader, { client: 'Ann', sequence: 1, command: 'x?', read: 'lease' });
+  run.request(oldLeader, { client: 'Cleo', sequence: 1, command: 'x?', read: 'index' });
   run.runFor(100);
 }
 
@@ -53,18 +53,18 @@ export const readsAtOldLeader: ShortRun = {
   timing: earliestElections,
   play(run) {
     expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x=1' });
-    const old = waitForLeader(run).id;
-    const minority = [old, ...others(run, old).toReversed()].slice(
+    const oldLeader = waitForLeader(run).id;
+    const minority = [oldLeader, ...others(run, oldLeader).toReversed()].slice(
       0,
       (run.cluster.nodes.length - 1) / 2,
     );
     const majority = others(run, ...minority);
-    passQuorumCheck(run, old);
+    passQuorumCheck(run, oldLeader);
     run.partition(minority, majority);
     // Only the first node of the majority can win. A split vote would give the old leader time to step down.
     const voters = majority.slice(1);
     for (const from of voters) for (const to of voters) if (from !== to) run.cut(from, to);
-    readAtOldLeader(run, old);
+    readAtOldLeader(run, oldLeader);
     // The old leader learns of the new term while its reads are still pending.
     run.heal();
     run.runFor(2 * heartbeatInterval);
@@ -79,17 +79,17 @@ export const leaseWithLearners: ShortRun = {
   timing: earliestElections,
   play(run, seed, { clients }) {
     if (!clients) return;
-    const old = waitForLeader(run).id;
-    const [second = '', third = '', slow = '', ...learners] = others(run, old);
-    changeVotersTo(run, [old, second, third]);
+    const oldLeader = waitForLeader(run).id;
+    const [second = '', third = '', stuckLearner = '', ...learners] = others(run, oldLeader);
+    changeVotersTo(run, [oldLeader, second, third]);
     expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x=1' });
-    if (waitForLeader(run).id !== old) return;
-    passQuorumCheck(run, old);
+    if (waitForLeader(run).id !== oldLeader) return;
+    passQuorumCheck(run, oldLeader);
     restartAll(run);
     // One new node never catches up, so the others stay learners. With the leader, they are most of the nodes.
-    run.partition([old, ...learners], [second, third], [slow]);
-    run.change(old, ...run.cluster.nodes);
-    readAtOldLeader(run, old);
+    run.partition([oldLeader, ...learners], [second, third], [stuckLearner]);
+    run.change(oldLeader, ...run.cluster.nodes);
+    readAtOldLeader(run, oldLeader);
   },
 };
 
@@ -98,7 +98,7 @@ export function usesLeases(node: RaftNode): boolean {
   const run = new Run(node, { nodes: nodesNamed(3), seed: 1 });
   if (missedIn(() => expectAnswered(run, 'x=1'))) return false;
   const leader = leaderOf(run)?.id ?? 'A';
-  // It may have a lease only for a part of each heartbeat interval.
+  // Try five reads, because the leader may hold a lease for only a part of each heartbeat interval.
   return [1, 2, 3, 4, 5].some((sequence) => {
     run.runFor(12);
     const read = { client: 'Ann', sequence, command: 'x?', read: 'lease' } as const;

@@ -17,8 +17,8 @@ function bringsNoEntry({ run }: Steering, { message }: Envelope): boolean {
 
 const voters = ['C', 'E'];
 
-/** A node begins a term, after a pre-vote if it needs one. Returns its requests for votes, which are late. */
-function beginTermUnheard(steer: Steering, candidate: NodeId): Envelope[] {
+/** A node begins a term, after a pre-vote if it needs one. Returns its RequestVote messages, which are delayed. */
+function campaignWithDelay(steer: Steering, candidate: NodeId): Envelope[] {
   const { run } = steer;
   const { currentTerm } = run.stateOf(candidate);
   const requests: Envelope[] = [];
@@ -41,8 +41,8 @@ function requestVotesAfterElection(steer: Steering, restarts: boolean): void {
   steer.appendUpTo('D', 1);
   steer.replicateWithoutLastAck('D', 'A');
   steer.replicateWithoutLastAck('D', 'B');
-  const requestsOfA = beginTermUnheard(steer, 'A');
-  const requestsOfB = beginTermUnheard(steer, 'B');
+  const requestsOfA = campaignWithDelay(steer, 'A');
+  const requestsOfB = campaignWithDelay(steer, 'B');
   for (const request of requestsOfA) steer.act('deliver', request);
   steer.deliverWithin(['A', ...voters], (envelope) => bringsNoEntry(steer, envelope));
   steer.fireHeartbeat('A');
@@ -51,7 +51,7 @@ function requestVotesAfterElection(steer: Steering, restarts: boolean): void {
     run.crash(node);
     run.restart(node);
   }
-  // A voter may ignore candidates until one of these timers expires (thesis §4.2.3).
+  // Deliver B's requests after each timeout, because a voter may ignore candidates until one of these timers expires (thesis §4.2.3).
   for (const timer of ['contact', 'election'] as const) {
     for (const node of voters) run.attempt({ type: 'timeout', node, timer });
     steer.dropWaiting();
@@ -79,7 +79,7 @@ export const repliesAfterRestart = steeredRun('replies-after-restart', 3, (steer
   const staleReplies: Envelope[] = [];
   const lead = (arrives: (envelope: Envelope) => boolean) => {
     steer.elect('A', 'B', 'C');
-    for (let left = 3; left > 0; left--) {
+    for (let remaining = 3; remaining > 0; remaining--) {
       steer.append('A');
       steer.fireHeartbeat('A');
       steer.deliverWithin(run.cluster.nodes, arrives);
@@ -94,6 +94,6 @@ export const repliesAfterRestart = steeredRun('replies-after-restart', 3, (steer
   run.restart('A');
   lead((envelope) => bringsNoEntry(steer, envelope));
   for (const reply of staleReplies) steer.act('deliver', reply);
-  // Some leaders commit only with a heartbeat.
+  // Give A a chance to commit: some leaders do so only at a heartbeat.
   steer.fireHeartbeat('A');
 });

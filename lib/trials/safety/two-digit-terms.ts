@@ -21,13 +21,15 @@ export const twoDigitTerms: ShortRun = {
   runs: 1,
   nodes: () => nodesNamed(3),
   play(run, seed, { commands }) {
-    const late = new Set<number>();
+    const lateIds = new Set<number>();
     const lead = (leader: NodeId, ...voters: NodeId[]) =>
-      winElection(run, leader, voters, () => deliverInOrder(run, [leader, ...voters], { late }));
+      winElection(run, leader, voters, () =>
+        deliverInOrder(run, [leader, ...voters], { late: lateIds }),
+      );
     const append = (leader: NodeId, ...followers: NodeId[]) => {
       if (commands) sendUniqueWrite(run, leader);
       fireHeartbeat(run, leader);
-      deliverInOrder(run, [leader, ...followers], { late });
+      deliverInOrder(run, [leader, ...followers], { late: lateIds });
     };
     let [old, next, voter] = ['C', 'A', 'B'];
     for (let turn = 0; turn < 9 && (run.stateOf(old).currentTerm ?? 0) < 9; turn++) {
@@ -38,9 +40,9 @@ export const twoDigitTerms: ShortRun = {
     lead(next, voter);
     append(next, voter);
     // The old leader learns of the new term from a reply, so its log stays as it is.
-    delayAllInFlight(run, late);
+    delayAllInFlight(run, lateIds);
     append(old, voter);
     startElection(run, [old, voter], old);
-    deliverInOrder(run, [old, voter], { late });
+    deliverInOrder(run, [old, voter], { late: lateIds });
   },
 };
