@@ -14,14 +14,14 @@ export function createChecker(
   onError?: (error: unknown, property: Property) => void,
 ): Checker {
   const watches = properties.map((property) => ({ property, watch: property.watch() }));
-  const latest = new Map<NodeId, NodeStep>();
+  const latestSteps = new Map<NodeId, NodeStep>();
   const withHistory = properties.some((property) => property.needsHistory)
     ? trackHistory()
     : (step: NodeStep) => step;
   return (step) => {
-    const before = latest.get(step.node);
+    const before = latestSteps.get(step.node);
     const now = withHistory(step, before);
-    latest.set(now.node, now);
+    latestSteps.set(now.node, now);
     let violation: Violation | undefined;
     // Each property must see every step, even if an earlier one is violated.
     for (const { property, watch } of watches) {
@@ -47,18 +47,18 @@ export function createChecker(
 
 /** Adds `received` and `contact` to each step, from the steps before it. */
 function trackHistory(): (step: NodeStep, before: NodeStep | undefined) => NodeStep {
-  const messages = new Map<NodeEvent, MessageOrigin>();
+  const origins = new Map<NodeEvent, MessageOrigin>();
   const contactOf = trackLeaderContact();
   return (step, before) => {
     const { event, interrupted = event, lost, state, effects = [] } = step;
-    const received = interrupted && messages.get(interrupted);
-    const sent = {
+    const received = interrupted && origins.get(interrupted);
+    const origin: MessageOrigin = {
       sender: lost ?? state,
       handled: interrupted,
       senderBefore: before?.state,
       ...(received && { asked: received.sender }),
     };
-    for (const effect of effects) if (effect.type === 'send') messages.set(effect.message, sent);
+    for (const effect of effects) if (effect.type === 'send') origins.set(effect.message, origin);
     const contact = before && contactOf(step, before.state, received);
     return { ...step, received, contact };
   };
@@ -71,17 +71,17 @@ function trackLeaderContact(): (
   received: MessageOrigin | undefined,
 ) => LeaderContact {
   /**
-   * The term of the leader that each node has heard from. Undefined if we can't tell whether it thinks so: after a restart, if
-   * its election timer fires before its contact timer, or if the run doesn't begin with fresh nodes.
+   * The term of the leader that each node has heard from. Undefined if we can't tell whether the node counts that contact: after
+   * a restart, if its election timer fires before its contact timer, or if the run doesn't begin with fresh nodes.
    */
   const heardTerm = new Map<NodeId, number | undefined>();
   /** The nodes that have heard from the leader again without restarting their contact timers. */
-  const heardAgain = new Set<NodeId>();
-  const seen = new Set<NodeId>();
+  const staleTimers = new Set<NodeId>();
+  const seenNodes = new Set<NodeId>();
   return ({ node, event, effects = [], restarted, isRunning }, before, received) => {
     const { currentTerm: term = 0 } = before;
-    if (!seen.has(node) && term > 0) heardTerm.set(node, undefined);
-    seen.add(node);
+    if (!seenNodes.has(node) && term > 0) heardTerm.set(node, undefined);
+    seenNodes.add(node);
     const contact = { hears: heardTerm.has(node), follows: heardTerm.get(node) === term };
     if (restarted) heardTerm.set(node, undefined);
     const timedOutBeforeContact =
@@ -89,19 +89,19 @@ function trackLeaderContact(): (
     if (timedOutBeforeContact && heardTerm.has(node)) heardTerm.set(node, undefined);
     else if (event?.type === 'ElectionTimeout') heardTerm.delete(node);
     // A contact timer that began before the leader's latest message doesn't show that the leader is silent.
-    else if (event?.type === 'ContactTimeout' && !heardAgain.delete(node)) heardTerm.delete(node);
-    const fromLeader = received && isFromLeader({ event, received });
-    const leaderTerm = fromLeader ? (received.sender.currentTerm ?? 0) : -1;
+    else if (event?.type === 'ContactTimeout' && !staleTimers.delete(node)) heardTerm.delete(node);
+    const isLeaderMessage = received && isFromLeader({ event, received });
+    const leaderTerm = isLeaderMessage ? (received.sender.currentTerm ?? 0) : -1;
     if (leaderTerm >= term) {
       // We can't tell whether the node counts any other message as a heartbeat.
       const isHeartbeat = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
       heardTerm.set(node, isHeartbeat ? leaderTerm : undefined);
-      if (isRunning?.('contact')) heardAgain.add(node);
+      if (isRunning?.('contact')) staleTimers.add(node);
     }
-    const isReset = effects.some(
+    const restartsContactTimer = effects.some(
       (each) => each.type === 'restartTimer' && each.timer === 'contact',
     );
-    if (restarted || isReset) heardAgain.delete(node);
+    if (restarted || restartsContactTimer) staleTimers.delete(node);
     return contact;
   };
 }

@@ -20,13 +20,13 @@ export class CommittedEntries {
     if (!before && state.snapshot) this.initialSnapshots.push(state.snapshot);
     const { commitIndex = 0 } = state;
     const log = logOf(state);
-    // If the only voter crashes before it writes a new entry, that entry was never committed.
-    const last = Math.min(commitIndex, logOf(after).lastIndex);
-    const leads = state.role === 'leader' || ledBefore(before?.state, state);
-    for (let index = (before?.state.commitIndex ?? 0) + 1; index <= last; index++) {
+    // Stop at the end of the surviving log: an entry that a sole voter crashed before writing was never committed.
+    const lastCommit = Math.min(commitIndex, logOf(after).lastIndex);
+    const isOrWasLeader = state.role === 'leader' || ledBefore(before?.state, state);
+    for (let index = (before?.state.commitIndex ?? 0) + 1; index <= lastCommit; index++) {
       if (this.entries.has(index)) continue;
       // A leader may compact an entry in the step that commits it, and a sole voter even in the step that appends it.
-      const leaderLog = before && leads ? logOf(before.state) : undefined;
+      const leaderLog = before && isOrWasLeader ? logOf(before.state) : undefined;
       const entry =
         log.entryAt(index) ?? leaderLog?.entryAt(index) ?? findPersistedEntry(index, effects);
       if (entry) this.entries.set(index, entry);

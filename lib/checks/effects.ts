@@ -24,10 +24,10 @@ export const resetsElectionTimer = (effects: readonly Effect[] = []): boolean =>
 export function startedTermOf(message: NodeEvent): number | undefined {
   if (!('term' in message) || typeof message.term !== 'number') return undefined;
   const isPreVote = 'preVote' in message && message.preVote === true;
-  const isYes = 'voteGranted' in message && message.voteGranted === true;
+  const isGranted = 'voteGranted' in message && message.voteGranted === true;
   const { type } = message;
-  const isAboutNext = type.endsWith('PreVote') || (type.endsWith('PreVoteReply') && isYes);
-  return isPreVote || isAboutNext ? undefined : message.term;
+  const isAboutNextTerm = type.endsWith('PreVote') || (type.endsWith('PreVoteReply') && isGranted);
+  return isPreVote || isAboutNextTerm ? undefined : message.term;
 }
 
 /**
@@ -42,11 +42,11 @@ export const writtenBeforeSent =
     for (const effect of effects) {
       if (effect.type === 'persist') disk = afterWrite(disk, effect);
       if (effect.type !== 'send') continue;
-      const found = missing(effect.message, lost ?? state, disk.synced);
-      if (found === undefined) continue;
+      const diskContents = missing(effect.message, lost ?? state, disk.synced);
+      if (diskContents === undefined) continue;
       const { message } = effect;
       return [
-        `${node} has ${found} on its disk`,
+        `${node} has ${diskContents} on its disk`,
         `${node} sends ${sayMessage(message)} to ${message.to}`,
       ];
     }
@@ -54,7 +54,7 @@ export const writtenBeforeSent =
   };
 
 /**
- * Returns the name of the lease read that a node receives in a step, unless it is a retry. Only an answer in that same step
+ * Returns the ID of the lease read that a node receives in a step, unless it is a retry. Only an answer in that same step
  * certainly relies on the lease: a later one may have been confirmed earlier, and only have waited for an entry to be applied.
  */
 export function trackNewLeaseReads(): (now: NodeStep) => string | undefined {
@@ -62,33 +62,33 @@ export function trackNewLeaseReads(): (now: NodeStep) => string | undefined {
   return ({ node, event }) => {
     const request = requestIn(event);
     if (request?.read !== 'lease') return undefined;
-    const name = nameOf(request);
-    if (seen.has(`${node} ${name}`)) return undefined;
-    seen.add(`${node} ${name}`);
-    return name;
+    const id = nameOf(request);
+    if (seen.has(`${node} ${id}`)) return undefined;
+    seen.add(`${node} ${id}`);
+    return id;
   };
 }
 
 /**
- * Tracks the names of the client commands that have entered any log. Any node may answer a retry of one from its sessions (thesis
- * §6.3), and we can't read those, because each node has its own fields for them.
+ * Tracks the IDs of the client commands that have entered any log. Any node may answer a retry of one from its sessions (thesis
+ * §6.3), and we can't read the sessions, because each design has its own fields for them.
  */
 export function trackLoggedCommands(): (now: NodeStep, before?: NodeStep) => ReadonlySet<string> {
-  const names = new Set<string>();
+  const ids = new Set<string>();
   return ({ state, event, interrupted = event }, before) => {
     const log = logOf(state);
-    const known = before && logOf(before.state);
-    if (known === log) return names;
-    const added = log.entriesFrom(known?.firstDifference(log) ?? log.lastIncludedIndex + 1);
-    for (const entry of added) names.add(nameOf(entry));
-    // The only voter may discard an entry in the step that appends it.
+    const oldLog = before && logOf(before.state);
+    if (oldLog === log) return ids;
+    const newEntries = log.entriesFrom(oldLog?.firstDifference(log) ?? log.lastIncludedIndex + 1);
+    for (const entry of newEntries) ids.add(nameOf(entry));
+    // A sole voter may discard an entry in the step that appends it, so take the ID from the request.
     const request = requestIn(interrupted);
-    if (request && known && log.lastIncludedIndex > known.lastIndex) names.add(nameOf(request));
+    if (request && oldLog && log.lastIncludedIndex > oldLog.lastIndex) ids.add(nameOf(request));
     if (!before) {
       for (const [client, { sequence }] of Object.entries(state.snapshot?.sessions ?? {})) {
-        names.add(nameOf({ client, sequence }));
+        ids.add(nameOf({ client, sequence }));
       }
     }
-    return names;
+    return ids;
   };
 }

@@ -9,7 +9,7 @@ export interface Operation {
   /** The client's sequence number for it. */
   readonly sequence: number;
   readonly command: string;
-  /** When the client first asked. */
+  /** When the client first sent the request. */
   readonly invoked: number;
   /** When it was first answered. Absent if it is pending: it may take effect at any time after its invocation, or never. */
   readonly answered?: number;
@@ -29,7 +29,7 @@ export const asPending = ({ client, sequence, command, invoked }: Operation): Op
   invoked,
 });
 
-/** The display name of an operation: `K2 #3` is the third request of client K2. */
+/** The ID of an operation, which is also shown to users: `K2 #3` is the third request of client K2. */
 export const nameOf = ({ client, sequence }: Partial<ClientCommand>): string =>
   `${client} #${sequence}`;
 
@@ -42,9 +42,9 @@ export function sayClientOutcome(command: string, result: string | null): string
     const key = command.slice(0, -1);
     return result === null ? `read that ${key} has no value` : `read ${key} = ${result}`;
   }
-  const told = `was told that ${command} is`;
-  if (command.includes('+=')) return `${told} done and gave ${result ?? 'none'}`;
-  return `${told} ${result === 'no' ? 'refused' : 'done'}`;
+  const prefix = `was told that ${command} is`;
+  if (command.includes('+=')) return `${prefix} done and gave ${result ?? 'none'}`;
+  return `${prefix} ${result === 'no' ? 'refused' : 'done'}`;
 }
 
 /** The client request in an event; undefined for any other event. */

@@ -4,7 +4,7 @@
 // There are two ways to write one:
 // - `everyStep` checks each step as it comes. An exhaustive search restarts it for each step of a node, so there it
 //   knows nothing of the rest of the run.
-// - `agreement` lists what each step claims, and no two claims may contradict each other. An exhaustive search remembers claims,
+// - `claimsAgree` lists what each step claims, and no two claims may contradict each other. An exhaustive search remembers claims,
 //   so this is the way for a property that it must check across nodes or across a whole run.
 //
 // A property sees only steps that happened, and has no way to ask a node what it would do. If a mistake shows only in a rare
@@ -46,7 +46,7 @@ export interface MessageOrigin {
   readonly sender: NodeState;
   /** If the message is an RPC reply: the requester's state when it sent the request. */
   readonly asked?: NodeState;
-  /** What the sender handled in that step, and its state before it. */
+  /** The event that the sender handled in the sending step, and its state before that step. */
   readonly handled?: NodeEvent | undefined;
   readonly senderBefore?: NodeState | undefined;
 }
@@ -138,7 +138,7 @@ function watchClaims<F extends Claim>({ shows, contradicted }: ClaimInvariant<F>
   const known = new Map<string, { readonly step: number; readonly claim: F }>();
   /** The claims in `known`, cached until it changes. */
   let claims: readonly F[] | undefined;
-  const conflict = (claim: F): Conflict<F> | undefined => {
+  const findConflict = (claim: F): Conflict<F> | undefined => {
     if (contradicted) {
       claims ??= [...known.values()].map((each) => each.claim);
       return contradicted(claims, claim);
@@ -149,10 +149,10 @@ function watchClaims<F extends Claim>({ shows, contradicted }: ClaimInvariant<F>
   return (now, before) => {
     const { step } = now;
     for (const claim of shows(now, before)) {
-      const found = conflict(claim);
-      if (found) {
-        const { by, earlier = by.says, later = claim.says } = found;
-        return [{ step: known.get(by.about)?.step ?? step, says: earlier }, later];
+      const conflict = findConflict(claim);
+      if (conflict) {
+        const { by: knownClaim, earlier = knownClaim.says, later = claim.says } = conflict;
+        return [{ step: known.get(knownClaim.about)?.step ?? step, says: earlier }, later];
       }
       if (known.get(claim.about)?.claim.is === claim.is) continue;
       known.set(claim.about, { step, claim });
@@ -171,9 +171,9 @@ type StepCheck =
 export const everyStep = ({
   breaks,
   watch,
-  ...about
+  ...description
 }: Description & Pick<Property, 'needsHistory' | 'isAboutDisks'> & StepCheck): Property => ({
-  ...about,
+  ...description,
   watch: breaks ? () => breaks : watch,
 });
 

@@ -31,15 +31,15 @@ export function sayVoterCount(
   nodes: ReadonlySet<NodeId>,
 ): string {
   const [group = [], other] = groups;
-  const some = countIn(group, nodes);
+  const count = countIn(group, nodes);
   return other
-    ? `in the joint configuration, of the ${what} ${sayVoters([group])}, ${some}, and of ${sayVoters([other])}, ${countIn(other, nodes)}`
-    : `of ${group.length} ${group.length === 1 ? what.replace(/s$/, '') : what}, ${some}`;
+    ? `in the joint configuration, of the ${what} ${sayVoters([group])}, ${count}, and of ${sayVoters([other])}, ${countIn(other, nodes)}`
+    : `of ${group.length} ${group.length === 1 ? what.replace(/s$/, '') : what}, ${count}`;
 }
 
 export const isSameConfiguration = (one: Configuration, other: Configuration): boolean =>
   one.length === other.length &&
-  one.every((group, place) => group.toSorted().join() === other[place]?.toSorted().join());
+  one.every((group, index) => group.toSorted().join() === other[index]?.toSorted().join());
 
 /**
  * True if `next` may directly follow `before`: it enters or leaves joint consensus, or adds or removes at most one voter. In each
@@ -60,12 +60,15 @@ export function isSafeTransition(before: Configuration, next: Configuration): bo
  * If it has already discarded such an entry, its snapshot has the configuration.
  */
 export function configurationsIn({ state }: NodeStep, before?: NodeStep): Configuration[] {
-  const was = before?.state ?? state;
+  const oldState = before?.state ?? state;
   const log = logOf(state);
-  const next = logOf(was).lastIndex + 1;
-  const added = [...log.entriesFrom(next), log.lastIncludedIndex >= next ? state.snapshot : null];
-  const between = added.map((each) => each?.configuration).filter((each) => !!each);
-  return [groupsOf(state), groupsOf(was), ...(state.configuration ? between : [])];
+  const next = logOf(oldState).lastIndex + 1;
+  const newRecords = [
+    ...log.entriesFrom(next),
+    log.lastIncludedIndex >= next ? state.snapshot : null,
+  ];
+  const intermediate = newRecords.map((each) => each?.configuration).filter((each) => !!each);
+  return [groupsOf(state), groupsOf(oldState), ...(state.configuration ? intermediate : [])];
 }
 
 /** True for a quorum of any configuration of the step, since a node may count first and then change it. */
@@ -75,7 +78,7 @@ export const isQuorumInStep = (
   before?: NodeStep,
 ): boolean => configurationsIn(now, before).some((groups) => isMajority(groups, nodes));
 
-/** Made on first use, because that is slow, and a correct node never needs it. */
+/** Joins node IDs with "or". It is created on first use, because that is slow, and a correct node never needs it. */
 let orListFormat: Intl.ListFormat | undefined;
 
 /**

@@ -45,11 +45,11 @@ export const decidesCommits = (now: NodeStep, before: NodeStep | undefined): boo
 
 /** The election restriction (§5.4.1): whether the candidate's log is at least as up to date as the voter's. */
 export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {
-  const theirs = logOf(candidate);
-  const mine = logOf(voter);
-  return theirs.lastTerm === mine.lastTerm
-    ? theirs.lastIndex >= mine.lastIndex
-    : theirs.lastTerm > mine.lastTerm;
+  const candidateLog = logOf(candidate);
+  const voterLog = logOf(voter);
+  return candidateLog.lastTerm === voterLog.lastTerm
+    ? candidateLog.lastIndex >= voterLog.lastIndex
+    : candidateLog.lastTerm > voterLog.lastTerm;
 }
 
 /** Describes the end of a log: `3 with term 2`. The index alone would make two different logs read the same. */
@@ -86,13 +86,13 @@ export const isGrantedVote = (message: Message): boolean =>
   !isPreVote(message) &&
   field(message, 'voteGranted') === true;
 
-/** The term that a message names, or else that of its sender. */
+/** A message's term, or its sender's if the message has none. */
 export const termIn = (message: Message, sender: NodeState): number =>
   Number(field(message, 'term') ?? termOf(sender));
 
 /**
  * Describes a vote: `A votes for B in term 2`. If a faulty voter's message names another term, it says so, because the vote counts
- * in that one.
+ * in the message's term.
  */
 export function saySentVote(message: Message, voter: NodeState, candidate = message.to): string {
   const says = `${voter.id} votes for ${candidate} in term ${termOf(voter)}`;
@@ -106,21 +106,21 @@ export function saySentVote(message: Message, voter: NodeState, candidate = mess
  * `trackTransferElections`.
  */
 export class TransferTargets {
-  private readonly chosen = new Set<string>();
+  private readonly targets = new Set<string>();
 
   see(now: NodeStep, before: NodeStep | undefined): void {
     const { node, state: after, lost: state = after, event, interrupted = event } = now;
     if (interrupted?.type === 'TimeoutNow' && isMessage(interrupted))
-      this.chosen.add(`${node} ${termIn(interrupted, before?.state ?? state)}`);
-    // A leader may have a message of its own to tell its successor.
-    const isAsked = interrupted?.type === 'TransferLeadership' && 'target' in interrupted;
-    if (isAsked && state.role === 'leader')
-      this.chosen.add(`${interrupted.target} ${termOf(state)}`);
+      this.targets.add(`${node} ${termIn(interrupted, before?.state ?? state)}`);
+    // Record the target at the request, too, because a design may use another message than TimeoutNow.
+    const isTransferRequest = interrupted?.type === 'TransferLeadership' && 'target' in interrupted;
+    if (isTransferRequest && state.role === 'leader')
+      this.targets.add(`${interrupted.target} ${termOf(state)}`);
   }
 
   /** Whether the leader of this term has chosen the node. */
   has(id: NodeId, term: number): boolean {
-    return this.chosen.has(`${id} ${term}`);
+    return this.targets.has(`${id} ${term}`);
   }
 }
 
@@ -129,17 +129,18 @@ export function trackTransferElections(): (
   now: NodeStep,
   before: Pick<NodeStep, 'state'> | undefined,
 ) => boolean {
-  /** Each such election: its candidate and its term. */
-  const begun = new Set<string>();
+  /** By candidate and term. */
+  const transferElections = new Set<string>();
   return ({ node, event, interrupted = event, received, state }, before) => {
     // If the node crashed before it wrote the new term, it has not begun this election.
     const isNewTerm = before && termOf(state) > termOf(before.state);
-    if (interrupted?.type === 'TimeoutNow' && isNewTerm) begun.add(`${node} ${termOf(state)}`);
-    const asks = event?.type === 'RequestVote' && !isPreVote(event);
+    if (interrupted?.type === 'TimeoutNow' && isNewTerm)
+      transferElections.add(`${node} ${termOf(state)}`);
+    const isVoteRequest = event?.type === 'RequestVote' && !isPreVote(event);
     return (
-      asks &&
+      isVoteRequest &&
       received !== undefined &&
-      begun.has(`${received.sender.id} ${termOf(received.sender)}`)
+      transferElections.has(`${received.sender.id} ${termOf(received.sender)}`)
     );
   };
 }

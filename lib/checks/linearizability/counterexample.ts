@@ -38,21 +38,22 @@ export function findCounterexample(
   budget = unlimited,
 ): MinimalCounterexample {
   const at = findFirstViolation(operations, budget);
-  const known = historyUpTo(operations, at);
+  const prefix = historyUpTo(operations, at);
   const contradicts = (kept: readonly Operation[]) =>
-    contradictory(kept, without(known, kept), budget);
+    contradictory(kept, without(prefix, kept), budget);
   // Most contradictions are with what happened just before.
-  const latest = [...known].sort((a, b) => lastPositionOf(b) - lastPositionOf(a));
+  const newestFirst = [...prefix].sort((a, b) => lastPositionOf(b) - lastPositionOf(a));
   let recentCount = 1;
-  while (recentCount < latest.length && !contradicts(latest.slice(0, recentCount)))
+  while (recentCount < newestFirst.length && !contradicts(newestFirst.slice(0, recentCount)))
     recentCount *= 2;
-  const recent = latest.slice(0, recentCount);
-  // Which operations are tried first decides which of several smallest parts is found.
-  const late = findMinimalSubset(contradicts, [], false, recent);
-  const early = findMinimalSubset(contradicts, [], false, recent.reverse());
-  const smallest = early.length < late.length ? early : late;
-  const part = known.filter((operation) => smallest.includes(operation));
-  const others = without(known, part);
+  const recent = newestFirst.slice(0, recentCount);
+  // The order of the candidates decides which minimal subset is found, so try both orders and keep the smaller result.
+  const preferringNewest = findMinimalSubset(contradicts, [], false, recent);
+  const preferringOldest = findMinimalSubset(contradicts, [], false, recent.reverse());
+  const smallest =
+    preferringOldest.length < preferringNewest.length ? preferringOldest : preferringNewest;
+  const part = prefix.filter((operation) => smallest.includes(operation));
+  const others = without(prefix, part);
   const facts = findWeakestFacts(part, others, budget);
   const unexplained = unexplainedOf(facts);
   const key = keyIn(unexplained.command);
@@ -92,7 +93,7 @@ export const contradictory = (
   budget = unlimited,
 ): boolean => !findLinearization(operations, others, budget);
 
-/** A minimal subset of the candidates that is enough together with `kept`. `isQuorumInStep` must be monotonic (QuickXplain, Junker 2004). */
+/** A minimal subset of the candidates that is enough together with `kept`. `isEnough` must be monotonic (QuickXplain, Junker 2004). */
 function findMinimalSubset(
   isEnough: (kept: readonly Operation[]) => boolean,
   kept: readonly Operation[],
@@ -138,11 +139,13 @@ function findWeakestFacts(
   budget: Budget,
 ): readonly OperationFact[] {
   const facts = part.map((operation): OperationFact => ({ operation, known: 'result' }));
-  for (const [at, { operation }] of facts.entries()) {
+  for (const [index, { operation }] of facts.entries()) {
     for (const known of ['once', 'invoked', 'answered'] as const) {
-      const weaker = facts.map((fact, place) => (place === at ? { operation, known } : fact));
+      const weaker = facts.map((fact, otherIndex) =>
+        otherIndex === index ? { operation, known } : fact,
+      );
       if (!contradictory(weaker.map(reduceToFact), others, budget)) continue;
-      facts[at] = { operation, known };
+      facts[index] = { operation, known };
       break;
     }
   }
@@ -152,8 +155,8 @@ function findWeakestFacts(
 /** An operation, reduced to what the fact says about it. */
 function reduceToFact({ operation, known }: OperationFact): Operation {
   const { answered } = operation;
-  const asked = asPending(operation);
-  if (known === 'once') return { ...asked, invoked: -Infinity };
-  if (known === 'invoked' || answered === undefined) return asked;
-  return known === 'answered' ? { ...asked, answered } : operation;
+  const pending = asPending(operation);
+  if (known === 'once') return { ...pending, invoked: -Infinity };
+  if (known === 'invoked' || answered === undefined) return pending;
+  return known === 'answered' ? { ...pending, answered } : operation;
 }

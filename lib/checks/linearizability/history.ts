@@ -12,18 +12,17 @@ import { findLinearization, unlimited } from './search.ts';
  * are pending: the problem is NP-complete (Gibbons and Korach 1997). So with a budget, a method may throw Undecided.
  */
 export class KeyHistory {
-  /** The operations by name, such as `K2 #3`. */
+  /** The operations by ID, such as `K2 #3`. */
   readonly operations = new Map<string, Operation>();
   /** The state at the end of the linearization. */
   private state: KeyValues = {};
   /** The results that the linearization assumes for the pending operations in it. */
   private assumed = new Map<string, string | null>();
 
-  /** `first` is the write that gave the key its initial value. */
-  constructor(first?: Operation) {
-    if (!first) return;
-    this.invoke(first);
-    this.adopt([first]);
+  constructor(initialWrite?: Operation) {
+    if (!initialWrite) return;
+    this.invoke(initialWrite);
+    this.adopt([initialWrite]);
   }
 
   invoke(operation: Operation): void {
@@ -32,11 +31,11 @@ export class KeyHistory {
 
   /** Adds the latest answer. False if the history is no longer linearizable. */
   answer(operation: Required<Operation>, budget = unlimited): boolean {
-    const name = nameOf(operation);
-    this.operations.set(name, operation);
-    const assumed = this.assumed.get(name);
-    if (assumed === operation.result) return true;
-    if (assumed === undefined) {
+    const id = nameOf(operation);
+    this.operations.set(id, operation);
+    const assumedResult = this.assumed.get(id);
+    if (assumedResult === operation.result) return true;
+    if (assumedResult === undefined) {
       const { store, result } = execute(this.state, operation.command);
       if (result === operation.result) {
         this.state = store;
@@ -48,9 +47,9 @@ export class KeyHistory {
 
   /** Removes an operation that certainly never took effect. False if the history is not linearizable without it. */
   withdraw(operation: Operation, budget = unlimited): boolean {
-    const name = nameOf(operation);
-    this.operations.delete(name);
-    return !this.assumed.has(name) || this.search(budget);
+    const id = nameOf(operation);
+    this.operations.delete(id);
+    return !this.assumed.has(id) || this.search(budget);
   }
 
   private search(budget: Budget): boolean {

@@ -13,21 +13,21 @@ import { findCounterexample } from './counterexample.ts';
 /** Each key is checked separately, because linearizability is local: a history is linearizable if and only if that of each key is. */
 export class LinearizabilityMonitor {
   private readonly keys = new Map<string, KeyHistory>();
-  /** The history that each operation belongs to, by the operation's name. */
+  /** The history that each operation belongs to, by operation ID. */
   private readonly histories = new Map<string, KeyHistory>();
   private anonymousCount = 0;
-  private applied = 0;
+  private highestLastApplied = 0;
 
   /** Accounts for a node's initial state, which comes from operations before the run. */
   start(state: NodeState): void {
     const { lastApplied = 0 } = state;
-    if (lastApplied > this.applied) {
-      this.applied = lastApplied;
+    if (lastApplied > this.highestLastApplied) {
+      this.highestLastApplied = lastApplied;
       const { machine = {}, sessions = {} }: Partial<Snapshot> = state;
       for (const [key, value] of Object.entries(machine)) {
         const command = `${key}=${value}`;
-        const set = { client: 'before', sequence: 1, command, invoked: 0, answered: 0 };
-        this.keys.set(key, new KeyHistory({ ...set, result: value }));
+        const initialWrite = { client: 'before', sequence: 1, command, invoked: 0, answered: 0 };
+        this.keys.set(key, new KeyHistory({ ...initialWrite, result: value }));
       }
       // A retry of a command from before the run is no new operation.
       for (const [client, { sequence }] of Object.entries(sessions)) {
@@ -53,32 +53,32 @@ export class LinearizabilityMonitor {
     | undefined {
     const request = requestIn(event ?? interrupted);
     if (request) {
-      // A command for which no client is named is an operation of its own, and never answered.
+      // A command without a client ID is an operation of its own, and is never answered.
       const { command, client = 'somebody', sequence = ++this.anonymousCount } = request;
       const operation = { client, sequence, command, invoked: step };
       if (!this.histories.has(nameOf(operation))) this.invoke(operation);
     }
     for (const effect of effects) {
       if (effect.type !== 'answer' || !effect.applied || effect.result === undefined) continue;
-      const known = this.histories.get(nameOf(effect));
-      const operation = known?.operations.get(nameOf(effect));
+      const history = this.histories.get(nameOf(effect));
+      const operation = history?.operations.get(nameOf(effect));
       // Only the first answer counts.
-      if (!known || !operation || operation.answered !== undefined) continue;
-      if (!known.answer({ ...operation, answered: step, result: effect.result }))
-        return findCounterexample([...known.operations.values()]);
+      if (!history || !operation || operation.answered !== undefined) continue;
+      if (!history.answer({ ...operation, answered: step, result: effect.result }))
+        return findCounterexample([...history.operations.values()]);
     }
     return undefined;
   }
 
   private historyOf(key: string): KeyHistory {
-    const known = this.keys.get(key) ?? new KeyHistory();
-    this.keys.set(key, known);
-    return known;
+    const history = this.keys.get(key) ?? new KeyHistory();
+    this.keys.set(key, history);
+    return history;
   }
 
   private invoke(operation: Operation): void {
-    const known = this.historyOf(keyIn(operation.command));
-    this.histories.set(nameOf(operation), known);
-    known.invoke(operation);
+    const history = this.historyOf(keyIn(operation.command));
+    this.histories.set(nameOf(operation), history);
+    history.invoke(operation);
   }
 }

@@ -13,7 +13,7 @@ export interface OperationFact {
   readonly known: 'result' | 'answered' | 'invoked' | 'once';
 }
 
-/** The last answer whose result the contradiction needs. Throws when there is none: without a result nothing contradicts. */
+/** The last-answered operation whose result the contradiction needs. Every contradiction needs a result, so this throws if there is none. */
 export function unexplainedOf(facts: readonly OperationFact[]): Operation {
   const results = facts.filter(({ known }) => known === 'result').map(({ operation }) => operation);
   const [first, ...more] = results;
@@ -25,27 +25,29 @@ export function unexplainedOf(facts: readonly OperationFact[]): Operation {
 }
 
 /** `K2 read x = 1 (request 3), although K1 was told that x=2 is done (request 2) before K2 asked.` */
-export function reasonOf(facts: readonly OperationFact[], main: Operation): string {
-  const others = facts.filter(({ operation }) => operation !== main);
-  const told = sayAnswer(main);
+export function reasonOf(facts: readonly OperationFact[], unexplained: Operation): string {
+  const others = facts.filter(({ operation }) => operation !== unexplained);
+  const answerText = sayAnswer(unexplained);
   if (others.length === 0) {
-    return `${told}, and no order of the commands on ${keyIn(main.command)} gives that.`;
+    return `${answerText}, and no order of the commands on ${keyIn(unexplained.command)} gives that.`;
   }
-  const before = others.filter(
-    ({ operation, known }) => needsAnswer(known) && precedes(operation, main),
+  const preceding = others.filter(
+    ({ operation, known }) => needsAnswer(known) && precedes(operation, unexplained),
   );
-  const rest = others.filter((fact) => !before.includes(fact));
+  const rest = others.filter((fact) => !preceding.includes(fact));
   const clauses = [
-    ...(before.length > 0 ? [`${sayInOrder(before)} ${sayBeforeRequest(before, main)}`] : []),
-    ...rest.map((fact) => sayOtherOperation(fact, main)),
+    ...(preceding.length > 0
+      ? [`${sayInOrder(preceding)} ${sayBeforeRequest(preceding, unexplained)}`]
+      : []),
+    ...rest.map((fact) => sayOtherOperation(fact, unexplained)),
   ];
-  return `${told}, although ${clauses.join(', and ')}.`;
+  return `${answerText}, although ${clauses.join(', and ')}.`;
 }
 
 /** `before K2 asked`, without repeating the name if it was K2 who was told. */
-function sayBeforeRequest(before: readonly OperationFact[], { client }: Operation): string {
-  const own = before.filter(({ operation }) => operation.client === client);
-  if (own.length === before.length) return 'before asking again';
+function sayBeforeRequest(preceding: readonly OperationFact[], { client }: Operation): string {
+  const own = preceding.filter(({ operation }) => operation.client === client);
+  if (own.length === preceding.length) return 'before asking again';
   return `before ${client} asked${own.length > 0 ? ' again' : ''}`;
 }
 
@@ -65,25 +67,25 @@ function sayInOrder(facts: readonly OperationFact[]): string {
     .map(({ operation }) => operation)
     .sort((a, b) => answerTimeOf(a) - answerTimeOf(b));
   return operations
-    .map((operation, at) => {
-      const before = operations[at - 1];
-      const joined = !before ? '' : precedes(before, operation) ? ', then ' : ' and ';
-      return joined + sayAnswer(operation);
+    .map((operation, index) => {
+      const previous = operations[index - 1];
+      const separator = !previous ? '' : precedes(previous, operation) ? ', then ' : ' and ';
+      return separator + sayAnswer(operation);
     })
     .join('');
 }
 
-/** What is known of an operation that was not over before the main one began. */
-function sayOtherOperation({ operation, known }: OperationFact, main: Operation): string {
+/** Describes an operation that is not known to precede the unexplained one. */
+function sayOtherOperation({ operation, known }: OperationFact, unexplained: Operation): string {
   const { client, command, invoked } = operation;
-  const named = `${command} (${nameOf(operation)})`;
+  const label = `${command} (${nameOf(operation)})`;
   switch (known) {
     case 'once':
-      return `${named} can have happened only once`;
+      return `${label} can have happened only once`;
     case 'invoked':
-      return precedes(main, operation)
-        ? `${client} asked for ${named} only after that`
-        : `${client} asked for ${named} only at ${invoked}`;
+      return precedes(unexplained, operation)
+        ? `${client} asked for ${label} only after that`
+        : `${client} asked for ${label} only at ${invoked}`;
     case 'answered':
     case 'result':
       return `${sayAnswer(operation)} meanwhile`;

@@ -9,7 +9,7 @@ import type { Operation } from '../operation.ts';
 interface PartialLinearization {
   /** How many answers it explains. */
   readonly explained: number;
-  /** Its number in `States`. */
+  /** The state of the key at its end, as numbered by `States`. */
   readonly state: number;
   /** The operations that are already linearized although their answers come later. */
   readonly early: readonly number[];
@@ -88,22 +88,22 @@ export function findLinearization(
       if (isAnswered) early = inserted(early, number);
       else if (!isFree) assumed = inserted(assumed, number);
       if (!isFree) moment = Math.max(moment, operation.invoked);
-      let passed = 0;
-      while (early[passed] === explained) {
-        passed += 1;
+      let newlyExplainedCount = 0;
+      while (early[newlyExplainedCount] === explained) {
+        newlyExplainedCount += 1;
         explained += 1;
       }
-      if (passed > 0) early = early.slice(passed);
+      if (newlyExplainedCount > 0) early = early.slice(newlyExplainedCount);
       return { explained, state, early, assumed, moment, last: number, next: 0 };
     }
   }
 
-  /** Memoization. False if the search has seen the same answers and state with a subset of these assumptions, which subsumes this one. */
+  /** Memoization. False if the search has already reached the same answers and state with a subset of these assumptions. */
   function isNew({ explained, early, state, assumed }: PartialLinearization): boolean {
-    const same = `${explained} ${state} ${early.join()}`;
-    const others = seen.get(same);
+    const key = `${explained} ${state} ${early.join()}`;
+    const others = seen.get(key);
     budget.steps -= others?.length ?? 0;
-    if (!others) seen.set(same, [assumed]);
+    if (!others) seen.set(key, [assumed]);
     else if (others.some((other) => other.every((each) => assumed.includes(each)))) return false;
     else others.push(assumed);
     return true;
@@ -116,20 +116,23 @@ function candidatesOf(
   pending: readonly Operation[],
   free: readonly Operation[],
 ): readonly (readonly number[])[] {
-  const known = [...answered, ...pending].map((operation, number) => ({ operation, number }));
-  known.sort((a, b) => a.operation.invoked - b.operation.invoked);
-  let begun = 0;
+  const byInvocation = [...answered, ...pending].map((operation, number) => ({
+    operation,
+    number,
+  }));
+  byInvocation.sort((a, b) => a.operation.invoked - b.operation.invoked);
+  let invokedCount = 0;
   let open: readonly number[] = [];
   let moment = -Infinity;
-  return answered.map(({ invoked, answered: answer = 0 }, at) => {
+  return answered.map(({ invoked, answered: answer = 0 }, answerIndex) => {
     const more: number[] = [];
-    for (; begun < known.length; begun++) {
-      const next = known[begun];
+    for (; invokedCount < byInvocation.length; invokedCount++) {
+      const next = byInvocation[invokedCount];
       if (!next || next.operation.invoked > answer) break;
       more.push(next.number);
     }
-    open = [...open.filter((number) => number >= at), ...more].sort((a, b) => a - b);
-    const others = inProgress(free, moment, answer).map((number) => known.length + number);
+    open = [...open.filter((number) => number >= answerIndex), ...more].sort((a, b) => a - b);
+    const others = inProgress(free, moment, answer).map((number) => byInvocation.length + number);
     moment = Math.max(moment, invoked);
     return [...open, ...others];
   });
@@ -182,8 +185,8 @@ class States {
     this.operations = operations;
     this.answeredCount = answeredCount;
     const values = new Set<string>();
-    for (const [at, { command, result }] of operations.entries()) {
-      if (at < answeredCount && typeof result === 'string') values.add(result);
+    for (const [index, { command, result }] of operations.entries()) {
+      if (index < answeredCount && typeof result === 'string') values.add(result);
       const expected = expectedBy(command);
       if (expected !== undefined) values.add(expected);
     }
@@ -193,26 +196,27 @@ class States {
 
   /** The state after an operation; undefined if its recorded result is impossible in this state. */
   after(state: number, operation: number): number | undefined {
-    const step = state * this.operations.length + operation;
-    const known = this.successors.get(step);
-    if (known !== undefined || this.successors.has(step)) return known;
-    const { command = '', result: told } = this.operations[operation] ?? {};
+    const key = state * this.operations.length + operation;
+    const cached = this.successors.get(key);
+    if (cached !== undefined || this.successors.has(key)) return cached;
+    const { command = '', result: recordedResult } = this.operations[operation] ?? {};
     const { store, result } = execute(this.states[state] ?? {}, command);
-    const isOther = operation < this.answeredCount && told !== undefined && told !== result;
-    const next = isOther ? undefined : this.numberOf(store);
-    this.successors.set(step, next);
+    const isMismatch =
+      operation < this.answeredCount && recordedResult !== undefined && recordedResult !== result;
+    const next = isMismatch ? undefined : this.numberOf(store);
+    this.successors.set(key, next);
     return next;
   }
 
   private numberOf(state: KeyValues): number {
     const [value] = Object.values(state);
-    const known = this.numbers.get(value);
-    if (known !== undefined) return known;
+    const cached = this.numbers.get(value);
+    if (cached !== undefined) return cached;
     // Appending can't turn a value into a known one unless it is a prefix of one, so all other values are equivalent.
-    const isOther = value !== undefined && !this.values.some((each) => each.startsWith(value));
-    const name = isOther ? null : value;
-    const number = this.numbers.get(name) ?? this.states.push(state) - 1;
-    this.numbers.set(name, number).set(value, number);
+    const isUnobserved = value !== undefined && !this.values.some((each) => each.startsWith(value));
+    const representative = isUnobserved ? null : value;
+    const number = this.numbers.get(representative) ?? this.states.push(state) - 1;
+    this.numbers.set(representative, number).set(value, number);
     return number;
   }
 }

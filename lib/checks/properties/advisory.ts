@@ -23,7 +23,7 @@ export function finishesAtOnce({ name, paper, conditions }: AnyEventRule): Prope
     says: `The rule ${name} does all that it can at once, and leaves nothing for the next event.`,
     breaks: ifCompleted(({ node, event, state }, before) => {
       const hasWork = (me: NodeState) => event && conditions.every((each) => each.holds(me, event));
-      // A scripted run may begin with work to do.
+      // A scripted run may begin with work left to do, so report only work that arose in this step.
       if (!hasWork(state) || hasWork(before)) return undefined;
       return [`${name} has more to do on ${node}`, `${node} ends its step`];
     }),
@@ -53,16 +53,21 @@ export const staleVoteIsClearedOnDisk = everyStep({
   says: 'A node that has not voted in its term has no vote after a restart, either.',
   isAboutDisks: true,
   watch() {
-    /** Each node's state after its latest event. What a disk means shows only at a restart. */
+    /** Each node's state after its latest event, to compare with the state that it recovers at a restart. */
     const latest = new Map<NodeId, NodeState>();
     return ({ node, state, event, lost, restarted }) => {
       if (event || lost) latest.set(node, lost ?? state);
-      const was = latest.get(node);
+      const previous = latest.get(node);
       const { votedFor } = state;
-      if (!restarted || !votedFor || was?.votedFor !== null || termOf(was) !== termOf(state))
+      if (
+        !restarted ||
+        !votedFor ||
+        previous?.votedFor !== null ||
+        termOf(previous) !== termOf(state)
+      )
         return undefined;
       return [
-        `${node} has not voted in term ${termOf(was)}`,
+        `${node} has not voted in term ${termOf(previous)}`,
         `${node} restarts with a vote for ${votedFor}`,
       ];
     };
@@ -75,13 +80,13 @@ export const diskIsCompacted = everyStep({
   says: 'A node that discards entries deletes them from its disk in the same step.',
   isAboutDisks: true,
   breaks: ifCompleted(({ node, state, diskAfter }, before) => {
-    const { lastIncludedIndex: discarded } = logOf(state);
-    if (!diskAfter || discarded <= logOf(before).lastIncludedIndex) return undefined;
-    const { lastIncludedIndex: onDisk } = logOf(diskAfter.latest);
-    return onDisk < discarded
+    const { lastIncludedIndex: lastDiscardedIndex } = logOf(state);
+    if (!diskAfter || lastDiscardedIndex <= logOf(before).lastIncludedIndex) return undefined;
+    const { lastIncludedIndex: lastDiscardedOnDisk } = logOf(diskAfter.latest);
+    return lastDiscardedOnDisk < lastDiscardedIndex
       ? [
-          `${node} discards its entries up to ${discarded}`,
-          `the log on its disk begins at ${onDisk + 1}`,
+          `${node} discards its entries up to ${lastDiscardedIndex}`,
+          `the log on its disk begins at ${lastDiscardedOnDisk + 1}`,
         ]
       : undefined;
   }),

@@ -8,17 +8,17 @@ import { messagesIn } from '../effects.ts';
 import { everyStep, ifCompleted } from '../property.ts';
 import { field, hasResigned, ledBefore, termOf } from '../steps.ts';
 
-/** A heuristic for livelock, since a node that counts its messages never repeats a state: this many round trips without progress. */
-const endlessRoundTrips = 30;
+/** This many round trips without progress count as a livelock. Looking for a cycle would miss a node that counts its messages. */
+const livelockRoundTrips = 30;
 
 /** An AppendEntries that a leader sent in answer to a reply. */
 interface FollowUp {
   readonly step: number;
-  /** The follower when it sent that reply. */
+  /** The follower's state when it sent the reply. */
   readonly follower: NodeState;
   /** How many round trips in a row have made no progress, and the step before the first of them. */
   readonly fruitlessTrips: number;
-  readonly since: number;
+  readonly sinceStep: number;
 }
 
 const progressOf = (leader: NodeState, follower: NodeState) => [
@@ -35,43 +35,45 @@ export const replicationHasNoLivelock = everyStep({
     const followUps = new WeakMap<NodeEvent, FollowUp>();
     return ifCompleted(({ step, node, state, event, received, effects }, before) => {
       if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received) return undefined;
-      // Endless rejections are caught elsewhere: the leader misses a goal that needs log repair.
+      // Skip rejections. If they never end, the leader fails a liveness goal that needs log repair.
       if (field(event, 'success') === false) return undefined;
-      const { sender: follower, senderBefore, asked, handled } = received;
+      const { sender: follower, senderBefore, asked: requester, handled: request } = received;
       const message = messagesIn(effects).find(
         ({ type, to }) => type === 'AppendEntries' && to === follower.id,
       );
       if (!message) return undefined;
-      const last = handled && followUps.get(handled);
+      const previous = request && followUps.get(request);
       const isFruitless =
-        last && asked && sameContent(progressOf(asked, last.follower), progressOf(state, follower));
-      const { fruitlessTrips, since } = isFruitless
-        ? { fruitlessTrips: last.fruitlessTrips + 1, since: last.since }
-        : { fruitlessTrips: 0, since: step };
-      followUps.set(message, { step, follower, fruitlessTrips, since });
+        previous &&
+        requester &&
+        sameContent(progressOf(requester, previous.follower), progressOf(state, follower));
+      const { fruitlessTrips, sinceStep } = isFruitless
+        ? { fruitlessTrips: previous.fruitlessTrips + 1, sinceStep: previous.sinceStep }
+        : { fruitlessTrips: 0, sinceStep: step };
+      followUps.set(message, { step, follower, fruitlessTrips, sinceStep });
       if (!isFruitless) return undefined;
-      const answered = `${node} answers a reply of ${follower.id} with another AppendEntries`;
+      const saysFollowUp = `${node} answers a reply of ${follower.id} with another AppendEntries`;
       // Steps are deterministic, so a round trip that ends in the state in which it began can repeat forever: a livelock.
       const isCycle = sameContent(
         [message, before, state, follower],
-        [handled, asked, asked, senderBefore],
+        [request, requester, requester, senderBefore],
       );
       if (isCycle) {
         return [
-          { step: last.step, says: answered },
+          { step: previous.step, says: saysFollowUp },
           `one round trip later, neither node has changed, and ${node} sends the same again`,
         ];
       }
-      if (fruitlessTrips < endlessRoundTrips) return undefined;
+      if (fruitlessTrips < livelockRoundTrips) return undefined;
       return [
-        { step: since, says: answered },
+        { step: sinceStep, says: saysFollowUp },
         `${fruitlessTrips} round trips later, nothing more is stored or committed, and ${node} sends yet another`,
       ];
     });
   },
 });
 
-/** Some leaders recover from a nextIndex that is out of range. They get this many round trips to do so. */
+/** How many round trips a leader gets to bring an out-of-range nextIndex back into range. */
 export const roundTripsToRecover = 10;
 
 export const nextIndexIsInRange = everyStep({
@@ -80,34 +82,35 @@ export const nextIndexIsInRange = everyStep({
   says: 'nextIndex is at least 1, and at most one more than the last index of the leader.',
   needsHistory: true,
   watch() {
-    /** By leader and follower, while nextIndex is wrong: the round trips so far, and how many there were before each message. */
+    /** By leader and follower, while nextIndex is out of range: the round trips so far, and their count when each message was sent. */
     const outOfRange = new Map<
       string,
-      { trips: number; readonly sentAfter: WeakMap<NodeEvent, number> }
+      { trips: number; readonly tripsAtSend: WeakMap<NodeEvent, number> }
     >();
     return ifCompleted(({ node, state, event, received, effects }, before) => {
       if (state.role !== 'leader') return undefined;
-      const end = logOf(state).lastIndex + 1;
+      const maxNextIndex = logOf(state).lastIndex + 1;
       for (const [peer, index] of Object.entries(state.nextIndex ?? {})) {
-        if (!(index < 1 || index > end)) {
+        if (!(index < 1 || index > maxNextIndex)) {
           if (outOfRange.size > 0) outOfRange.delete(`${node} ${peer}`);
           continue;
         }
-        const range = `the next entry of ${node} has index ${end}, and the first has index 1`;
+        const range = `the next entry of ${node} has index ${maxNextIndex}, and the first has index 1`;
         const has = `${node} has nextIndex ${index} for ${peer}`;
         const isReply = event?.type === 'AppendEntriesReply' && received?.sender.id === peer;
         if (!isReply && before.nextIndex?.[peer] !== index) return [range, has];
         const key = `${node} ${peer}`;
-        const known = outOfRange.get(key) ?? {
+        const recovery = outOfRange.get(key) ?? {
           trips: 0,
-          sentAfter: new WeakMap<NodeEvent, number>(),
+          tripsAtSend: new WeakMap<NodeEvent, number>(),
         };
-        outOfRange.set(key, known);
+        outOfRange.set(key, recovery);
         const request = isReply ? received.handled : undefined;
-        if (request && known.sentAfter.get(request) === known.trips) known.trips++;
-        for (const message of messagesIn(effects)) known.sentAfter.set(message, known.trips);
-        if (known.trips >= roundTripsToRecover)
-          return [range, `${has}, and has had no valid one for ${known.trips} round trips`];
+        if (request && recovery.tripsAtSend.get(request) === recovery.trips) recovery.trips++;
+        for (const message of messagesIn(effects))
+          recovery.tripsAtSend.set(message, recovery.trips);
+        if (recovery.trips >= roundTripsToRecover)
+          return [range, `${has}, and has had no valid one for ${recovery.trips} round trips`];
       }
       return undefined;
     });
@@ -124,13 +127,13 @@ export const staleRejectionsDoNotDepose = everyStep({
       return undefined;
     if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received?.asked)
       return undefined;
-    const { sender, asked } = received;
+    const { sender, asked: requester } = received;
     const term = termOf(before);
-    if (field(event, 'success') === true || termOf(asked) >= term || termOf(sender) > term)
+    if (field(event, 'success') === true || termOf(requester) >= term || termOf(sender) > term)
       return undefined;
     return [
       `${node} leads term ${term}, and ${sender.id} knew no newer one when it replied`,
-      `${node} steps down when it receives ${sender.id}'s rejection of its AppendEntries of term ${termOf(asked)}`,
+      `${node} steps down when it receives ${sender.id}'s rejection of its AppendEntries of term ${termOf(requester)}`,
     ];
   }),
 });

@@ -35,34 +35,39 @@ export const leadersHearQuorum = everyStep({
     return ({ node, state, event, effects, isRunning }, before) => {
       if (state.role !== 'leader' || !event || !before) return undefined;
       const groups = groupsOf(state);
-      const leader = leaders.get(node);
+      const leadership = leaders.get(node);
       // A leader may start counting again when the voters change.
       if (
-        !leader ||
+        !leadership ||
         !ledBefore(before.state, state) ||
         !isSameConfiguration(groupsOf(before.state), groups)
       ) {
         leaders.set(node, { timeouts: noTimeouts, heardAt: new Map() });
         return undefined;
       }
-      if (isMessage(event)) leader.heardAt.set(event.from, leader.timeouts);
-      const fired = timerNames.find((timer) => timeoutEvent[timer].type === event.type);
-      if (!fired) return undefined;
-      leader.timeouts = { ...leader.timeouts, [fired]: leader.timeouts[fired] + 1 };
-      // A leader that keeps its role but falls silent lets the others elect a new one, too.
+      if (isMessage(event)) leadership.heardAt.set(event.from, leadership.timeouts);
+      const firedTimer = timerNames.find((timer) => timeoutEvent[timer].type === event.type);
+      if (!firedTimer) return undefined;
+      leadership.timeouts = {
+        ...leadership.timeouts,
+        [firedTimer]: leadership.timeouts[firedTimer] + 1,
+      };
+      // Excuse a leader that falls silent instead of stepping down: the others can still elect a new leader.
       if (messagesIn(effects).length === 0) return undefined;
-      // A leader may tell the time by any timer that is running, and a scripted run may hold that one back.
-      const clocks = timerNames.filter((timer) => timer === fired || (isRunning?.(timer) ?? true));
-      const isRecent = (at = noTimeouts) =>
-        clocks.some((timer) => leader.timeouts[timer] - at[timer] < timeoutLimits[timer]);
-      const heard = new Set(
-        groups.flat().filter((id) => id === node || isRecent(leader.heardAt.get(id))),
+      // The leader may measure time by any running timer, and a scripted run may delay some, so all must have reached their limits.
+      const clocks = timerNames.filter(
+        (timer) => timer === firedTimer || (isRunning?.(timer) ?? true),
       );
-      const silent = groups.find((group) => !isMajority([group], heard));
-      if (!silent) return undefined;
+      const isRecent = (at = noTimeouts) =>
+        clocks.some((timer) => leadership.timeouts[timer] - at[timer] < timeoutLimits[timer]);
+      const recentVoters = new Set(
+        groups.flat().filter((id) => id === node || isRecent(leadership.heardAt.get(id))),
+      );
+      const silentGroup = groups.find((group) => !isMajority([group], recentVoters));
+      if (!silentGroup) return undefined;
       const joint = groups.length > 1 ? ' (one group of its joint configuration)' : '';
       return [
-        `${node} has heard from no majority of the voters ${sayVoters([silent])}${joint} for ${timeoutLimits.election} election timeouts`,
+        `${node} has heard from no majority of the voters ${sayVoters([silentGroup])}${joint} for ${timeoutLimits.election} election timeouts`,
         `${node} has not stepped down in all that time`,
       ];
     };

@@ -22,22 +22,22 @@ export const linearizability = everyStep({
   paper: '§8, thesis §6.3, §6.4',
   says: 'Each command seems to take effect in a single instant between its request and its answer.',
   watch() {
-    const watch = new LinearizabilityMonitor();
+    const monitor = new LinearizabilityMonitor();
     let newestLeader: NodeState | undefined;
     /** The latest state of each node in which no read was waiting. */
-    const idle = new Map<NodeId, NodeState>();
+    const idleStates = new Map<NodeId, NodeState>();
     return (now, before) => {
-      if (now.step === 0) watch.start(now.state);
+      if (now.step === 0) monitor.start(now.state);
       if (
         now.state.role === 'leader' &&
         (!newestLeader || termOf(now.state) > termOf(newestLeader))
       )
         newestLeader = now.state;
-      const beforeReads = idle.get(now.node);
-      if (!hasWaitingReads(now.state)) idle.set(now.node, now.state);
-      const found = watch.see(now);
-      if (!found) return undefined;
-      const { part, unexplained, reason } = found;
+      const beforeReads = idleStates.get(now.node);
+      if (!hasWaitingReads(now.state)) idleStates.set(now.node, now.state);
+      const counterexample = monitor.see(now);
+      if (!counterexample) return undefined;
+      const { part, unexplained, reason } = counterexample;
       const others = part.filter((each) => each !== unexplained);
       const hasWaited = before && hasWaitingReads(before.state) && isRead(unexplained.command);
       const oldRound = hasWaited ? sayStaleRound(now, beforeReads) : '';
@@ -71,11 +71,11 @@ function sayStaleRound({ node, event }: NodeStep, beforeReads: NodeState | undef
     : '';
 }
 
-/** The name of an operation; undefined when no client is named for it. */
-const nameIn = (about: Pick<CommandResult, 'client' | 'sequence'>): string | undefined =>
-  about.client === undefined ? undefined : nameOf(about);
+/** The ID of an operation, such as `K2 #3`; undefined if it has no client ID. */
+const operationIdIn = (request: Pick<CommandResult, 'client' | 'sequence'>): string | undefined =>
+  request.client === undefined ? undefined : nameOf(request);
 
-/** The latest request or answer. */
+/** Describes the latest request or answer among these operations. */
 function describeLatest(operations: readonly Operation[]): Fact {
   const facts = operations.map(({ client, command, invoked, answered, result }): Fact => {
     if (answered === undefined) return { step: invoked, says: `${client} asks: ${command}` };
@@ -89,7 +89,7 @@ function describeLatest(operations: readonly Operation[]): Fact {
 class ReferenceStateMachine {
   index = 0;
   store: KeyValues = {};
-  /** True once an entry was not executed, as a duplicate. */
+  /** True once an entry has been skipped as a duplicate. */
   hasSkipped = false;
   private readonly lastSequence = new Map<string, number>();
 
@@ -99,22 +99,22 @@ class ReferenceStateMachine {
     this.committed = committed;
   }
 
-  /** A node's next entry. If that was compacted before the run began, this first restores the snapshot that covers it. */
-  entryOf(state: NodeState, upTo: number): Entry | undefined {
-    const given = this.committed.initialSnapshots.find(
+  /** The next entry to execute, up to `upTo`. If it was compacted before the run began, this first restores the snapshot that covers it. */
+  nextEntry(state: NodeState, upTo: number): Entry | undefined {
+    const snapshot = this.committed.initialSnapshots.find(
       ({ lastIncludedIndex: end }) => end > this.index && end <= logOf(state).lastIncludedIndex,
     );
-    if (given) {
-      this.index = given.lastIncludedIndex;
-      this.store = given.machine;
-      for (const [client, { sequence }] of Object.entries(given.sessions ?? {}))
+    if (snapshot) {
+      this.index = snapshot.lastIncludedIndex;
+      this.store = snapshot.machine;
+      for (const [client, { sequence }] of Object.entries(snapshot.sessions ?? {}))
         this.lastSequence.set(client, sequence);
     }
     return this.index < upTo ? this.committed.entryAt(state, this.index + 1) : undefined;
   }
 
   /** Executes the entry at the next index. Returns its result, or undefined if the command was executed before. */
-  next({ command, client, sequence = 0 }: Entry): string | null | undefined {
+  executeNext({ command, client, sequence = 0 }: Entry): string | null | undefined {
     this.index += 1;
     if (client !== undefined) {
       if ((this.lastSequence.get(client) ?? 0) >= sequence) {
@@ -143,21 +143,23 @@ export const machineFollowsLog = everyStep({
   paper: '§2, §5.3, §8, thesis §6.3',
   says: 'The state machine holds the result of the applied entries.',
   watch() {
-    const nodes = new Map<NodeId, ReferenceStateMachine>();
+    const models = new Map<NodeId, ReferenceStateMachine>();
     const committed = new CommittedEntries();
     return (now, before) => {
       committed.see(now, before);
       const { node, state, lost, restarted } = now;
       const { lastApplied = 0 } = state;
-      if (restarted || lost) nodes.delete(node);
+      if (restarted || lost) models.delete(node);
       if (lost || !('machine' in state)) return undefined;
-      const known = nodes.get(node);
-      const isSame = before && Reflect.get(before.state, 'machine') === state.machine;
-      if (known?.index === lastApplied && isSame) return undefined;
+      const lastModel = models.get(node);
+      const isSameMachine = before && Reflect.get(before.state, 'machine') === state.machine;
+      if (lastModel?.index === lastApplied && isSameMachine) return undefined;
       const model =
-        known && known.index <= lastApplied ? known : new ReferenceStateMachine(committed);
-      nodes.set(node, model);
-      for (let entry; (entry = model.entryOf(state, lastApplied));) model.next(entry);
+        lastModel && lastModel.index <= lastApplied
+          ? lastModel
+          : new ReferenceStateMachine(committed);
+      models.set(node, model);
+      for (let entry; (entry = model.nextEntry(state, lastApplied));) model.executeNext(entry);
       const machine = machineOf(state);
       // Compare as text, and only our keys: a node may store numbers, or store something for a no-op.
       const isRight = Object.entries(model.store).every(
@@ -181,55 +183,62 @@ export const answersMatchFirstExecution = everyStep({
   says: 'A client gets the result that its command had when it was executed, no matter how late the answer is.',
   watch() {
     const results = new Map<string, { readonly result: string | null; readonly fact: Fact }>();
-    const nodes = new Map<NodeId, ReferenceStateMachine>();
+    const models = new Map<NodeId, ReferenceStateMachine>();
     const committed = new CommittedEntries();
     return (now, before) => {
       committed.see(now, before);
       const { step, node, state: after, lost, restarted, effects = [] } = now;
       const state = lost ?? after;
-      if (restarted) nodes.delete(node);
-      const model = nodes.get(node) ?? new ReferenceStateMachine(committed);
-      nodes.set(node, model);
+      if (restarted) models.delete(node);
+      const model = models.get(node) ?? new ReferenceStateMachine(committed);
+      models.set(node, model);
       const { lastApplied = 0 } = state;
-      // If a step ended in a crash, only the effects before it happened. A cluster of one node may commit and apply at once.
-      const applied = lost && new Set(effects.map((each) => each.type === 'apply' && each.index));
-      for (let entry; (entry = model.entryOf(state, lastApplied));) {
-        if (applied && !applied.has(model.index + 1)) break;
-        const result = model.next(entry);
-        const name = nameIn(entry);
-        if (name === undefined || result === undefined || results.has(name)) continue;
+      // After a crash during the step, execute only the entries that were applied before the crash.
+      const appliedIndexes =
+        lost && new Set(effects.map((each) => each.type === 'apply' && each.index));
+      for (let entry; (entry = model.nextEntry(state, lastApplied));) {
+        if (appliedIndexes && !appliedIndexes.has(model.index + 1)) break;
+        const result = model.executeNext(entry);
+        const id = operationIdIn(entry);
+        if (id === undefined || result === undefined || results.has(id)) continue;
         const says = `${entry.command} of ${entry.client ?? ''} gives ${sayValue(result)}`;
-        results.set(name, { result, fact: { step, says } });
+        results.set(id, { result, fact: { step, says } });
       }
       for (const effect of effects) {
         if (effect.type !== 'answer' || !effect.applied || isRead(effect.command)) continue;
-        const name = nameIn(effect);
-        const known = name === undefined ? undefined : results.get(name);
-        if (!known || effect.result === undefined || effect.result === known.result) continue;
+        const id = operationIdIn(effect);
+        const firstExecution = id === undefined ? undefined : results.get(id);
+        if (
+          !firstExecution ||
+          effect.result === undefined ||
+          effect.result === firstExecution.result
+        )
+          continue;
         const says = `${node} answers that ${effect.command} gave ${sayValue(effect.result)}`;
-        return [known.fact, says];
+        return [firstExecution.fact, says];
       }
       return undefined;
     };
   },
 });
 
-/** Invariant: no read is stale (§8). Its node has applied up to the highest commitIndex that any node had when the client asked. */
+/** Invariant: no read is stale (§8). The answering node has applied up to the highest commitIndex of any node when the read arrived. */
 export const readsAreFresh = everyStep({
   name: 'A read sees what was committed before it',
   paper: '§8, thesis §6.4',
   says: 'A node answers a read only after it has applied everything that was committed when the client asked.',
   watch() {
     let committed = { index: 0, fact: { step: 0, says: 'nothing is committed' } };
-    const asked = new Map<string, typeof committed>();
+    const commitAtRequest = new Map<string, typeof committed>();
     return ({ step, node, state: after, event, interrupted, lost, effects = [] }) => {
       const request = requestIn(event ?? interrupted);
-      const name = request && isRead(request.command) ? nameIn(request) : undefined;
-      if (name !== undefined && !asked.has(name)) asked.set(name, committed);
+      const readId = request && isRead(request.command) ? operationIdIn(request) : undefined;
+      if (readId !== undefined && !commitAtRequest.has(readId))
+        commitAtRequest.set(readId, committed);
       const { lastApplied = 0, commitIndex: index = 0 } = lost ?? after;
       for (const effect of effects) {
         if (effect.type !== 'answer' || !effect.applied || !isRead(effect.command)) continue;
-        const required = asked.get(nameIn(effect) ?? '');
+        const required = commitAtRequest.get(operationIdIn(effect) ?? '');
         if (!required || lastApplied >= required.index) continue;
         const says = `${node} answers ${effect.command} with lastApplied ${lastApplied}`;
         return [required.fact, says];
@@ -252,29 +261,31 @@ export const votersHonorLeases = everyStep({
   says: 'A node that has replied to a leader does not vote until one of its timers says that it has waited long enough, unless the leader has handed over to that candidate.',
   needsHistory: true,
   watch() {
-    const promised = new Map<NodeId, Fact & { readonly term: number }>();
+    const promises = new Map<NodeId, Fact & { readonly term: number }>();
     const successors = new TransferTargets();
     return (now, before) => {
       const { step, node, state: after, lost: state = after, event, interrupted = event } = now;
       successors.see(now, before);
       // A node may measure the lease by any of its timers, and TimeoutNow counts as a timeout.
-      if (interrupted?.type.includes('Timeout')) promised.delete(node);
+      if (interrupted?.type.includes('Timeout')) promises.delete(node);
       for (const message of messagesIn(now.effects)) {
-        const promise = promised.get(node);
+        const promise = promises.get(node);
         const term = termIn(message, state);
-        // A late vote in the term of that leader elects nobody else.
+        // A late vote in the leader's own term is allowed, because it can't elect anybody else.
         if (promise && isGrantedVote(message) && term !== promise.term) {
           const says = saySentVote(message, state);
-          // A leadership transfer (chapter 11) releases the voters from that promise.
-          if (![promise.term, term - 1].some((led) => successors.has(message.to, led)))
+          // A leadership transfer releases the voter from its promise.
+          if (
+            ![promise.term, term - 1].some((leaderTerm) => successors.has(message.to, leaderTerm))
+          )
             return [{ step: promise.step, says: promise.says }, says];
-          promised.delete(node);
+          promises.delete(node);
         }
-        const asked = interrupted && isMessage(interrupted) && interrupted;
-        if (message.type !== 'AppendEntriesReply' || !asked) continue;
-        if (term !== termIn(asked, now.received?.sender ?? state)) continue;
+        const request = interrupted && isMessage(interrupted) && interrupted;
+        if (message.type !== 'AppendEntriesReply' || !request) continue;
+        if (term !== termIn(request, now.received?.sender ?? state)) continue;
         const says = `${node} answers ${message.to}, the leader of term ${term}`;
-        promised.set(node, { step, says, term });
+        promises.set(node, { step, says, term });
       }
       return undefined;
     };

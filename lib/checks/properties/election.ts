@@ -25,16 +25,16 @@ export const termsNeverDecrease = everyStep({
   paper: '§5.1, Fig. 2 currentTerm',
   says: "A node's currentTerm never goes back.",
   breaks({ node, state: { currentTerm = 0 } }, before) {
-    const was = before?.state.currentTerm ?? 0;
-    if (!before || was <= currentTerm) return undefined;
+    const oldTerm = before?.state.currentTerm ?? 0;
+    if (!before || oldTerm <= currentTerm) return undefined;
     return [
-      { step: before.step, says: `${node} is in term ${was}` },
+      { step: before.step, says: `${node} is in term ${oldTerm}` },
       `${node} is in term ${currentTerm}`,
     ];
   },
 });
 
-/** The same invariant, except across a restart: Figure 2 requires a term on stable storage only before the node answers an RPC. */
+/** `termsNeverDecrease`, except across a restart: Figure 2 requires a term on stable storage only before the node answers an RPC. */
 export const termNeverDecreasesWhileRunning = everyStep({
   ...termsNeverDecrease,
   watch() {
@@ -52,14 +52,14 @@ export const electionsStartTerms = everyStep({
     const term = termOf(state);
     const oldTerm = termOf(before);
     const sender = received?.sender;
-    // The thesis calls a node a candidate while it asks for pre-votes, too (§9.6).
+    // The thesis also calls a node a candidate while it asks for pre-votes (§9.6), so the role alone doesn't show an election.
     const campaigns =
       state.role === 'leader' ||
       (state.role === 'candidate' && !messagesIn(effects).some(isPreVote));
     const timedOut = event?.type === 'ElectionTimeout' && before.role !== 'leader';
     if (timedOut && campaigns && term === oldTerm)
       return [`${node} is in term ${oldTerm}`, `${node} stands for election in the same term`];
-    // A pre-candidate may get the same type of message before it starts its term.
+    // Only a real candidate's reply counts: a pre-candidate may rightly start its term on the same type of message.
     const isRefusal =
       event?.type === 'RequestVoteReply' && !isPreVote(event) && before.role === 'candidate';
     if (!sender || !(isRefusal || event?.type.startsWith('AppendEntries'))) return undefined;
@@ -97,22 +97,22 @@ export const oneVotePerTerm = agreement({
   shows(now, before) {
     const { node } = now;
     const { votedFor, currentTerm: term = 0 } = now.state;
-    const voted = before?.state.votedFor === votedFor && before?.state.currentTerm === term;
-    if (votedFor === null || votedFor === undefined || voted) return [];
+    const isSameVote = before?.state.votedFor === votedFor && before?.state.currentTerm === term;
+    if (votedFor === null || votedFor === undefined || isSameVote) return [];
     return [{ about: `vote of ${node} in term ${term}`, is: votedFor, says: sayVote(now) }];
   },
-  // Terms never decrease, so a vote of an older term cannot be given again.
+  // Terms never decrease, so once a node enters a newer term, its old vote can't be contradicted.
   forgets: ({ state: now }, { state: before }) =>
     (now.currentTerm ?? 0) > (before.currentTerm ?? 0),
 });
 
 /** Tells whether a node has asked for pre-votes in its current term. Then it is no real candidate, even if it calls itself one. */
 function trackPreCandidates(): (now: NodeStep) => boolean {
-  const askedIn = new Map<NodeId, number>();
+  const preVoteTerms = new Map<NodeId, number>();
   return ({ node, state, effects }) => {
     if (messagesIn(effects).some((each) => isPreVote(each) && !isReply(each)))
-      askedIn.set(node, termOf(state));
-    return askedIn.get(node) === termOf(state);
+      preVoteTerms.set(node, termOf(state));
+    return preVoteTerms.get(node) === termOf(state);
   };
 }
 
@@ -150,7 +150,7 @@ export const candidatesDoNotGiveUpEarly = everyStep({
   says: 'A candidate goes on until it wins, somebody else does, or its election timer runs out, even if a voter refuses or a rival asks for its vote.',
   watch() {
     /** By candidate and term: the nodes that have refused, or that stand in that term themselves. */
-    const opposed = new Map<string, Set<NodeId>>();
+    const opponentsByElection = new Map<string, Set<NodeId>>();
     const asksForPreVotes = trackPreCandidates();
     return (now, before) => {
       const { node, state, event } = now;
@@ -162,8 +162,8 @@ export const candidatesDoNotGiveUpEarly = everyStep({
       const isRival = event.type === 'RequestVote' && before.state.votedFor === node;
       if (!isRefusal && !isRival) return undefined;
       const key = `${node} ${term}`;
-      const opponents = opposed.get(key) ?? new Set<NodeId>();
-      opposed.set(key, opponents);
+      const opponents = opponentsByElection.get(key) ?? new Set<NodeId>();
+      opponentsByElection.set(key, opponents);
       if (isRefusal || termIn(event, state) >= term) opponents.add(event.from);
       const others = new Set([node, ...state.peers].filter((id) => !opponents.has(id)));
       if (state.role !== 'follower' || !isMajority(groupsOf(state), others)) return undefined;
@@ -205,11 +205,11 @@ export const voterResetsTimer = everyStep({
   breaks(now, before) {
     const { node, event, effects } = now;
     const { votedFor, currentTerm: term = 0 } = now.state;
-    const isNew =
+    const isNewVote =
       before && (before.state.votedFor !== votedFor || before.state.currentTerm !== term);
-    const isOther = votedFor !== null && votedFor !== undefined && votedFor !== node;
-    if (!isNew || !isOther || !event || resetsElectionTimer(effects)) return undefined;
-    // A votedFor that is left over from an earlier term is another mistake.
+    const isForOtherNode = votedFor !== null && votedFor !== undefined && votedFor !== node;
+    if (!isNewVote || !isForOtherNode || !event || resetsElectionTimer(effects)) return undefined;
+    // Skip a votedFor that is left over from an earlier term. That is a different mistake, and no new vote.
     if (before.state.votedFor === votedFor && !messagesIn(effects).some(isGrantedVote))
       return undefined;
     return [sayVote(now), `${node} does not reset its election timer`];
@@ -222,14 +222,15 @@ export const refusalKeepsTimer = everyStep({
   says: 'A node that says no to a candidate keeps waiting as before.',
   breaks({ node, state, event, effects }, before) {
     const { votedFor, currentTerm } = state;
-    const isAsked = event !== undefined && (event.type === 'RequestVote' || isPreVote(event));
+    const isVoteMessage = event !== undefined && (event.type === 'RequestVote' || isPreVote(event));
     // Adopting a newer term may reset the timer, and so may a vote, even when it is given again.
-    if (!before || before.state.currentTerm !== currentTerm || !isAsked) return undefined;
+    if (!before || before.state.currentTerm !== currentTerm || !isVoteMessage) return undefined;
     if (isReply(event) || hasResigned(before.state, state)) return undefined;
-    const votes = event.type === 'RequestVote' && 'from' in event && votedFor === event.from;
+    const hasVotedForSender =
+      event.type === 'RequestVote' && 'from' in event && votedFor === event.from;
     // Other checks cover what a node may do when it grants the request.
     const grants = messagesIn(effects).some((reply) => field(reply, 'voteGranted') === true);
-    if (votes || grants || !resetsElectionTimer(effects)) return undefined;
+    if (hasVotedForSender || grants || !resetsElectionTimer(effects)) return undefined;
     return [
       `${node} receives ${event.type} and does not grant it`,
       `${node} resets its election timer`,

@@ -17,17 +17,21 @@ export const followersNeverCommitAhead = everyStep({
   says: 'A node that does not lead raises its commitIndex no further than the commitIndex of a leader whose message it has received.',
   needsHistory: true,
   watch() {
-    /** The highest commitIndex that each node has heard of. It may act on that in a later step. */
+    /** The highest commitIndex that each node has heard of. The node may commit up to there in a later step. */
     const heardCommitIndex = new Map<NodeId, number>();
     return ifCompleted(({ node, state, event, received }, before) => {
       const { role, commitIndex = 0 } = state;
-      const { role: was, commitIndex: known = 0 } = before;
+      const { role: oldRole, commitIndex: oldCommit = 0 } = before;
       if (!event || (isMessage(event) && !received)) return undefined;
       // Use the sender's real commitIndex, because the leaderCommit in its message may be wrong.
-      const heard = Math.max(heardCommitIndex.get(node) ?? 0, received?.sender.commitIndex ?? 0);
-      heardCommitIndex.set(node, heard);
-      if (role === 'leader' || was === 'leader') return undefined;
-      if (commitIndex <= Math.max(known, heard, lastSnapshotIndex(before))) return undefined;
+      const heardIndex = Math.max(
+        heardCommitIndex.get(node) ?? 0,
+        received?.sender.commitIndex ?? 0,
+      );
+      heardCommitIndex.set(node, heardIndex);
+      if (role === 'leader' || oldRole === 'leader') return undefined;
+      if (commitIndex <= Math.max(oldCommit, heardIndex, lastSnapshotIndex(before)))
+        return undefined;
       if (
         received &&
         lastSnapshotIndex(state) === commitIndex &&
@@ -39,7 +43,7 @@ export const followersNeverCommitAhead = everyStep({
           `${node} installs it, and takes all of it as committed`,
         ];
       }
-      const hears = `${node} is ${role}, and no message has reached it from a node with a commitIndex above ${heard}`;
+      const hears = `${node} is ${role}, and no message has reached it from a node with a commitIndex above ${heardIndex}`;
       return [hears, `${node} raises its commitIndex to ${commitIndex}`];
     });
   },
@@ -47,16 +51,18 @@ export const followersNeverCommitAhead = everyStep({
 
 /** Excuses a follower that buffers entries and appends them in a later step. Its log is then a prefix of its leader's. */
 export const allowBufferedEntries = (judge: Watch) => (): Watch => {
-  const leaders = new Map<number, Log>();
+  const leaderLogs = new Map<number, Log>();
   return (now, before) => {
-    const { state, lost = state } = now;
-    if (lost.role === 'leader') leaders.set(termOf(lost), logOf(lost));
-    const found = judge(now, before);
-    if (!found || !before || state.role === 'leader') return found;
+    const { state, lost: memory = state } = now;
+    if (memory.role === 'leader') leaderLogs.set(termOf(memory), logOf(memory));
+    const contradiction = judge(now, before);
+    if (!contradiction || !before || state.role === 'leader') return contradiction;
     const log = logOf(state);
-    const leader = leaders.get(termOf(state));
-    const hasNew = log.firstDifference(logOf(before.state)) <= log.lastIndex;
-    return hasNew && leader && log.firstDifference(leader) > log.lastIndex ? undefined : found;
+    const leaderLog = leaderLogs.get(termOf(state));
+    const hasNewEntries = log.firstDifference(logOf(before.state)) <= log.lastIndex;
+    return hasNewEntries && leaderLog && log.firstDifference(leaderLog) > log.lastIndex
+      ? undefined
+      : contradiction;
   };
 };
 
@@ -69,7 +75,7 @@ export const onlyLeadersCreateEntries = everyStep({
     const { node, state, event } = now;
     if (state.role === 'leader' || !event || isFromLeader(now)) return undefined;
     const { lastIndex } = logOf(state);
-    // A leader may append an entry and step down in the same step.
+    // Excuse a leader that appends an entry and steps down in the same step.
     if (before?.state.role === 'leader' && termOf(before.state) >= logOf(state).lastTerm)
       return undefined;
     if (!before || lastIndex <= logOf(before.state).lastIndex) return undefined;
@@ -94,13 +100,13 @@ export const entriesComeFromLeaders = everyStep({
       if (hasLed) leaders.add(`${node} ${term}`);
       if (!before || before.state.role === 'leader' || leaders.has(`${node} ${term}`))
         return undefined;
-      const wrong = messagesIn(effects).find(
+      const request = messagesIn(effects).find(
         (message) =>
           message.type === 'AppendEntries' &&
           Object.values(message).some((value) => Array.isArray(value) && value.length > 0),
       );
-      if (!wrong) return undefined;
-      return [`${node} was not elected in term ${term}`, `${node} sends entries to ${wrong.to}`];
+      if (!request) return undefined;
+      return [`${node} was not elected in term ${term}`, `${node} sends entries to ${request.to}`];
     };
   },
 });
@@ -112,19 +118,19 @@ export const onlyLeadersReplicate = everyStep({
   breaks({ node, state, event, effects = [] }, before) {
     const { role, currentTerm } = state;
     if (role === 'leader' || before?.state.role === 'leader' || !event) return undefined;
-    const wrong = messagesIn(effects).find(
+    const request = messagesIn(effects).find(
       ({ type }) => type === 'AppendEntries' || type === 'InstallSnapshot',
     );
-    if (!wrong || (before && hasResigned(before.state, state))) return undefined;
-    const is = `${node} is ${role} in term ${currentTerm}`;
-    return [is, `${node} sends ${wrong.type} to ${wrong.to}`];
+    if (!request || (before && hasResigned(before.state, state))) return undefined;
+    const saysRole = `${node} is ${role} in term ${currentTerm}`;
+    return [saysRole, `${node} sends ${request.type} to ${request.to}`];
   },
 });
 
 /**
  * Invariant: only a leader's conflicting entry or snapshot truncates a log (§5.3, §7). By Log Matching, if the sender's log
  * held an entry, the two logs agree up to there, so nothing in its message can conflict with that entry or with an earlier one.
- * Any other entry may go, even while the follower refuses the message.
+ * Any other entry may be deleted, even while the follower rejects the message.
  */
 export const onlyConflictsTruncate = everyStep({
   name: 'Only a conflict deletes entries',
@@ -136,17 +142,17 @@ export const onlyConflictsTruncate = everyStep({
     if (!before || !event || before.state.log === state.log) return undefined;
     // `snapshotKeepsLogSuffix` checks what a snapshot may delete.
     if (event.type === 'InstallSnapshot') return undefined;
-    const earlier = logOf(before.state);
-    const index = earlier.firstDifference(logOf(state));
-    const lost = earlier.entryAt(index);
-    if (!lost) return undefined;
-    const stores = `${node} stores an entry of term ${lost.term} at index ${index}`;
+    const oldLog = logOf(before.state);
+    const index = oldLog.firstDifference(logOf(state));
+    const deletedEntry = oldLog.entryAt(index);
+    if (!deletedEntry) return undefined;
+    const stores = `${node} stores an entry of term ${deletedEntry.term} at index ${index}`;
     const deletes = `${node} handles ${event.type} and deletes it`;
     if (!isFromLeader(now)) return [stores, deletes];
     if (
       index <= lastSnapshotIndex(state) ||
       !received ||
-      logOf(received.sender).termAt(index) !== lost.term
+      logOf(received.sender).termAt(index) !== deletedEntry.term
     )
       return undefined;
     return [`${stores}, and so did ${received.sender.id} when it sent ${event.type}`, deletes];
@@ -175,12 +181,12 @@ export const commitIndexOnlyGrows = everyStep({
   says: 'A running node does not lower its commitIndex because a message has a lower one.',
   needsHistory: true,
   breaks: ifCompleted(
-    ({ node, state: { commitIndex = 0 }, received, restarted }, { commitIndex: was = 0 }) => {
-      if (restarted || commitIndex >= was) return undefined;
-      // Taken literally, Figure 2 lowers commitIndex if a request has a higher leaderCommit but its last entry is below
-      // commitIndex. That does no harm.
-      if ((received?.sender.commitIndex ?? 0) > was) return undefined;
-      return [`${node} has commitIndex ${was}`, `${node} lowers it to ${commitIndex}`];
+    ({ node, state: { commitIndex = 0 }, received, restarted }, { commitIndex: oldCommit = 0 }) => {
+      if (restarted || commitIndex >= oldCommit) return undefined;
+      // Excuse the harmless case in which Figure 2, taken literally, lowers commitIndex: a request has a higher leaderCommit,
+      // but its last entry is below commitIndex.
+      if ((received?.sender.commitIndex ?? 0) > oldCommit) return undefined;
+      return [`${node} has commitIndex ${oldCommit}`, `${node} lowers it to ${commitIndex}`];
     },
   ),
 });

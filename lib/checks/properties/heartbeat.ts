@@ -25,7 +25,7 @@ export const onlyMatchingEntriesCommit = everyStep({
     const log = logOf(state);
     const leaderLog = logOf(sender);
     const index = log.firstDifference(leaderLog);
-    // A shorter log is no conflict: the leader may have sent more entries since this message.
+    // Only an index that both logs have can conflict: the leader may have sent more entries since this message.
     if (index > Math.min(commitIndex, log.lastIndex, leaderLog.lastIndex)) return undefined;
     return [
       `the logs of ${node} and ${sender.id}, the leader of term ${termOf(sender)}, differ at index ${index}`,
@@ -39,7 +39,7 @@ const usualFields = new Set(
   'type from to term leaderId prevLogIndex prevLogTerm entries leaderCommit round'.split(' '),
 );
 
-/** The other fields of a message, each with its value. */
+/** The fields of a message that are not in `usualFields`, each with its value. */
 const extrasOf = (message: Message): string[] =>
   Object.entries(message)
     .filter(([name]) => !usualFields.has(name))
@@ -51,8 +51,8 @@ export const heartbeatsGetConsistencyCheck = everyStep({
   says: 'A follower accepts a heartbeat only if its log matches at prevLogIndex.',
   watch() {
     /**
-     * A design may mark heartbeats that need no consistency check with an extra field, such as `isHeartbeat: true`. A field and
-     * value that also come with entries can't be such a mark.
+     * The extra fields, with their values, that have come with entries. Any other extra field, such as `isHeartbeat: true`, may
+     * mark a heartbeat that needs no consistency check.
      */
     const extrasSeenWithEntries = new Set<string>();
     return ifCompleted(({ node, event, effects }, before) => {

@@ -22,57 +22,64 @@ export const matchIndexIsReplicated = everyStep({
   says: 'A follower stores everything that its leader counts as stored by it.',
   watch() {
     const latest = new Map<NodeId, NodeStep>();
-    /** Each leader's matchIndex when it was elected. `matchIndexStartsAtZero` and `matchIndexIsReset` check that. */
-    const initial = new Map<NodeId, NodeState['matchIndex']>();
+    /** Each leader's matchIndex when it was elected. It is left to `matchIndexStartsAtZero` and `matchIndexIsReset`. */
+    const initialMatchIndex = new Map<NodeId, NodeState['matchIndex']>();
     const checkMatchIndex = (
       leader: NodeStep,
       follower: NodeId,
-      old?: Log,
+      oldFollowerLog?: Log,
     ): Contradiction | undefined => {
       const { state } = leader;
-      const stored = state.matchIndex?.[follower] ?? 0;
-      if (stored === initial.get(state.id)?.[follower]) return undefined;
-      const other = latest.get(follower);
-      // The leader of a newer term may have made the follower truncate its log.
-      if (stored === 0 || !other || (other.state.currentTerm ?? 0) > (state.currentTerm ?? 0)) {
+      const matchIndex = state.matchIndex?.[follower] ?? 0;
+      if (matchIndex === initialMatchIndex.get(state.id)?.[follower]) return undefined;
+      const followerStep = latest.get(follower);
+      // Skip a follower in a newer term, whose new leader may have truncated its log.
+      if (
+        matchIndex === 0 ||
+        !followerStep ||
+        (followerStep.state.currentTerm ?? 0) > (state.currentTerm ?? 0)
+      ) {
         return undefined;
       }
       // By Log Matching, comparing the terms at matchIndex covers all entries before it. A compacted index can't be compared.
-      const mine = logOf(state);
-      const theirs = logOf(other.state);
+      const leaderLog = logOf(state);
+      const followerLog = logOf(followerStep.state);
       const isCompacted =
-        stored < Math.max(mine.lastIncludedIndex, theirs.lastIncludedIndex) &&
-        stored <= Math.min(mine.lastIndex, theirs.lastIndex);
-      const term = theirs.termAt(stored);
-      if (isCompacted || (term !== undefined && mine.termAt(stored) === term)) return undefined;
-      const says = `${state.id} counts ${follower} as storing its log up to ${stored}`;
+        matchIndex < Math.max(leaderLog.lastIncludedIndex, followerLog.lastIncludedIndex) &&
+        matchIndex <= Math.min(leaderLog.lastIndex, followerLog.lastIndex);
+      const term = followerLog.termAt(matchIndex);
+      if (isCompacted || (term !== undefined && leaderLog.termAt(matchIndex) === term))
+        return undefined;
+      const says = `${state.id} counts ${follower} as storing its log up to ${matchIndex}`;
       const counts = { step: leader.step, says };
-      const own = mine.termAt(stored);
-      const instead = own === undefined ? 'has none' : `has one of term ${own}`;
+      const leaderEntryTerm = leaderLog.termAt(matchIndex);
+      const instead =
+        leaderEntryTerm === undefined ? 'has none' : `has one of term ${leaderEntryTerm}`;
       const holds =
-        stored > theirs.lastIndex
-          ? `the log of ${follower} ends at ${theirs.lastIndex}`
-          : `${follower} stores an entry${term === undefined ? '' : ` of term ${term}`} at ${stored}, where ${state.id} ${instead}`;
+        matchIndex > followerLog.lastIndex
+          ? `the log of ${follower} ends at ${followerLog.lastIndex}`
+          : `${follower} stores an entry${term === undefined ? '' : ` of term ${term}`} at ${matchIndex}, where ${state.id} ${instead}`;
       // If the follower has just truncated its log, the mistake is the follower's, although the property is about the leader.
-      const hasTruncated = old && old.firstDifference(theirs) <= old.lastIndex;
+      const hasTruncated =
+        oldFollowerLog && oldFollowerLog.firstDifference(followerLog) <= oldFollowerLog.lastIndex;
       const deletes = hasTruncated ? `${follower} deletes entries, so ` : '';
-      const stores = { step: other.step, says: deletes + holds };
-      return leader.step <= other.step ? [counts, stores.says] : [stores, counts.says];
+      const stores = { step: followerStep.step, says: deletes + holds };
+      return leader.step <= followerStep.step ? [counts, stores.says] : [stores, counts.says];
     };
     return (now, before) => {
       const { node, state } = now;
       latest.set(node, now);
-      if (before && !ledBefore(before.state, state)) initial.set(node, state.matchIndex);
-      const claims =
+      if (before && !ledBefore(before.state, state)) initialMatchIndex.set(node, state.matchIndex);
+      const pairsAsLeader =
         state.role === 'leader' && before?.state.matchIndex !== state.matchIndex
           ? state.peers.map((peer) => [now, peer] as const)
           : [];
       const leaders = before?.state.log === state.log ? [] : [...latest.values()];
-      const counted = leaders
+      const pairsAsFollower = leaders
         .filter((other) => other.state.role === 'leader')
         .filter((other) => other.state.currentTerm === state.currentTerm)
         .map((leader) => [leader, node] as const);
-      for (const [leader, follower] of [...claims, ...counted]) {
+      for (const [leader, follower] of [...pairsAsLeader, ...pairsAsFollower]) {
         const old = follower === node && now.event && before ? logOf(before.state) : undefined;
         const found = checkMatchIndex(leader, follower, old);
         if (found) return found;
@@ -101,12 +108,17 @@ export const acknowledgmentsAdvanceNextIndex = everyStep({
   says: 'When a leader learns that a follower stores more, it sends the entries after that next. Otherwise, it would send them forever.',
   breaks({ node, state }, before) {
     const { role, peers, nextIndex = {}, matchIndex = {} } = state;
-    const known = before?.state.matchIndex;
-    if (role !== 'leader' || !before || !ledBefore(before.state, state) || known === matchIndex)
+    const oldMatchIndex = before?.state.matchIndex;
+    if (
+      role !== 'leader' ||
+      !before ||
+      !ledBefore(before.state, state) ||
+      oldMatchIndex === matchIndex
+    )
       return undefined;
     const peer = peers.find((id) => {
-      const stored = matchIndex[id] ?? 0;
-      return stored > (known?.[id] ?? 0) && (nextIndex[id] ?? Infinity) <= stored;
+      const index = matchIndex[id] ?? 0;
+      return index > (oldMatchIndex?.[id] ?? 0) && (nextIndex[id] ?? Infinity) <= index;
     });
     if (peer === undefined) return undefined;
     const learns = `${node} raises its matchIndex for ${peer} to ${matchIndex[peer]}`;
@@ -132,31 +144,31 @@ function watchCommits(
   return (now, before) => {
     const { node, state } = now;
     const log = logOf(state);
-    const earlier = logs.get(node) ?? Log.empty;
-    if (earlier !== log) {
+    const oldLog = logs.get(node) ?? Log.empty;
+    if (oldLog !== log) {
       logs.set(node, log);
-      for (let index = earlier.firstDifference(log); index <= log.lastIndex; index++) {
+      for (let index = oldLog.firstDifference(log); index <= log.lastIndex; index++) {
         const key = `${index} ${log.termAt(index)}`;
         replicas.set(key, (replicas.get(key) ?? new Set()).add(node));
       }
     }
     const { commitIndex = 0 } = state;
-    // What a node had committed when the run began is no decision that we have seen.
+    // Judge only the commits that a leader decides during the run.
     if (!before || !decidesCommits(now, before) || commitIndex <= (before.state.commitIndex ?? 0))
       return undefined;
-    // The term of a discarded entry is gone, so nothing tells who else has stored it.
+    // Skip a discarded entry: without its term, we can't tell which other nodes have stored it.
     if (commitIndex < log.lastIncludedIndex) return undefined;
     const storedBy = (index: number) => {
-      const known = new Set(replicas.get(`${index} ${log.termAt(index)}`));
-      for (const [id, other] of logs) if (other.lastIncludedIndex >= index) known.add(id);
-      return known;
+      const holders = new Set(replicas.get(`${index} ${log.termAt(index)}`));
+      for (const [id, other] of logs) if (other.lastIncludedIndex >= index) holders.add(id);
+      return holders;
     };
     const groups = configurationsIn(now, before);
     const says = judge(
       state,
       log,
       storedBy,
-      (known) => groups.some((each) => intersectsEveryQuorum(each, known)),
+      (holders) => groups.some((each) => intersectsEveryQuorum(each, holders)),
       groups,
     );
     return says === undefined ? undefined : [says, `${node} commits up to ${commitIndex}`];
@@ -166,22 +178,22 @@ function watchCommits(
 /** How many voters have stored the entry that a leader commits. Other nodes, and other entries at that index, don't count. */
 function sayReplicaCount(
   leader: NodeState,
-  stored: ReadonlySet<NodeId>,
+  replicas: ReadonlySet<NodeId>,
   configurations: readonly Configuration[],
 ): string {
-  // A leader may leave a joint configuration in the step that commits it.
+  // Prefer a joint configuration, because a leader may leave it in the step that commits it.
   const groups = configurations.find(({ length }) => length > 1) ?? groupsOf(leader);
-  const share = sayVoterCount(groups, leader.configuration ? 'voters' : 'nodes', stored);
+  const share = sayVoterCount(groups, leader.configuration ? 'voters' : 'nodes', replicas);
   return `${share} ever stored the entry that ${leader.id} has at ${leader.commitIndex}`;
 }
 
 /** Objects to a commit unless more than half of each group of voters has stored the entry. */
 export const watchMajorityOfLogs = (): Watch =>
   watchCommits((leader, log, storedBy, intersectsQuorums, configurations) => {
-    const stored = storedBy(leader.commitIndex ?? 0);
-    return configurations.some((groups) => isMajority(groups, stored))
+    const replicas = storedBy(leader.commitIndex ?? 0);
+    return configurations.some((groups) => isMajority(groups, replicas))
       ? undefined
-      : sayReplicaCount(leader, stored, configurations);
+      : sayReplicaCount(leader, replicas, configurations);
   });
 
 /** Invariant: each committed entry was stored by some node of every quorum (§5.3). By Log Matching, checking the last suffices. */
@@ -192,9 +204,9 @@ export const commitNeedsMajority = everyStep({
   watch: () =>
     watchCommits((leader, log, storedBy, intersectsQuorums, configurations) => {
       const { commitIndex = 0 } = leader;
-      const stored = storedBy(commitIndex);
-      if (intersectsQuorums(stored)) return undefined;
-      return sayReplicaCount(leader, stored, configurations);
+      const replicas = storedBy(commitIndex);
+      if (intersectsQuorums(replicas)) return undefined;
+      return sayReplicaCount(leader, replicas, configurations);
     }),
 });
 
@@ -209,19 +221,19 @@ export const halfDoesNotCommit = everyStep({
   watch() {
     const watch = watchCommits((leader, log, storedBy, intersectsQuorums, configurations) => {
       const { commitIndex = 0 } = leader;
-      const stored = storedBy(commitIndex);
-      if (!intersectsQuorums(stored) || isMajority(groupsOf(leader), stored)) return undefined;
-      return sayReplicaCount(leader, stored, configurations);
+      const replicas = storedBy(commitIndex);
+      if (!intersectsQuorums(replicas) || isMajority(groupsOf(leader), replicas)) return undefined;
+      return sayReplicaCount(leader, replicas, configurations);
     });
     let isFixedAndEven = true;
     return (now, before) => {
       if (!isFixedAndEven) return undefined;
       const { state } = now;
-      const was = before?.state ?? state;
+      const previous = before?.state ?? state;
       isFixedAndEven =
         groupsOf(state).every((group) => group.length % 2 === 0) &&
-        (was.configuration === state.configuration ||
-          isSameConfiguration(groupsOf(was), groupsOf(state)));
+        (previous.configuration === state.configuration ||
+          isSameConfiguration(groupsOf(previous), groupsOf(state)));
       return isFixedAndEven ? watch(now, before) : undefined;
     };
   },
@@ -233,17 +245,16 @@ export const commitNeedsOwnTerm = everyStep({
   paper: '§5.4.2, Fig. 2 Leaders 4',
   says: 'Entries of older terms are committed only together with one of the current term.',
   watch() {
-    const committed = new Map<NodeId, number>();
-    /**
-     * The highest commitIndex of the leaders that each node has heard from. It may defer committing that far until it leads itself.
-     */
-    const heard = new Map<NodeId, number>();
+    const commitIndexes = new Map<NodeId, number>();
+    /** The highest commitIndex of the leaders that each node has heard from. It may commit that far later, even as a leader. */
+    const heardCommitIndex = new Map<NodeId, number>();
     const watch = watchCommits((leader, log, storedBy, intersectsQuorums) => {
       const { id, commitIndex = 0, currentTerm } = leader;
-      if (commitIndex <= (heard.get(id) ?? 0)) return undefined;
-      // Nothing can replace an entry that every node stores (§5.4.2).
-      const stored = storedBy(commitIndex);
-      if (groupsOf(leader).every((group) => group.every((id) => stored.has(id)))) return undefined;
+      if (commitIndex <= (heardCommitIndex.get(id) ?? 0)) return undefined;
+      // An entry that every voter stores is safe to commit, because nothing can replace it (§5.4.2).
+      const replicas = storedBy(commitIndex);
+      if (groupsOf(leader).every((group) => group.every((id) => replicas.has(id))))
+        return undefined;
       for (let index = log.lastIndex; index >= commitIndex; index--) {
         if (log.termAt(index) !== currentTerm) break;
         if (intersectsQuorums(storedBy(index))) return undefined;
@@ -255,10 +266,13 @@ export const commitNeedsOwnTerm = everyStep({
     });
     return (now, before) => {
       const { node, state, event, restarted } = now;
-      committed.set(node, state.commitIndex ?? 0);
-      if (restarted) heard.delete(node);
+      commitIndexes.set(node, state.commitIndex ?? 0);
+      if (restarted) heardCommitIndex.delete(node);
       if (event?.type === 'AppendEntries' && 'from' in event)
-        heard.set(node, Math.max(heard.get(node) ?? 0, committed.get(event.from) ?? 0));
+        heardCommitIndex.set(
+          node,
+          Math.max(heardCommitIndex.get(node) ?? 0, commitIndexes.get(event.from) ?? 0),
+        );
       return watch(now, before);
     };
   },
@@ -271,16 +285,21 @@ export const matchIndexOnlyGrows = everyStep({
   breaks(now, before) {
     const { node, state } = now;
     if (!before || state.role !== 'leader' || !ledBefore(before.state, state)) return undefined;
-    const was = before.state.matchIndex ?? {};
-    const is = state.matchIndex ?? {};
-    if (was === is) return undefined;
-    // A leader may forget a node in the step that removes it, and one that joins again starts from nothing.
+    const oldMatchIndex = before.state.matchIndex ?? {};
+    const newMatchIndex = state.matchIndex ?? {};
+    if (oldMatchIndex === newMatchIndex) return undefined;
+    // Compare only lasting members: a leader may forget a node that it removes, and a node that rejoins starts from 0.
     const staysMember = (id: NodeId) =>
       configurationsIn(now, before).every((groups) => groups.flat().includes(id));
-    const peer = state.peers.find((id) => (is[id] ?? 0) < (was[id] ?? 0) && staysMember(id));
+    const peer = state.peers.find(
+      (id) => (newMatchIndex[id] ?? 0) < (oldMatchIndex[id] ?? 0) && staysMember(id),
+    );
     if (peer === undefined) return undefined;
-    const had = { step: before.step, says: `${node} has matchIndex ${was[peer]} for ${peer}` };
-    return [had, `${node} has matchIndex ${is[peer] ?? 0} for ${peer}`];
+    const had = {
+      step: before.step,
+      says: `${node} has matchIndex ${oldMatchIndex[peer]} for ${peer}`,
+    };
+    return [had, `${node} has matchIndex ${newMatchIndex[peer] ?? 0} for ${peer}`];
   },
 });
 
@@ -291,10 +310,10 @@ export const matchIndexStartsAtZero = everyStep({
   breaks({ node, state }, before) {
     const { role, currentTerm, matchIndex = {}, peers } = state;
     if (role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
-    const known = peers.find((peer) => (matchIndex[peer] ?? 0) > 0);
-    if (known === undefined) return undefined;
+    const peerWithMatch = peers.find((peer) => (matchIndex[peer] ?? 0) > 0);
+    if (peerWithMatch === undefined) return undefined;
     const becomes = `${node} becomes leader of term ${currentTerm}`;
-    return [becomes, `${node} has matchIndex ${matchIndex[known]} for ${known}`];
+    return [becomes, `${node} has matchIndex ${matchIndex[peerWithMatch]} for ${peerWithMatch}`];
   },
 });
 
@@ -307,10 +326,13 @@ export const matchIndexIsReset = everyStep({
     const { role, currentTerm, matchIndex = {}, peers } = state;
     if (role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
     const old = before.state.matchIndex ?? {};
-    const kept = peers.find((id) => (old[id] ?? 0) > 0 && matchIndex[id] === old[id]);
-    if (kept === undefined) return undefined;
+    const peerWithOldMatch = peers.find((id) => (old[id] ?? 0) > 0 && matchIndex[id] === old[id]);
+    if (peerWithOldMatch === undefined) return undefined;
     const becomes = `${node} becomes leader of term ${currentTerm}`;
-    return [becomes, `${node} keeps matchIndex ${old[kept]} for ${kept} from an earlier term`];
+    return [
+      becomes,
+      `${node} keeps matchIndex ${old[peerWithOldMatch]} for ${peerWithOldMatch} from an earlier term`,
+    ];
   },
 });
 
@@ -321,16 +343,16 @@ export const staleRepliesAreIgnored = everyStep({
   says: 'A leader learns nothing about a log from a reply to something that it sent in an earlier term.',
   needsHistory: true,
   breaks: ifCompleted(({ event, received, state }, before) => {
-    const asked = received?.asked;
-    if (!asked || event?.type !== 'AppendEntriesReply' || termOf(asked) >= termOf(before))
+    const requester = received?.asked;
+    if (!requester || event?.type !== 'AppendEntriesReply' || termOf(requester) >= termOf(before))
       return undefined;
     const follower = received.sender.id;
-    const was = before.matchIndex?.[follower] ?? 0;
-    const is = state.matchIndex?.[follower] ?? 0;
-    if (is <= was || state.role !== 'leader') return undefined;
+    const oldMatchIndex = before.matchIndex?.[follower] ?? 0;
+    const newMatchIndex = state.matchIndex?.[follower] ?? 0;
+    if (newMatchIndex <= oldMatchIndex || state.role !== 'leader') return undefined;
     return [
-      `${state.id} receives ${follower}'s reply to a message of term ${termOf(asked)}`,
-      `${state.id} leads term ${termOf(state)} and sets matchIndex to ${is} for ${follower}`,
+      `${state.id} receives ${follower}'s reply to a message of term ${termOf(requester)}`,
+      `${state.id} leads term ${termOf(state)} and sets matchIndex to ${newMatchIndex} for ${follower}`,
     ];
   }),
 });

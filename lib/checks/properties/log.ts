@@ -19,11 +19,11 @@ export const leaderAppendOnly = everyStep({
     const { role, currentTerm: term = 0 } = state;
     if (role !== 'leader' || !before || !ledBefore(before.state, state)) return undefined;
     if (before.state.log === state.log) return undefined;
-    const earlier = logOf(before.state);
-    const index = earlier.firstDifference(logOf(state));
-    const lost = earlier.entryAt(index);
-    if (!lost) return undefined;
-    const stores = `${node} leads term ${term} and stores ${sayEntry(lost)} at index ${index}`;
+    const oldLog = logOf(before.state);
+    const index = oldLog.firstDifference(logOf(state));
+    const deletedEntry = oldLog.entryAt(index);
+    if (!deletedEntry) return undefined;
+    const stores = `${node} leads term ${term} and stores ${sayEntry(deletedEntry)} at index ${index}`;
     return [
       { step: before.step, says: stores },
       `${node} still leads term ${term} and has changed its log at index ${index}`,
@@ -36,14 +36,14 @@ export const logMatching = agreement({
   name: 'Log Matching',
   paper: '§5.3, Fig. 3',
   says: 'If two logs have an entry with the same index and term, they are identical up to there.',
-  // It suffices that they determine the command and the previous entry's term: the rest follows by induction on the index.
+  // It suffices that an index and a term determine the command and the previous entry's term. The rest follows by induction.
   shows({ node, state }, before) {
     const log = logOf(state);
-    const earlier = before ? logOf(before.state) : Log.empty;
-    if (earlier === log) return [];
-    const first = Math.max(earlier.firstDifference(log), log.lastIncludedIndex + 1);
-    return log.entriesFrom(first).map((entry, place) => {
-      const index = first + place;
+    const oldLog = before ? logOf(before.state) : Log.empty;
+    if (oldLog === log) return [];
+    const first = Math.max(oldLog.firstDifference(log), log.lastIncludedIndex + 1);
+    return log.entriesFrom(first).map((entry, offset) => {
+      const index = first + offset;
       const after = `after an entry from term ${log.termAt(index - 1) ?? 0}`;
       return {
         about: `entry ${index} of term ${entry.term}`,
@@ -57,11 +57,14 @@ export const logMatching = agreement({
 /** A claim about the leader of a term: its log when it was elected, or the last entry that it has committed. */
 interface LeaderClaim extends Claim {
   readonly term: number;
-  /** The terms of its entries. Those up to the index `after` are compacted. */
-  readonly elected?: { readonly after: number; readonly terms: readonly number[] };
+  /** The terms of the entries after `lastIncludedIndex`. */
+  readonly logAtElection?: {
+    readonly lastIncludedIndex: number;
+    readonly terms: readonly number[];
+  };
   /** The last configuration in its log, which says whose votes it needed. */
-  readonly change?: { readonly index: number; readonly entry: Entry } | undefined;
-  readonly committed?: { readonly index: number; readonly entryTerm: number };
+  readonly configEntry?: { readonly index: number; readonly entry: Entry } | undefined;
+  readonly lastCommit?: { readonly index: number; readonly entryTerm: number };
 }
 
 /**
@@ -75,7 +78,7 @@ export const leaderCompleteness = agreement<LeaderClaim>({
   shows(now, before) {
     const { node, state, restarted } = now;
     const { currentTerm: term = 0, commitIndex: index = 0 } = state;
-    // A follower only learns of commits from a leader.
+    // Only a leader makes claims, because a follower just learns of commits.
     if (!decidesCommits(now, before)) return [];
     const log = logOf(state);
     const claims: LeaderClaim[] = [];
@@ -83,50 +86,62 @@ export const leaderCompleteness = agreement<LeaderClaim>({
       const entries = log.entriesFrom(1);
       const terms = entries.map((entry) => entry.term);
       const last = entries.findLastIndex((entry) => entry.configuration);
-      const change = entries[last] && {
+      const configEntry = entries[last] && {
         index: log.lastIncludedIndex + last + 1,
         entry: entries[last],
       };
-      const elected = { after: log.lastIncludedIndex, terms };
+      const logAtElection = { lastIncludedIndex: log.lastIncludedIndex, terms };
       const about = `log of the leader of term ${term}`;
       const says = `${node} leads term ${term}`;
-      claims.push({ about, is: terms.join(' '), says, term, elected, change });
+      claims.push({ about, is: terms.join(' '), says, term, logAtElection, configEntry });
     }
     const entryTerm = log.termAt(index);
-    const known = restarted ? 0 : (before?.state.commitIndex ?? 0);
-    if (index > known && entryTerm !== undefined) {
+    const oldCommit = restarted ? 0 : (before?.state.commitIndex ?? 0);
+    if (index > oldCommit && entryTerm !== undefined) {
       const entry = sayEntry(log.entryAt(index) ?? { command: 'an entry', term: entryTerm });
       const says = `${node} leads term ${term} and commits ${entry} at index ${index}`;
-      const committed = { index, entryTerm };
-      claims.push({ about: `commit of term ${term}`, is: `${index}`, says, term, committed });
+      const lastCommit = { index, entryTerm };
+      claims.push({ about: `commit of term ${term}`, is: `${index}`, says, term, lastCommit });
     }
     return claims;
   },
   contradicted(known, claim) {
-    const by = known.find(
+    const knownClaim = known.find(
       (each) => lacksCommittedEntry(claim, each) || lacksCommittedEntry(each, claim),
     );
-    if (!by) return undefined;
-    const later = claim.elected
-      ? `${claim.says} without the entry at index ${by.committed?.index}${sayConflictingConfiguration(claim, by)}`
-      : `${claim.says}, which the leader of term ${by.term} lacked when it was elected`;
-    return { by, later };
+    if (!knownClaim) return undefined;
+    const later = claim.logAtElection
+      ? `${claim.says} without the entry at index ${knownClaim.lastCommit?.index}${sayConflictingConfiguration(claim, knownClaim)}`
+      : `${claim.says}, which the leader of term ${knownClaim.term} lacked when it was elected`;
+    return { by: knownClaim, later };
   },
 });
 
-/** A configuration that conflicts with the committed log can explain how the leader won: it counted other voters. */
-const sayConflictingConfiguration = ({ change }: LeaderClaim, { committed }: LeaderClaim): string =>
-  change && committed && change.index >= committed.index
-    ? `, and with ${sayEntry(change.entry)} at index ${change.index}`
+/** Describes a configuration that the leader has at or after the missing entry. It may have won by counting those voters. */
+const sayConflictingConfiguration = (
+  { configEntry }: LeaderClaim,
+  { lastCommit }: LeaderClaim,
+): string =>
+  configEntry && lastCommit && configEntry.index >= lastCommit.index
+    ? `, and with ${sayEntry(configEntry.entry)} at index ${configEntry.index}`
     : '';
 
 /** True when a leader was elected without an entry that was committed in an earlier term. */
 function lacksCommittedEntry(
-  { elected, term }: LeaderClaim,
-  { committed, term: earlier }: LeaderClaim,
+  { logAtElection, term }: LeaderClaim,
+  { lastCommit, term: commitTerm }: LeaderClaim,
 ): boolean {
-  if (!elected || !committed || earlier >= term || committed.index <= elected.after) return false;
-  return elected.terms[committed.index - elected.after - 1] !== committed.entryTerm;
+  if (
+    !logAtElection ||
+    !lastCommit ||
+    commitTerm >= term ||
+    lastCommit.index <= logAtElection.lastIncludedIndex
+  )
+    return false;
+  return (
+    logAtElection.terms[lastCommit.index - logAtElection.lastIncludedIndex - 1] !==
+    lastCommit.entryTerm
+  );
 }
 
 /** Describes a node that has applied a snapshot although its log ends before it. Undefined for any other node. */
@@ -148,11 +163,11 @@ export const stateMachineSafety = agreement({
     const { node, state, effects = [] } = now;
     const { lastApplied = 0 } = state;
     const log = logOf(state);
-    const isLoaded = now.restarted || now.event?.type === 'InstallSnapshot';
+    const mayLoadSnapshot = now.restarted || now.event?.type === 'InstallSnapshot';
     const claims: Claim[] = [];
     for (let index = (before?.state.lastApplied ?? 0) + 1; index <= lastApplied; index++) {
       const effect = effects.find((each) => each.type === 'apply' && each.index === index);
-      const does = isLoaded && !effect ? 'loads a state that includes' : 'applies';
+      const does = mayLoadSnapshot && !effect ? 'loads a state that includes' : 'applies';
       if (index > log.lastIndex) {
         // Applying an entry that the log lacks is always a violation, so we make two claims that contradict each other.
         const about = `missing entry of ${node}`;
@@ -164,13 +179,13 @@ export const stateMachineSafety = agreement({
       }
       const about = `command applied at ${index}`;
       // An entry may be compacted in the step that applies it. One that arrived in a snapshot was applied on another node.
-      const discarded = effect?.type === 'apply' ? effect.command : undefined;
-      const command = log.entryAt(index)?.command ?? discarded;
+      const appliedCommand = effect?.type === 'apply' ? effect.command : undefined;
+      const command = log.entryAt(index)?.command ?? appliedCommand;
       if (command === undefined) continue;
       const term = log.termAt(index);
       const from = term === undefined ? '' : ` (term ${term})`;
       const says = `${node} ${does} ${command || 'an empty command'}${from} at index ${index}`;
-      // An empty command may be applied under any name, which is all that shows once its entry is compacted.
+      // Claim nothing about an empty command. A node may apply any text for it, and after compaction we see only that text.
       if (log.entryAt(index)?.command !== '') claims.push({ about, is: command, says });
       if (term !== undefined) {
         claims.push({ about: `term of the entry applied at ${index}`, is: `${term}`, says });
@@ -190,8 +205,8 @@ export const commitIndexNeverDecreases = everyStep({
     const { lastIndex } = logOf(state);
     const says = `${node} has commitIndex ${commitIndex}`;
     if (commitIndex > lastIndex) return [`${node}'s log ends at index ${lastIndex}`, says];
-    const was = before?.state.commitIndex ?? 0;
-    if (!before || restarted || commitIndex >= was) return undefined;
-    return [{ step: before.step, says: `${node} has commitIndex ${was}` }, says];
+    const oldCommit = before?.state.commitIndex ?? 0;
+    if (!before || restarted || commitIndex >= oldCommit) return undefined;
+    return [{ step: before.step, says: `${node} has commitIndex ${oldCommit}` }, says];
   },
 });

@@ -27,7 +27,7 @@ import {
 
 /**
  * The latest configuration in a log up to `upTo`, or else the snapshot's, with its index. A log may keep entries that its snapshot
- * covers. If one of those after `upTo` is a configuration, the snapshot's is too new, and none is returned.
+ * covers. If such an entry after `upTo` is a configuration, the snapshot's configuration is too new, and none is returned.
  */
 function findLatestConfiguration(
   log: Log,
@@ -38,8 +38,8 @@ function findLatestConfiguration(
     const configuration = log.entryAt(index)?.configuration;
     if (configuration) return { index, configuration };
   }
-  const later = log.entriesFrom(upTo + 1, (snapshot?.lastIncludedIndex ?? 0) - upTo);
-  const isNewer = later.some((entry) => entry.configuration);
+  const laterEntries = log.entriesFrom(upTo + 1, (snapshot?.lastIncludedIndex ?? 0) - upTo);
+  const isNewer = laterEntries.some((entry) => entry.configuration);
   return {
     index: log.lastIncludedIndex,
     configuration: isNewer ? undefined : snapshot?.configuration,
@@ -53,20 +53,24 @@ export const configurationIsLatest = everyStep({
   says: 'A node uses the latest configuration in its log, committed or not.',
   watch() {
     /** The voters with which each node started. They count until its log or its snapshot has others. */
-    const first = new Map<NodeId, Configuration>();
+    const initialVoters = new Map<NodeId, Configuration>();
     return ({ node, state, lost }, before) => {
       const { configuration, log, snapshot } = state;
-      // After a crash during a step, only what is on disk is visible.
+      // Skip a step that ends in a crash, since it shows only what is on disk.
       if (!configuration || lost) return undefined;
-      if (!before) first.set(node, configuration);
-      const was = before?.lost ? undefined : before?.state;
-      if (was?.configuration === configuration && was.log === log && was.snapshot === snapshot)
+      if (!before) initialVoters.set(node, configuration);
+      const previous = before?.lost ? undefined : before?.state;
+      if (
+        previous?.configuration === configuration &&
+        previous.log === log &&
+        previous.snapshot === snapshot
+      )
         return undefined;
-      const found =
-        findLatestConfiguration(logOf(state), snapshot).configuration ?? first.get(node);
-      if (!found || isSameConfiguration(found, configuration)) return undefined;
+      const expected =
+        findLatestConfiguration(logOf(state), snapshot).configuration ?? initialVoters.get(node);
+      if (!expected || isSameConfiguration(expected, configuration)) return undefined;
       return [
-        `${node} stores the voters ${sayVoters(found)}`,
+        `${node} stores the voters ${sayVoters(expected)}`,
         `${node} uses the voters ${sayVoters(configuration)}`,
       ];
     };
@@ -88,16 +92,20 @@ const checkAppendedConfigurations =
     if (!before || state.role !== 'leader' || !event) return undefined;
     const log = logOf(state);
     const { lastIndex: oldEnd } = logOf(before.state);
-    // The only voter may append a configuration and discard its entry in one step.
-    const atFirst = log.lastIncludedIndex <= oldEnd ? before.state.configuration : undefined;
+    // Fall back on the configuration before the step, unless a sole voter has appended entries and already discarded them.
+    const oldConfiguration =
+      log.lastIncludedIndex <= oldEnd ? before.state.configuration : undefined;
     for (let index = oldEnd + 1; index <= log.lastIndex; index++) {
       const configuration = log.entryAt(index)?.configuration;
       if (!configuration) continue;
       const previous =
-        findLatestConfiguration(log, state.snapshot, index - 1).configuration ?? atFirst;
-      const wrong = judge(state, log, index, configuration, previous);
-      if (wrong === undefined) continue;
-      return [wrong, `${node} appends the voters ${sayVoters(configuration)} at ${index}`] as const;
+        findLatestConfiguration(log, state.snapshot, index - 1).configuration ?? oldConfiguration;
+      const problem = judge(state, log, index, configuration, previous);
+      if (problem === undefined) continue;
+      return [
+        problem,
+        `${node} appends the voters ${sayVoters(configuration)} at ${index}`,
+      ] as const;
     }
     return undefined;
   };
@@ -112,14 +120,14 @@ export const oneChangeAtATime = everyStep({
   says: 'A leader appends a configuration only after the previous one is committed. To change one voter at once, it also needs a committed entry of its own term.',
   breaks: checkAppendedConfigurations((leader, log, index, next, previous) => {
     const { id, commitIndex = 0, currentTerm, snapshot } = leader;
-    const committed = Math.min(commitIndex, index - 1);
-    const before = findLatestConfiguration(log, snapshot, index - 1);
-    if (before.index > committed)
-      return `${id} does not know that the configuration at ${before.index} is committed`;
+    const lastCommit = Math.min(commitIndex, index - 1);
+    const previousChange = findLatestConfiguration(log, snapshot, index - 1);
+    if (previousChange.index > lastCommit)
+      return `${id} does not know that the configuration at ${previousChange.index} is committed`;
     // Joint consensus needs no entry of the leader's term: two rival joint configurations both need a majority of the old voters.
     const isJoint = next.length > 1 || (previous?.length ?? 0) > 1;
-    if (isJoint || log.termAt(committed) === currentTerm) return undefined;
-    return `${id} leads term ${currentTerm} and is still at commitIndex ${committed}`;
+    if (isJoint || log.termAt(lastCommit) === currentTerm) return undefined;
+    return `${id} leads term ${currentTerm} and is still at commitIndex ${lastCommit}`;
   }),
 });
 
@@ -140,38 +148,44 @@ export const leaderStaysUntilRemoved = everyStep({
   paper: '§6, thesis §4.2.2',
   says: 'A leader that has removed itself leads until that configuration is committed.',
   watch() {
-    /** Who has accepted a request of each leader since its latest heartbeat, and in the interval before. */
-    const heard = new Map<NodeId, readonly [Set<NodeId>, Set<NodeId>]>();
+    /** By leader: the nodes that have accepted a request since its latest heartbeat, and those in the interval before. */
+    const contacts = new Map<NodeId, readonly [Set<NodeId>, Set<NodeId>]>();
     return ({ node, state, event }, before) => {
       if (!ledBefore(before?.state, state)) {
-        heard.delete(node);
+        contacts.delete(node);
         return undefined;
       }
-      const [lately, earlier] = heard.get(node) ?? [new Set<NodeId>(), new Set<NodeId>()];
-      // Designs differ in what else counts as contact, such as a vote or a rejection.
+      const [sinceHeartbeat, lastInterval] = contacts.get(node) ?? [
+        new Set<NodeId>(),
+        new Set<NodeId>(),
+      ];
+      // Only a successful reply counts as contact, because designs differ on votes and rejections.
       const accepts = event && isMessage(event) && field(event, 'success') === true;
-      if (accepts && termIn(event, state) === termOf(state)) lately.add(event.from);
+      if (accepts && termIn(event, state) === termOf(state)) sinceHeartbeat.add(event.from);
       const isHeartbeat = event?.type === 'HeartbeatTimeout';
-      heard.set(node, isHeartbeat ? [new Set(), lately] : [lately, earlier]);
+      contacts.set(
+        node,
+        isHeartbeat ? [new Set(), sinceHeartbeat] : [sinceHeartbeat, lastInterval],
+      );
       const { configuration, commitIndex = 0 } = state;
       if (!configuration || state.role === 'leader' || !event) return undefined;
       // A leader that has lost its quorum may step down (CheckQuorum, thesis §6.2). These two timers measure an election timeout
       // by themselves, however few heartbeats it has sent meanwhile.
       if (event.type === 'ElectionTimeout' || event.type === 'ContactTimeout') return undefined;
-      if (isHeartbeat && !isMajority(configuration, new Set([...lately, ...earlier])))
+      if (isHeartbeat && !isMajority(configuration, new Set([...sinceHeartbeat, ...lastInterval])))
         return undefined;
-      const found = findLatestConfiguration(logOf(state), state.snapshot);
+      const latest = findLatestConfiguration(logOf(state), state.snapshot);
       // A leader that is a voter may step down at any time.
-      if (configuration.flat().includes(node) || found.index <= commitIndex) return undefined;
+      if (configuration.flat().includes(node) || latest.index <= commitIndex) return undefined;
       return [
-        `${node} stores the voters ${sayVoters(configuration)} at ${found.index}`,
+        `${node} stores the voters ${sayVoters(configuration)} at ${latest.index}`,
         `${node} steps down with commitIndex ${commitIndex}`,
       ];
     };
   },
 });
 
-/** A grace period, long enough for a leadership transfer (thesis §4.2.2). */
+/** How many heartbeats a removed leader may still send: enough for a leadership transfer (thesis §4.2.2). */
 const heartbeatsToLeave = 12;
 
 export const removedLeaderLeaves = everyStep({
@@ -184,7 +198,7 @@ export const removedLeaderLeaves = everyStep({
       const { role, configuration, currentTerm, lastApplied = 0 } = state;
       if (event?.type !== 'HeartbeatTimeout' || role !== 'leader') return undefined;
       if (!configuration || configuration.flat().includes(node)) return undefined;
-      // A leader may notice its removal only when it applies that entry.
+      // Start counting only once the leader has applied its removal, since it may not notice earlier.
       if (findLatestConfiguration(logOf(state), state.snapshot).index > lastApplied)
         return undefined;
       const count = (heartbeats.get(`${node} ${currentTerm}`) ?? 0) + 1;
@@ -204,24 +218,24 @@ export const snapshotHoldsMembers = everyStep({
   paper: '§7, thesis §5.1',
   says: 'A snapshot holds the latest configuration up to its last index, and no later one.',
   watch() {
-    /** The members at the end of each snapshot, for the nodes that only receive it. */
-    const known = new Map<string, Configuration>();
+    /** The configuration at the end of each snapshot, by index and term, to check the nodes that only receive the snapshot. */
+    const votersByEnd = new Map<string, Configuration>();
     return ({ node, state, lost }, before) => {
       const { snapshot } = state;
       if (!snapshot || !before || lost || before.state.snapshot === snapshot) return undefined;
       const { lastIncludedIndex: upTo, lastIncludedTerm, configuration } = snapshot;
       const log = logOf(before.state);
       const end = `${upTo} ${lastIncludedTerm}`;
-      const found =
+      const expected =
         log.termAt(upTo) === lastIncludedTerm
           ? findLatestConfiguration(log, before.state.snapshot, upTo).configuration
-          : known.get(end);
-      if (!state.configuration || !found) return undefined;
-      known.set(end, found);
-      if (configuration && isSameConfiguration(found, configuration)) return undefined;
+          : votersByEnd.get(end);
+      if (!state.configuration || !expected) return undefined;
+      votersByEnd.set(end, expected);
+      if (configuration && isSameConfiguration(expected, configuration)) return undefined;
       const holds = configuration ? sayVoters(configuration) : sayValue(null);
       return [
-        `the voters up to ${upTo} are ${sayVoters(found)}`,
+        `the voters up to ${upTo} are ${sayVoters(expected)}`,
         `${node} has a snapshot up to ${upTo} with the voters ${holds}`,
       ];
     };
@@ -234,17 +248,17 @@ export const newVotersHaveCaughtUp = everyStep({
   says: 'A leader gives a node a vote only once that node stores what was in the log when the leader was asked to add it.',
   watch() {
     const logs = new Map<NodeId, Log>();
-    /** The log of a leader when it was first asked to add a node. A later leader may truncate a log that has caught up. */
-    const asked = new Map<string, { voter: NodeId; start: Log; hasCaughtUp?: boolean }>();
+    /** By leader, term, and new voter: the leader's log at the first request. `hasCaughtUp` stays true even after a truncation. */
+    const addRequests = new Map<string, { voter: NodeId; goalLog: Log; hasCaughtUp?: boolean }>();
     const judge = checkAppendedConfigurations(
       ({ id, currentTerm }, log, index, next, previous = next) => {
         const voters = previous.flat();
         for (const voter of next.flat()) {
-          const { start, hasCaughtUp } = asked.get(`${id} ${currentTerm} ${voter}`) ?? {};
-          asked.delete(`${id} ${currentTerm} ${voter}`);
-          if (!start || hasCaughtUp || voters.includes(voter) || voter === id) continue;
-          const stored = logs.get(voter) ?? Log.empty;
-          return `the log of ${id} ended at ${sayLogEnd(start)} when it was asked to add ${voter}, whose log now ends at ${sayLogEnd(stored)}`;
+          const { goalLog, hasCaughtUp } = addRequests.get(`${id} ${currentTerm} ${voter}`) ?? {};
+          addRequests.delete(`${id} ${currentTerm} ${voter}`);
+          if (!goalLog || hasCaughtUp || voters.includes(voter) || voter === id) continue;
+          const voterLog = logs.get(voter) ?? Log.empty;
+          return `the log of ${id} ended at ${sayLogEnd(goalLog)} when it was asked to add ${voter}, whose log now ends at ${sayLogEnd(voterLog)}`;
         }
         return undefined;
       },
@@ -255,10 +269,13 @@ export const newVotersHaveCaughtUp = everyStep({
       const voters = before && event && 'voters' in event ? event.voters : [];
       for (const voter of voters) {
         const key = `${node} ${state.currentTerm} ${voter}`;
-        asked.set(key, asked.get(key) ?? { voter, start: logOf(before?.state ?? state) });
+        addRequests.set(
+          key,
+          addRequests.get(key) ?? { voter, goalLog: logOf(before?.state ?? state) },
+        );
       }
-      for (const each of asked.values()) {
-        const { lastIndex, lastTerm } = each.start;
+      for (const each of addRequests.values()) {
+        const { lastIndex, lastTerm } = each.goalLog;
         each.hasCaughtUp ||= (logs.get(each.voter) ?? Log.empty).mayHold(lastIndex, lastTerm);
       }
       return judge(now, before);
@@ -276,21 +293,26 @@ export const candidatesDoNotDisruptLeader = everyStep({
     return (now, before) => {
       successors.see(now, before);
       const { node, state, event, received, contact, isRunning } = now;
-      const was = before?.state;
+      const previous = before?.state;
       if (!received || event?.type !== 'RequestVote') return undefined;
       // If the node has no field `hearsLeader`, we infer it from its timers, unless it may be measuring the time with a heartbeat
       // timer.
-      const hears = was?.hearsLeader ?? (contact?.follows && !isRunning?.('heartbeat'));
-      if (!was || !(hears || was.role === 'leader') || was.currentTerm === state.currentTerm)
+      const hears = previous?.hearsLeader ?? (contact?.follows && !isRunning?.('heartbeat'));
+      if (
+        !previous ||
+        !(hears || previous.role === 'leader') ||
+        previous.currentTerm === state.currentTerm
+      )
         return undefined;
       if (successors.has(received.sender.id, termOf(received.sender) - 1)) return undefined;
-      const does = was.role === 'leader' ? 'leads' : 'hears from the leader of';
+      const does = previous.role === 'leader' ? 'leads' : 'hears from the leader of';
       // After a restart, a node only assumes that there is a leader.
-      const knowsNone = was.role !== 'leader' && 'leaderId' in was && was.leaderId === null;
+      const knowsNoLeader =
+        previous.role !== 'leader' && 'leaderId' in previous && previous.leaderId === null;
       return [
-        knowsNone
+        knowsNoLeader
           ? `${node} may have heard from a leader within the last election timeout`
-          : `${node} ${does} term ${sayValue(was.currentTerm)}`,
+          : `${node} ${does} term ${sayValue(previous.currentTerm)}`,
         `${node} adopts term ${sayValue(state.currentTerm)} from a candidate`,
       ];
     };
@@ -328,32 +350,46 @@ function checkQuorumByMatchIndex(
   if (!before || !decidesCommits(now, before) || commitIndex <= (before.state.commitIndex ?? 0))
     return undefined;
   const indexes = Object.entries({ ...before.state.matchIndex, ...matchIndex });
-  // A leader that resigns may reset matchIndex after it has counted.
+  // A leader that resigns may reset matchIndex after it has counted, so the old values count, too.
   const resigns = role !== 'leader';
   if (resigns) indexes.push(...Object.entries(before.state.matchIndex ?? {}));
-  // A leader may count a reply and forget its sender in the same step. Then nothing shows how much that one stores.
+  // A leader may count a reply and forget its sender in the same step. Then assume that the sender stores everything.
   const { event } = now;
   if (event && isMessage(event) && (resigns || !(event.from in matchIndex)))
     indexes.push([event.from, Infinity]);
-  const stored = (index: number) => (others: string) =>
+  const sayNotCounted = (index: number) => (others: string) =>
     `does not count ${others} as storing the entry at ${index}`;
   const replicasOf = (index: number) =>
     new Set([
       ...indexes.flatMap(([id, upTo]) => (upTo >= index ? [id] : [])),
       ...(logOf(state).lastIndex >= index ? [node] : []),
     ]);
-  const { configuration: was = [], commitIndex: known = 0, snapshot } = before.state;
+  const {
+    configuration: oldConfiguration = [],
+    commitIndex: oldCommit = 0,
+    snapshot,
+  } = before.state;
   // The step that commits a joint configuration may also end it, but both groups have to store it first.
-  const joint = was.length > 1 ? findLatestConfiguration(logOf(before.state), snapshot).index : 0;
-  if (known < joint && joint <= commitIndex && !isMajority(was, replicasOf(joint)))
+  const jointIndex =
+    oldConfiguration.length > 1 ? findLatestConfiguration(logOf(before.state), snapshot).index : 0;
+  if (
+    oldCommit < jointIndex &&
+    jointIndex <= commitIndex &&
+    !isMajority(oldConfiguration, replicasOf(jointIndex))
+  )
     return reportMissingQuorum(
-      replicasOf(joint),
+      replicasOf(jointIndex),
       before.state,
-      stored(joint),
+      sayNotCounted(jointIndex),
       `commits up to ${commitIndex}`,
     );
   const replicas = replicasOf(commitIndex);
   return isQuorumInStep(replicas, now, before)
     ? undefined
-    : reportMissingQuorum(replicas, state, stored(commitIndex), `commits up to ${commitIndex}`);
+    : reportMissingQuorum(
+        replicas,
+        state,
+        sayNotCounted(commitIndex),
+        `commits up to ${commitIndex}`,
+      );
 }

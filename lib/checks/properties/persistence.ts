@@ -76,12 +76,14 @@ const sayMissingTerm = (message: Message, { currentTerm = 0 }: Saved): string | 
 /** Describes what the disk holds instead of the state that a message relies on. Undefined if that state is durable. */
 function sayMissingState(message: Message, memory: NodeState, saved: Saved): string | undefined {
   const { currentTerm = 0, votedFor = null } = saved;
-  const term = sayMissingTerm(message, saved);
-  if (term !== undefined || isPreVote(message)) return term;
+  const missingTerm = sayMissingTerm(message, saved);
+  if (missingTerm !== undefined || isPreVote(message)) return missingTerm;
   const { type, from, to } = message;
-  const isOwn = type === 'RequestVote' || (type === 'AppendEntries' && memory.votedFor === from);
-  const votes = isOwn || (type === 'RequestVoteReply' && field(message, 'voteGranted') === true);
-  if (votes && votedFor !== (isOwn ? from : to)) {
+  const reliesOnOwnVote =
+    type === 'RequestVote' || (type === 'AppendEntries' && memory.votedFor === from);
+  const reliesOnVote =
+    reliesOnOwnVote || (type === 'RequestVoteReply' && field(message, 'voteGranted') === true);
+  if (reliesOnVote && votedFor !== (reliesOnOwnVote ? from : to)) {
     return `a vote for ${votedFor ?? 'nobody'} in term ${currentTerm}`;
   }
   const acknowledges =
@@ -110,18 +112,18 @@ export const committedIsOnDisk = everyStep({
       if (!diskAfter) return undefined;
       disks.set(node, durableLog(diskAfter.synced));
       const { commitIndex = 0 } = state;
-      const known = before?.state.commitIndex ?? 0;
-      if (!decidesCommits(now, before) || !before || restarted || commitIndex <= known)
+      const oldCommit = before?.state.commitIndex ?? 0;
+      if (!decidesCommits(now, before) || !before || restarted || commitIndex <= oldCommit)
         return undefined;
       const term = logOf(state).termAt(commitIndex);
-      // The leader has discarded the entry, so nothing tells which disks have it.
+      // Skip a discarded entry: without its term, we can't tell which disks have it.
       if (commitIndex < logOf(state).lastIncludedIndex) return undefined;
-      const written = new Set(
+      const durableReplicas = new Set(
         [...disks].flatMap(([id, log]) => (log.mayHold(commitIndex, term) ? [id] : [])),
       );
       const groups = configurationsIn(now, before);
-      if (groups.some((each) => intersectsEveryQuorum(each, written))) return undefined;
-      const share = sayVoterCount(groupsOf(state), 'disks', written);
+      if (groups.some((each) => intersectsEveryQuorum(each, durableReplicas))) return undefined;
+      const share = sayVoterCount(groupsOf(state), 'disks', durableReplicas);
       return [
         `${share} would keep the entry at ${commitIndex} in a crash`,
         `${node} commits up to ${commitIndex}`,
@@ -143,26 +145,27 @@ export const startsFromDisk = everyStep({
     const holds = `the disk of ${node} holds`;
     if (termOf(state) < currentTerm)
       return [`${holds} term ${currentTerm}`, `${node} restarts in term ${termOf(state)}`];
-    // The vote on disk may be one of an older term, if the node also writes which term it belongs to.
+    // Compare votes only if the node had voted in this term. A design may keep an older vote on disk, tagged with its term.
     const hasVoted = before?.state.votedFor && termOf(before.state) === termOf(state);
     if (hasVoted && votedFor && state.votedFor !== votedFor) {
       const vote = state.votedFor ?? 'nobody';
       return [`${holds} a vote for ${votedFor}`, `${node} restarts with a vote for ${vote}`];
     }
     const log = logOf(state);
-    const saved = logOf(synced);
-    const isSame = log.lastIndex === saved.lastIndex && log.firstDifference(saved) > log.lastIndex;
-    // A node may have crashed after it wrote a snapshot, and before it discarded the log that this replaces.
+    const savedLog = logOf(synced);
+    const isSame =
+      log.lastIndex === savedLog.lastIndex && log.firstDifference(savedLog) > log.lastIndex;
+    // The logs may differ if the node crashed after it wrote a snapshot, and before it discarded the log that the snapshot replaces.
     const isReplaced =
-      snapshot && !saved.mayHold(snapshot.lastIncludedIndex, snapshot.lastIncludedTerm);
+      snapshot && !savedLog.mayHold(snapshot.lastIncludedIndex, snapshot.lastIncludedTerm);
     if (isSame || isReplaced) return undefined;
-    const index = log.firstDifference(saved);
+    const index = log.firstDifference(savedLog);
     const sayEntry = (from: Log) => {
       const entry = from.entryAt(index);
       return entry ? `${entry.command ?? 'an entry'} of term ${entry.term}` : 'no entry';
     };
     return [
-      `${holds} ${sayEntry(saved)} at ${index}`,
+      `${holds} ${sayEntry(savedLog)} at ${index}`,
       `${node} restarts with ${sayEntry(log)} there`,
     ];
   },
@@ -199,13 +202,13 @@ export const entriesStayOnDisk = everyStep({
     const { node, diskBefore, diskAfter } = now;
     if (!diskBefore || diskBefore === diskAfter) return undefined;
     const log = logOf(now.lost ?? now.state);
-    const kept = logOf(diskBefore.synced).firstDifference(log) - 1;
-    if (kept <= log.lastIncludedIndex) return undefined;
+    const lastKeptIndex = logOf(diskBefore.synced).firstDifference(log) - 1;
+    if (lastKeptIndex <= log.lastIncludedIndex) return undefined;
     for (const { disk } of writesIn(now)) {
       const { lastIndex } = logOf(disk);
-      if (lastIndex >= kept) continue;
+      if (lastIndex >= lastKeptIndex) continue;
       return [
-        `${node} keeps its entries up to ${kept}`,
+        `${node} keeps its entries up to ${lastKeptIndex}`,
         `if ${node} crashes between two writes, its log on disk ends at ${lastIndex}`,
       ];
     }
@@ -221,8 +224,8 @@ export const voteStaysOnDisk = everyStep({
   isAboutDisks: true,
   breaks(now, before) {
     const { votedFor, currentTerm } = before?.state ?? {};
-    const isNewer = (now.lost ?? now.state).currentTerm !== currentTerm;
-    if (!votedFor || !isNewer || now.diskBefore?.latest.votedFor !== votedFor) return undefined;
+    const hasNewTerm = (now.lost ?? now.state).currentTerm !== currentTerm;
+    if (!votedFor || !hasNewTerm || now.diskBefore?.latest.votedFor !== votedFor) return undefined;
     for (const { disk } of writesIn(now)) {
       if (disk.currentTerm !== currentTerm) return undefined;
       if (disk.votedFor === votedFor) continue;
@@ -268,11 +271,11 @@ export const logOnDiskIsInOrder = everyStep({
       const log = logOf(disk);
       const last = from + entries.length - 1;
       const term = log.termAt(last) ?? 0;
-      const next = log.termAt(last + 1) ?? term;
-      if (entries.length === 0 || next >= term) continue;
+      const nextTerm = log.termAt(last + 1) ?? term;
+      if (entries.length === 0 || nextTerm >= term) continue;
       return [
         `${now.node} writes an entry of term ${term} at ${last}`,
-        `the entry after it on the disk of ${now.node} is of term ${next}`,
+        `the entry after it on the disk of ${now.node} is of term ${nextTerm}`,
       ];
     }
     return undefined;

@@ -28,19 +28,19 @@ export const preVotesChangeNothing = everyStep({
   breaks: ifCompleted(({ event, effects, received, state }, before) => {
     if (!event || !isPreVote(event) || event.type.endsWith('Reply')) return undefined;
     if (hasResigned(before, state)) return undefined;
-    // It may adopt a term that has begun (Fig. 2 All Servers 2), but not the one that the candidate asks about.
+    // The voter may adopt the candidate's current term (Fig. 2 All Servers 2), but not the next term, which has not begun.
     const term = received ? termOf(received.sender) : 0;
     if (term > termOf(before) && term === termOf(state) && !state.votedFor) return undefined;
-    const changed = [
+    const changes = [
       termOf(state) !== termOf(before) && `its term to ${termOf(state)}`,
       state.votedFor !== before.votedFor && `its votedFor to ${state.votedFor ?? 'none'}`,
       state.role !== before.role && `its role to ${state.role}`,
     ].filter((each) => each !== false);
-    if (changed.length === 0 && !resetsElectionTimer(effects)) return undefined;
+    if (changes.length === 0 && !resetsElectionTimer(effects)) return undefined;
     return [
       `${state.id} is asked for a pre-vote`,
-      changed.length > 0
-        ? `${state.id} changes ${list(changed)}`
+      changes.length > 0
+        ? `${state.id} changes ${list(changes)}`
         : `${state.id} restarts its election timer`,
     ];
   }),
@@ -55,24 +55,24 @@ export const preVotesPredictVotes = everyStep({
     const successors = new TransferTargets();
     const judge = ifCompleted(({ event, received, effects, state, contact }, before) => {
       if (!received || !event || !isPreVote(event)) return undefined;
-      const granted = voteGrantedIn(effects, `${event.type}Reply`);
+      const isGranted = voteGrantedIn(effects, `${event.type}Reply`);
       const { sender } = received;
       // Granting a stale pre-vote deposes nobody, since that election is in no newer term. `stalePreVotesAreRefused` reports it.
       if (termOf(sender) < termOf(before)) return undefined;
-      const says = `${before.id} says ${granted ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
+      const says = `${before.id} says ${isGranted ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
       const isLeaderOutgoing =
         termOf(state) > termOf(before) ||
         [sender, before].some((each) => successors.has(each.id, termOf(each)));
-      if (granted && !isLeaderOutgoing && (contact?.follows || before.role === 'leader')) {
+      if (isGranted && !isLeaderOutgoing && (contact?.follows || before.role === 'leader')) {
         const leader = before.role === 'leader' ? 'leads' : 'hears from the leader of';
         return [`${before.id} ${leader} term ${termOf(before)}`, says];
       }
-      if (granted === undefined) return undefined;
+      if (isGranted === undefined) return undefined;
       if (!isUpToDate(sender, before))
-        return granted ? [sayComparison(sender, before), says] : undefined;
+        return isGranted ? [sayComparison(sender, before), says] : undefined;
       const mayRefuse = contact?.hears || ['leader', 'candidate'].includes(before.role);
-      // The only voter wins in the step in which it asks, so its request is older than its state.
-      if (granted || mayRefuse || sender.role === 'leader') return undefined;
+      // Skip a sender that already leads: a sole voter wins in the step in which it asks, so its log may be newer than its request.
+      if (isGranted || mayRefuse || sender.role === 'leader') return undefined;
       return [
         `${before.id} hears from no leader and could vote for ${sender.id}${sayLogs(sender, before)}`,
         says,
@@ -95,7 +95,7 @@ export const refusalsEndWithContactTimer = everyStep({
     const { sender } = received;
     const hasOtherReason = !isUpToDate(sender, before) || termOf(sender) < termOf(before);
     if (before.role !== 'follower' || !contact?.follows || hasOtherReason) return undefined;
-    // A node may also measure that time with its heartbeat timer.
+    // A running heartbeat timer may serve as the contact timer.
     if (isRunning('contact') || isRunning('heartbeat')) return undefined;
     if (voteGrantedIn(effects, `${event.type}Reply`) !== false) return undefined;
     return [
@@ -132,44 +132,49 @@ export const electionsNeedPreVotes = everyStep({
   says: 'A node starts an election only after a quorum has granted it a pre-vote in this term.',
   needsHistory: true,
   watch() {
-    /** For each node that is asking for pre-votes: who has granted one, and the latest term in which that one was asked. */
+    /** For each node that is asking for pre-votes: the voters that have granted one, each with the term in which the request was sent. */
     const grants = new Map<NodeId, Map<NodeId, number>>();
-    /** A node without PreVote already fails the liveness test for it, so it is not penalized again here. */
+    /** Whether any node has used PreVote. A design without it already fails a liveness test, so it is not penalized again here. */
     let usesPreVote = false;
     return ifCompleted(({ node, event, received, state, effects }, before) => {
       usesPreVote ||= messagesIn(effects).some(isPreVote);
       const term = termOf(before);
-      // A node that follows a leader has given up.
-      const hears =
+      // A node that follows a leader has given up, so its pre-votes no longer count.
+      const hearsLeader =
         isFromLeader({ event, received }) && received && termOf(received.sender) >= term;
-      if (hears && state.role === 'follower') grants.delete(node);
-      // A successor may ask for pre-votes, too.
-      const asks = event?.type === 'TimeoutNow' && messagesIn(effects).some(isPreVote);
-      if (asks || event?.type === 'ElectionTimeout') grants.set(node, new Map([[node, term]]));
+      if (hearsLeader && state.role === 'follower') grants.delete(node);
+      // The target of a leadership transfer may ask for pre-votes, too.
+      const startsTransferPreVote =
+        event?.type === 'TimeoutNow' && messagesIn(effects).some(isPreVote);
+      if (startsTransferPreVote || event?.type === 'ElectionTimeout')
+        grants.set(node, new Map([[node, term]]));
       const isGrant =
         event !== undefined &&
         isMessage(event) &&
         isReply(event) &&
         (event.type.endsWith('PreVoteReply') || isPreVote(event)) &&
         field(event, 'voteGranted') === true;
-      const asked = received?.asked;
-      const granted = grants.get(node);
-      if (isGrant && granted && asked)
-        granted.set(event.from, Math.max(granted.get(event.from) ?? 0, termOf(asked)));
+      const requester = received?.asked;
+      const grantTerms = grants.get(node);
+      if (isGrant && grantTerms && requester)
+        grantTerms.set(event.from, Math.max(grantTerms.get(event.from) ?? 0, termOf(requester)));
       // An election that TimeoutNow starts (thesis §3.10) needs no pre-votes.
       const needsPreVotes = isGrant || event?.type === 'ElectionTimeout';
       if (!needsPreVotes || state.role !== 'candidate' || termOf(state) === term) return undefined;
       const groups = groupsOf(state);
-      const all = [...(granted ?? [])];
-      const voters = new Set(all.flatMap(([id, askedIn]) => (askedIn === term ? id : [])));
+      const allGrants = [...(grantTerms ?? [])];
+      const voters = new Set(
+        allGrants.flatMap(([id, requestTerm]) => (requestTerm === term ? id : [])),
+      );
       if (!usesPreVote || isMajority(groups, voters)) return undefined;
-      if (!granted) return [`${node} is not asking for pre-votes`, `${node} stands for election`];
+      if (!grantTerms)
+        return [`${node} is not asking for pre-votes`, `${node} stands for election`];
       // A request is about the term after the one in which it is sent.
-      const late = all
+      const staleGrants = allGrants
         .filter(([id]) => id !== node && !voters.has(id))
-        .map(([id, askedIn]) => `${id}'s yes was for term ${askedIn + 1}`);
-      if (late.length > 0 && isMajority(groups, new Set([node, ...granted.keys()])))
-        return [late.join(' and '), `${node} stands for election in term ${termOf(state)}`];
+        .map(([id, requestTerm]) => `${id}'s yes was for term ${requestTerm + 1}`);
+      if (staleGrants.length > 0 && isMajority(groups, new Set([node, ...grantTerms.keys()])))
+        return [staleGrants.join(' and '), `${node} stands for election in term ${termOf(state)}`];
       const lacks = (others: string) =>
         `since it last asked, it has received no yes for term ${term + 1} from ${others}`;
       return reportMissingQuorum(voters.add(node), state, lacks, 'stands for election');

@@ -22,58 +22,61 @@ export const readsAreConfirmed = everyStep({
      * For each message: the step that sent it, and the step that sent the newest message that its sender had received from its
      * recipient. If A sends in step 5, and B replies in step 8, the reply has [8, 5].
      */
-    const sent = new WeakMap<object, readonly [step: number, heard: number]>();
-    /** By receiver and sender: the highest of each of those two steps among the messages that have arrived. */
-    const heard = new Map<string, number>();
-    const replied = new Map<string, number>();
+    const sendSteps = new WeakMap<object, readonly [step: number, heard: number]>();
+    /** By receiver and sender: the maximum of each half of `sendSteps`, over the messages that have arrived. */
+    const heardSteps = new Map<string, number>();
+    const ackedSteps = new Map<string, number>();
     const raise = (steps: Map<string, number>, key: string, step: number) =>
       steps.set(key, Math.max(steps.get(key) ?? 0, step));
     /** The reads that still wait for a quorum, and the step at which each arrived. */
     const reads = new Map<string, { readonly node: NodeId; readonly since: number }>();
-    const confirmed = new Set<string>();
-    const logged = trackLoggedCommands();
+    const confirmedReads = new Set<string>();
+    const loggedIdsAt = trackLoggedCommands();
     const leaseReadIn = trackNewLeaseReads();
     return (now, before) => {
-      const inLog = logged(now, before);
-      const leaseRead = leaseReadIn(now);
+      const loggedIds = loggedIdsAt(now, before);
+      const leaseReadId = leaseReadIn(now);
       const { step, node, state, event, interrupted = event, effects = [] } = now;
       if (interrupted && isMessage(interrupted)) {
-        const [at, back] = sent.get(interrupted) ?? [0, 0];
-        raise(heard, `${node} ${interrupted.from}`, at);
-        raise(replied, `${node} ${interrupted.from}`, back);
+        const [sendStep, acknowledgedStep] = sendSteps.get(interrupted) ?? [0, 0];
+        raise(heardSteps, `${node} ${interrupted.from}`, sendStep);
+        raise(ackedSteps, `${node} ${interrupted.from}`, acknowledgedStep);
       }
       const confirmersSince = (since: number) => {
         const voters = configurationsIn(now, before).flat(2);
-        const others = voters.filter((id) => (replied.get(`${node} ${id}`) ?? 0) >= since);
+        const others = voters.filter((id) => (ackedSteps.get(`${node} ${id}`) ?? 0) >= since);
         return new Set([node, ...others]);
       };
-      const asked = requestIn(event);
-      if (asked?.read === 'index' && isRead(asked.command)) {
-        const name = `${node} ${nameOf(asked)}`;
-        if (!reads.has(name) && !confirmed.has(name)) reads.set(name, { node, since: step });
+      const request = requestIn(event);
+      if (request?.read === 'index' && isRead(request.command)) {
+        const key = `${node} ${nameOf(request)}`;
+        if (!reads.has(key) && !confirmedReads.has(key)) reads.set(key, { node, since: step });
       }
-      for (const [name, { node: asker, since }] of reads) {
-        if (asker !== node) continue;
+      for (const [key, { node: readNode, since }] of reads) {
+        if (readNode !== node) continue;
         const nodes = confirmersSince(since);
         // A follower may ask its leader for the read index (thesis §6.4), so it needs only one reply.
         if (before?.state.role === 'leader' ? !isQuorumInStep(nodes, now, before) : nodes.size < 2)
           continue;
-        reads.delete(name);
-        confirmed.add(name);
+        reads.delete(key);
+        confirmedReads.add(key);
       }
       for (const effect of effects) {
         if (effect.type === 'send') {
-          sent.set(effect.message, [step, heard.get(`${node} ${effect.message.to}`) ?? 0]);
+          sendSteps.set(effect.message, [
+            step,
+            heardSteps.get(`${node} ${effect.message.to}`) ?? 0,
+          ]);
         }
         if (effect.type !== 'answer' || !effect.applied || !isRead(effect.command)) continue;
-        if (inLog.has(nameOf(effect))) continue;
+        if (loggedIds.has(nameOf(effect))) continue;
         const leads = [state, before?.state].some((each) => each?.role === 'leader');
-        if (nameOf(effect) === leaseRead && !leads)
+        if (nameOf(effect) === leaseReadId && !leads)
           return [`${node} is ${state.role}`, `${node} answers ${effect.command} by lease`];
-        const waiting = reads.get(`${node} ${nameOf(effect)}`);
-        if (!waiting) continue;
+        const waitingRead = reads.get(`${node} ${nameOf(effect)}`);
+        if (!waitingRead) continue;
         return reportMissingQuorum(
-          confirmersSince(waiting.since),
+          confirmersSince(waitingRead.since),
           state,
           (others) =>
             `has received no reply from ${others} to a message that it sent after the read arrived`,
@@ -85,36 +88,36 @@ export const readsAreConfirmed = everyStep({
   },
 });
 
-type WaitingRead = Fact & { readonly name: string };
+type WaitingRead = Fact & { readonly id: string };
 
 export const waitingReadsAreRefused = everyStep({
   name: 'A former leader turns away its reads',
   paper: 'thesis §6.2, §6.4; our own addition',
   says: 'A leader that steps down refuses the reads that still wait for a round of messages, so that their clients can ask another node.',
   watch() {
-    /** By node and client: the latest read that it took as the leader, until it answers. */
+    /** By node and client: the latest unanswered read that the node received as the leader. */
     const waiting = new Map<NodeId, Map<string | undefined, WaitingRead>>();
-    const logged = trackLoggedCommands();
+    const loggedIdsAt = trackLoggedCommands();
     return (now, before) => {
-      const inLog = logged(now, before);
+      const loggedIds = loggedIdsAt(now, before);
       const { step, node, state, event, effects = [] } = now;
       const reads = waiting.get(node) ?? new Map<string | undefined, WaitingRead>();
       waiting.set(node, reads);
-      // A node that crashes can't answer.
+      // A crash excuses a node from answering.
       if (!event) reads.clear();
-      const asked = requestIn(event);
-      if (asked?.read && isRead(asked.command) && state.role === 'leader') {
-        const says = `the leader ${node} receives ${asked.command} from ${asked.client ?? 'a client'}`;
-        reads.set(asked.client, { step, says, name: nameOf(asked) });
+      const request = requestIn(event);
+      if (request?.read && isRead(request.command) && state.role === 'leader') {
+        const says = `the leader ${node} receives ${request.command} from ${request.client ?? 'a client'}`;
+        reads.set(request.client, { step, says, id: nameOf(request) });
       }
       for (const effect of effects) if (effect.type === 'answer') reads.delete(effect.client);
-      // It may answer in the step after the one in which it steps down.
+      // Allow one more step after the one in which the leader steps down.
       if (state.role === 'leader' || before?.state.role === 'leader') return undefined;
-      const left = [...reads.values()].find(({ name }) => !inLog.has(name));
+      const unansweredRead = [...reads.values()].find(({ id }) => !loggedIds.has(id));
       reads.clear();
       return (
-        left && [
-          { step: left.step, says: left.says },
+        unansweredRead && [
+          { step: unansweredRead.step, says: unansweredRead.says },
           `${node} no longer leads, and has not answered it`,
         ]
       );

@@ -57,18 +57,18 @@ export const repliesCarryCurrentTerm = everyStep({
   name: 'A reply tells the current term',
   paper: '§5.1, Fig. 2 Results',
   says: 'A node replies with its own term, so that a leader or a candidate of an older term learns of the newer one.',
-  breaks({ node, state, lost = state, event, effects }) {
+  breaks({ node, state, lost: memory = state, event, effects }) {
     if (!event || isPreVote(event)) return undefined;
     for (const message of messagesIn(effects)) {
       const term = field(message, 'term');
       if (
         !repliesWithTerm.includes(message.type) ||
         typeof term !== 'number' ||
-        term === termOf(lost)
+        term === termOf(memory)
       )
         continue;
       const says = `${node} replies to ${message.to} with term ${term}`;
-      return [`${node} is in term ${termOf(lost)}`, says];
+      return [`${node} is in term ${termOf(memory)}`, says];
     }
     return undefined;
   },
@@ -87,7 +87,7 @@ export const votesAreNotRefused = everyStep({
       if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
       if (contact?.hears) return undefined;
       const { sender } = received;
-      // The only voter wins in the step in which it asks, and its log may have grown since.
+      // A sender that already leads is a sole voter, which won in the step in which it asked. It needs no more votes.
       const isElectionDecided =
         termWithLeader.get(before.id) === termOf(sender) || sender.role === 'leader';
       // A second copy of a request may be refused, because the first reply still counts.
@@ -121,7 +121,7 @@ export const staleEntriesAreRejected = everyStep({
   needsHistory: true,
   watch: allowBufferedEntries(
     ifCompleted(({ event, received, state }, before) => {
-      // A leader may append entries of its own while it handles any event.
+      // Skip a leader, which may append entries of its own while it handles any event.
       if (!received || event?.type !== 'AppendEntries' || state.role === 'leader') return undefined;
       const { sender } = received;
       if (termOf(sender) >= termOf(before)) return undefined;
@@ -143,30 +143,31 @@ export const staleLeadersChangeNothing = everyStep({
   says: 'A node rejects what a leader sends if the term of that message is older than its own.',
   needsHistory: true,
   watch() {
-    /** The highest commitIndex that each node has heard of from a current leader. It may act on that in any later step. */
-    const told = new Map<NodeId, number>();
+    /** The highest commitIndex that each node has heard of from a current leader. The node may commit up to there in any later step. */
+    const heardCommitIndex = new Map<NodeId, number>();
     const judge = ifCompleted(({ node, event, received, effects, state }, before) => {
       const isLeaderRpc = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
       if (!received || !isLeaderRpc) return undefined;
       const term = termOf(received.sender);
-      const heard = told.get(node) ?? 0;
+      const heardIndex = heardCommitIndex.get(node) ?? 0;
       if (term >= termOf(before)) {
-        told.set(node, Math.max(heard, received.sender.commitIndex ?? 0));
+        heardCommitIndex.set(node, Math.max(heardIndex, received.sender.commitIndex ?? 0));
         return undefined;
       }
       if (hasResigned(before, state)) return undefined;
       const { commitIndex = 0 } = state;
-      const { commitIndex: known = 0 } = before;
-      const takesCommit = commitIndex < known || commitIndex > Math.max(known, heard);
+      const { commitIndex: oldCommit = 0 } = before;
+      const takesCommit = commitIndex < oldCommit || commitIndex > Math.max(oldCommit, heardIndex);
       const log = logOf(state);
       const old = logOf(before);
-      const differs = log.firstDifference(old) <= Math.max(log.lastIndex, old.lastIndex);
+      const hasLogChanged = log.firstDifference(old) <= Math.max(log.lastIndex, old.lastIndex);
       // A leader may append and commit on its own while it handles any event.
-      const obeys = before.role !== 'leader' && (differs || takesCommit);
-      const changed = state.role !== before.role || obeys;
-      if (!changed && !resetsElectionTimer(effects)) return undefined;
-      const part = state.role !== before.role ? 'role' : differs ? 'log' : 'commitIndex';
-      const what = changed ? `changes its ${part}` : 'restarts its election timer';
+      const obeys = before.role !== 'leader' && (hasLogChanged || takesCommit);
+      const hasChanged = state.role !== before.role || obeys;
+      if (!hasChanged && !resetsElectionTimer(effects)) return undefined;
+      const changedField =
+        state.role !== before.role ? 'role' : hasLogChanged ? 'log' : 'commitIndex';
+      const what = hasChanged ? `changes its ${changedField}` : 'restarts its election timer';
       return [
         `${before.id} is in term ${termOf(before)}`,
         `${before.id} ${what} for a message that ${received.sender.id} sent in term ${term}`,
@@ -184,9 +185,9 @@ export const leadersAreFollowed = everyStep({
   breaks: ifCompleted(({ event, received, effects, state }, before) => {
     if (!received || event?.type !== 'AppendEntries' || before.role === 'leader') return undefined;
     const { sender } = received;
-    // Some leaders send messages to themselves, too, and step down before they arrive.
-    const isOther = sender.role === 'leader' && sender.id !== before.id;
-    if (!isOther || termOf(sender) < termOf(before)) return undefined;
+    // Ignore a node's messages to itself: it may have stepped down before they arrive.
+    const isOtherLeader = sender.role === 'leader' && sender.id !== before.id;
+    if (!isOtherLeader || termOf(sender) < termOf(before)) return undefined;
     const fact = `${before.id} hears from ${sender.id}, the leader${inTerm(sender)}`;
     if (state.role !== 'follower') return [fact, `${before.id} is ${state.role}`];
     return resetsElectionTimer(effects)
@@ -209,13 +210,13 @@ export const timeoutsStartElections = everyStep({
     );
     const fact = `the election timer of ${before.id} runs out in term ${termOf(before)}`;
     const inPreVote = requests.some(isPreVote) || state.role === 'pre-candidate';
-    const asked = new Set(requests.map(({ to }) => to).filter((id) => voters.has(id))).size;
+    const askedCount = new Set(requests.map(({ to }) => to).filter((id) => voters.has(id))).size;
     const others = before.configuration ? 'voters' : 'nodes';
-    if (asked < voters.size)
-      return [fact, `${before.id} asks ${asked} of ${voters.size} other ${others}`];
+    if (askedCount < voters.size)
+      return [fact, `${before.id} asks ${askedCount} of ${voters.size} other ${others}`];
     if (!inPreVote && termOf(state) !== termOf(before) + 1)
       return [fact, `${before.id} stands for election in term ${termOf(state)}`];
-    // A cluster of one node has its leader in the same step.
+    // A sole voter wins in the same step, so it needs no election timer.
     return state.role === 'leader' || resetsElectionTimer(effects)
       ? undefined
       : [fact, `${before.id} does not restart its election timer`];
@@ -228,10 +229,10 @@ export const newLeaderSendsHeartbeats = everyStep({
   says: 'A leader sends a heartbeat to every other node as soon as it is elected.',
   breaks: ifCompleted(({ effects = [], state }, before) => {
     if (state.role !== 'leader' || ledBefore(before, state)) return undefined;
-    const told = new Set(messagesIn(effects).map(({ to }) => to));
+    const recipients = new Set(messagesIn(effects).map(({ to }) => to));
     const missing = groupsOf(state)
       .flat()
-      .find((id) => id !== state.id && !told.has(id));
+      .find((id) => id !== state.id && !recipients.has(id));
     return missing === undefined
       ? undefined
       : [`${state.id} becomes leader${inTerm(state)}`, `${state.id} sends nothing to ${missing}`];

@@ -21,21 +21,24 @@ export const snapshotCoversLog = everyStep({
   says: 'A node discards only entries that its snapshot covers, in memory and on disk.',
   isAboutDisks: true,
   breaks({ node, state, diskBefore, diskAfter, effects = [] }) {
-    const places: [string, NodeState | Saved][] = [['in memory', state]];
-    if (diskAfter) places.push(['on disk', diskAfter.synced]);
+    const copies: [string, NodeState | Saved][] = [['in memory', state]];
+    if (diskAfter) copies.push(['on disk', diskAfter.synced]);
     // A node may also crash between two writes of a step.
     let disk = diskBefore;
     for (const effect of effects) {
       if (effect.type !== 'persist' || !disk) continue;
       disk = afterWrite(disk, effect);
-      places.push(['on disk between two writes, where a crash may come', disk.synced]);
+      copies.push(['on disk between two writes, where a crash may come', disk.synced]);
     }
-    for (const [where, held] of places) {
-      const { lastIncludedIndex } = logOf(held);
-      const covered = held.snapshot?.lastIncludedIndex ?? 0;
-      if (lastIncludedIndex <= covered) continue;
+    for (const [where, copy] of copies) {
+      const { lastIncludedIndex } = logOf(copy);
+      const snapshotIndex = copy.snapshot?.lastIncludedIndex ?? 0;
+      if (lastIncludedIndex <= snapshotIndex) continue;
       const begins = `${where}, the log of ${node} begins after ${lastIncludedIndex}`;
-      return [begins, covered === 0 ? 'it has no snapshot' : `its snapshot ends at ${covered}`];
+      return [
+        begins,
+        snapshotIndex === 0 ? 'it has no snapshot' : `its snapshot ends at ${snapshotIndex}`,
+      ];
     }
     return undefined;
   },
@@ -68,7 +71,7 @@ export const lastIncludedTermIsCorrect = everyStep({
   },
 });
 
-/** A node may load a snapshot in a later step. We report it once it has applied nothing for this many heartbeats. */
+/** How many heartbeats a node that is behind its snapshot may go without applying anything, since it may defer the load. */
 const heartbeatsToLoad = 3;
 
 export const snapshotIsApplied = everyStep({
@@ -77,25 +80,25 @@ export const snapshotIsApplied = everyStep({
   says: 'A node that has a snapshot goes on to apply everything in it.',
   watch() {
     /** For each node that is behind its snapshot: since when, and the heartbeats since it last applied anything. */
-    const behind = new Map<NodeId, { readonly since: Fact; heartbeats: number }>();
+    const pendingLoads = new Map<NodeId, { readonly since: Fact; heartbeats: number }>();
     return ifCompleted(
       ({ step, node, state, event, effects = [], restarted, isRunning }, before) => {
         const { snapshot, lastApplied = 0 } = state;
-        const known = behind.get(node);
-        const missing = effects
+        const pendingLoad = pendingLoads.get(node);
+        const discardedApply = effects
           .filter((each) => each.type === 'apply')
           .find(({ index }) => index <= logOf(before).lastIncludedIndex);
-        if (known && missing)
-          return [known.since, `${node} applies the discarded entry ${missing.index}`];
+        if (pendingLoad && discardedApply)
+          return [pendingLoad.since, `${node} applies the discarded entry ${discardedApply.index}`];
         const isBehind = snapshot && lastApplied < snapshot.lastIncludedIndex;
-        if (!isBehind || restarted) behind.delete(node);
+        if (!isBehind || restarted) pendingLoads.delete(node);
         if (!isBehind) return undefined;
-        const wait = behind.get(node) ?? {
+        const wait = pendingLoads.get(node) ?? {
           since: { step, says: saySnapshotEnd(node, snapshot) },
           heartbeats: 0,
         };
-        behind.set(node, wait);
-        // A node with a heartbeat timer of its own may do its work when that runs out.
+        pendingLoads.set(node, wait);
+        // Count the node's own heartbeat timeouts if that timer runs, since it may load the snapshot on one of them.
         const heartbeat = isRunning?.('heartbeat') ? 'HeartbeatTimeout' : 'AppendEntries';
         const applies = lastApplied > (before.lastApplied ?? 0);
         if (applies) wait.heartbeats = 0;
@@ -119,12 +122,13 @@ function* replicatedState(holder: object): Generator<readonly [name: string, hel
   if (isRecord(machine) && !Object.values(machine).some((value) => value instanceof Object))
     yield ['machine', machine];
   if (!isRecord(sessions)) return;
-  const known = Object.entries(sessions).flatMap(([client, each]) =>
+  const parsedSessions = Object.entries(sessions).flatMap(([client, each]) =>
     isRecord(each) && 'sequence' in each
       ? [[client, { sequence: each.sequence, result: each.result ?? null }] as const]
       : [],
   );
-  if (known.length === Object.keys(sessions).length) yield ['sessions', Object.fromEntries(known)];
+  if (parsedSessions.length === Object.keys(sessions).length)
+    yield ['sessions', Object.fromEntries(parsedSessions)];
 }
 
 /** Invariant: a snapshot equals the state after its last entry (§7). By Log Matching, an index and a term identify that state. */
@@ -137,9 +141,9 @@ export const snapshotMatchesAppliedState = agreement({
     const { snapshot, lastApplied = 0 } = state;
     const claims: Claim[] = [];
     const claim = (holder: object, index: number, term: number | undefined, has: string) => {
-      for (const [name, held] of replicatedState(holder)) {
+      for (const [name, value] of replicatedState(holder)) {
         const about = `${name} after entry ${index} of term ${term}`;
-        claims.push({ about, is: canonical(held), says: `${has} the ${name} ${sayValue(held)}` });
+        claims.push({ about, is: canonical(value), says: `${has} the ${name} ${sayValue(value)}` });
       }
     };
     if (snapshot && before?.state.snapshot !== snapshot) {
@@ -147,8 +151,9 @@ export const snapshotMatchesAppliedState = agreement({
       claim(snapshot, end, lastIncludedTerm, `${node} has a snapshot up to ${end} with`);
     }
     if (!('machine' in state)) return claims;
-    const isKnown = before && 'machine' in before.state && before.state.machine === state.machine;
-    if (lastApplied > 0 && !isKnown) {
+    const isSameMachine =
+      before && 'machine' in before.state && before.state.machine === state.machine;
+    if (lastApplied > 0 && !isSameMachine) {
       const has = `${node} has lastApplied ${lastApplied} and holds`;
       claim(state, lastApplied, logOf(state).termAt(lastApplied), has);
     }
@@ -198,7 +203,7 @@ export const snapshotsReplaceConflicts = everyStep({
     const { lastIndex, lastIncludedIndex: end, lastIncludedTerm } = log;
     const isInstalled = event?.type === 'InstallSnapshot' && end > old.lastIncludedIndex;
     if (!isInstalled || old.termAt(end) === lastIncludedTerm || lastIndex === end) return undefined;
-    // The leader may send entries with its snapshot. By Log Matching, the old log has none of those.
+    // Excuse entries that the leader sent with its snapshot. By Log Matching, the old log has none of them.
     const areNew = old.termAt(end + 1) !== log.termAt(end + 1);
     if (areNew && received && logOf(received.sender).mayHold(lastIndex, log.lastTerm))
       return undefined;
@@ -244,7 +249,7 @@ export const oldSnapshotsChangeNothing = everyStep({
   says: 'A node that has applied more than a snapshot holds keeps the state of its state machine if the snapshot arrives again.',
   watch() {
     /** The fields that hold the state machine, recognized by being equal to a snapshot that was just taken or installed. */
-    let names: readonly string[] = [];
+    let machineFields: readonly string[] = [];
     return ifCompleted(({ node, event, state }, before) => {
       const { snapshot } = state;
       if (!snapshot) return undefined;
@@ -254,7 +259,7 @@ export const oldSnapshotsChangeNothing = everyStep({
         const fields = Object.entries(publicPart(state)).filter(([, value]) =>
           sameContent(value, machine),
         );
-        names = fields.map(([name]) => name);
+        machineFields = fields.map(([name]) => name);
       }
       const { lastApplied = 0 } = before;
       if (event?.type !== 'InstallSnapshot' || lastApplied <= end) return undefined;
@@ -262,7 +267,9 @@ export const oldSnapshotsChangeNothing = everyStep({
       const holdsSnapshotState = (of: NodeState, name: string) =>
         sameContent(Reflect.get(of, name), machine);
       if (
-        !names.some((name) => holdsSnapshotState(state, name) && !holdsSnapshotState(before, name))
+        !machineFields.some(
+          (name) => holdsSnapshotState(state, name) && !holdsSnapshotState(before, name),
+        )
       )
         return undefined;
       return [

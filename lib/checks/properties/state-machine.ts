@@ -35,26 +35,28 @@ export const appliesInOrder = everyStep({
   paper: '§5.3, Fig. 2 All Servers 1',
   says: 'A node applies the committed entries of its log one after the other, each once.',
   watch() {
-    const last = new Map<NodeId, { step: number; index: number }>();
+    const lastApplies = new Map<NodeId, { step: number; index: number }>();
     return ({ step, node, state: after, lost, restarted, effects = [] }) => {
       const state = lost ?? after;
       const log = logOf(state);
       const { lastApplied = 0 } = state;
       // `machineFollowsLog` checks a state machine inside the node's state. An external one sees only the apply effects.
       const hasMachine = 'machine' in state;
-      const covered = lastSnapshotIndex(state);
+      const snapshotIndex = lastSnapshotIndex(state);
       // After a restart, an external state machine starts from the snapshot, or empty.
       if (restarted || step === 0)
-        last.set(node, { step, index: restarted && !hasMachine ? covered : lastApplied });
+        lastApplies.set(node, {
+          step,
+          index: restarted && !hasMachine ? snapshotIndex : lastApplied,
+        });
       for (const effect of effects) {
         if (effect.type !== 'apply') continue;
         const { index, command } = effect;
-        const before = last.get(node);
-        last.set(node, { step, index });
+        const previousApply = lastApplies.get(node);
+        lastApplies.set(node, { step, index });
         const entry = log.entryAt(index);
         const { commitIndex = 0 } = state;
-        // An entry that was compacted in the same step can't be compared.
-        // A new leader's no-op may have no command, and be applied under any name.
+        // Excuse an entry that was compacted in this step, and a no-op without a command, for which a node may apply any non-command.
         const isNoOp = entry !== undefined && !entry.command && keyOf(command) === undefined;
         const isWrong = index > log.lastIncludedIndex && entry?.command !== command && !isNoOp;
         if (isWrong || index > commitIndex) {
@@ -65,32 +67,39 @@ export const appliesInOrder = everyStep({
           ];
         }
         // A run may begin with entries already applied.
-        if (!before) continue;
+        if (!previousApply) continue;
         // A node may install a snapshot, and go on from there in the same step.
-        const applied = Math.max(before.index, Math.min(covered, index - 1));
-        if (index === nextToApply(log, applied, index)) continue;
+        const appliedIndex = Math.max(previousApply.index, Math.min(snapshotIndex, index - 1));
+        if (index === nextToApply(log, appliedIndex, index)) continue;
         return [
-          { step: before.step, says: `the state machine of ${node} is at index ${before.index}` },
+          {
+            step: previousApply.step,
+            says: `the state machine of ${node} is at index ${previousApply.index}`,
+          },
           `${node} applies entry ${index}`,
         ];
       }
       // Installing a snapshot counts as applying what it covers. A node that keeps those entries may apply them instead.
-      const installed = Math.max(log.lastIncludedIndex, Math.min(covered, lastApplied));
-      if ((last.get(node)?.index ?? 0) < installed) last.set(node, { step, index: installed });
-      const done = last.get(node)?.index ?? lastApplied;
-      const skipped = nextToApply(log, done, lastApplied + 1);
-      if (hasMachine || lost || skipped > lastApplied) return undefined;
-      return [`${node} has not applied entry ${skipped}`, `${node} has lastApplied ${lastApplied}`];
+      const installedIndex = Math.max(log.lastIncludedIndex, Math.min(snapshotIndex, lastApplied));
+      if ((lastApplies.get(node)?.index ?? 0) < installedIndex)
+        lastApplies.set(node, { step, index: installedIndex });
+      const reachedIndex = lastApplies.get(node)?.index ?? lastApplied;
+      const skippedIndex = nextToApply(log, reachedIndex, lastApplied + 1);
+      if (hasMachine || lost || skippedIndex > lastApplied) return undefined;
+      return [
+        `${node} has not applied entry ${skippedIndex}`,
+        `${node} has lastApplied ${lastApplied}`,
+      ];
     };
   },
 });
 
 /**
  * The next index that must be applied. A node may skip entries that change nothing: a no-op, a read, or a client's duplicate. Any
- * entry with a client passes here; the linearizability check catches a node that skips one that was no duplicate.
+ * entry with a client ID may be skipped here; the linearizability check catches a node that skips an entry that was no duplicate.
  */
-function nextToApply(log: Log, applied: number, limit: number): number {
-  let next = applied + 1;
+function nextToApply(log: Log, lastApplied: number, limit: number): number {
+  let next = lastApplied + 1;
   const mayBeSkipped = (index: number) => {
     const { command, client } = log.entryAt(index) ?? {};
     return !command || keyOf(command) === undefined || isRead(command) || client !== undefined;
@@ -110,38 +119,38 @@ function isAdminRequestDone(
   if (verb !== 'voters') return verb === 'leader';
   const { commitIndex = 0, snapshot, configuration } = state;
   const log = logOf(state);
-  const entries = Array.from({ length: commitIndex }, (_, place) =>
-    committed.entryAt(state, place + 1),
+  const entries = Array.from({ length: commitIndex }, (_, offset) =>
+    committed.entryAt(state, offset + 1),
   );
-  const known = [snapshot, ...entries].map((each) => each?.configuration);
-  if (log.lastConfigurationIndex <= commitIndex) known.push(configuration);
-  return known.some((each) => each && isSameConfiguration(each, [voters]));
+  const configurations = [snapshot, ...entries].map((each) => each?.configuration);
+  if (log.lastConfigurationIndex <= commitIndex) configurations.push(configuration);
+  return configurations.some((each) => each && isSameConfiguration(each, [voters]));
 }
 
 /** Checks that a node reports success only for a command that it has applied, or that is in its log up to `limit`. */
 const watchAnswersUpTo =
-  (limit: 'commitIndex' | 'lastApplied', done: string): Property['watch'] =>
+  (limit: 'commitIndex' | 'lastApplied', verb: string): Property['watch'] =>
   () => {
-    const applied = new Map<NodeId, Set<string>>();
+    const appliedCommands = new Map<NodeId, Set<string>>();
     const committed = new CommittedEntries();
     return (now, before) => {
       committed.see(now, before);
       const { node, state: after, lost: state = after, effects = [] } = now;
-      const appliedHere = applied.get(node) ?? new Set();
-      applied.set(node, appliedHere);
+      const appliedHere = appliedCommands.get(node) ?? new Set();
+      appliedCommands.set(node, appliedHere);
       for (const effect of effects) if (effect.type === 'apply') appliedHere.add(effect.command);
       for (const effect of effects) {
         if (effect.type !== 'answer' || !effect.applied || appliedHere.has(effect.command))
           continue;
         const { command } = effect;
-        // From chapter 9 on, a read may be answered without an entry.
+        // A read needs no entry, because ReadIndex and leases bypass the log.
         if (isRead(command) || isInSnapshot(state, effect, committed)) continue;
         const log = logOf(state);
         const entries = log.upTo(state[limit] ?? 0).entriesFrom(1);
         if (entries.some((entry) => entry.command === command)) continue;
         if (isAdminRequestDone(command, state, committed)) continue;
         return [
-          `${node} has not ${done} ${command}`,
+          `${node} has not ${verb} ${command}`,
           `${node} answers that ${command} was applied`,
         ];
       }
@@ -172,8 +181,11 @@ function isInSnapshot(
 ): boolean {
   for (let index = lastSnapshotIndex(state); index > 0; index--) {
     const entry = committed.entryAt(state, index);
-    // The only voter may discard an entry in the step that appends it. Then it could be any command.
-    if (!entry && committed.initialSnapshots.every((given) => given.lastIncludedIndex < index))
+    // A sole voter may discard an entry in the step that appends it. We never saw that entry, so assume that it is this command.
+    if (
+      !entry &&
+      committed.initialSnapshots.every((snapshot) => snapshot.lastIncludedIndex < index)
+    )
       return true;
     // Of entries that were compacted before the run began, only the sessions are left.
     if (!entry) return (state.snapshot?.sessions?.[client]?.sequence ?? 0) >= sequence;
@@ -204,17 +216,17 @@ export const onlyOwnClientsAreAnswered = everyStep({
   paper: '§8, Fig. 2 Leaders 2; our own addition',
   says: 'A node tells a client what became of a command only if the client sent it to this node.',
   watch() {
-    /** The nodes that were asked to execute a command. */
-    const asked = new Map<string, Set<NodeId>>();
+    /** By command: the nodes to which a client has sent it. */
+    const receivers = new Map<string, Set<NodeId>>();
     return ifCompleted(({ node, event, interrupted = event, effects = [] }) => {
       if (interrupted?.type === 'ClientRequest' && 'command' in interrupted) {
         const { command } = interrupted;
-        asked.set(command, (asked.get(command) ?? new Set()).add(node));
+        receivers.set(command, (receivers.get(command) ?? new Set()).add(node));
       }
       for (const effect of effects) {
         // A client with a session matches answers by sequence number, so any node may answer it.
         if (effect.type !== 'answer' || effect.client !== undefined) continue;
-        const nodes = asked.get(effect.command);
+        const nodes = receivers.get(effect.command);
         if (!nodes || nodes.has(node)) continue;
         const others = [...nodes].sort().join(' and ');
         return [`a client has sent ${effect.command} to ${others}`, `${node} answers it`];
@@ -231,9 +243,12 @@ export const clientsAreSentToLeaders = everyStep({
   needsHistory: true,
   watch() {
     const leaders = new Set<NodeId>();
-    return ({ node, state, lost = state, event, received, contact, effects = [] }, before) => {
-      if (before && hasResigned(before.state, lost)) leaders.add(node);
-      // A leader may have crashed in the step in which it was elected, but its messages have arrived.
+    return (
+      { node, state, lost: memory = state, event, received, contact, effects = [] },
+      before,
+    ) => {
+      if (before && hasResigned(before.state, memory)) leaders.add(node);
+      // Count the sender, too: a leader may crash in the step in which it is elected, and then only its messages show that it led.
       for (const each of [before?.state, state, received?.sender]) {
         if (each?.role === 'leader') leaders.add(each.id);
       }

@@ -20,23 +20,23 @@ export const successorHasCaughtUp = everyStep({
     /** The nodes to which each leader has sent TimeoutNow. It may retransmit that, in case the message was lost. */
     const timeoutNowSent = new Set<string>();
     return ({ node, state, lost, effects = [] }, before) => {
-      // A leader may send TimeoutNow first, and append an entry later in the step.
+      // Use the log before the step, because a leader may send TimeoutNow first and append an entry afterward.
       const log = logOf(before?.state ?? state);
       latest.set(node, state);
       for (const effect of effects) {
         if (effect.type !== 'send' || effect.message.type !== 'TimeoutNow') continue;
         const { to } = effect.message;
         const target = latest.get(to);
-        const other = target ? logOf(target) : Log.empty;
-        // A newer leader may have truncated entries that this one knows to be replicated.
+        const targetLog = target ? logOf(target) : Log.empty;
+        // Excuse a target in a newer term: its new leader may have truncated entries that the sender had replicated.
         const isNewer = target !== undefined && termOf(target) > termOf(lost ?? state);
         // A removed leader steps down anyway (thesis §4.2.2), so it may give any node a head start.
         const isRemoved = state.configuration?.flat().includes(node) === false;
-        const about = `${node} ${to} ${termOf(lost ?? state)}`;
-        const maySend = isNewer || isRemoved || other.mayHold(log.lastIndex, log.lastTerm);
-        if (maySend) timeoutNowSent.add(about);
-        if (timeoutNowSent.has(about)) continue;
-        const tells = `${node} tells ${to}, whose log ends at ${sayLogEnd(other)}, to start an election`;
+        const key = `${node} ${to} ${termOf(lost ?? state)}`;
+        const maySend = isNewer || isRemoved || targetLog.mayHold(log.lastIndex, log.lastTerm);
+        if (maySend) timeoutNowSent.add(key);
+        if (timeoutNowSent.has(key)) continue;
+        const tells = `${node} tells ${to}, whose log ends at ${sayLogEnd(targetLog)}, to start an election`;
         const ends = `the log of ${node} ends at ${sayLogEnd(log)}`;
         return [ends, tells];
       }
@@ -52,25 +52,25 @@ export const noLeaseAfterTransfer = everyStep({
   says: 'A leader that has told another node to start an election answers no read from a lease for the rest of its term, even if it gives the transfer up.',
   watch() {
     const timeoutNowSent = new Map<NodeId, { step: number; term: number; to: NodeId }>();
-    const logged = trackLoggedCommands();
+    const loggedIdsAt = trackLoggedCommands();
     const leaseReadIn = trackNewLeaseReads();
-    return (now, earlier) => {
+    return (now, before) => {
       const { step, node, state, effects = [] } = now;
-      const inLog = logged(now, earlier);
-      const leaseRead = leaseReadIn(now);
+      const loggedIds = loggedIdsAt(now, before);
+      const leaseReadId = leaseReadIn(now);
       const { currentTerm: term = 0 } = state;
-      const before = timeoutNowSent.get(node);
+      const transfer = timeoutNowSent.get(node);
       for (const effect of effects) {
         if (effect.type === 'send' && effect.message.type === 'TimeoutNow') {
           timeoutNowSent.set(node, { step, term, to: effect.message.to });
         }
-        if (effect.type !== 'answer' || !effect.applied || before?.term !== term) continue;
-        const byLease = nameOf(effect) === leaseRead && isRead(effect.command);
-        if (!byLease || inLog.has(nameOf(effect))) continue;
+        if (effect.type !== 'answer' || !effect.applied || transfer?.term !== term) continue;
+        const byLease = nameOf(effect) === leaseReadId && isRead(effect.command);
+        if (!byLease || loggedIds.has(nameOf(effect))) continue;
         // The only voter needs no lease, because nobody can be elected without its vote.
-        if (isQuorumInStep(new Set([node]), now, earlier)) continue;
-        const tells = `${node} tells ${before.to} to start an election`;
-        return [{ step: before.step, says: tells }, `${node} answers ${effect.command} at once`];
+        if (isQuorumInStep(new Set([node]), now, before)) continue;
+        const tells = `${node} tells ${transfer.to} to start an election`;
+        return [{ step: transfer.step, says: tells }, `${node} answers ${effect.command} at once`];
       }
       return undefined;
     };
@@ -83,10 +83,10 @@ export const staleTimeoutNowIsIgnored = everyStep({
   says: 'A node starts an election at once only when the leader of its own term asks for it.',
   breaks({ node, state: { currentTerm = 0 }, event }, before) {
     const term = before?.state.currentTerm ?? 0;
-    const asked = event?.type === 'TimeoutNow' && 'term' in event ? event.term : undefined;
-    if (!before || typeof asked !== 'number' || asked >= term || currentTerm === term)
+    const senderTerm = event?.type === 'TimeoutNow' && 'term' in event ? event.term : undefined;
+    if (!before || typeof senderTerm !== 'number' || senderTerm >= term || currentTerm === term)
       return undefined;
-    const asks = `${node} is in term ${term}, and the leader of term ${asked} asks it to take over`;
+    const asks = `${node} is in term ${term}, and the leader of term ${senderTerm} asks it to take over`;
     return [asks, `${node} starts term ${currentTerm}`];
   },
 });
@@ -102,7 +102,7 @@ export const successorGetsVotes = everyStep({
       const { node, state, received, effects } = now;
       if (!isTransfer(now, before) || !before || !received) return undefined;
       const { sender } = received;
-      // If the sender already leads, its log has grown since it asked for the vote.
+      // Skip a sender that already leads, because its log may have grown since it asked for the vote.
       const deservesVote =
         sender.role !== 'leader' &&
         termOf(sender) > termOf(before.state) &&
@@ -124,20 +124,21 @@ export const successorIsVoter = everyStep({
   says: 'A leader that is asked to hand over to a node that is not a voter does not tell it to start an election.',
   watch() {
     /** Each transfer request by leader, term, and target; undefined if the target was a voter then. */
-    const asked = new Map<string, Fact | undefined>();
+    const requests = new Map<string, Fact | undefined>();
     return ({ step, node, state, event, effects = [] }, before) => {
       const voters = groupsOf(before?.state ?? state);
-      const about = (target: unknown) => `${node} ${state.currentTerm} ${String(target)}`;
+      const transferKey = (target: unknown) => `${node} ${state.currentTerm} ${String(target)}`;
       if (event?.type === 'TransferLeadership' && 'target' in event) {
         const { target } = event;
         const says = `${node} is asked to hand over to ${target}, and the voters are ${sayVoters(voters)}`;
-        if (voters.flat().includes(target)) asked.set(about(target), undefined);
-        else if (!asked.has(about(target))) asked.set(about(target), { step, says });
+        if (voters.flat().includes(target)) requests.set(transferKey(target), undefined);
+        else if (!requests.has(transferKey(target)))
+          requests.set(transferKey(target), { step, says });
       }
       for (const effect of effects) {
         if (effect.type !== 'send' || effect.message.type !== 'TimeoutNow') continue;
         const { to } = effect.message;
-        const fact = asked.get(about(to));
+        const fact = requests.get(transferKey(to));
         const isVoter = [...voters, ...groupsOf(state)].flat().includes(to);
         if (fact && !isVoter) return [fact, `${node} tells ${to} to start an election`];
       }
@@ -151,13 +152,13 @@ export const transferKeepsDeadline = everyStep({
   paper: 'thesis §3.10, §6.2; our own addition',
   says: 'A leader that is asked again to hand over does not put off the election timeout at which it would give up.',
   watch() {
-    const asked = new Map<NodeId, Fact>();
+    const firstRequests = new Map<NodeId, Fact>();
     return ({ step, node, state, event, effects }) => {
-      if (state.role !== 'leader' || event?.type === 'ElectionTimeout') asked.delete(node);
+      if (state.role !== 'leader' || event?.type === 'ElectionTimeout') firstRequests.delete(node);
       else if (event?.type === 'TransferLeadership' && resetsElectionTimer(effects)) {
-        const first = asked.get(node);
+        const first = firstRequests.get(node);
         if (first) return [first, `${node} is asked again, and restarts its election timer again`];
-        asked.set(node, { step, says: `${node} is asked to hand over` });
+        firstRequests.set(node, { step, says: `${node} is asked to hand over` });
       }
       return undefined;
     };
@@ -171,7 +172,7 @@ export const noChangeDuringTransfer = everyStep({
   watch() {
     const timeoutNowSent = new Map<NodeId, Fact>();
     return ({ step, node, state, event, effects = [] }, before) => {
-      // A node may measure the time until it gives up by any of its timers.
+      // Any timeout may end the transfer, since a node may measure its deadline by any timer.
       if (state.role !== 'leader' || event?.type.endsWith('Timeout')) timeoutNowSent.delete(node);
       const fact = timeoutNowSent.get(node);
       const index = logOf(state).lastConfigurationIndex;

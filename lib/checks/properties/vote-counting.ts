@@ -28,7 +28,7 @@ export const leadersAreElected = everyStep({
       if (interrupted && isMessage(interrupted) && isGrantedVote(interrupted)) {
         votersOf(node, termIn(interrupted, now.received?.sender ?? state)).add(interrupted.from);
       }
-      // A run may begin in the middle of an election.
+      // A run may begin in the middle of an election, so count the votes in the initial states.
       if (!before && state.votedFor) votersOf(state.votedFor, term).add(node);
       if (state.role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
       const voters = votersOf(node, term);
@@ -67,15 +67,15 @@ export const voteCountsOnce = everyStep({
       const state = lost ?? after;
       if (state.role === 'leader' && !lost) leaders.add(`${node} ${termOf(state)}`);
       for (const message of messagesIn(effects)) {
-        const asks = message.type === 'RequestVote' && !isPreVote(message);
-        if (!asks && !isGrantedVote(message)) continue;
-        const candidate = asks ? node : message.to;
+        const isRequest = message.type === 'RequestVote' && !isPreVote(message);
+        if (!isRequest && !isGrantedVote(message)) continue;
+        const candidate = isRequest ? node : message.to;
         const term = termIn(message, state);
         const says = saySentVote(message, state, candidate);
-        const earlier = findCountableVote(state, term);
+        const earlierVote = findCountableVote(state, term);
         // A vote for a node that has won already changes nothing.
-        if (earlier?.candidate === candidate || leaders.has(`${candidate} ${term}`)) continue;
-        if (earlier) return [earlier.fact, says];
+        if (earlierVote?.candidate === candidate || leaders.has(`${candidate} ${term}`)) continue;
+        if (earlierVote) return [earlierVote.fact, says];
         votes.set(`${node} ${term}`, { candidate, fact: { step, says } });
       }
       return undefined;

@@ -22,13 +22,13 @@ interface HandledRequest extends AppendRequest {
 }
 
 /** Judges the steps in which a node handles a request from the current leader. */
-const onRequest = (judge: (handled: HandledRequest, now: NodeStep) => string | false): Watch =>
+const onRequest = (judge: (request: HandledRequest, now: NodeStep) => string | false): Watch =>
   ifCompleted((now, before): Contradiction | undefined => {
     const { node, state, event, received } = now;
     const request = parseAppendEntries(event, received?.sender);
     if (!request || !received || termOf(received.sender) < termOf(before)) return undefined;
     const old = logOf(before);
-    // How a node treats the part that it has compacted is up to it.
+    // Skip a node's request to itself, and one that reaches into compacted entries, which designs handle differently.
     if (received.sender.id === node || request.prevLogIndex < old.lastIncludedIndex)
       return undefined;
     const prevLogMatches = old.mayHold(request.prevLogIndex, request.prevLogTerm);
@@ -94,7 +94,7 @@ export const matchingEntriesAreKept = everyStep({
     if (event?.type !== 'AppendEntries' || !received) return undefined;
     const old = logOf(before);
     const index = old.firstDifference(logOf(state));
-    // Only this leader can have created an entry of its term, so none of its requests conflicts with the log up to there.
+    // If the log ends in the sender's term, it is a prefix of that leader's log, so none of the leader's requests conflicts with it.
     if (index > old.lastIndex || old.lastTerm !== termOf(received.sender)) return undefined;
     return [
       `the log of ${node} matches that of ${received.sender.id} up to index ${old.lastIndex}`,
@@ -111,9 +111,9 @@ export const newEntriesAreAppended = everyStep({
   breaks: onRequest(
     ({ success, prevLogMatches, old, log, prevLogIndex, entries, end }, { received }) => {
       if (!success || !prevLogMatches || !received) return false;
-      const place = entries.findIndex(({ term }, at) => !log.mayHold(prevLogIndex + 1 + at, term));
-      if (place >= 0)
-        return `accepts it and then has ${sayEntry(log, prevLogIndex + 1 + place)}, where the request has term ${entries[place]?.term}`;
+      const offset = entries.findIndex(({ term }, i) => !log.mayHold(prevLogIndex + 1 + i, term));
+      if (offset >= 0)
+        return `accepts it and then has ${sayEntry(log, prevLogIndex + 1 + offset)}, where the request has term ${entries[offset]?.term}`;
       // Detects entries that are appended twice. A follower may also append what it has buffered, so a longer log alone proves
       // nothing.
       const grewByAllEntries = log.lastIndex === old.lastIndex + entries.length;
@@ -134,10 +134,10 @@ const reportIfRepeated =
   (findOmission: Watch, isDone: (now: NodeStep, before?: NodeStep) => boolean) => (): Watch => {
     const counts = new Map<NodeId, number>();
     return (now, before) => {
-      const found = findOmission(now, before);
-      const count = isDone(now, before) ? 0 : (counts.get(now.node) ?? 0) + (found ? 1 : 0);
+      const omission = findOmission(now, before);
+      const count = isDone(now, before) ? 0 : (counts.get(now.node) ?? 0) + (omission ? 1 : 0);
       counts.set(now.node, count);
-      return count >= maxMissedChances ? found : undefined;
+      return count >= maxMissedChances ? omission : undefined;
     };
   };
 

@@ -1,5 +1,5 @@
-// Figure 2's requirements for leaders. It sets no deadlines, and a leader may batch or pipeline, so most of these wait for several
-// steps.
+// Figure 2's requirements for leaders. The figure sets no deadlines, and a leader may batch or pipeline, so most checks wait for
+// several steps.
 
 import type { NodeEvent, NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
@@ -100,11 +100,11 @@ export const commandsAreAnswered = everyStep({
   paper: '§5.3, Fig. 2 Leaders 2',
   says: "Once a leader has applied a client's command, it answers that client.",
   watch: whileLeading(() => {
-    const asked = new Set<string | undefined>();
+    const openCommands = new Set<string | undefined>();
     const applies = ({ node, event, effects = [] }: NodeStep) => {
-      asked.add(writeCommandIn(event));
+      openCommands.add(writeCommandIn(event));
       const [command] = effects.flatMap((each) =>
-        each.type === 'apply' && asked.delete(each.command) ? each.command : [],
+        each.type === 'apply' && openCommands.delete(each.command) ? each.command : [],
       );
       return command && `${node} applies ${command}, which a client has sent to it`;
     };
@@ -126,8 +126,11 @@ export const majoritiesCommit = everyStep({
         acknowledged[follower.id] = Math.max(acknowledged[follower.id] ?? 0, request.end);
       const log = logOf(state);
       const index = Math.max((state.commitIndex ?? 0) + 1, log.firstIndexOf(termOf(state)));
-      const known = Object.entries(state.matchIndex ?? acknowledged);
-      const holders = new Set([node, ...known.flatMap(([id, end]) => (end >= index ? id : []))]);
+      const matchIndexes = Object.entries(state.matchIndex ?? acknowledged);
+      const holders = new Set([
+        node,
+        ...matchIndexes.flatMap(([id, end]) => (end >= index ? id : [])),
+      ]);
       return log.termAt(index) === termOf(state) && isMajority(groupsOf(state), holders)
         ? `${node} knows that entry ${index}, of its own term, is on ${list([...holders].sort())}`
         : undefined;
@@ -140,7 +143,7 @@ export const majoritiesCommit = everyStep({
   }),
 });
 
-/** A leader may ignore a reply as if it were lost, but not this many in a row. */
+/** How many round trips without progress we report. Fewer are fine, because a leader may ignore a reply as if it were lost. */
 const maxFruitlessRoundTrips = 5;
 
 type Exchange = NonNullable<ReturnType<typeof exchangeIn>>;
@@ -151,28 +154,28 @@ type Exchange = NonNullable<ReturnType<typeof exchangeIn>>;
  */
 const watchStalledReplication = (isOfKind: (exchange: Exchange) => boolean, outcome: string) =>
   whileLeading(() => {
-    const sentIn = new WeakMap<NodeEvent, number>();
-    const tried = new Set<string>();
+    const sendSteps = new WeakMap<NodeEvent, number>();
+    const seenAttempts = new Set<string>();
     const streaks = new Map<NodeId, { readonly trips: number; readonly step: number }>();
     return (now) => {
       const { step, node, state, effects } = now;
       for (const message of messagesIn(effects)) {
-        sentIn.set(message, step);
+        sendSteps.set(message, step);
         if (message.type === 'InstallSnapshot') streaks.delete(message.to);
       }
       const exchange = exchangeIn(now);
       if (!exchange) return undefined;
-      const { follower, sent, request, isAccepted } = exchange;
+      const { follower, sent: requestMessage, request, isAccepted } = exchange;
       const { id } = follower;
       const firstMismatch = logOf(follower).firstDifference(logOf(state));
       const key = JSON.stringify([
         id,
         firstMismatch,
-        request ? [request.prevLogIndex, request.end] : sent,
+        request ? [request.prevLogIndex, request.end] : requestMessage,
       ]);
-      const streak = (tried.has(key) ? streaks.get(id) : undefined) ?? { trips: 0, step };
-      tried.add(key);
-      const counts = (sentIn.get(sent) ?? 0) >= streak.step && isOfKind(exchange);
+      const streak = (seenAttempts.has(key) ? streaks.get(id) : undefined) ?? { trips: 0, step };
+      seenAttempts.add(key);
+      const counts = (sendSteps.get(requestMessage) ?? 0) >= streak.step && isOfKind(exchange);
       streaks.set(id, counts ? { trips: streak.trips + 1, step } : streak);
       if (!counts || streak.trips + 1 < maxFruitlessRoundTrips) return undefined;
       const next = state.nextIndex?.[id];
@@ -208,24 +211,24 @@ export const missingEntriesAreSent = everyStep({
   says: 'As long as a follower lacks entries, the leader sends them, beginning at nextIndex.',
   needsHistory: true,
   watch: whileLeading(() => {
-    const idle = new Map<NodeId, Fact & { readonly heartbeats: number }>();
-    const replied = new Set<NodeId>();
+    const emptyStreaks = new Map<NodeId, Fact & { readonly heartbeats: number }>();
+    const laggingRepliers = new Set<NodeId>();
     return (now) => {
       const { step, node, state, effects } = now;
       const { lastIndex } = logOf(state);
       const follower = exchangeIn(now)?.follower;
-      if (follower && logOf(follower).lastIndex >= lastIndex) idle.delete(follower.id);
-      else if (follower && exchangeIn(now)?.isAccepted) replied.add(follower.id);
+      if (follower && logOf(follower).lastIndex >= lastIndex) emptyStreaks.delete(follower.id);
+      else if (follower && exchangeIn(now)?.isAccepted) laggingRepliers.add(follower.id);
       for (const message of messagesIn(effects)) {
         const { to } = message;
         const isEmpty = Object.values(message).some((each) => Array.isArray(each) && !each.length);
-        if (!isEmpty) idle.delete(to);
-        if (!isEmpty || !isHeartbeat(now) || !replied.delete(to)) continue;
+        if (!isEmpty) emptyStreaks.delete(to);
+        if (!isEmpty || !isHeartbeat(now) || !laggingRepliers.delete(to)) continue;
         const says = `${node} sends ${to} no entries, although ${to} lacks entry ${lastIndex}`;
-        const { heartbeats, ...since } = idle.get(to) ?? { step, says, heartbeats: 0 };
+        const { heartbeats, ...since } = emptyStreaks.get(to) ?? { step, says, heartbeats: 0 };
         if (heartbeats >= maxFruitlessRoundTrips)
           return [since, `${heartbeats} round trips later, ${node} has still sent none`];
-        idle.set(to, { ...since, heartbeats: heartbeats + 1 });
+        emptyStreaks.set(to, { ...since, heartbeats: heartbeats + 1 });
       }
       return undefined;
     };

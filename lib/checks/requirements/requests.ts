@@ -30,7 +30,7 @@ export function prevLogIndexIn(message: Message): number | undefined {
 
 /**
  * Reads an AppendEntries against its sender's log. Without a field `prevLogIndex`, that works only if its entries occur at exactly
- * one place in that log.
+ * one index of the log.
  */
 export function parseAppendEntries(
   message?: NodeEvent,
@@ -38,19 +38,22 @@ export function parseAppendEntries(
 ): AppendRequest | undefined {
   if (message?.type !== 'AppendEntries' || !isMessage(message) || !sender) return undefined;
   const log = logOf(sender);
-  const sent = field(message, 'entries') ?? Object.values(message).find(Array.isArray);
-  if (!Array.isArray(sent)) return undefined;
-  const named = prevLogIndexIn(message);
+  const sentEntries = field(message, 'entries') ?? Object.values(message).find(Array.isArray);
+  if (!Array.isArray(sentEntries)) return undefined;
+  const statedIndex = prevLogIndexIn(message);
   const [prevLogIndex, ...others] =
-    named !== undefined
-      ? [named]
-      : Array.from({ length: sent.length > 0 ? log.lastIndex : 0 }, (_, index) => index).filter(
-          (index) => sent.every((entry, at) => sameContent(entry, log.entryAt(index + 1 + at))),
+    statedIndex !== undefined
+      ? [statedIndex]
+      : Array.from(
+          { length: sentEntries.length > 0 ? log.lastIndex : 0 },
+          (_, index) => index,
+        ).filter((index) =>
+          sentEntries.every((entry, offset) => sameContent(entry, log.entryAt(index + 1 + offset))),
         );
   if (prevLogIndex === undefined || others.length > 0) return undefined;
   const prevLogTerm = log.termAt(prevLogIndex);
   if (prevLogTerm === undefined) return undefined;
-  const entries = log.entriesFrom(prevLogIndex + 1, sent.length);
+  const entries = log.entriesFrom(prevLogIndex + 1, sentEntries.length);
   return { prevLogIndex, prevLogTerm, entries, end: prevLogIndex + entries.length };
 }
 
@@ -72,8 +75,8 @@ export function successIn({ effects }: NodeStep): boolean | undefined {
 export function exchangeIn({ state, event, received }: NodeStep) {
   if (state.role !== 'leader' || event?.type !== 'AppendEntriesReply' || !isMessage(event))
     return undefined;
-  const { sender: follower, asked, handled: sent } = received ?? {};
-  if (!follower || !asked || !sent || termOf(asked) !== termOf(state)) return undefined;
+  const { sender: follower, asked: requester, handled: sent } = received ?? {};
+  if (!follower || !requester || !sent || termOf(requester) !== termOf(state)) return undefined;
   const isAccepted = field(event, 'success') === true;
-  return { follower, sent, request: parseAppendEntries(sent, asked), isAccepted };
+  return { follower, sent, request: parseAppendEntries(sent, requester), isAccepted };
 }

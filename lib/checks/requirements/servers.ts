@@ -58,7 +58,7 @@ export const votesAreRecorded = everyStep({
   }),
 });
 
-/** Of all replies with a wrong term, only a vote explains a second leader: it counts in another election. */
+/** `repliesCarryCurrentTerm` for granted votes only. A vote with a wrong term counts in another election, and can explain a second leader. */
 export const votesCarryCurrentTerm: Property = {
   ...repliesCarryCurrentTerm,
   watch() {
@@ -105,14 +105,14 @@ export const leadersStartNoElection = everyStep({
   ),
 });
 
-/** Describes a numeric field whose value is not `truth`, such as `lastLogTerm 2`. Undefined if it is right or absent. */
+/** Describes a numeric field whose value is not `expected`, such as `lastLogTerm 2`. Undefined if it is right or absent. */
 function sayWrongField(
   message: Message,
   name: string,
-  truth: number | undefined,
+  expected: number | undefined,
 ): string | undefined {
-  const said = field(message, name);
-  return typeof said === 'number' && said !== truth ? `${name} ${said}` : undefined;
+  const actual = field(message, name);
+  return typeof actual === 'number' && actual !== expected ? `${name} ${actual}` : undefined;
 }
 
 export const requestVoteDescribesLog = everyStep({
@@ -123,10 +123,10 @@ export const requestVoteDescribesLog = everyStep({
     const { lastIndex, lastTerm } = logOf(state);
     const request = messagesIn(effects).find(({ type }) => type === 'RequestVote');
     if (!request || state.role === 'leader') return undefined;
-    const said =
+    const wrongField =
       sayWrongField(request, 'lastLogIndex', lastIndex) ??
       sayWrongField(request, 'lastLogTerm', lastTerm);
-    return said ? [sayLog(state), `${node} asks for votes with ${said}`] : undefined;
+    return wrongField ? [sayLog(state), `${node} asks for votes with ${wrongField}`] : undefined;
   },
 });
 
@@ -148,18 +148,18 @@ export const appendEntriesDescribesLog = everyStep({
       if (index > log.lastIndex) return [sayLog(state), `${sends} prevLogIndex ${index}`];
       const term = Number.isInteger(index) ? log.termAt(index) : undefined;
       if (term === undefined) continue;
-      const said = index > 0 && sayWrongField(message, 'prevLogTerm', term);
-      if (said)
+      const wrongField = index > 0 && sayWrongField(message, 'prevLogTerm', term);
+      if (wrongField)
         return [
           `entry ${index} of ${node} has term ${term}`,
-          `${sends} prevLogIndex ${index} with ${said}`,
+          `${sends} prevLogIndex ${index} with ${wrongField}`,
         ];
       const entries = field(message, 'entries');
       const first: unknown = Array.isArray(entries) ? entries[0] : undefined;
-      const own = log.entryAt(index + 1)?.command;
-      if (first && typeof first === 'object' && 'command' in first && first.command !== own)
+      const ownCommand = log.entryAt(index + 1)?.command;
+      if (first && typeof first === 'object' && 'command' in first && first.command !== ownCommand)
         return [
-          `${node} has ${own ?? 'no entry'} at index ${index + 1}`,
+          `${node} has ${ownCommand ?? 'no entry'} at index ${index + 1}`,
           `${sends} prevLogIndex ${index}, followed by ${String(first.command)}`,
         ];
     }
@@ -173,17 +173,17 @@ export const prevLogIndexIsNotNegative = everyStep({
   paper: '§5.3, Fig. 2 nextIndex',
   says: 'The first entry has index 1, so nextIndex is at least 1, and prevLogIndex at least 0.',
   watch() {
-    const lowered = new Map<string, Fact>();
+    const underflows = new Map<string, Fact>();
     return ifCompleted(({ step, node, state, event }, before) => {
       if (!event || !isMessage(event)) return undefined;
       const { type, from } = event;
       const next = state.nextIndex?.[from] ?? 1;
       if (next < 1 && (before.nextIndex?.[from] ?? 0) >= 1)
-        lowered.set(`${node} ${from}`, {
+        underflows.set(`${node} ${from}`, {
           step,
           says: `${node} lowers its nextIndex for ${from} to ${next}`,
         });
-      const since = lowered.get(`${from} ${node}`);
+      const since = underflows.get(`${from} ${node}`);
       const index = prevLogIndexIn(event) ?? 0;
       return since && type === 'AppendEntries' && index < 0 && differs('log', state, before)
         ? [since, `a request with prevLogIndex ${index} changes the log of ${node}`]
@@ -197,16 +197,16 @@ export const restartCommitsNothing = everyStep({
   paper: 'Fig. 2 Volatile state on all servers',
   says: 'A stored entry need not be committed, so a node that restarts waits to learn which are.',
   watch() {
-    let highest = 0;
-    return ({ step, node, state, lost = state, restarted }) => {
-      const { commitIndex = 0 } = lost;
-      highest = Math.max(highest, state.snapshot?.lastIncludedIndex ?? 0);
-      if ((restarted || step === 0) && commitIndex > highest)
+    let highestCommitIndex = 0;
+    return ({ step, node, state, lost: memory = state, restarted }) => {
+      const { commitIndex = 0 } = memory;
+      highestCommitIndex = Math.max(highestCommitIndex, state.snapshot?.lastIncludedIndex ?? 0);
+      if ((restarted || step === 0) && commitIndex > highestCommitIndex)
         return [
           `no node has committed entry ${commitIndex}`,
           `${node} starts with commitIndex ${commitIndex}`,
         ];
-      highest = Math.max(highest, commitIndex);
+      highestCommitIndex = Math.max(highestCommitIndex, commitIndex);
       return undefined;
     };
   },
@@ -239,9 +239,10 @@ function sayUnpersistedChange(name: PersistentField, now: NodeStep, saved: Saved
   if (lost && effects.some(({ type }) => type === 'send'))
     return `${change}, and crashes after it has sent a message and before it has written that change`;
   const index = logOf(state).firstDifference(logOf(saved));
-  const left = name === 'log' && index > logOf(state).lastIndex && logOf(saved).entryAt(index);
-  return left
-    ? `deletes ${left.command ?? 'the entry'} (term ${left.term}) at index ${index} only in memory, so a restart brings it back`
+  const deletedEntry =
+    name === 'log' && index > logOf(state).lastIndex && logOf(saved).entryAt(index);
+  return deletedEntry
+    ? `deletes ${deletedEntry.command ?? 'the entry'} (term ${deletedEntry.term}) at index ${index} only in memory, so a restart brings it back`
     : `${change}, and does not get that onto its disk`;
 }
 
@@ -258,10 +259,10 @@ export const changeIsWritten = (name: PersistentField, durability: Property): Pr
     needsHistory: true,
     watch() {
       const checkDurability = durability.watch();
-      const unwritten = new Map<NodeId, Fact>();
+      const dirtySince = new Map<NodeId, Fact>();
       return (now, before) => {
         const { step, node, state: after, lost: state = after, effects = [] } = now;
-        const found = checkDurability(now, before);
+        const contradiction = checkDurability(now, before);
         let disk = now.diskBefore;
         if (!disk || !before || !now.diskAfter) return undefined;
         for (const effect of effects) {
@@ -269,14 +270,16 @@ export const changeIsWritten = (name: PersistentField, durability: Property): Pr
           if (effect.type === 'persist') disk = afterWrite(disk, effect);
         }
         const isWritten = !differs(name, state, now.diskAfter.synced);
-        if (differs(name, state, before.state) && !(name === 'log' && unwritten.has(node)))
-          unwritten.set(node, {
+        if (differs(name, state, before.state) && !(name === 'log' && dirtySince.has(node)))
+          dirtySince.set(node, {
             step,
             says: `${node} ${sayUnpersistedChange(name, now, now.diskAfter.synced)}`,
           });
-        const since = unwritten.get(node);
-        if (isWritten) unwritten.delete(node);
-        return found && since && differs(name, state, disk.synced) ? [since, found[1]] : undefined;
+        const since = dirtySince.get(node);
+        if (isWritten) dirtySince.delete(node);
+        return contradiction && since && differs(name, state, disk.synced)
+          ? [since, contradiction[1]]
+          : undefined;
       };
     },
   });
