@@ -4,7 +4,7 @@ import type { Requirement } from '../../lib/checks/requirements/requirement.ts';
 import { exchangeIn, parseAppendEntries } from '../../lib/checks/requirements/requests.ts';
 import type { NodeStep } from '../../lib/checks/property.ts';
 import { groupsOf, isMajority } from '../../lib/checks/quorums.ts';
-import { isGrantedVote, ledBefore, termOf } from '../../lib/checks/steps.ts';
+import { isGrantedVote, isLeaderInSameTerm, termOf } from '../../lib/checks/steps.ts';
 import { sameContent } from '../../lib/node/canonical.ts';
 import { isMessage } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
@@ -30,7 +30,7 @@ const handlers: Readonly<Record<string, readonly string[]>> = {
 
 /** The main rule for the event. */
 export const handler: ResponsibleRules = ({ event, state, before }) => {
-  if (state.role === 'leader' && !ledBefore(before, state)) return ['become-leader'];
+  if (state.role === 'leader' && !isLeaderInSameTerm(before, state)) return ['become-leader'];
   if (event?.type === 'AppendEntriesReply' && 'success' in event && !event.success)
     return ['jump-back', 'count-acknowledgment'];
   return handlers[event?.type ?? ''] ?? [];
@@ -123,7 +123,7 @@ export const ofEarlyCommit: ResponsibleRules = (breach) => {
   if (history.some(overstates)) return ['acknowledge'];
   const hasStaleReply = history.some(
     (each) =>
-      ledBefore(each.state, state) &&
+      isLeaderInSameTerm(each.state, state) &&
       each.event?.type === 'AppendEntriesReply' &&
       !exchangeIn(each),
   );
@@ -131,14 +131,15 @@ export const ofEarlyCommit: ResponsibleRules = (breach) => {
   const repliers = history
     .filter(
       (each) =>
-        ledBefore(each.state, state) && logOf(each.state).lastIndex >= (state.commitIndex ?? 0),
+        isLeaderInSameTerm(each.state, state) &&
+        logOf(each.state).lastIndex >= (state.commitIndex ?? 0),
     )
     .flatMap((each) => exchangeIn(each)?.follower.id ?? []);
   if (hasStaleReply || isMajority(groupsOf(state), new Set([state.id, ...repliers])))
     return ['count-acknowledgment'];
   // What it remembers from an earlier term may be to blame as well, and no step shows that.
   const hasLed = history.some(
-    (each) => each.state.role === 'leader' && !ledBefore(each.state, state),
+    (each) => each.state.role === 'leader' && !isLeaderInSameTerm(each.state, state),
   );
   return hasLed ? [] : ['advance-commit-index'];
 };

@@ -4,7 +4,7 @@ import type { NodeState, Snapshot } from '../node/contract.ts';
 import type { Entry } from '../node/log.ts';
 import { logOf } from '../node/log.ts';
 import type { NodeStep } from './property.ts';
-import { ledBefore } from './steps.ts';
+import { isLeaderInSameTerm } from './steps.ts';
 
 /** The last index that a snapshot covers. */
 export const lastSnapshotIndex = (state: NodeState): number =>
@@ -22,7 +22,7 @@ export class CommittedEntries {
     const log = logOf(state);
     // Stop at the end of the surviving log: an entry that a sole voter crashed before writing was never committed.
     const lastCommit = Math.min(commitIndex, logOf(after).lastIndex);
-    const isOrWasLeader = state.role === 'leader' || ledBefore(before?.state, state);
+    const isOrWasLeader = state.role === 'leader' || isLeaderInSameTerm(before?.state, state);
     for (let index = (before?.state.commitIndex ?? 0) + 1; index <= lastCommit; index++) {
       if (this.entries.has(index)) continue;
       // A leader may compact an entry in the step that commits it, and a sole voter even in the step that appends it.

@@ -4,7 +4,7 @@ import type { Effect, Message, NodeEvent, NodeState, Saved } from '../node/contr
 import { afterWrite } from '../node/disk.ts';
 import { logOf } from '../node/log.ts';
 import { sayMessage } from '../trace/words.ts';
-import { nameOf, requestIn } from './operation.ts';
+import { operationIdOf, requestIn } from './operation.ts';
 import type { NodeStep, Watch } from './property.ts';
 
 /** The messages that a node sends, in order. This is a hot path, and a plain loop is fastest. */
@@ -62,7 +62,7 @@ export function trackNewLeaseReads(): (now: NodeStep) => string | undefined {
   return ({ node, event }) => {
     const request = requestIn(event);
     if (request?.read !== 'lease') return undefined;
-    const id = nameOf(request);
+    const id = operationIdOf(request);
     if (seen.has(`${node} ${id}`)) return undefined;
     seen.add(`${node} ${id}`);
     return id;
@@ -80,13 +80,14 @@ export function trackLoggedCommands(): (now: NodeStep, before?: NodeStep) => Rea
     const oldLog = before && logOf(before.state);
     if (oldLog === log) return ids;
     const newEntries = log.entriesFrom(oldLog?.firstDifference(log) ?? log.lastIncludedIndex + 1);
-    for (const entry of newEntries) ids.add(nameOf(entry));
+    for (const entry of newEntries) ids.add(operationIdOf(entry));
     // A sole voter may discard an entry in the step that appends it, so take the ID from the request.
     const request = requestIn(interrupted);
-    if (request && oldLog && log.lastIncludedIndex > oldLog.lastIndex) ids.add(nameOf(request));
+    if (request && oldLog && log.lastIncludedIndex > oldLog.lastIndex)
+      ids.add(operationIdOf(request));
     if (!before) {
       for (const [client, { sequence }] of Object.entries(state.snapshot?.sessions ?? {})) {
-        ids.add(nameOf({ client, sequence }));
+        ids.add(operationIdOf({ client, sequence }));
       }
     }
     return ids;

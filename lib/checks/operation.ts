@@ -30,7 +30,7 @@ export const asPending = ({ client, sequence, command, invoked }: Operation): Op
 });
 
 /** The ID of an operation, which is also shown to users: `K2 #3` is the third request of client K2. */
-export const nameOf = ({ client, sequence }: Partial<ClientCommand>): string =>
+export const operationIdOf = ({ client, sequence }: Partial<ClientCommand>): string =>
   `${client} #${sequence}`;
 
 /** The key that a command reads or writes. A command that the store does not understand has a key of its own. */

@@ -129,7 +129,9 @@ interface ClaimInvariant<F extends Claim = Claim> {
 type Description = Pick<Property, 'name' | 'paper' | 'says'>;
 
 /** Makes a property that holds as long as no two claims of a run contradict each other. */
-export function agreement<F extends Claim>(definition: Description & ClaimInvariant<F>): Property {
+export function claimsAgree<F extends Claim>(
+  definition: Description & ClaimInvariant<F>,
+): Property {
   const { name, paper, says } = definition;
   return { name, paper, says, remembers: definition, watch: () => watchClaims(definition) };
 }
@@ -178,7 +180,7 @@ export const everyStep = ({
 });
 
 /** Checks only completed steps and restarts, not the start of a run or a crash, so there is always a previous state. */
-export const ifCompleted =
+export const unlessCrashed =
   (judge: (now: NodeStep, before: NodeState) => Contradiction | undefined): Watch =>
   (now, before) =>
     before && (now.restarted || now.event) ? judge(now, before.state) : undefined;

@@ -9,7 +9,7 @@ import type { NodeStep } from './property.ts';
 export const termOf = ({ currentTerm = 0 }: NodeState) => currentTerm;
 
 /** Whether the node led the same term before the step. */
-export const ledBefore = (before: NodeState | undefined, state: NodeState): boolean =>
+export const isLeaderInSameTerm = (before: NodeState | undefined, state: NodeState): boolean =>
   before?.role === 'leader' && termOf(before) === termOf(state);
 
 /**
@@ -39,9 +39,9 @@ export const isFromLeader = ({ event, received }: Pick<NodeStep, 'event' | 'rece
  * Whether a commit in this step is the node's own decision. A leader that commits its own removal resigns in the same step (§6).
  * It is still in its term then, so no other leader can have told it of the commit.
  */
-export const decidesCommits = (now: NodeStep, before: NodeStep | undefined): boolean =>
+export const commitsAsLeader = (now: NodeStep, before: NodeStep | undefined): boolean =>
   now.state.role === 'leader' ||
-  (now.event !== undefined && ledBefore(before?.state, now.state) && !isFromLeader(now));
+  (now.event !== undefined && isLeaderInSameTerm(before?.state, now.state) && !isFromLeader(now));
 
 /** The election restriction (§5.4.1): whether the candidate's log is at least as up to date as the voter's. */
 export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {

@@ -2,13 +2,13 @@
 
 import { messagesIn, writtenBeforeSent } from '../../../lib/checks/effects.ts';
 import type { Claim } from '../../../lib/checks/property.ts';
-import { agreement, everyStep } from '../../../lib/checks/property.ts';
+import { claimsAgree, everyStep } from '../../../lib/checks/property.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
 import type { NodeState } from '../../../lib/node/contract.ts';
 import { sayValue } from '../../../lib/trace/words.ts';
 import type { PaxosState } from '../state.ts';
 
-export const oneValueIsChosen = agreement({
+export const oneValueIsChosen = claimsAgree({
   name: 'One value is chosen',
   paper: 'Paxos Made Simple §2.1',
   says: 'No two nodes learn that different values are chosen.',
@@ -30,7 +30,7 @@ interface Acceptance extends Claim {
   readonly majority?: number;
 }
 
-export const learnedIsChosen = agreement<Acceptance>({
+export const learnedIsChosen = claimsAgree<Acceptance>({
   name: 'What is learned is chosen',
   paper: 'Paxos Made Simple §2.2, §2.3',
   says: 'A node learns that a value is chosen only after a majority has accepted it in one term.',

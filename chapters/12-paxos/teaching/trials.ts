@@ -2,7 +2,7 @@
 
 import { deliverAtRandom } from '../../../lib/trials/drivers/deliver.ts';
 import type { Faults } from '../../../lib/cluster/schedule.ts';
-import { stormyTiming } from '../../../lib/trials/nemesis/fault-mixes.ts';
+import { jitteryTiming } from '../../../lib/trials/nemesis/fault-mixes.ts';
 import type { ShortRun, Trial } from '../../../lib/trials/trial.ts';
 import { expect, miss, nodesNamed } from '../../../lib/trials/trial.ts';
 
@@ -32,7 +32,7 @@ export const paxosStorms: Trial = {
     'learns which value is chosen.',
   runs: 3,
   nodes: (seed) => nodesNamed(3 + 2 * (seed % 3)),
-  timing: stormyTiming,
+  timing: jitteryTiming,
   play(run) {
     run.runFor(2500, { ...stormyFaults, ...load });
     run.heal();

@@ -3,7 +3,7 @@
 import type { KeyValues } from '../../node/key-value.ts';
 import { execute } from '../../node/key-value.ts';
 import type { Operation } from '../operation.ts';
-import { nameOf } from '../operation.ts';
+import { operationIdOf } from '../operation.ts';
 import type { Budget } from './search.ts';
 import { findLinearization, unlimited } from './search.ts';
 
@@ -26,12 +26,12 @@ export class KeyHistory {
   }
 
   invoke(operation: Operation): void {
-    this.operations.set(nameOf(operation), operation);
+    this.operations.set(operationIdOf(operation), operation);
   }
 
   /** Adds the latest answer. False if the history is no longer linearizable. */
   answer(operation: Required<Operation>, budget = unlimited): boolean {
-    const id = nameOf(operation);
+    const id = operationIdOf(operation);
     this.operations.set(id, operation);
     const assumedResult = this.assumed.get(id);
     if (assumedResult === operation.result) return true;
@@ -47,7 +47,7 @@ export class KeyHistory {
 
   /** Removes an operation that certainly never took effect. False if the history is not linearizable without it. */
   withdraw(operation: Operation, budget = unlimited): boolean {
-    const id = nameOf(operation);
+    const id = operationIdOf(operation);
     this.operations.delete(id);
     return !this.assumed.has(id) || this.search(budget);
   }
@@ -64,7 +64,7 @@ export class KeyHistory {
     for (const operation of order) {
       const { store, result } = execute(this.state, operation.command);
       this.state = store;
-      if (operation.answered === undefined) this.assumed.set(nameOf(operation), result);
+      if (operation.answered === undefined) this.assumed.set(operationIdOf(operation), result);
     }
   }
 }

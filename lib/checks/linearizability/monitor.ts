@@ -6,7 +6,7 @@ import type { NodeState, Snapshot } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { KeyHistory } from './history.ts';
 import type { Operation } from '../operation.ts';
-import { keyIn, nameOf, requestIn } from '../operation.ts';
+import { keyIn, operationIdOf, requestIn } from '../operation.ts';
 import type { MinimalCounterexample } from './counterexample.ts';
 import { findCounterexample } from './counterexample.ts';
 
@@ -31,12 +31,16 @@ export class LinearizabilityMonitor {
       }
       // A retry of a command from before the run is no new operation.
       for (const [client, { sequence }] of Object.entries(sessions)) {
-        this.histories.set(nameOf({ client, sequence }), this.historyOf(''));
+        this.histories.set(operationIdOf({ client, sequence }), this.historyOf(''));
       }
     }
     for (const entry of logOf(state).entriesFrom(lastApplied + 1)) {
       const { client, sequence, command } = entry;
-      if (client === undefined || sequence === undefined || this.histories.has(nameOf(entry)))
+      if (
+        client === undefined ||
+        sequence === undefined ||
+        this.histories.has(operationIdOf(entry))
+      )
         continue;
       this.invoke({ client, sequence, command, invoked: 0 });
     }
@@ -56,12 +60,12 @@ export class LinearizabilityMonitor {
       // A command without a client ID is an operation of its own, and is never answered.
       const { command, client = 'somebody', sequence = ++this.anonymousCount } = request;
       const operation = { client, sequence, command, invoked: step };
-      if (!this.histories.has(nameOf(operation))) this.invoke(operation);
+      if (!this.histories.has(operationIdOf(operation))) this.invoke(operation);
     }
     for (const effect of effects) {
       if (effect.type !== 'answer' || !effect.applied || effect.result === undefined) continue;
-      const history = this.histories.get(nameOf(effect));
-      const operation = history?.operations.get(nameOf(effect));
+      const history = this.histories.get(operationIdOf(effect));
+      const operation = history?.operations.get(operationIdOf(effect));
       // Only the first answer counts.
       if (!history || !operation || operation.answered !== undefined) continue;
       if (!history.answer({ ...operation, answered: step, result: effect.result }))
@@ -78,7 +82,7 @@ export class LinearizabilityMonitor {
 
   private invoke(operation: Operation): void {
     const history = this.historyOf(keyIn(operation.command));
-    this.histories.set(nameOf(operation), history);
+    this.histories.set(operationIdOf(operation), history);
     history.invoke(operation);
   }
 }

@@ -1,7 +1,7 @@
 // Explains in one sentence why a counterexample is not linearizable, and names its operations.
 
 import type { Operation } from '../operation.ts';
-import { keyIn, nameOf, precedes, sayClientOutcome } from '../operation.ts';
+import { keyIn, operationIdOf, precedes, sayClientOutcome } from '../operation.ts';
 
 /**
  * An operation of a counterexample, and how much the contradiction needs to know about it: its result (`result`), that it took
@@ -78,7 +78,7 @@ function sayInOrder(facts: readonly OperationFact[]): string {
 /** Describes an operation that is not known to precede the unexplained one. */
 function sayOtherOperation({ operation, known }: OperationFact, unexplained: Operation): string {
   const { client, command, invoked } = operation;
-  const label = `${command} (${nameOf(operation)})`;
+  const label = `${command} (${operationIdOf(operation)})`;
   switch (known) {
     case 'once':
       return `${label} can have happened only once`;

@@ -4,7 +4,7 @@ import { logOf } from '../../node/log.ts';
 import type { NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
 import { writtenBeforeSent } from '../effects.ts';
 import type { Property } from '../property.ts';
-import { everyStep, ifCompleted } from '../property.ts';
+import { everyStep, unlessCrashed } from '../property.ts';
 import { termOf } from '../steps.ts';
 
 /** A rule of ours that sees every event, so that its conditions depend only on the state. */
@@ -21,7 +21,7 @@ export function finishesAtOnce({ name, paper, conditions }: AnyEventRule): Prope
     name: `One step finishes ${name}`,
     paper: `${paper}; our own addition`,
     says: `The rule ${name} does all that it can at once, and leaves nothing for the next event.`,
-    breaks: ifCompleted(({ node, event, state }, before) => {
+    breaks: unlessCrashed(({ node, event, state }, before) => {
       const hasWork = (me: NodeState) => event && conditions.every((each) => each.holds(me, event));
       // A scripted run may begin with work left to do, so report only work that arose in this step.
       if (!hasWork(state) || hasWork(before)) return undefined;
@@ -79,7 +79,7 @@ export const diskIsCompacted = everyStep({
   paper: '§7; our own addition',
   says: 'A node that discards entries deletes them from its disk in the same step.',
   isAboutDisks: true,
-  breaks: ifCompleted(({ node, state, diskAfter }, before) => {
+  breaks: unlessCrashed(({ node, state, diskAfter }, before) => {
     const { lastIncludedIndex: lastDiscardedIndex } = logOf(state);
     if (!diskAfter || lastDiscardedIndex <= logOf(before).lastIncludedIndex) return undefined;
     const { lastIncludedIndex: lastDiscardedOnDisk } = logOf(diskAfter.latest);

@@ -5,8 +5,8 @@ import type { NodeEvent, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { messagesIn } from '../effects.ts';
-import { everyStep, ifCompleted } from '../property.ts';
-import { field, hasResigned, ledBefore, termOf } from '../steps.ts';
+import { everyStep, unlessCrashed } from '../property.ts';
+import { field, hasResigned, isLeaderInSameTerm, termOf } from '../steps.ts';
 
 /** This many round trips without progress count as a livelock. Looking for a cycle would miss a node that counts its messages. */
 const livelockRoundTrips = 30;
@@ -33,7 +33,7 @@ export const replicationHasNoLivelock = everyStep({
   needsHistory: true,
   watch() {
     const followUps = new WeakMap<NodeEvent, FollowUp>();
-    return ifCompleted(({ step, node, state, event, received, effects }, before) => {
+    return unlessCrashed(({ step, node, state, event, received, effects }, before) => {
       if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received) return undefined;
       // Skip rejections. If they never end, the leader fails a liveness goal that needs log repair.
       if (field(event, 'success') === false) return undefined;
@@ -87,7 +87,7 @@ export const nextIndexIsInRange = everyStep({
       string,
       { trips: number; readonly tripsAtSend: WeakMap<NodeEvent, number> }
     >();
-    return ifCompleted(({ node, state, event, received, effects }, before) => {
+    return unlessCrashed(({ node, state, event, received, effects }, before) => {
       if (state.role !== 'leader') return undefined;
       const maxNextIndex = logOf(state).lastIndex + 1;
       for (const [peer, index] of Object.entries(state.nextIndex ?? {})) {
@@ -122,8 +122,8 @@ export const staleRejectionsDoNotDepose = everyStep({
   paper: '§5.1, Fig. 2 All Servers 2, nextIndex',
   says: 'A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term.',
   needsHistory: true,
-  breaks: ifCompleted(({ node, state, event, received }, before) => {
-    if (before.role !== 'leader' || ledBefore(state, before) || hasResigned(before, state))
+  breaks: unlessCrashed(({ node, state, event, received }, before) => {
+    if (before.role !== 'leader' || isLeaderInSameTerm(state, before) || hasResigned(before, state))
       return undefined;
     if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received?.asked)
       return undefined;

@@ -6,7 +6,7 @@ import { messagesIn } from '../effects.ts';
 import { everyStep } from '../property.ts';
 import { groupsOf, isMajority, isSameConfiguration } from '../quorums.ts';
 import { sayVoters } from '../../trace/words.ts';
-import { ledBefore } from '../steps.ts';
+import { isLeaderInSameTerm } from '../steps.ts';
 
 /** How often each timer of a leader has run out. */
 type Timeouts = Readonly<Record<TimerName, number>>;
@@ -39,7 +39,7 @@ export const leadersHearQuorum = everyStep({
       // A leader may start counting again when the voters change.
       if (
         !leadership ||
-        !ledBefore(before.state, state) ||
+        !isLeaderInSameTerm(before.state, state) ||
         !isSameConfiguration(groupsOf(before.state), groups)
       ) {
         leaders.set(node, { timeouts: noTimeouts, heardAt: new Map() });

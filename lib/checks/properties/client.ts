@@ -1,7 +1,7 @@
 // Checks what clients can observe: answers are linearizable, a retried command is executed only once, and no read is stale.
 
 import type { Operation } from '../operation.ts';
-import { nameOf, requestIn, sayClientOutcome } from '../operation.ts';
+import { operationIdOf, requestIn, sayClientOutcome } from '../operation.ts';
 import { LinearizabilityMonitor } from '../linearizability/monitor.ts';
 import type { Entry } from '../../node/log.ts';
 import type { KeyValues } from '../../node/key-value.ts';
@@ -73,7 +73,7 @@ function sayStaleRound({ node, event }: NodeStep, beforeReads: NodeState | undef
 
 /** The ID of an operation, such as `K2 #3`; undefined if it has no client ID. */
 const operationIdIn = (request: Pick<CommandResult, 'client' | 'sequence'>): string | undefined =>
-  request.client === undefined ? undefined : nameOf(request);
+  request.client === undefined ? undefined : operationIdOf(request);
 
 /** Describes the latest request or answer among these operations. */
 function describeLatest(operations: readonly Operation[]): Fact {

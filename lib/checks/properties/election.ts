@@ -5,7 +5,7 @@ import type { NodeId } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { messagesIn, resetsElectionTimer, startedTermOf } from '../effects.ts';
 import type { NodeStep } from '../property.ts';
-import { agreement, everyStep, ifCompleted } from '../property.ts';
+import { claimsAgree, everyStep, unlessCrashed } from '../property.ts';
 import { groupsOf, isMajority } from '../quorums.ts';
 import {
   field,
@@ -13,7 +13,7 @@ import {
   inTerm,
   isPreVote,
   isGrantedVote,
-  ledBefore,
+  isLeaderInSameTerm,
   termIn,
   termOf,
   trackTransferElections,
@@ -48,7 +48,7 @@ export const electionsStartTerms = everyStep({
   paper: '§5.2, Fig. 2 Followers 2, Candidates 1',
   says: 'A node that stands for election starts a new term. A rejected message is no reason to stand.',
   needsHistory: true,
-  breaks: ifCompleted(({ node, event, received, state, effects }, before) => {
+  breaks: unlessCrashed(({ node, event, received, state, effects }, before) => {
     const term = termOf(state);
     const oldTerm = termOf(before);
     const sender = received?.sender;
@@ -70,12 +70,12 @@ export const electionsStartTerms = everyStep({
 });
 
 /** Invariant: at most one leader per term (Fig. 3). Every win is remembered, so two leaders needn't overlap in time to be caught. */
-export const electionSafety = agreement({
+export const electionSafety = claimsAgree({
   name: 'Election Safety',
   paper: '§5.2, Fig. 3',
   says: 'At most one leader is elected in a term.',
   shows({ node, state }, before) {
-    if (state.role !== 'leader' || ledBefore(before?.state, state)) return [];
+    if (state.role !== 'leader' || isLeaderInSameTerm(before?.state, state)) return [];
     const term = termOf(state);
     return [{ about: `leader of term ${term}`, is: node, says: `${node} leads term ${term}` }];
   },
@@ -90,7 +90,7 @@ function sayVote({ node, state, effects }: NodeStep): string {
 }
 
 /** Invariant: one vote per node and term (§5.2). Any two quorums intersect, so two candidates can't both win a term. */
-export const oneVotePerTerm = agreement({
+export const oneVotePerTerm = claimsAgree({
   name: 'One vote per term',
   paper: '§5.2, Fig. 2 votedFor',
   says: 'A node votes for at most one candidate in a term, itself included.',
@@ -182,7 +182,7 @@ export const newerTermIsAdopted = everyStep({
   needsHistory: true,
   watch() {
     const isTransfer = trackTransferElections();
-    return ifCompleted((now, before) => {
+    return unlessCrashed((now, before) => {
       const { node, state, event, effects = [], contact } = now;
       const byTransfer = isTransfer(now, { state: before });
       const term = event && startedTermOf(event);

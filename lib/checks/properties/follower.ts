@@ -7,7 +7,7 @@ import { logOf } from '../../node/log.ts';
 import { lastSnapshotIndex } from '../committed.ts';
 import { messagesIn } from '../effects.ts';
 import type { Watch } from '../property.ts';
-import { everyStep, ifCompleted } from '../property.ts';
+import { everyStep, unlessCrashed } from '../property.ts';
 import { hasResigned, isFromLeader, termOf } from '../steps.ts';
 
 /** Invariant: a follower never raises its commitIndex beyond the highest that it has heard of (§5.3). Only a leader commits. */
@@ -19,7 +19,7 @@ export const followersNeverCommitAhead = everyStep({
   watch() {
     /** The highest commitIndex that each node has heard of. The node may commit up to there in a later step. */
     const heardCommitIndex = new Map<NodeId, number>();
-    return ifCompleted(({ node, state, event, received }, before) => {
+    return unlessCrashed(({ node, state, event, received }, before) => {
       const { role, commitIndex = 0 } = state;
       const { role: oldRole, commitIndex: oldCommit = 0 } = before;
       if (!event || (isMessage(event) && !received)) return undefined;
@@ -180,7 +180,7 @@ export const commitIndexOnlyGrows = everyStep({
   paper: 'Fig. 2 commitIndex, AppendEntries 5',
   says: 'A running node does not lower its commitIndex because a message has a lower one.',
   needsHistory: true,
-  breaks: ifCompleted(
+  breaks: unlessCrashed(
     ({ node, state: { commitIndex = 0 }, received, restarted }, { commitIndex: oldCommit = 0 }) => {
       if (restarted || commitIndex >= oldCommit) return undefined;
       // Excuse the harmless case in which Figure 2, taken literally, lowers commitIndex: a request has a higher leaderCommit,

@@ -6,7 +6,7 @@ import type { Message } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { messagesIn } from '../effects.ts';
-import { everyStep, ifCompleted } from '../property.ts';
+import { everyStep, unlessCrashed } from '../property.ts';
 import { field, isFromLeader, termOf } from '../steps.ts';
 
 /** Invariant: a follower commits only entries that match its leader's log (§5.3). It is checked whenever commitIndex rises. */
@@ -15,7 +15,7 @@ export const onlyMatchingEntriesCommit = everyStep({
   paper: '§5.3, Fig. 2 AppendEntries 2 and 5',
   says: 'After a message of its leader, a follower commits only entries that the leader has, too.',
   needsHistory: true,
-  breaks: ifCompleted((now, before) => {
+  breaks: unlessCrashed((now, before) => {
     const { node, state, received } = now;
     const { commitIndex = 0 } = state;
     if (!received || commitIndex <= (before.commitIndex ?? 0) || !isFromLeader(now))
@@ -55,7 +55,7 @@ export const heartbeatsGetConsistencyCheck = everyStep({
      * mark a heartbeat that needs no consistency check.
      */
     const extrasSeenWithEntries = new Set<string>();
-    return ifCompleted(({ node, event, effects }, before) => {
+    return unlessCrashed(({ node, event, effects }, before) => {
       if (event?.type !== 'AppendEntries' || !isMessage(event)) return undefined;
       const entries = field(event, 'entries');
       if (!Array.isArray(entries)) return undefined;

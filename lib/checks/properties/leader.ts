@@ -4,7 +4,7 @@ import type { NodeId, NodeState } from '../../node/contract.ts';
 import type { Configuration } from '../../node/log.ts';
 import { Log, logOf } from '../../node/log.ts';
 import type { Contradiction, NodeStep, Watch } from '../property.ts';
-import { everyStep, ifCompleted } from '../property.ts';
+import { everyStep, unlessCrashed } from '../property.ts';
 import {
   configurationsIn,
   groupsOf,
@@ -13,7 +13,7 @@ import {
   intersectsEveryQuorum,
   sayVoterCount,
 } from '../quorums.ts';
-import { decidesCommits, ledBefore, termOf } from '../steps.ts';
+import { commitsAsLeader, isLeaderInSameTerm, termOf } from '../steps.ts';
 
 /** Invariant: within a term, a follower's log matches its leader's up to matchIndex (Fig. 2). Checked whenever either side changes. */
 export const matchIndexIsReplicated = everyStep({
@@ -69,7 +69,8 @@ export const matchIndexIsReplicated = everyStep({
     return (now, before) => {
       const { node, state } = now;
       latest.set(node, now);
-      if (before && !ledBefore(before.state, state)) initialMatchIndex.set(node, state.matchIndex);
+      if (before && !isLeaderInSameTerm(before.state, state))
+        initialMatchIndex.set(node, state.matchIndex);
       const pairsAsLeader =
         state.role === 'leader' && before?.state.matchIndex !== state.matchIndex
           ? state.peers.map((peer) => [now, peer] as const)
@@ -112,7 +113,7 @@ export const acknowledgmentsAdvanceNextIndex = everyStep({
     if (
       role !== 'leader' ||
       !before ||
-      !ledBefore(before.state, state) ||
+      !isLeaderInSameTerm(before.state, state) ||
       oldMatchIndex === matchIndex
     )
       return undefined;
@@ -154,7 +155,7 @@ function watchCommits(
     }
     const { commitIndex = 0 } = state;
     // Judge only the commits that a leader decides during the run.
-    if (!before || !decidesCommits(now, before) || commitIndex <= (before.state.commitIndex ?? 0))
+    if (!before || !commitsAsLeader(now, before) || commitIndex <= (before.state.commitIndex ?? 0))
       return undefined;
     // Skip a discarded entry: without its term, we can't tell which other nodes have stored it.
     if (commitIndex < log.lastIncludedIndex) return undefined;
@@ -284,7 +285,8 @@ export const matchIndexOnlyGrows = everyStep({
   says: 'While it leads a term, a leader never forgets how much a follower stores.',
   breaks(now, before) {
     const { node, state } = now;
-    if (!before || state.role !== 'leader' || !ledBefore(before.state, state)) return undefined;
+    if (!before || state.role !== 'leader' || !isLeaderInSameTerm(before.state, state))
+      return undefined;
     const oldMatchIndex = before.state.matchIndex ?? {};
     const newMatchIndex = state.matchIndex ?? {};
     if (oldMatchIndex === newMatchIndex) return undefined;
@@ -309,7 +311,7 @@ export const matchIndexStartsAtZero = everyStep({
   says: 'A leader begins its term without knowing what any follower stores.',
   breaks({ node, state }, before) {
     const { role, currentTerm, matchIndex = {}, peers } = state;
-    if (role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
+    if (role !== 'leader' || !before || isLeaderInSameTerm(before.state, state)) return undefined;
     const peerWithMatch = peers.find((peer) => (matchIndex[peer] ?? 0) > 0);
     if (peerWithMatch === undefined) return undefined;
     const becomes = `${node} becomes leader of term ${currentTerm}`;
@@ -324,7 +326,7 @@ export const matchIndexIsReset = everyStep({
   says: 'A leader does not trust what it knew in an earlier term, because another leader may have replaced those entries.',
   breaks({ node, state }, before) {
     const { role, currentTerm, matchIndex = {}, peers } = state;
-    if (role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
+    if (role !== 'leader' || !before || isLeaderInSameTerm(before.state, state)) return undefined;
     const old = before.state.matchIndex ?? {};
     const peerWithOldMatch = peers.find((id) => (old[id] ?? 0) > 0 && matchIndex[id] === old[id]);
     if (peerWithOldMatch === undefined) return undefined;
@@ -342,7 +344,7 @@ export const staleRepliesAreIgnored = everyStep({
   paper: '§5.1, §5.3, Fig. 2 matchIndex',
   says: 'A leader learns nothing about a log from a reply to something that it sent in an earlier term.',
   needsHistory: true,
-  breaks: ifCompleted(({ event, received, state }, before) => {
+  breaks: unlessCrashed(({ event, received, state }, before) => {
     const requester = received?.asked;
     if (!requester || event?.type !== 'AppendEntriesReply' || termOf(requester) >= termOf(before))
       return undefined;

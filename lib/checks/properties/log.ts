@@ -4,8 +4,8 @@
 import { Log, logOf } from '../../node/log.ts';
 import type { Entry } from '../../node/log.ts';
 import type { Claim, NodeStep } from '../property.ts';
-import { agreement, everyStep } from '../property.ts';
-import { decidesCommits, ledBefore } from '../steps.ts';
+import { claimsAgree, everyStep } from '../property.ts';
+import { commitsAsLeader, isLeaderInSameTerm } from '../steps.ts';
 
 const sayEntry = ({ term, command }: Pick<Entry, 'term' | 'command'>) =>
   `${command} (term ${term})`;
@@ -17,7 +17,7 @@ export const leaderAppendOnly = everyStep({
   says: 'A leader never overwrites or deletes entries in its log; it only appends.',
   breaks({ node, state }, before) {
     const { role, currentTerm: term = 0 } = state;
-    if (role !== 'leader' || !before || !ledBefore(before.state, state)) return undefined;
+    if (role !== 'leader' || !before || !isLeaderInSameTerm(before.state, state)) return undefined;
     if (before.state.log === state.log) return undefined;
     const oldLog = logOf(before.state);
     const index = oldLog.firstDifference(logOf(state));
@@ -32,7 +32,7 @@ export const leaderAppendOnly = everyStep({
 });
 
 /** Invariant: an index and a term identify an entry and all entries before it (Fig. 3). */
-export const logMatching = agreement({
+export const logMatching = claimsAgree({
   name: 'Log Matching',
   paper: '§5.3, Fig. 3',
   says: 'If two logs have an entry with the same index and term, they are identical up to there.',
@@ -71,7 +71,7 @@ interface LeaderClaim extends Claim {
  * Invariant: a leader has every entry that was committed in an earlier term (Fig. 3). By Leader Append-Only, it suffices to look
  * at its log when it is elected. By Log Matching, it suffices to look for the last entry that each earlier leader committed.
  */
-export const leaderCompleteness = agreement<LeaderClaim>({
+export const leaderCompleteness = claimsAgree<LeaderClaim>({
   name: 'Leader Completeness',
   paper: '§5.4, Fig. 3',
   says: 'If an entry is committed in a term, the leaders of all later terms have it.',
@@ -79,10 +79,10 @@ export const leaderCompleteness = agreement<LeaderClaim>({
     const { node, state, restarted } = now;
     const { currentTerm: term = 0, commitIndex: index = 0 } = state;
     // Only a leader makes claims, because a follower just learns of commits.
-    if (!decidesCommits(now, before)) return [];
+    if (!commitsAsLeader(now, before)) return [];
     const log = logOf(state);
     const claims: LeaderClaim[] = [];
-    if (!ledBefore(before?.state, state)) {
+    if (!isLeaderInSameTerm(before?.state, state)) {
       const entries = log.entriesFrom(1);
       const terms = entries.map((entry) => entry.term);
       const last = entries.findLastIndex((entry) => entry.configuration);
@@ -145,7 +145,12 @@ function lacksCommittedEntry(
 }
 
 /** Describes a node that has applied a snapshot although its log ends before it. Undefined for any other node. */
-export function sayShortLog({ node, state, event, restarted }: NodeStep): string | undefined {
+export function sayLogBehindSnapshot({
+  node,
+  state,
+  event,
+  restarted,
+}: NodeStep): string | undefined {
   const { lastApplied = 0, snapshot } = state;
   const { lastIndex } = logOf(state);
   const end = snapshot?.lastIncludedIndex ?? 0;
@@ -155,7 +160,7 @@ export function sayShortLog({ node, state, event, restarted }: NodeStep): string
 }
 
 /** Invariant: all nodes apply the same entry at an index (Fig. 3). The first to apply it fixes its command and term for the run. */
-export const stateMachineSafety = agreement({
+export const stateMachineSafety = claimsAgree({
   name: 'State Machine Safety',
   paper: '§5.4.3, Fig. 3',
   says: 'No two nodes ever apply different entries at the same index.',
@@ -172,7 +177,7 @@ export const stateMachineSafety = agreement({
         // Applying an entry that the log lacks is always a violation, so we make two claims that contradict each other.
         const about = `missing entry of ${node}`;
         const says =
-          sayShortLog(now) ??
+          sayLogBehindSnapshot(now) ??
           `${node} ${does} index ${index}, but its log ends at index ${log.lastIndex}`;
         claims.push({ about, is: 'none', says }, { about, is: 'some', says });
         continue;

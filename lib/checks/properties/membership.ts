@@ -7,7 +7,7 @@ import { Log, logOf } from '../../node/log.ts';
 import { sayValue, sayVoters } from '../../trace/words.ts';
 import { watchMajorityOfLogs } from './leader.ts';
 import type { Contradiction, NodeStep } from '../property.ts';
-import { everyStep, ifCompleted } from '../property.ts';
+import { everyStep, unlessCrashed } from '../property.ts';
 import {
   isSafeTransition,
   isQuorumInStep,
@@ -16,9 +16,9 @@ import {
   reportMissingQuorum,
 } from '../quorums.ts';
 import {
-  decidesCommits,
+  commitsAsLeader,
   field,
-  ledBefore,
+  isLeaderInSameTerm,
   sayLogEnd,
   TransferTargets,
   termIn,
@@ -151,7 +151,7 @@ export const leaderStaysUntilRemoved = everyStep({
     /** By leader: the nodes that have accepted a request since its latest heartbeat, and those in the interval before. */
     const contacts = new Map<NodeId, readonly [Set<NodeId>, Set<NodeId>]>();
     return ({ node, state, event }, before) => {
-      if (!ledBefore(before?.state, state)) {
+      if (!isLeaderInSameTerm(before?.state, state)) {
         contacts.delete(node);
         return undefined;
       }
@@ -194,7 +194,7 @@ export const removedLeaderLeaves = everyStep({
   says: 'A leader steps down once a configuration without it is committed.',
   watch() {
     const heartbeats = new Map<string, number>();
-    return ifCompleted(({ node, state, event }) => {
+    return unlessCrashed(({ node, state, event }) => {
       const { role, configuration, currentTerm, lastApplied = 0 } = state;
       if (event?.type !== 'HeartbeatTimeout' || role !== 'leader') return undefined;
       if (!configuration || configuration.flat().includes(node)) return undefined;
@@ -347,7 +347,7 @@ function checkQuorumByMatchIndex(
 ): Contradiction | undefined {
   const { node, state } = now;
   const { role, commitIndex = 0, matchIndex = {} } = state;
-  if (!before || !decidesCommits(now, before) || commitIndex <= (before.state.commitIndex ?? 0))
+  if (!before || !commitsAsLeader(now, before) || commitIndex <= (before.state.commitIndex ?? 0))
     return undefined;
   const indexes = Object.entries({ ...before.state.matchIndex, ...matchIndex });
   // A leader that resigns may reset matchIndex after it has counted, so the old values count, too.

@@ -9,7 +9,7 @@ import { startedTermOf, writtenBeforeSent } from '../effects.ts';
 import type { NodeStep } from '../property.ts';
 import { everyStep } from '../property.ts';
 import { configurationsIn, groupsOf, intersectsEveryQuorum, sayVoterCount } from '../quorums.ts';
-import { decidesCommits, field, isPreVote, sayLogEnd, termOf } from '../steps.ts';
+import { commitsAsLeader, field, isPreVote, sayLogEnd, termOf } from '../steps.ts';
 
 /**
  * The log that a node would recover from a disk. If the log lacks the snapshot's last entry, the snapshot replaces it, even before
@@ -113,7 +113,7 @@ export const committedIsOnDisk = everyStep({
       disks.set(node, durableLog(diskAfter.synced));
       const { commitIndex = 0 } = state;
       const oldCommit = before?.state.commitIndex ?? 0;
-      if (!decidesCommits(now, before) || !before || restarted || commitIndex <= oldCommit)
+      if (!commitsAsLeader(now, before) || !before || restarted || commitIndex <= oldCommit)
         return undefined;
       const term = logOf(state).termAt(commitIndex);
       // Skip a discarded entry: without its term, we can't tell which disks have it.

@@ -5,7 +5,7 @@ import { isMessage, isReply } from '../../node/contract.ts';
 import { list } from '../../trace/words.ts';
 import { messagesIn, resetsElectionTimer } from '../effects.ts';
 import type { NodeStep } from '../property.ts';
-import { everyStep, ifCompleted } from '../property.ts';
+import { everyStep, unlessCrashed } from '../property.ts';
 import { groupsOf, isMajority, reportMissingQuorum } from '../quorums.ts';
 import {
   voteGrantedIn,
@@ -25,7 +25,7 @@ export const preVotesChangeNothing = everyStep({
   paper: 'thesis §9.6',
   says: 'A node that is asked for a pre-vote keeps its term, its vote, its role and its timers, unless the candidate is in a newer term.',
   needsHistory: true,
-  breaks: ifCompleted(({ event, effects, received, state }, before) => {
+  breaks: unlessCrashed(({ event, effects, received, state }, before) => {
     if (!event || !isPreVote(event) || event.type.endsWith('Reply')) return undefined;
     if (hasResigned(before, state)) return undefined;
     // The voter may adopt the candidate's current term (Fig. 2 All Servers 2), but not the next term, which has not begun.
@@ -53,7 +53,7 @@ export const preVotesPredictVotes = everyStep({
   needsHistory: true,
   watch() {
     const successors = new TransferTargets();
-    const judge = ifCompleted(({ event, received, effects, state, contact }, before) => {
+    const judge = unlessCrashed(({ event, received, effects, state, contact }, before) => {
       if (!received || !event || !isPreVote(event)) return undefined;
       const isGranted = voteGrantedIn(effects, `${event.type}Reply`);
       const { sender } = received;
@@ -90,7 +90,7 @@ export const refusalsEndWithContactTimer = everyStep({
   paper: 'thesis §4.2.3, §9.6',
   says: 'A follower refuses pre-votes for the shortest election timeout after it has heard from a leader, not for its own, random one.',
   needsHistory: true,
-  breaks: ifCompleted(({ node, event, received, effects, contact, isRunning }, before) => {
+  breaks: unlessCrashed(({ node, event, received, effects, contact, isRunning }, before) => {
     if (!event || !received || !isRunning || !isPreVote(event) || isReply(event)) return undefined;
     const { sender } = received;
     const hasOtherReason = !isUpToDate(sender, before) || termOf(sender) < termOf(before);
@@ -110,7 +110,7 @@ export const stalePreVotesAreRefused = everyStep({
   paper: 'thesis §9.6; our own addition',
   says: 'A node says no to a candidate whose next term is not newer than its own, and tells it that term, unless it hears from a leader.',
   needsHistory: true,
-  breaks: ifCompleted(({ event, received, effects, contact }, before) => {
+  breaks: unlessCrashed(({ event, received, effects, contact }, before) => {
     if (!received || !event || !isPreVote(event) || isReply(event)) return undefined;
     const { sender } = received;
     if (termOf(sender) >= termOf(before)) return undefined;
@@ -136,7 +136,7 @@ export const electionsNeedPreVotes = everyStep({
     const grants = new Map<NodeId, Map<NodeId, number>>();
     /** Whether any node has used PreVote. A design without it already fails a liveness test, so it is not penalized again here. */
     let usesPreVote = false;
-    return ifCompleted(({ node, event, received, state, effects }, before) => {
+    return unlessCrashed(({ node, event, received, state, effects }, before) => {
       usesPreVote ||= messagesIn(effects).some(isPreVote);
       const term = termOf(before);
       // A node that follows a leader has given up, so its pre-votes no longer count.
@@ -191,7 +191,7 @@ export const staleLeadersAreToldTheTerm = everyStep({
   paper: '§5.1, Fig. 2 AppendEntries 1',
   says: 'A node replies with its own term to a leader of an older one.',
   needsHistory: true,
-  breaks: ifCompleted(({ event, received, effects }, before) => {
+  breaks: unlessCrashed(({ event, received, effects }, before) => {
     if (!received || event?.type !== 'AppendEntries') return undefined;
     const { sender } = received;
     if (termOf(sender) >= termOf(before) || tellsTerm(before, sender, effects)) return undefined;

@@ -4,7 +4,7 @@ import type { NodeId } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { isRead } from '../../node/key-value.ts';
 import { trackLoggedCommands, trackNewLeaseReads } from '../effects.ts';
-import { nameOf, requestIn } from '../operation.ts';
+import { operationIdOf, requestIn } from '../operation.ts';
 import type { Fact } from '../property.ts';
 import { everyStep } from '../property.ts';
 import { configurationsIn, isQuorumInStep, reportMissingQuorum } from '../quorums.ts';
@@ -49,7 +49,7 @@ export const readsAreConfirmed = everyStep({
       };
       const request = requestIn(event);
       if (request?.read === 'index' && isRead(request.command)) {
-        const key = `${node} ${nameOf(request)}`;
+        const key = `${node} ${operationIdOf(request)}`;
         if (!reads.has(key) && !confirmedReads.has(key)) reads.set(key, { node, since: step });
       }
       for (const [key, { node: readNode, since }] of reads) {
@@ -69,11 +69,11 @@ export const readsAreConfirmed = everyStep({
           ]);
         }
         if (effect.type !== 'answer' || !effect.applied || !isRead(effect.command)) continue;
-        if (loggedIds.has(nameOf(effect))) continue;
+        if (loggedIds.has(operationIdOf(effect))) continue;
         const leads = [state, before?.state].some((each) => each?.role === 'leader');
-        if (nameOf(effect) === leaseReadId && !leads)
+        if (operationIdOf(effect) === leaseReadId && !leads)
           return [`${node} is ${state.role}`, `${node} answers ${effect.command} by lease`];
-        const waitingRead = reads.get(`${node} ${nameOf(effect)}`);
+        const waitingRead = reads.get(`${node} ${operationIdOf(effect)}`);
         if (!waitingRead) continue;
         return reportMissingQuorum(
           confirmersSince(waitingRead.since),
@@ -108,7 +108,7 @@ export const waitingReadsAreRefused = everyStep({
       const request = requestIn(event);
       if (request?.read && isRead(request.command) && state.role === 'leader') {
         const says = `the leader ${node} receives ${request.command} from ${request.client ?? 'a client'}`;
-        reads.set(request.client, { step, says, id: nameOf(request) });
+        reads.set(request.client, { step, says, id: operationIdOf(request) });
       }
       for (const effect of effects) if (effect.type === 'answer') reads.delete(effect.client);
       // Allow one more step after the one in which the leader steps down.

@@ -5,7 +5,7 @@ import type { NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { messagesIn, resetsElectionTimer } from '../effects.ts';
 import { allowBufferedEntries } from './follower.ts';
-import { everyStep, ifCompleted } from '../property.ts';
+import { everyStep, unlessCrashed } from '../property.ts';
 import { groupsOf } from '../quorums.ts';
 import {
   voteGrantedIn,
@@ -15,7 +15,7 @@ import {
   isFromLeader,
   isPreVote,
   isUpToDate,
-  ledBefore,
+  isLeaderInSameTerm,
   sayComparison,
   sayLogs,
   termOf,
@@ -27,7 +27,7 @@ export const electionRestriction = everyStep({
   paper: '§5.4.1, Fig. 2 RequestVote 2',
   says: 'A node votes only for a candidate whose log is at least as up to date as its own.',
   needsHistory: true,
-  breaks: ifCompleted(({ event, received, effects }, before) => {
+  breaks: unlessCrashed(({ event, received, effects }, before) => {
     if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
     const { sender } = received;
     if (!voteGrantedIn(effects, 'RequestVoteReply') || isUpToDate(sender, before)) return undefined;
@@ -40,7 +40,7 @@ export const staleCandidatesGetNoVote = everyStep({
   paper: '§5.1, Fig. 2 RequestVote 1',
   says: 'A node rejects a request for a vote if its term is older than its own.',
   needsHistory: true,
-  breaks: ifCompleted(({ event, received, effects }, before) => {
+  breaks: unlessCrashed(({ event, received, effects }, before) => {
     if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
     const term = termOf(received.sender);
     if (term >= termOf(before) || !voteGrantedIn(effects, 'RequestVoteReply')) return undefined;
@@ -82,7 +82,7 @@ export const votesAreNotRefused = everyStep({
   watch() {
     /** The latest term in which a node has heard from the leader. Nobody else can win that term. */
     const termWithLeader = new Map<NodeId, number>();
-    return ifCompleted(({ event, received, effects, state, contact }, before) => {
+    return unlessCrashed(({ event, received, effects, state, contact }, before) => {
       if (isFromLeader({ event, received })) termWithLeader.set(state.id, termOf(state));
       if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
       if (contact?.hears) return undefined;
@@ -120,7 +120,7 @@ export const staleEntriesAreRejected = everyStep({
   says: 'A leader whose term is over cannot change the log of a node that knows a newer term.',
   needsHistory: true,
   watch: allowBufferedEntries(
-    ifCompleted(({ event, received, state }, before) => {
+    unlessCrashed(({ event, received, state }, before) => {
       // Skip a leader, which may append entries of its own while it handles any event.
       if (!received || event?.type !== 'AppendEntries' || state.role === 'leader') return undefined;
       const { sender } = received;
@@ -145,7 +145,7 @@ export const staleLeadersChangeNothing = everyStep({
   watch() {
     /** The highest commitIndex that each node has heard of from a current leader. The node may commit up to there in any later step. */
     const heardCommitIndex = new Map<NodeId, number>();
-    const judge = ifCompleted(({ node, event, received, effects, state }, before) => {
+    const judge = unlessCrashed(({ node, event, received, effects, state }, before) => {
       const isLeaderRpc = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
       if (!received || !isLeaderRpc) return undefined;
       const term = termOf(received.sender);
@@ -182,7 +182,7 @@ export const leadersAreFollowed = everyStep({
   paper: '§5.2, Fig. 2 Followers 2, Candidates 3',
   says: 'A node that hears from the current leader is a follower and restarts its election timer.',
   needsHistory: true,
-  breaks: ifCompleted(({ event, received, effects, state }, before) => {
+  breaks: unlessCrashed(({ event, received, effects, state }, before) => {
     if (!received || event?.type !== 'AppendEntries' || before.role === 'leader') return undefined;
     const { sender } = received;
     // Ignore a node's messages to itself: it may have stepped down before they arrive.
@@ -200,7 +200,7 @@ export const timeoutsStartElections = everyStep({
   name: 'An election timeout starts an election',
   paper: '§5.2, Fig. 2 Followers 2, Candidates 1 and 4',
   says: 'A node whose election timer runs out restarts it, and asks all other voters for their support, unless it has no vote itself. If it stands for election, it does so in the next term.',
-  breaks: ifCompleted(({ event, effects = [], state }, before) => {
+  breaks: unlessCrashed(({ event, effects = [], state }, before) => {
     if (event?.type !== 'ElectionTimeout' || before.role === 'leader') return undefined;
     const voters = new Set(groupsOf(before).flat());
     // A nonvoter needs to campaign only while its removal is uncommitted (thesis §4.2.2), and a liveness test covers that.
@@ -227,8 +227,8 @@ export const newLeaderSendsHeartbeats = everyStep({
   name: 'A new leader speaks up',
   paper: '§5.2, Fig. 2 Leaders 1',
   says: 'A leader sends a heartbeat to every other node as soon as it is elected.',
-  breaks: ifCompleted(({ effects = [], state }, before) => {
-    if (state.role !== 'leader' || ledBefore(before, state)) return undefined;
+  breaks: unlessCrashed(({ effects = [], state }, before) => {
+    if (state.role !== 'leader' || isLeaderInSameTerm(before, state)) return undefined;
     const recipients = new Set(messagesIn(effects).map(({ to }) => to));
     const missing = groupsOf(state)
       .flat()

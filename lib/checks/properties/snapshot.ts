@@ -9,7 +9,7 @@ import { sayValue } from '../../trace/words.ts';
 import { CommittedEntries } from '../committed.ts';
 import { resetsElectionTimer } from '../effects.ts';
 import type { Claim, Fact } from '../property.ts';
-import { agreement, everyStep, ifCompleted } from '../property.ts';
+import { claimsAgree, everyStep, unlessCrashed } from '../property.ts';
 
 const saySnapshotEnd = (node: NodeId, { lastIncludedIndex, lastIncludedTerm }: Snapshot) =>
   `${node} has a snapshot up to ${lastIncludedIndex} of term ${lastIncludedTerm}`;
@@ -81,7 +81,7 @@ export const snapshotIsApplied = everyStep({
   watch() {
     /** For each node that is behind its snapshot: since when, and the heartbeats since it last applied anything. */
     const pendingLoads = new Map<NodeId, { readonly since: Fact; heartbeats: number }>();
-    return ifCompleted(
+    return unlessCrashed(
       ({ step, node, state, event, effects = [], restarted, isRunning }, before) => {
         const { snapshot, lastApplied = 0 } = state;
         const pendingLoad = pendingLoads.get(node);
@@ -132,7 +132,7 @@ function* replicatedState(holder: object): Generator<readonly [name: string, hel
 }
 
 /** Invariant: a snapshot equals the state after its last entry (§7). By Log Matching, an index and a term identify that state. */
-export const snapshotMatchesAppliedState = agreement({
+export const snapshotMatchesAppliedState = claimsAgree({
   name: 'A snapshot is the state after its last entry',
   paper: '§7, §8, thesis §6.3',
   says: 'Nodes that have applied the same entries, one by one or with a snapshot, have the same state and the same sessions.',
@@ -197,7 +197,7 @@ export const snapshotsReplaceConflicts = everyStep({
   paper: '§7, Fig. 13 InstallSnapshot 7',
   says: 'A node that lacks the last entry of a snapshot discards its whole log when it gets the snapshot.',
   needsHistory: true,
-  breaks: ifCompleted(({ event, state, received }, before) => {
+  breaks: unlessCrashed(({ event, state, received }, before) => {
     const log = logOf(state);
     const old = logOf(before);
     const { lastIndex, lastIncludedIndex: end, lastIncludedTerm } = log;
@@ -250,7 +250,7 @@ export const oldSnapshotsChangeNothing = everyStep({
   watch() {
     /** The fields that hold the state machine, recognized by being equal to a snapshot that was just taken or installed. */
     let machineFields: readonly string[] = [];
-    return ifCompleted(({ node, event, state }, before) => {
+    return unlessCrashed(({ node, event, state }, before) => {
       const { snapshot } = state;
       if (!snapshot) return undefined;
       const { machine, lastIncludedIndex: end } = snapshot;

@@ -8,7 +8,7 @@ import { logOf } from '../../node/log.ts';
 import { sayValue } from '../../trace/words.ts';
 import { CommittedEntries, lastSnapshotIndex } from '../committed.ts';
 import type { Property } from '../property.ts';
-import { agreement, everyStep, ifCompleted } from '../property.ts';
+import { claimsAgree, everyStep, unlessCrashed } from '../property.ts';
 import { isSameConfiguration } from '../quorums.ts';
 import { hasResigned } from '../steps.ts';
 
@@ -196,7 +196,7 @@ function isInSnapshot(
 }
 
 /** Invariant: state machines are deterministic, so the same entries give the same state (§2). */
-export const machinesAgree = agreement({
+export const machinesAgree = claimsAgree({
   name: 'State machines agree',
   paper: '§5.4.3, §2',
   says: 'Two nodes that have applied the same entries are in the same state.',
@@ -218,7 +218,7 @@ export const onlyOwnClientsAreAnswered = everyStep({
   watch() {
     /** By command: the nodes to which a client has sent it. */
     const receivers = new Map<string, Set<NodeId>>();
-    return ifCompleted(({ node, event, interrupted = event, effects = [] }) => {
+    return unlessCrashed(({ node, event, interrupted = event, effects = [] }) => {
       if (interrupted?.type === 'ClientRequest' && 'command' in interrupted) {
         const { command } = interrupted;
         receivers.set(command, (receivers.get(command) ?? new Set()).add(node));

@@ -4,7 +4,7 @@ import type { NodeId, NodeState } from '../../node/contract.ts';
 import { isRead } from '../../node/key-value.ts';
 import { Log, logOf } from '../../node/log.ts';
 import { trackLoggedCommands, trackNewLeaseReads, resetsElectionTimer } from '../effects.ts';
-import { nameOf } from '../operation.ts';
+import { operationIdOf } from '../operation.ts';
 import type { Fact } from '../property.ts';
 import { everyStep } from '../property.ts';
 import { groupsOf, isQuorumInStep } from '../quorums.ts';
@@ -65,8 +65,8 @@ export const noLeaseAfterTransfer = everyStep({
           timeoutNowSent.set(node, { step, term, to: effect.message.to });
         }
         if (effect.type !== 'answer' || !effect.applied || transfer?.term !== term) continue;
-        const byLease = nameOf(effect) === leaseReadId && isRead(effect.command);
-        if (!byLease || loggedIds.has(nameOf(effect))) continue;
+        const byLease = operationIdOf(effect) === leaseReadId && isRead(effect.command);
+        if (!byLease || loggedIds.has(operationIdOf(effect))) continue;
         // The only voter needs no lease, because nobody can be elected without its vote.
         if (isQuorumInStep(new Set([node]), now, before)) continue;
         const tells = `${node} tells ${transfer.to} to start an election`;

@@ -6,7 +6,14 @@ import { messagesIn } from '../effects.ts';
 import type { Fact } from '../property.ts';
 import { everyStep } from '../property.ts';
 import { isQuorumInStep, reportMissingQuorum } from '../quorums.ts';
-import { isPreVote, isGrantedVote, ledBefore, saySentVote, termIn, termOf } from '../steps.ts';
+import {
+  isPreVote,
+  isGrantedVote,
+  isLeaderInSameTerm,
+  saySentVote,
+  termIn,
+  termOf,
+} from '../steps.ts';
 
 /** Invariant: every leader was elected by a quorum in its term (§5.2). It is checked in the step in which a node takes office. */
 export const leadersAreElected = everyStep({
@@ -30,7 +37,8 @@ export const leadersAreElected = everyStep({
       }
       // A run may begin in the middle of an election, so count the votes in the initial states.
       if (!before && state.votedFor) votersOf(state.votedFor, term).add(node);
-      if (state.role !== 'leader' || !before || ledBefore(before.state, state)) return undefined;
+      if (state.role !== 'leader' || !before || isLeaderInSameTerm(before.state, state))
+        return undefined;
       const voters = votersOf(node, term);
       if (isQuorumInStep(voters, now, before)) return undefined;
       const lacks = (others: string) => `has received no vote of term ${term} from ${others}`;

@@ -7,7 +7,7 @@ import type { Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { messagesIn } from '../effects.ts';
 import type { Contradiction, NodeStep, Watch } from '../property.ts';
-import { everyStep, ifCompleted } from '../property.ts';
+import { everyStep, unlessCrashed } from '../property.ts';
 import { field, termOf } from '../steps.ts';
 import type { AppendRequest } from './requests.ts';
 import { parseAppendEntries, sayRequest, successIn } from './requests.ts';
@@ -23,7 +23,7 @@ interface HandledRequest extends AppendRequest {
 
 /** Judges the steps in which a node handles a request from the current leader. */
 const onRequest = (judge: (request: HandledRequest, now: NodeStep) => string | false): Watch =>
-  ifCompleted((now, before): Contradiction | undefined => {
+  unlessCrashed((now, before): Contradiction | undefined => {
     const { node, state, event, received } = now;
     const request = parseAppendEntries(event, received?.sender);
     if (!request || !received || termOf(received.sender) < termOf(before)) return undefined;
@@ -90,7 +90,7 @@ export const matchingEntriesAreKept = everyStep({
   paper: '§5.3, Fig. 2 AppendEntries 3',
   says: 'A follower deletes entries only from a conflict on. A late request may end before entries that it has already acknowledged.',
   needsHistory: true,
-  breaks: ifCompleted(({ node, state, event, received }, before) => {
+  breaks: unlessCrashed(({ node, state, event, received }, before) => {
     if (event?.type !== 'AppendEntries' || !received) return undefined;
     const old = logOf(before);
     const index = old.firstDifference(logOf(state));

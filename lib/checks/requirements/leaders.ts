@@ -8,7 +8,7 @@ import { messagesIn } from '../effects.ts';
 import type { Fact, NodeStep, Watch } from '../property.ts';
 import { everyStep } from '../property.ts';
 import { groupsOf, isMajority } from '../quorums.ts';
-import { ledBefore, termOf } from '../steps.ts';
+import { isLeaderInSameTerm, termOf } from '../steps.ts';
 import { maxMissedChances } from './followers.ts';
 import { exchangeIn, sayRequest } from './requests.ts';
 
@@ -17,7 +17,7 @@ const whileLeading = (start: () => Watch) => (): Watch => {
   const watches = new Map<NodeId, Watch>();
   return (now, before) => {
     if (now.state.role !== 'leader' || !now.event) return undefined;
-    if (!ledBefore(before?.state, now.state)) watches.set(now.node, start());
+    if (!isLeaderInSameTerm(before?.state, now.state)) watches.set(now.node, start());
     return watches.get(now.node)?.(now, before);
   };
 };

@@ -6,10 +6,10 @@ import { afterWrite } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';
 import { list } from '../../trace/words.ts';
 import { messagesIn, startedTermOf } from '../effects.ts';
-import { sayShortLog } from '../properties/log.ts';
+import { sayLogBehindSnapshot } from '../properties/log.ts';
 import { repliesCarryCurrentTerm } from '../properties/rpc-handling.ts';
 import type { Fact, NodeStep, Property } from '../property.ts';
-import { everyStep, ifCompleted } from '../property.ts';
+import { everyStep, unlessCrashed } from '../property.ts';
 import { groupsOf, isMajority } from '../quorums.ts';
 import { field, isPreVote, isGrantedVote, sayLog, termIn, termOf } from '../steps.ts';
 import { prevLogIndexIn } from './requests.ts';
@@ -18,7 +18,7 @@ export const newerTermDeposes = everyStep({
   name: 'A newer term makes a follower',
   paper: '§5.1, Fig. 2 All Servers 2',
   says: 'A leader or a candidate that adopts a newer term from a message becomes a follower.',
-  breaks: ifCompleted(({ node, state, event }, before) => {
+  breaks: unlessCrashed(({ node, state, event }, before) => {
     const term = termOf(state);
     if (!event || term <= termOf(before) || startedTermOf(event) !== term) return undefined;
     if (state.role !== 'leader' && state.role !== 'candidate') return undefined;
@@ -33,7 +33,7 @@ export const newerTermFreesVote = everyStep({
   name: 'A new term begins without a vote',
   paper: '§5.2, Fig. 2 votedFor',
   says: 'votedFor is the vote of the current term, so a node clears it when it adopts a newer one.',
-  breaks: ifCompleted(({ node, state, event }, before) => {
+  breaks: unlessCrashed(({ node, state, event }, before) => {
     const { votedFor, role } = state;
     if (!event || !isMessage(event) || termOf(state) <= termOf(before)) return undefined;
     if (role !== 'follower' || !votedFor) return undefined;
@@ -51,7 +51,7 @@ export const votesAreRecorded = everyStep({
   name: 'A vote is recorded',
   paper: '§5.2, Fig. 2 votedFor, RequestVote 2',
   says: 'A node that grants its vote records the candidate in votedFor.',
-  breaks: ifCompleted(({ node, state: { votedFor }, effects }) => {
+  breaks: unlessCrashed(({ node, state: { votedFor }, effects }) => {
     const vote = messagesIn(effects).find(isGrantedVote);
     if (!vote || votedFor === vote.to) return undefined;
     return [`${node} grants ${vote.to} its vote`, `${node} has votedFor ${votedFor ?? 'none'}`];
@@ -74,7 +74,7 @@ export const majoritiesElect = everyStep({
   says: 'A candidate becomes the leader once a majority has voted for it. Its own vote counts.',
   watch() {
     const votes = new Map<string, Set<NodeId>>();
-    return ifCompleted(({ node, state, event, effects }, before) => {
+    return unlessCrashed(({ node, state, event, effects }, before) => {
       const election = `${node} ${termOf(state)}`;
       if (termOf(state) > termOf(before)) votes.set(election, new Set([node]));
       // A candidate that asks for pre-votes again has given this election up.
@@ -95,7 +95,7 @@ export const leadersStartNoElection = everyStep({
   name: 'A leader starts no election',
   paper: '§5.2, Fig. 2 Followers 2, Candidates 4',
   says: 'Only followers and candidates start an election when their election timer runs out.',
-  breaks: ifCompleted(({ node, state, event }, before) =>
+  breaks: unlessCrashed(({ node, state, event }, before) =>
     event?.type === 'ElectionTimeout' &&
     before.role === 'leader' &&
     state.role === 'candidate' &&
@@ -174,7 +174,7 @@ export const prevLogIndexIsNotNegative = everyStep({
   says: 'The first entry has index 1, so nextIndex is at least 1, and prevLogIndex at least 0.',
   watch() {
     const underflows = new Map<string, Fact>();
-    return ifCompleted(({ step, node, state, event }, before) => {
+    return unlessCrashed(({ step, node, state, event }, before) => {
       if (!event || !isMessage(event)) return undefined;
       const { type, from } = event;
       const next = state.nextIndex?.[from] ?? 1;
@@ -217,7 +217,7 @@ export const logsFollowSnapshots = everyStep({
   paper: '§7, Fig. 13 InstallSnapshot 7',
   says: 'A node discards a log that ends before its snapshot. Its next entry is the one after the snapshot.',
   breaks(now) {
-    const says = sayShortLog(now);
+    const says = sayLogBehindSnapshot(now);
     return says === undefined ? undefined : [says, says];
   },
 });

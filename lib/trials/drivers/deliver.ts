@@ -54,7 +54,7 @@ export interface RandomDelivery {
   /** The chance that the network duplicates a message that it delivers. */
   readonly duplicate: number;
   /** The ids of delayed messages, which stay in flight. */
-  readonly late?: Set<number>;
+  readonly lateIds?: Set<number>;
   /** Whether the messages that a node sends on getting a reply, such as a retry after a rejection, are added to `lateIds`. */
   readonly delaysFollowUps?: boolean;
   /** The most messages to consider; random if not given. */
@@ -70,15 +70,7 @@ export function deliverAtRandom(
   run: Run,
   random: Random,
   group: readonly NodeId[],
-  {
-    arrive,
-    duplicate,
-    late: lateIds,
-    delaysFollowUps,
-    until,
-    crashes = 0,
-    ...limits
-  }: RandomDelivery,
+  { arrive, duplicate, lateIds, delaysFollowUps, until, crashes = 0, ...limits }: RandomDelivery,
 ): void {
   const { cluster } = run;
   const consideredIds = new Set<number>();
@@ -122,7 +114,7 @@ export function delayAllInFlight({ cluster }: Run, lateIds = new Set<number>()):
 
 interface OrderedDelivery {
   /** The ids of delayed messages, which stay in flight. */
-  readonly late?: Set<number>;
+  readonly lateIds?: Set<number>;
   /** Selects the messages to duplicate. Each copy is added to `lateIds`, so that a script can deliver it when it is stale. */
   readonly keepsCopyOf?: ((message: Message) => boolean) | undefined;
   /** Delivery stops as soon as this holds. */
@@ -136,7 +128,7 @@ const maxDeliveries = 200;
 export function deliverInOrder(
   run: Run,
   group: readonly NodeId[],
-  { late: lateIds, keepsCopyOf, until }: OrderedDelivery = {},
+  { lateIds, keepsCopyOf, until }: OrderedDelivery = {},
 ): void {
   const { cluster } = run;
   for (let count = 0; count < maxDeliveries && !run.violation && !until?.(); count++) {

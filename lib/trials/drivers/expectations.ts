@@ -113,7 +113,7 @@ export const expectStableLeader = (run: Run, forMs: number, load: Load = {}): Le
   });
 
 /** The sum of lastApplied over all nodes, each capped at `index`. It grows as long as some node is catching up. */
-export const totalAppliedUpTo = (run: Run, index: number): number =>
+export const sumOfLastApplied = (run: Run, index: number): number =>
   run.cluster.nodes.reduce((sum, id) => sum + Math.min(index, run.stateOf(id).lastApplied ?? 0), 0);
 
 /** A client's command, which is tracked from the request to its log index and its answer, and retried if needed. */
@@ -124,12 +124,12 @@ export class TrackedCommand {
   answer: ClientAnswer | undefined;
   private readonly run: Run;
   /** Whether the client retries only after a refusal, and never after a timeout. For runs in which no message is lost. */
-  private readonly isPatient: boolean;
+  private readonly retriesOnlyIfRefused: boolean;
   private lastAttempt: (Leader & { readonly atMs: number }) | undefined;
 
-  constructor(run: Run, request: string | ClientCommand, { isPatient = false } = {}) {
+  constructor(run: Run, request: string | ClientCommand, { retriesOnlyIfRefused = false } = {}) {
     this.run = run;
-    this.isPatient = isPatient;
+    this.retriesOnlyIfRefused = retriesOnlyIfRefused;
     this.request = typeof request === 'string' ? { command: request } : request;
     const { command, client } = this.request;
     run.listen(({ node, before, after, effects = [] }) => {
@@ -161,7 +161,7 @@ export class TrackedCommand {
     const leader = `after ${waitedMs} ms, the leader ${id}`;
     if (answer) return miss(`${leader} refuses ${request.command}`);
     // Other clients may have sent the same command, so no entry shows what has become of this one.
-    if (this.isPatient && request.client !== undefined)
+    if (this.retriesOnlyIfRefused && request.client !== undefined)
       return miss(`${leader} has not answered ${request.client}, who has sent ${request.command}`);
     if (index === undefined)
       return miss(`${leader} has neither appended nor answered ${request.command}`);
@@ -197,13 +197,13 @@ export class TrackedCommand {
       const withinMs = appliedWithinMs + repairPerEntryMs * lastIndex;
       let waitedMs = 0;
       let deadlineMs = withinMs;
-      let applied = totalAppliedUpTo(run, lastIndex);
+      let applied = sumOfLastApplied(run, lastIndex);
       for (; waitedMs < deadlineMs && !isDone() && stillLeads(run, leader); waitedMs += 5) {
         if (this.shouldRetry()) this.sendTo(leader);
         run.runFor(5);
         // Raft sets no minimum speed, so a node that is still catching up gets more time.
-        if (totalAppliedUpTo(run, lastIndex) <= applied) continue;
-        applied = totalAppliedUpTo(run, lastIndex);
+        if (sumOfLastApplied(run, lastIndex) <= applied) continue;
+        applied = sumOfLastApplied(run, lastIndex);
         deadlineMs = Math.max(deadlineMs, waitedMs + 2 * appliedWithinMs);
       }
       if (isDone() || stillLeads(run, leader)) return { id: leader.id, waitedMs };
@@ -216,7 +216,7 @@ export class TrackedCommand {
   private shouldRetry(): boolean {
     const waitedMs = this.run.cluster.now - (this.lastAttempt?.atMs ?? 0);
     if (this.answer) return !this.answer.applied && waitedMs >= 100;
-    return this.request.client !== undefined && !this.isPatient && waitedMs >= 300;
+    return this.request.client !== undefined && !this.retriesOnlyIfRefused && waitedMs >= 300;
   }
 }
 

@@ -6,7 +6,7 @@ import { randomFrom } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
 import {
-  totalAppliedUpTo,
+  sumOfLastApplied,
   appliedWithinMs,
   TrackedCommand,
   currentLeader,
@@ -15,7 +15,7 @@ import {
   expectReplicated,
   waitFor,
 } from '../drivers/expectations.ts';
-import { stormyTiming } from '../nemesis/fault-mixes.ts';
+import { jitteryTiming } from '../nemesis/fault-mixes.ts';
 import type { Trial } from '../trial.ts';
 import { expect, isolate, logAt, miss, nodesNamed, others, restartAll } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
@@ -188,7 +188,7 @@ export const interruptedSnapshots: Trial = {
     'clients keep writing. The node catches up in the end. Nodes whose whole log is in a snapshot elect a leader.',
   runs: rounds.length,
   nodes: () => nodesNamed(3),
-  timing: stormyTiming,
+  timing: jitteryTiming,
   play(run, seed) {
     for (const round of rounds[seed % rounds.length] ?? []) round(run);
   },
@@ -259,8 +259,8 @@ export const logCompaction: Trial = {
       }
       const lastIndex = Math.max(...others(run).map((id) => logAt(run, id).lastIndex));
       // Raft sets no minimum speed, so nodes that are still applying these commands get more time.
-      for (let applied = -1; applied < totalAppliedUpTo(run, lastIndex);) {
-        applied = totalAppliedUpTo(run, lastIndex);
+      for (let applied = -1; applied < sumOfLastApplied(run, lastIndex);) {
+        applied = sumOfLastApplied(run, lastIndex);
         waitFor(run, appliedWithinMs, () => !findUncompacted());
       }
       const id = findUncompacted();

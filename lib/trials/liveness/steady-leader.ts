@@ -67,7 +67,7 @@ const serveTogether = (run: Run, requests: readonly ClientCommand[]) =>
   expect(run, symptoms.neverAnswered, (run) => {
     const leader = currentLeader(run);
     const commands = requests.map(
-      (request) => new TrackedCommand(run, request, { isPatient: true }),
+      (request) => new TrackedCommand(run, request, { retriesOnlyIfRefused: true }),
     );
     for (const command of commands) command.sendTo(leader);
     for (const command of commands) command.untilAnswered();

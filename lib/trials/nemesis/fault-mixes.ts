@@ -5,7 +5,7 @@ import { seededTiming } from '../../cluster/random.ts';
 import { PairwiseCombinations } from './pairwise.ts';
 
 /** Latencies vary enough to reorder messages, and one message in twenty is delayed by up to 400 ms more. */
-export const stormyTiming = (random: Random): Timing => ({
+export const jitteryTiming = (random: Random): Timing => ({
   ...seededTiming(random, { low: 1, high: 60 }),
   latency: () => random.between(1, 60) + (random.chance(0.05) ? random.between(0, 400) : 0),
 });
@@ -40,7 +40,7 @@ export const gradedWorkloads: readonly Workload[] = [
   { timing: seededTiming, clients: 3, pauseMs: 150, keys: 1, earlyClients: 0 },
   { timing: seededTiming, clients: 2, pauseMs: 300, keys: 2, earlyClients: 10 },
   { timing: distantTiming, clients: 2, pauseMs: 400, keys: 2, earlyClients: 0 },
-  { timing: stormyTiming, clients: 2, pauseMs: 400, keys: 3, earlyClients: 0 },
+  { timing: jitteryTiming, clients: 2, pauseMs: 400, keys: 3, earlyClients: 0 },
 ];
 
 export interface FaultMix {

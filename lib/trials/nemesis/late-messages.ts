@@ -97,7 +97,7 @@ export class LateMessages {
       for (const { id } of [...all.slice(0, oldestAndNewest), ...all.slice(-oldestAndNewest)])
         lateIds.delete(id);
     }
-    deliverInOrder(run, run.cluster.nodes, { late: lateIds });
+    deliverInOrder(run, run.cluster.nodes, { lateIds });
   }
 
   private elect(
@@ -112,7 +112,7 @@ export class LateMessages {
       for (const id of voters) run.attempt({ type: 'timeout', node: id, timer: 'election' });
       delayAllInFlight(this.run, this.lateIds);
       startElection(run, group, node);
-      deliverInOrder(run, group, { late: lateIds, keepsCopyOf: () => this.isCopying, until });
+      deliverInOrder(run, group, { lateIds, keepsCopyOf: () => this.isCopying, until });
     }
   }
 
@@ -125,7 +125,7 @@ export class LateMessages {
   /** Fires the leader's heartbeat, and delivers the messages within the group. All others are delayed. */
   private heartbeatWithin(leader: NodeId, group: readonly NodeId[]): void {
     fireHeartbeat(this.run, leader);
-    deliverInOrder(this.run, group, { late: this.lateIds, keepsCopyOf: () => this.isCopying });
+    deliverInOrder(this.run, group, { lateIds: this.lateIds, keepsCopyOf: () => this.isCopying });
     delayAllInFlight(this.run, this.lateIds);
   }
 

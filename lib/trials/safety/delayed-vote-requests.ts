@@ -36,7 +36,7 @@ export const delayedVoteRequests: ShortRun = {
       if (request.message.to === receiver && !run.violation)
         run.attempt({ type: 'deliver', message: run.cluster.addressOf(request) });
     }
-    deliverInOrder(run, ['A', 'B'], { late: lateIds });
+    deliverInOrder(run, ['A', 'B'], { lateIds });
   },
 };
 
@@ -44,7 +44,7 @@ export const delayedVoteRequests: ShortRun = {
 function divergeLogs(run: Run): void {
   electWithEntry(run, 'B', 'C');
   const lateIds = electWithEntry(run, 'C', 'A');
-  deliverInOrder(run, ['C', 'A'], { late: lateIds });
+  deliverInOrder(run, ['C', 'A'], { lateIds });
   if (logAt(run, 'A').lastIndex === 0) sendHeartbeat(run, 'C', 'A');
   sendHeartbeat(run, 'B', 'A');
   beginTermWithB(run, 'A');
@@ -55,9 +55,7 @@ function divergeLogs(run: Run): void {
 function electWithEntry(run: Run, leader: NodeId, voter: NodeId): Set<number> {
   const lateIds = delayAllInFlight(run);
   const until = () => leads(run, leader);
-  winElection(run, leader, [voter], () =>
-    deliverInOrder(run, [leader, voter], { late: lateIds, until }),
-  );
+  winElection(run, leader, [voter], () => deliverInOrder(run, [leader, voter], { lateIds, until }));
   if (logAt(run, leader).lastIndex === 0) sendUniqueWrite(run, leader);
   return lateIds;
 }
@@ -66,7 +64,7 @@ function electWithEntry(run: Run, leader: NodeId, voter: NodeId): Set<number> {
 function sendHeartbeat(run: Run, leader: NodeId, receiver: NodeId): void {
   const lateIds = delayAllInFlight(run);
   fireHeartbeat(run, leader);
-  deliverInOrder(run, [leader, receiver], { late: lateIds });
+  deliverInOrder(run, [leader, receiver], { lateIds });
 }
 
 /** A node begins a term, with a pre-vote from B if it needs one. Returns its requests, which are all still in flight. */
@@ -75,7 +73,7 @@ function beginTermWithB(run: Run, candidate: NodeId): Envelope[] {
   const { currentTerm } = run.stateOf(candidate);
   startElection(run, [candidate, 'B'], candidate);
   deliverInOrder(run, [candidate, 'B'], {
-    late: new Set(earlierIds),
+    lateIds: new Set(earlierIds),
     keepsCopyOf: (message) => !isReply(message),
     until: () => run.stateOf(candidate).currentTerm !== currentTerm,
   });

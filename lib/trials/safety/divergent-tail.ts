@@ -82,7 +82,7 @@ function repairDivergentTail(run: Run, random: Random): void {
       arrive: 1,
       duplicate: 0,
       maxMessages: 200,
-      late: lateIds,
+      lateIds,
       delaysFollowUps,
     });
   }

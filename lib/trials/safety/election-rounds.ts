@@ -115,7 +115,7 @@ function playRounds(run: Run, random: Random, count: number, abilities: Abilitie
     const isIsolated = !isLast && (isNextToLast || random.chance(isolationChance));
     const delaysFirstAppend = isIsolated || random.chance(0.5);
     const until = () => delaysFirstAppend && leads(run, candidate);
-    deliverAtRandom(run, random, group, { arrive, duplicate, late: lateIds, until, crashes });
+    deliverAtRandom(run, random, group, { arrive, duplicate, lateIds, until, crashes });
     for (const id of group) {
       if (!leads(run, id)) continue;
       lastReplicas = appendAndReplicate(run, random, {
@@ -216,7 +216,7 @@ function appendAndReplicate(run: Run, random: Random, leader: RoundLeader): read
   if (delaysEntries || random.chance(0.5)) fireHeartbeat(run, id);
   // The heartbeat may reach followers that missed the entries.
   const heartbeatReceivers = !isIsolated && random.chance(0.5) ? group : entryReceivers;
-  deliverAtRandom(run, random, heartbeatReceivers, { ...chances, late: lateIds });
+  deliverAtRandom(run, random, heartbeatReceivers, { ...chances, lateIds });
   // These last entries are not delivered in this round, so followers have only a prefix of the term's entries.
   if (commands && random.chance(0.3)) {
     for (let remaining = random.between(1, 4); remaining > 0; remaining--) {

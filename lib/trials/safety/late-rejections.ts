@@ -27,12 +27,12 @@ export const lateHeartbeats: ShortRun = {
     const lateIds = new Set<number>();
     const shouldCopy = ({ type }: Message) => type === 'AppendEntries';
     startElection(run, nodes, 'A');
-    deliverInOrder(run, nodes, { late: lateIds, keepsCopyOf: shouldCopy });
+    deliverInOrder(run, nodes, { lateIds, keepsCopyOf: shouldCopy });
     for (const leader of ['B', 'A']) {
       startElection(run, nodes, leader);
-      deliverInOrder(run, nodes, { late: lateIds });
+      deliverInOrder(run, nodes, { lateIds });
       fireHeartbeat(run, leader);
-      deliverInOrder(run, nodes, { late: lateIds });
+      deliverInOrder(run, nodes, { lateIds });
     }
     deliverInOrder(run, nodes);
     letNextIndexRecover(run, 'A');
@@ -67,10 +67,10 @@ export const lateRejections: ShortRun = {
     const shouldCopy = (message: Message) => field(message, 'success') === false;
     // Four heartbeats, because a leader may back off by only one entry per heartbeat.
     for (let heartbeats = 0; heartbeats < 4; heartbeats++) {
-      deliverInOrder(run, nodes, { late: lateIds, keepsCopyOf: shouldCopy });
+      deliverInOrder(run, nodes, { lateIds, keepsCopyOf: shouldCopy });
       fireHeartbeat(run, 'B');
     }
-    deliverInOrder(run, nodes, { late: lateIds });
+    deliverInOrder(run, nodes, { lateIds });
     deliverInOrder(run, nodes);
     letNextIndexRecover(run, 'B');
   },
@@ -98,30 +98,30 @@ export const excessiveBackoff: ShortRun = {
     const elect = (node: NodeId) => {
       startElection(run, cluster.nodes, node);
       const until = () => leads(run, node);
-      deliverInOrder(run, cluster.nodes, { late: lateIds, until });
+      deliverInOrder(run, cluster.nodes, { lateIds, until });
     };
     const shouldCopy = ({ type, to }: Message) => type === 'AppendEntries' && to === 'C';
     elect('A');
     // Replicate more entries than our own nodes send in one batch, and keep a copy of each request to C.
     for (let count = 0; count < 4; count++) {
       request('A');
-      deliverInOrder(run, cluster.nodes, { late: lateIds, keepsCopyOf: shouldCopy });
+      deliverInOrder(run, cluster.nodes, { lateIds, keepsCopyOf: shouldCopy });
     }
     fireHeartbeat(run, 'A');
-    deliverInOrder(run, cluster.nodes, { late: lateIds, keepsCopyOf: shouldCopy });
+    deliverInOrder(run, cluster.nodes, { lateIds, keepsCopyOf: shouldCopy });
     const oldMessages = [...cluster.inFlight];
     elect('C');
     request('C');
     delayAllInFlight(run, lateIds);
     elect('A');
     request('A');
-    deliverInOrder(run, ['A', 'B'], { late: lateIds });
+    deliverInOrder(run, ['A', 'B'], { lateIds });
     for (const envelope of oldMessages.reverse()) {
       if (!run.violation) deliver(envelope)?.sent?.forEach(deliver);
     }
     delayAllInFlight(run, lateIds);
     fireHeartbeat(run, 'A');
-    deliverInOrder(run, cluster.nodes, { late: lateIds });
+    deliverInOrder(run, cluster.nodes, { lateIds });
   },
 };
 

@@ -58,7 +58,7 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
         arrive: 1,
         duplicate: 0,
         maxMessages: 60,
-        late: lateIds,
+        lateIds,
       });
     }
     fireHeartbeat(run, leader);
@@ -67,7 +67,7 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
       arrive: 0.9,
       duplicate: 0.4,
       maxMessages,
-      late: lateIds,
+      lateIds,
       crashes: 0.3,
     });
     for (const { id, message } of [...cluster.inFlight]) {
@@ -84,7 +84,7 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
         arrive: 1,
         duplicate: 0,
         maxMessages: 60,
-        late: lateIds,
+        lateIds,
       });
       retryOldCommand();
     }
@@ -117,7 +117,7 @@ function repeatSnapshot(run: Run): void {
   const sendHeartbeats = (count: number, shouldCopy?: (message: Message) => boolean) => {
     for (let remaining = count; remaining > 0; remaining--) {
       fireHeartbeat(run, 'A');
-      deliverInOrder(run, nodes, { late: lateIds, keepsCopyOf: shouldCopy });
+      deliverInOrder(run, nodes, { lateIds, keepsCopyOf: shouldCopy });
     }
   };
   sendHeartbeats(3, ({ type }) => type === 'InstallSnapshot');

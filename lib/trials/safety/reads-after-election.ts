@@ -37,7 +37,7 @@ function readAfterElection(run: Run, random: Random): void {
       arrive: 1,
       duplicate: 0,
       maxMessages: 100,
-      late: lateIds,
+      lateIds,
     });
   const sendRequest = (node: NodeId, client: string, sequence: number, command: string) =>
     run.attempt({
@@ -83,7 +83,7 @@ function readAfterElection(run: Run, random: Random): void {
     arrive: 1,
     duplicate: 0,
     maxMessages: 100,
-    late: lateIds,
+    lateIds,
     until,
   });
   sendRequest(next, 'Ben', 1, 'x?');

@@ -17,7 +17,7 @@ export const rivalCandidates: ShortRun = {
     const lateIds = becomeCandidate(run, 'B', requestIdsOfA);
     if (seed % 2 === 1) {
       for (const id of requestIdsOfA) lateIds.delete(id);
-      deliverInOrder(run, run.cluster.nodes, { late: lateIds });
+      deliverInOrder(run, run.cluster.nodes, { lateIds });
     }
     deliverVoteRequests(run);
   },
@@ -50,7 +50,7 @@ function becomeCandidate(run: Run, candidate: NodeId, lateIds = new Set<number>(
   const { nodes } = run.cluster;
   startElection(run, nodes, candidate);
   deliverInOrder(run, nodes, {
-    late: lateIds,
+    lateIds,
     until: () => run.stateOf(candidate).role === 'candidate',
   });
   return delayAllInFlight(run);

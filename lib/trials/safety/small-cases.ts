@@ -48,7 +48,7 @@ function elect(run: Run, candidate: NodeId, voters: readonly NodeId[], lateIds: 
   winElection(run, candidate, voters, () => {
     // The second round is for the votes that follow pre-votes.
     for (const voter of [...voters, ...voters])
-      deliverInOrder(run, [candidate, voter], { late: lateIds, until });
+      deliverInOrder(run, [candidate, voter], { lateIds, until });
   });
 }
 
@@ -69,7 +69,7 @@ function fillLog(run: Run, node: NodeId, length: number): void {
 function replicateTo(run: Run, leader: NodeId, follower: NodeId, lateIds: Set<number>): void {
   for (let heartbeats = 0; heartbeats <= maxHeartbeats && !run.violation; heartbeats++) {
     if (heartbeats > 0) fireHeartbeat(run, leader);
-    deliverInOrder(run, [leader, follower], { late: lateIds });
+    deliverInOrder(run, [leader, follower], { lateIds });
     const leaderLog = logAt(run, leader);
     const followerLog = logAt(run, follower);
     if (
@@ -155,7 +155,7 @@ function depose(run: Run, leader: NodeId, rival: NodeId, lateIds: Set<number>): 
   if (!leads(run, leader)) return;
   for (let tries = 0; tries < maxElections && !hasLaterTerm() && !run.violation; tries++) {
     startElection(run, [rival, 'C'], rival);
-    deliverInOrder(run, [rival, 'C'], { late: lateIds, until: hasLaterTerm });
+    deliverInOrder(run, [rival, 'C'], { lateIds, until: hasLaterTerm });
     delayAllInFlight(run, lateIds);
   }
   if (!hasLaterTerm()) miss(`${rival} begins no later term`);
@@ -166,7 +166,7 @@ function depose(run: Run, leader: NodeId, rival: NodeId, lateIds: Set<number>): 
   delayAllInFlight(run, lateIds);
   // A leader may ignore candidates (thesis §4.2.3), but not the reply to its heartbeat.
   if (leads(run, leader)) fireHeartbeat(run, leader);
-  deliverInOrder(run, [leader, rival], { late: lateIds });
+  deliverInOrder(run, [leader, rival], { lateIds });
   delayAllInFlight(run, lateIds);
   if (leads(run, leader)) miss(`${leader} does not step down`);
 }

@@ -23,13 +23,11 @@ export const twoDigitTerms: ShortRun = {
   play(run, seed, { commands }) {
     const lateIds = new Set<number>();
     const lead = (leader: NodeId, ...voters: NodeId[]) =>
-      winElection(run, leader, voters, () =>
-        deliverInOrder(run, [leader, ...voters], { late: lateIds }),
-      );
+      winElection(run, leader, voters, () => deliverInOrder(run, [leader, ...voters], { lateIds }));
     const append = (leader: NodeId, ...followers: NodeId[]) => {
       if (commands) sendUniqueWrite(run, leader);
       fireHeartbeat(run, leader);
-      deliverInOrder(run, [leader, ...followers], { late: lateIds });
+      deliverInOrder(run, [leader, ...followers], { lateIds });
     };
     let [old, next, voter] = ['C', 'A', 'B'];
     for (let turn = 0; turn < 9 && (run.stateOf(old).currentTerm ?? 0) < 9; turn++) {
@@ -43,6 +41,6 @@ export const twoDigitTerms: ShortRun = {
     delayAllInFlight(run, lateIds);
     append(old, voter);
     startElection(run, [old, voter], old);
-    deliverInOrder(run, [old, voter], { late: lateIds });
+    deliverInOrder(run, [old, voter], { lateIds });
   },
 };

@@ -3,7 +3,7 @@
 import test from 'tape';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
 import type { Operation } from '../../../../lib/checks/operation.ts';
-import { keyIn, nameOf, asPending } from '../../../../lib/checks/operation.ts';
+import { keyIn, operationIdOf, asPending } from '../../../../lib/checks/operation.ts';
 import type { MinimalCounterexample } from '../../../../lib/checks/linearizability/counterexample.ts';
 import { contradictory } from '../../../../lib/checks/linearizability/counterexample.ts';
 import { randomHistory } from './random-history.ts';
@@ -17,7 +17,7 @@ function contradictionOf(...lines: readonly string[]): MinimalCounterexample {
   return found;
 }
 
-const namesOf = (operations: readonly Operation[]) => operations.map(nameOf).join(', ');
+const namesOf = (operations: readonly Operation[]) => operations.map(operationIdOf).join(', ');
 
 test('a stale read contradicts the write that was done, and the context shows where its value came from', (t) => {
   const found = contradictionOf(
@@ -30,7 +30,7 @@ test('a stale read contradicts the write that was done, and the context shows wh
   );
   t.equal(namesOf(found.part), 'K1 #2, K2 #1');
   t.equal(namesOf(found.context), 'K1 #1');
-  t.equal(nameOf(found.unexplained), 'K2 #1');
+  t.equal(operationIdOf(found.unexplained), 'K2 #1');
   t.equal(found.key, 'x');
   t.equal(found.at, 12);
   t.equal(
@@ -122,12 +122,12 @@ function isMinimal(
   history: readonly Operation[],
   { part, at, key }: MinimalCounterexample,
 ): boolean {
-  const names = part.map(nameOf);
+  const names = part.map(operationIdOf);
   const others = history.filter(
     (operation) =>
       keyIn(operation.command) === key &&
       operation.invoked <= at &&
-      !names.includes(nameOf(operation)),
+      !names.includes(operationIdOf(operation)),
   );
   const isExplained = part.every((operation) => {
     const rest = part.filter((each) => each !== operation);

@@ -5,7 +5,7 @@ import { seededTiming } from '../../../../lib/cluster/random.ts';
 import {
   distantTiming,
   gradedWorkloads,
-  stormyTiming,
+  jitteryTiming,
 } from '../../../../lib/trials/nemesis/fault-mixes.ts';
 import { stormsOf } from '../../../../lib/trials/liveness/survive-storms.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
@@ -19,7 +19,7 @@ const heavy = [
   { timing: seededTiming, clients: 8, pauseMs: 120, keys: 3, earlyClients: 0 },
   { timing: seededTiming, clients: 4, pauseMs: 80, keys: 30, earlyClients: 15 },
   { timing: distantTiming, clients: 4, pauseMs: 250, keys: 10, earlyClients: 5 },
-  { timing: stormyTiming, clients: 4, pauseMs: 200, keys: 10, earlyClients: 5 },
+  { timing: jitteryTiming, clients: 4, pauseMs: 200, keys: 10, earlyClients: 5 },
 ];
 
 const storms = { name: 'storms', ...stormsOf([...heavy, ...gradedWorkloads]) };
