@@ -33,6 +33,8 @@ export interface Grading extends Following {
   readonly stages?: { readonly later: readonly string[]; readonly passed: PassedByProgram[] };
   /** Hears the first type error as soon as it is known. The report has it as a note. */
   readonly onTypeError?: (problem: Problem) => void;
+  /** Hears that the type checker has crashed, or was stopped. The report has that as a note, too. */
+  readonly onTypesUnchecked?: (problem: Problem) => void;
 }
 
 /** The report on a submission. A chapter without an exercise has missing tests. Throws if it is cancelled, or if the grader itself fails. */
@@ -104,6 +106,12 @@ async function gradeChapter(
       isScript && !skipTypes ? await workers.run({ ...job, kind: 'types' }, { signal }) : undefined;
     const [mistake] = types && 'mistakes' in types ? types.mistakes : [];
     if (mistake) onTypeError?.(mistake.problem);
+    if (types && !('mistakes' in types))
+      grading.onTypesUnchecked?.({
+        says: 'Not solved yet: our type checker did not finish.',
+        facts: [...notesOnTypes(types), 'That costs no points. Try again.'],
+        code: [],
+      });
     if (precheck && !precheck.isOver) notePassed(await workers.run({ ...job, kind: 'precheck' }));
     return types;
   };

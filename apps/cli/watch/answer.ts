@@ -85,6 +85,8 @@ export type AnswerBody = Omit<Answer, 'progress'>;
 export interface Checked {
   readonly report: Report;
   readonly error: AnswerBody | undefined;
+  /** Why the type checker did not finish. That takes back "solved", and leaves the points and the exit code as they are. */
+  readonly typeCheckerCrash?: Problem | undefined;
   /** What the student was shown while the grading went on. */
   readonly smokeTest?: SmokeTestResult | undefined;
 }
@@ -102,7 +104,7 @@ export function withSmokeTestFailure({ report, smokeTest }: Checked): Report {
 /** Grades, and also returns the error that keeps the code from loading, or else its first type error. */
 export async function withCompilerError(
   listener: Listener,
-  grade: (listener: Listener) => Promise<Report>,
+  grade: (listener: Listener & Pick<Grading, 'onTypesUnchecked'>) => Promise<Report>,
 ): Promise<Checked> {
   let typeError: Problem | undefined;
   const onTypeError = (problem: Problem) => {
@@ -114,15 +116,20 @@ export async function withCompilerError(
     smokeTest = found;
     listener.onSmokeTest?.(found);
   };
+  let typeCheckerCrash: Problem | undefined;
+  const onTypesUnchecked = (problem: Problem) => {
+    typeCheckerCrash = problem;
+  };
   const report = await grade({
     ...listener,
     onTypeError,
+    onTypesUnchecked,
     ...(listener.onSmokeTest && { onSmokeTest }),
   });
   const unloaded = report.tests.find(({ failsToLoad }) => failsToLoad);
   const problem =
     report.error === undefined ? (unloaded?.problem ?? typeError) : saying(report.error);
-  return { report, smokeTest, error: problem && { kind: 'wrong', problem } };
+  return { report, smokeTest, typeCheckerCrash, error: problem && { kind: 'wrong', problem } };
 }
 
 /** Adds a sample of what the node printed, for an answer without a failing step. */

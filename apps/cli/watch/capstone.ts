@@ -40,30 +40,26 @@ import {
 } from './answer.ts';
 import { withSources } from './source.ts';
 
-/** The failure in the stage to work on, with what that stage asks for as its first hint. */
-function findingIn(stages: readonly Assignment[], report: Report): AnswerBody {
+/** The failure in the stage to work on. */
+function findingIn(stages: readonly Assignment[], checked: Checked): AnswerBody {
+  const { report, typeCheckerCrash } = checked;
   const next = nextOf(stages, report.tests);
   const test = next && mainFailureOf(testsIn(next, report));
+  if (!test && typeCheckerCrash) return { kind: 'wrong', problem: typeCheckerCrash };
   if (!test)
     return withSample(
       { kind: 'solved', problem: saying(sayDone(stages, report), sayLesson()) },
       report,
     );
-  const task = taskOf(next);
   const failure = aboutFailure(test);
   // A node without a failing run or a faulty line has hardly begun this stage, so its author needs the task.
   return test.isMain || test.line !== undefined
-    ? {
-        ...failure,
-        hints: [
-          { heading: 'The task.', text: task.join('\n'), answer: [] },
-          ...(failure.hints ?? []),
-        ],
-      }
-    : { ...failure, problem: { ...problemOf(test), background: task } };
+    ? failure
+    : { ...failure, problem: { ...problemOf(test), background: taskOf(next) } };
 }
 
-function answerTo(stages: readonly Assignment[], { report, error }: Checked): Answer {
+function answerTo(stages: readonly Assignment[], checked: Checked): Answer {
+  const { report, error } = checked;
   const next = nextOf(stages, report.tests);
   const reached = stages.filter((stage) => isReached(stage, report.tests));
   const progress = [
@@ -71,7 +67,7 @@ function answerTo(stages: readonly Assignment[], { report, error }: Checked): An
     ...(next ? [`${titleOf(next)}: ${formatScore(testsIn(next, report))}`] : []),
   ];
   return {
-    ...(error ?? findingIn(stages, report)),
+    ...(error ?? findingIn(stages, checked)),
     progress: [styled('strong', 'Capstone'), ...(error ? [] : progress)].join(' · '),
     tests:
       reached.map((stage) => sayStage(stage, report)).join('') +
@@ -100,18 +96,19 @@ export async function watchedCapstone(
   const check: Watched['check'] = async (listener) => {
     const options = { ...grading, seed, skipTypes: false };
     const work = { path, ...flags, offersDebugger: true };
-    const { report, error } = await withCompilerError(listener, (told) =>
+    const checked = await withCompilerError(listener, (told) =>
       gradeStages(work, stages, { ...options, ...told }, ({ title }) =>
         told.onMilestone?.(title),
       ).then((graded) => withSources(graded, folder)),
     );
+    const { report, error } = checked;
     const next = nextOf(stages, report.tests);
     const count = next
       ? stages.findIndex((stage) => !isFlawless(stage, report.tests))
       : stages.length;
     const passed =
       count > (best ?? count) && next === stages[count] ? stages[count - 1] : undefined;
-    const answer = answerTo(stages, { report, error });
+    const answer = answerTo(stages, checked);
     if (listener.signal?.aborted || (passed && error)) return answer;
     best = Math.max(best ?? 0, count);
     if (!passed || !next) return answer;
