@@ -41,6 +41,7 @@ test('the documentation says what each folder of lib is for', (t) => {
   t.deepEqual(
     named.sort(),
     readdirSync(join(root, 'lib'))
+      .filter((name) => !name.endsWith('.ts'))
       .map((name) => `lib/${name}`)
       .sort(),
   );

@@ -73,7 +73,7 @@ export const requirements: readonly Requirement[] = [
   graded(election.voteIsKept, responsible.handler, { explains: 'unsafety' }),
   requirement(servers.votesAreRecorded, 'grant-vote', { explains: 'unsafety' }),
   graded(vote.leadersAreElected, responsible.ofElection),
-  graded(election.candidatesDoNotGiveUpEarly, 'count-vote'),
+  graded(election.candidatesDoNotGiveUpEarly, responsible.handler),
   graded(election.voterResetsTimer, 'grant-vote'),
   graded(election.refusalKeepsTimer, responsible.handler),
   graded(message.timeoutsStartElections, () => ['start-pre-vote', 'start-election']),

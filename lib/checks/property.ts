@@ -122,7 +122,7 @@ interface ClaimInvariant<F extends Claim = Claim> {
    * a different `is`, such as two leaders of term 2.
    */
   contradicted?(known: readonly F[], claim: F): Conflict<F> | undefined;
-  /** True if the claims that this step erases from the node's state no longer matter. A search then drops them, saving most states. */
+  /** True if a search may forget the claims that the node's state no longer shows after this step. That shrinks the state space. */
   forgets?(now: NodeStep, before: NodeStep): boolean;
 }
 
@@ -189,7 +189,7 @@ export const unlessCrashed =
 export const factsOf = ({ earlier, later }: Violation) =>
   later.says.includes(earlier.says) ? [later] : [earlier, later];
 
-/** The facts of a violation as sentences, for a reader who is at its later step. */
+/** The facts of a violation as sentences, worded as if the violating step were now. */
 export function sayViolation(violation: Violation): string {
   const { earlier, later } = violation;
   const when = earlier.step === 0 ? 'At the start' : `In step ${earlier.step}`;

@@ -7,7 +7,7 @@ import type { Property } from '../property.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { termOf } from '../steps.ts';
 
-/** A rule of ours that sees every event, so that its conditions depend only on the state. */
+/** A rule of our solution that is tried after every event, and whose conditions read only the state. */
 interface AnyEventRule {
   readonly name: string;
   readonly paper: string;

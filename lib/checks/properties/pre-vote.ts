@@ -57,7 +57,7 @@ export const preVotesPredictVotes = everyStep({
       if (!received || !event || !isPreVote(event)) return undefined;
       const isGranted = voteGrantedIn(effects, `${event.type}Reply`);
       const { sender } = received;
-      // Granting a stale pre-vote deposes nobody, since that election is in no newer term. `stalePreVotesAreRefused` reports it.
+      // Granting a stale pre-vote deposes nobody, since the proposed term is at most the voter's. `stalePreVotesAreRefused` reports it.
       if (termOf(sender) < termOf(before)) return undefined;
       const says = `${before.id} says ${isGranted ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
       const isLeaderOutgoing =
@@ -95,7 +95,7 @@ export const refusalsEndWithContactTimer = everyStep({
     const { sender } = received;
     const hasOtherReason = !isUpToDate(sender, before) || termOf(sender) < termOf(before);
     if (before.role !== 'follower' || !contact?.follows || hasOtherReason) return undefined;
-    // A running heartbeat timer may serve as the contact timer.
+    // A follower may reuse its heartbeat timer to measure how long ago it heard from a leader.
     if (isRunning('contact') || isRunning('heartbeat')) return undefined;
     if (voteGrantedIn(effects, `${event.type}Reply`) !== false) return undefined;
     return [

@@ -30,7 +30,7 @@ export const successorHasCaughtUp = everyStep({
         const targetLog = target ? logOf(target) : Log.empty;
         // Excuse a target in a newer term: its new leader may have truncated entries that the sender had replicated.
         const isNewer = target !== undefined && termOf(target) > termOf(lost ?? state);
-        // A removed leader steps down anyway (thesis §4.2.2), so it may give any node a head start.
+        // A removed leader steps down anyway (thesis §4.2.2), so it may send TimeoutNow to a node that has not caught up.
         const isRemoved = state.configuration?.flat().includes(node) === false;
         const key = `${node} ${to} ${termOf(lost ?? state)}`;
         const maySend = isNewer || isRemoved || targetLog.mayHold(log.lastIndex, log.lastTerm);

@@ -19,7 +19,7 @@ export const steadyLeader: Trial = {
   name: 'steady-leader',
   title: 'A leader stays',
   paper: '§5.2, §5.3, §5.6',
-  says: 'A leader is elected and stays. When it crashes, the next one stays, too. A bare majority is enough, in a cluster of up to seven nodes. Every client gets an answer without asking again, even if many ask at once, or ask a follower. Once there is a log, neither constant writes nor one lost, duplicated, or late message stalls the cluster or deposes the leader. Nor does a follower that restarts, once there is a disk.',
+  says: 'A leader is elected and stays. When it crashes, the next one stays, too. A bare majority is enough, in a cluster of up to seven nodes. Every client gets an answer without asking again, even if many ask at once, or ask a follower. Once there is a log, neither constant writes nor one lost, duplicated, or late message stalls the cluster or deposes the leader. Once nodes can restart, a follower that does so leaves the leader in place.',
   runs: 3,
   nodes: (seed) => nodesNamed(3 + (seed % 3)),
   play(run, seed, { commands, clients }) {

@@ -71,7 +71,7 @@ export class Storm {
     this.expectUnderLoad(expectAllAnswered);
   }
 
-  /** Sends the writes of the early clients, and returns the first of them, if there is one. */
+  /** Before the faults, some clients write once each and then go idle. Returns the first of those writes, if there is one. */
   private preloadStore(): ClientCommand | undefined {
     const requests = Array.from({ length: this.mix.workload.earlyClients }, (_, number) => ({
       command: `early${number}+=1`,

@@ -1,6 +1,6 @@
 // Exposes a voter that grants a vote or pre-vote at the wrong moment, for example while its log is being repaired, because it
 // doesn't count a rejected AppendEntries as contact with the leader. A rival's delayed requests arrive after each step of an
-// election and a repair. No client reads, so timers that fire early break no lease.
+// election and a repair. They fire timers early, which would break a lease, so they send no reads.
 
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
@@ -51,7 +51,7 @@ function divergeLogs(run: Run): void {
   sendHeartbeat(run, 'C', 'A');
 }
 
-/** Elects a leader, and gives it an entry that it has not replicated yet. Returns the messages from before its election. */
+/** Elects a leader, and gives it an entry that it has not replicated yet. Returns the IDs of earlier messages, which stay delayed. */
 function electWithEntry(run: Run, leader: NodeId, voter: NodeId): Set<number> {
   const lateIds = delayAllInFlight(run);
   const until = () => leads(run, leader);

@@ -36,7 +36,7 @@ export const roundsOfThree: ShortRun = {
   isVaried: true,
 };
 
-/** Exposes a candidate that keeps the votes of an earlier election. Of three nodes, the first vote that it receives already wins. */
+/** Exposes a candidate that keeps the votes of an earlier election. That takes five nodes: with three, a single vote wins. */
 export const roundsOfFive: ShortRun = { ...roundsOf('rounds-of-five', 5, 6), runsBesideHeavy: 3 };
 
 /** Exposes state that outlives the faults and blocks progress, such as a nextIndex that never backs off far enough. */
@@ -136,7 +136,7 @@ function playRounds(run: Run, random: Random, count: number, abilities: Abilitie
   }
 }
 
-/** A leader of one round, and the faults of its messages. */
+/** A round's leader, and how likely its messages are to be lost or duplicated. */
 interface RoundLeader extends RandomDelivery {
   readonly id: NodeId;
   /** The nodes that took part in the election. */

@@ -119,7 +119,7 @@ export const failingNodes: Readonly<Record<string, readonly [run: string, Subjec
   'A node restarts as a follower': ['power-failure 0', zoo('starts-as-leader')],
   'A candidate writes its own vote': ['power-failure 0', zoo('own-vote-not-written')],
   'A former leader turns away its reads': [
-    'reads-at-old-leader 0',
+    'reads-at-old-leader 1',
     inChapter9(cancelReads, {
       then(me) {
         Object.assign(me, { waitingReads: [], round: 0, roundAnswered: {} });

@@ -170,9 +170,13 @@ test('a step that is stopped spares an unsafe node no run', (t) => {
 
 test('a node that loops in all runs that it cannot know earns no goal', (t) => {
   const roles = chapterNamed('01-roles');
-  const known = new Set(planRuns(roles, 1).map(({ script, seed }) => script.nodes(seed).length));
+  const known = new Set(
+    planRuns(roles, 1).flatMap(({ script, seed }) =>
+      script.nodes(seed).map((id, _, all) => all.filter((each) => each !== id).join()),
+    ),
+  );
   const step = (state, event) => {
-    if (!known.has(state.peers.length + 1)) throw new LimitError('it loops', { isFinal: true });
+    if (!known.has(state.peers.join())) throw new LimitError('it loops', { isFinal: true });
     return roles.node.step(state, event);
   };
   const results = buildTestResults(roles, judge(roles, { init: roles.node.init, step }, 1));
