@@ -81,7 +81,12 @@ export async function choose(
     (one, other) => gapsIn(one.text) - gapsIn(other.text),
   );
   if (!best) return undefined;
-  const rivals = others.filter(({ text }) => text !== best.text).map(({ found }) => found);
+  // A copy of our repository has sources that are named after exercises, but are none.
+  const isCheckout = all.some(({ file }) => file.name === 'chapters.ts');
+  const rivals = others
+    .filter(({ text }) => text !== best.text)
+    .filter(({ found, text }) => !isCheckout || namedBy(found.path) || looksLikeNode(text))
+    .map(({ found }) => found);
   if (rivals.length === 0) return { found: best.found };
   const note = `It is unclear which file is meant. ${sayFiles([best.found])} was graded, and not ${sayFiles(rivals, 2)}.`;
   return { found: best.found, note };
