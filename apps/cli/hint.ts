@@ -51,7 +51,7 @@ export function listOf(chapter: Chapter, file = ''): string {
       `To check it: ${typed('watch')} ${number}`,
       '',
       ...wrap(
-        `If a test fails, there are hints for ${all.map(({ name }) => name).join(', ')}.`,
+        `If a test fails, there are general hints for ${all.map(({ name }) => name).join(', ')}.`,
         80,
       ),
       `For a hint: ${typed('hint')} ${number} ${all[0]?.name}`,
@@ -98,7 +98,7 @@ export function hintOf(chapter: Chapter, name: string, level: string, file = '')
       80,
     ),
     '',
-    ...wrap(`Hint ${level} of ${hint.length}. ${hint[Number(level) - 1]}`, 80),
+    ...wrap(`General hint ${level} of ${hint.length}. ${hint[Number(level) - 1]}`, 80),
     ...(next === undefined
       ? []
       : ['', `The next one: ${typed('hint')} ${chapterNumber(chapter.name)} ${rule.name} ${next}`]),

@@ -24,15 +24,20 @@ export interface AttackResult {
     readonly step: number;
     /** Later than `step` if the story goes on to what another node makes of the fault. */
     readonly stepOfStory?: number;
+    /** `B and C run our rules`. Left out if every node runs the student's code. */
+    readonly whoseRules?: string;
   };
 }
 
 export const countSurvived = (attacks: readonly Pick<AttackResult, 'status'>[]): number =>
   attacks.filter(({ status }) => status === 'survived').length;
 
-/** The loss that a screen tells. A disputed one may be no mistake at all, so it is never told. */
-export const firstLost = (attacks: readonly AttackResult[]): AttackResult | undefined =>
-  attacks.find(({ status }) => status === 'lost');
+/** The loss that a screen tells. A story of harm comes before a node that is only slower. A disputed loss may be no mistake at all, so it is never told. */
+export function firstLost(attacks: readonly AttackResult[]): AttackResult | undefined {
+  const lost = attacks.filter(({ status }) => status === 'lost');
+  const harmful = lost.find(({ problem, isOnlySlower }) => problem && !isOnlySlower);
+  return lost[0]?.isOnlySlower && harmful ? harmful : lost[0];
+}
 
 /** The tests can only settle a disputed attack. A loss stays as it was told `early`, with its prints. */
 export const settleAttacks = (

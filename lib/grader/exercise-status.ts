@@ -26,6 +26,8 @@ export interface Facts {
   /** What an earlier exercise brings in, if the student has asked to be tested on top of those. */
   readonly earlierFailure?: Problem | undefined;
   readonly nextChapterFailure?: Problem | undefined;
+  /** Why the type checker did not finish. The exercise may have a type error, so it is not solved. */
+  readonly typeCheckerCrash?: Problem | undefined;
 }
 
 export interface RunFailure {
@@ -40,6 +42,7 @@ export interface RunFailure {
 
 export type Status =
   | RunFailure
+  | { readonly kind: 'typeCheckerCrash'; readonly problem: Problem }
   | { readonly kind: 'compilerError' | 'checking' | 'todo' | 'solved'; readonly problem?: never };
 
 /** The test to tell about. With `excusesTodos`, one that only waits for a rule to be written is no failure. */
@@ -51,12 +54,16 @@ export function failingTestIn<Test extends UnscoredResult>(
   return mainFailureOf(counted) ?? counted.find((test) => !isPassed(test));
 }
 
-/** The one run to tell about. An attack's story is the easiest to follow, but if the attack broke off, a test's diagnosis says more. */
+/**
+ * The one run to tell about. An attack's story is the easiest to follow, but a failing test comes first if the attack broke off,
+ * because its diagnosis says more, or if the node was only slower in it, because that costs no points.
+ */
 export function runFailureOf(facts: Facts): RunFailure | undefined {
   const { earlierFailure, testFailure, nextChapterFailure } = facts;
   const lost = firstLost(facts.attacks);
   if (earlierFailure) return { kind: 'earlierFailure', problem: earlierFailure };
-  if (lost?.problem) return { kind: 'lostAttack', problem: lost.problem };
+  if (lost?.problem && !(lost.isOnlySlower && testFailure))
+    return { kind: 'lostAttack', problem: lost.problem };
   if (testFailure) return { kind: 'testFailure', problem: testFailure };
   if (lost) {
     const says = `Your ${lost.rule} does not survive ${lost.name}.`;
@@ -69,7 +76,8 @@ export function runFailureOf(facts: Facts): RunFailure | undefined {
 /** The tests always run, because they give the points. The later stages are only for an exercise that is finished, and faultless so far. */
 export function nextStage(facts: Facts): Stage | undefined {
   const stage = stages.find((each) => facts.remaining.includes(each));
-  const isHeldBack = facts.hasCompilerError || facts.hasTodos || runFailureOf(facts);
+  const isHeldBack =
+    facts.hasCompilerError || facts.typeCheckerCrash || facts.hasTodos || runFailureOf(facts);
   return stage === 'tests' || !isHeldBack ? stage : undefined;
 }
 
@@ -80,5 +88,7 @@ export function statusOf(facts: Facts): Status {
   if (failure) return failure;
   const stage = nextStage(facts);
   if (stage === 'tests' || stage === 'nextChapter') return { kind: 'checking' };
-  return { kind: facts.hasTodos ? 'todo' : 'solved' };
+  if (facts.hasTodos) return { kind: 'todo' };
+  const problem = facts.typeCheckerCrash;
+  return problem ? { kind: 'typeCheckerCrash', problem } : { kind: 'solved' };
 }

@@ -131,7 +131,7 @@ export const tries: Record<string, (t: Test, copy: string) => Promise<unknown>> 
 
   start: (t, copy) => run(t, copy, ['start', '--print'], /^Step 1\b/m),
 
-  hint: (t, copy) => run(t, copy, ['hint', '3', 'grant-vote'], /Hint 1 of 3/),
+  hint: (t, copy) => run(t, copy, ['hint', '3', 'grant-vote'], /General hint 1 of 3/),
 
   progress: (t, copy) => run(t, copy, ['progress', solved(t)], /✓ solved/),
 

@@ -58,9 +58,11 @@ export function aboutAttack(
   const cost = isOnlySlower
     ? ['That is only slower, so a safe node keeps its points. Fix it to solve the chapter.']
     : [];
+  // The title has room for this, and a row of its own would cost a line of code.
+  const says = run?.whoseRules ? `${problem.says} (${run.whoseRules})` : problem.says;
   const finding = {
     kind: 'wrong',
-    problem: { ...problem, story: [...(problem.story ?? []), ...cost] },
+    problem: { ...problem, says, story: [...(problem.story ?? []), ...cost] },
   } as const;
   const trace = run && parseIfValid(run.trace);
   if (!run || !trace) return finding;

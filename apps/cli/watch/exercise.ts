@@ -51,7 +51,7 @@ interface Graded extends Attacked, Checked {
 
 type Known = Pick<
   Graded,
-  'text' | 'attacks' | 'report' | 'error' | 'earlier' | 'nextChapterFailure'
+  'text' | 'attacks' | 'report' | 'error' | 'earlier' | 'nextChapterFailure' | 'typeCheckerCrash'
 >;
 
 const failingTestOf = ({ report, text }: Known) =>
@@ -68,6 +68,7 @@ export function factsOf(known: Known, ...remaining: Stage[]): Facts {
     testFailure: test && problemOf(test),
     earlierFailure: known.earlier?.problem,
     nextChapterFailure: known.nextChapterFailure,
+    typeCheckerCrash: known.typeCheckerCrash,
   };
 }
 
@@ -207,10 +208,12 @@ export function withHints(
   rules: readonly string[],
   chapter: Chapter,
 ): AnswerBody {
-  const hints = chooseHints({ ...finding.problem, rules }, chapter);
+  const isTask = finding.kind === 'task';
+  const hints = chooseHints({ ...finding.problem, rules }, chapter, { isTask });
+  const label = isTask ? 'Hint' : 'General hint';
   const commands = rules
     .filter((rule) => Object.hasOwn(chapter.hints, rule))
-    .map((rule) => `Hint: ${typed('hint')} ${chapterNumber(chapter.name)} ${rule}`);
+    .map((rule) => `${label}: ${typed('hint')} ${chapterNumber(chapter.name)} ${rule}`);
   return { ...finding, hints, commands: [...(finding.commands ?? []), ...commands] };
 }
 

@@ -60,6 +60,8 @@ export function earlyAnswers(name: string, show: Show): Required<Omit<Listener, 
         tell('waiting', saying('Nothing wrong so far, in the shortest runs.'));
     },
     onTypeError(problem) {
+      // Nothing that the tests find can replace a type error, so there is nothing to wait for.
+      head = { progress: cleanLine(name) };
       tell('wrong', problem);
       hasTypeError = true;
     },

@@ -5,8 +5,10 @@ import { chapterOf } from '../../chapter/assignment.ts';
 import type { Attack } from '../../chapter/attack.ts';
 import { recordRun } from '../../chapter/scenario.ts';
 import type { AttackResult } from '../../exercise/attack-progress.ts';
+import { firstLost } from '../../exercise/attack-progress.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import { traceText } from '../../trace/format.ts';
+import { list } from '../../trace/words.ts';
 import { describeAttack } from '../describe/attack.ts';
 import type { Source } from '../describe/source.ts';
 import type { AttackLoss, AttackOutcome } from '../judge/attacks.ts';
@@ -19,20 +21,28 @@ export function renderAttacks(
   node: RaftNode,
   source?: Source,
 ): AttackResult[] {
-  const shown = outcomes.find(({ status }) => status === 'lost');
-  return outcomes.map((outcome) => {
+  const results = outcomes.map((outcome): AttackResult => {
     const { attack, status, loss } = outcome;
     const result = { name: attack.name, rule: attack.rule, status };
     if (status !== 'lost' || !loss) return result;
     const problem = renderProblem(describeAttack(assignment, outcome, node, source));
     if (loss.kind === 'error') return { ...result, error: problem };
-    return {
-      ...result,
-      problem,
-      ...(loss.story.isOnlySlower && { isOnlySlower: true }),
-      ...(outcome === shown && { run: recordLoss(assignment, attack, loss, problem.says) }),
-    };
+    return { ...result, problem, ...(loss.story.isOnlySlower && { isOnlySlower: true }) };
   });
+  const shown = firstLost(results);
+  return results.map((result, place) => {
+    const { attack, loss } = outcomes[place] ?? {};
+    return result === shown && result.problem && attack && loss
+      ? { ...result, run: recordLoss(assignment, attack, loss, result.problem.says) }
+      : result;
+  });
+}
+
+/** Without this, a drawing can look impossible: two nodes with the same log may hold different values. */
+function sayWhoseRules({ nodes, targets }: Attack): string | undefined {
+  const ours = nodes.filter((id) => !targets.includes(id));
+  if (ours.length === 0) return undefined;
+  return `${list(ours)} ${ours.length === 1 ? 'runs' : 'run'} our rules`;
 }
 
 /** The stepper tells the story only at the start and at the end, so the step at fault has room for its values. */
@@ -40,11 +50,12 @@ function recordLoss(assignment: Assignment, attack: Attack, loss: AttackLoss, ti
   const { story, steps, blamed } = loss;
   const chapter = chapterOf(assignment);
   const step = blamed?.step ?? steps.length;
+  const whoseRules = sayWhoseRules(attack);
   const about = {
     chapter: chapter.name,
     scenario: 'attack',
     title,
-    about: story.network,
+    about: whoseRules ? `${story.network} (${whoseRules}.)` : story.network,
     ...(attack.shows && { shows: attack.shows }),
     outcome: { says: `${story.node} ${story.risk}`, nodes: {} },
   };
@@ -59,5 +70,10 @@ function recordLoss(assignment: Assignment, attack: Attack, loss: AttackLoss, ti
       }
     },
   );
-  return { trace: traceText(trace), step, stepOfStory: story.step ?? step };
+  return {
+    trace: traceText(trace),
+    step,
+    stepOfStory: story.step ?? step,
+    ...(whoseRules && { whoseRules }),
+  };
 }

@@ -24,7 +24,10 @@ test('each level gives its hint and says how to get the next', (t) => {
   const hint = voting.hints['grant-vote'] ?? [];
   const texts = ['1', '2', '3'].map((level) => hintOf(voting, 'grant-vote', level));
   for (const [index, text] of texts.entries()) {
-    t.ok(plain(text).includes(`Hint ${index + 1} of 3. ${hint[index]}`), `level ${index + 1}`);
+    t.ok(
+      plain(text).includes(`General hint ${index + 1} of 3. ${hint[index]}`),
+      `level ${index + 1}`,
+    );
     t.ok(
       text.split('\n').every((line) => line.length <= 80),
       'fits 80 columns',

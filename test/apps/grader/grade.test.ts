@@ -4,6 +4,8 @@ import { chmodSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import test from 'tape';
 import { sayReached } from '../../../apps/cli/grade/capstone.ts';
+import { withCompilerError } from '../../../apps/cli/watch/answer.ts';
+import { factsOf } from '../../../apps/cli/watch/exercise.ts';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { gradeHandedIn } from '../../../apps/grader/capstone.ts';
 import { courseAt } from '../../../apps/grader/course/course.ts';
@@ -12,6 +14,7 @@ import { submissionAt } from '../../../apps/grader/submission/submissions.ts';
 import { rowOf } from '../../../apps/grader/gradebook/summary.ts';
 import { work } from '../../../apps/grader/jobs/worker.ts';
 import { Workers } from '../../../apps/grader/jobs/workers.ts';
+import { statusOf } from '../../../lib/grader/exercise-status.ts';
 import { formats } from '../../../lib/grader/report/formats.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import { passingResult } from '../../../lib/grader/report/results.ts';
@@ -30,7 +33,7 @@ const looping = `export const init = (id, peers) => ({ id, peers, role: 'followe
 export function step() { for (;;); }`;
 
 /** The report on a looping node, if `run` does its jobs. */
-async function reportBy(run, skipTypes = true) {
+async function reportBy(run, skipTypes = true, listener = {}) {
   const file = join(holding({ 'raft.ts': looping }), 'raft.ts');
   const submission = await submissionAt(file, { chapters: [roles] });
   const course = await courseAt(undefined, [roles]);
@@ -38,6 +41,7 @@ async function reportBy(run, skipTypes = true) {
     course,
     seed: 1,
     skipTypes,
+    ...listener,
     workers: { run: async (job) => run(job) },
   });
 }
@@ -106,4 +110,17 @@ test('only a type error marks a result as having one, and it costs nothing', asy
   ]);
   t.deepEqual(await marked({ mistakes: [] }), []);
   t.deepEqual(await marked(byClock), []);
+});
+
+test('if the type checker does not finish, the exercise keeps its points, but is not solved', async (t) => {
+  for (const [types, kind] of [
+    [{ failed: 'a bug of ours' }, 'typeCheckerCrash'],
+    [byClock, 'typeCheckerCrash'],
+    [{ mistakes: [] }, 'solved'],
+  ]) {
+    const run = (job) => (job.kind === 'types' ? types : { results: allPassed });
+    const checked = await withCompilerError({}, (told) => reportBy(run, false, told));
+    t.ok(checked.report.tests.every(isPassed));
+    t.equal(statusOf(factsOf({ ...checked, text: '', attacks: [] })).kind, kind);
+  }
 });

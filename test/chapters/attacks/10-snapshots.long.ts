@@ -20,7 +20,12 @@ checkAttacks(chapter, student, [
   ],
   [slip('compact-log', 'Index: me.lastApplied', '$& - 1'), unapplied, /x is abc, not ab/],
   [slip('compact-log', 'me.sessions', '{}'), unapplied, /without Ann's session/],
-  [slip('compact-log', /act.persist.*/, ''), unapplied, /whole log again/],
+  [slip('compact-log', /act.persist.*/, ''), unapplied, /only in memory.*whole log again/],
+  [
+    slip('compact-log', /me\.snapshot =([^]*): me\.snapshot/, 'const snapshot =$1'),
+    unapplied,
+    /to disk, but keeps none in memory/,
+  ],
   [slip('compact-log', 'snapshot: me.snapshot,', ''), unapplied, /restarts.*no snapshot/],
   [slip('store-chunk', 'offset ===', 'offset <='), misplaced, /both copies.*nothing for z/],
   [slip('store-chunk', 'offset ===', 'offset >='), misplaced, /as the beginning.*nothing for x/],

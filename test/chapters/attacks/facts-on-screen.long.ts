@@ -73,3 +73,14 @@ test('a node that cuts too much from its disk is told of a crash between two wri
   t.match(JSON.stringify(run.violation), /crashes between two writes/);
   t.match(persistence.hints['truncate-conflict'][0], /crashes between two writes/);
 });
+
+test('the title says which nodes run our rules', async (t) => {
+  t.match(await screenOfAttack(clients, 1), /Attack 1: .* \(C runs our rules\)/);
+});
+
+test("a lost session is told with the other client's write, in the step that erased it", async (t) => {
+  const [action] = (await studentOf(clients))(() => true)['apply-committed'];
+  const code = { 'apply-committed': [action.replace('...me.sessions,', '')] };
+  const screen = (await screenOfAttack(clients, 1, { code })).replace(/\s+/g, ' ');
+  t.match(screen, /Ben's x\+=c is executed.*overwritten her session.*sessions to \{Ben/);
+});

@@ -42,7 +42,7 @@ test('a rule that fails its job is not told of an attack that did not happen', a
   );
   t.match(
     await screenAt(voting, 6, { 'become-leader': ['peers.length + 1'] }),
-    /Attack 6: become-leader fails its ordinary job Three of the four/,
+    /Attack 6: become-leader fails its ordinary job \(B and D run our rules\) Three of the four/,
   );
 });
 

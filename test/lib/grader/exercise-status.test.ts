@@ -16,6 +16,7 @@ const obstacles = [
   ['brokenOff', { attacks: [attack('lost', { error: about('brokenOff') })] }],
   ['nextChapterFailure', { nextChapterFailure: about('nextChapterFailure') }],
   ['todo', { hasTodos: true }],
+  ['typeCheckerCrash', { typeCheckerCrash: about('typeCheckerCrash') }],
 ];
 
 test('of any two problems, the more basic one is shown, and each keeps an exercise unsolved', (t) => {
@@ -49,6 +50,17 @@ test('after any problem the tests still run, but no later stage does', (t) => {
       kind,
     );
   }
+  t.end();
+});
+
+test('what costs points comes before an attack in which the node is only slower', (t) => {
+  const slower = attack('lost', { problem: about('slower'), isOnlySlower: true });
+  const harmful = attack('lost', { problem: about('harm') });
+  const told = (attacks, testFailure?) =>
+    statusOf(factsWith({ attacks, testFailure })).problem.says;
+  t.equal(told([slower]), 'slower');
+  t.equal(told([slower], about('test')), 'test');
+  t.equal(told([slower, harmful], about('test')), 'harm');
   t.end();
 });
 

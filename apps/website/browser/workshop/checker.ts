@@ -28,7 +28,7 @@ import {
 } from '../../../../lib/exercise/attack-progress.ts';
 import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import type { Stage } from '../../../../lib/grader/exercise-status.ts';
-import { nextStage, statusOf } from '../../../../lib/grader/exercise-status.ts';
+import { nextStage, runFailureOf, statusOf } from '../../../../lib/grader/exercise-status.ts';
 import { LimitError, ProgramError } from '../../../../lib/grader/sandbox/errors.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
@@ -350,10 +350,14 @@ export class Checker {
     // Once safety is known, another attack may be the first that is lost. Otherwise, the student keeps their place in the run.
     if (firstLost(settled) !== firstLost(attacks))
       lost = await replayFirstLost(assignment, settled, asWritten);
-    return toTried({
+    const tried = toTried({
       ...withShorterRun(judged, smokeTest),
       attacks: settled,
       passed: [...inSmokeTest, ...(judged.passed ?? [])],
     });
+    // The figure must show the run that the verdict tells.
+    return runFailureOf(factsOf(tried))?.kind === 'lostAttack'
+      ? tried
+      : { ...tried, lost: undefined };
   }
 }

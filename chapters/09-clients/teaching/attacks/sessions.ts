@@ -50,7 +50,7 @@ function executeNew(run: Run, request: ClientCommand, x: string): void {
 }
 
 /** `earlier` are the results that Ann has had for copies of her second command. */
-function retrySecond(run: Run, earlier: (string | null)[] = []): void {
+function retrySecond(run: Run, earlier: (string | null)[]): void {
   const [latest] = ask(run, 'A', second);
   for (const result of [...earlier, latest])
     if (result !== 'ab')
@@ -60,6 +60,24 @@ function retrySecond(run: Run, earlier: (string | null)[] = []): void {
         risk: 'But the result of her command was ab.',
         hints: sessionHints,
       });
+}
+
+/** Ann retries after another entry was applied. If that entry has changed her session, its step is at fault, and not the retry's. */
+function retrySecondAfter(run: Run, meanwhile: string, applyOther: () => void): void {
+  const sessionOfAnn = () =>
+    JSON.stringify(Reflect.get(Object(Reflect.get(run.stateOf('A'), 'sessions')), 'Ann'));
+  const before = sessionOfAnn();
+  applyOther();
+  const step = sessionOfAnn() === before ? undefined : run.steps;
+  const [result] = ask(run, 'A', second);
+  if (result !== 'ab')
+    failsJob({
+      network: `Ann misses the answer to x+=b. ${meanwhile}, and then she sends x+=b again.`,
+      node: `Your A ${step ? 'has overwritten her session by then, and ' : ''}returns ${result ?? 'no result'}.`,
+      risk: 'But the result of her command was ab.',
+      hints: sessionHints,
+      ...(step && { step }),
+    });
 }
 
 export const duplicateEntry: Attack = {
@@ -91,8 +109,9 @@ export const duplicateEntry: Attack = {
       });
     }
     retrySecond(run, results);
-    executeNew(run, { command: 'x+=c', client: 'Ben', sequence: 1 }, 'abc');
-    retrySecond(run);
+    retrySecondAfter(run, "Ben's x+=c is executed", () =>
+      executeNew(run, { command: 'x+=c', client: 'Ben', sequence: 1 }, 'abc'),
+    );
     for (const x of ['abcd', 'abcdd']) executeNew(run, { command: 'x+=d' }, x);
   },
   hints: [
@@ -102,6 +121,30 @@ export const duplicateEntry: Attack = {
   ],
   jobHints,
 };
+
+function deliverLateCopy(run: Run): void {
+  const [result] = ask(run, 'A', first);
+  const network =
+    "Ann's x+=a and x+=b are both done when the network delivers an old copy of x+=a.";
+  const wrong = findDiffering(run, 'ab');
+  if (wrong)
+    beaten({
+      network,
+      node: `Your ${wrong} changes x from ab to ${valueAt(run, wrong, 'x')}.`,
+      risk: 'Nobody wanted a third write.',
+      hints: [
+        "Compare this entry's number with the one in Ann's session. Can the command be new?",
+        'Our clients send one command at a time, and count up. So a lower number belongs to a command that its client is done with, and must not be executed (§8, thesis §6.3).',
+        `Before you execute the command: ${lookUp} ${skipLateCopy}`,
+      ],
+    });
+  if (result && result !== 'a')
+    beaten({
+      network,
+      node: `Your A answers it with ${result}.`,
+      risk: 'Its result was a, so Ann gets two different answers to one command.',
+    });
+}
 
 export const lateCommand: Attack = {
   name: 'a late copy of an earlier command',
@@ -114,28 +157,7 @@ export const lateCommand: Attack = {
     electA(run);
     executeNew(run, first, 'a');
     executeNew(run, second, 'ab');
-    const [result] = ask(run, 'A', first);
-    const network =
-      "Ann's x+=a and x+=b are both done when the network delivers an old copy of x+=a.";
-    const wrong = findDiffering(run, 'ab');
-    if (wrong)
-      beaten({
-        network,
-        node: `Your ${wrong} changes x from ab to ${valueAt(run, wrong, 'x')}.`,
-        risk: 'Nobody wanted a third write.',
-        hints: [
-          "Compare this entry's number with the one in Ann's session. Can the command be new?",
-          'Our clients send one command at a time, and count up. So a lower number belongs to a command that its client is done with, and must not be executed (§8, thesis §6.3).',
-          `Before you execute the command: ${lookUp} ${skipLateCopy}`,
-        ],
-      });
-    if (result && result !== 'a')
-      beaten({
-        network,
-        node: `Your A answers it with ${result}.`,
-        risk: 'Its result was a, so Ann gets two different answers to one command.',
-      });
-    retrySecond(run);
+    retrySecondAfter(run, 'An old copy of her x+=a arrives', () => deliverLateCopy(run));
   },
   hints: [
     'Which command does the result in the session belong to? Does the client still wait for this answer?',

@@ -56,11 +56,19 @@ function findFlaw(run: Run): string | undefined {
 }
 
 function expectSnapshot(run: Run, network: string, step: number): void {
+  const discarded = `Your A has discarded its log up to index ${discardedBy(run, 'A')}`;
+  if (!run.stateOf('A').snapshot && run.cluster.diskOf('A').synced.snapshot)
+    failsJob({
+      network,
+      node: `${discarded}. It has written a snapshot to disk, but keeps none in memory.`,
+      risk: 'So it has nothing to send to a follower that needs those entries.',
+      step,
+    });
   const flaw = findFlaw(run);
   if (flaw)
     failsJob({
       network,
-      node: `Your A has discarded its log up to index ${discardedBy(run, 'A')}, and has ${flaw}.`,
+      node: `${discarded}, and has ${flaw}.`,
       risk: 'Whoever starts from there gets the wrong state.',
       step,
     });
@@ -160,7 +168,7 @@ export const unappliedEntry: Attack = {
     if (discardedBy(run, 'A') === 0)
       failsJob({
         network: afterCrash,
-        node: 'Your A has its whole log again.',
+        node: 'Your A has compacted it only in memory, so after the restart, it has its whole log again.',
         risk: 'Nothing is lost, but the disk keeps filling up.',
         isOnlySlower: true,
         step,

@@ -30,7 +30,7 @@ test('a syntax error comes before a type error, and that before a failing run', 
   const { status, list, problem } = watched('3', votingIf('me.votedFor !== me.id'));
   t.equal(status, 1);
   t.match(list, /✗ Voting: Is safe[^]*\n[\d.]+ of \d+ points: \d+ passed, \d+ failed/);
-  t.match(problem, /See this run[^]*Hint: .* grant-vote\n$/);
+  t.match(problem, /See this run[^]*General hint: .* grant-vote\n$/);
   t.end();
 });
 
@@ -117,6 +117,6 @@ test('a rule that breaks the contract gets its hint, too', (t) => {
     '3',
     voting.replace('me.votedFor = request.from;', `$& me.role = JSON.parse('"voter"');`),
   );
-  t.match(problem, /does not keep the contract[^]*Hint: .* grant-vote\n$/);
+  t.match(problem, /does not keep the contract[^]*General hint: .* grant-vote\n$/);
   t.end();
 });

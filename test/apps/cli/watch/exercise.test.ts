@@ -18,6 +18,7 @@ const attackThat = (status: string, more = {}) => ({
   attacks: [{ name: 'a rival', rule: 'vote', status, ...more }],
 });
 const lost = attackThat('lost', { problem: about('the attack'), isOnlySlower: true });
+const harmful = attackThat('lost', { problem: about('the attack') });
 const thrown = attackThat('lost', { error: about('the throw') });
 
 const failure = { status: 'failed', problem: about('the failure') };
@@ -39,7 +40,8 @@ test('an exercise is solved if nothing is left to tell, but the exit code goes b
     ['it is only slower', lost, 'wrong', true, 'the attack'],
     ['only an attack makes it throw', thrown, 'wrong', true, 'the throw'],
     ['an attack comes before a todo', { ...todo, ...lost }, 'wrong', false, 'the attack'],
-    ['and before a test', { ...fails, ...lost }, 'wrong', false, 'the attack'],
+    ['and before a test', { ...fails, ...harmful }, 'wrong', false, 'the attack'],
+    ['unless it costs no points', { ...fails, ...lost }, 'wrong', false, 'the failure'],
     ['a test comes before a todo', { ...todo, ...fails }, 'wrong', false, 'the failure'],
     [
       'and before an attack without a story',
@@ -49,6 +51,7 @@ test('an exercise is solved if nothing is left to tell, but the exit code goes b
       'the failure',
     ],
     ['an earlier chapter is at fault', { ...fails, ...earlier }, 'wrong', false, 'the earlier'],
+    ['the type checker crashes', { typeCheckerCrash: about('ours') }, 'wrong', true, 'ours'],
     ['there is only a type error', error, 'wrong', true, 'the error'],
     ['an error comes first', { ...fails, ...earlier, ...error }, 'wrong', false, 'the error'],
   ]) {
@@ -56,5 +59,18 @@ test('an exercise is solved if nothing is left to tell, but the exit code goes b
     t.deepEqual([answer.kind, answer.passes], [kind, passes], name);
     t.ok(answer.problem.says.includes(told), name);
   }
+  t.end();
+});
+
+test("a rule's hints say that they are general beside a failure, but not beside its task", (t) => {
+  const headingWith = (given) =>
+    answerTo({ chapter, text: '', attacks: [], ...reportWith(), ...given }).hints[0].heading;
+  const problem = { ...about('the failure'), rules: ['vote'] };
+  const general = 'General hint 1 of 3 for vote.';
+  t.equal(headingWith(reportWith({ status: 'failed', problem })), general);
+  t.equal(headingWith(attackThat('lost', { problem })), general, 'an attack without hints');
+  const withOwn = attackThat('lost', { problem: { ...problem, hints: ['a', 'b', 'c'] } });
+  t.equal(headingWith(withOwn), 'Hint 1 of 3 for vote.');
+  t.equal(headingWith(todo), 'Hint 1 of 3 for vote.');
   t.end();
 });

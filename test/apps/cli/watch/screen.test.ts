@@ -20,7 +20,7 @@ test('a type error replaces an early failure, and no failure replaces it', (t) =
   t.deepEqual(said, [
     'Checking raft.ts…\n',
     'Checking raft.ts…\n\n✗ Two leaders.\n  Why.\n',
-    'Checking raft.ts…\n\n✗ No such field.\n',
+    'raft.ts\n\n✗ No such field.\n',
   ]);
   t.end();
 });
