@@ -11,6 +11,16 @@ export interface ShownCode extends Excerpt {
   readonly markedLine?: number;
   /** The lines of the file that came with the exercise. They fold before the student's own. */
   readonly suppliedLines?: readonly number[];
+  /** The lines of the file on which nothing runs, such as comments and signatures. They fold first. */
+  readonly fillerLines?: readonly number[];
+}
+
+/** One recorded step of a failing run, in words. */
+export interface ToldStep {
+  readonly step: number;
+  readonly says: string;
+  /** Whether the fault may be in this step. */
+  readonly isSuspect?: true;
 }
 
 export interface Problem {
@@ -18,6 +28,8 @@ export interface Problem {
   readonly says: string;
   /** The sentences that tell a lost attack. `says` is then its title. */
   readonly story?: readonly string[];
+  /** The steps that led to a failure that no attack has found, the most telling first. */
+  readonly steps?: readonly ToldStep[];
   /** The event, the values that decide, and what the student's code makes of them. */
   readonly facts: readonly string[];
   /** The rule at fault, or two if it may be either. */

@@ -248,19 +248,22 @@ type AnyEffect = Effect | EffectRecord;
 
 /** The effects in short: what goes to several nodes, or happens to several entries, is said once. */
 function sayEffects(effects: readonly AnyEffect[], node?: string, withValues = false): string[] {
-  const receivers = new Map<string, string[]>();
+  const said: { readonly says: string; readonly to: string[] }[] = [];
   for (const effect of effects) {
-    if (effect.type === 'send') {
-      const to =
-        'id' in effect ? [`${effect.message.to} (${sayId(effect.id)})`] : [effect.message.to];
-      const says = saySending(effect);
-      receivers.set(says, [...(receivers.get(says) ?? []), ...to]);
-    } else {
-      const isWhole = withValues && effect.type === 'persist';
-      receivers.set(isWhole ? sayEffect(effect, node) : sayShortly(effect, effects, node), []);
+    if (effect.type === 'persist') {
+      // A write that comes again after another one undoes that one, so only a plain repeat is left out.
+      const says = withValues ? sayEffect(effect, node) : sayShortly(effect, effects, node);
+      if (said.at(-1)?.says !== says) said.push({ says, to: [] });
+      continue;
     }
+    const says = effect.type === 'send' ? saySending(effect) : sayShortly(effect, effects, node);
+    const known = said.find((each) => each.says === says);
+    const to = known?.to ?? [];
+    if (!known) said.push({ says, to });
+    if (effect.type === 'send')
+      to.push('id' in effect ? `${effect.message.to} (${sayId(effect.id)})` : effect.message.to);
   }
-  return [...receivers].map(([says, to]) => (to.length === 0 ? says : `${says} to ${list(to)}`));
+  return said.map(({ says, to }) => (to.length === 0 ? says : `${says} to ${list(to)}`));
 }
 
 /** Its receiver learns what a long message contains. */

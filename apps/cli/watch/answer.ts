@@ -7,8 +7,10 @@ import type { Problem } from '../../../lib/exercise/problem.ts';
 import type { SmokeTestResult } from '../../../lib/grader/report/smoke-test-result.ts';
 import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
 import { formatReplayCommands, writeFailure } from '../../../lib/grader/report/text.ts';
+import { drawEndOfRun } from '../../../lib/stepper/drawing/compact.ts';
 import type { ExerciseView } from '../../../lib/stepper/exercise.ts';
 import { styled } from '../../../lib/terminal/text.ts';
+import { parseTrace } from '../../../lib/trace/format.ts';
 
 export interface Answer {
   readonly progress: string;
@@ -68,7 +70,7 @@ export const progressBar = (done: number, all: number): string =>
 
 /** Only what has happened. An error is no puzzle, so a problem with a marked line stays as it is. */
 export function withoutBlame(problem: Problem): Problem {
-  const { rules, code, ...rest } = problem;
+  const { rules, code, steps: _, ...rest } = problem;
   const isError = code.some(({ markedLine }) => markedLine !== undefined);
   return rules && !isError ? { ...rest, facts: [], code: [] } : problem;
 }
@@ -140,6 +142,25 @@ export function withSample(finding: AnswerBody, { tests }: Report): AnswerBody {
     : finding;
 }
 
+/** Draws the cluster as a step leaves it. The screen is drawn after every key, so the drawing is kept. */
+function drawAfter(text: string, step: number): (columns: number) => string[] {
+  const byWidth = new Map<number, string[]>();
+  const draw = (columns: number) => {
+    try {
+      const trace = parseTrace(text, 'the failing run');
+      return drawEndOfRun({ ...trace, steps: trace.steps.slice(0, step) }, step, columns);
+    } catch {
+      // A node may have a state that a drawing has no place for. The steps tell enough.
+      return [];
+    }
+  };
+  return (columns) => {
+    const drawn = byWidth.get(columns) ?? draw(columns);
+    byWidth.set(columns, drawn);
+    return drawn;
+  };
+}
+
 /** With `exercise`, the stepper explains the run by the student's own rules. It tells only what `toTell` leaves of the problem. */
 export function aboutFailure(
   test: TestResult,
@@ -149,10 +170,12 @@ export function aboutFailure(
   const { trace, finding, debug } = test;
   const problem = problemOf(test);
   const told = toTell(problem);
+  const suspect = told.steps?.find(({ isSuspect }) => isSuspect);
   return {
     kind: 'wrong',
     problem,
     hints: chooseHints(problem),
+    ...(trace !== undefined && suspect && { draw: drawAfter(trace, suspect.step) }),
     inFull: writeFailure(test, true),
     commands: formatReplayCommands(test, process.stdout.isTTY),
     ...(trace !== undefined && {

@@ -76,15 +76,15 @@ const debuggers: Readonly<Record<string, Debugger>> = { '.py': pdb, '.go': delve
 /** A path that begins with a dash would be taken for a flag. */
 const asWord = (path: string) => quoted(relative('', path).replace(/^-/, './-'));
 
-/** Writes `03-voting/steps/7.json` and so on. The command is for the last step up to `wanted` in which a node runs. */
+/** Writes `03-voting/steps/7.json` and so on. Each command is for the last step up to a wanted one in which a node runs. */
 export function writeSteps(
   requests: ReadonlyMap<number, string>,
   { folder, program, asksFirst }: Runs,
   subfolder: string,
-  wanted: number,
+  wanted: readonly number[],
   place?: Graded['place'],
 ): Pick<TestResult, 'debug'> {
-  const step = [...requests.keys()].findLast((each) => each <= wanted);
+  const [step, other] = wanted.map((last) => [...requests.keys()].findLast((each) => each <= last));
   if (program === undefined || step === undefined) return {};
   const steps = join(folder, subfolder, 'steps');
   const fileOf = (number: number) => join(steps, `${number}.json`);
@@ -94,6 +94,9 @@ export function writeSteps(
   for (const file of readdirSync(steps)) if (/^\d+\.json$/.test(file)) rmSync(join(steps, file));
   for (const [number, request] of requests) writeFileSync(fileOf(number), `${request}\n`);
   writeFileSync(join(steps, name), text({ place, asksFirst }));
-  const typed = command(asWord(join(steps, name)), asWord(program), asWord(fileOf(step)));
-  return { debug: { step, command: typed } };
+  const debugging = (number: number) => ({
+    step: number,
+    command: command(asWord(join(steps, name)), asWord(program), asWord(fileOf(number))),
+  });
+  return { debug: { ...debugging(step), ...(other !== undefined && { other: debugging(other) }) } };
 }

@@ -80,6 +80,17 @@ export const onlyLeadersCreateEntries = everyStep({
       return undefined;
     if (!before || lastIndex <= logOf(before.state).lastIndex) return undefined;
     if (hasResigned(before.state, state)) return undefined;
+    const term = termOf(state);
+    // It may have won and stepped down at once, which neither of its two states shows.
+    if (
+      before.state.role === 'candidate' &&
+      state.role === 'follower' &&
+      termOf(before.state) === term
+    )
+      return [
+        `the candidate ${node} appends entry ${lastIndex}, as it would on winning term ${term}`,
+        `${node} steps down in the same step`,
+      ];
     return [
       `${node} is ${state.role} and handles ${event.type}`,
       `the log of ${node} grows to ${lastIndex}`,

@@ -134,15 +134,17 @@ export const electionsNeedPreVotes = everyStep({
   watch() {
     /** For each node that is asking for pre-votes: the voters that have granted one, each with the term in which the request was sent. */
     const grants = new Map<NodeId, Map<NodeId, number>>();
+    /** For each node: the step in which a leader's message ended its latest round of pre-votes. */
+    const endedIn = new Map<NodeId, number>();
     /** Whether any node has used PreVote. A design without it already fails a liveness test, so it is not penalized again here. */
     let usesPreVote = false;
-    return unlessCrashed(({ node, event, received, state, effects }, before) => {
+    return unlessCrashed(({ step, node, event, received, state, effects }, before) => {
       usesPreVote ||= messagesIn(effects).some(isPreVote);
       const term = termOf(before);
       // A node that follows a leader has given up, so its pre-votes no longer count.
       const hearsLeader =
         isFromLeader({ event, received }) && received && termOf(received.sender) >= term;
-      if (hearsLeader && state.role === 'follower') grants.delete(node);
+      if (hearsLeader && state.role === 'follower' && grants.delete(node)) endedIn.set(node, step);
       // The target of a leadership transfer may ask for pre-votes, too.
       const startsTransferPreVote =
         event?.type === 'TimeoutNow' && messagesIn(effects).some(isPreVote);
@@ -167,8 +169,13 @@ export const electionsNeedPreVotes = everyStep({
         allGrants.flatMap(([id, requestTerm]) => (requestTerm === term ? id : [])),
       );
       if (!usesPreVote || isMajority(groups, voters)) return undefined;
-      if (!grantTerms)
-        return [`${node} is not asking for pre-votes`, `${node} stands for election`];
+      if (!grantTerms) {
+        const ended = endedIn.get(node);
+        const says = `${node} hears from a leader, which ends any round of pre-votes`;
+        return ended === undefined
+          ? [`${node} is not asking for pre-votes`, `${node} stands for election`]
+          : [{ step: ended, says }, `${node} stands for election without a new round`];
+      }
       // A request is about the term after the one in which it is sent.
       const staleGrants = allGrants
         .filter(([id]) => id !== node && !voters.has(id))

@@ -34,10 +34,14 @@ export const snapshotCoversLog = everyStep({
       const { lastIncludedIndex } = logOf(copy);
       const snapshotIndex = copy.snapshot?.lastIncludedIndex ?? 0;
       if (lastIncludedIndex <= snapshotIndex) continue;
+      // The other copy may well have the snapshot.
+      const place = copy === state ? 'in memory' : 'on disk';
       const begins = `${where}, the log of ${node} begins after ${lastIncludedIndex}`;
       return [
         begins,
-        snapshotIndex === 0 ? 'it has no snapshot' : `its snapshot ends at ${snapshotIndex}`,
+        snapshotIndex === 0
+          ? `it has no snapshot ${place}`
+          : `its snapshot ${place} ends at ${snapshotIndex}`,
       ];
     }
     return undefined;

@@ -7,11 +7,9 @@ import { describeConditions, describeDifferences, describeEvent } from './differ
 import type { Source } from './source.ts';
 import { locateCause } from './source.ts';
 
-export const eitherStep = "Either the leader's step or the follower's may be at fault:";
-
-/** Whether the violation is certain, but not which of our rules stands for the submission's code. */
-const isRuleGuessed = ({ isInSubmission, line, says }: Cause) =>
-  !isInSubmission && line !== undefined && says === undefined;
+/** Whether the fault is in a rule of the submission, or in the lack of one. Its step is then told by the values that the rule reads, and not among the other steps. */
+export const blamesRule = (cause: Cause | undefined): boolean =>
+  cause !== undefined && (cause.isInSubmission || cause.says !== undefined);
 
 /** `isInHeadline` says that the headline already has the event and the first difference. */
 export function describeCause(
@@ -19,24 +17,18 @@ export function describeCause(
   source?: Source,
   { isInHeadline = false } = {},
 ): Note[] {
-  const otherStep = cause.isInSubmission ? undefined : cause.line?.otherStep;
+  // A trace still needs the event, to place its finding.
+  if (!blamesRule(cause)) return note('event', 'none', describeEvent(cause));
   const [first, ...others] = describeDifferences(cause);
-  const rule = spoiler('rule', 'required', describeBlamedRule(cause, source));
-  const steps = [
-    ...note('doubt', 'required', otherStep && eitherStep),
-    ...note('other step', 'required', otherStep),
-    ...note('event', isInHeadline ? 'none' : otherStep ? 'required' : 'high', describeEvent(cause)),
-  ];
-  const details = [
+  return [
+    ...spoiler('rule', 'required', describeBlamedRule(cause, source)),
+    ...note('event', isInHeadline ? 'none' : 'high', describeEvent(cause)),
     ...spoiler('value', 'high', ...describeConditions(cause)),
     ...spoiler('value', isInHeadline ? 'none' : 'high', first),
     // The other differences mostly follow from the first.
     ...spoiler('value', isInHeadline ? 'high' : 'lowest', ...others),
     ...note('alternative', 'required', ...describeAlternative(cause, source)),
   ];
-  return isRuleGuessed(cause)
-    ? [...steps, ...rule, ...details.map((each): Note => ({ ...each, priority: 'none' }))]
-    : [...rule, ...steps, ...details];
 }
 
 function formatPlace(cause: Cause, source: Source | undefined): string {
@@ -47,15 +39,14 @@ function formatPlace(cause: Cause, source: Source | undefined): string {
 
 export function describeBlamedRule(cause: Cause, source: Source | undefined): string {
   const { rule, paper, isInSubmission, says } = cause;
-  if (isRuleGuessed(cause)) return `In our node, ${rule} is the closest rule.`;
-  const where = isInSubmission
-    ? `is in ${rule}`
-    : `${says === undefined ? 'is probably' : 'is'} in what we call ${rule}`;
   const line = formatPlace(cause, source);
   const fault = cause.lacksCondition
     ? `It fires, and must not: ours also asks '${cause.condition}'.`
     : says;
-  return `The cause ${where} (${paper})${line}.${fault === undefined ? '' : ` ${fault}`}`;
+  const where = isInSubmission
+    ? `The cause is in ${rule}`
+    : `The run needs what our rule ${rule} does`;
+  return `${where} (${paper})${line}.${fault === undefined ? '' : ` ${fault}`}`;
 }
 
 /** The other rule that may be at fault, if there is one. */

@@ -5,9 +5,10 @@ import { factsOf } from '../../checks/property.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
+import { findSuspects } from '../diagnose/recorded-steps.ts';
 import type { Failure } from '../judge/verdict.ts';
 import type { SourceLocation } from '../sandbox/errors.ts';
-import { describeCause, describeBlamedRule } from './cause.ts';
+import { blamesRule, describeCause, describeBlamedRule } from './cause.ts';
 import type { Diagnostic, Note, RunEnding } from './diagnostic.ts';
 import { note, spoiler } from './diagnostic.ts';
 import { describeDifferences, describeEvent } from './differences.ts';
@@ -23,10 +24,12 @@ import {
   truncateFact,
 } from './sentences.ts';
 import type { Source } from './source.ts';
+import { sayFate } from './step-words.ts';
+import { tellRun } from './story.ts';
 import { summarizeCause } from './summary.ts';
 import { describeSharedVariable } from './variables.ts';
 
-type Diagnosed = Pick<Diagnosis, 'shortest' | 'cause' | 'leadUp' | 'error'>;
+type Diagnosed = Pick<Diagnosis, 'shortest' | 'cause' | 'steps' | 'error'>;
 
 /** What to describe. Only a node's worst failure is diagnosed, and a breach of the contract has a cause but no run. */
 type Subject =
@@ -48,8 +51,8 @@ export function describe(
     const failed = failedRequirement(subject.undiagnosed);
     return { ...(failed ? describeViolation(bare, failed) : describeThrow(bare, stack)), code: [] };
   }
-  const summary = summarizeCause(assignment, subject, source, stack);
   if ('breach' in subject) {
+    const summary = summarizeCause(assignment, subject, source, stack);
     const notes = [
       ...summary.notes,
       ...spoiler('rule', 'required', describeBlamedRule(subject.cause, source)),
@@ -62,7 +65,12 @@ export function describe(
     };
   }
   const { shortest: failure, cause, error } = subject;
-  const wording = describeByCase(subject, source, stack);
+  const diagnosis = withFate(subject);
+  const summary = summarizeCause(assignment, diagnosis, source, stack);
+  const wording = describeByCase(diagnosis, source, stack);
+  // A blamed rule's own values go on from where the steps end.
+  const end = cause && blamesRule(cause) ? cause.step : Infinity;
+  const steps = tellRun(subject).filter(({ step }) => step < end);
   const command = harmRunCommand(assignment, failure.check);
   const shared = describeSharedVariable(source);
   const notes = [
@@ -78,7 +86,25 @@ export function describe(
     ),
     ...note('harm run', 'low', command && `See the harm in another faulty node:\n  ${command}`),
   ];
-  return { ...summary, ...wording, notes, ending: describeEnding(failure, command) };
+  const ending = describeEnding(failure, command);
+  return { ...summary, ...wording, notes, ending, ...(steps.length > 0 && { steps }) };
+}
+
+function withFate(diagnosis: Diagnosed): Diagnosed {
+  const { cause, steps = [] } = diagnosis;
+  const step = steps.find(({ number }) => number === cause?.step);
+  return cause && step
+    ? { ...diagnosis, cause: { ...cause, fate: sayFate(steps, step) } }
+    : diagnosis;
+}
+
+/** A reply's fields are the node's own, so we can't tell whether its sender wrote a wrong value, or its receiver misread it. */
+function describeDoubt({ shortest, cause, steps = [] }: Diagnosed): Note[] {
+  const suspects = blamesRule(cause) ? [] : findSuspects(steps, shortest, cause);
+  const [one, other] = suspects.toSorted((a, b) => a - b);
+  if (other === undefined) return [];
+  const says = `The fault may be in step ${one}, which sends the reply, or in step ${other}, which receives it.`;
+  return [...note('doubt', 'required', says), ...note('summary', 'none', says)];
 }
 
 function describeByCase(
@@ -91,36 +117,35 @@ function describeByCase(
   if (throwsOrCannotStart) return describeThrow(diagnosis, stack, source);
   const violated = cause?.line ?? failedRequirement(failure);
   if (violated) return describeViolation(diagnosis, violated, source);
-  return cause ? describeDifferingRule(failure, cause, source) : describeStall(failure);
+  return cause ? describeDifferingRule(failure, cause, source) : describeStall(diagnosis);
 }
 
 /** The error comes first, because it says more than any requirement of the paper. */
 function describeThrow(
-  { shortest: failure, cause, leadUp = [] }: Diagnosed,
+  { shortest: failure, cause }: Diagnosed,
   stack: readonly SourceLocation[],
   source?: Source,
 ): Wording {
   const says = describeSymptom(failure);
   const { violation } = failure;
   const violated = cause?.line ? [formatFacts(cause.line.facts), formatViolated(cause.line)] : [];
-  const events = leadUp.filter(({ step }) => step !== cause?.step).map(describeEvent);
   const notes = [
     ...note('symptom', 'required', violation ? { step: violation.later.step, says } : says),
     ...note('remark', 'required', describeThrowSite(failure, stack)),
-    ...note('evidence', 'high', ...events),
     ...spoiler('requirement', 'required', ...violated),
-    ...(cause ? describeCause(cause, source) : note('summary', 'none', says)),
-    ...note('summary', 'none', ...events.map(formatFact)),
+    ...(cause ? describeCause(cause, source) : []),
+    ...(blamesRule(cause) ? [] : note('summary', 'none', says)),
   ];
   return { headline: failure.harm, notes };
 }
 
 /** What the node did, the requirement that this violates, the rule, and then the harm. */
 function describeViolation(
-  { shortest: failure, cause }: Diagnosed,
+  diagnosis: Diagnosed,
   violated: ViolatedRequirement,
   source?: Source,
 ): Wording {
+  const { shortest: failure, cause } = diagnosis;
   const headline = formatFacts(violated.facts);
   const harm = describeHarm(failure, violated);
   const failed = failedRequirement(failure);
@@ -128,6 +153,7 @@ function describeViolation(
     ...spoiler('requirement', 'required', formatViolated(violated)),
     ...spoiler('requirement', 'medium', violated.says),
     ...(cause ? describeCause(cause, source) : []),
+    ...describeDoubt(diagnosis),
     ...note('harm', 'required', harm),
     ...(failed ? describeLaterViolation(failed, violated) : describeWait(failure)),
   ];
@@ -153,16 +179,18 @@ function describeDifferingRule(failure: Failure, cause: Cause, source?: Source):
 }
 
 /** A goal is missed for no known cause, so all there is to tell is what the cluster does instead. */
-function describeStall(failure: Failure): Wording {
-  const { says, facts = [], stuck = [] } = stallOf(failure) ?? {};
+function describeStall(diagnosis: Diagnosed): Wording {
+  const { shortest: failure } = diagnosis;
+  const { says, stuck = [] } = stallOf(failure) ?? {};
   return {
     headline: says ?? describeSymptom(failure),
     liveHeadline: summarize(failure),
     notes: [
-      ...note('evidence', 'high', ...facts, ...stuck.slice(1)),
+      ...note('evidence', 'high', ...stuck.slice(1)),
+      ...describeDoubt(diagnosis),
       ...note('harm', 'required', describeHarm(failure)),
       ...describeWait(failure, says === undefined ? 'symptom' : 'stall'),
-      ...note('summary', 'none', says, ...facts.map(formatFact), ...stuck.slice(1)),
+      ...note('summary', 'none', says, ...stuck.slice(1)),
     ],
   };
 }

@@ -3,7 +3,7 @@
 import type { Violation } from '../../checks/property.ts';
 import type { Problem } from '../../exercise/problem.ts';
 
-export interface Diagnostic extends Pick<Problem, 'code' | 'rules' | 'hints'> {
+export interface Diagnostic extends Pick<Problem, 'code' | 'rules' | 'hints' | 'steps'> {
   /** What is wrong, in a sentence or two. */
   readonly headline: string;
   /** The headline for `watch` and the workshop, if it differs. It never spoils. */
@@ -31,11 +31,10 @@ export type NoteKind =
   | 'story' // a sentence about a lost attack
   | 'symptom' // what was thrown, or has not happened in time
   | 'stall' // what the cluster does instead
-  | 'evidence' // a message or a value that shows the stall
+  | 'evidence' // a value that shows the stall
   | 'requirement' // what the paper demands
   | 'mistake' // a violation in the blamed step, other than the one that ends the run
   | 'doubt' // that another node's step may be at fault
-  | 'other step' // that step
   | 'rule' // the blamed rule
   | 'event' // what the node handles in the blamed step
   | 'value' // a condition in that step, or a difference from our node

@@ -19,13 +19,14 @@ export function describeEvent({
   node,
   event,
   crashes,
-}: Pick<Cause, 'step' | 'node' | 'event' | 'crashes'>): Fact {
+  fate = '',
+}: Pick<Cause, 'step' | 'node' | 'event' | 'crashes' | 'fate'>): Fact {
   if (!event) return { step, says: `${node} starts` };
   // Even a short list may not fit, but the numbers beside it still tell which message this is.
   const forms = [sayMessage(event), abbreviateMessage(event), abbreviateMessage(event, 0)];
   const said = forms.find(({ length }) => length <= maxCharactersOfEvent) ?? event.type;
   const handles = isMessage(event) ? `receives ${said} from ${event.from}` : `handles ${said}`;
-  return { step, says: `${node} ${handles}${crashes ? ', and crashes midway' : ''}` };
+  return { step, says: `${node} ${handles}${fate}${crashes ? ', and crashes midway' : ''}` };
 }
 
 export const describeConditions = (cause: Cause): string[] =>

@@ -2,6 +2,7 @@
 
 import type { Fact } from '../../checks/property.ts';
 import { factsOf } from '../../checks/property.ts';
+import { midSentence } from '../../trace/words.ts';
 import type { ViolatedRequirement } from '../diagnose/evidence.ts';
 import { hasSameFacts } from '../diagnose/evidence.ts';
 import type { Failure } from '../judge/verdict.ts';
@@ -28,11 +29,13 @@ export function formatFacts([first, second]: readonly Fact[]): string {
   return `${start}${but} ${truncateFact(second.says)}.`;
 }
 
-/** Calls the harm a risk if the run ends before it is done: at a second vote, for example, and not at a second leader. */
+/** A run may end before any harm is done: at a second vote, for example, and not at a second leader. The harm is then only the reason for the requirement. */
 export const describeHarm = (failure: Failure, line?: ViolatedRequirement) => {
   const { harm, check } = failure;
   const isRisk = check && (check.stake !== 'guarantee' || hasSameFacts(line, failure));
-  return `The ${isRisk ? 'risk' : 'harm'}: ${harm}`;
+  return isRisk
+    ? `The run breaks a requirement without which ${midSentence(harm, [])}`
+    : `The harm: ${harm}`;
 };
 
 /** The check that has failed the run. */

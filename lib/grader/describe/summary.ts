@@ -2,10 +2,10 @@
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import { ruleNamed } from '../../chapter/assignment.ts';
+import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
-import type { Failure } from '../judge/verdict.ts';
 import type { SourceLocation } from '../sandbox/errors.ts';
-import { describeAlternative, describeBlamedRule, eitherStep } from './cause.ts';
+import { blamesRule, describeAlternative, describeBlamedRule } from './cause.ts';
 import { blamedCode, codeAt, isStoodInFor, withoutRepeats } from './code-excerpts.ts';
 import type { Diagnostic } from './diagnostic.ts';
 import { note, spoiler } from './diagnostic.ts';
@@ -18,14 +18,22 @@ import { listNamesInGuards } from './variables.ts';
 
 export function summarizeCause(
   assignment: Assignment,
-  { shortest: failure, cause: found }: { readonly shortest?: Failure; readonly cause?: Cause },
+  {
+    shortest: failure,
+    cause: found,
+    steps,
+  }: Partial<Pick<Diagnosis, 'shortest' | 'cause' | 'steps'>>,
   source: Source | undefined,
   stack: readonly SourceLocation[],
 ): Omit<Diagnostic, 'headline'> {
   const cause = found && withOwnConditions(assignment, found);
   // The stack says where a node throws. But a wrong condition may have let it get there.
   const isStackEnough = stack.length > 0 && cause?.condition === undefined;
-  const blamed = cause && source && !isStackEnough ? blamedCode(cause, source, assignment) : [];
+  // If the fault may be on either side of an exchange, the code of both is shown.
+  const { event } = steps?.find(({ number }) => number === cause?.line?.otherStep) ?? {};
+  const sides = cause ? [...(event && !blamesRule(cause) ? [{ ...cause, event }] : []), cause] : [];
+  const blamed =
+    source && !isStackEnough ? sides.flatMap((side) => blamedCode(side, source, assignment)) : [];
   const guarded = source ? listNamesInGuards(blamed, source) : [];
   const violated = cause?.line ?? (failure && failedRequirement(failure));
   return {
@@ -35,7 +43,7 @@ export function summarizeCause(
       ...note(
         'summary',
         'none',
-        ...(cause ? describeBlame(withFields(cause, guarded), source) : []),
+        ...(cause && blamesRule(cause) ? describeBlame(withFields(cause, guarded), source) : []),
       ),
       ...spoiler('summary', 'none', ...describeRepair(assignment, cause, violated)),
     ],
@@ -76,16 +84,11 @@ function describeBlame(cause: Cause, source: Source | undefined): string[] {
       ...new Set(both.map(formatEvent)),
     ];
   }
-  const late =
-    cause.overtakenSince === undefined
-      ? []
-      : [`it was sent in step ${cause.overtakenSince}, and a later message has overtaken it`];
-  const values = [formatEvent(cause), ...late, ...describeDecidingValues(cause, source)];
+  const values = [formatEvent(cause), ...describeDecidingValues(cause, source)];
   const doubt = describeAlternative(cause, undefined);
   if (isInSubmission)
     return [`The cause is in ${rule}.${says ? ` ${says}` : ''}`, ...values, ...doubt];
-  const other = line?.otherStep ? [eitherStep, formatFact(line.otherStep)] : [];
-  return [...other, ...values, describeBlamedRule(cause, source), ...doubt];
+  return [...values, describeBlamedRule(cause, source), ...doubt];
 }
 
 /** The values that the blamed rule reads, and what it changes. If it fires at the wrong time, the changes only follow from that, and are left out. */

@@ -13,8 +13,7 @@ import { isAboutSafety } from '../../checks/stakes.ts';
 import { nodeStepOf, Run } from '../../cluster/run.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
-import { sayMessage } from '../../trace/words.ts';
-import type { ViolatedRequirement, Cause, BlameInput } from './evidence.ts';
+import type { Cause, BlameInput } from './evidence.ts';
 import { init } from './wrong-start.ts';
 
 export function blameByRequirements(
@@ -86,7 +85,7 @@ function causeIn(
     return undefined;
   const [rule] = isStart ? [init] : names.flatMap((each) => ruleNamed(assignment, each) ?? []);
   if (!rule) return undefined;
-  const otherStep = isShared?.(breach) && replyHandledIn(now, steps);
+  const otherStep = isShared?.(breach) && findSenderOfReply(now, steps);
   return {
     foundBy: 'line',
     line: { name, says, paper, facts: factsOf(violation), ...(otherStep && { otherStep }) },
@@ -100,12 +99,8 @@ function causeIn(
   };
 }
 
-function replyHandledIn(
-  { event }: NodeStep,
-  steps: readonly NodeStep[],
-): ViolatedRequirement['otherStep'] {
+/** The step that sent the reply which a leader handles. */
+function findSenderOfReply({ event }: NodeStep, steps: readonly NodeStep[]): number | undefined {
   if (!event || !isMessage(event) || !isReply(event) || 'voteGranted' in event) return undefined;
-  const sent = steps.find(({ effects }) => messagesIn(effects).includes(event));
-  const says = `${event.from} sends ${sayMessage(event)} to ${event.to}`;
-  return sent && { step: sent.step, node: sent.node, says };
+  return steps.find(({ effects }) => messagesIn(effects).includes(event))?.step;
 }

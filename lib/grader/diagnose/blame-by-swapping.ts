@@ -156,7 +156,6 @@ function pickStepToBlame(
     node: step.before.id,
     event,
     ...(step.crashes && { crashes: step.crashes }),
-    ...(step.overtakenSince !== undefined && { overtakenSince: step.overtakenSince }),
   };
   const cause = {
     ...at,

@@ -4,12 +4,8 @@ import { blameByRequirements } from './blame-by-requirements.ts';
 import type { Cause, CauseBySwapping, BlameInput, Replay } from './evidence.ts';
 import { blameBySwapping } from './blame-by-swapping.ts';
 import type { RaftNode } from '../../node/contract.ts';
-import { isMessage } from '../../node/contract.ts';
-import { sameContent } from '../../node/canonical.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
-import { startingFrom } from '../../chapter/start.ts';
-import { Run } from '../../cluster/run.ts';
 import type { Step } from '../../cluster/step.ts';
 import { gapsOf } from '../../exercise/gaps.ts';
 import { actsUntilRepeat } from '../../search/shorten-miss.ts';
@@ -20,6 +16,8 @@ import { StepBudget } from '../shrink/step-budget.ts';
 import { judge } from '../judge/judge.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
 import { worstFailure } from '../judge/verdict.ts';
+import type { RecordedStep } from './recorded-steps.ts';
+import { recordSteps } from './recorded-steps.ts';
 import { findStall } from './stall.ts';
 import { hasSameFacts } from './evidence.ts';
 
@@ -29,8 +27,8 @@ export interface Diagnosis {
   /** The same failure after shrinking. */
   readonly shortest: Counterexample;
   readonly cause?: Cause;
-  /** If a node throws: the events that lead there. */
-  readonly leadUp?: readonly Pick<Cause, 'step' | 'node' | 'event'>[];
+  /** What happens in the shrunk run. Absent if the node no longer answers. */
+  readonly steps?: readonly RecordedStep[];
   /** Why the search for a cause broke off. */
   readonly error?: string;
 }
@@ -60,40 +58,22 @@ export function diagnose(
       { of, shortest },
       verdict,
     );
-    // Checking the requirements and truncating a stall take only one replay each, so they always run.
+    // Checking the requirements, truncating a stall, and recording the steps take only one replay each, so they always run.
     budget.grant(Infinity);
     const broken = budget.outcomeOf(() =>
       blameByRequirements(assignment, counted, cut ?? shortest),
     );
     const cause = swapped ? addRequirement(swapped, broken, shortest) : broken;
-    const leadUp =
-      shortest.kind === 'throw' && budget.outcomeOf(() => findLeadUp(counted, shortest));
-    return {
-      of,
-      ...(leadUp && { leadUp }),
-      shortest: cut ?? budget.outcomeOf(() => truncateStall(counted, shortest, cause)) ?? shortest,
-      ...(cause && { cause }),
-    };
+    const shown =
+      cut ?? budget.outcomeOf(() => truncateStall(counted, shortest, cause)) ?? shortest;
+    // A step that has run into a limit would use up the node's time again.
+    const acts = shown.kind === 'limit' ? shown.acts.slice(0, -1) : shown.acts;
+    const recorded = budget.outcomeOf(() => recordSteps(counted, { ...shown, acts }));
+    return { of, shortest: shown, ...(recorded && { steps: recorded }), ...(cause && { cause }) };
   } catch (error) {
     if (budget.isSpent()) return { of, shortest };
     return { of, shortest, error: error instanceof Error ? error.message : String(error) };
   }
-}
-
-/** The event on which a node throws. If that is no message, the last message that changed the node comes before it. */
-function findLeadUp(submitted: RaftNode, failure: Failure): Diagnosis['leadUp'] {
-  const run = new Run(startingFrom(failure.start, submitted), { nodes: failure.nodes });
-  const steps: (Step & { readonly step: number })[] = [];
-  run.listen((each) => steps.push({ ...each, step: run.steps }));
-  for (const act of failure.acts) if (steps.at(-1)?.error === undefined) run.attempt(act);
-  const last = steps.at(-1);
-  if (last?.error === undefined || !last.event) return undefined;
-  const received = steps
-    .filter(({ node, event }) => node === last.node && event && isMessage(event))
-    .findLast((each) => each === last || !sameContent(each.before, each.after));
-  return [...new Set([received ?? last, last])].flatMap(({ step, node, event }) =>
-    node && event ? { step, node, event } : [],
-  );
 }
 
 /** Adds the violated requirement to a cause found by swapping. Of two suspect rules, the one that violates it comes first. */

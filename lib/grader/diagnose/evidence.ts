@@ -43,7 +43,7 @@ export interface ViolatedRequirement {
   /** The values that decide, and then what the node did. */
   readonly facts: readonly Fact[];
   /** If the fault may as well be in the follower's reply: the step in which it was sent. */
-  readonly otherStep?: Fact & { readonly node: NodeId };
+  readonly otherStep?: number;
 }
 
 /** Whether a violated requirement has the same facts as the failed check. The requirement is then the more precise of the two. */
@@ -72,8 +72,8 @@ interface BlamedStep {
   readonly event?: NodeEvent;
   /** Whether it crashes before it has carried out all effects of that step. */
   readonly crashes?: true;
-  /** If a later message from the same sender has arrived first: the step in which this one was sent. */
-  readonly overtakenSince?: number;
+  /** What the network has done to its message, in words. Only `describe` sets it. */
+  readonly fate?: string;
 }
 
 /** The first step that violates a requirement. Nothing is known about the code that took it. */
@@ -144,7 +144,6 @@ export interface HandledStep extends StepResult<NodeState> {
   /** The error message, if the node threw. */
   readonly error?: string;
   readonly crashes?: true;
-  readonly overtakenSince?: number;
 }
 
 /** A node starts, or restarts from its disk. */
@@ -171,22 +170,11 @@ export function replaySteps(submitted: RaftNode, run: Schedule) {
     step: (state, event) => submitted.step(state, event),
   };
   const replay = new Run(startingFrom(start, node), { nodes });
-  /** By the id of an envelope, the step that sent it. */
-  const sentIn = new Map<number, number>();
-  /** For each link, when the newest message that has arrived was sent. */
-  const newest = new Map<string, number>();
-  replay.listen(({ act, event, before, after, lost, effects = [], error, ...mail }) => {
+  replay.listen(({ act, event, before, after, lost, effects = [], error }) => {
     const number = replay.steps;
-    const { envelope, copy } = mail;
-    const sent = (envelope && sentIn.get(envelope.id)) ?? number;
-    for (const { id } of mail.sent ?? []) sentIn.set(id, number);
-    if (copy) sentIn.set(copy.id, sent);
     const latest = starts.at(-1);
     if (act.type === 'restart' && latest) starts.splice(-1, 1, { ...latest, number });
     if (!event || !before || !after) return;
-    const link = envelope && `${envelope.message.from} ${envelope.message.to}`;
-    const isOvertaken = link !== undefined && sent < (newest.get(link) ?? 0);
-    if (link && !isOvertaken) newest.set(link, sent);
     // What a node did not get done before it crashed also shows what it is like.
     const result =
       lost && error === undefined ? node.step(before, event) : { state: after, effects };
@@ -195,7 +183,6 @@ export function replaySteps(submitted: RaftNode, run: Schedule) {
       event,
       before,
       ...result,
-      ...(isOvertaken && { overtakenSince: sent }),
       ...(error !== undefined ? { error } : lost && { crashes: true }),
     });
   });

@@ -1,19 +1,29 @@
-// Lays out a diagnostic as the full text of a result, which fits on one screen. `grade`, the result formats, and TAP show it.
+// Lays out a diagnostic as the full text of a result. `grade`, the result formats, and TAP show it.
 
 import type { Diagnostic, Note, NoteKind } from '../describe/diagnostic.ts';
 import { priorities } from '../describe/diagnostic.ts';
 import { formatFact } from '../describe/sentences.ts';
+import { fitSteps, formatStep } from './steps.ts';
 
 /** What is left of 80×24 beside the name of the test, the commands that show the run, and the score. */
 const screen = { columns: 76, rows: 15 };
 
+/** The told steps have rows of their own, because nobody has to read them who understands the notes. */
+const rowsOfSteps = { withSuspect: 15, beforeRule: 6 };
+
+/** The notes that the steps lead up to. */
+const kindsAfterSteps: readonly NoteKind[] = ['evidence', 'doubt', 'rule', 'harm', 'harm run'];
+
 /** The result formats cut off a first line that is much longer. */
 const maxCharactersOfHeadline = 290;
 
-const indentedKinds: readonly NoteKind[] = ['evidence', 'other step', 'event', 'value'];
+const indentedKinds: readonly NoteKind[] = ['evidence', 'event', 'value'];
 
 /** A note that does not fit is left out whole, because half a value misleads. */
-export function renderFullText({ headline, notes }: Diagnostic, omittedKind?: NoteKind) {
+export function renderFullText(
+  { headline, notes, steps = [] }: Diagnostic,
+  omittedKind?: NoteKind,
+) {
   const shown = new Set<Note>();
   let rows = countRows(headline);
   for (const priority of priorities) {
@@ -25,9 +35,13 @@ export function renderFullText({ headline, notes }: Diagnostic, omittedKind?: No
       rows += needed;
     }
   }
-  const details = notes
-    .filter((note) => shown.has(note))
-    .map(formatNote)
+  const kept = notes.filter((note) => shown.has(note));
+  const room = rowsOfSteps[steps.some(({ isSuspect }) => isSuspect) ? 'withSuspect' : 'beforeRule'];
+  const told = fitSteps(steps, room, (step) => countRows(` ${formatStep(step)}`));
+  const place = kept.findIndex(({ kind }) => kindsAfterSteps.includes(kind));
+  const details = kept
+    .map((note, position) => formatNote(note, position + told.length))
+    .toSpliced(place < 0 ? kept.length : place, 0, ...told.map(formatStep))
     .join('\n');
   if (headline.length <= maxCharactersOfHeadline) return { verdict: headline, details };
   const start = headline.slice(0, maxCharactersOfHeadline).replace(/ \S*$/, '');

@@ -9,7 +9,7 @@ export { renderFindings } from './trace-findings.ts';
 
 /** The short form for `watch` and the workshop. Its spoilers go into the answer, which only a hint shows. */
 export function renderProblem(diagnostic: Diagnostic): Problem {
-  const { headline, liveHeadline, code, rules, hints } = diagnostic;
+  const { headline, liveHeadline, code, rules, hints, steps } = diagnostic;
   const pick = (kind: NoteKind, { spoils = false } = {}) =>
     selectNotes(diagnostic, kind).flatMap((note) => (note.spoils === spoils ? note.text : []));
   const answer = pick('summary', { spoils: true });
@@ -20,6 +20,7 @@ export function renderProblem(diagnostic: Diagnostic): Problem {
     facts: pick('summary'),
     code,
     ...(rules && { rules }),
+    ...(steps && { steps }),
     ...(hints && { hints }),
     ...(story.length > 0 && { story }),
     ...(answer.length > 0 && { answer }),

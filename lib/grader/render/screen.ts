@@ -1,8 +1,9 @@
 // Lays out a problem for a terminal, as a compiler does an error. If rows are short, prose gives way to code.
 
 import { fitted, wrap } from '../../terminal/text.ts';
-import type { Problem } from '../../exercise/problem.ts';
+import type { Problem, ToldStep } from '../../exercise/problem.ts';
 import { clean, layOutExcerpts } from './excerpts.ts';
+import { fitSteps, formatStep } from './steps.ts';
 
 interface Room {
   readonly columns: number;
@@ -18,6 +19,7 @@ const firstRows = {
   codeOfStory: 9,
   facts: 7,
   factsOfStory: 4,
+  steps: 11,
   printed: 3,
   background: 1,
 };
@@ -45,6 +47,7 @@ export function layOutProblem(
   const facts = sentences(problem.facts.slice(0, outcomeAt), columns);
   const outcome = sentences(problem.facts.slice(outcomeAt), columns);
   const { show: code, neededRows } = layOutExcerpts(problem.code, columns);
+  const steps = tell(problem.steps ?? [], columns);
   const printed = prints(problem.printed ?? [], columns);
   const background = sentences(problem.background ?? [], columns);
   const shown = new Map<Part, string[]>();
@@ -57,6 +60,10 @@ export function layOutProblem(
   grow([story]);
   grow([code], Math.min(neededRows, firstRows.code));
   grow([outcome]);
+  grow(
+    [steps],
+    tell(problem.steps?.filter(({ isSuspect }) => isSuspect) ?? [], columns)(rows).length,
+  );
   // An open hint takes its rows from the drawing and the values, because it speaks of the code.
   if (problem.story && problem.code[0] && rows >= rowsWithoutHint) {
     grow([printed], 2);
@@ -69,16 +76,21 @@ export function layOutProblem(
   // Two rows hold a heading and one printed line.
   grow([printed], 2);
   if (problem.story) grow([code], neededRows);
+  else {
+    grow([background], firstRows.background);
+    grow([code], neededRows);
+    grow([steps], firstRows.steps);
+  }
   grow([drawing]);
   grow([printed], firstRows.printed);
   grow([background], firstRows.background);
   grow([code], neededRows);
   if (problem.story) grow([facts, printed]);
   grow([code]);
-  grow([says, facts, printed, background]);
+  grow([says, facts, printed, background, steps]);
   const main = problem.story
     ? [[says, story], [drawing], [code, facts, outcome]]
-    : [[says, facts], [code]];
+    : [[says, steps, facts], [code], [drawing]];
   const blocks = [...main, [printed], [background]]
     .map((parts) => parts.flatMap(rowsOf))
     .filter((block) => block.length > 0);
@@ -104,6 +116,14 @@ function sentences(texts: readonly string[], columns: number): Part {
   const all = texts.map((text) => hanging('  ', text, columns, '    '));
   return (rows) =>
     all.reduce((kept, each) => (kept.length + each.length > rows ? kept : [...kept, ...each]), []);
+}
+
+function tell(steps: readonly ToldStep[], columns: number): Part {
+  const rowsOf = (step: ToldStep) => {
+    const line = formatStep(step);
+    return hanging(line.slice(0, 2), line.slice(2), columns, '    ');
+  };
+  return (rows) => fitSteps(steps, rows, (step) => rowsOf(step).length).flatMap(rowsOf);
 }
 
 function prints(lines: readonly string[], columns: number): Part {

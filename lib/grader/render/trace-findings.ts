@@ -37,11 +37,6 @@ function renderCause(diagnostic: Diagnostic) {
     .filter(({ length }) => length <= maxCharactersOfDetail)
     .slice(0, 4)
     .map(asSentence);
-  const parts = [
-    pick('mistake', 'doubt', 'other step'),
-    pick('rule'),
-    details,
-    pick('alternative'),
-  ];
+  const parts = [pick('mistake', 'doubt'), pick('rule'), details, pick('alternative')];
   return [{ step: event.step, title: 'This step shows the cause', says: parts.flat().join(' ') }];
 }

@@ -60,7 +60,10 @@ export interface TestResult {
   /** The shell command that opens the failing run, on the computer that graded it. */
   readonly command?: string;
   /** The command that debugs a step of the failing run. Set only when one file is graded in a terminal. */
-  readonly debug?: { readonly step: number; readonly command: string };
+  readonly debug?: DebugCommand & {
+    /** The other side of the exchange, if the fault can be there, too. */
+    readonly other?: DebugCommand;
+  };
   /** An SVG of the run that went wrong. */
   readonly picture?: string;
   /** The failing run, as the content of a trace file. */
@@ -74,6 +77,11 @@ export interface TestResult {
   readonly line?: number;
   /** How long the test took, by the wall clock. */
   readonly milliseconds: number;
+}
+
+interface DebugCommand {
+  readonly step: number;
+  readonly command: string;
 }
 
 /** The verdict on one submission. */

@@ -1,4 +1,4 @@
-// The report for people, in a terminal: every test that ran in a line, and then on one screen the main failure and the score.
+// The report for people, in a terminal: every test that ran in a line, and then the main failure and the score.
 
 import type { Style } from '../../terminal/text.ts';
 import { plainText, styled, wrap } from '../../terminal/text.ts';
@@ -138,9 +138,12 @@ export function formatReplayCommands(
   { command, debug }: TestResult,
   isTerminal: boolean,
 ): string[] {
+  const steps = debug ? [debug, debug.other ?? []].flat() : [];
   return [
     ...(command === undefined ? [] : commandLines('See this run:', command, isTerminal)),
-    ...(debug ? commandLines(`Debug step ${debug.step}:`, debug.command, isTerminal) : []),
+    ...steps
+      .toSorted((one, other) => one.step - other.step)
+      .flatMap((each) => commandLines(`Debug step ${each.step}:`, each.command, isTerminal)),
   ];
 }
 
@@ -170,12 +173,12 @@ export const quoteBehindBar = (text: string): string[] =>
 
 const columns = 80;
 
-/** A line as rows that each begin with the margin. An indented line goes on with a deeper indent. */
+/** A line as rows that each begin with the margin. An indented or marked line goes on with a deeper indent. */
 function wrapInMargin(line: string, margin: string): string[] {
-  const [indent = ''] = /^ {0,8}/.exec(line) ?? [];
+  const [indent = ''] = /^(?:▶ | {0,8})/.exec(line) ?? [];
   const width = columns - margin.length - (indent ? indent.length + 2 : 0);
-  return wrap(line.trimStart(), width).map((row, place) =>
-    `${margin}${indent}${place > 0 && indent ? '  ' : ''}${row}`.trimEnd(),
+  return wrap(line.slice(indent.length).trimStart(), width).map((row, place) =>
+    `${margin}${place > 0 && indent ? ' '.repeat(indent.length + 2) : indent}${row}`.trimEnd(),
   );
 }
 

@@ -40,8 +40,8 @@ test('a write after its reply is the cause, and no value is called wrong', { ski
   );
   t.match(
     details,
-    /receives .*\nIn our node, \S+ is the closest rule\.\n\n/,
-    'nothing is compared',
+    /\n▶ step \d+: . receives .*sends AppendEntriesReply.*writes to disk: log/,
+    'the effects are told in order',
   );
 });
 
@@ -95,7 +95,8 @@ test('writes to disk ahead of the milestone are not the cause', { skip }, async 
     ['(msg["lastLogTerm"], msg["lastLogIndex"])', '(msg["lastLogIndex"], msg["lastLogTerm"])'],
   );
   t.equal(finding?.rule, 'grant-vote');
-  t.doesNotMatch(verdict + details, /disk/);
+  t.match(details, /▶ step/);
+  t.doesNotMatch(verdict + details.replace(/^. step .*/gm, ''), /disk/);
 });
 
 test(
@@ -107,7 +108,9 @@ test(
       '',
     ]);
     t.match(verdict, /prevLogTerm \d+.*accepts it, although it has an entry of term \d+/);
-    t.doesNotMatch(verdict + details, /conflictTerm|conflictIndex|lastIndex|votesGranted|…/);
+    // The told steps have the node's own fields, whatever they are called.
+    const ours = verdict + details.replace(/^. step .*/gm, '');
+    t.doesNotMatch(ours, /conflictTerm|conflictIndex|lastIndex|votesGranted|…/);
   },
 );
 

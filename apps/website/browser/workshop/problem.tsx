@@ -1,9 +1,13 @@
-// Shows the short form of a verdict below its first sentence: the story or the facts, and the student's code with links into the editor.
+// Shows the short form of a verdict below its first sentence: the story, or the steps and the facts, and the student's code with links into the editor.
 
 import type { ComponentChildren } from 'preact';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
+import { fitSteps, formatStep } from '../../../../lib/grader/render/steps.ts';
 import { inSite } from '../platform/in-site.ts';
 import { openFile } from './earlier-work.ts';
+
+/** More would push the code out of view. */
+const maxSteps = 6;
 
 interface Props {
   readonly problem: Problem;
@@ -15,7 +19,7 @@ interface Props {
 }
 
 export function ProblemView({
-  problem: { story, facts, code, background },
+  problem: { story, steps = [], facts, code, background },
   withSteps,
   toLine,
   toCluster,
@@ -23,6 +27,13 @@ export function ProblemView({
   const values = facts.length > 0 && <p>{withSteps(facts.join('\n'))}</p>;
   return (
     <div class="details">
+      {steps.length > 0 && (
+        <ol class="told-steps">
+          {fitSteps(steps, maxSteps).map((step) => (
+            <li key={step.step}>{withSteps(formatStep(step))}</li>
+          ))}
+        </ol>
+      )}
       {story ? (
         <p class="attack-story">
           {story.join(' ')}

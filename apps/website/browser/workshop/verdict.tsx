@@ -3,7 +3,6 @@
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { hasName } from '../../../../lib/exercise/tree.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
-import { ruleNamed } from '../../../../lib/chapter/assignment.ts';
 import { chapterNumber } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import { inSite } from '../platform/in-site.ts';
@@ -85,7 +84,6 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
   const next = chapters.includes(chapter)
     ? chapters[chapters.indexOf(chapter) + 1]
     : chapters.at(-1);
-  const blamed = ruleNamed(assignment, failed?.run?.cause?.rule);
   const isPassed = isSolved || (offered !== undefined && !failed);
   // A failure with the student's earlier rules is the bigger news, and needs the room.
   const leadsOn =
@@ -141,12 +139,6 @@ function Judgment(props: Props & Extract<Verdict, { kind: 'judged' }>) {
       {lost?.loss.story.isOnlySlower && !isSmokeTest && !failed && (
         <p class="quiet">
           This only makes your node slower, so it costs no points. Fix it to solve the chapter.
-        </p>
-      )}
-      {/* A capstone has no rules of its own. */}
-      {blamed && !chapters.includes(chapter) && (
-        <p class="quiet">
-          What we call {blamed.name} is this rule: {blamed.says}
         </p>
       )}
       {failed && <FullVerdict key={failed.inFull} {...{ failed, worst }} />}

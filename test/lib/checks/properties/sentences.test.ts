@@ -139,7 +139,7 @@ test('a gap on disk that lasts only from one write to the next is said to', (t) 
   const log = { lastIncludedIndex: 4, lastIncludedTerm: 2 };
   t.equal(
     said(snapshotCoversLog, withDisk(step('B', {}, tick, write({ log }), write({ snapshot })))),
-    'On disk between two writes, where a crash may come, the log of B begins after 4, but it has no snapshot.',
+    'On disk between two writes, where a crash may come, the log of B begins after 4, but it has no snapshot on disk.',
   );
   t.end();
 });

@@ -140,7 +140,7 @@ test('a missed goal without a cause tells what stands still', (t) => {
   };
   t.deepEqual(problemOf(voting, { shortest: { ...miss, standstill } }, undefined, []), {
     says: 'Nobody leads. A is candidate.',
-    facts: ['A asks 9 times.', 'step 2: B refuses'],
+    facts: ['A asks 9 times.'],
     code: [],
   });
   t.end();

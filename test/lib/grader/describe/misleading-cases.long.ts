@@ -21,6 +21,7 @@ function read(results) {
   const lost = results.flatMap(({ attacks = [] }) => attacks).find((each) => each.problem);
   const [facts, attack] = [problem, lost?.problem].map((each) => each?.facts.join('\n'));
   return {
+    steps: problem.steps?.map(({ says }) => says).join('\n'),
     full: `${verdict}\n${details}`,
     facts,
     attack,
@@ -58,11 +59,11 @@ test('a vote with an old term is told as a wrong reply, not as a vote in that te
 
 test('a throw shows the message that led to it, also if a timer comes between', (t) => {
   for (const type of ['RequestVoteReply', 'HeartbeatTimeout']) {
-    const { full, facts } = gradeSteps((state, event) => {
+    const { full, steps } = gradeSteps((state, event) => {
       if (event.type === type) throw new Error('oops');
       return voting.node.step(state, event);
     });
-    for (const said of [full, facts]) t.match(said, /receives RequestVoteReply.*voteGranted/);
+    for (const said of [full, steps]) t.match(said, /receives RequestVoteReply/);
   }
   t.end();
 });
@@ -82,7 +83,7 @@ test('a votedFor that is left over is not blamed on a timer', async (t) => {
 
 test('a variable outside of the state is pointed out', async (t) => {
   const code = { 'grant-vote': ['!voted', `voted = true; ${grant}`] };
-  const said = await gradeVoting(code, (text) => `let voted = false;\n${text}`);
+  const { steps: _, ...said } = await gradeVoting(code, (text) => `let voted = false;\n${text}`);
   for (const each of Object.values(said)) t.match(each, /voted \(line 1\).*belongs in `me`/);
   const warns = (body: string) =>
     describeSharedVariable({

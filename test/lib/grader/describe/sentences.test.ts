@@ -1,4 +1,4 @@
-// A verdict starts with what the node did, tells the truth about the student's code, and fits on one screen.
+// A verdict starts with what the node did, tells the truth about the student's code, and stays short.
 
 import { execFileSync } from 'node:child_process';
 import test from 'tape';
@@ -10,7 +10,8 @@ import { momentsOf } from '../../../../lib/story/moment/moment.ts';
 import { turningPointsOf } from '../../../../lib/story/narrator/turning-points.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { assignPoints } from '../../../../lib/grader/report/manifest.ts';
-import { writeText } from '../../../../lib/grader/report/text.ts';
+import { formatStep } from '../../../../lib/grader/render/steps.ts';
+import { quoteBehindBar, writeText } from '../../../../lib/grader/report/text.ts';
 import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
 import { pointsFor } from '../../../../apps/grader/course/points.ts';
 import { graded } from '../../../../tools/zoo.ts';
@@ -50,7 +51,7 @@ test("a wrong condition is shown with the student's own value, and its line", (t
   );
   t.match(
     main.details,
-    /^That breaks "A leader has a majority" \(.*Candidates 2\)\.\nA candidate leads only[^]*\nThe risk: Two nodes can lead the same term\./,
+    /^That breaks "A leader has a majority" \(.*Candidates 2\)\.\nA candidate leads only[^]*\nThe run breaks a requirement without which two nodes can lead the same term\./,
   );
   t.match(
     main?.details ?? '',
@@ -61,24 +62,29 @@ test("a wrong condition is shown with the student's own value, and its line", (t
   t.end();
 });
 
-longTest('the main message fits on 80×24, and its opening is said once', (t) => {
-  for (const name of [
-    'half-elects',
-    'heartbeats-too-rare',
-    'installed-and-not-committed',
-    'plain-leader-stays',
-  ]) {
-    const { text, main } = bugNamed(name);
-    const lines = text
-      .slice(text.lastIndexOf('\n✗') + 1)
-      .trimEnd()
-      .split('\n');
-    const rows = lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / 80)), 0);
-    t.ok(rows <= 24, `${name}: ${rows} rows`);
-    t.equal(text.replace(/\n +│/g, '').split(main.verdict).length, 2);
-  }
-  t.end();
-});
+longTest(
+  'apart from its told steps, the main message fits on 80×24, and its opening is said once',
+  (t) => {
+    for (const name of [
+      'half-elects',
+      'heartbeats-too-rare',
+      'installed-and-not-committed',
+      'plain-leader-stays',
+    ]) {
+      const { text, main } = bugNamed(name);
+      const steps = (main.problem.steps ?? []).map(formatStep);
+      const lines = text
+        .slice(text.lastIndexOf('\n✗') + 1)
+        .trimEnd()
+        .split('\n');
+      const rows = lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / 80)), 0);
+      const told = main.details.split('\n').filter((line) => steps.includes(line));
+      t.ok(rows - quoteBehindBar(told.join('\n')).length <= 24, `${name}: ${rows} rows`);
+      t.equal(text.replace(/\n +│/g, '').split(main.verdict).length, 2);
+    }
+    t.end();
+  },
+);
 
 test('a missed deadline is shortened, and its run ends with what did not happen', (t) => {
   const { diagnosis, trace } = bugNamed('own-vote-not-counted');

@@ -62,7 +62,7 @@ longTest('a crash between two writes is told, and a short log is not called a wr
   );
   t.match(
     said,
-    /crashes midway\n.*snapshot, and then log; ours, log and snapshot in one write\n\nThe risk/,
+    /crashes midway\n.*snapshot, and then log; ours, log and snapshot in one write\n\nThe run breaks/,
   );
   t.end();
 });

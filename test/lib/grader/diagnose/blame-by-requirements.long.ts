@@ -28,7 +28,7 @@ function blamed(
   const { cause, shortest } = diagnose(assignment, node, verdict, () => undefined);
   const isRightStep = replaySteps(node, shortest).steps.some(
     ({ number, before, event }) =>
-      [cause?.step, cause?.line.otherStep?.step].includes(number) &&
+      [cause?.step, cause?.line.otherStep].includes(number) &&
       !sameContent(node.step(before, event), correct.step(before, event)),
   );
   return { ...cause, isRightStep };

@@ -134,8 +134,8 @@ test('a mistake in a table of followers with names of its own is shown together 
       },
     }),
   );
-  const { event, line } = causeIn('05-conflict-backoff', withFollowers(guessing));
-  t.deepEqual([line.name, line.otherStep.node], ['A committed entry is stored', event.from]);
+  const { step, line } = causeIn('05-conflict-backoff', withFollowers(guessing));
+  t.deepEqual([line.name, line.otherStep < step], ['A committed entry is stored', true]);
   t.end();
 });
 

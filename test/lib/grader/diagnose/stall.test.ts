@@ -4,6 +4,7 @@ import test from 'tape';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { assess } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
+import { recordSteps } from '../../../../lib/grader/diagnose/recorded-steps.ts';
 import { findStall } from '../../../../lib/grader/diagnose/stall.ts';
 import { describe } from '../../../../lib/grader/describe/describe.ts';
 import { renderFullText } from '../../../../lib/grader/render/render.ts';
@@ -49,6 +50,7 @@ test('a stall shows the lost message, the exchange that repeats, and the values 
   });
   const count = steps.slice(lost.step).filter(({ node }) => node === 'B').length;
   const shortest = {
+    nodes: ['A', 'B', 'C'],
     acts,
     standstill,
     harm: 'No answer.',
@@ -56,14 +58,16 @@ test('a stall shows the lost message, the exchange that repeats, and the values 
     problem: 'nothing is committed',
     plan: {},
   };
-  const { verdict, details } = renderFullText(describe(chapter, { shortest }));
+  const { verdict, details } = renderFullText(
+    describe(chapter, { shortest, steps: recordSteps(ignoresDuplicates, shortest) }),
+  );
   t.equal(
     verdict,
     `From step ${repeated.step} on, B receives AppendEntries from A ${count} times, but A's matchIndex for B stays at 0, short of 1.`,
   );
   t.match(
     details,
-    /Index 1\) from B to A is lost\n.*x=1.*replies with .*Index 0\)\n.*A's commitIndex stays at 0.*\n\nThe harm: No answer/,
+    /from B to A is lost\n.*▶[^\n]*x=1[^\n]*Index 0\) to A\n.*▶[^\n]*A receives AppendEntriesReply.*A's commitIndex stays at 0.*\n\nThe harm: No answer/s,
   );
   t.end();
 });
@@ -77,7 +81,7 @@ test('if the follower or the leader may be at fault, the verdict shows both step
   const { details } = results.find(({ isMain }) => isMain);
   t.match(
     details,
-    /Either .*\n {2}step \d+: . sends AppendEntriesReply.*\n {2}step \d+: . receives AppendEntriesReply/,
+    /▶ step (\d+): .*sends AppendEntriesReply[^]*▶ step (\d+): . receives AppendEntriesReply[^]*may be in step \1, .* step \2,/,
   );
   t.match(details, /The run is shown up to step \d+/);
   t.end();

@@ -31,7 +31,11 @@ const solution = solutionText(voting);
 const withTodo = (text: string) =>
   "import { todo } from '../../lib/exercise/todo.ts';\n" +
   text.replace('me.votedFor = request.from;', "todo('grant-vote');");
-const withoutTimer = solutionText(roles).replace('act.restartHeartbeatTimer();', '');
+/** No attack finds this mistake, because they all have three nodes. */
+const withoutTimer = solutionText(roles).replace(
+  'act.restartHeartbeatTimer();',
+  'if (me.peers.length < 3) $&',
+);
 
 const paneOf = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const textOf = async (part: Locator) => (await part.textContent()) ?? '';
@@ -117,7 +121,7 @@ stay('console.log shows its first lines', async (t, _, page) => {
   const printed = page.getByRole('group', { name: 'Console' });
   await write(page, withoutTimer.replace("me.role = 'leader';", log));
   await says(page, 'The nodes never agree on a leader');
-  t.match(await textOf(printed), /^step 1, A: now candidate \["B","C"\]\nstep \d+, /);
+  t.match(await textOf(printed), /^step 1, A: now candidate \["B","C","D".*\]\nstep \d+, /);
   t.equal(await page.locator('.mistake').count(), 0, 'it type-checks');
   const loop = `for (let i = 0; i < 1000; i++) ${log}`;
   await write(page, solutionText(roles).replace("me.role = 'leader';", loop));
@@ -195,7 +199,7 @@ visit(
     // Without rules to swap, no run of its own is known to have the same mistake.
     const plain = 'export default { init: voting.init, step: voting.step };';
     await write(page, `${solution.replace('me.votedFor = request.from;', '')}\n${plain}`);
-    await says(page, 'grant-vote is the closest rule');
+    await says(page, '▶ step');
     await verdictOf(page).getByText('The full verdict').click();
     const harm = verdictOf(page).getByRole('link', { name: 'See the harm in another faulty node' });
     const address = new URL((await harm.getAttribute('href')) ?? '', page.url());

@@ -1,0 +1,48 @@
+// Records the steps of a failing run, follows its messages from sender to receiver, and names the steps that may be at fault.
+
+import { startingFrom } from '../../chapter/start.ts';
+import { Run } from '../../cluster/run.ts';
+import type { Step } from '../../cluster/step.ts';
+import type { RaftNode } from '../../node/contract.ts';
+import type { Schedule } from '../../search/shorten.ts';
+import type { Failure } from '../judge/verdict.ts';
+import type { Cause } from './evidence.ts';
+
+export interface RecordedStep extends Step {
+  /** The step's number in the run, from 1. */
+  readonly number: number;
+  /** The step that sent the message which this one delivers, drops, or duplicates. */
+  readonly sentIn: number | undefined;
+}
+
+/** Replays a run up to its end, or its first exception. */
+export function recordSteps(node: RaftNode, { nodes, start, acts }: Schedule): RecordedStep[] {
+  const run = new Run(startingFrom(start, node), { nodes });
+  const steps: RecordedStep[] = [];
+  const senders = new Map<object | undefined, number>();
+  run.listen((step) => {
+    steps.push({ ...step, number: run.steps, sentIn: senders.get(step.envelope?.message) });
+    for (const { message } of step.sent ?? []) senders.set(message, run.steps);
+  });
+  for (const act of acts) if (steps.at(-1)?.error === undefined) run.attempt(act);
+  return steps;
+}
+
+/** The step in which the sender of a request receives the reply to it. */
+export const findReceiptOfReply = (steps: readonly RecordedStep[], request: RecordedStep) =>
+  steps.find(
+    ({ node, sentIn }) =>
+      node !== undefined && node === request.envelope?.message.from && sentIn === request.number,
+  );
+
+/** The numbers of the steps that may be at fault, the likelier one first. Two steps are the two sides of one exchange. */
+export function findSuspects(
+  steps: readonly RecordedStep[],
+  failure: Failure,
+  cause: Cause | undefined,
+): number[] {
+  if (cause) return [cause.step, cause.isInSubmission ? [] : (cause.line?.otherStep ?? [])].flat();
+  if (failure.kind !== 'miss') return [failure.violation.later.step];
+  const request = steps.find(({ number }) => number === failure.standstill?.facts.at(-1)?.step);
+  return request ? [request.number, findReceiptOfReply(steps, request)?.number ?? []].flat() : [];
+}
