@@ -5,7 +5,7 @@
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { reaches, keeps } = underTest(1);
+const { reaches, keeps, survives } = underTest(1);
 
 // The leader crashes, and so does the next one. Each time, the others soon follow a new leader, which stays. (§5.2)
 // Its code is in lib/trials/liveness/elections.ts.
@@ -35,4 +35,44 @@ test("Paper: A node follows the leader", async (t) => {
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A new leader speaks up", async (t) => {
   keeps(t, 'A new leader speaks up');
+});
+
+// It tests the rule start-election. Its script is listed in chapters/01-roles/teaching/attacks.ts.
+test("Attack: a cluster without a leader", async (t) => {
+  survives(t, "a cluster without a leader");
+});
+
+// It tests the rule become-leader. Its script is listed in chapters/01-roles/teaching/attacks.ts.
+test("Attack: a leader that nobody knows of", async (t) => {
+  survives(t, "a leader that nobody knows of");
+});
+
+// It tests the rule become-leader. Its script is listed in chapters/01-roles/teaching/attacks.ts.
+test("Attack: the wait for the second heartbeat", async (t) => {
+  survives(t, "the wait for the second heartbeat");
+});
+
+// It tests the rule become-leader. Its script is listed in chapters/01-roles/teaching/attacks.ts.
+test("Attack: an event at a follower", async (t) => {
+  survives(t, "an event at a follower");
+});
+
+// It tests the rule send-heartbeats. Its script is listed in chapters/01-roles/teaching/attacks.ts.
+test("Attack: followers that wait for heartbeats", async (t) => {
+  survives(t, "followers that wait for heartbeats");
+});
+
+// It tests the rule send-heartbeats. Its script is listed in chapters/01-roles/teaching/attacks.ts.
+test("Attack: a timer that is left over", async (t) => {
+  survives(t, "a timer that is left over");
+});
+
+// It tests the rule follow-leader. Its script is listed in chapters/01-roles/teaching/attacks.ts.
+test("Attack: an election timer that keeps counting", async (t) => {
+  survives(t, "an election timer that keeps counting");
+});
+
+// It tests the rule follow-leader. Its script is listed in chapters/01-roles/teaching/attacks.ts.
+test("Attack: two leaders that hear each other", async (t) => {
+  survives(t, "two leaders that hear each other");
 });

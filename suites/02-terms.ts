@@ -5,7 +5,7 @@
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { reaches, keeps } = underTest(2);
+const { reaches, keeps, survives } = underTest(2);
 
 // A leader is cut off, and the others elect one in a newer term. When the old one comes back, it is the one that steps down. (§5.1)
 // Its code is in lib/trials/liveness/elections.ts.
@@ -89,4 +89,54 @@ test("Paper: A leader of an older term changes nothing", async (t) => {
 // Its code is in lib/checks/properties/pre-vote.ts.
 test("Paper: A node in an older term is told the newer one", async (t) => {
   keeps(t, 'A node in an older term is told the newer one');
+});
+
+// It tests the rule adopt-newer-term. Its script is listed in chapters/02-terms/teaching/attacks.ts.
+test("Attack: a node that has missed a term", async (t) => {
+  survives(t, "a node that has missed a term");
+});
+
+// It tests the rule adopt-newer-term. Its script is listed in chapters/02-terms/teaching/attacks.ts.
+test("Attack: a leader that has been replaced", async (t) => {
+  survives(t, "a leader that has been replaced");
+});
+
+// It tests the rule adopt-newer-term. Its script is listed in chapters/02-terms/teaching/attacks.ts.
+test("Attack: a timer that ran out long ago", async (t) => {
+  survives(t, "a timer that ran out long ago");
+});
+
+// It tests the rule adopt-newer-term. Its script is listed in chapters/02-terms/teaching/attacks.ts.
+test("Attack: a message from an older term", async (t) => {
+  survives(t, "a message from an older term");
+});
+
+// It tests the rule adopt-newer-term. Its script is listed in chapters/02-terms/teaching/attacks.ts.
+test("Attack: a reply from the leader's own term", async (t) => {
+  survives(t, "a reply from the leader's own term");
+});
+
+// It tests the rule refuse-stale-leader. Its script is listed in chapters/02-terms/teaching/attacks.ts.
+test("Attack: an old leader that has not heard the news", async (t) => {
+  survives(t, "an old leader that has not heard the news");
+});
+
+// It tests the rule refuse-stale-leader. Its script is listed in chapters/02-terms/teaching/attacks.ts.
+test("Attack: a heartbeat from the current leader", async (t) => {
+  survives(t, "a heartbeat from the current leader");
+});
+
+// It tests the rule start-election. Its script is listed in chapters/02-terms/teaching/attacks.ts.
+test("Attack: a second election", async (t) => {
+  survives(t, "a second election");
+});
+
+// It tests the rule become-leader. Its script is listed in chapters/02-terms/teaching/attacks.ts.
+test("Attack: the first heartbeat of a new term", async (t) => {
+  survives(t, "the first heartbeat of a new term");
+});
+
+// It tests the rule send-heartbeats. Its script is listed in chapters/02-terms/teaching/attacks.ts.
+test("Attack: a later heartbeat", async (t) => {
+  survives(t, "a later heartbeat");
 });

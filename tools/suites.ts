@@ -48,7 +48,7 @@ function suiteOf(
       `// Run it on a submission with: npx raft-notebook test ${number} FILE\n` +
       '// Or set SUBMISSION=FILE, and run this file with tsx. Without a submission, it tests our solution.',
     "import test from 'tape';\nimport { underTest } from 'raft-notebook';",
-    `const { reaches, keeps${attacks.length > 0 ? ', survives' : ''} } = underTest(${number});`,
+    `const { reaches, keeps, survives } = underTest(${number});`,
     ...rubric.goals.map((goal) => test(`Goal: ${goal.title}`, goal, tapeCodeForGoal(goal))),
     ...checks.map((check) =>
       test(

@@ -184,8 +184,8 @@ test('an exercise has the note on each of its rules, and a task has its own inst
   t.end();
 });
 
-test('from chapter 3 on, each rule to write has an attack, and no other rule has one', (t) => {
-  for (const chapter of chapters.slice(2)) {
+test('each rule to write has an attack, and no other rule has one', (t) => {
+  for (const chapter of chapters) {
     const attacked = new Set(chapter.attacks.map(({ rule }) => rule));
     t.deepEqual([...attacked], gapNames(chapter), chapter.name);
   }

@@ -4,6 +4,7 @@ import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { roles } from '../roles.ts';
 import { challenges } from '../scenarios/challenges.ts';
+import { attacks } from './attacks.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
 import { scenarios } from '../scenarios/index.ts';
@@ -21,4 +22,5 @@ export const chapter: Chapter = {
   scenarios,
   challenges,
   hints,
+  attacks,
 };

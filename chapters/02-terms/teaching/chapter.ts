@@ -4,6 +4,7 @@ import { termsNeverDecrease } from '../../../lib/checks/properties/election.ts';
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { challenges } from '../scenarios/challenges.ts';
+import { attacks } from './attacks.ts';
 import { hints } from './hints.ts';
 import { rubric } from './rubric.ts';
 import { scenarios } from '../scenarios/index.ts';
@@ -22,4 +23,5 @@ export const chapter: Chapter = {
   scenarios,
   challenges,
   hints,
+  attacks,
 };

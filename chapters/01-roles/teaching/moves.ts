@@ -1,0 +1,119 @@
+// The moves and checks that the attacks of chapters 1 and 2 share. Both exercises ask for become-leader and send-heartbeats.
+
+import { deliverNewest, leads } from '../../../lib/chapter/attack-moves.ts';
+import { beaten, failsJob } from '../../../lib/chapter/attack.ts';
+import { messagesIn, resetsElectionTimer } from '../../../lib/checks/effects.ts';
+import type { Run } from '../../../lib/cluster/run.ts';
+import type { Step } from '../../../lib/cluster/step.ts';
+import type { NodeId, TimerName } from '../../../lib/node/contract.ts';
+
+export const isRunning = (run: Run, id: NodeId, timer: TimerName): boolean =>
+  run.cluster.timerDue(id, timer) !== undefined;
+
+export const restartsTimer = ({ effects }: Step): boolean => resetsElectionTimer(effects);
+
+export const sendsHeartbeat = ({ effects }: Step): boolean =>
+  messagesIn(effects).some(({ type }) => type === 'AppendEntries');
+
+/** The other nodes to which this step sends nothing. */
+export const missedBy = (run: Run, { node, effects }: Step): NodeId[] =>
+  run.cluster.nodes.filter((id) => id !== node && !messagesIn(effects).some(({ to }) => to === id));
+
+/**
+ * A node's election timer runs out. Returns the step in which it takes the lead, or else that timeout. A correct candidate may
+ * first ask the others, or wait for a timer.
+ */
+export function timeOutAndWait(run: Run, id: NodeId): Step {
+  const steps: Step[] = [];
+  run.listen((step) => steps.push(step));
+  const timeout = run.timeout(id);
+  const isWaiting = () => !leads(run, id) && run.stateOf(id).role !== 'follower';
+  if (!leads(run, id) && missedBy(run, timeout).length === 0) run.settle();
+  for (const timer of ['heartbeat', 'election'] as const)
+    if (isWaiting() && isRunning(run, id, timer)) run.timeout(id, timer);
+  return steps.find(({ node, after }) => node === id && after?.role === 'leader') ?? timeout;
+}
+
+/** A node takes the lead, and its heartbeat reaches these nodes. Failing to lead is not the fault of the attacked rule, so it has no story. */
+export function takeOver(run: Run, id: NodeId, ...followers: NodeId[]): void {
+  timeOutAndWait(run, id);
+  if (!leads(run, id)) throw new Error(`${id} does not take the lead`);
+  for (const follower of followers) deliverNewest(run, 'AppendEntries', id, follower);
+}
+
+/** The ordinary job of become-leader. Returns the step in which the node takes the lead. */
+export function expectLeader(run: Run, id: NodeId): Step {
+  const timeout = run.steps + 1;
+  const step = timeOutAndWait(run, id);
+  if (!leads(run, id))
+    failsJob({
+      network: `${id} hears from no leader, so its election timer runs out.`,
+      node: `Your ${id} ends up as a ${run.stateOf(id).role}.`,
+      risk: 'If every node does that, the cluster has no leader.',
+      step: timeout,
+      hints: [
+        `start-election has just made ${id} a candidate. Does this rule fire for it, and which role does \`then\` give it?`,
+        'In this chapter, a candidate asks nobody. It becomes leader right away.',
+        "The rule fires if `me.role === 'candidate'`. In `then`, set `me.role = 'leader'`.",
+      ],
+    });
+  return step;
+}
+
+/** `heartbeat` is the chapter's message as code, for the last hint. */
+export function expectAnnouncement(run: Run, step: Step, heartbeat: string): void {
+  const missed = missedBy(run, step);
+  if (missed.length > 0)
+    beaten({
+      network: `${step.node} takes the lead, while the others' election timers keep counting down.`,
+      node: `Your ${step.node} sends nothing to ${missed.join(' or ')}.`,
+      risk: 'A node that has not heard of the new leader may take over, too.',
+      hints: [
+        'How do the other nodes find out that this one leads?',
+        'A new leader sends a heartbeat to every other node at once, before another election timer runs out (§5.2).',
+        `In \`then\`, call \`act.broadcast(${heartbeat})\`.`,
+      ],
+    });
+}
+
+export function expectFirstTimer(run: Run, id: NodeId): void {
+  if (!isRunning(run, id, 'heartbeat'))
+    beaten({
+      network: `${id} takes the lead, and from now on the others expect heartbeats.`,
+      node: `Your ${id} has no timer running that would make it send the next one.`,
+      risk: 'So its followers will think that it is gone.',
+      hints: [
+        'A node does nothing until an event happens. Which event makes a leader send its next heartbeat?',
+        'send-heartbeats fires when the heartbeat timer runs out. A new leader has to start that timer.',
+        'In `then`, call `act.restartHeartbeatTimer()`.',
+      ],
+    });
+}
+
+/** The job of send-heartbeats. */
+export function expectHeartbeats(run: Run, id: NodeId, heartbeat: string): void {
+  const missed = missedBy(run, run.timeout(id, 'heartbeat'));
+  const network = `${id} leads, and its heartbeat timer runs out.`;
+  if (missed.length > 0)
+    beaten({
+      network,
+      node: `Your ${id} sends nothing to ${missed.join(' or ')}.`,
+      risk: 'A follower that hears nothing will take over.',
+      hints: [
+        `${id} is the leader. Does the rule fire for it, and what does \`then\` send to whom?`,
+        'A leader keeps sending heartbeats to every other node, so that no election timer runs out (§5.2).',
+        `The rule fires if \`me.role === 'leader'\`. In \`then\`, call \`act.broadcast(${heartbeat})\`.`,
+      ],
+    });
+  if (leads(run, id) && !isRunning(run, id, 'heartbeat'))
+    beaten({
+      network,
+      node: `Your ${id} sends this round of heartbeats, but no timer will make it send the next.`,
+      risk: 'So its followers will think that it is gone.',
+      hints: [
+        'How often does a timer run out after it was started once?',
+        'A timer runs out only once, so each round of heartbeats has to schedule the next.',
+        'In `then`, call `act.restartHeartbeatTimer()`.',
+      ],
+    });
+}

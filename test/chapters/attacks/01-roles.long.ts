@@ -1,0 +1,23 @@
+// The attacks of chapter 1.
+
+import { chapter } from '../../../chapters/01-roles/teaching/chapter.ts';
+import { checkAttacks, slipsOf } from './check-attacks.ts';
+import { student } from './students/01-roles.ts';
+
+const slip = slipsOf(student);
+
+checkAttacks(chapter, student, [
+  [slip('start-election', '!==', '==='), 'a cluster without a leader', /ends up as a follower/],
+  [slip('become-leader', "me.role = 'leader'", ''), 'a leader that nobody knows of', /a candidate/],
+  [
+    slip('send-heartbeats', 'HeartbeatTimer', 'ElectionTimer'),
+    'followers that wait for heartbeats',
+    /no timer will make it send the next/,
+    /How often does a timer run out/,
+  ],
+  [
+    slip('follow-leader', "'follower'", "'candidate'"),
+    'an election timer that keeps counting',
+    /ends up as a candidate/,
+  ],
+]);

@@ -1,0 +1,44 @@
+// The obvious rules of chapter 1, and the repair that each attack teaches.
+
+import type { Student } from '../student.ts';
+
+const broadcast = "act.broadcast({ type: 'AppendEntries' })";
+
+const lines = (...statements: (string | false)[]) => statements.filter(Boolean).join(';\n    ');
+
+export const student: Student = (knows) => ({
+  'start-election': [
+    "me.role !== 'leader'",
+    lines(
+      `me.role = '${knows('a cluster without a leader') ? 'candidate' : 'leader'}'`,
+      'act.restartElectionTimer()',
+    ),
+  ],
+  'become-leader': [
+    knows('an event at a follower') ? "me.role === 'candidate'" : "me.role !== 'leader'",
+    lines(
+      "me.role = 'leader'",
+      knows('a leader that nobody knows of')
+        ? broadcast
+        : "act.send(me.peers[0], { type: 'AppendEntries' })",
+      knows('the wait for the second heartbeat') && 'act.restartHeartbeatTimer()',
+    ),
+  ],
+  'send-heartbeats': [
+    knows('a timer that is left over') ? "me.role === 'leader'" : 'true',
+    lines(
+      knows('followers that wait for heartbeats')
+        ? broadcast
+        : "act.send(me.peers[0], { type: 'AppendEntries' })",
+      'act.restartHeartbeatTimer()',
+    ),
+  ],
+  'follow-leader': [
+    lines(
+      knows('two leaders that hear each other') && "me.role = 'follower'",
+      knows('an election timer that keeps counting')
+        ? 'act.restartElectionTimer()'
+        : 'act.restartHeartbeatTimer()',
+    ),
+  ],
+});
