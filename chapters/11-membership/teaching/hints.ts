@@ -79,8 +79,8 @@ export const hints: Hints = {
     "Ours fires if me.role === 'leader' && me.configuration.length > 1 && me.log.termAt(me.commitIndex) === me.currentTerm && latestConfiguration(me).index <= me.commitIndex && me.transfer === null. The action is appendConfiguration(me, me.configuration.slice(-1), act).",
   ],
   resign: [
-    'A leader has removed itself. How long does the cluster still need it?',
-    'It leads until its removal is committed. See isVoter, and the index from latestConfiguration(me).',
+    'Which configuration tells a leader whether it was removed? And how long does the cluster still need it then?',
+    'A node goes by its latest configuration, committed or not (§6). A leader that is no voter in it leads until it is committed. See isVoter, and the index from latestConfiguration(me).',
     "It steps down if me.role === 'leader' && !isVoter(me.configuration, me.id) && latestConfiguration(me).index <= me.commitIndex. The action: me.role = 'follower'; stopLeading(me);",
   ],
   'start-pre-vote': [

@@ -1,12 +1,12 @@
 // Checks that followers are passive: only a leader's RPCs extend or truncate a follower's log, or advance its commitIndex.
 
-import type { NodeId } from '../../node/contract.ts';
+import type { NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import type { Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { lastSnapshotIndex } from '../committed.ts';
 import { messagesIn } from '../effects.ts';
-import type { Watch } from '../property.ts';
+import type { NodeStep, Watch } from '../property.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { hasResigned, isFromLeader, termOf } from '../steps.ts';
 
@@ -98,6 +98,18 @@ export const onlyLeadersCreateEntries = everyStep({
   }),
 });
 
+/**
+ * For a node that sends what only a leader sends: says so if it has won and stepped down within this step. No state shows it as
+ * the leader then, so to call it a follower, or to say that it was not elected, would hide what has happened.
+ */
+function sayBriefLead(before: NodeState | undefined, state: NodeState, event: NodeStep['event']) {
+  const { id, role, configuration } = state;
+  const isCounting = before?.role === 'candidate' && event?.type === 'RequestVoteReply';
+  if (!isCounting || role !== 'follower' || termOf(before) !== termOf(state)) return undefined;
+  const although = configuration?.flat().includes(id) ? ', although it is a voter' : '';
+  return `${id} takes the lead in term ${termOf(state)} and steps down in the same step${although}`;
+}
+
 /** Invariant: only the elected leader of a term sends entries in that term. A follower can't verify who was elected. */
 export const entriesComeFromLeaders = everyStep({
   name: 'Entries come from the leader of their term',
@@ -105,7 +117,7 @@ export const entriesComeFromLeaders = everyStep({
   says: 'A node sends entries only in a term in which it was elected.',
   watch() {
     const leaders = new Set<string>();
-    return ({ node, state: after, lost: state = after, effects }, before) => {
+    return ({ node, state: after, lost: state = after, event, effects }, before) => {
       const term = termOf(state);
       const hasLed = state.role === 'leader' || (before && hasResigned(before.state, state));
       if (hasLed) leaders.add(`${node} ${term}`);
@@ -117,7 +129,9 @@ export const entriesComeFromLeaders = everyStep({
           Object.values(message).some((value) => Array.isArray(value) && value.length > 0),
       );
       if (!request) return undefined;
-      return [`${node} was not elected in term ${term}`, `${node} sends entries to ${request.to}`];
+      const saysRole =
+        sayBriefLead(before.state, state, event) ?? `${node} was not elected in term ${term}`;
+      return [saysRole, `${node} sends entries to ${request.to}`];
     };
   },
 });
@@ -133,7 +147,8 @@ export const onlyLeadersReplicate = everyStep({
       ({ type }) => type === 'AppendEntries' || type === 'InstallSnapshot',
     );
     if (!request || (before && hasResigned(before.state, state))) return undefined;
-    const saysRole = `${node} is ${role} in term ${currentTerm}`;
+    const saysRole =
+      sayBriefLead(before?.state, state, event) ?? `${node} is ${role} in term ${currentTerm}`;
     return [saysRole, `${node} sends ${request.type} to ${request.to}`];
   },
 });

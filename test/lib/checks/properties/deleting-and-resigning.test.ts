@@ -2,7 +2,11 @@
 
 import test from 'tape';
 import { createChecker } from '../../../../lib/checks/checker.ts';
-import { onlyConflictsTruncate } from '../../../../lib/checks/properties/follower.ts';
+import {
+  entriesComeFromLeaders,
+  onlyConflictsTruncate,
+  onlyLeadersReplicate,
+} from '../../../../lib/checks/properties/follower.ts';
 import {
   commitNeedsMajority,
   commitNeedsOwnTerm,
@@ -11,6 +15,7 @@ import { leaderCompleteness } from '../../../../lib/checks/properties/log.ts';
 import { commitNeedsJointQuorum } from '../../../../lib/checks/properties/membership.ts';
 import { committedIsOnDisk } from '../../../../lib/checks/properties/persistence.ts';
 import { Log } from '../../../../lib/node/log.ts';
+import { entries, send, step, violationIn } from '../written-steps.ts';
 
 const logWith = (...terms: number[]) =>
   Log.of(terms.map((term) => ({ term, command: `x=${term}` })));
@@ -78,5 +83,22 @@ test('the checks of commits see a leader that resigns in the same step', (t) => 
     [],
     "a newer leader's commit is not its own",
   );
+  t.end();
+});
+
+test('a voter that wins and resigns in one step is told so, and is not called a mere follower', (t) => {
+  const request = send({ type: 'AppendEntries', from: 'A', to: 'B', entries: entries(2) });
+  const vote = { type: 'RequestVoteReply', from: 'B', to: 'A', term: 2, voteGranted: true };
+  const voter = { votedFor: 'A', configuration: [['A', 'B', 'C']] };
+  for (const property of [entriesComeFromLeaders, onlyLeadersReplicate]) {
+    const toldOf = (role: string) =>
+      violationIn(property, step('A', { ...voter, role }), step('A', voter, vote, request)).earlier
+        .says;
+    t.equal(
+      toldOf('candidate'),
+      'A takes the lead in term 2 and steps down in the same step, although it is a voter',
+    );
+    t.match(toldOf('follower'), /was not elected|is follower/);
+  }
   t.end();
 });
