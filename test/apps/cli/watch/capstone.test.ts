@@ -1,0 +1,35 @@
+// What `watch` makes of the results of a capstone.
+
+import { join } from 'node:path';
+import test from 'tape';
+import { watchedCapstone } from '../../../../apps/cli/watch/capstone.ts';
+import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
+import { passingResult } from '../../../../lib/grader/report/results.ts';
+import { testsOf } from '../../../../lib/grader/score/score.ts';
+import { textOf } from '../../../../lib/root.ts';
+import { holding } from '../../grader/handed-in.ts';
+
+/** The answer, if the type checker returns `types`, and every result has `changes`. */
+async function answerIf(types, changes = {}) {
+  const run = async ({ kind, chapter }) => {
+    if (kind === 'types') return types;
+    const stage = milestones.find(({ name }) => name === chapter);
+    return {
+      results: testsOf(stage).map((each) => ({ ...passingResult(stage, each), ...changes })),
+    };
+  };
+  const file = join(holding({ 'raft.ts': textOf('test/plain/figure-2.ts') }), 'raft.ts');
+  return (await watchedCapstone(file, {}, { run })).check({});
+}
+
+test('the first hint is about the failure, and does not repeat the task', async (t) => {
+  const problem = { says: 'Two leaders.', facts: [], code: [], answer: ['Vote once.'] };
+  const { hints } = await answerIf({ mistakes: [] }, { status: 'failed', isMain: true, problem });
+  t.equal(hints[0].text, 'Vote once.');
+});
+
+test('a crash of the type checker takes back "solved", but not the exit code', async (t) => {
+  const [checked, crashed] = [await answerIf({ mistakes: [] }), await answerIf({ failed: 'ours' })];
+  t.deepEqual([checked.kind, checked.passes], ['solved', true]);
+  t.deepEqual([crashed.kind, crashed.passes], ['wrong', true]);
+});
