@@ -20,6 +20,7 @@ export function tellRun({
   cause,
   steps = [],
 }: Pick<Diagnosis, 'shortest' | 'cause' | 'steps'>): ToldStep[] {
+  if (steps.length === 0) return [];
   const byNumber = new Map<number | undefined, RecordedStep>(
     steps.map((step) => [step.number, step]),
   );

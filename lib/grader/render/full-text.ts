@@ -12,7 +12,14 @@ const screen = { columns: 76, rows: 15 };
 const rowsOfSteps = { withSuspect: 15, beforeRule: 6 };
 
 /** The notes that the steps lead up to. */
-const kindsAfterSteps: readonly NoteKind[] = ['evidence', 'doubt', 'rule', 'harm', 'harm run'];
+const kindsAfterSteps: readonly NoteKind[] = [
+  'evidence',
+  'doubt',
+  'event',
+  'value',
+  'harm',
+  'harm run',
+];
 
 /** The result formats cut off a first line that is much longer. */
 const maxCharactersOfHeadline = 290;

@@ -1,6 +1,7 @@
 // A failure is told by the recorded steps that led to it. Each node is a correct one with one mistake.
 
 import test from 'tape';
+import { writeSteps } from '../../../../apps/grader/debug/write-steps.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { describe } from '../../../../lib/grader/describe/describe.ts';
@@ -10,9 +11,10 @@ import { recordSteps } from '../../../../lib/grader/diagnose/recorded-steps.ts';
 import { renderFullText, renderProblem } from '../../../../lib/grader/render/render.ts';
 import { layOutProblem } from '../../../../lib/grader/render/screen.ts';
 import { formatStep } from '../../../../lib/grader/render/steps.ts';
-import { quoteBehindBar } from '../../../../lib/grader/report/text.ts';
+import { formatReplayCommands, quoteBehindBar } from '../../../../lib/grader/report/text.ts';
 import { plainText } from '../../../../lib/terminal/text.ts';
 import { describeStep } from '../../../../lib/trace/describe.ts';
+import { holding } from '../../../apps/grader/handed-in.ts';
 import figure2 from '../../../plain/figure-2.ts';
 import { chapterNamed } from '../../../support.ts';
 
@@ -151,6 +153,16 @@ test('a stall shows the request, the reply, and the step that receives it', (t) 
     );
   }
   t.ok(screen.length <= 21 && screen.every(({ length }) => length <= 80));
+  t.end();
+});
+
+test('if the fault can be in either of two steps, each has a command to debug it', (t) => {
+  const requests = new Map([3, 5].map((step) => [step, '{}']));
+  const runs = { folder: holding({}), program: 'raft.py' };
+  t.match(
+    formatReplayCommands(writeSteps(requests, runs, 'elect', [5, 3]), false).join('\n'),
+    /^Debug step 3: .*3\.json'?\nDebug step 5: .*5\.json'?$/,
+  );
   t.end();
 });
 

@@ -11,7 +11,7 @@ test('a check about disks gets disks in its picture, however it is worded', (t) 
     const fact = { step: 1, says: 'A replies' };
     const violation = { property: property.name, earlier: fact, later: fact };
     const check = { stake: 'unsafe', property: { ...property, says } };
-    const shortest = { violation, check, plan: {} };
+    const shortest = { violation, check, plan: {}, harm: '' };
     return renderFindings(describe(chapterNamed('08-persistence'), { shortest }), 1).shows;
   };
   const { restartsAsFollower, ...aboutDisks } = persistence;

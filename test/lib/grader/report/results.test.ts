@@ -48,7 +48,7 @@ test('a result fails if the policy has something against it, and names what was 
       names.map((name) => (failed.includes(name) ? 'failed' : 'passed')),
     );
     const last = results.findLast(fails);
-    if (last) t.ok(`${last.verdict} ${last.details}`.includes(named), named);
+    if (last) t.match(`${last.verdict} ${last.details}`, RegExp(named, 'i'));
   }
   t.end();
 });
