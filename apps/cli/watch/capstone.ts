@@ -5,7 +5,6 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { isFlawless, isReached, nextOf } from '../../../chapters/capstone/teaching/reached.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
-import type { Report } from '../../../lib/grader/report/report.ts';
 import {
   formatScore,
   mainFailureOf,
