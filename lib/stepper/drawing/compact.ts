@@ -41,12 +41,14 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
   const logs =
     rows.length > 0 ? drawLogs(scene, rows, tallies, Math.floor(logsShare * width)) : undefined;
   const pointer = (id: NodeId) => (id === atFault.happened?.node ? styled('accent', '▶') : ' ');
+  const terms = states.map(({ currentTerm }) => ` ${inTermColor(currentTerm, `${currentTerm}`)}`);
+  const hasTerms = states.some(({ currentTerm }) => currentTerm !== undefined);
   const [heading = '', ...starts] = sideBySide([
     [
       `  after step ${trace.steps.length}`,
       ...states.map((state) => `${pointer(state.id)} ${nameOf(state, scene)}`),
     ],
-    [' term', ...states.map(({ currentTerm }) => ` ${inTermColor(currentTerm, `${currentTerm}`)}`)],
+    ...(hasTerms ? [[' term', ...terms]] : []),
     [logs?.indexes ?? '', ...states.map(({ id }) => logs?.byNode.get(id)?.log ?? '')],
   ]);
   const counter = states.find(({ id, role }) => id === atFault.happened?.node && role === 'leader');
@@ -93,8 +95,12 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
       (line, each) => (widthOf(line + each) <= width ? `${line}${each}  ` : line),
       start,
     );
-  const hasMarkedNode = world.nodes.some((id) => !world.down.has(id) && isMarked(scene, id));
-  const ofNodes = hasMarkedNode ? ['(! breaks a guarantee)'] : [];
+  const marked = states.filter(({ id }) => !world.down.has(id) && isMarked(scene, id));
+  // Nodes that don't vote never promised a single leader.
+  const areRivals =
+    marked.length > 1 && marked.every((state) => state.role === 'leader' && !('votedFor' in state));
+  const ofNodes =
+    marked.length > 0 ? [areRivals ? '(! split brain)' : '(! breaks a guarantee)'] : [];
   const legend = [...ofNodes, ...(logs?.legend ?? [])];
   const symbols = [...ofNodes, ...(logs?.symbols ?? [])];
   // Nobody can guess a symbol, so those come first, and get a row of their own if necessary.

@@ -1,7 +1,9 @@
 // The attacks of chapter 1.
 
+import test from 'tape';
 import { chapter } from '../../../chapters/01-roles/teaching/chapter.ts';
 import { checkAttacks, slipsOf } from './check-attacks.ts';
+import { screenAfter } from './screens.ts';
 import { student } from './students/01-roles.ts';
 
 const slip = slipsOf(student);
@@ -21,3 +23,12 @@ checkAttacks(chapter, student, [
     /ends up as a candidate/,
   ],
 ]);
+
+test('no screen speaks of terms or guarantees, which this chapter does not have', async (t) => {
+  for (const place of chapter.attacks.keys()) {
+    const { screen } = await screenAfter(chapter, student, place, { hasOthersRight: true });
+    if (process.env.SHOW_STORIES) console.log(screen.replace(/^/gm, '# '));
+    t.match(screen, /after step \d/);
+    t.doesNotMatch(screen, /\bterm|undefined|guarantee/i);
+  }
+});
