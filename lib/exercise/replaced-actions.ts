@@ -14,7 +14,8 @@ const isAmong = (parts: readonly Excerpt[], { file, line }: Excerpt) =>
 export const findReplacedActions = (rule: RuleSource, later: RuleSource | undefined): Excerpt[] =>
   actionsOf(rule).filter((action) => !later || !isAmong(actionsOf(later), action));
 
-const findGuardLine = ({ line, lines }: Excerpt, { text }: Module) =>
+/** The line of the first `if` in an action. */
+export const findGuardLine = ({ line, lines }: Excerpt, { text }: Module): number | undefined =>
   flattenTree(parseTree(text))
     .filter(({ kind }) => kind === 'IfStatement')
     .map(({ start }) => lineAt(start, text))

@@ -91,7 +91,8 @@ export interface Declaration extends Excerpt {
   readonly isExported: boolean;
 }
 
-const isRuleCall = (syntax: Syntax) => ['rule', 'refine'].includes(calleeOf(syntax) ?? '');
+export const isRuleCall = (syntax: Syntax): boolean =>
+  ['rule', 'refine'].includes(calleeOf(syntax) ?? '');
 
 /** Whether a text makes rules, also if it has other names for `rule` and `refine`. */
 export const usesRules = (text: string): boolean =>

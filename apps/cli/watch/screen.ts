@@ -89,20 +89,20 @@ export function screenOf(answer: Answer, view: View, { columns, rows }: Size) {
   return { lines: lines.map((line) => fitted(line, columns)), maxScroll };
 }
 
-/** The room that a problem has on a screen of 80 by 24. */
-const usualRoom = { columns: 80, rows: 21 };
+/** Text can scroll, so no code is cut. */
+const roomOfText = { columns: 80, rows: Infinity };
 
 /** The problem comes last, where it cannot scroll away. There is no key for a hint, so nothing is held back. */
 export function answerText(answer: Answer, hasColors: boolean): string {
   const { tests, commands = [] } = answer;
-  const head = headLines(answer, usualRoom.columns).filter(Boolean);
+  const head = headLines(answer, roomOfText.columns).filter(Boolean);
   const heldBack = (answer.problem?.answer ?? []).flatMap((each) =>
-    beside('  ', plainText(each), usualRoom.columns),
+    beside('  ', plainText(each), roomOfText.columns),
   );
   return [
     tests?.trimEnd().split('\n') ?? [],
     head,
-    problemLines(answer, usualRoom),
+    problemLines(answer, roomOfText),
     heldBack,
     commands,
   ]

@@ -6,6 +6,7 @@ import type { Chapter } from '../../chapter/scenario.ts';
 import type { StudentSource } from '../../exercise/carry.ts';
 import { findStudentRule, findRuleSource } from '../../exercise/carry.ts';
 import { findDeclarationLine } from '../../exercise/gaps.ts';
+import { findGuardLine } from '../../exercise/replaced-actions.ts';
 import type { Declaration, Excerpt, RuleSource } from '../../exercise/rule-source.ts';
 import {
   actionsOf,
@@ -17,6 +18,7 @@ import {
   findPartialRule,
   conditionsAndActionsOf,
 } from '../../exercise/rule-source.ts';
+import { findRunningLines } from '../../exercise/running-lines.ts';
 import type { Syntax } from '../../exercise/tree.ts';
 import { flattenTree, lineAt, stringValueOf, parseTree } from '../../exercise/tree.ts';
 import { listenersTo } from '../../rules/step.ts';
@@ -44,6 +46,20 @@ export const withoutRepeats = (code: readonly ShownCode[]): ShownCode[] =>
       code.findIndex(({ file, line }) => file === each.file && line === each.line) === at,
   );
 
+/** Only the whole file can be parsed, so the screen is told which lines of an excerpt it may fold first. */
+function markFiller(code: readonly ShownCode[], source: Source | undefined): ShownCode[] {
+  const modules = buildsOnEarlier(source) ? [source, ...source.earlier] : [source ?? []].flat();
+  const running = new Map(
+    modules
+      .filter(({ file }) => code.some((each) => each.file === file))
+      .map(({ file, text }) => [file, findRunningLines(text)]),
+  );
+  return code.map((each) => {
+    const numbers = each.lines.map((_, at) => each.line + at);
+    return { ...each, fillerLines: numbers.filter((at) => !running.get(each.file)?.has(at)) };
+  });
+}
+
 /** Whether the rule still has a todo, so that ours has run in its place. */
 export function isStoodInFor(rule: string, source: Source): boolean {
   const line = findDeclarationLine(rule, source.text);
@@ -68,14 +84,15 @@ export function blamedCode(cause: Cause, source: Source, chapter: Chapter): Show
     ...blamed.flat(),
     ...(fires ? codeOfTask(cause.rule, source, chapter).actions : []),
   ]);
-  if (code.length > 0 || !event) return writtenFirst(code, tasks?.[cause.rule], source);
+  if (code.length > 0 || !event)
+    return markFiller(writtenFirst(code, tasks?.[cause.rule], source), source);
   const module = isolatedModule(source);
   const listeners = listenersTo(event, node.rules).flatMap(({ name }) => {
     const rule = findPartialRule(name, module);
     const own = rule && spanning(conditionsAndActionsOf(rule), source);
     return own && isWritten(own) ? labeled(own, `in ${name}, which listens to that`) : [];
   });
-  return withHelpers(listeners, declarationsIn(module));
+  return markFiller(withHelpers(listeners, declarationsIn(module)), source);
 }
 
 /** What the student has written for a rule's task: its actions, and then its conditions and functions. An older exercise has no task. */
@@ -111,14 +128,15 @@ export function codeOfRule(name: string, source: Source, chapter: Chapter): Show
   const asked = [...rest, ...actions];
   // A guard may also stand in an action that came finished.
   const guarded = (rule ? actionsOf(rule) : []).filter(
-    ({ lines }) => chapter.tasks?.[name]?.when && lines.some((line) => /\bif\s*\(/.test(line)),
+    (action) => chapter.tasks?.[name]?.when && findGuardLine(action, module) !== undefined,
   );
   const helpers = asked.filter(({ line }) => !whole || !holds(whole, line));
   const own =
     asked.length > 0
       ? spanning([...asked.filter((each) => !helpers.includes(each)), ...guarded], source)
       : (spanning(rule ? conditionsAndActionsOf(rule) : [], source) ?? whole);
-  return withHelpers([...(own ? [labeled(own, `in ${name}`)] : []), ...helpers], all);
+  const code = withHelpers([...(own ? [labeled(own, `in ${name}`)] : []), ...helpers], all);
+  return markFiller(code, source);
 }
 
 /** If a task asks only for functions, such as `isUpToDate`, shows those in place of the rule, which came finished. An older exercise has no task. */
@@ -281,5 +299,5 @@ export function codeAt(places: readonly SourceLocation[], source: Source | undef
   });
   // The outer frames of a node without rules call nearly all of its functions.
   const code = withoutRepeats([...frames, ...withHelpers(frames.slice(0, 1), all)]);
-  return buildsOnEarlier(source) ? withChapters(code, source) : code;
+  return markFiller(buildsOnEarlier(source) ? withChapters(code, source) : code, source);
 }

@@ -1,4 +1,4 @@
-// Lays out the code of a problem for a terminal, and folds it if rows are short.
+// Lays out the code of a problem for a terminal. If rows are short, they go to the lines that run and that the student wrote, in whichever function.
 
 import { plainText, styled, wrap } from '../../terminal/text.ts';
 import type { ShownCode } from '../../exercise/problem.ts';
@@ -10,100 +10,130 @@ interface Excerpts {
   readonly show: (rows: number) => string[];
 }
 
+/** The order in which lines get room. */
+const ranks = { marked: 0, own: 1, supplied: 2, suppliedHelper: 3, filler: 4 };
+
+interface Line {
+  readonly rows: readonly string[];
+  readonly rank: number;
+  /** The excerpts take their turns in order, but the first two share one: either may have the fault. */
+  readonly turn: number;
+  /** How many lines of the same rank lie from this one to the marked line, or to the start. */
+  readonly distance: number;
+}
+
+interface Listing {
+  readonly code: ShownCode;
+  readonly lines: readonly Line[];
+}
+
 export const clean = (text: string) => plainText(text.replaceAll('\t', '  '));
 
 export function layOutExcerpts(code: readonly ShownCode[], columns: number): Excerpts {
-  const parts = code.map((each) => listing(each, columns));
-  // A helper that came with the exercise gets only the rows that are left over.
-  const needed = code.map((each, at) =>
-    at > 0 && each.suppliedLines?.length === each.lines.length
-      ? 0
-      : rowsOfStatements(each, columns),
-  );
+  const listings = code.map((each, place) => listingOf(each, place, columns));
+  const inOrder = listings
+    .flatMap(({ lines }) => lines)
+    .toSorted((a, b) => a.rank - b.rank || a.turn - b.turn || a.distance - b.distance);
+  const countUpTo = (rank: number) => inOrder.filter((line) => line.rank <= rank).length;
+  const withFirst = (count: number, isTight = false) =>
+    fold(listings, new Set(inOrder.slice(0, count)), columns, isTight);
   const show = (rows: number) => {
-    const shown = parts.map((): string[] => []);
-    for (const limits of [needed, []])
-      for (const [at, part] of parts.entries()) {
-        const room = rows - shown.toSpliced(at, 1).flat().length;
-        shown[at] = part(Math.min(limits[at] ?? Infinity, room));
+    for (let count = Math.min(inOrder.length, rows); count > 0; count--) {
+      // Half of a signature is of no use.
+      const [last, next] = inOrder.slice(count - 1);
+      if (last?.rank === ranks.filler && last.turn === next?.turn) continue;
+      // Headings give way if all of the student's lines fit then.
+      for (const isTight of count === countUpTo(ranks.own) ? [false, true] : [false]) {
+        const shown = withFirst(count, isTight);
+        if (shown.length <= rows) return shown;
       }
-    return shown.flat();
+    }
+    return withFirst(0).slice(0, rows);
   };
-  return { neededRows: needed.reduce((sum, each) => sum + each, 0), show };
+  return { neededRows: withFirst(countUpTo(ranks.supplied)).length, show };
 }
 
-/** A comment, closing brackets, or the signature of a function, which its heading names. */
-const filler = /^\s*(\/\/.*|\/?\*.*|[\])};,]*)$|^(export )?function .*[({]$|^\): .*\{$/;
+const digitsOf = ({ line, lines }: ShownCode) =>
+  Math.max(3, String(line + lines.length - 1).length);
 
-/** How many lines a function's signature takes before its closing parenthesis, if each parameter has its own. */
-const countSignatureLines = (lines: readonly string[]) =>
-  /^(export )?function .*\($/.test(lines[0] ?? '')
-    ? lines.findIndex((text) => text.startsWith(')'))
-    : 0;
+const gutter = (text: string, code: ShownCode) =>
+  styled('quiet', `${text.padStart(digitsOf(code))} │ `);
 
-function rowsOfCode(
-  { file, line, lines, label, markedLine, suppliedLines }: ShownCode,
-  columns: number,
-) {
+/** The place of an error has its heading even without code. */
+const isPlace = ({ lines, markedLine }: ShownCode) =>
+  lines.length === 0 || markedLine !== undefined;
+
+function listingOf(code: ShownCode, place: number, columns: number): Listing {
+  const { line, lines, markedLine, suppliedLines, fillerLines } = code;
   const focus = markedLine ?? line;
-  const heading = wrap(clean(`${file}:${focus}${label ? ` ${label}` : ''}`), columns);
-  const digits = Math.max(3, String(line + lines.length - 1).length);
-  const gutter = (text: string) => styled('quiet', `${text.padStart(digits)} │ `);
+  const isSuppliedHelper = place > 0 && suppliedLines?.length === lines.length;
+  const rankOf = (number: number, text: string) => {
+    if (number === markedLine) return ranks.marked;
+    if (text.trim() === '' || fillerLines?.includes(number)) return ranks.filler;
+    if (isSuppliedHelper) return ranks.suppliedHelper;
+    return suppliedLines?.includes(number) ? ranks.supplied : ranks.own;
+  };
+  const rankOfLine = lines.map((text, index) => rankOf(line + index, text));
   const all = lines.map(clean).map((text, index) => {
     const number = line + index;
     const indent = ' '.repeat(Math.min(text.search(/\S|$/), columns / 4));
     const mark = number === markedLine ? styled('bad', '>') : ' ';
-    const width = columns - digits - indent.length - 4;
+    const width = columns - digitsOf(code) - indent.length - 4;
     const rows = wrap(text.trim(), text.trim().length > width ? width - 2 : width).map((row, at) =>
       at === 0
-        ? `${mark}${gutter(String(number))}${indent}${row}`
-        : ` ${gutter('')}${indent}  ${row}`,
+        ? `${mark}${gutter(String(number), code)}${indent}${row}`
+        : ` ${gutter('', code)}${indent}  ${row}`,
     );
-    const isFiller =
-      number !== markedLine && (index < countSignatureLines(lines) || filler.test(text));
-    const isSupplied = suppliedLines?.includes(number) === true;
-    return { rows, isFiller, isSupplied, distance: Math.abs(number - focus) };
+    const rank = rankOf(number, text);
+    const between = rankOfLine.slice(...[index, focus - line].toSorted((a, b) => a - b));
+    const distance = between.filter((other) => other === rank).length;
+    return { rows, rank, turn: Math.max(1, place), distance };
   });
-  return { heading, all, gutter };
+  return { code, lines: all };
 }
 
-function rowsOfStatements(code: ShownCode, columns: number): number {
-  const { heading, all } = rowsOfCode(code, columns);
-  return heading.length + all.flatMap(({ rows, isFiller }) => (isFiller ? [] : rows)).length;
+/** A last row below each heading counts the student's lines that are missing from there to the next. If `isTight`, the excerpts of a file share a heading. */
+function fold(
+  listings: readonly Listing[],
+  kept: ReadonlySet<Line>,
+  columns: number,
+  isTight: boolean,
+): string[] {
+  const isKept = (line: Line) => kept.has(line);
+  const groups: Listing[][] = [];
+  for (const each of listings) {
+    const last = groups.at(-1);
+    const sharesHeading = isTight && last?.[0]?.code.file === each.code.file;
+    if (isPlace(each.code) || (each.lines.some(isKept) && !sharesHeading)) groups.push([each]);
+    else last?.push(each);
+  }
+  return groups.flatMap(([first, ...others]) => {
+    if (!first) return [];
+    const { file, line, markedLine = line } = first.code;
+    const shown = [first, ...others.filter(({ lines }) => lines.some(isKept))];
+    const labels = shown.flatMap(({ code }) => code.label ?? []).join(', ');
+    const heading = wrap(clean(`${file}:${markedLine} ${labels}`.trimEnd()), columns);
+    const rows = shown.flatMap(({ lines }, at) => keptRows(lines, kept, at > 0));
+    const all = [first, ...others].flatMap(({ lines }) => lines);
+    const missing = all
+      .slice(all.findLastIndex(isKept) + 1)
+      .filter(({ rank }) => rank === ranks.own).length;
+    const count = ` ${gutter('…', first.code)}${missing} more ${missing === 1 ? 'line' : 'lines'}`;
+    return [
+      ...heading.map((row) => styled('strong', row)),
+      ...rows,
+      ...(rows.length > 0 && missing > 0 ? [count] : []),
+    ];
+  });
 }
 
-/** Lines without a statement are folded first, then supplied ones, and then those farthest from the marked line, or from the start. ⋮ marks the line after a fold, and a last row counts the lines below. */
-function listing(code: ShownCode, columns: number): Excerpts['show'] {
-  const { heading, all, gutter } = rowsOfCode(code, columns);
-  const byWorth = all.toSorted(
-    (a, b) =>
-      Number(a.isFiller) - Number(b.isFiller) ||
-      Number(a.isSupplied) - Number(b.isSupplied) ||
-      a.distance - b.distance,
-  );
-  return (rows) => {
-    for (let count = Math.min(all.length, rows); count > 0; count--) {
-      const kept = new Set(byWorth.slice(0, count));
-      const below = all.slice(all.findLastIndex((each) => kept.has(each)) + 1);
-      const folded = below.some(({ isFiller }) => !isFiller) ? below.length : 0;
-      const shown = [
-        ...heading.map((row) => styled('strong', row)),
-        ...all.flatMap((each, at) => {
-          if (!kept.has(each)) return [];
-          const above = all.slice(0, at);
-          const skips =
-            above.slice(-1).some((other) => !kept.has(other)) &&
-            above.some((other) => kept.has(other) || !other.isFiller);
-          return each.rows.map((row, place) =>
-            skips && place === 0 ? row.replace(/^ /, '⋮') : row,
-          );
-        }),
-        ...(folded > 0 ? [` ${gutter('…')}${folded} more ${folded === 1 ? 'line' : 'lines'}`] : []),
-      ];
-      if (shown.length <= rows) return shown;
-    }
-    // A heading alone is of use only as the place of an error.
-    const isPlace = all.length === 0 || code.markedLine !== undefined;
-    return isPlace && heading.length <= rows ? heading : [];
-  };
-}
+/** ⋮ marks the line after a fold, or after another excerpt. */
+const keptRows = (lines: readonly Line[], kept: ReadonlySet<Line>, followsOther: boolean) =>
+  lines.flatMap((line, at) => {
+    if (!kept.has(line)) return [];
+    const above = lines.slice(0, at);
+    const skips = above.some((other) => kept.has(other))
+      ? above.slice(-1).some((other) => !kept.has(other))
+      : followsOther || above.some(({ rank }) => rank < ranks.filler);
+    return line.rows.map((row, part) => (skips && part === 0 ? row.replace(/^ /, '⋮') : row));
+  });

@@ -1,5 +1,6 @@
 // Draws the screen of `watch` for a student who has just made one more repair.
 
+import type { Answer } from '../../../apps/cli/watch/answer.ts';
 import { earlyAnswerTo } from '../../../apps/cli/watch/exercise.ts';
 import { screenOf } from '../../../apps/cli/watch/screen.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -37,6 +38,10 @@ export async function screenAfter(
   const attacks = renderAttacks(chapter, outcomes, node, source);
   const attacksBefore = [{ name: chapter.attacks[repairs - 1]?.name, status: 'lost' }];
   const answer = earlyAnswerTo({ chapter, ...source, attacks, attacksBefore });
-  const { lines } = screenOf(answer, { hint }, { columns: 80, rows: 24 });
-  return { answer, screen: lines.map((line) => plainText(line).trimEnd()).join('\n') };
+  return { answer, screen: drawScreen(answer, hint) };
 }
+
+export const drawScreen = (answer: Answer, hint = 0): string =>
+  screenOf(answer, { hint }, { columns: 80, rows: 24 })
+    .lines.map((line) => plainText(line).trimEnd())
+    .join('\n');

@@ -41,7 +41,14 @@ test('long code is folded around its marked line, and leaves room for helpers, p
 });
 
 test('a line that follows folded ones is marked', (t) => {
-  const code = [{ file: 'a.ts', line: 1, lines: ['one();', '// Why.', '// And how.', 'two();'] }];
+  const code = [
+    {
+      file: 'a.ts',
+      line: 1,
+      lines: ['one();', '// Why.', '// And how.', 'two();'],
+      fillerLines: [2, 3],
+    },
+  ];
   const shown = layOutProblem('✗', { says: 'No.', facts: [], code }, { columns: 80, rows: 4 });
   t.deepEqual(shown.slice(2).map(plainText), ['   1 │ one();', '⋮  4 │ two();']);
   t.end();
@@ -52,7 +59,7 @@ test('lines that are hidden above are not counted below, and a heading needs cod
     { file: 'a.ts', line: 10, lines, markedLine: 69 },
     { file: 'a.ts', line: 1, lines: ['one();'] },
   ];
-  const shown = layOutProblem('✗', { says: 'No.', facts: [], code }, { columns: 80, rows: 6 });
-  t.match(shown.map(plainText).join('\n'), /a\.ts:69\n⋮ 66 .*call\(69\);$/s);
+  const shown = layOutProblem('✗', { says: 'No.', facts: [], code }, { columns: 80, rows: 4 });
+  t.match(shown.map(plainText).join('\n'), /a\.ts:69\n> 69 │ call\(69\);\n +… │ 1 more line$/);
   t.end();
 });

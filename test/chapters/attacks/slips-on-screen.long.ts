@@ -1,0 +1,44 @@
+// After a slip of one line, the lost attack shows that line.
+
+import test from 'tape';
+import { earlyAnswerTo } from '../../../apps/cli/watch/exercise.ts';
+import { answerText } from '../../../apps/cli/watch/screen.ts';
+import { gradedChapters } from '../../../chapters/chapters.ts';
+import { chapterNumber } from '../../../lib/chapter/files.ts';
+import { lineAt } from '../../../lib/exercise/tree.ts';
+import { judgeAttack } from '../../../lib/grader/judge/attacks.ts';
+import { renderAttacks } from '../../../lib/grader/render/attacks.ts';
+import { loadExercise } from '../../bugs/edited.ts';
+import { drawScreen } from './screens.ts';
+import { solutions } from './slips.ts';
+import { studentOf } from './student-of.ts';
+import { writeExercise } from './student.ts';
+
+/** Beside these stories and drawings, 24 rows can't hold all that the student wrote. */
+const mayBeFolded = ['reply.conflictIndex', '[client]: { sequence: 0, result }', 'votes.length'];
+
+async function answerAfterAttacks(chapter, text: string) {
+  const source = { file: 'exercise.ts', text };
+  const node = await loadExercise(chapter, text);
+  const outcomes = [];
+  for (const attack of chapter.attacks) {
+    outcomes.push(judgeAttack(chapter, attack, node, node.byRule()));
+    if (outcomes.at(-1).status === 'lost') break;
+  }
+  const attacks = renderAttacks(chapter, outcomes, node, source);
+  return earlyAnswerTo({ chapter, ...source, attacks });
+}
+
+for (const [number, { code, helpers = '', slips }] of Object.entries(solutions)) {
+  test(`a slip in chapter ${number} is on the screen, and in the text for a pipe`, async (t) => {
+    const chapter = gradedChapters.find(({ name }) => `${chapterNumber(name)}` === number);
+    const student = await studentOf(chapter);
+    const solved = writeExercise(chapter, { ...student(() => true), ...code }) + helpers;
+    for (const [right, wrong] of slips) {
+      const answer = await answerAfterAttacks(chapter, solved.replace(right, wrong));
+      const line = RegExp(`^. *${lineAt(solved.indexOf(right), solved)} │`, 'm');
+      t.match(answerText(answer, false), line, wrong);
+      if (!mayBeFolded.includes(wrong)) t.match(drawScreen(answer), line, wrong);
+    }
+  });
+}
