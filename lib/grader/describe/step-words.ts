@@ -72,7 +72,10 @@ export function sayFate(steps: readonly RecordedStep[], step: RecordedStep): str
 }
 
 /** A crash is told after the effects that come before it. */
-const withoutCrash = ({ crashAfter: _, ...act }: NodeAct): NodeAct => act;
+function withoutCrash(act: NodeAct): NodeAct {
+  const { crashAfter: _, ...rest } = act;
+  return rest;
+}
 
 /** In short, a step goes without the contents of its messages, the old values of its fields, its timers, and what it applies. */
 export function sayStep(steps: readonly RecordedStep[], step: RecordedStep, inFull: boolean) {
