@@ -99,8 +99,8 @@ stay(
 
 stay('the run of a missed goal shows what fails to happen', async (t, live, page) => {
   await write(page, withoutTimer);
-  await says(page, 'The nodes never agree on a leader');
-  t.match(await textOf(live), /A is leader, B is leader/);
+  await says(page, 'A healthy leader does not stay');
+  t.match(await textOf(live), /A is follower, B is leader/);
   t.doesNotMatch(await textOf(live), /goes wrong/, 'it is not at the first, healthy step');
   await verdictOf(page).getByRole('button', { name: 'step 1', exact: true }).first().click();
   await live.getByText('This is where become-leader goes wrong').waitFor();
@@ -120,7 +120,7 @@ stay('console.log shows its first lines', async (t, _, page) => {
   const log = "console.log('now', me.role, me.peers); me.role = 'leader';";
   const printed = page.getByRole('group', { name: 'Console' });
   await write(page, withoutTimer.replace("me.role = 'leader';", log));
-  await says(page, 'The nodes never agree on a leader');
+  await says(page, 'A healthy leader does not stay');
   t.match(await textOf(printed), /^step 1, A: now candidate \["B","C","D".*\]\nstep \d+, /);
   t.equal(await page.locator('.mistake').count(), 0, 'it type-checks');
   const loop = `for (let i = 0; i < 1000; i++) ${log}`;
@@ -144,7 +144,7 @@ for (const [width, height] of [
       };
       if (width < 1000) await open('Task');
       for (const [text, verdict] of [
-        [withoutTimer, 'never agree'],
+        [withoutTimer, 'does not stay'],
         [solutionText(roles), 'Solved'],
       ] as const) {
         if (width < 1000) await open('Code');
