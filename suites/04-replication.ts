@@ -25,7 +25,7 @@ test("Goal: Nodes in different terms elect a leader", async (t) => {
   reaches(t, 'scattered-terms');
 });
 
-// A leader is elected and stays. When it crashes, the next one stays, too. A bare majority is enough, in a cluster of up to seven nodes. Every client gets an answer without asking again, even if many ask at once, or ask a follower. Once there is a log, neither constant writes nor one lost, duplicated, or late message stalls the cluster or deposes the leader. Nor does a follower that restarts, once there is a disk. (§5.2, §5.3, §5.6)
+// A leader is elected and stays. When it crashes, the next one stays, too. A bare majority is enough, in a cluster of up to seven nodes. Every client gets an answer without asking again, even if many ask at once, or ask a follower. Once there is a log, neither constant writes nor one lost, duplicated, or late message stalls the cluster or deposes the leader. Once nodes can restart, a follower that does so leaves the leader in place. (§5.2, §5.3, §5.6)
 // Its code is in lib/trials/liveness/steady-leader.ts.
 test("Goal: A leader stays", async (t) => {
   reaches(t, 'steady-leader');

@@ -34,7 +34,7 @@ export const describeHarm = (failure: Failure, line?: ViolatedRequirement) => {
   const { harm, check } = failure;
   const isRisk = check && (check.stake !== 'guarantee' || hasSameFacts(line, failure));
   return isRisk
-    ? `The run breaks a requirement without which ${midSentence(harm, [])}`
+    ? `Without this requirement, ${midSentence(harm, [])}`
     : `The harm: ${harm}`;
 };
 

@@ -15,7 +15,6 @@ interface Room {
 const firstRows = {
   says: 4,
   code: 4,
-  codeBesideDrawing: 7,
   codeOfStory: 9,
   facts: 7,
   factsOfStory: 4,
@@ -68,7 +67,7 @@ export function layOutProblem(
   if (problem.story && problem.code[0] && rows >= rowsWithoutHint) {
     grow([printed], 2);
     grow([drawing]);
-    grow([code], Math.min(neededRows, firstRows.codeBesideDrawing));
+    grow([code], neededRows);
     grow([facts], firstRows.factsOfStory);
   }
   grow([code], problem.story ? Math.min(neededRows, firstRows.codeOfStory) : firstRows.code);
