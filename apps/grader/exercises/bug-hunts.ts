@@ -28,7 +28,7 @@ export function unformattedBugHunt(chapter: Chapter): string {
 //
 // To start over, delete this file and run: npm run generate -- exercises
 
-import { replacing } from '../../../lib/rules/node.ts';
+import { replacing } from '../../lib/rules/node.ts';
 import { ${node} } from './${posix.basename(topicFile(chapter.name))}';
 ${text.replace(right, wrong)}
 export default replacing(${[node, ...rules].join(', ')});

@@ -15,7 +15,7 @@ import { studentOf } from './student-of.ts';
 import { writeExercise } from './student.ts';
 
 /** Beside these stories and drawings, 24 rows can't hold all that the student wrote. */
-const mayBeFolded = ['reply.conflictIndex', '[client]: { sequence: 0, result }', 'votes.length'];
+const mayBeFolded = ['[client]: { sequence: 0, result }', 'votes.length'];
 
 async function answerAfterAttacks(chapter, text: string) {
   const source = { file: 'exercise.ts', text };
