@@ -32,6 +32,9 @@ export const nodeError = 'A node never throws';
 /** Some fields of some nodes. */
 type Fields = Readonly<Record<NodeId, object>>;
 
+/** What a turning point is about, if not the last step. */
+type Subject = Pick<TurningPoint, 'stepsAgo' | 'arrived' | 'lost' | 'inFlight'>;
+
 export class Run {
   readonly cluster: Cluster;
   /** Everything that has happened. */
@@ -255,13 +258,13 @@ export class Run {
   }
 
   /** Names the moment that the run has reached, and says why it matters. */
-  turningPoint(title: string, says: string, event?: { stepsAgo: number }): void {
-    this.turningPoints.push({ step: this.steps, title, says, ...event });
+  turningPoint(title: string, says: string, subject?: Subject): void {
+    this.turningPoints.push({ step: this.steps, title, says, ...subject });
   }
 
   /** The turning point that shows the idea of the run best. */
-  mainPoint(title: string, says: string, event?: { stepsAgo: number }): void {
-    this.turningPoints.push({ step: this.steps, title, says, ...event, main: true });
+  mainPoint(title: string, says: string, subject?: Subject): void {
+    this.turningPoints.push({ step: this.steps, title, says, ...subject, main: true });
   }
 
   /** Comments on the next step, or on the first one after which some nodes are in these states. */

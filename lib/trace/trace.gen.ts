@@ -271,6 +271,18 @@ export interface TurningPoint {
    */
   stepsAgo?: number;
   /**
+   * The delivered messages that the text is about, for its picture to draw. `A>B` names the last one from A to B, and `RequestVote A>B` the last one of that type. Without it, the picture draws the one that arrived in the step of the title.
+   */
+  arrived?: string[];
+  /**
+   * The lost messages that the text is about, named like those that arrived. Without it, the picture draws those that were lost in this step, and in that of the title.
+   */
+  lost?: string[];
+  /**
+   * Messages in flight that the picture must not leave out as routine, named like those that arrived.
+   */
+  inFlight?: string[];
+  /**
    * There for the moment that shows the idea of the run best.
    */
   main?: true;

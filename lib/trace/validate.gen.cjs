@@ -5,7 +5,7 @@ const schema31 = {"$id":"TraceHeader","$ref":"trace.schema.json#/$defs/TraceHead
 const schema33 = {"title":"TraceHeader","description":"The first line: which run this is, and where it starts.","type":"object","additionalProperties":false,"required":["format","version","chapter","scenario","title","about","nodes","initial","outcome","steps"],"properties":{"format":{"const":"raft-notebook-trace"},"version":{"const":1,"description":"The version of this format."},"chapter":{"type":"string","pattern":"^[0-9]{2}-[a-z0-9-]+$"},"scenario":{"type":"string","pattern":"^[a-z0-9-]+$"},"title":{"type":"string","minLength":1},"about":{"type":"string","minLength":1},"seed":{"type":"integer","description":"There when the run was drawn from a seed."},"log":{"const":true,"description":"There when it shows the log of a real system, which no rules have made. Then the time of a step is a line of that log."},"variant":{"type":"string","description":"There when a variant of the chapter's rules ran it."},"myth":{"type":"string","pattern":"^[a-z0-9-]+$","description":"There when a false claim about Raft, written as an edit of the chapter's rules, ran it."},"without":{"description":"There when the chapter's rules ran it without one of them, without one condition of it, or with one as the chapter before had it.","type":"object","additionalProperties":false,"required":["rule"],"properties":{"rule":{"type":"string","minLength":1},"condition":{"type":"string","minLength":1},"asBefore":{"const":true},"besides":{"type":"string","minLength":1}}},"given":{"const":true,"description":"There when the nodes start from given states, not fresh."},"clockRates":{"description":"There when the clocks of some nodes run too fast or too slow: their rates.","type":"object","additionalProperties":{"type":"number","exclusiveMinimum":0}},"nodes":{"type":"array","minItems":1,"uniqueItems":true,"items":{"$ref":"#/$defs/NodeName"}},"initial":{"description":"The state in which each node starts.","type":"object","additionalProperties":{"$ref":"#/$defs/NodeRecord"}},"story":{"description":"There when the author has given the reasons for a walkthrough.","type":"object","additionalProperties":false,"required":["stake","teaches"],"properties":{"stake":{"type":"string","description":"What is at stake, for a reader who knows nothing of the run. It may give away the end."},"teaches":{"type":"string","description":"What to learn from it."}}},"sites":{"description":"There when it matters where the nodes are: those of each data center.","type":"array","items":{"type":"array","items":{"$ref":"#/$defs/NodeName"}}},"shows":{"$ref":"#/$defs/Shows"},"turningPoints":{"description":"There when the author has named the moments that matter, in their order. The first sets up the story.","type":"array","items":{"$ref":"#/$defs/TurningPoint"}},"violation":{"$ref":"#/$defs/ViolationRecord"},"findings":{"description":"There when a test has found something else at some steps. They become turning points, besides those that follow from what happens.","type":"array","items":{"$ref":"#/$defs/TurningPoint"}},"outcome":{"$ref":"#/$defs/Outcome"},"steps":{"type":"integer","minimum":0,"description":"How many steps follow, so that a truncated file is noticed."}}};
 const schema34 = {"title":"NodeName","type":"string","pattern":"^[A-Z][A-Za-z0-9]*$"};
 const schema55 = {"title":"Shows","description":"What the pictures of a run draw or leave out, where that does not follow from what happens in it.","type":"object","additionalProperties":false,"properties":{"clients":{"type":"boolean"},"majorities":{"type":"boolean"},"logs":{"type":"boolean"},"stores":{"type":"boolean","description":"What each state machine holds."},"nextIndex":{"type":"boolean"},"consistencyCheck":{"type":"boolean","description":"The entry that an AppendEntries names, and whether the follower has it."},"disks":{"type":"boolean"},"timers":{"type":"boolean"},"contact":{"type":"boolean","description":"Whether each follower hears from a leader."},"leases":{"type":"boolean"},"members":{"type":"boolean"}}};
-const schema56 = {"title":"TurningPoint","description":"A moment that matters.","type":"object","additionalProperties":false,"required":["step","title","says"],"properties":{"step":{"type":"integer","minimum":0,"description":"How many steps have happened."},"title":{"type":"string","minLength":1,"description":"What has happened, as a heading."},"says":{"type":"string","description":"Why it has, or why it matters."},"stepsAgo":{"type":"integer","minimum":0,"description":"How many steps earlier the event in the title happened. Without it, a diagram takes the last step that is not routine."},"main":{"const":true,"description":"There for the moment that shows the idea of the run best."}}};
+const schema56 = {"title":"TurningPoint","description":"A moment that matters.","type":"object","additionalProperties":false,"required":["step","title","says"],"properties":{"step":{"type":"integer","minimum":0,"description":"How many steps have happened."},"title":{"type":"string","minLength":1,"description":"What has happened, as a heading."},"says":{"type":"string","description":"Why it has, or why it matters."},"stepsAgo":{"type":"integer","minimum":0,"description":"How many steps earlier the event in the title happened. Without it, a diagram takes the last step that is not routine."},"arrived":{"type":"array","items":{"type":"string"},"description":"The delivered messages that the text is about, for its picture to draw. `A>B` names the last one from A to B, and `RequestVote A>B` the last one of that type. Without it, the picture draws the one that arrived in the step of the title."},"lost":{"type":"array","items":{"type":"string"},"description":"The lost messages that the text is about, named like those that arrived. Without it, the picture draws those that were lost in this step, and in that of the title."},"inFlight":{"type":"array","items":{"type":"string"},"description":"Messages in flight that the picture must not leave out as routine, named like those that arrived."},"main":{"const":true,"description":"There for the moment that shows the idea of the run best."}}};
 const schema61 = {"title":"Outcome","description":"What holds when the run is over: a sentence, and the fields that show it.","type":"object","additionalProperties":false,"required":["says","nodes"],"properties":{"says":{"type":"string","minLength":1},"nodes":{"type":"object","additionalProperties":{"type":"object","additionalProperties":true}},"violates":{"type":"string","description":"The safety property that this run breaks, when it shows what is still broken."}}};
 const func1 = Object.prototype.hasOwnProperty;
 const func2 = require("ajv/dist/runtime/ucs2length").default;
@@ -2384,7 +2384,7 @@ vErrors.push(err71);
 errors++;
 }
 for(const key6 in data41){
-if(!(((((key6 === "step") || (key6 === "title")) || (key6 === "says")) || (key6 === "stepsAgo")) || (key6 === "main"))){
+if(!((((((((key6 === "step") || (key6 === "title")) || (key6 === "says")) || (key6 === "stepsAgo")) || (key6 === "arrived")) || (key6 === "lost")) || (key6 === "inFlight")) || (key6 === "main"))){
 const err72 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key6},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err72];
@@ -2482,9 +2482,13 @@ errors++;
 }
 }
 }
-if(data41.main !== undefined){
-if(true !== data41.main){
-const err80 = {instancePath:instancePath+"/turningPoints/" + i4+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
+if(data41.arrived !== undefined){
+let data46 = data41.arrived;
+if(Array.isArray(data46)){
+const len4 = data46.length;
+for(let i5=0; i5<len4; i5++){
+if(typeof data46[i5] !== "string"){
+const err80 = {instancePath:instancePath+"/turningPoints/" + i4+"/arrived/" + i5,schemaPath:"#/$defs/TurningPoint/properties/arrived/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err80];
 }
@@ -2496,7 +2500,7 @@ errors++;
 }
 }
 else {
-const err81 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err81 = {instancePath:instancePath+"/turningPoints/" + i4+"/arrived",schemaPath:"#/$defs/TurningPoint/properties/arrived/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err81];
 }
@@ -2506,14 +2510,94 @@ vErrors.push(err81);
 errors++;
 }
 }
-}
-else {
-const err82 = {instancePath:instancePath+"/turningPoints",schemaPath:"#/properties/turningPoints/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(data41.lost !== undefined){
+let data48 = data41.lost;
+if(Array.isArray(data48)){
+const len5 = data48.length;
+for(let i6=0; i6<len5; i6++){
+if(typeof data48[i6] !== "string"){
+const err82 = {instancePath:instancePath+"/turningPoints/" + i4+"/lost/" + i6,schemaPath:"#/$defs/TurningPoint/properties/lost/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err82];
 }
 else {
 vErrors.push(err82);
+}
+errors++;
+}
+}
+}
+else {
+const err83 = {instancePath:instancePath+"/turningPoints/" + i4+"/lost",schemaPath:"#/$defs/TurningPoint/properties/lost/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err83];
+}
+else {
+vErrors.push(err83);
+}
+errors++;
+}
+}
+if(data41.inFlight !== undefined){
+let data50 = data41.inFlight;
+if(Array.isArray(data50)){
+const len6 = data50.length;
+for(let i7=0; i7<len6; i7++){
+if(typeof data50[i7] !== "string"){
+const err84 = {instancePath:instancePath+"/turningPoints/" + i4+"/inFlight/" + i7,schemaPath:"#/$defs/TurningPoint/properties/inFlight/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err84];
+}
+else {
+vErrors.push(err84);
+}
+errors++;
+}
+}
+}
+else {
+const err85 = {instancePath:instancePath+"/turningPoints/" + i4+"/inFlight",schemaPath:"#/$defs/TurningPoint/properties/inFlight/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err85];
+}
+else {
+vErrors.push(err85);
+}
+errors++;
+}
+}
+if(data41.main !== undefined){
+if(true !== data41.main){
+const err86 = {instancePath:instancePath+"/turningPoints/" + i4+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
+if(vErrors === null){
+vErrors = [err86];
+}
+else {
+vErrors.push(err86);
+}
+errors++;
+}
+}
+}
+else {
+const err87 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err87];
+}
+else {
+vErrors.push(err87);
+}
+errors++;
+}
+}
+}
+else {
+const err88 = {instancePath:instancePath+"/turningPoints",schemaPath:"#/properties/turningPoints/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err88];
+}
+else {
+vErrors.push(err88);
 }
 errors++;
 }
@@ -2525,84 +2609,14 @@ errors = vErrors.length;
 }
 }
 if(data.findings !== undefined){
-let data48 = data.findings;
-if(Array.isArray(data48)){
-const len4 = data48.length;
-for(let i5=0; i5<len4; i5++){
-let data49 = data48[i5];
-if(data49 && typeof data49 == "object" && !Array.isArray(data49)){
-if(data49.step === undefined){
-const err83 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "step"},message:"must have required property '"+"step"+"'"};
-if(vErrors === null){
-vErrors = [err83];
-}
-else {
-vErrors.push(err83);
-}
-errors++;
-}
-if(data49.title === undefined){
-const err84 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "title"},message:"must have required property '"+"title"+"'"};
-if(vErrors === null){
-vErrors = [err84];
-}
-else {
-vErrors.push(err84);
-}
-errors++;
-}
-if(data49.says === undefined){
-const err85 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
-if(vErrors === null){
-vErrors = [err85];
-}
-else {
-vErrors.push(err85);
-}
-errors++;
-}
-for(const key7 in data49){
-if(!(((((key7 === "step") || (key7 === "title")) || (key7 === "says")) || (key7 === "stepsAgo")) || (key7 === "main"))){
-const err86 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key7},message:"must NOT have additional properties"};
-if(vErrors === null){
-vErrors = [err86];
-}
-else {
-vErrors.push(err86);
-}
-errors++;
-}
-}
-if(data49.step !== undefined){
-let data50 = data49.step;
-if(!(((typeof data50 == "number") && (!(data50 % 1) && !isNaN(data50))) && (isFinite(data50)))){
-const err87 = {instancePath:instancePath+"/findings/" + i5+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
-if(vErrors === null){
-vErrors = [err87];
-}
-else {
-vErrors.push(err87);
-}
-errors++;
-}
-if((typeof data50 == "number") && (isFinite(data50))){
-if(data50 < 0 || isNaN(data50)){
-const err88 = {instancePath:instancePath+"/findings/" + i5+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
-if(vErrors === null){
-vErrors = [err88];
-}
-else {
-vErrors.push(err88);
-}
-errors++;
-}
-}
-}
-if(data49.title !== undefined){
-let data51 = data49.title;
-if(typeof data51 === "string"){
-if(func2(data51) < 1){
-const err89 = {instancePath:instancePath+"/findings/" + i5+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
+let data54 = data.findings;
+if(Array.isArray(data54)){
+const len7 = data54.length;
+for(let i8=0; i8<len7; i8++){
+let data55 = data54[i8];
+if(data55 && typeof data55 == "object" && !Array.isArray(data55)){
+if(data55.step === undefined){
+const err89 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "step"},message:"must have required property '"+"step"+"'"};
 if(vErrors === null){
 vErrors = [err89];
 }
@@ -2611,9 +2625,8 @@ vErrors.push(err89);
 }
 errors++;
 }
-}
-else {
-const err90 = {instancePath:instancePath+"/findings/" + i5+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data55.title === undefined){
+const err90 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "title"},message:"must have required property '"+"title"+"'"};
 if(vErrors === null){
 vErrors = [err90];
 }
@@ -2622,10 +2635,8 @@ vErrors.push(err90);
 }
 errors++;
 }
-}
-if(data49.says !== undefined){
-if(typeof data49.says !== "string"){
-const err91 = {instancePath:instancePath+"/findings/" + i5+"/says",schemaPath:"#/$defs/TurningPoint/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data55.says === undefined){
+const err91 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
 if(vErrors === null){
 vErrors = [err91];
 }
@@ -2634,11 +2645,9 @@ vErrors.push(err91);
 }
 errors++;
 }
-}
-if(data49.stepsAgo !== undefined){
-let data53 = data49.stepsAgo;
-if(!(((typeof data53 == "number") && (!(data53 % 1) && !isNaN(data53))) && (isFinite(data53)))){
-const err92 = {instancePath:instancePath+"/findings/" + i5+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+for(const key7 in data55){
+if(!((((((((key7 === "step") || (key7 === "title")) || (key7 === "says")) || (key7 === "stepsAgo")) || (key7 === "arrived")) || (key7 === "lost")) || (key7 === "inFlight")) || (key7 === "main"))){
+const err92 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key7},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err92];
 }
@@ -2647,9 +2656,11 @@ vErrors.push(err92);
 }
 errors++;
 }
-if((typeof data53 == "number") && (isFinite(data53))){
-if(data53 < 0 || isNaN(data53)){
-const err93 = {instancePath:instancePath+"/findings/" + i5+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data55.step !== undefined){
+let data56 = data55.step;
+if(!(((typeof data56 == "number") && (!(data56 % 1) && !isNaN(data56))) && (isFinite(data56)))){
+const err93 = {instancePath:instancePath+"/findings/" + i8+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err93];
 }
@@ -2658,11 +2669,9 @@ vErrors.push(err93);
 }
 errors++;
 }
-}
-}
-if(data49.main !== undefined){
-if(true !== data49.main){
-const err94 = {instancePath:instancePath+"/findings/" + i5+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
+if((typeof data56 == "number") && (isFinite(data56))){
+if(data56 < 0 || isNaN(data56)){
+const err94 = {instancePath:instancePath+"/findings/" + i8+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err94];
 }
@@ -2673,8 +2682,11 @@ errors++;
 }
 }
 }
-else {
-const err95 = {instancePath:instancePath+"/findings/" + i5,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data55.title !== undefined){
+let data57 = data55.title;
+if(typeof data57 === "string"){
+if(func2(data57) < 1){
+const err95 = {instancePath:instancePath+"/findings/" + i8+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err95];
 }
@@ -2684,9 +2696,8 @@ vErrors.push(err95);
 errors++;
 }
 }
-}
 else {
-const err96 = {instancePath:instancePath+"/findings",schemaPath:"#/properties/findings/type",keyword:"type",params:{type: "array"},message:"must be array"};
+const err96 = {instancePath:instancePath+"/findings/" + i8+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err96];
 }
@@ -2696,11 +2707,9 @@ vErrors.push(err96);
 errors++;
 }
 }
-if(data.outcome !== undefined){
-let data55 = data.outcome;
-if(data55 && typeof data55 == "object" && !Array.isArray(data55)){
-if(data55.says === undefined){
-const err97 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
+if(data55.says !== undefined){
+if(typeof data55.says !== "string"){
+const err97 = {instancePath:instancePath+"/findings/" + i8+"/says",schemaPath:"#/$defs/TurningPoint/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err97];
 }
@@ -2709,8 +2718,11 @@ vErrors.push(err97);
 }
 errors++;
 }
-if(data55.nodes === undefined){
-const err98 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "nodes"},message:"must have required property '"+"nodes"+"'"};
+}
+if(data55.stepsAgo !== undefined){
+let data59 = data55.stepsAgo;
+if(!(((typeof data59 == "number") && (!(data59 % 1) && !isNaN(data59))) && (isFinite(data59)))){
+const err98 = {instancePath:instancePath+"/findings/" + i8+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err98];
 }
@@ -2719,9 +2731,9 @@ vErrors.push(err98);
 }
 errors++;
 }
-for(const key8 in data55){
-if(!(((key8 === "says") || (key8 === "nodes")) || (key8 === "violates"))){
-const err99 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key8},message:"must NOT have additional properties"};
+if((typeof data59 == "number") && (isFinite(data59))){
+if(data59 < 0 || isNaN(data59)){
+const err99 = {instancePath:instancePath+"/findings/" + i8+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err99];
 }
@@ -2731,11 +2743,14 @@ vErrors.push(err99);
 errors++;
 }
 }
-if(data55.says !== undefined){
-let data56 = data55.says;
-if(typeof data56 === "string"){
-if(func2(data56) < 1){
-const err100 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
+}
+if(data55.arrived !== undefined){
+let data60 = data55.arrived;
+if(Array.isArray(data60)){
+const len8 = data60.length;
+for(let i9=0; i9<len8; i9++){
+if(typeof data60[i9] !== "string"){
+const err100 = {instancePath:instancePath+"/findings/" + i8+"/arrived/" + i9,schemaPath:"#/$defs/TurningPoint/properties/arrived/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err100];
 }
@@ -2745,8 +2760,9 @@ vErrors.push(err100);
 errors++;
 }
 }
+}
 else {
-const err101 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
+const err101 = {instancePath:instancePath+"/findings/" + i8+"/arrived",schemaPath:"#/$defs/TurningPoint/properties/arrived/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err101];
 }
@@ -2756,15 +2772,13 @@ vErrors.push(err101);
 errors++;
 }
 }
-if(data55.nodes !== undefined){
-let data57 = data55.nodes;
-if(data57 && typeof data57 == "object" && !Array.isArray(data57)){
-for(const key9 in data57){
-let data58 = data57[key9];
-if(data58 && typeof data58 == "object" && !Array.isArray(data58)){
-}
-else {
-const err102 = {instancePath:instancePath+"/outcome/nodes/" + key9.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/$defs/Outcome/properties/nodes/additionalProperties/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data55.lost !== undefined){
+let data62 = data55.lost;
+if(Array.isArray(data62)){
+const len9 = data62.length;
+for(let i10=0; i10<len9; i10++){
+if(typeof data62[i10] !== "string"){
+const err102 = {instancePath:instancePath+"/findings/" + i8+"/lost/" + i10,schemaPath:"#/$defs/TurningPoint/properties/lost/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err102];
 }
@@ -2776,7 +2790,7 @@ errors++;
 }
 }
 else {
-const err103 = {instancePath:instancePath+"/outcome/nodes",schemaPath:"#/$defs/Outcome/properties/nodes/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err103 = {instancePath:instancePath+"/findings/" + i8+"/lost",schemaPath:"#/$defs/TurningPoint/properties/lost/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err103];
 }
@@ -2786,9 +2800,13 @@ vErrors.push(err103);
 errors++;
 }
 }
-if(data55.violates !== undefined){
-if(typeof data55.violates !== "string"){
-const err104 = {instancePath:instancePath+"/outcome/violates",schemaPath:"#/$defs/Outcome/properties/violates/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data55.inFlight !== undefined){
+let data64 = data55.inFlight;
+if(Array.isArray(data64)){
+const len10 = data64.length;
+for(let i11=0; i11<len10; i11++){
+if(typeof data64[i11] !== "string"){
+const err104 = {instancePath:instancePath+"/findings/" + i8+"/inFlight/" + i11,schemaPath:"#/$defs/TurningPoint/properties/inFlight/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err104];
 }
@@ -2800,7 +2818,7 @@ errors++;
 }
 }
 else {
-const err105 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err105 = {instancePath:instancePath+"/findings/" + i8+"/inFlight",schemaPath:"#/$defs/TurningPoint/properties/inFlight/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err105];
 }
@@ -2810,10 +2828,9 @@ vErrors.push(err105);
 errors++;
 }
 }
-if(data.steps !== undefined){
-let data60 = data.steps;
-if(!(((typeof data60 == "number") && (!(data60 % 1) && !isNaN(data60))) && (isFinite(data60)))){
-const err106 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(data55.main !== undefined){
+if(true !== data55.main){
+const err106 = {instancePath:instancePath+"/findings/" + i8+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err106];
 }
@@ -2822,9 +2839,10 @@ vErrors.push(err106);
 }
 errors++;
 }
-if((typeof data60 == "number") && (isFinite(data60))){
-if(data60 < 0 || isNaN(data60)){
-const err107 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+}
+else {
+const err107 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err107];
 }
@@ -2835,14 +2853,164 @@ errors++;
 }
 }
 }
-}
 else {
-const err108 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err108 = {instancePath:instancePath+"/findings",schemaPath:"#/properties/findings/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err108];
 }
 else {
 vErrors.push(err108);
+}
+errors++;
+}
+}
+if(data.outcome !== undefined){
+let data67 = data.outcome;
+if(data67 && typeof data67 == "object" && !Array.isArray(data67)){
+if(data67.says === undefined){
+const err109 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
+if(vErrors === null){
+vErrors = [err109];
+}
+else {
+vErrors.push(err109);
+}
+errors++;
+}
+if(data67.nodes === undefined){
+const err110 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "nodes"},message:"must have required property '"+"nodes"+"'"};
+if(vErrors === null){
+vErrors = [err110];
+}
+else {
+vErrors.push(err110);
+}
+errors++;
+}
+for(const key8 in data67){
+if(!(((key8 === "says") || (key8 === "nodes")) || (key8 === "violates"))){
+const err111 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key8},message:"must NOT have additional properties"};
+if(vErrors === null){
+vErrors = [err111];
+}
+else {
+vErrors.push(err111);
+}
+errors++;
+}
+}
+if(data67.says !== undefined){
+let data68 = data67.says;
+if(typeof data68 === "string"){
+if(func2(data68) < 1){
+const err112 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
+if(vErrors === null){
+vErrors = [err112];
+}
+else {
+vErrors.push(err112);
+}
+errors++;
+}
+}
+else {
+const err113 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err113];
+}
+else {
+vErrors.push(err113);
+}
+errors++;
+}
+}
+if(data67.nodes !== undefined){
+let data69 = data67.nodes;
+if(data69 && typeof data69 == "object" && !Array.isArray(data69)){
+for(const key9 in data69){
+let data70 = data69[key9];
+if(data70 && typeof data70 == "object" && !Array.isArray(data70)){
+}
+else {
+const err114 = {instancePath:instancePath+"/outcome/nodes/" + key9.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/$defs/Outcome/properties/nodes/additionalProperties/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err114];
+}
+else {
+vErrors.push(err114);
+}
+errors++;
+}
+}
+}
+else {
+const err115 = {instancePath:instancePath+"/outcome/nodes",schemaPath:"#/$defs/Outcome/properties/nodes/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err115];
+}
+else {
+vErrors.push(err115);
+}
+errors++;
+}
+}
+if(data67.violates !== undefined){
+if(typeof data67.violates !== "string"){
+const err116 = {instancePath:instancePath+"/outcome/violates",schemaPath:"#/$defs/Outcome/properties/violates/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err116];
+}
+else {
+vErrors.push(err116);
+}
+errors++;
+}
+}
+}
+else {
+const err117 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err117];
+}
+else {
+vErrors.push(err117);
+}
+errors++;
+}
+}
+if(data.steps !== undefined){
+let data72 = data.steps;
+if(!(((typeof data72 == "number") && (!(data72 % 1) && !isNaN(data72))) && (isFinite(data72)))){
+const err118 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(vErrors === null){
+vErrors = [err118];
+}
+else {
+vErrors.push(err118);
+}
+errors++;
+}
+if((typeof data72 == "number") && (isFinite(data72))){
+if(data72 < 0 || isNaN(data72)){
+const err119 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+if(vErrors === null){
+vErrors = [err119];
+}
+else {
+vErrors.push(err119);
+}
+errors++;
+}
+}
+}
+}
+else {
+const err120 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err120];
+}
+else {
+vErrors.push(err120);
 }
 errors++;
 }

@@ -25,7 +25,7 @@ const firstToTimeOut: Scenario = {
     run.timeout('A');
     run.mainPoint(
       'A times out first and takes the lead',
-      'A has heard from no leader, so it makes itself one. It tells the others with a heartbeat, a message that says "I lead". In real Raft, it would need a majority of the votes first.',
+      'A has heard from no leader, so it makes itself one. It tells the others with a heartbeat, a message that says "I lead". Its name is AppendEntries, because from chapter 4 on, it also carries data. In real Raft, A would need a majority of the votes first.',
     );
     run.ask(
       "B was waiting for a leader, too. What does it do with A's heartbeat?",
@@ -38,7 +38,7 @@ const firstToTimeOut: Scenario = {
       "A heartbeat resets the election timer of the node that gets it. B's starts over, and so will C's when its heartbeat arrives.",
     );
     run.deliver('AppendEntries', 'A', 'C');
-    run.note('A sends the next heartbeat long before B or C can time out.');
+    run.note('A sends heartbeats again, well before the timers of B and C run out.');
     run.timeout('A', 'heartbeat');
     run.deliverAll();
     run.note("A's heartbeats reset only the timers of B and C.");
@@ -50,7 +50,8 @@ const firstToTimeOut: Scenario = {
     run.timeout('A');
     run.turningPoint(
       'A stays leader',
-      'A sends the next heartbeats long before B or C can time out. It ignores its own election timer, because a leader has nobody to replace.',
+      "A's next heartbeats reached B and C before either could time out. Now A's own election timer has run out. A ignores that, because a leader has nobody to replace.",
+      { arrived: ['A>B', 'A>C'] },
     );
   },
   whyNot: [
@@ -132,7 +133,7 @@ const lostHeartbeat: Scenario = {
     run.turningPoint(
       "C is waiting for A's heartbeat",
       "A has just become leader, and B has heard from it. The heartbeat to C is still on its way, and C's election timer is about to run out.",
-      { stepsAgo: 0 },
+      { stepsAgo: 0, arrived: ['A>B'] },
     );
     run.note("The network loses A's heartbeat to C. To C, it looks as if A had crashed.");
     run.drop('AppendEntries', 'A', 'C');
@@ -144,6 +145,7 @@ const lostHeartbeat: Scenario = {
     run.turningPoint(
       'C times out and makes itself leader',
       'C has heard from no leader in time, so it takes over. In real Raft, it would start an election instead.',
+      { inFlight: ['C>A', 'C>B'] },
     );
     run.deliver('AppendEntries', 'C', 'B');
     run.ask(
@@ -159,6 +161,7 @@ const lostHeartbeat: Scenario = {
     run.turningPoint(
       'A healthy leader has been replaced',
       'Here, a node follows the last leader that it heard from, so A and B now follow C. One lost message was enough.',
+      { arrived: ['C>A', 'C>B'] },
     );
   },
   outcome: {
@@ -220,6 +223,7 @@ const twoLeaders: Scenario = {
     run.turningPoint(
       'The new leader gives way to the old one',
       'Here, a node follows any leader that it hears from, so B and C follow A. But just before that, B sent heartbeats of its own.',
+      { arrived: ['A>B', 'A>C'] },
     );
     run.note("But B's last heartbeat is still on its way. When it arrives, A follows B.");
     run.deliver('AppendEntries', 'B', 'A');
@@ -227,6 +231,7 @@ const twoLeaders: Scenario = {
     run.turningPoint(
       'Now nobody leads',
       "B's heartbeat has made A give way, too. Each follows the other, and the cluster has no leader until somebody times out.",
+      { arrived: ['B>A'] },
     );
   },
   outcome: {

@@ -33,6 +33,7 @@ const newerTermWins: Scenario = {
     run.mainPoint(
       'B and C reject the old leader',
       'They are in term 2, so a heartbeat from term 1 must come from a leader that has been replaced.',
+      { arrived: ['A>B', 'A>C'] },
     );
     run.note("B's heartbeat reaches A. Its term is newer, so A adopts the term and follows B.");
     run.deliver('AppendEntries', 'B', 'A');
@@ -102,6 +103,7 @@ const newerTermInReply: Scenario = {
     run.turningPoint(
       'A steps down without hearing from B',
       "C's reply has told A about term 2, and that was enough. A is a follower now, and sends no more heartbeats.",
+      { arrived: ['C>A'] },
     );
   },
   outcome: {
@@ -140,13 +142,14 @@ const lateHeartbeat: Scenario = {
     run.turningPoint(
       'A crashes with a heartbeat on its way',
       'A led term 1. Its last heartbeat has reached B, but the one to C is held up in the network.',
+      { arrived: ['A>B'] },
     );
     run.timeout('B');
     run.deliver('AppendEntries', 'B', 'C');
     run.mainPoint(
       'B takes over in term 2',
       'B heard nothing more from A, so it started a new term, and C has adopted it.',
-      { stepsAgo: 1 },
+      { stepsAgo: 1, arrived: ['B>C'] },
     );
     run.drop('AppendEntries', 'B', 'A');
     run.note('The last message from A was not lost, only slow.');
@@ -200,12 +203,14 @@ const twoLeadersInOneTerm: Scenario = {
     run.mainPoint(
       'B leads term 1, too',
       "B timed out before A's heartbeat could tell it that term 1 was taken. So it picked the same number.",
+      { inFlight: ['A>C', 'B>A'] },
     );
     run.note('Both heartbeats carry term 1. Neither is older, so nobody rejects them.');
     run.deliverAll();
     run.turningPoint(
       'Each gives way to the other',
       "Neither leader's heartbeat was from an older term, so nobody rejected them, and each leader now follows the other. Term 1 has had two leaders, and now it has none.",
+      { arrived: ['A>B', 'B>A'] },
     );
   },
   outcome: {

@@ -61,7 +61,7 @@ export const cleanElection: Scenario = {
     run.turningPoint(
       'B and C follow A',
       "C voted for A, too, but that no longer mattered. As long as A's heartbeats keep coming, nobody starts another election.",
-      { stepsAgo: 4 },
+      { stepsAgo: 4, arrived: ['RequestVoteReply C>A', 'A>B', 'A>C'] },
     );
   },
   outcome: {
@@ -106,6 +106,7 @@ export const oneVoteATerm: Scenario = {
     run.mainPoint(
       'C votes for A and refuses B',
       "A's request arrived first, and a node has only one vote per term.",
+      { arrived: ['A>C', 'B>C'] },
     );
     run.note('B has voted for itself, so it says no to A.');
     run.deliver('RequestVote', 'A', 'B');
@@ -124,6 +125,7 @@ export const oneVoteATerm: Scenario = {
     run.turningPoint(
       'B gives up and follows A',
       "A's heartbeat has told B that term 1 already has a leader. Two nodes ran, but only one could win.",
+      { arrived: ['AppendEntries A>B'] },
     );
   },
   whyNot: [
@@ -174,6 +176,7 @@ export const oldLeader: Scenario = {
     run.mainPoint(
       'B is elected while A still leads',
       "B timed out and won term 2 with C's vote. A can't know that. Raft allows two leaders at once, as long as they lead different terms.",
+      { arrived: ['C>B'] },
     );
     run.note('A and B both lead, but different terms. That is allowed: no term has two leaders.');
     run.heal();
@@ -183,6 +186,7 @@ export const oldLeader: Scenario = {
     run.turningPoint(
       "B and C reject A's heartbeats",
       "The network has healed. A's heartbeats are from term 1, so B and C say no, and their replies carry term 2.",
+      { arrived: ['A>B', 'A>C'] },
     );
     run.note('The reply tells A about term 2, and A steps down.');
     run.deliver('AppendEntriesReply', 'B', 'A');
@@ -191,6 +195,7 @@ export const oldLeader: Scenario = {
     run.turningPoint(
       'A steps down',
       'A node that sees a newer term adopts it and becomes a follower. That leaves B as the only leader.',
+      { arrived: ['B>A'] },
     );
   },
   outcome: {

@@ -44,6 +44,7 @@ const splitVote: Scenario = {
     run.mainPoint(
       'The vote is split three ways',
       'A and B ran as well, and each candidate voted for itself. D and E voted for whoever reached them first: A and C. It takes three votes to win, and all five are spent, so term 1 will never have a leader.',
+      { arrived: ['RequestVoteReply D>A', 'RequestVoteReply E>C'] },
     );
     run.note(
       'Each candidate picked a new random timeout, and C has the shortest. The other four have not voted in term 2.',
@@ -55,12 +56,14 @@ const splitVote: Scenario = {
     run.turningPoint(
       'C tries again first, and wins term 2',
       "Each candidate had picked a new timeout at random, and C's ran out first. In a new term, everyone has a new vote, and this time C had no rival. Three votes were enough, so it ignores the rest.",
+      { arrived: ['E>C', 'D>C', 'A>C', 'B>C'] },
     );
     run.note('The others hear from C and follow it.');
     run.prologue(() => run.runFor(31));
     run.turningPoint(
       'The others follow C',
       "C's heartbeats keep them from starting another election. The split vote has cost some time, but done no other harm.",
+      { arrived: ['C>A', 'C>B', 'C>D', 'C>E'] },
     );
   },
   whyNot: [
@@ -118,6 +121,7 @@ const evenCluster: Scenario = {
     run.mainPoint(
       'Two votes each, and nobody wins',
       'A and C voted for themselves, B for A, and D for C. A majority is more than half, here three. If half were enough, both would lead term 1.',
+      { arrived: ['B>A', 'D>C'] },
     );
     run.crash('C');
     run.note('Nobody has won term 1, and only A and B are still running.');
@@ -182,6 +186,7 @@ const nothingIsStored: Scenario = {
     run.turningPoint(
       'A crashes without having passed x on',
       'A had time to do so: its next heartbeats reached B and C. But no rule tells a leader what to do with a command, so they said nothing about x, and the client got no answer.',
+      { arrived: ['A>B', 'A>C'] },
     );
     run.note('B no longer hears from A and asks for votes.');
     run.timeout('B');

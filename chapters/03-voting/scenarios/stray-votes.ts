@@ -156,6 +156,7 @@ export const lateVote: Scenario = {
     run.turningPoint(
       'C wins term 2',
       "C has its own vote and B's. If A had counted B's vote from term 1, both would now lead term 2.",
+      { arrived: ['B>C'] },
     );
   },
   whyNot: [

@@ -105,6 +105,7 @@ export const conflict: Scenario = {
     run.turningPoint(
       'B is stuck',
       'A has sent y=1 again, and B has rejected it again. B applies nothing wrong, but it might as well be down: if A or C crashes, everything stops.',
+      { arrived: ['A>B', 'B>A'] },
     );
   },
   outcome: {

@@ -62,6 +62,7 @@ export const entryBefore: Scenario = {
     run.turningPoint(
       'B never applies x=9',
       "A has announced that four entries are committed, so C applies them. B has rejected A's message again. It is behind, but it has done nothing wrong.",
+      { arrived: ['A>B', 'A>C'] },
     );
   },
   whyNot: [
@@ -137,6 +138,7 @@ export const countingCopies: Scenario = {
     run.turningPoint(
       'The next heartbeat spreads the news',
       'It says that three entries are committed. Unlike in the paper, a heartbeat here also carries entries, so C and E get what they lack. Every node applies the same commands in the same order.',
+      { arrived: ['A>B', 'A>C', 'A>D', 'A>E'] },
     );
   },
   whyNot: [

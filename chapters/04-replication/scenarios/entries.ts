@@ -51,6 +51,7 @@ export const oneEntry: Scenario = {
     run.turningPoint(
       'All three nodes have applied x=1',
       "C has stored the entry, too. Then A's next heartbeat told B and C that it is committed, so they carried out the command.",
+      { arrived: ['A>B', 'A>C'] },
     );
   },
   whyNot: [
@@ -230,6 +231,7 @@ export const pastNine: Scenario = {
     run.turningPoint(
       'C catches up',
       'The slow messages have reached C, and all three logs are the same. A had committed both entries without waiting for C.',
+      { arrived: ['A>C'] },
     );
   },
   outcome: {
@@ -288,13 +290,14 @@ export const farBehind: Scenario = {
     run.turningPoint(
       'A sends the entry that is still missing',
       "C has confirmed three entries, so A has moved C's nextIndex to 4. Unlike in the paper, a heartbeat here carries the entries from nextIndex on.",
-      { stepsAgo: 0 },
+      { stepsAgo: 0, arrived: ['C>A'] },
     );
     run.deliver('AppendEntries', 'A', 'C');
     run.settle();
     run.turningPoint(
       'C has caught up',
       'C has applied the same four commands as A and B, in the same order, so it has the same data.',
+      { arrived: ['A>C'] },
     );
   },
   whyNot: [{ '4': "C doesn't have entry 4 yet.", '0': "C doesn't have to catch up fully first." }],

@@ -108,6 +108,7 @@ export const lostBeforeCommit: Scenario = {
     run.mainPoint(
       'A crashes before anybody gets the entry',
       'Both messages were lost. So x=1 is not committed, and the client has no answer.',
+      { lost: ['A>B', 'A>C'] },
     );
     run.note('B becomes leader.', { B: { role: 'leader' } });
     elect(run, 'B', 'C');
@@ -124,6 +125,7 @@ export const lostBeforeCommit: Scenario = {
     run.turningPoint(
       'B commits y=2 in its place',
       'Another client has asked for y=2, and B and C have stored it. Index 1 now belongs to y=2 for good, and x=1 is lost. No client was ever told that x=1 was done.',
+      { arrived: ['B>C'] },
     );
   },
   outcome: {
@@ -253,7 +255,7 @@ export const olderLog: Scenario = {
     run.turningPoint(
       'E votes for A',
       "E's log is empty, so A's is good enough for it. A has two votes, and needs three.",
-      { stepsAgo: 2 },
+      { stepsAgo: 2, arrived: ['E>A'] },
     );
     run.deliver('RequestVote', 'A', 'D');
     run.turningPoint(

@@ -25,7 +25,7 @@ export const cutOffLeader: Scenario = {
   about: 'A leader hears from nobody and keeps its clients waiting.',
   story: {
     stake:
-      'A leader needs a majority to commit a command. This one is cut off from all other nodes, and has no rule that makes it give up. Its clients wait for as long as the network is split, although the rest of the cluster works.',
+      'A leader needs a majority to commit a command. This one is cut off from all other nodes, and has no rule that makes it give up. Its clients wait for as long as the network is split, although the other nodes have elected a new leader.',
     teaches:
       "The need for a quorum keeps a cut-off leader from doing damage, but not from wasting its clients' time. It steps down only when it sees a newer term, and that news can't reach it. The dissertation adds that a leader also steps down if no quorum has replied for an election timeout (thesis §6.2). Chapter 6 adds that rule, CheckQuorum.",
   },
@@ -42,6 +42,7 @@ export const cutOffLeader: Scenario = {
     run.turningPoint(
       'The others elect B',
       "They no longer hear from A, and four of five nodes are more than enough for an election. A can't know that term 2 has begun.",
+      { arrived: [] },
     );
     run.note('A does not know that, and keeps trying to reach the others.');
     run.timeout('A', 'heartbeat');

@@ -88,7 +88,7 @@ function takeCommand(run: Run): void {
   run.turningPoint(
     'All seven logs are the same',
     "L's first new entry conflicted with the extra entries of C and D, so they truncated their logs. L's own log has only grown: a leader never changes its entries.",
-    { stepsAgo: 6 },
+    { stepsAgo: 6, arrived: ['L>C', 'L>D'] },
   );
 }
 
@@ -117,6 +117,7 @@ export const figure7: Scenario = {
     run.turningPoint(
       'L has repaired A, B, and E',
       "Each rejection says where the follower's log ends, or which of its terms conflicts, so four rejections were enough. C and D have all that L has, and never said no. F is next.",
+      { arrived: ['A>L', 'B>L', 'E>L'] },
     );
     run.roundTrip('AppendEntries', 'L', 'F');
     run.turningPoint(
@@ -160,6 +161,7 @@ export const figure7OneByOne: Scenario = {
     run.turningPoint(
       'Repairing A, B, and E took 12 rejections',
       "This leader goes back by only one index each time, as in the paper's basic algorithm. C and D have all that L has, and never said no. F is next.",
+      { arrived: ['A>L', 'B>L', 'E>L'] },
     );
     run.roundTrip('AppendEntries', 'L', 'F');
     run.mainPoint(

@@ -74,6 +74,7 @@ export const figure8: Scenario = {
     run.turningPoint(
       'A copies x=2 to C, and commits it',
       'Now three of five nodes have x=2, so A applies it. That is the mistake: a real Raft leader counts copies only for entries of its own term.',
+      { arrived: ['A>C', 'C>A'] },
     );
     run.ask(
       'E, which lacks x=2, starts an election. Do B and C vote for it?',
@@ -84,6 +85,7 @@ export const figure8: Scenario = {
     run.turningPoint(
       'E is elected without that entry',
       "A's heartbeats don't reach E, so it times out. Voters compare the terms of the last entries. E's is from term 3, which is newer than those of B, C, and D, so they vote for E. Two of them are enough.",
+      { arrived: ['B>E', 'C>E'], inFlight: ['D>E'] },
     );
     run.deliver('RequestVoteReply', 'D', 'E');
     run.note('E leads term 5 without the entry that A has committed.');
@@ -101,13 +103,14 @@ export const figure8: Scenario = {
     run.mainPoint(
       'E overwrites x=2, and commits x=3',
       "The leader's log wins, so A and B have replaced x=2. But A has already applied it. Two nodes have now applied different commands at index 2.",
+      { arrived: ['AppendEntries E>A', 'E>B'] },
     );
     run.note('Next, E repairs the logs of C and D.');
     run.prologue(() => run.settle());
     run.turningPoint(
       'No log has x=2 anymore',
       "C has replaced its copy, too, and D has stored x=3. All five logs agree, but A's data still says that x is 2.",
-      { stepsAgo: 3 },
+      { stepsAgo: 3, arrived: ['E>C', 'E>D'] },
     );
   },
   outcome: {

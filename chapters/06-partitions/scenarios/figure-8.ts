@@ -64,6 +64,7 @@ export const figure8NotCommitted: Scenario = {
     run.turningPoint(
       "A doesn't commit x=2, and E is elected without it",
       "A majority has x=2, but a leader counts copies only for entries of its own term. Here is why. Voters compare the terms of the last entries. E's was from term 3, which is newer than those of B, C, and D, so they voted for E.",
+      { arrived: [] },
     );
     run.deliver('RequestVoteReply', 'D', 'E');
     run.note('B has term 2 where E has term 3, so it rejects the message.');
@@ -77,7 +78,7 @@ export const figure8NotCommitted: Scenario = {
     run.mainPoint(
       'E overwrites x=2 on B and C',
       "The leader's log wins, even against an entry that a majority had. No harm is done, because A waited: no node has applied x=2.",
-      { stepsAgo: 3 },
+      { stepsAgo: 3, arrived: ['E>B', 'E>C'] },
     );
   },
   whyNot: [{ '3': 'Only A has the no-op at index 3.' }],
@@ -123,6 +124,7 @@ export const figure8Committed: Scenario = {
     run.turningPoint(
       'A commits the no-op, and x=2 with it',
       "Three of five nodes have an entry from A's own term. That commits it, and everything before it as well.",
+      { arrived: ['B>A', 'C>A'] },
     );
     run.partition(['A'], ['B', 'C', 'D', 'E']);
     run.beatUntilTimeout('E', 'A');
@@ -135,12 +137,14 @@ export const figure8Committed: Scenario = {
     run.mainPoint(
       'B and C refuse to vote for E',
       "A is cut off, and E has timed out. But E's last entry is from term 3, and theirs are now from term 4, so E's log is less up to date.",
+      { arrived: [] },
     );
     run.deliver('RequestVote', 'E', 'D');
     for (const voter of ['B', 'C', 'D']) run.deliver('RequestVoteReply', voter, 'E');
     run.turningPoint(
       'E cannot win, so x=2 is safe',
       'Only D has voted for E. Every quorum includes a node with the entry from term 4, so only a node that has x=2 can be elected.',
+      { arrived: ['B>E', 'C>E', 'D>E'] },
     );
   },
   whyNot: [

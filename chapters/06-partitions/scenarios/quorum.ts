@@ -94,6 +94,7 @@ export const exactMajority: Scenario = {
     run.turningPoint(
       'A stays leader',
       'B and C have replied, and A counts itself, too. That makes three of five, just enough for a quorum.',
+      { arrived: ['B>A', 'C>A'] },
     );
     run.note('A can still commit, too.');
     run.request('A', 'x=1');
@@ -101,6 +102,7 @@ export const exactMajority: Scenario = {
     run.mainPoint(
       'Three nodes are enough to commit',
       'A, B, and C have stored x=1, so A answers the client. Five nodes can lose two and keep working, but then every reply counts.',
+      { arrived: ['B>A', 'C>A'] },
     );
   },
   outcome: {
@@ -160,6 +162,7 @@ export const oneWay: Scenario = {
     run.mainPoint(
       "Everyone has x=1, but A can't commit it",
       "The replies are lost, so A doesn't know that B and C have the entry. And its heartbeats still arrive, so B and C see no reason to elect anybody else.",
+      { arrived: ['A>B', 'A>C'], lost: ['B>A', 'C>A'] },
     );
     run.ask(
       'The links to A stay down. How does the standstill end?',
@@ -178,6 +181,7 @@ export const oneWay: Scenario = {
     run.turningPoint(
       'B takes over and commits x=1',
       "B has won term 2 with C's vote, and committed a no-op of its own. That commits x=1, too, although A's client never hears of it.",
+      { arrived: ['RequestVoteReply C>B'] },
     );
   },
   outcome: {

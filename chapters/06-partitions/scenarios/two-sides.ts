@@ -22,6 +22,7 @@ function twoClients(run: Run): void {
   run.turningPoint(
     'Each side has a leader',
     'E timed out and won term 2 with the votes of C and D. Like every new leader, it starts with a no-op, an entry that does nothing. A still leads term 1.',
+    { arrived: ['C>E', 'D>E'] },
   );
   run.note("E's first entry reaches C and D.", { E: { commitIndex: 2 } });
   run.prologue(() => run.settle());
@@ -35,6 +36,7 @@ function twoClients(run: Run): void {
   run.turningPoint(
     "A can't commit x=old",
     "B has stored the entry, but that makes only two of five nodes. A majority counts all nodes, reachable or not, so A's client has to wait.",
+    { arrived: ['B>A'], lost: ['A>C', 'A>D', 'A>E'] },
   );
 
   run.request('E', 'x=new');
@@ -42,6 +44,7 @@ function twoClients(run: Run): void {
   run.mainPoint(
     'E commits x=new',
     "E reaches three of five nodes, so its client gets an answer. At most one side of a split can have a quorum, so the two leaders can't both commit.",
+    { arrived: ['C>E', 'D>E'] },
   );
 }
 
@@ -102,7 +105,7 @@ export const healed: Scenario = {
     run.turningPoint(
       'A steps down, and E sends its entries',
       "A node that sees a newer term becomes a follower. E's next heartbeats carry what A and B missed during the split.",
-      { stepsAgo: 0 },
+      { stepsAgo: 0, arrived: ['C>A'] },
     );
     run.ask(
       "E's entries reach A and B. What happens to x=old and y=old?",
@@ -116,7 +119,7 @@ export const healed: Scenario = {
     run.mainPoint(
       "A and B replace their entries with E's",
       "The leader's log wins, so x=old and y=old are gone. That breaks no promise: they were never committed, and no client was told that they were done.",
-      { stepsAgo: 6 },
+      { stepsAgo: 6, arrived: ['E>A', 'E>B'] },
     );
   },
   outcome: {
@@ -190,6 +193,7 @@ export const returns: Scenario = {
     run.turningPoint(
       'C wins an election that nobody needed',
       'C missed no entries, so A and B voted for it. Nothing is lost, but a node with a bad connection can cause such an outage again and again.',
+      { arrived: ['A>C'], inFlight: ['B>C'] },
     );
   },
   whyNot: [

@@ -87,6 +87,7 @@ export const behind: Scenario = {
     run.turningPoint(
       'B catches up and asks again',
       'B has adopted term 2 from the reply, so now it asks about term 3. Otherwise, it would keep asking about term 1, and keep getting a no.',
+      { arrived: ['A>B'] },
     );
     run.note('This time, A says yes.');
     run.deliver('PreVote', 'B', 'A', 1);

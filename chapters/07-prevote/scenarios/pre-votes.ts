@@ -48,7 +48,7 @@ export const cleanPreVote: Scenario = {
     run.turningPoint(
       'A leads term 1',
       "B's real vote gave A a quorum, and C has voted for A since. Both now follow A.",
-      { stepsAgo: 8 },
+      { stepsAgo: 8, arrived: ['RequestVoteReply B>A', 'RequestVoteReply C>A'] },
     );
   },
   whyNot: [{ 'Its term': 'A has only mentioned term 1. Nobody has started it.' }],
@@ -128,6 +128,7 @@ export const outvoted: Scenario = {
     run.turningPoint(
       'B refuses to vote for C',
       "D and E said yes in the pre-vote, so C has started term 2. Now C asks for real votes, and B says no, because its log is more up to date than C's.",
+      { arrived: [] },
     );
     run.deliver('RequestVoteReply', 'B', 'C');
     run.note('D and E vote for C.', { E: { votedFor: 'C' } });
@@ -136,6 +137,7 @@ export const outvoted: Scenario = {
     run.mainPoint(
       'C wins without B',
       'D and E have empty logs, too, so they voted for C. A node can withhold its own vote, but it has no veto. C starts its log with a no-op, an entry that does nothing.',
+      { arrived: ['D>C', 'E>C'] },
     );
     run.ask(
       'C leads without x=1, which only B stores. What happens to this entry?',
@@ -180,6 +182,7 @@ export const wonAndLost: Scenario = {
     run.mainPoint(
       'C says yes to both',
       'Either would do as a leader, and C hears from no other. Neither has asked for the real vote yet.',
+      { arrived: ['A>C', 'B>C'] },
     );
     run.deliver('PreVoteReply', 'C', 'A');
     run.deliver('PreVoteReply', 'C', 'B');
@@ -195,6 +198,7 @@ export const wonAndLost: Scenario = {
     run.turningPoint(
       'C votes for A and refuses B',
       "A yes to a pre-vote promises nothing. C has only one real vote per term, and A's request arrived first.",
+      { arrived: ['A>C', 'B>C'] },
     );
     run.deliver('RequestVoteReply', 'C', 'B');
     run.deliver('RequestVoteReply', 'C', 'A');

@@ -5,6 +5,13 @@ import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { elect, ledByA } from './lead.ts';
 
+function losesContact(run: Run, node: string): void {
+  run.note(
+    `Each heartbeat restarts the contact timer, which lasts the shortest election timeout. Once it has run out, ${node} no longer counts as hearing from a leader.`,
+  );
+  run.prologue(() => run.timeout(node, 'contact'));
+}
+
 export const returnsInPeace: Scenario = {
   name: 'returns-in-peace',
   title: 'A node that was cut off asks for pre-votes',
@@ -21,7 +28,7 @@ export const returnsInPeace: Scenario = {
     run.note('A leads term 1. The network cuts off C.');
     run.partition(['A', 'B'], ['C']);
     run.beatUntilTimeout('C', 'A', 'B');
-    run.prologue(() => run.timeout('C', 'contact'));
+    losesContact(run, 'C');
     run.note(
       'C asks whether it could win term 2. Nobody gets its question, so it stays in term 1.',
     );
@@ -36,14 +43,15 @@ export const returnsInPeace: Scenario = {
     run.timeout('C');
     run.ask(
       'The network heals, and C asks for pre-votes again. Its log is as long as those of A and B. Which of them says yes?',
-      'A is the leader, and B hears from it, so neither sees a need for an election.',
+      'Neither does. A is the leader, and B hears from it, so neither sees a need for an election.',
       ['Neither', 'A', 'B', 'Both'],
     );
     run.deliver('PreVote', 'C', 'A');
     run.deliver('PreVote', 'C', 'B');
     run.mainPoint(
       'C is back, and both say no',
-      'A is the leader, and B hears from it, so neither sees a need for an election.',
+      "A is the leader, and B hears from it: B's contact timer, which each heartbeat restarts, is still running. So neither sees a need for an election.",
+      { arrived: ['C>A', 'C>B'] },
     );
     run.deliver('PreVoteReply', 'A', 'C');
     run.deliver('PreVoteReply', 'B', 'C');
@@ -119,9 +127,10 @@ function deafLeader(run: Run): void {
   run.turningPoint(
     'The leader can reach B, but hears nobody',
     "B and C have stored a client's x=1, but no reply gets through to A, so it can't commit. Now the link from A to C has failed, too. B and C can still talk. The no-op is an empty entry with which a leader starts its term.",
+    { lost: ['B>A', 'C>A'] },
   );
   run.beatUntilTimeout('A', 'A', 'B');
-  run.prologue(() => run.timeout('C', 'contact'));
+  losesContact(run, 'C');
   run.note('C asks B whether it would vote for C.');
   run.timeout('C');
   run.note('B hears from A, so it says no.');
@@ -149,6 +158,7 @@ export const stalled: Scenario = {
     run.turningPoint(
       "A hears nobody, but doesn't step down",
       'C has timed out and asked for support, but B still hears from A, and said no. With CheckQuorum, A would now give up, because nobody has replied for a whole election timeout. These nodes lack that rule, so A sends its next heartbeat.',
+      { arrived: ['B>C'] },
     );
     run.deliver('AppendEntries', 'A', 'B');
     run.beatUntilTimeout('C', 'A', 'B');
@@ -158,6 +168,7 @@ export const stalled: Scenario = {
     run.mainPoint(
       'B refuses C again, and the cluster is stuck',
       "C's log is as good as B's. But A's heartbeats keep B from backing C, and from starting an election itself. A can't commit. B and C are a working quorum, but they will never elect a leader.",
+      { arrived: ['C>B', 'A>B'] },
     );
     run.deliver('PreVoteReply', 'B', 'C');
   },
@@ -198,7 +209,7 @@ export const unstalled: Scenario = {
     run.timeout('B', 'contact');
     run.turningPoint(
       'A steps down',
-      "A leader gives up if no quorum has replied for a whole election timeout. This is called CheckQuorum. A's heartbeats have stopped, so B no longer hears from a leader.",
+      "A leader gives up if no quorum has replied for a whole election timeout. This is called CheckQuorum. A's heartbeats have stopped, so B's contact timer has run out: B no longer hears from a leader.",
     );
     run.note('B asks C.');
     run.timeout('B');
@@ -207,6 +218,7 @@ export const unstalled: Scenario = {
     run.mainPoint(
       'B takes over and commits x=1',
       'B timed out, too, and C voted for it. B has committed a no-op of its own, and x=1 with it. The cluster works again.',
+      { arrived: ['RequestVoteReply C>B'] },
     );
   },
   outcome: {
@@ -279,6 +291,7 @@ export const forgottenVote: Scenario = {
     run.mainPoint(
       'B votes again, and C wins the same term',
       "B kept its term and its vote only in memory, so it restarted without them. To B, C's request looked like the first of term 1. Now both leaders have counted B's vote.",
+      { arrived: ['C>B', 'B>C'] },
     );
   },
   outcome: {

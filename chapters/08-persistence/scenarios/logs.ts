@@ -36,6 +36,7 @@ export const replyTooEarly: Scenario = {
     run.turningPoint(
       'B acknowledges x=1 before it writes it',
       'B crashes between the reply and the write, so its reply is on its way, and its x=1 is not durable. The copy for C was lost.',
+      { arrived: ['A>B'], lost: ['A>C'] },
     );
     run.note(
       'A believes that two of three nodes store x=1, so it commits it and tells the client.',
@@ -96,6 +97,7 @@ export const replyAfterWrite: Scenario = {
     run.mainPoint(
       'B writes x=1 and crashes before it replies',
       'A has no reply from B, and the copy for C was lost. So A cannot commit x=1, and the client keeps waiting.',
+      { arrived: ['A>B'], lost: ['A>C'] },
     );
     run.note('A got no reply, so it has not committed x=1.');
     run.crash('A');
@@ -127,6 +129,7 @@ export const replyAfterWrite: Scenario = {
     run.turningPoint(
       'B is elected and commits x=1',
       'C votes for B. B copies x=1 to C, followed by an empty entry of its own term, and commits both.',
+      { arrived: ['RequestVoteReply C>B', 'B>C'] },
     );
   },
   outcome: {

@@ -54,6 +54,7 @@ export const wholeCluster: Scenario = {
     run.turningPoint(
       'A and B would not vote for C',
       'C tries first, and asks for pre-votes to see whether it could win. But it lacks y=2. A committed entry is durable on a quorum, and those nodes refuse a candidate without it.',
+      { arrived: [] },
     );
     run.settle();
     run.note('B is elected. It commits its first entry, and everything before it.', {
@@ -66,7 +67,7 @@ export const wholeCluster: Scenario = {
     run.turningPoint(
       'B is elected and commits the log again',
       'B has every entry, so it wins. It commits an empty entry of its own term, a no-op, and with it everything before it. C gets the entry that it was missing.',
-      { stepsAgo: 3 },
+      { stepsAgo: 3, arrived: ['RequestVoteReply C>B', 'B>C'] },
     );
     run.timeout('B', 'heartbeat');
     run.note("With B's heartbeat, A learns what is committed, too, and applies it again.", {
@@ -76,6 +77,7 @@ export const wholeCluster: Scenario = {
     run.turningPoint(
       'Every state machine is rebuilt',
       "B's next heartbeat tells A what is committed, too. Every node has applied x=1 and y=2 from its log, so the power failure has lost nothing.",
+      { arrived: ['B>A'] },
     );
   },
   outcome: {
@@ -114,6 +116,7 @@ export const executedTwice: Scenario = {
     run.turningPoint(
       'A crashes just before it answers',
       'A client has asked A to append "a" to x. A has committed the command with B, so it will survive. But the client hears nothing.',
+      { arrived: ['A>B', 'B>A'] },
     );
     run.note('B is elected. It has the entry, so it commits and applies it, too.', {
       B: { machine: { x: 'a' } },
@@ -128,6 +131,7 @@ export const executedTwice: Scenario = {
     run.turningPoint(
       'B takes over and executes the command',
       'B is elected with the entry in its log. It copies the entry to C, commits it, and applies it, so x is "a". The client was talking to A, and still has no answer.',
+      { arrived: ['B>C'] },
     );
     run.note(
       'The client got no reply. It cannot know whether its command was lost, so it asks again.',

@@ -73,6 +73,7 @@ export const termWithoutVote: Scenario = {
     run.mainPoint(
       'B crashes halfway through a vote',
       'A and C are both candidates in term 1. When A asks, B has two things to write to disk before it replies: the new term, and its vote. It crashes after the first.',
+      { arrived: ['A>B'] },
     );
     run.restart('B');
     run.askWhich(
@@ -92,6 +93,7 @@ export const termWithoutVote: Scenario = {
     run.turningPoint(
       'Only C leads term 1',
       "With B's vote, C has a quorum. A hears from the winner and follows it. The crash changed who won, but nobody got to vote twice.",
+      { arrived: ['B>C', 'C>A'] },
     );
   },
   outcome: {
@@ -145,7 +147,7 @@ export const ownVote: Scenario = {
     run.turningPoint(
       "C wins with B's vote",
       "C's own vote and B's are two of three, so C does not need A's. A follows the new leader, although it did not vote for it.",
-      { stepsAgo: 1 },
+      { stepsAgo: 1, arrived: ['B>C', 'C>A'] },
     );
   },
   outcome: {
@@ -209,7 +211,7 @@ export const leaderRestarts: Scenario = {
     run.turningPoint(
       'A wins a new election and commits x=1',
       'Without heartbeats, the others are ready to vote again, and they elect A for term 2. A commits an empty entry of that term, a no-op, and with it everything before it.',
-      { stepsAgo: 6 },
+      { stepsAgo: 6, arrived: ['RequestVoteReply B>A', 'RequestVoteReply C>A'] },
     );
   },
   outcome: {

@@ -71,7 +71,7 @@ export const readByLease: Scenario = {
     run.turningPoint(
       'A heartbeat earns A a lease',
       'A follower that hears from its leader helps elect nobody else for 150 ms. B has replied, and A and B are a quorum, so no other node can win for now. A counts on that for 100 ms: its lease.',
-      { stepsAgo: 1 },
+      { stepsAgo: 1, arrived: ['A>B', 'B>A'] },
     );
     run.ask(
       'Ann asks for x and allows a read by lease. Which nodes does A ask first?',
@@ -196,6 +196,7 @@ export const noLeaseYet: Scenario = {
     run.turningPoint(
       'B is newly elected and has a lease',
       'A committed x=1, told Ann, and crashed. B has taken over. C has just replied to it, and will help elect nobody else for a while. That gives B a lease.',
+      { arrived: ['C>B'] },
     );
     run.ask(
       'Ann asks B for x while its lease lasts. What does B answer?',

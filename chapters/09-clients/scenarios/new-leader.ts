@@ -53,6 +53,7 @@ export const readTooEarly: Scenario = {
     run.turningPoint(
       'A commits x=1 and crashes',
       'A and B store x=1, and Ann was told that her write is done. But A crashed before it could tell B that the entry is committed.',
+      { arrived: ['A>B', 'B>A'] },
     );
     freshLeader(run);
     run.note('B starts a round of messages, to check that it still leads.');

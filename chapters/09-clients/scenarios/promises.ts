@@ -69,7 +69,7 @@ export const restartedVoter: Scenario = {
     run.turningPoint(
       "A's lease depends on B alone",
       "Nothing from A reaches C anymore, so C will soon be free to vote. But B has just replied to a heartbeat, and so has promised to help elect nobody else for 150 ms. That renews A's lease.",
-      { stepsAgo: 0 },
+      { stepsAgo: 0, arrived: ['B>A'], lost: ['A>C'] },
     );
     run.note("B has just replied to A's heartbeat, so A has a lease. Then B crashes.");
     run.crash('B');

@@ -66,6 +66,7 @@ export const staleRead: Scenario = {
     run.turningPoint(
       'B is elected, and Ben sets x to 2',
       'B and C are a quorum, so B commits the write without A, and tells Ben that it is done. C stores it, but applies it only after B’s next message. A has heard none of this.',
+      { arrived: ['B>C', 'C>B'] },
     );
     run.ask(
       'A still thinks that it leads. Ann asks it for x. What does A answer?',
@@ -111,7 +112,7 @@ export const readWaits: Scenario = {
     run.turningPoint(
       'A has been replaced and does not know it',
       'The network has cut off A, where x is 1. B and C have elected B, and Ben has set x to 2. One reply that B sent to A before all this is still on its way.',
-      { stepsAgo: 5 },
+      { stepsAgo: 5, lost: [] },
     );
     run.note('A starts a new round of messages and lets Ann wait. But the messages are lost.');
     run.request('A', readByAnn);

@@ -36,6 +36,7 @@ export const executedOnce: Scenario = {
     run.turningPoint(
       'A crashes just before it answers',
       'A has committed the command with B, so it will survive. But Ann hears nothing, and she cannot tell whether her command or only the answer was lost.',
+      { arrived: ['A>B', 'B>A'] },
     );
     run.dropAll();
     loseContact(run, 'B', 'C');
@@ -57,6 +58,7 @@ export const executedOnce: Scenario = {
     run.turningPoint(
       'B takes over and executes the command',
       'B is elected with the entry in its log. It copies the entry to C, commits it, and applies it, so x is "a".',
+      { arrived: ['B>C'] },
     );
     run.note('A never answered.');
     run.ask(
@@ -107,6 +109,7 @@ export const twiceInTheLog: Scenario = {
     run.turningPoint(
       "A crashes before it commits Ann's command",
       'Ann has asked A to append "a" to x, and has called this her command 1. B has stored the entry, but A never found out. Ann gets no answer.',
+      { arrived: ['A>B'], lost: ['B>A'] },
     );
     run.note(
       'A has crashed, and B becomes leader. It has not committed anything in its term yet.',
@@ -262,6 +265,7 @@ export const sameAnswer: Scenario = {
     run.mainPoint(
       'Ben sends the same command and gets a no',
       'Ben is another client, so this is no retry. His command gets its own entry and is executed. By now, x is 2, so the comparison fails.',
+      { arrived: [] },
     );
   },
   outcome: {

@@ -61,6 +61,7 @@ export const nobodyTakesOver: Scenario = {
     run.mainPoint(
       'A cannot commit x=2, and D cannot help',
       'A commit takes two of A, B, and C. In chapter 10, the members are fixed from the start, so A sends D nothing, and would not count its copy.',
+      { lost: ['A>B', 'A>C'] },
     );
     run.prologue(() => {
       run.timeout('A');

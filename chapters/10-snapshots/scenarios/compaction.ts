@@ -177,6 +177,7 @@ export const endOfAnOldTerm: Scenario = {
     run.turningPoint(
       'B is about to take a snapshot in term 3',
       'A committed four entries, but told only C before it crashed. Now C leads term 3. Its first message will tell B, too.',
+      { lost: [] },
     );
     run.ask(
       "C's message arrives, and B takes a snapshot up to index 4. Which lastIncludedTerm does it write?",

@@ -149,6 +149,7 @@ export const receiverRestarts: Scenario = {
     run.turningPoint(
       'C is one chunk short of a snapshot',
       'C needs entries that A has discarded, so A sends it a snapshot, in two chunks. C has the first, and the second is on its way.',
+      { arrived: ['A>C'] },
     );
     run.note('C crashes while the second chunk is in flight.');
     run.crash('C');
@@ -173,6 +174,7 @@ export const receiverRestarts: Scenario = {
     run.turningPoint(
       'C installs the whole snapshot',
       'This time, both chunks arrive, and C writes the complete snapshot to disk. The crash has only cost time.',
+      { arrived: ['A>C'] },
     );
   },
   outcome: {
@@ -238,7 +240,7 @@ export const crashWhileInstalling: Scenario = {
     run.turningPoint(
       'A learns that C has the snapshot',
       'C has restarted from its disk, and A has sent the snapshot again. C replies that it is installed, because it already has everything in it.',
-      { stepsAgo: 0 },
+      { stepsAgo: 0, arrived: ['A>C', 'C>A'] },
     );
   },
   outcome: {

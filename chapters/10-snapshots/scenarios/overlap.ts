@@ -107,6 +107,7 @@ export const conflictGoes: Scenario = {
     run.turningPoint(
       'C has entries that nobody else has',
       'C led term 2, but its four entries of that term reached no other node. Now A leads term 3, and has replaced its own entries up to index 4 with a snapshot.',
+      { lost: [] },
     );
     run.note('A leads term 3 and has compacted its log. Its first message to C arrives late.');
     run.deliver('AppendEntries', 'A', 'C');
@@ -185,6 +186,7 @@ export const beginsBefore: Scenario = {
     run.turningPoint(
       'C takes a snapshot, and its reply is lost',
       'C has stored and applied both entries, and replaced its log with a snapshot up to index 6. A knows none of this, so its nextIndex for C, the next entry to send, is still 5.',
+      { arrived: ['A>C'], lost: ['C>A'] },
     );
     run.prologue(() => {
       run.note('Meanwhile, A and B commit a seventh entry.', { A: { commitIndex: 7 } });
@@ -216,7 +218,7 @@ export const beginsBefore: Scenario = {
     run.turningPoint(
       "A continues after C's snapshot",
       'A sends the entry at index 7, and C appends it. The two snapshots end at different places, but both nodes have applied the same entries.',
-      { stepsAgo: 2 },
+      { stepsAgo: 2, arrived: ['A>C'] },
     );
   },
   outcome: {
@@ -260,6 +262,7 @@ export const oldSnapshot: Scenario = {
     run.mainPoint(
       'C has moved on, and the copy is still coming',
       'C has installed the first copy. Since then, A has committed y=4, and C has applied it. In the second copy, y is still 3.',
+      { arrived: ['InstallSnapshot A>C'] },
     );
     run.ask(
       'The second copy of the snapshot arrives. What is y on C afterward?',

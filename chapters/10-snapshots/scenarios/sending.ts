@@ -41,7 +41,7 @@ export const snapshotInstead: Scenario = {
     run.mainPoint(
       'C has the first chunk, and A sends the last',
       'C keeps the chunk in memory, because a part of a snapshot is of no use yet. Its reply has told A how much has arrived, so A continues from there.',
-      { stepsAgo: 0 },
+      { stepsAgo: 0, arrived: ['A>C', 'C>A'] },
     );
     run.note(
       'This is the last chunk. C writes the snapshot to disk and continues from there: its log starts after index 4, and commitIndex and lastApplied are 4.',
@@ -60,6 +60,7 @@ export const snapshotInstead: Scenario = {
     run.turningPoint(
       'C is back to ordinary entries',
       'A still has everything after the snapshot, so it sends x=4 the usual way. C has caught up without ever seeing the first four entries.',
+      { arrived: ['A>C'] },
     );
   },
   outcome: {
@@ -135,6 +136,7 @@ export const atTheEdge: Scenario = {
     run.turningPoint(
       'All three have the same state',
       'A has committed y=5, and its next heartbeat has told the others. It makes no difference whether a node took its snapshot itself or got it from the leader.',
+      { arrived: ['A>B', 'A>C'] },
     );
   },
   outcome: {

@@ -105,6 +105,7 @@ export const newerMeanwhile: Scenario = {
     run.turningPoint(
       'C has the first chunk of a snapshot',
       "C needs entries that A has discarded, so A sends it the snapshot up to index 4, in two chunks. C's reply to the first is slow, and clients keep writing.",
+      { arrived: ['A>C'] },
     );
     run.note(
       "C's reply is slow. Meanwhile, A commits four more commands with B, and compacts its log again, up to index 8.",
@@ -123,7 +124,7 @@ export const newerMeanwhile: Scenario = {
     run.turningPoint(
       'A takes a newer snapshot',
       'A and B have committed four more entries. A has kept repeating the first chunk, but those copies were lost, and it has still heard no reply. C may be down, so A does not keep the entries for it, and takes a snapshot up to index 8.',
-      { stepsAgo: 5 },
+      { stepsAgo: 5, arrived: [] },
     );
     run.ask(
       "C's slow reply arrives: it has the first chunk of the snapshot up to index 4. What does A send next?",
@@ -152,6 +153,7 @@ export const newerMeanwhile: Scenario = {
     run.turningPoint(
       'C has caught up with two snapshots',
       'Both chunks of the newer snapshot have arrived, and it replaces the older one. Each snapshot that C installed was complete.',
+      { arrived: ['A>C'] },
     );
   },
   outcome: {
@@ -196,6 +198,7 @@ export const mixedChunks: Scenario = {
     run.turningPoint(
       'The last chunk of a snapshot is delayed',
       'A began to send C its snapshot up to index 4. Then a slow reply showed that C has those entries anyway, so A gave up the transfer. But the last chunk is still in the network.',
+      { arrived: ['C>A'] },
     );
     run.note(
       'A commits four more commands with B, but C gets none of them. A takes a snapshot up to index 8.',
@@ -240,6 +243,7 @@ export const mixedChunks: Scenario = {
     run.turningPoint(
       'C installs the newer snapshot',
       "A has sent the right last chunk. Everything in C's state machine comes from one snapshot, so it is the same as A's.",
+      { arrived: ['A>C'] },
     );
   },
   outcome: {

@@ -74,6 +74,7 @@ export const changedAtOnce: Scenario = {
         run.turningPoint(
           'A commits the change with D and E',
           'A uses the new list of five voters as soon as it is in its log. A, D, and E store it, and are three of five, so it is committed. B and C have never seen it.',
+          { arrived: ['D>A', 'E>A'], lost: ['A>B', 'A>C'] },
         );
         run.beatUntilTimeout('B', 'A', 'D', 'E');
         run.ask(
@@ -126,6 +127,7 @@ export const jointConsensus: Scenario = {
         run.mainPoint(
           'Three of five are not enough',
           "A, D, and E store the joint configuration. That is a majority of the new voters, but it needs a majority of the old voters, too. Of those three, only A has it, so A can't commit it.",
+          { arrived: ['D>A', 'E>A'], lost: ['A>B', 'A>C'] },
         );
         run.beatUntilTimeout('B', 'A', 'D', 'E');
         run.note('B and C still use the old configuration. B asks for pre-votes.');
@@ -196,7 +198,7 @@ export const wholeNewCluster: Scenario = {
     run.mainPoint(
       'The new voters are not enough',
       "D and E are a majority of the new voters. But the joint configuration also needs a majority of the old ones, so A has to wait for B's reply.",
-      { stepsAgo: 1 },
+      { stepsAgo: 1, arrived: ['D>A', 'E>A'] },
     );
     run.note(
       'With B, it has both majorities, so it is committed. That is only half of the change: now A appends a configuration with only C, D, and E.',
@@ -220,6 +222,7 @@ export const wholeNewCluster: Scenario = {
     run.turningPoint(
       'The change is done, and A steps down',
       'D and E store the new configuration. They are two of its three voters, so it is committed. A is not part of it, and leaves it to C, D, and E to elect a leader.',
+      { arrived: ['D>A', 'E>A'] },
     );
   },
   outcome: {
@@ -301,6 +304,7 @@ export const newLeaderWaits: Scenario = {
     run.turningPoint(
       'C is elected, and appends only a no-op',
       'C has both majorities. But a new leader changes the voters only after it has committed an entry of its own term, so the second half of the change has to wait.',
+      { arrived: ['B>C', 'D>C'] },
     );
     run.roundTrip('AppendEntries', 'C', 'B');
     run.note("C's first entry is committed. Now C appends the new configuration.", {
@@ -310,12 +314,14 @@ export const newLeaderWaits: Scenario = {
     run.turningPoint(
       'The no-op is committed, so C goes on',
       'B and D have stored the no-op. Now C takes up the change where A left off, and appends a configuration with only the new list of five voters.',
+      { arrived: ['B>C', 'D>C'] },
     );
     run.note('The others store the new configuration, so it is committed.');
     run.prologue(() => run.settle('B', 'C', 'D', 'E'));
     run.turningPoint(
       "C finishes A's change",
       'The other nodes that are up have stored the new configuration, so it is committed. From now on, any three of the five are a quorum.',
+      { arrived: ['B>C', 'D>C', 'E>C'] },
     );
   },
   outcome: {

@@ -44,6 +44,7 @@ export const stillNeeded: Scenario = {
     run.turningPoint(
       "B can't get A's vote",
       "Both nodes have timed out. B still counts two voters, so it needs A. But B's log lacks A's last entry, so A refuses, however often B asks.",
+      { arrived: [] },
     );
     run.note('B only knows the old configuration, in which it needs both votes.');
     run.deliver('PreVoteReply', 'A', 'B');
@@ -71,6 +72,7 @@ export const stillNeeded: Scenario = {
     run.turningPoint(
       'A commits its removal, and steps down',
       'A has sent B its log, so B now knows that it is the only voter. That was all that A was still needed for.',
+      { arrived: ['A>B', 'B>A'] },
     );
     loseContact(run, 'B');
     run.note('B is now the whole cluster, and elects itself.');
@@ -135,6 +137,7 @@ export const leadsFromOutside: Scenario = {
     run.turningPoint(
       "A's removal is committed, and A steps down",
       'B and C have stored the configuration without A, so they no longer need it. One of them will time out and start an election.',
+      { arrived: ['B>A', 'C>A'] },
     );
   },
   outcome: {
@@ -246,6 +249,7 @@ export const undisturbed: Scenario = {
     run.turningPoint(
       'Nobody supports D, and A keeps leading',
       'C and A refuse as well, so D never starts a new term. It will keep asking until somebody turns it off, but that does no harm.',
+      { arrived: ['C>D'], lost: ['A>D'] },
     );
   },
   outcome: {
@@ -284,6 +288,7 @@ export const disregarded: Scenario = {
     run.turningPoint(
       'D gets its pre-votes, and starts term 2',
       "B and C have not heard from A for a while, so they said that they would vote for D. The network has just healed, and D's requests for real votes are on their way.",
+      { arrived: ['B>D', 'C>D'] },
     );
     run.timeout('A', 'heartbeat');
     run.roundTrip('AppendEntries', 'A', 'B');
@@ -299,6 +304,7 @@ export const disregarded: Scenario = {
     run.turningPoint(
       'B hears from A again, and ignores D',
       "A node that hears from a leader ignores a request for votes, even one with a newer term. So B stays in term 1, and with its help, A has committed D's removal.",
+      { arrived: ['A>B', 'D>B'] },
     );
     run.deliver('RequestVote', 'D', 'C');
     run.note('A is the leader, so it ignores the request, too.');

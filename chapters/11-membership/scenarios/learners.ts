@@ -102,6 +102,7 @@ export const tooSlow: Scenario = {
     run.turningPoint(
       'The round is taking too long',
       "C hasn't answered for an election timeout, which A uses as the limit for a round. Meanwhile, a client has written x=1. It isn't committed, because the message to B was lost.",
+      { lost: ['A>B'] },
     );
     run.note('The message reaches C only after three heartbeats.');
     run.deliver('AppendEntries', 'A', 'C');

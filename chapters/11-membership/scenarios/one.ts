@@ -50,7 +50,7 @@ export const machineReplaced: Scenario = {
     run.mainPoint(
       'D is the fourth voter',
       'D has caught up, so A has appended the new list of voters to its log, as an entry called a configuration. A, B, and D store it. That is three of four, so it is committed.',
-      { stepsAgo: 5 },
+      { stepsAgo: 5, arrived: ['B>A', 'D>A'] },
     );
     run.note('A, B, and D store it, so it is committed. Now C can be removed, in a second change.');
     run.change('A', 'A', 'B', 'D');
@@ -88,7 +88,7 @@ export const beginsAlone: Scenario = {
   about: 'At first, A is the only voter. Then B joins, and then C.',
   story: {
     stake:
-      'The list of voters, the nodes that count toward a majority, is kept in the log, and only a leader can change it. So where does the first list come from? Here, it names a single node, which elects itself and then adds the others.',
+      'The list of voters, the nodes that count toward a majority, changes only when a leader appends a new one to its log. So where does the first list come from? Here, every node is set up with it, before there is any entry. It names a single node, which elects itself and then adds the others.',
     teaches:
       "A cluster of one is a real cluster, and it can grow by ordinary changes, so nobody has to keep a list of all members in sync on every machine. The dissertation recommends starting this way (thesis §4.4). Don't stop at two voters, though: both must be up, so two tolerate no more failures than one.",
   },
@@ -149,7 +149,7 @@ export const beginsAlone: Scenario = {
     run.turningPoint(
       'The cluster has three voters',
       'The change is committed, and for the first time the cluster can afford to lose any one node. To save space, all three have replaced their entries with a snapshot of the result.',
-      { stepsAgo: 6 },
+      { stepsAgo: 6, arrived: [] },
     );
   },
   outcome: {
@@ -206,6 +206,7 @@ export const unawareVoter: Scenario = {
     run.turningPoint(
       'A leads again, and finishes the change',
       "With B's vote, A has won term 2. It sends B its log, and only now does B learn that it is a voter.",
+      { arrived: ['RequestVoteReply B>A', 'A>B'] },
     );
   },
   outcome: {
@@ -306,6 +307,7 @@ export const oneAfterTheOther: Scenario = {
     run.turningPoint(
       'The next request goes to the wrong node',
       'B has stored the first change, so it is committed. Now the administrator asks B to add D. Only the leader can append a change, so B points to A.',
+      { arrived: ['B>A'] },
     );
     run.note('A accepts the next change.');
     run.change('A', 'A', 'B', 'D');
@@ -319,6 +321,7 @@ export const oneAfterTheOther: Scenario = {
     run.turningPoint(
       'The voters are A, B, and D',
       'Both changes are committed, one after the other. C was never told of its removal, and still goes by the old list.',
+      { arrived: ['B>A', 'D>A'] },
     );
   },
   outcome: {

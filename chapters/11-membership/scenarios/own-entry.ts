@@ -89,6 +89,7 @@ export const noOwnEntryFirst: Scenario = {
     run.mainPoint(
       "A is elected without B's committed entries",
       'A wins term 3 with three of its five voters. Only B and C have what B committed, and A did not need their votes.',
+      { arrived: ['D>A', 'E>A'] },
     );
   },
   outcome: {
@@ -142,6 +143,7 @@ export const ownEntryFirst: Scenario = {
     run.turningPoint(
       'A is elected, and nothing is lost',
       "A goes by its own list of five voters, and wins term 3 with D and E. It lacks B's entry, but that was never committed. B has not heard of term 3 yet.",
+      { arrived: ['D>A', 'E>A'] },
     );
   },
   outcome: {

@@ -72,7 +72,7 @@ export const handedOver: Scenario = {
     run.turningPoint(
       'B leads, and A can be rebooted',
       "B has won with C's vote, and its request makes A step down. The election took one round trip, and nobody had to wait for a timeout.",
-      { stepsAgo: 1 },
+      { stepsAgo: 1, arrived: ['C>B', 'B>A'] },
     );
   },
   outcome: {
@@ -163,7 +163,7 @@ export const notHandedOver: Scenario = {
     run.turningPoint(
       'C is elected, and x=1 is safe',
       "B's newer term made A step down, and C has won the next election. A second copy of the TimeoutNow changes nothing, because it is from an old term.",
-      { stepsAgo: 3 },
+      { stepsAgo: 3, arrived: ['RequestVoteReply A>C', 'TimeoutNow A>B'] },
     );
   },
   outcome: {

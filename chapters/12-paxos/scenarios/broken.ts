@@ -89,6 +89,7 @@ export const promiseForgotten: Scenario = {
     run.turningPoint(
       "C relies on B's promise, and proposes x=2",
       "B has promised C to accept nothing older than term 3. A's request for term 1 is still on its way. Unlike in real Paxos, the nodes in this run keep their promises only in memory.",
+      { arrived: ['B>C'] },
     );
     run.crash('B');
     run.note('B is running again, and reads its disk.');
@@ -102,7 +103,7 @@ export const promiseForgotten: Scenario = {
     run.turningPoint(
       'B restarts, and forgets its promise',
       "B's disk says nothing of term 3. So B promises term 1 to A, which it should have refused.",
-      { stepsAgo: 1 },
+      { stepsAgo: 1, arrived: ['A>B'] },
     );
     run.deliver('PrepareReply', 'B', 'A');
     run.deliver('Accept', 'A', 'B');

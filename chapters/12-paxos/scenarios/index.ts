@@ -109,6 +109,7 @@ const valueAdopted: Scenario = {
     run.turningPoint(
       'A has crashed, and C wants x=2',
       'A proposed x=1 in term 1, and B accepted it. Then A crashed, before it heard back. C knows nothing of this, and a client asks it for x=2.',
+      { arrived: ['A>B'], lost: ['B>A'] },
     );
     run.note('C starts term 3.');
     run.timeout('C');
@@ -177,7 +178,7 @@ const highestTerm: Scenario = {
     run.turningPoint(
       'Only A has accepted x=1, and C wants x=2',
       'A proposed x=1 in term 1, but its messages were lost. Each term belongs to one node, and now C has started its first, term 3. B promises to accept nothing older. A hears none of this.',
-      { stepsAgo: 3 },
+      { stepsAgo: 3, lost: ['A>B', 'A>C'] },
     );
     run.ask(
       "B's promise reaches C. May C propose x=2, although A has accepted x=1?",

@@ -130,7 +130,7 @@ export const lateReplies: Scenario = {
     run.turningPoint(
       'x=1 is chosen in term 6',
       "The remaining messages arrive, and all five nodes accept A's proposal of term 6. Once A has counted three, it tells everybody.",
-      { stepsAgo: 6 },
+      { stepsAgo: 6, arrived: ['A>B', 'A>C', 'A>D', 'A>E'] },
     );
   },
   outcome: {

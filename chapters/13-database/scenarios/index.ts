@@ -41,6 +41,7 @@ const sentTogether: Scenario = {
     run.turningPoint(
       "Two more writes wait in A's log",
       "A keeps only one message in flight to each follower. So it appends y=2 and z=3, but doesn't send them yet.",
+      { inFlight: ['A>B', 'A>C'] },
     );
     run.deliver('AppendEntries', 'A', 'B');
     run.note('B has x=1, so x=1 is committed. The next message takes both y=2 and z=3.');
@@ -100,6 +101,7 @@ const sentBeforeWritten: Scenario = {
     run.turningPoint(
       "The followers have x=1, but A doesn't",
       'Sending early was safe: a leader counts its own copy only once it is durable, and no client was told that x=1 is committed.',
+      { arrived: ['A>B', 'A>C'] },
     );
     run.prologue(() => {
       run.note('B is elected. It has x=1 in its log.', { B: { role: 'leader' } });
@@ -113,6 +115,7 @@ const sentBeforeWritten: Scenario = {
     run.turningPoint(
       'B is elected, and commits x=1',
       "B times out, and wins with C's vote. Like every new leader, it appends a no-op. Committing that also commits x=1, which comes before it in the log.",
+      { arrived: ['RequestVoteReply C>B'], lost: [] },
     );
     run.timeout('B', 'heartbeat');
     run.note('A gets its own entry back.', { A: { machine: { x: '1' } } });
@@ -120,6 +123,7 @@ const sentBeforeWritten: Scenario = {
     run.turningPoint(
       'A gets its own entry back',
       'A follows B now, and catches up like any other follower. All three nodes have x=1, although its client never got an answer.',
+      { arrived: ['B>A'] },
     );
   },
   outcome: {
@@ -158,6 +162,7 @@ const readTogether: Scenario = {
     run.turningPoint(
       'Ben and Cleo wait for the next round',
       "A sends nothing for their reads yet. Ann's round can't serve them: a reply to it might have been sent before they asked, and proves nothing about the time after that.",
+      { inFlight: ['A>B', 'A>C'] },
     );
     run.deliver('AppendEntries', 'A', 'B');
     run.note('A answers Ann, and starts one round for both of the others.');
@@ -201,7 +206,7 @@ const replyToOlderRound: Scenario = {
     run.turningPoint(
       "A heartbeat goes out before B's reply is back",
       'B is only now replying to the message with x=1. In the meantime, a heartbeat was due. Our heartbeats carry unacknowledged entries, so it has x=1 and y=2. A third write, z=3, has not been sent yet.',
-      { stepsAgo: 2 },
+      { stepsAgo: 2, arrived: ['A>B'] },
     );
     run.ask(
       "B's reply to the first message arrives, and B still lacks entries. How many messages does A send it now?",

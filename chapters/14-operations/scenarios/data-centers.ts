@@ -47,6 +47,7 @@ const threeInTwo: Scenario = {
     run.mainPoint(
       'C keeps asking, and nobody answers',
       "C asks who would vote for it, in a pre-vote. It needs two of three, and has only itself. It can't tell whether A and B are down or just cut off and still working, so it must not go on alone.",
+      { inFlight: ['C>A', 'C>B'] },
     );
   },
   outcome: {
@@ -143,6 +144,7 @@ const fiveInThree: Scenario = {
     run.turningPoint(
       'The cluster goes on without A and B',
       'C commits its first entry with D and E. Until A or B is back, every write needs all three of these nodes.',
+      { arrived: ['D>C', 'E>C'] },
     );
   },
   outcome: {

@@ -42,6 +42,7 @@ const lostDisk: Scenario = {
     run.turningPoint(
       'A and B commit x=1, and C misses it',
       'Two of three nodes have x=1 on disk, so A tells the client that it is done. That promise holds only as long as those disks remember it.',
+      { arrived: ['B>A'], lost: ['A>C'] },
     );
     run.destroy('B');
     run.note('B gets a new disk. To the others, it is the same B as before.');
@@ -166,6 +167,7 @@ const replaceANode: Scenario = {
     run.turningPoint(
       'A crashes, and x=1 survives',
       'C and D are two of the three voters, so they elect C and go on. Both have x=1, although C has by now replaced its entries with a snapshot of their result.',
+      { arrived: ['RequestVoteReply D>C'] },
     );
   },
   outcome: {
@@ -202,6 +204,7 @@ const forceNewCluster: Scenario = {
     run.turningPoint(
       'A and B commit x=4, and C misses it',
       'Two of three nodes are a majority, so A tells the client that the write is done. Next, A and B will be destroyed with their disks.',
+      { arrived: ['B>A'], lost: ['A>C'] },
     );
     run.note('A and B are gone for good. What you still see of their logs is out of reach.');
     run.destroy('A');

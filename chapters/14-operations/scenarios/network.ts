@@ -61,6 +61,7 @@ const slowLeader: Scenario = {
     run.turningPoint(
       "A's write is done, but too late",
       'A sends x=1 at last. C rejects it, because it comes from term 1. That reply tells A of term 2, so A steps down.',
+      { arrived: ['A>C', 'C>A'] },
     );
     run.note("B's entry replaces x=1, which was never committed.");
     run.deliver('AppendEntries', 'B', 'A');
@@ -100,6 +101,7 @@ const slowFollower: Scenario = {
     run.turningPoint(
       "C's disk stalls on a write",
       'A has sent x=1 to both followers. C must not acknowledge it until it is on disk, and that will take longer than an election timeout.',
+      { arrived: ['A>C'] },
     );
     run.deliver('AppendEntries', 'A', 'B');
     run.ask(
@@ -150,7 +152,7 @@ function breakLink(run: Run, says: string): void {
   run.cut('C', 'A');
   run.beatUntilTimeout('C', 'A', 'B');
   loseContact(run, 'C');
-  run.turningPoint('The link between A and C is broken', says);
+  run.turningPoint('The link between A and C is broken', says, { lost: ['A>C'] });
 }
 
 const brokenLink: Scenario = {
@@ -187,6 +189,7 @@ const brokenLink: Scenario = {
     run.turningPoint(
       'A learns of term 2, and steps down',
       "B rejects A's next heartbeat, because it is from an old term. Now the roles are swapped: C leads, and A is the one that gets no heartbeats.",
+      { arrived: ['A>B', 'B>A'] },
     );
     run.beatUntilTimeout('A', 'C', 'B');
     run.note('Now it is A that hears from no leader. It starts term 3.');
@@ -196,7 +199,7 @@ const brokenLink: Scenario = {
     run.turningPoint(
       'A times out, and asks for votes in term 3',
       'A hears nothing from C, so it starts an election of its own. B refuses, because A lacks the entry that C has added since.',
-      { stepsAgo: 1 },
+      { stepsAgo: 1, arrived: ['A>B'] },
     );
     run.deliver('RequestVoteReply', 'B', 'A');
     run.timeout('C', 'heartbeat');

@@ -15,7 +15,7 @@ import {
   groupingOf,
   labelPxOf,
 } from './groups.ts';
-import { unequal } from './icons.ts';
+import { exclamation } from './icons.ts';
 import { layoutOf, leastHeight } from './layout.ts';
 import type { PlacedParcel } from './messages.ts';
 import { drawParcel, drawSignKey, drawWay, placeParcels } from './messages.ts';
@@ -48,7 +48,7 @@ function marginsOf(scene: Scene, grouping: Grouping) {
     above: (clients ? clientsPx + 6 : 2) + (isJoint ? labels + 3 : 0),
     below: (majorities ? talliesPx : 0) + labels + 4,
     beside: isJoint ? 8 : 3,
-    spacing: { cell: cellOf(scene), gap },
+    spacing: { cell: cellOf(scene), gap, isCompact: scene.isCompact },
   };
 }
 
@@ -163,7 +163,7 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box):
   return { shapes, nodes, parcels, damage };
 }
 
-/** Joins two nodes that contradict each other. */
+/** Joins two nodes that contradict each other. Its sign is no ≠, because two leaders clash when their terms are equal. */
 function drawClash({ moment, topics }: Scene, nodes: readonly PlacedNode[], room: Box) {
   const marks = moment.contradiction?.marks.filter(
     ({ index }) => index === undefined || !topics.logs,
@@ -176,7 +176,7 @@ function drawClash({ moment, topics }: Scene, nodes: readonly PlacedNode[], room
     box,
     shapes: [
       path(curved(route), stroke(color('bad'), 2.5)),
-      part('clash', '', box, unequal(origin)),
+      part('clash', '', box, exclamation(origin)),
     ],
   };
 }

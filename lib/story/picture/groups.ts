@@ -105,8 +105,11 @@ export function groupingOf({ moment: { world }, topics, sites, isAsking }: Scene
       look: place === 0 ? 'old' : 'new',
     }));
     return {
-      // In the order of the names, so that nodes keep their places through a change.
-      zones: others[0] === nodes[0] ? zonesOf(others, ...voters) : zonesOf(...voters, others),
+      // New nodes have the last names. They come from the right, and removed ones leave to the left, so that the two never swap sides.
+      zones:
+        others[0] !== nodes[0] && others.at(-1) === nodes.at(-1)
+          ? zonesOf(...voters, others)
+          : zonesOf(others, ...voters),
       outlines: [...outlines, { nodes: others, label: 'no vote', look: 'outside' }],
     };
   }

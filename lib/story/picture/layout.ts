@@ -17,6 +17,8 @@ export interface Layout {
 export interface Spacing {
   readonly cell: Size;
   readonly gap: Size;
+  /** True if two rows may take the place of a tall ring. */
+  readonly isCompact?: boolean | undefined;
 }
 
 /** Places in a square from 0 to 1. */
@@ -25,6 +27,8 @@ type Pattern = readonly Point[];
 /** The first node is at the top, and the others follow clockwise. */
 function ring(count: number): Pattern {
   if (count === 2) return [0, 1].map((x) => ({ x, y: 0.5 }));
+  // The third node stays on the left when a fourth joins it.
+  if (count === 4) return grid(4, 2);
   // An even number needs less room with two nodes at the top.
   const turn = count % 2 === 0 ? -0.5 : 0;
   const angles = Array.from({ length: count }, (_, each) => (2 * Math.PI * (each + turn)) / count);
@@ -75,9 +79,13 @@ interface Plan {
   readonly height: number;
 }
 
-function planOf(count: number, width: number, cell: Size, isUpright: boolean): Plan {
+function planOf(count: number, width: number, spacing: Spacing, isUpright: boolean): Plan {
+  const { cell, isCompact } = spacing;
+  const twoRows = isCompact ? [grid(count, Math.ceil(count / 2))] : [];
   const patterns =
-    count === 2 && isUpright ? [grid(2, 1)] : [ring(count), grid(count, 2), grid(count, 1)];
+    count === 2 && isUpright
+      ? [grid(2, 1)]
+      : [ring(count), grid(count, 2), grid(count, 1), ...twoRows];
   const plans = patterns.map((pattern) => ({
     pattern,
     width,
@@ -97,16 +105,17 @@ const columnsOf = (count: number) => (count <= 2 ? 1 : count <= 4 ? 2.3 : 3);
 const widestOf = (count: number, { width }: Size) =>
   width + (count === 1 ? 50 : count <= 3 ? 290 : 350);
 
-function plansOf(zones: Zones, width: number, { cell, gap }: Spacing) {
+function plansOf(zones: Zones, width: number, spacing: Spacing) {
+  const { cell, gap } = spacing;
   const stacked = zones.map(({ length }) =>
-    planOf(length, Math.min(width, widestOf(length, cell)), cell, false),
+    planOf(length, Math.min(width, widestOf(length, cell)), spacing, false),
   );
   const spare = width - gap.width * (zones.length - 1) - cell.width * zones.length;
   const wishes = zones.map(({ length }) => columnsOf(length) - 0.9);
   const beside = zones.map(({ length }, place) => {
     const widest = widestOf(length <= 2 ? 1 : length, cell);
     const share = cell.width + (spare * (wishes[place] ?? 0)) / sum(wishes);
-    return planOf(length, Math.min(widest, share), cell, true);
+    return planOf(length, Math.min(widest, share), spacing, true);
   });
   const heights = {
     stacked: sum(stacked.map(({ height }) => height + gap.height)) - gap.height,

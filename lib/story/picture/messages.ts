@@ -132,7 +132,9 @@ export function placeParcels(
     const lines = wanted.label ? others.map((each) => lineOf(each, scene)) : [];
     let best: PlacedParcel | undefined;
     let least = Infinity;
-    for (const [brevity, words] of [wanted.longLabel, wanted.label].entries()) {
+    const { longLabel = '' } = wanted;
+    const isWhole = widthOf(longLabel, font) <= widestLabelPx;
+    for (const [brevity, words] of [isWhole ? longLabel : '', wanted.label].entries()) {
       for (const [bend, route] of routes.entries()) {
         const base = brevity * costs.fewerWords + bend * costs.bend;
         if (!words || base >= least) break;

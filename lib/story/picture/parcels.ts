@@ -5,9 +5,10 @@ import type { Flying, World } from '../../cluster/world.ts';
 import { islandsOf } from '../../cluster/world.ts';
 import { fieldOf, isNo, recordIn, roundOf } from '../moment/happened.ts';
 import type { Moment } from '../moment/moment.ts';
+import { arrivedAt } from '../moment/subjects.ts';
 import { carriesOnly, gistOf, isHeartbeat, isRoutine, nounFor } from '../narrator/messages.ts';
 import type { Message } from '../../node/contract.ts';
-import { isMessage, isReply } from '../../node/contract.ts';
+import { isReply } from '../../node/contract.ts';
 import { noOp } from '../../node/key-value.ts';
 import { logOf } from '../../node/log.ts';
 import { sayCheck } from './consistency-check.ts';
@@ -104,7 +105,7 @@ const isSentIn = ({ before, world }: Moment, id: number): boolean =>
   world.inFlight.some((each) => each.id === id) && before.inFlight.every((each) => each.id !== id);
 
 function flyingParcels(scene: Scene): Parcel[] {
-  const { moment, awaited, topics, isQuiet, leftover, since, titled } = scene;
+  const { moment, awaited, topics, isQuiet, leftover, since, titled, subjects } = scene;
   const { world, diskFaults, happened } = moment;
   const links = new Map<string, Flying[]>();
   for (const each of world.inFlight) {
@@ -117,8 +118,9 @@ function flyingParcels(scene: Scene): Parcel[] {
   const deliverable = world.inFlight.filter(({ message }) => !world.down.has(message.to));
   // The opening scene leaves out what the setup has left behind.
   const hasRoomFor = (id: number) =>
-    isQuiet && titled && deliverable.length <= 3 && (since !== undefined || !leftover?.has(id));
+    titled && deliverable.length <= 3 && (since !== undefined || !leftover?.has(id));
   const isTold = ({ id, message }: Flying) => {
+    if (subjects?.inFlight.includes(id)) return true;
     const isOld = since?.inFlight.some((each) => each.id === id);
     if (isQuiet && isOld && leftover?.has(id) && !held.includes(id)) return false;
     // Without the logs, a no-op would need explaining.
@@ -127,7 +129,7 @@ function flyingParcels(scene: Scene): Parcel[] {
     if (moment.contradiction) return awaited?.has(id);
     const isFresh =
       (happened !== undefined && isSentIn(moment, id)) ||
-      (isQuiet && titled !== undefined && isSentIn(titled, id));
+      (titled !== undefined && isSentIn(titled, id));
     const isStale = (isRoutine(message) && !hasRoomFor(id)) || isMoot(message, world);
     return (
       held.includes(id) ||
@@ -162,11 +164,13 @@ function flyingParcels(scene: Scene): Parcel[] {
         key: place === 0 ? key : `${key} ${id}`,
         label: fate === 'held' ? `${gistOf(message)} waits` : label,
         longLabel:
-          label &&
-          (sayCheck(message, scene) ??
-            reasonOf(message, world) ??
-            withRound(label, message, scene) ??
-            withNumber(label, message, scene)),
+          fate === 'held'
+            ? undefined
+            : label &&
+              (sayCheck(message, scene) ??
+                reasonOf(message, world) ??
+                withRound(label, message, scene) ??
+                withNumber(label, message, scene)),
       };
     });
   });
@@ -175,56 +179,61 @@ function flyingParcels(scene: Scene): Parcel[] {
 const hasChanged = ({ before, world }: Pick<Moment, 'before' | 'world'>, node: string): boolean =>
   JSON.stringify(before.states[node]) !== JSON.stringify(world.states[node]);
 
-/** The message that has just arrived and changed nothing. That is normal for a reply, unless the story has waited for it. */
-function ignoredIn(
-  { happened, before, world }: Moment,
-  awaited: Scene['awaited'],
-): Message | undefined {
-  const { act, node = '', effects = [] } = happened ?? {};
-  if (act?.type !== 'deliver' || effects.length > 0 || world.down.has(node)) return undefined;
-  const arrived = before.inFlight.find(({ id }) => world.inFlight.every((each) => each.id !== id));
-  if (!arrived || hasChanged({ before, world }, node)) return undefined;
-  const { id, message } = arrived;
+/** True if the message that has just arrived changed nothing. That is normal for a reply, unless the story has waited for it. */
+function isIgnored(moment: Moment, message: Message, isAwaited: boolean): boolean {
+  const { happened, world } = moment;
+  const { to } = message;
+  if (happened?.effects?.length || world.down.has(to) || hasChanged(moment, to)) return false;
   const isExpected =
     isReply(message) &&
-    (!awaited?.has(id) ||
-      (isRoutine(message) && termOf(message) === world.states[node]?.currentTerm) ||
+    (!isAwaited ||
+      (isRoutine(message) && termOf(message) === world.states[to]?.currentTerm) ||
       (isNo(message) && /Vote/.test(message.type)));
-  return isExpected ? undefined : message;
+  return !isExpected;
 }
 
-/** The reply that has just arrived, if its round began before every read that waits. */
-function tooOldIn({ topics, moment: { happened, world } }: Scene): Message | undefined {
-  const reply = happened?.event;
-  if (!topics.rounds || !reply || !isMessage(reply) || !isReply(reply)) return undefined;
-  const [[, oldest] = []] = recordIn(world.states[reply.to], 'waitingReads');
-  return (roundOf(reply) ?? Infinity) < (roundOf(oldest) ?? 0) ? reply : undefined;
+/** True for a reply whose round began before every read that was waiting. */
+function isTooOld({ before, world }: Moment, reply: Message): boolean {
+  const [[, oldest] = []] = recordIn(before.states[reply.to], 'waitingReads');
+  const stillWaits = recordIn(world.states[reply.to], 'waitingReads').length > 0;
+  return isReply(reply) && stillWaits && (roundOf(reply) ?? Infinity) < (roundOf(oldest) ?? 0);
 }
 
-/** The message that a turning point tells of, if the picture would not explain itself without it: it came some steps ago, is from another term, or left its receiver as it was. */
-function arrivedIn({ titled, moment, since, isQuiet }: Scene): Parcel[] {
-  const shown = titled?.happened?.event;
-  if (!isQuiet || !since || !titled || !shown || !isMessage(shown) || moment.contradiction)
-    return [];
-  const way = link(shown.from, shown.to);
-  const words = labelOf(shown, titled.before, 1);
-  const isEvident =
-    titled.step === moment.step &&
-    words === gistOf(shown) &&
-    (isRoutine(shown) || hasChanged(titled, shown.to));
-  if (moment.world.cut.has(way) || isEvident) return [];
-  return [
-    {
-      key: `arrived ${way}`,
-      shown,
-      fate: 'arrived',
-      messages: [],
-      id: undefined,
-      needsLabel: true,
-      label: `arrived: ${nounFor(shown)}`,
-      longLabel: `arrived: ${words}`,
-    },
-  ];
+/** A message that is no longer in flight. */
+function gone(shown: Message, fate: Parcel['fate'], isTold: boolean, { topics }: Scene): Parcel {
+  return {
+    ...{ shown, fate, messages: [], id: undefined },
+    key: `${fate} ${link(shown.from, shown.to)}`,
+    label: isTold ? `${fate}: ${nounFor(shown)}` : '',
+    longLabel:
+      isTold && topics.rounds && isHeartbeat(shown) && roundOf(shown)
+        ? `${fate}: round ${roundOf(shown)}`
+        : undefined,
+  };
+}
+
+/** A turning point shows the deliveries that it is about. Any other step shows its own only if that had no effect. */
+function deliveredParcels(scene: Scene): Parcel[] {
+  const { moment, subjects, awaited, topics } = scene;
+  return (subjects?.arrivals ?? [moment]).flatMap((arrival): Parcel | [] => {
+    const shown = arrivedAt(arrival);
+    if (!shown) return [];
+    if (topics.rounds && isTooOld(arrival, shown))
+      return { ...gone(shown, 'ignored', false, scene), label: `round ${roundOf(shown)}: too old` };
+    const isAwaited =
+      subjects !== undefined ||
+      arrival.before.inFlight.some(
+        ({ id }) => awaited?.has(id) && arrival.world.inFlight.every((each) => each.id !== id),
+      );
+    if (isIgnored(arrival, shown, isAwaited)) return gone(shown, 'ignored', true, scene);
+    // Over a link that has been cut since, a message would seem to have crossed the cut.
+    if (!subjects || moment.world.cut.has(link(shown.from, shown.to))) return [];
+    const parcel = { ...gone(shown, 'arrived', true, scene), needsLabel: true };
+    // “Arrived: no vote” would say that nothing has arrived.
+    return isNo(shown) && /Vote/.test(shown.type)
+      ? { ...parcel, label: 'arrived: refusal' }
+      : { ...parcel, longLabel: `arrived: ${labelOf(shown, arrival.before, 1)}` };
+  });
 }
 
 /** True for messages between the same two nodes, in either direction. */
@@ -233,36 +242,21 @@ const areOnOneWay = (one: Message, other: Message) =>
 
 /** Those that most deserve a good place first. */
 export function restingParcels(scene: Scene): Parcel[] {
-  const { moment, awaited, titled = moment } = scene;
-  const isEarlier = titled.step < moment.step;
+  const { moment, awaited, subjects, titled = moment } = scene;
   const flying = flyingParcels(scene);
-  const gone = (shown: Message, fate: Parcel['fate'], isTold: boolean): Parcel => ({
-    ...{ shown, fate, messages: [], id: undefined },
-    key: `${fate} ${link(shown.from, shown.to)}`,
-    label: isTold ? `${fate}: ${nounFor(shown)}` : '',
-    longLabel:
-      isTold && scene.topics.rounds && isHeartbeat(shown) && roundOf(shown)
-        ? `${fate}: round ${roundOf(shown)}`
-        : undefined,
-  });
-  const lost = [...titled.lost, ...moment.lost];
-  const losses = [...new Map(lost.map((each) => [link(each.from, each.to), each])).values()];
   // A link that is drawn as broken says enough.
   const isPlain =
     [moment, titled].every(({ happened }) => happened?.act.type !== 'drop') &&
     islandsOf(moment.world).length === 1;
-  const tooOld = tooOldIn(scene);
-  const ignored = !tooOld && ignoredIn(isEarlier ? titled : moment, awaited);
+  const lost = subjects?.lost ?? (isPlain ? [] : [...titled.lost, ...moment.lost]);
+  const losses = [...new Map(lost.map((each) => [link(each.from, each.to), each])).values()];
   const isAwaited = ({ id = 0 }: Parcel) => Number(awaited?.has(id) ?? false);
   return [
-    ...(tooOld
-      ? [{ ...gone(tooOld, 'ignored', false), label: `round ${roundOf(tooOld)}: too old` }]
-      : []),
-    ...(ignored ? [gone(ignored, 'ignored', true)] : []),
-    ...(tooOld || ignored ? [] : arrivedIn(scene)),
+    ...deliveredParcels(scene),
     ...flying.filter(({ label }) => label).sort((a, b) => isAwaited(b) - isAwaited(a)),
-    ...(isPlain ? [] : losses).map((each) => {
-      const loss = gone(each, 'lost', losses.length <= 2 && !(isReply(each) && isRoutine(each)));
+    ...losses.map((each) => {
+      const isNews = subjects?.lost !== undefined || !(isReply(each) && isRoutine(each));
+      const loss = gone(each, 'lost', losses.length <= 2 && isNews, scene);
       // At a partition, a message stops so far from its receiver that it could seem meant for a neighbor.
       const addressed =
         loss.label && islandsOf(moment.world).length > 1

@@ -1,6 +1,8 @@
 // The scenes of a recorded run.
 
 import type { Moment } from '../moment/moment.ts';
+import type { Point } from '../moment/subjects.ts';
+import { subjectsOf } from '../moment/subjects.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { Trace, TurningPoint } from '../../trace/trace.ts';
 import { hasDisks, prologueOf } from '../../trace/trace.ts';
@@ -34,7 +36,7 @@ export function settingOf(trace: Trace, moments: readonly Moment[], node?: RaftN
 export function sceneAt(
   setting: Setting,
   moments: readonly Moment[],
-  points: readonly Pick<TurningPoint, 'step' | 'stepsAgo'>[],
+  points: readonly Point[],
   step: number,
 ): Scene {
   const moment = moments[step];
@@ -42,14 +44,17 @@ export function sceneAt(
   const place = points.findIndex((point) => point.step === step);
   const point = points[place];
   const titled = point && moments[step - (point.stepsAgo ?? 0)];
+  const subjects = point && subjectsOf(point, moments, place === 0);
   // A story begins with how things stand, and not with what has just happened.
   if (place === 0)
     return {
       ...setting,
       titled,
+      subjects,
       moment: { ...moment, happened: undefined, before: moment.world },
     };
-  return { ...setting, moment, titled, since: moments[points[place - 1]?.step ?? -1]?.world };
+  const since = moments[points[place - 1]?.step ?? -1]?.world;
+  return { ...setting, moment, titled, subjects, since };
 }
 
 /** Merges each turning point into the next if both have the same picture. Nothing that they say is lost. */
@@ -58,9 +63,11 @@ export function withoutRepeats(
   moments: readonly Moment[],
   points: readonly TurningPoint[],
 ): readonly TurningPoint[] {
-  // Timers differ after every reset, which is no news.
+  // Timers differ after every reset, and so does the last message to arrive. Neither is news.
   const untimed = { ...setting, topics: { ...setting.topics, timers: false } };
-  const looks = points.map(({ step }) => lookOf(sceneAt(untimed, moments, points, step)));
+  const looks = points.map(({ step }) =>
+    lookOf({ ...sceneAt(untimed, moments, points, step), subjects: undefined }),
+  );
   const place = looks.findIndex((look, each) => look === looks[each + 1]);
   const [first, second] = [points[place], points[place + 1]];
   if (!first || !second) return points;

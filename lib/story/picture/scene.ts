@@ -4,6 +4,7 @@ import type { Flying, World } from '../../cluster/world.ts';
 import type { Mark } from '../moment/contradictions.ts';
 import type { Moment } from '../moment/moment.ts';
 import type { Majority } from '../moment/overlap.ts';
+import type { Subjects } from '../moment/subjects.ts';
 import type { Message, NodeId, RaftNode } from '../../node/contract.ts';
 import type { TraceHeader } from '../../trace/trace.ts';
 import type { Topics } from './topics.ts';
@@ -34,6 +35,8 @@ export interface Scene extends Setting {
   readonly since?: World | undefined;
   /** At a turning point, the step that its title tells of. It may be earlier than `moment`. */
   readonly titled?: Moment | undefined;
+  /** At a turning point, the messages that its text is about. */
+  readonly subjects?: Subjects | undefined;
   /** What else the reader must look at, besides a contradiction. */
   readonly marks?: readonly Mark[] | undefined;
   readonly twoMajorities?: TwoMajorities | undefined;
@@ -47,6 +50,8 @@ export interface Scene extends Setting {
   readonly isQuiet?: boolean;
   /** For a first look: nodes keep their places when they are cut off, and no moving label passes over one. */
   readonly isCalm?: boolean;
+  /** For a small phone: saves height with thin margins, with entries of one line, and with many nodes in two rows. */
+  readonly isCompact?: boolean;
   /** Leaves out the cluster. */
   readonly onlyLogs?: boolean;
 }

@@ -3,15 +3,17 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
+import { chapters } from '../../../../chapters/chapters.ts';
 import { root } from '../../../../lib/root.ts';
 import { momentsOf, timerShareOf } from '../../../../lib/story/moment/moment.ts';
 import { lookOf, svgOf } from '../../../../lib/story/picture/file.ts';
+import { pictureOf } from '../../../../lib/story/picture/picture.ts';
 import { sceneAt, settingOf } from '../../../../lib/story/picture/recorded.ts';
 import { countsOf, talliesShown } from '../../../../lib/story/picture/tallies.ts';
 import { scenesOf } from '../../../../lib/story/walkthrough/pictures.ts';
 import { readTrace } from '../../../../lib/trace/files.ts';
 import { readable } from '../../../../lib/trace/readable.ts';
-import { chapterNamed, runNamed, traceOf } from '../../../support.ts';
+import { chapterNamed, runNamed, shownRuns, traceOf } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
 const folder = join(root, 'traces');
@@ -229,5 +231,75 @@ for (const [what, name, words] of [
 test('messages to crashed nodes do not crowd out the replies of the others', (t) => {
   const [{ scene }] = scenesOf(stored('06-partitions/exact-majority'), {});
   t.equal(svgOf(scene, '').match(/>ok\b/g)?.length, 2);
+  t.end();
+});
+
+const freshScenes = (name) => scenesOf(readable(runNamed(...name.split('/')).trace), {});
+
+/** The messages that have words in a picture, as `A>B heartbeat`. */
+const labelsIn = (scene) =>
+  pictureOf(scene, 736)
+    .parcels.flatMap(({ shown, label }) => (label ? `${shown.from}>${shown.to} ${label}` : []))
+    .toSorted();
+
+for (const [name, step, ...labels] of [
+  ['01-roles/first-to-time-out', 2, 'A>B arrived: heartbeat', 'A>C heartbeat'],
+  [
+    '02-terms/two-leaders-in-one-term',
+    2,
+    'A>B heartbeat',
+    'A>C heartbeat',
+    'B>A heartbeat',
+    'B>C heartbeat',
+  ],
+  ['03-voting/nothing-is-stored', 12, 'A>B arrived: heartbeat', 'A>C arrived: heartbeat'],
+  ['04-replication/lost-before-commit', 4, 'A>B lost: x=1', 'A>C lost: x=1'],
+  ['08-persistence/reply-after-write', 3, 'A>B arrived: x=1', 'A>C lost: x=1'],
+  ['09-clients/executed-once', 16, 'A>B arrived: x+=a', 'A>C x+=a', 'B>A arrived: ok'],
+  ['14-operations/slow-follower', 4, 'B>A arrived: ok', 'C>A ok waits'],
+])
+  test(`step ${step} of ${name} draws the messages of its text, in a file and in the browser`, (t) => {
+    const { scene } = freshScenes(name).find((each) => each.step === step);
+    t.same(labelsIn({ ...scene, isQuiet: true }), labels);
+    t.same(labelsIn(scene), labels);
+    t.end();
+  });
+
+longTest('every message that a turning point names is in its picture', (t) => {
+  const scenes = chapters
+    .flatMap(shownRuns)
+    .flatMap(({ trace }) =>
+      scenesOf(readable(trace), {}).map((point) => ({ ...point, run: trace.header.scenario })),
+    )
+    .filter(({ arrived, lost, inFlight }) => arrived ?? lost ?? inFlight);
+  const fates = { arrived: ['arrived', 'ignored'], lost: ['lost'], inFlight: ['flying'] };
+  const missing = scenes.flatMap((point) => {
+    const { parcels } = pictureOf({ ...point.scene, isQuiet: true }, 736);
+    return Object.entries(fates).flatMap(([field, some]) => {
+      const drawn = parcels
+        .filter(({ fate }) => some.includes(fate))
+        .flatMap(({ shown: { type, from, to } }) => [`${from}>${to}`, `${type} ${from}>${to}`]);
+      return (point[field] ?? [])
+        .filter((name) => !drawn.includes(name))
+        .map((name) => `${point.run}, step ${point.step}: ${field} ${name}`);
+    });
+  });
+  t.ok(scenes.length > 0);
+  t.same(missing, []);
+  t.end();
+});
+
+test('a node that is replaced stays to the left of the one that replaces it', (t) => {
+  for (const { step, scene } of freshScenes('11-membership/machine-replaced')) {
+    const { nodes } = pictureOf(scene, 736);
+    const [old, next] = ['C', 'D'].map((name) => nodes.find(({ id }) => id === name).at.x);
+    t.ok(old < next, `step ${step}`);
+  }
+  t.end();
+});
+
+test('a reply that answers one read is not called too old because others still wait', (t) => {
+  const { scene } = freshScenes('13-database/read-together').find(({ step }) => step === 5);
+  t.ok(labelsIn(scene).includes('B>A arrived: ok'));
   t.end();
 });

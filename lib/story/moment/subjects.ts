@@ -1,0 +1,47 @@
+// Finds the messages that the text of a turning point is about: those that it names, or else those of the step in its title.
+
+import { link } from '../../cluster/network.ts';
+import type { Message } from '../../node/contract.ts';
+import { isMessage } from '../../node/contract.ts';
+import type { TurningPoint } from '../../trace/trace.ts';
+import type { Moment } from './moment.ts';
+
+export type Point = Omit<TurningPoint, 'title' | 'says'>;
+
+export interface Subjects {
+  /** The moments at which the delivered ones arrived. */
+  readonly arrivals: readonly Moment[];
+  /** Undefined if the turning point leaves it to the picture which losses to draw. */
+  readonly lost: readonly Message[] | undefined;
+  /** The ids of those that are still on their way. */
+  readonly inFlight: readonly number[];
+}
+
+export function arrivedAt({ happened }: Moment): Message | undefined {
+  const event = happened?.event;
+  return event && isMessage(event) ? event : undefined;
+}
+
+const isNamed = (name: string, message: Message | undefined): boolean => {
+  const way = message && link(message.from, message.to);
+  return name === way || name === `${message?.type} ${way}`;
+};
+
+/** A name that fits no message is skipped, because other rules may send other messages in the same run. */
+export function subjectsOf(point: Point, moments: readonly Moment[], isOpening: boolean): Subjects {
+  const { step, stepsAgo = 0, arrived, lost, inFlight = [] } = point;
+  const past = moments.slice(0, step + 1);
+  const flying = past.at(-1)?.world.inFlight ?? [];
+  const titled = isOpening ? undefined : past[step - stepsAgo];
+  return {
+    arrivals:
+      arrived?.flatMap((name) => past.findLast((each) => isNamed(name, arrivedAt(each))) ?? []) ??
+      (titled ? [titled] : []),
+    lost: lost?.flatMap(
+      (name) => past.flatMap((each) => each.lost).findLast((each) => isNamed(name, each)) ?? [],
+    ),
+    inFlight: inFlight.flatMap(
+      (name) => flying.findLast(({ message }) => isNamed(name, message))?.id ?? [],
+    ),
+  };
+}
