@@ -35,6 +35,8 @@ interface Room {
   readonly most: number;
   /** The indexes that need two places. */
   readonly doubled?: readonly number[];
+  /** What an entry needs beside its command. */
+  readonly besidePx?: number;
 }
 
 export const endOf = ({ lastIncludedIndex, entries }: LogRow): number =>
@@ -44,7 +46,7 @@ export const endOf = ({ lastIncludedIndex, entries }: LogRow): number =>
 export function columnsOf(
   rows: readonly LogRow[],
   wanted: readonly number[],
-  { roomPx, most, doubled = [] }: Room,
+  { roomPx, most, doubled = [], besidePx = 0 }: Room,
 ): Column[] {
   const last = Math.max(
     fewestColumns,
@@ -61,7 +63,8 @@ export function columnsOf(
       (each) => widthOf(shortCommand(each), smallFont) + 5,
     );
     const isDouble = doubled.includes(index);
-    const widthPx = clamp(Math.max(...needs), narrowestPx, widestPx) * (isDouble ? 2 : 1);
+    const widthPx =
+      (clamp(Math.max(...needs), narrowestPx, widestPx) + besidePx) * (isDouble ? 2 : 1);
     return { first: index, last: index, isGap: false, widthPx, isDouble };
   };
   const showing = (indexes: readonly number[]): Column[] =>

@@ -21,6 +21,9 @@ export interface EntryLook {
   readonly hasTerm?: boolean;
 }
 
+/** The height of an entry with its term below its command, and of one with both in a line. */
+export const entryPx = { tall: 30, flat: 19 };
+
 const largeFont = { size: 13, isBold: true };
 
 /** Without an entry, it stands for several. */
@@ -30,19 +33,25 @@ export function drawEntry(entry: Entry | undefined, box: Box, look: EntryLook): 
   const isFilled = committed && !isDeleted;
   const fill = isFilled ? color('paper') : paint;
   const command = entry ? shortCommand(entry.command) : '…';
-  const font = { ...(widthOf(command, largeFont) + 4 <= box.width ? largeFont : smallFont), fill };
+  const isFlat = box.height < entryPx.tall;
   const term =
     entry &&
     hasTerm &&
-    (look.says ?? `${box.width >= 38 && entry.term < 100 ? 'term ' : 't'}${entry.term}`);
+    (look.says ?? `${!isFlat && box.width >= 38 && entry.term < 100 ? 'term ' : 't'}${entry.term}`);
+  const termPx = isFlat && term ? widthOf(term, { size: smallestPx }) + 4 : 0;
+  const roomPx = box.width - termPx;
+  const font = { ...(widthOf(command, largeFont) + 4 <= roomPx ? largeFont : smallFont), fill };
+  const shown = fitted(command, font, roomPx - 1);
   const dashes = isUnsafe || isDeleted ? '3 3' : undefined;
   return [
     rect(box, 5, { fill: isFilled ? paint : color('paper'), ...stroke(paint, 1.3, dashes) }),
-    text(fitted(command, font, box.width - 1), { x: box.x, y: box.y - (term ? 5.5 : 0) }, font),
+    text(shown, { x: box.x - termPx / 2, y: box.y - (term && !isFlat ? 5.5 : 0) }, font),
     term &&
       text(
         fitted(term, { size: smallestPx }, box.width),
-        { x: box.x, y: box.y + 7.5 },
+        isFlat
+          ? { x: box.x + widthOf(shown, font) / 2 + 2, y: box.y }
+          : { x: box.x, y: box.y + 7.5 },
         { size: smallestPx, fill },
       ),
     isDeleted && strikeOut(box),

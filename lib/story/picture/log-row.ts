@@ -17,38 +17,38 @@ import { marksOf } from './scene.ts';
 import type { Shapes } from './shapes.ts';
 import { circle, fitted, path, rect, smallestPx, stroke, text, widthOf } from './shapes.ts';
 
-export const entryPx = 30;
-
 export interface PlacedColumn extends Column {
   readonly left: number;
+  /** Of an entry. */
+  readonly heightPx: number;
 }
 
-/** A node in small. */
-export function drawName({ node, role, currentTerm }: Row, at: Point): Shapes {
+/** A node in small. In a flat row, its crown is beside it. */
+export function drawName({ node, role, currentTerm }: Row, at: Point, isFlat: boolean): Shapes {
   const leads = role === 'leader';
   const isDown = role === 'down';
   const paint = isDown ? color('muted') : termColor(currentTerm);
   const font = {
-    size: node.length > 1 ? smallestPx : 13,
+    size: node.length > 1 || isFlat ? smallestPx : 13,
     isBold: true,
     fill: color(leads ? 'paper' : isDown ? 'muted' : 'text'),
   };
-  const middle = { x: at.x, y: leads ? 3 : 0 };
+  const middle = isFlat ? { x: at.x + 7, y: 0 } : { x: at.x, y: leads ? 3 : 0 };
   return [
-    circle(middle, 11.5, {
+    circle(middle, isFlat ? 9 : 11.5, {
       fill: leads ? paint : color(isDown ? 'faint' : 'paper'),
       ...stroke(paint, 1.5, isDown ? '2 3' : undefined),
     }),
     text(fitted(node, font, 22), middle, font),
-    leads && crown({ x: at.x, y: -9 }, 0.5),
-    isDown && cross({ x: at.x + 9, y: -9 }, 3),
+    leads && crown(isFlat ? { x: at.x - 10, y: 3 } : { x: at.x, y: -9 }, 0.5),
+    isDown && cross(isFlat ? { x: at.x - 9, y: 0 } : { x: at.x + 9, y: -9 }, 3),
   ];
 }
 
 /** The places of a column in a row: the whole, or that of a replaced entry and that of the present one. */
-function placesOf({ left, widthPx, isDouble }: PlacedColumn): { old: Box; now: Box } {
+function placesOf({ left, widthPx, heightPx, isDouble }: PlacedColumn): { old: Box; now: Box } {
   const width = widthPx / (isDouble ? 2 : 1);
-  const at = (x: number) => boxFrom(x + 1.5, -entryPx / 2, width - 3, entryPx);
+  const at = (x: number) => boxFrom(x + 1.5, -heightPx / 2, width - 3, heightPx);
   return { old: at(left), now: at(left + widthPx - width) };
 }
 
@@ -148,7 +148,7 @@ function drawNextIndex(
     const column = columns.find(({ first, isGap }) => first === index && !isGap);
     return column && column.left + column.widthPx / 2;
   });
-  const y = entryPx / 2 + 5.5;
+  const y = (columns[0]?.heightPx ?? 0) / 2 + 5.5;
   return [
     now !== undefined &&
       last !== undefined &&

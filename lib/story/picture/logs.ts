@@ -4,19 +4,12 @@ import type { Tally } from '../moment/tallies.ts';
 import { color } from './colors.ts';
 import { columnsOf, comfortablePx, endOf } from './columns.ts';
 import { comparedIn } from './consistency-check.ts';
+import { entryPx } from './entries.ts';
 import type { Box, Point } from './geometry.ts';
 import { boxFrom, clamp, leftOf, rightOf, sum } from './geometry.ts';
 import { unequal } from './icons.ts';
 import type { Row } from './log-contents.ts';
-import {
-  drawCompared,
-  drawMarks,
-  drawName,
-  drawNext,
-  drawReplaced,
-  drawRow,
-  entryPx,
-} from './log-row.ts';
+import { drawCompared, drawMarks, drawName, drawNext, drawReplaced, drawRow } from './log-row.ts';
 import { sayStore } from './notes.ts';
 import type { Scene } from './scene.ts';
 import { marksOf } from './scene.ts';
@@ -44,7 +37,24 @@ const keyPx = 22;
 const mostColumns = 14;
 const quiet = { size: 11, fill: color('muted') };
 
-const rowPxOf = ({ topics }: Scene) => entryPx + (topics.nextIndex ? 12 : 5);
+/** The sizes of a row. In a compact picture, short logs use the width of their empty cells to put each entry on one line. */
+function sizesOf({ topics, isCompact }: Scene, rows: readonly Row[], width: number) {
+  const { lastIndex = 0, nextIndex, conflicts, members, stores, retrier } = topics;
+  const indexes = Math.max(1, lastIndex + (nextIndex ? 1 : 0));
+  const termPx = retrier ? 42 : 16;
+  const neededPx = (indexes + (conflicts ? 1 : 0)) * ((members ? 56 : 36) + termPx);
+  const isFlat =
+    isCompact === true &&
+    neededPx <= width - namePx - (stores ? storePx : 0) &&
+    rows.every((row) => row.lastIncludedIndex === 0 && !row.arriving);
+  const heightPx = isFlat ? entryPx.flat : entryPx.tall;
+  return {
+    isFlat,
+    heightPx,
+    rowPx: heightPx + (nextIndex ? 12 : isFlat ? 4 : 5),
+    besidePx: isFlat ? termPx : 0,
+  };
+}
 
 const clashingIn = (scene: Scene) => {
   const marks = scene.moment.contradiction?.marks.filter(({ index }) => index !== undefined) ?? [];
@@ -61,8 +71,8 @@ export function logsWidth({ topics }: Scene): number {
   return namePx + 4 + (stores ? storePx : 0) + columns * comfortablePx + (members ? 60 : 0);
 }
 
-export const logsHeight = (scene: Scene, rows: readonly Row[]): number =>
-  headPx + rows.length * rowPxOf(scene) + keyPx;
+export const logsHeight = (scene: Scene, rows: readonly Row[], width: number): number =>
+  headPx + rows.length * sizesOf(scene, rows, width).rowPx + keyPx;
 
 export function drawLogs(
   scene: Scene,
@@ -71,6 +81,7 @@ export function drawLogs(
   room: Box,
 ): Shape {
   const { topics } = scene;
+  const { isFlat, heightPx, rowPx, besidePx } = sizesOf(scene, rows, room.width);
   const marked = marksOf(scene).flatMap(({ index }) => index || []);
   const counted = [...comparedIn(scene), ...tallies]
     .flatMap(({ index }) => index ?? [])
@@ -89,19 +100,21 @@ export function drawLogs(
     roomPx,
     most: clamp((topics.lastIndex ?? 0) + 1, 3, mostColumns),
     doubled,
+    besidePx,
   });
   const widths = plain.map(({ widthPx }) => widthPx);
-  const left = leftOf(room) + (scene.onlyLogs ? Math.max(0, roomPx - sum(widths)) / 2 : 0);
+  const left =
+    leftOf(room) + (scene.onlyLogs || scene.isCompact ? Math.max(0, roomPx - sum(widths)) / 2 : 0);
   const columns = plain.map((column, place) => ({
     ...column,
+    heightPx,
     left: left + namePx + sum(widths.slice(0, place)),
   }));
-  const top = room.y - logsHeight(scene, rows) / 2;
-  const rowPx = rowPxOf(scene);
+  const top = room.y - logsHeight(scene, rows, room.width) / 2;
   const right = left + namePx + sum(widths);
   // The sign stands beside what contradicts: what the nodes have applied, or only their logs.
   const stores = right + (clashingIn(scene).every(({ entry }) => entry) ? 0 : clashPx);
-  const yOf = (place: number) => top + headPx + place * rowPx + entryPx / 2 + 2;
+  const yOf = (place: number) => top + headPx + place * rowPx + heightPx / 2 + 2;
   const heads = columns.map(({ first, isGap, left: x, widthPx }) => {
     const paint =
       !isGap && (marked.includes(first) ? color('bad') : first === focus && color('text'));
@@ -128,18 +141,28 @@ export function drawLogs(
         'row',
         row.node,
         { x: 0, y: yOf(place) },
-        drawName(row, { x: left + 14, y: 0 }),
+        drawName(row, { x: left + 14, y: 0 }, isFlat),
         group({ opacity: row.role === 'down' ? '0.55' : undefined }, drawRow(row, columns, scene)),
         drawMarks(row, columns, scene),
         drawCompared(row, columns, scene),
-        topics.stores && drawStore(row, boxFrom(stores + 8, -12, storePx - 10, 24), scene),
+        topics.stores &&
+          drawStore(
+            row,
+            {
+              x: stores + storePx / 2 + 3,
+              y: 0,
+              width: storePx - 10,
+              height: Math.min(24, heightPx),
+            },
+            scene,
+          ),
       ),
     ),
     drawClash(clashing, stores === right && topics.stores ? right + storePx : right),
     drawKey(
       scene,
       rows,
-      boxFrom(leftOf(room), yOf(rows.length) - entryPx / 2, room.width, keyPx),
+      boxFrom(leftOf(room), yOf(rows.length) - heightPx / 2, room.width, keyPx),
       left,
       columns.some(({ first, isDouble }) => !isDouble && replaced.includes(first)),
     ),

@@ -44,15 +44,17 @@ const alarmPx = 28;
 function partsOf(scene: Scene, width: number) {
   const rows = scene.topics.logs || scene.onlyLogs ? rowsOf(scene) : [];
   const inner = width - 2 * marginPx;
-  const isBeside = rows.length > 0 && width >= besidePx && !scene.onlyLogs;
+  const isBeside = rows.length > 0 && width >= besidePx && !scene.onlyLogs && !scene.isCompact;
   const overlap = overlapShown(scene);
   // Beside the cluster, the room is kept, so that the logs stay where they are.
   const belowPx = overlap || (isBeside && scene.topics.overlap) ? overlapPx : 0;
   const logs = {
     width: isBeside
       ? Math.min(logsWidth(scene), inner - Math.max(clusterPxOf(scene), 0.43 * inner) - marginPx)
-      : Math.min(inner, Math.max(keyPx, logsWidth(scene))),
-    height: rows.length > 0 ? logsHeight(scene, rows) + belowPx : 0,
+      : scene.isCompact
+        ? inner
+        : Math.min(inner, Math.max(keyPx, logsWidth(scene))),
+    height: rows.length > 0 ? logsHeight(scene, rows, inner) + belowPx : 0,
     belowPx,
   };
   const clusterWidth = Math.min(widestClusterPx, isBeside ? inner - logs.width - marginPx : inner);
@@ -61,10 +63,11 @@ function partsOf(scene: Scene, width: number) {
     width: clusterWidth,
     height: scene.onlyLogs ? 0 : clusterHeight(scene, clusterWidth),
   };
-  const top = marginPx + (scene.moment.contradiction ? alarmPx : 0);
+  const edgePx = scene.isCompact ? 3 : marginPx;
+  const top = edgePx + (scene.moment.contradiction ? alarmPx : 0);
   const content = isBeside ? Math.max(cluster.height, logs.height) : cluster.height + logs.height;
-  const height = Math.ceil(top + content + marginPx);
-  return { rows, overlap, isBeside, logs, cluster, left, top, height };
+  const height = Math.ceil(top + content + edgePx);
+  return { rows, overlap, isBeside, logs, cluster, left, top, edgePx, height };
 }
 
 /** The height that a picture of this width needs. */
@@ -76,7 +79,7 @@ export function pictureOf(scene: Scene, width: number, leastHeight = 0): Picture
   const parts = partsOf(scene, width);
   const { rows, overlap, isBeside, logs, cluster, left, top } = parts;
   const height = Math.max(parts.height, leastHeight);
-  const inner = height - top - marginPx;
+  const inner = height - top - parts.edgePx;
   const tallies = talliesShown(scene);
   const above = isBeside ? inner : inner - logs.height;
   const { shapes, ...drawn }: DrawnCluster = scene.onlyLogs
