@@ -1,35 +1,42 @@
-// A small experiment that a figure invites its reader to carry out, from the step at which the figure opens.
+// What a figure invites its reader to do: to carry out a small experiment, or to switch a rule off. Each has an outcome, as a
+// scenario has, and the figure says its sentence only at a moment that has its facts.
 
-import type { NodeId } from '../node/contract.ts';
-import { recordIn } from '../story/moment/happened.ts';
+import { differences } from '../node/canonical.ts';
+import type { Part } from '../rules/node.ts';
 import type { Moment } from '../story/moment/moment.ts';
+import type { Outcome } from '../trace/trace.ts';
 
+/** An experiment, from the step at which the figure opens. */
 export interface Invitation {
   /** What to do to which nodes, such as `crash A` (lib/cluster/moves.ts). The figure asks for each in the words of its menu. */
   readonly moves: readonly string[];
   /** The question that the experiment answers. */
   readonly asks: string;
-  /** Whether a moment after the moves shows the answer. Next stops at the first one that does. */
-  readonly shows: (moment: Moment) => boolean;
-  /** What stays true from then on, if not all of that does. */
+  /** The answer. Next stops at the first moment after the moves that has its fields. */
+  readonly outcome: Omit<Outcome, 'violates'>;
+  /** What else has to be true of that moment, if the fields have their values too early. */
+  readonly when?: (moment: Moment) => boolean;
+  /** What has to stay true for the answer to stay on the screen, if its fields go on changing. */
   readonly afterward?: (moment: Moment) => boolean;
-  /** Appears with the answer, and stays as long as the run bears it out. */
-  readonly conclusion: string;
+}
+
+/** A switch that replays the acts of a run without a rule. */
+export interface RuleSwitch {
+  /** The rule in a few plain words. */
+  readonly label: string;
+  readonly without: readonly Part[];
+  /** For how many steps the cluster then runs by itself, if the harm takes longer than the recorded acts. */
+  readonly steps?: number;
+  /** What comes of it. The run ends at the first moment that has these fields, and has violated that property. */
+  readonly outcome: Outcome;
 }
 
 /** By the name of the run. */
 export type Invitations = Readonly<Record<string, Invitation>>;
+export type Switches = Readonly<Record<string, RuleSwitch>>;
 
-/** The running nodes that act as leaders. */
-export const leadersAt = ({ world: { nodes, states, down } }: Moment): NodeId[] =>
-  nodes.filter((node) => !down.has(node) && states[node]?.role === 'leader');
-
-export const onlyLeads = (moment: Moment, node: NodeId): boolean =>
-  leadersAt(moment).join() === node;
-
-/** What a node's state machine has for the key x. */
-export const xOn = ({ world }: Moment, node: NodeId): unknown =>
-  new Map(recordIn(world.states[node], 'machine')).get('x');
-
-export const leaderHasX = (moment: Moment, value: string): boolean =>
-  leadersAt(moment).some((node) => xOn(moment, node) === value);
+/** Whether the nodes have the fields of an outcome. */
+export const hasFieldsOf = ({ nodes }: Outcome, { world }: Moment): boolean =>
+  Object.entries(nodes).every(
+    ([node, fields]) => differences(fields, world.states[node] ?? {}).length === 0,
+  );

@@ -1,28 +1,44 @@
-// The experiments that the figures of chapter 1 invite a reader to carry out.
+// The experiments and switches that the figures of chapter 1 invite a reader to try.
 
-import type { Invitations } from '../../../lib/chapter/invitation.ts';
-import { leadersAt, onlyLeads } from '../../../lib/chapter/invitation.ts';
+import type { Invitations, Switches } from '../../../lib/chapter/invitation.ts';
 
 export const invitations: Invitations = {
   'first-to-time-out': {
     moves: ['expire C'],
     asks: 'What do A and B do?',
-    shows: (moment) => onlyLeads(moment, 'C') && moment.world.inFlight.length === 0,
-    afterward: (moment) => onlyLeads(moment, 'C'),
-    conclusion:
-      'A and B follow C, which timed out first. Its heartbeats keep resetting their timers.',
+    outcome: {
+      says: 'A and B follow C, which timed out first. Its heartbeats keep resetting their timers.',
+      nodes: { A: { role: 'follower' }, B: { role: 'follower' }, C: { role: 'leader' } },
+    },
+    when: ({ world }) => world.inFlight.length === 0,
   },
   'leader-crashes': {
     moves: ['expire C'],
     asks: 'What does B do?',
-    shows: (moment) => onlyLeads(moment, 'C') && moment.happened?.node === 'B',
-    afterward: (moment) => onlyLeads(moment, 'C'),
-    conclusion: 'B follows C. Whichever node times out first takes over.',
+    outcome: {
+      says: 'B follows C. Whichever node times out first takes over.',
+      nodes: { B: { role: 'follower' }, C: { role: 'leader' } },
+    },
+    when: ({ happened }) => happened?.node === 'B',
   },
   'two-leaders': {
     moves: ['expire C'],
     asks: 'Does B stay leader? Does A?',
-    shows: (moment) => leadersAt(moment).join() === 'A,C',
-    conclusion: 'B gives way to C. A hears nothing of it, so there are still two leaders.',
+    outcome: {
+      says: 'B gives way to C. A hears nothing of it, so there are still two leaders.',
+      nodes: { A: { role: 'leader' }, B: { role: 'follower' }, C: { role: 'leader' } },
+    },
+  },
+};
+
+export const switches: Switches = {
+  'first-to-time-out': {
+    label: 'The leader sends heartbeats',
+    without: [{ rule: 'send-heartbeats' }],
+    steps: 1,
+    outcome: {
+      says: 'Nothing resets C’s timer, so C times out, and now both A and C lead.',
+      nodes: { A: { role: 'leader' }, B: { role: 'follower' }, C: { role: 'leader' } },
+    },
   },
 };

@@ -1,25 +1,63 @@
-// The experiments that the figures of chapter 4 invite a reader to carry out.
+// The experiments and switches that the figures of chapter 4 invite a reader to try.
 
-import type { Invitations } from '../../../lib/chapter/invitation.ts';
-import { onlyLeads, xOn } from '../../../lib/chapter/invitation.ts';
+import type { Invitations, Switches } from '../../../lib/chapter/invitation.ts';
 
 export const invitations: Invitations = {
   'one-entry': {
     moves: ['crash B'],
     asks: 'Can A still commit?',
-    shows: (moment) => xOn(moment, 'A') === '1',
-    conclusion: 'A commits x=1 without B, because A and C are a majority.',
+    outcome: {
+      says: 'A commits x=1 without B, because A and C are a majority.',
+      nodes: {
+        A: { commitIndex: 1, machine: { x: '1' } },
+        B: { log: [] },
+        C: { log: [{ term: 1, command: 'x=1' }] },
+      },
+    },
   },
   'counting-copies': {
     moves: ['crash B'],
     asks: 'How far can A commit?',
-    shows: (moment) => moment.world.states.A?.commitIndex === 3,
-    conclusion: 'A commits all three entries. Any three of the five nodes will do.',
+    outcome: {
+      says: 'A commits all three entries. Any three of the five nodes will do.',
+      nodes: { A: { commitIndex: 3 }, B: { log: [] } },
+    },
   },
   'lost-after-commit': {
     moves: ['expire B'],
     asks: 'Does C vote for it?',
-    shows: (moment) => onlyLeads(moment, 'B') && moment.world.states.C?.votedFor === 'B',
-    conclusion: 'C votes for B, whose log is more up to date. So the new leader has x=1.',
+    outcome: {
+      says: 'C votes for B, whose log is more up to date. So the new leader has x=1.',
+      nodes: { B: { role: 'leader', log: [{ term: 1, command: 'x=1' }] }, C: { votedFor: 'B' } },
+    },
+  },
+};
+
+export const switches: Switches = {
+  'entry-before': {
+    label: 'The consistency check',
+    without: [{ rule: 'check-consistency' }],
+    outcome: {
+      says: 'B appends y=1 after x=9, and applies both. Now x is 9 on B, and 3 on A and C.',
+      nodes: {
+        A: { machine: { x: '3', y: '1' } },
+        B: { machine: { x: '9', y: '1' } },
+        C: { machine: { x: '3', y: '1' } },
+      },
+      violates: 'State Machine Safety',
+    },
+  },
+  'lost-after-commit': {
+    label: 'Compare logs before voting',
+    without: [{ rule: 'grant-vote', condition: "the candidate's log is at least as up to date" }],
+    outcome: {
+      says: 'B votes for C, so C leads without the committed x=1.',
+      nodes: {
+        A: { commitIndex: 1, log: [{ term: 1, command: 'x=1' }] },
+        B: { votedFor: 'C' },
+        C: { role: 'leader', log: [] },
+      },
+      violates: 'Leader Completeness',
+    },
   },
 };

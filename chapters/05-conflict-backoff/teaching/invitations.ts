@@ -1,13 +1,59 @@
-// The experiments that the figures of chapter 5 invite a reader to carry out.
+// The experiments and switches that the figures of chapter 5 invite a reader to try.
 
-import type { Invitations } from '../../../lib/chapter/invitation.ts';
-import { onlyLeads, xOn } from '../../../lib/chapter/invitation.ts';
+import type { Invitations, Switches } from '../../../lib/chapter/invitation.ts';
 
 export const invitations: Invitations = {
   'cut-off-leader': {
     moves: ['cut A'],
     asks: 'What becomes of x=1?',
-    shows: (moment) => onlyLeads(moment, 'A') && xOn(moment, 'A') === '1',
-    conclusion: 'A is back before anybody has replaced it, so it commits x=1 after all.',
+    outcome: {
+      says: 'A is back before anybody has replaced it, so it commits x=1 after all.',
+      nodes: { A: { role: 'leader', currentTerm: 1, commitIndex: 1, machine: { x: '1' } } },
+    },
+  },
+};
+
+export const switches: Switches = {
+  'conflict-repaired': {
+    label: 'Resolve conflicts',
+    without: [{ rule: 'truncate-conflict' }],
+    outcome: {
+      says: 'B keeps x=2 and x=3, where A has y=1 and y=2. Yet A believes that their logs match.',
+      nodes: {
+        A: {
+          matchIndex: { B: 3, C: 0 },
+          log: [
+            { term: 1, command: 'x=1' },
+            { term: 2, command: 'y=1' },
+            { term: 2, command: 'y=2' },
+          ],
+        },
+        B: {
+          log: [
+            { term: 1, command: 'x=1' },
+            { term: 1, command: 'x=2' },
+            { term: 1, command: 'x=3' },
+          ],
+        },
+      },
+    },
+  },
+  'only-what-conflicts': {
+    label: 'Look for a conflict first',
+    without: [{ rule: 'truncate-conflict', condition: 'an entry conflicts with the log' }],
+    outcome: {
+      says: 'The late copy makes B delete y=1. It is committed, and now only A has it.',
+      nodes: {
+        A: {
+          commitIndex: 2,
+          log: [
+            { term: 1, command: 'x=1' },
+            { term: 2, command: 'y=1' },
+          ],
+        },
+        B: { log: [{ term: 1, command: 'x=1' }] },
+        C: { log: [{ term: 1, command: 'x=1' }] },
+      },
+    },
   },
 };

@@ -1,17 +1,48 @@
-// The experiments that the figures of chapter 6 invite a reader to carry out.
+// The experiments and switches that the figures of chapter 6 invite a reader to try.
 
-import type { Invitations } from '../../../lib/chapter/invitation.ts';
-import { onlyLeads } from '../../../lib/chapter/invitation.ts';
+import type { Invitations, Switches } from '../../../lib/chapter/invitation.ts';
 
 export const invitations: Invitations = {
   'minority-returns': {
     moves: ['expire C', 'expire C', 'expire C'],
     asks: 'How far can its term climb?',
-    shows: (moment) =>
-      (moment.world.states.C?.currentTerm ?? 0) >= 4 &&
-      onlyLeads(moment, 'A') &&
-      moment.world.states.A?.currentTerm === 1,
-    conclusion:
-      'Each timeout raises C’s term, without limit. A notices nothing, and still leads term 1.',
+    outcome: {
+      says: 'Each timeout raises C’s term, without limit. A notices nothing, and still leads term 1.',
+      nodes: { A: { role: 'leader', currentTerm: 1 }, C: { currentTerm: 4 } },
+    },
+    afterward: ({ world: { states } }) => states.A?.role === 'leader' && states.A.currentTerm === 1,
+  },
+};
+
+export const switches: Switches = {
+  'figure-8-d': {
+    label: 'This chapter’s commit rule',
+    without: [{ rule: 'advance-commit-index', asBefore: true }],
+    outcome: {
+      says: 'A commits x=2, and E commits x=3 at the same index.',
+      nodes: {
+        A: { commitIndex: 2, machine: { x: '2' } },
+        E: { commitIndex: 3, machine: { x: '3' } },
+      },
+      violates: 'State Machine Safety',
+    },
+  },
+  'leader-steps-down': {
+    label: 'CheckQuorum',
+    without: [{ rule: 'step-down' }],
+    outcome: {
+      says: 'A still leads and takes x=2, too. Both clients are left waiting.',
+      nodes: {
+        A: {
+          role: 'leader',
+          commitIndex: 1,
+          log: [
+            { term: 1, command: 'no-op' },
+            { term: 1, command: 'x=1' },
+            { term: 1, command: 'x=2' },
+          ],
+        },
+      },
+    },
   },
 };

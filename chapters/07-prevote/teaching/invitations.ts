@@ -1,13 +1,26 @@
-// The experiments that the figures of chapter 7 invite a reader to carry out.
+// The experiments and switches that the figures of chapter 7 invite a reader to try.
 
-import type { Invitations } from '../../../lib/chapter/invitation.ts';
-import { onlyLeads } from '../../../lib/chapter/invitation.ts';
+import type { Invitations, Switches } from '../../../lib/chapter/invitation.ts';
 
 export const invitations: Invitations = {
   stalled: {
     moves: ['crash A'],
     asks: 'Are B and C better off without it?',
-    shows: (moment) => onlyLeads(moment, 'B') || onlyLeads(moment, 'C'),
-    conclusion: 'Once A’s heartbeats stop, B and C can elect a leader.',
+    outcome: {
+      says: 'Once A’s heartbeats stop, B and C can elect a leader.',
+      nodes: { B: { votedFor: 'C' }, C: { role: 'leader', currentTerm: 2 } },
+    },
+  },
+};
+
+export const switches: Switches = {
+  'returns-in-peace': {
+    label: 'Check for a current leader',
+    without: [{ rule: 'grant-pre-vote', condition: 'does not hear from a leader' }],
+    steps: 4,
+    outcome: {
+      says: 'C wins its pre-vote, and deposes A, a healthy leader.',
+      nodes: { A: { role: 'follower', currentTerm: 2 }, C: { role: 'leader', currentTerm: 2 } },
+    },
   },
 };

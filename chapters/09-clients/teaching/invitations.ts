@@ -1,14 +1,28 @@
-// The experiments that the figures of chapter 9 invite a reader to carry out.
+// The experiments and switches that the figures of chapter 9 invite a reader to try.
 
-import type { Invitations } from '../../../lib/chapter/invitation.ts';
-import { leaderHasX } from '../../../lib/chapter/invitation.ts';
+import type { Invitations, Switches } from '../../../lib/chapter/invitation.ts';
 
 export const invitations: Invitations = {
   'executed-once': {
     moves: ['crash A'],
     asks: 'Does Ann’s command survive if A never commits it?',
-    shows: (moment) => leaderHasX(moment, 'a'),
-    conclusion:
-      'It survives: A had already sent it. The new leader has executed it once, so x is “a”.',
+    outcome: {
+      says: 'It survives: A had already sent it. The new leader has executed it once, so x is “a”.',
+      nodes: { B: { role: 'leader', machine: { x: 'a' } } },
+    },
+  },
+};
+
+export const switches: Switches = {
+  'read-waits': {
+    label: 'Ask a majority before a read',
+    without: [
+      { rule: 'answer-reads', condition: 'a majority has replied since the oldest read arrived' },
+    ],
+    outcome: {
+      says: 'A tells Ann that x is 1, after Ben was told that it is 2.',
+      nodes: { A: { machine: { x: '1' }, waitingReads: [] }, B: { machine: { x: '2' } } },
+      violates: 'Linearizability',
+    },
   },
 };

@@ -1,19 +1,42 @@
-// The experiments that the figures of chapter 14 invite a reader to carry out.
+// The experiments and switches that the figures of chapter 14 invite a reader to try.
 
-import type { Invitations } from '../../../lib/chapter/invitation.ts';
-import { onlyLeads, xOn } from '../../../lib/chapter/invitation.ts';
+import type { Invitations, Switches } from '../../../lib/chapter/invitation.ts';
 
 export const invitations: Invitations = {
   'lost-disk': {
     moves: ['crash A'],
     asks: 'Does x=1 survive if B keeps its disk?',
-    shows: (moment) => onlyLeads(moment, 'B') && xOn(moment, 'B') === '1',
-    conclusion: 'x=1 survives. C lacked it and could not win B’s vote, so B leads.',
+    outcome: {
+      says: 'x=1 survives. C lacked it and could not win B’s vote, so B leads.',
+      nodes: { B: { role: 'leader', machine: { x: '1' } }, C: { votedFor: 'B' } },
+    },
   },
   'force-new-cluster': {
     moves: ['crash A'],
     asks: 'Does x=4 survive if only one node is gone?',
-    shows: (moment) => onlyLeads(moment, 'B') && xOn(moment, 'B') === '4',
-    conclusion: 'x=4 survives. B and C are a majority, and they elect B, which has it.',
+    outcome: {
+      says: 'x=4 survives. B and C are a majority, and they elect B, which has it.',
+      nodes: { B: { role: 'leader', machine: { x: '4' } }, C: { votedFor: 'B' } },
+    },
+  },
+};
+
+export const switches: Switches = {
+  'broken-link-with-pre-vote': {
+    label: 'Check for a current leader',
+    without: [
+      { rule: 'grant-pre-vote', condition: 'does not hear from a leader' },
+      { rule: 'grant-vote', condition: 'does not hear from a leader' },
+      { rule: 'disregard-candidate' },
+    ],
+    steps: 5,
+    outcome: {
+      says: 'C starts term 2, B carries that term to A, and nobody leads.',
+      nodes: {
+        A: { role: 'follower', currentTerm: 2 },
+        B: { role: 'follower', currentTerm: 2 },
+        C: { role: 'candidate', currentTerm: 2 },
+      },
+    },
   },
 };

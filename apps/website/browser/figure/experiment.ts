@@ -1,5 +1,6 @@
 // How far a reader has come with the experiment that a figure invites.
 
+import { hasFieldsOf } from '../../../../lib/chapter/invitation.ts';
 import { sameContent } from '../../../../lib/node/canonical.ts';
 import type { Place } from '../run/address.ts';
 import type { LiveRun } from '../run/live-run.ts';
@@ -51,8 +52,9 @@ export function resultStepIn(figure: Figure, live: LiveRun): number | undefined 
   const { invitation } = figure;
   if (!invitation || !hasSameRules(figure, live)) return undefined;
   const { madeAt, lastStep } = courseOf(figure, live);
+  const { outcome, when = () => true } = invitation;
   const first = madeAt[invitation.moves.length - 1] ?? Infinity;
   return play(live)
     .moments.slice(first, lastStep + 1)
-    .find(invitation.shows)?.step;
+    .find((moment) => hasFieldsOf(outcome, moment) && when(moment))?.step;
 }

@@ -5,11 +5,11 @@ import type { TurningPoint } from '../../../../lib/trace/trace.ts';
 import type { Place } from '../run/address.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { play } from '../run/live-run.ts';
-import { afterMove, endingOf, untilTurningPoint } from '../run/moves.ts';
+import { afterMove, untilTurningPoint } from '../run/moves.ts';
 import type { Answered } from '../panels/question.tsx';
 import { hasSameRules, resultStepIn } from './experiment.ts';
 import type { Figure } from './marker.ts';
-import { decisionIn, isOnlySwitchedOff } from './rule-switch.ts';
+import { decisionIn, isOnlySwitchedOff, switchedResultIn } from './rule-switch.ts';
 
 export interface Position extends Place {
   /** Whether the next step is being asked about, or what has come of the question about this one. */
@@ -40,15 +40,24 @@ export const isAtEnd = (figure: Figure, { live, step }: Place): boolean =>
   step >= lastStepOf(figure, live);
 
 const lastStepOf = (figure: Figure, live: LiveRun): number =>
-  isOnlySwitchedOff(figure, live) ? endingOf(live).step : play(live).trace.steps.length;
+  switchedResultIn(figure, live) ?? play(live).trace.steps.length;
 
 /** The turning points that a figure shows. Without its rule, they lead from the decision that differs to its result. */
 export function pointsIn(figure: Figure, live: LiveRun): readonly TurningPoint[] {
   const { points, trace, moments, violations } = play(live);
   const last = lastStepOf(figure, live);
+  const { says } =
+    (isOnlySwitchedOff(figure, live) && figure.marker?.rule?.outcome) || live.scenario.outcome;
+  const ending = { step: last, title: 'How it ends', says };
   const decision = decisionIn(figure, live);
-  if (decision)
-    return [decision, ...points.filter(({ step }) => step > decision.step && step <= last)];
+  if (decision) {
+    if (decision.step === last) return [decision];
+    const between = points.filter(({ step }) => step > decision.step && step < last);
+    // The narrator's sentence about the last step is the result only if that step breaks a guarantee.
+    const [before, now] = [last - 1, last].map((step) => moments[step]?.contradiction?.title);
+    const broken = now !== before && points.find(({ step }) => step === last);
+    return [decision, ...between, broken || ending];
+  }
   const { upTo } = live;
   if (figure.marker && upTo !== undefined && hasSameRules(figure, live)) {
     // A script that is taken over right at a turning point has not named it yet.
@@ -56,13 +65,12 @@ export function pointsIn(figure: Figure, live: LiveRun): readonly TurningPoint[]
     return [...named, ...foundAfter(upTo, moments)];
   }
   // The steps after an author's last turning point only tidy up, so the outcome is told in their place.
-  const { says } = live.scenario.outcome;
   const isTold =
     points.at(-1)?.step === last ||
     [...violations.values()].some(({ later }) => later.step === last);
   const hasTail =
     figure.marker && isRecorded(figure, live) && !isTold && !trace.steps.at(-1)?.question;
-  return hasTail ? [...points, { step: last, title: 'How it ends', says }] : points;
+  return hasTail ? [...points, ending] : points;
 }
 
 /** Without a choice, it only reveals the answer. */

@@ -1,5 +1,6 @@
 // What a figure says above its picture: what to do next, or what has come of it.
 
+import { hasFieldsOf } from '../../../../lib/chapter/invitation.ts';
 import type { Move } from '../../../../lib/cluster/moves.ts';
 import { play } from '../run/live-run.ts';
 import { movesAt } from '../run/moves.ts';
@@ -71,15 +72,15 @@ function nextInExperiment(
   const left = movesLeft(figure, position);
   // While a question is open, a click on a node may answer it.
   if (!figure.invitation || !left || position.asking === 'asked') return undefined;
-  const { moves, asks, shows, afterward = shows, conclusion } = figure.invitation;
+  const { moves, asks, outcome, afterward } = figure.invitation;
   if (progress === 'watching' && left.length === moves.length) return undefined;
   if (left.length === 0) {
     const result = resultStepIn(figure, position.live) ?? Infinity;
     if (position.step < result) return hint(`Now press Next. ${asks}`);
     const holds = play(position.live)
       .moments.slice(result, position.step + 1)
-      .every(afterward);
-    return holds ? { kind: 'conclusion', says: conclusion } : undefined;
+      .every(afterward ?? ((moment) => hasFieldsOf(outcome, moment)));
+    return holds ? { kind: 'conclusion', says: outcome.says } : undefined;
   }
   const move = movesAt(position).find(({ name }) => name === left[0]);
   return move && hint(`Click ${sayMove(move, moves.at(-left.length - 1) === move.name)} ${asks}`);
@@ -95,7 +96,7 @@ function endingsOf({ original, marker }: Figure) {
   return {
     on,
     onAtFirst: `${on} Now switch it off.`,
-    off: `Without the rule: ${marker?.rule?.ending}`,
+    off: `Without the rule: ${marker?.rule?.outcome.says}`,
   };
 }
 
@@ -105,7 +106,7 @@ export function longestPrompt(figure: Figure): string {
   return [
     usual.changed,
     marker?.watchFor ?? '',
-    ...(invitation ? [invitation.conclusion, `${goBack}${wayBack(figure)?.says}`] : []),
+    ...(invitation ? [invitation.outcome.says, `${goBack}${wayBack(figure)?.says}`] : []),
     ...(marker?.rule ? [usual.decision, ...Object.values(endingsOf(figure))] : []),
   ].reduce((one, other) => (other.length > one.length ? other : one));
 }

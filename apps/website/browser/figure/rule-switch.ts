@@ -1,5 +1,6 @@
-// The switch of a figure: the first decision that differs without its rule, and how it differs.
+// The switch of a figure: the first decision that differs without its rule, how it differs, and the result.
 
+import { hasFieldsOf } from '../../../../lib/chapter/invitation.ts';
 import { sameContent } from '../../../../lib/node/canonical.ts';
 import type { Moment } from '../../../../lib/story/moment/moment.ts';
 import { tell } from '../../../../lib/story/narrator/narrator.ts';
@@ -14,17 +15,33 @@ import type { Figure } from './marker.ts';
 export const isSwitchedOff = ({ marker }: Figure, { without }: LiveRun): boolean =>
   sameContent(without, marker?.rule?.without);
 
-/** True if the switch is off, and the reader has changed nothing else. */
+/**
+ * Where a run without the rule ends: at the first step, from the decision on, that has the facts of the switch's outcome.
+ * Undefined if there is none, or if the reader has changed anything else.
+ */
+export function switchedResultIn(figure: Figure, live: LiveRun): number | undefined {
+  const { original, marker } = figure;
+  const outcome = marker?.rule?.outcome;
+  const isSameStory = live.upTo === undefined && live.scenario === original.live.scenario;
+  if (!outcome || !isSameStory || !isSwitchedOff(figure, live)) return undefined;
+  const played = play(live);
+  const { violates } = outcome;
+  const decision = firstDifference(play(original.live), played) ?? Infinity;
+  const broken = violates ? (played.violations.get(violates)?.later.step ?? Infinity) : 0;
+  return played.moments
+    .slice(Math.max(decision, broken))
+    .find((moment) => hasFieldsOf(outcome, moment))?.step;
+}
+
+/** True for the run that the switch leads to. */
 export const isOnlySwitchedOff = (figure: Figure, live: LiveRun): boolean =>
-  isSwitchedOff(figure, live) &&
-  live.upTo === undefined &&
-  live.scenario === figure.original.live.scenario;
+  switchedResultIn(figure, live) !== undefined;
 
 /** Either way, the switch leads to the step at which the two runs part. */
 export function flipped(figure: Figure, { live }: Place): Place {
   const { original, marker } = figure;
-  const { without = [], moves = [] } = marker?.rule ?? {};
-  const off = { ...original.live, without, moves };
+  const { without = [], steps } = marker?.rule ?? {};
+  const off = { ...original.live, without, moves: steps ? [steps] : [] };
   return {
     live: isSwitchedOff(figure, live) ? original.live : off,
     step: firstDifference(play(original.live), play(off)) ?? original.step,

@@ -47,11 +47,13 @@ export async function startFigures(address: string): Promise<void> {
   const loading = placesInPage().map(async ([place, path]) => {
     const [folder = '', name = ''] = path.split('/');
     const marker = markerBefore(place);
-    const [found, invitations] = await Promise.all([
+    const [found, invited] = await Promise.all([
       runNamed(folder, name, run),
       marker && invitationsIn(folder),
     ]);
-    return found ? { ...found, place, marker, invitation: invitations?.[name] } : [];
+    if (!found) return [];
+    const [rule, invitation] = [invited?.switches[name], invited?.invitations[name]];
+    return { ...found, place, marker: marker && { ...marker, rule }, invitation };
   });
   const figures = (await Promise.all(loading)).flat();
   // A lesson may borrow a figure from another chapter, whose nodes have other rules.

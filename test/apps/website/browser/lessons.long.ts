@@ -69,14 +69,14 @@ for (const { name } of chapters) {
         await press(live, 'Go back to the start');
         for (
           let left = mostPresses;
-          left > 0 && (await words()) !== invitation.conclusion;
+          left > 0 && (await words()) !== invitation.outcome.says;
           left--
         ) {
           const asked = clickIn(await words());
           await live.locator(asked ? `[data-target="${asked.node}"]` : '.main').click();
           if (asked) await live.getByRole('button', { name: asked.label, exact: true }).click();
         }
-        t.equal(await words(), invitation.conclusion, run);
+        t.equal(await words(), invitation.outcome.says, run);
         await press(live, 'Back to the story');
         t.equal(await live.locator('.story').innerText(), opening);
       }

@@ -12,9 +12,10 @@ import { play } from '../../../../../apps/website/browser/run/live-run.ts';
 import { afterMove, movesAt } from '../../../../../apps/website/browser/run/moves.ts';
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { invitationsIn } from '../../../../../chapters/teaching/invitations.ts';
+import { hasFieldsOf } from '../../../../../lib/chapter/invitation.ts';
 import { lessonFile } from '../../../../../lib/chapter/files.ts';
 import { textOf } from '../../../../../lib/root.ts';
-import { allFigures, clickIn, figuresOf, mostPresses } from './figures.ts';
+import { allFigures, clickIn, commitsOldEntry, figuresOf, mostPresses } from './figures.ts';
 import { longTest } from '../../../../tiers.ts';
 
 const experiments = async () => (await allFigures()).filter(({ invitation }) => invitation);
@@ -45,7 +46,7 @@ longTest('every invitation comes true, and stays true for five more presses of N
   for (const figure of await experiments()) {
     const { name, original, invitation } = figure;
     t.notOk(
-      invitation.shows(play(original.live).moments[original.step]),
+      hasFieldsOf(invitation.outcome, play(original.live).moments[original.step]),
       `${name} is open at first`,
     );
     const way = obey(figure);
@@ -57,7 +58,7 @@ longTest('every invitation comes true, and stays true for five more presses of N
     while (later.length <= 5) later.push(afterNext(figure, later.at(-1)));
     t.deepEqual(
       later.map((each) => [promptAt(figure, each, 'invited').says, alarmAt(each)]),
-      later.map(() => [invitation.conclusion, alarmAt(later[0])]),
+      later.map(() => [invitation.outcome.says, alarmAt(later[0])]),
       name,
     );
   }
@@ -107,7 +108,7 @@ longTest(
 longTest('there is no conclusion after another move, or if the run does not show it', async (t) => {
   const figure = (await experiments()).find(({ name }) => name === '04-replication/one-entry');
   const other = obey(figure, choose(figure.original, { node: 'C', label: 'Crash' })).at(-1);
-  t.ok(play(other.live).moments.some(figure.invitation.shows), 'A commits, but with B');
+  t.equal(play(other.live).moments.at(-1).world.states.A.commitIndex, 1, 'A commits, but with B');
   t.equal(kindAt(figure, other), 'go back');
   const wrong = { ...figure, invitation: { ...figure.invitation, moves: ['crash B', 'crash C'] } };
   t.equal(kindAt(wrong, obey(wrong).at(-1)), 'hint');
@@ -148,11 +149,40 @@ longTest(
   },
 );
 
-test('every invitation belongs to a figure of some lesson', async (t) => {
-  const shown = new Set((await experiments()).map(({ name }) => name));
-  for (const { name } of chapters)
-    for (const run of Object.keys(await invitationsIn(name)))
+test('every experiment and switch belongs to a figure of some lesson, and its outcome has facts', async (t) => {
+  const shown = new Set((await allFigures()).map(({ name }) => name));
+  for (const { name } of chapters) {
+    const { invitations, switches } = await invitationsIn(name);
+    for (const [run, { outcome }] of [invitations, switches].flatMap(Object.entries)) {
       t.ok(shown.has(`${name}/${run}`), run);
+      t.ok(Object.values(outcome.nodes).flatMap(Object.keys).length > 0, `${run} has facts`);
+    }
+  }
+  t.end();
+});
+
+test('the last moment of every figure has the facts of its outcome', async (t) => {
+  for (const { name, original } of await allFigures()) {
+    const { outcome } = original.live.scenario;
+    const { moments, violations } = play(original.live);
+    t.ok(hasFieldsOf(outcome, moments.at(-1)), name);
+    if (outcome.violates) t.ok(violations.has(outcome.violates), outcome.violates);
+  }
+  t.end();
+});
+
+test('where a figure commits an entry from an earlier term in passing, its lesson says that Raft does not', async (t) => {
+  const warned = [];
+  for (const { name: lesson } of chapters) {
+    const [, ...after] = textOf(lessonFile(lesson)).split('<!-- /picture -->\n\n');
+    for (const [place, { name, original }] of (await figuresOf(lesson)).entries()) {
+      const { live } = original;
+      if (live.scenario.outcome.violates || !play(live).moments.some(commitsOldEntry)) continue;
+      t.match(after[place].split('\n\n')[0], /real Raft[^]*#what-is-still-broken/i, name);
+      warned.push(name);
+    }
+  }
+  t.ok(warned.includes('05-conflict-backoff/figure-7'));
   t.end();
 });
 

@@ -5,6 +5,7 @@ import { asRecorded, play } from '../../../../../apps/website/browser/run/live-r
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { invitationsIn } from '../../../../../chapters/teaching/invitations.ts';
 import { lessonFile } from '../../../../../lib/chapter/files.ts';
+import { logOf } from '../../../../../lib/node/log.ts';
 import { textOf } from '../../../../../lib/root.ts';
 
 export const figuresOf = (lesson: string) =>
@@ -19,11 +20,12 @@ export const figuresOf = (lesson: string) =>
           chapter.scenarios.find(({ name }) => name === run),
         );
         const original = { live, step: play(live).points[0].step };
+        const { invitations, switches } = await invitationsIn(folder);
         return {
           name: `${folder}/${run}`,
-          marker,
+          marker: { ...marker, rule: switches[run] },
           original,
-          invitation: (await invitationsIn(folder))[run],
+          invitation: invitations[run],
         };
       },
     ),
@@ -39,4 +41,11 @@ export const mostPresses = 6;
 export function clickIn(words: string) {
   const [, node, label] = /^Click (\w).* choose “(.+?)\.”/.exec(words) ?? [];
   return node && { node, label };
+}
+
+/** Whether a leader has just committed up to an entry from an earlier term, which is the bug of chapters 4 and 5. */
+export function commitsOldEntry({ happened, before, world }) {
+  const [was, is] = [before, world].map(({ states }) => states[happened?.node]);
+  if (is?.role !== 'leader' || !(is.commitIndex > was.commitIndex)) return false;
+  return logOf(is).termAt(is.commitIndex) < is.currentTerm;
 }

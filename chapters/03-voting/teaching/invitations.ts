@@ -1,0 +1,31 @@
+// The switches that the figures of chapter 3 invite a reader to try.
+
+import type { Switches } from '../../../lib/chapter/invitation.ts';
+
+export const switches: Switches = {
+  'one-vote-a-term': {
+    label: 'One vote per term',
+    without: [{ rule: 'grant-vote', condition: 'has not voted for another candidate this term' }],
+    outcome: {
+      says: 'Every node votes twice. C’s two votes are enough to make both A and B leader of term 1.',
+      nodes: {
+        A: { role: 'leader', currentTerm: 1, votedFor: 'B', votesGranted: ['A', 'C'] },
+        B: { role: 'leader', currentTerm: 1, votedFor: 'A', votesGranted: ['B', 'C'] },
+      },
+      violates: 'Election Safety',
+    },
+  },
+  'late-vote': {
+    label: 'Check the term of a vote',
+    without: [{ rule: 'count-vote', condition: 'the reply is from the current term' }],
+    outcome: {
+      says: 'A counts the old vote, so A and C both lead term 2.',
+      nodes: {
+        A: { role: 'leader', currentTerm: 2, votesGranted: ['A', 'B'] },
+        B: { currentTerm: 2, votedFor: 'C' },
+        C: { role: 'leader', currentTerm: 2 },
+      },
+      violates: 'Election Safety',
+    },
+  },
+};

@@ -1,0 +1,18 @@
+// The switches that the figures of chapter 12 invite a reader to try.
+
+import type { Switches } from '../../../lib/chapter/invitation.ts';
+
+export const switches: Switches = {
+  duel: {
+    label: 'Keep your promise',
+    without: [{ rule: 'accept', condition: 'no newer term was promised' }],
+    outcome: {
+      says: 'C accepts both proposals, so x=1 and x=2 are both chosen.',
+      nodes: {
+        A: { chosen: 'x=1', acceptedBy: ['A', 'C'] },
+        B: { chosen: 'x=2', acceptedBy: ['B', 'C'] },
+      },
+      violates: 'One value is chosen',
+    },
+  },
+};
