@@ -7,12 +7,15 @@ import { stripVTControlCharacters } from 'node:util';
 import test from 'tape';
 import { chapter as voting } from '../chapters/03-voting/teaching/chapter.ts';
 import { root, textOf } from '../lib/root.ts';
+import { momentsOf } from '../lib/story/moment/moment.ts';
 import { solutionText } from './apps/cli/solutions.ts';
 import { emptyFolder } from './apps/database/folders.ts';
+import { commitsOldEntry } from './apps/website/browser/figure/figures.ts';
 import { screenAfter } from './chapters/attacks/screens.ts';
 import { student } from './chapters/attacks/students/03-voting.ts';
 import { sceneNamed, screenAt } from './lib/stepper/scenes.ts';
 import { inShell, skip } from './pseudo-terminal.ts';
+import { runNamed } from './support.ts';
 import { longTest } from './tiers.ts';
 
 const text = [
@@ -117,10 +120,13 @@ test('the README quotes the walkthrough as it is, with the right pictures', (t) 
   t.end();
 });
 
-test('the README shows a real screen of the stepper', (t) => {
+test('the README shows a real screen of the stepper, from a run of correct Raft', (t) => {
   const [, chapter, run, step, shown] =
     /chapters\/(\S+)\/run\.ts --scenario (\S+) --step (\d+)\n([^`]*)/.exec(text);
   t.ok(screenAt(sceneNamed(chapter, run), Number(step)).includes(shown.replace(/\s+/g, ' ')));
+  const { trace } = runNamed(chapter, run);
+  t.notOk(trace.header.variant ?? trace.header.outcome.violates);
+  t.notOk(momentsOf(trace).some(commitsOldEntry), 'it has the commit rule of real Raft');
   t.end();
 });
 
