@@ -100,7 +100,7 @@ export const knowsCommitted = (me: Readonly<ClientsState>): boolean =>
 export const readByLease = rule({
   name: 'read-by-lease',
   paper: 'thesis §6.4.1',
-  says: 'If a majority has replied recently, the leader may answer a read at once, because nobody else can lead yet.',
+  says: 'If a majority has replied to heartbeats that were sent recently, the leader may answer a read at once, because nobody else can lead yet.',
   on: 'ClientRequest',
   when: {
     'the client allows a read by lease': (me, request) => request.read === 'lease',

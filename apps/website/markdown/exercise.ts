@@ -11,6 +11,6 @@ export function exerciseLines(chapter: Chapter): readonly string[] {
   const { name, finished } = chapter;
   const rules = gapsOf(chapter).map(({ rule }) => rule.name);
   return [
-    `Open [exercise.ts](exercise.ts), the exercise of chapter ${chapterNumber(name)}. On the website, it opens in an editor that checks your rules as you type. You write ${listed(rules)}.${finished ? " The chapter's other rules come finished." : ''} Write the simplest thing that could work, and see whether the network beats it. Its attacks come one at a time, and you are told how many your node survives.`,
+    `Open [exercise.ts](exercise.ts), the exercise of chapter ${chapterNumber(name)}. You write ${listed(rules)}.${finished ? " The chapter's other rules come finished." : ''} Write the simplest thing that could work, and see whether the network beats it. Its attacks come one at a time, and you are told how many your node survives.`,
   ];
 }

@@ -9,7 +9,7 @@ export const hints: Hints = {
     'The condition is `me.log.firstConflict(append.prevLogIndex + 1, append.entries) !== undefined`. In `then`: `const conflict = me.log.firstConflict(append.prevLogIndex + 1, append.entries); if (conflict !== undefined) me.log = me.log.upTo(conflict - 1);`.',
   ],
   'check-consistency': [
-    "The logs don't match at prevLogIndex. There are two possible reasons: this log is too short, or it has another term there. What would help the leader in each case? See the end of §5.3.",
+    "The logs don't match at prevLogIndex. There are two possible reasons: this log is too short, or it has another term there. What would help the leader in each case? See thesis §4.2.1, and the end of §5.3.",
     'me.log.termAt(prevLogIndex) tells you which case it is. If the log is too short, you need me.log.lastIndex. If it has another term, you need me.log.firstIndexOf.',
     'In `hintFor`: `const conflictTerm = log.termAt(prevLogIndex) ?? 0; return { conflictTerm, conflictIndex: conflictTerm === 0 ? log.lastIndex + 1 : log.firstIndexOf(conflictTerm) };`. The reply is `{ ...replyTo(me, append, false), ...hintFor(me, append) }`.',
   ],

@@ -114,7 +114,7 @@ export const staleReply: Attack = {
         network:
           'B acknowledges x=1, but the network holds that reply until A has lost the lead and won it back.',
         node: 'Your A counts it.',
-        risk: 'From chapter 5 on, a leader in between can replace entries, and A would count a copy that is gone.',
+        risk: 'B still has x=1. But with five nodes, from chapter 5 on, a leader in between could have replaced it.',
       });
     run.request('A', 'x=2');
     expectCounted(run);

@@ -107,7 +107,7 @@ export const longWayBack: Attack = {
   },
   hints: [
     'Which entry is the first that this follower needs? What does its rejection say about that?',
-    "nextIndex is the first entry to send. The follower's hint lets the leader skip all that the follower lacks, or a whole term that the leader lacks, in one round trip (end of §5.3).",
+    "nextIndex is the first entry to send. In one round trip, the follower's hint lets the leader skip all that the follower lacks (thesis §4.2.1), or a whole term that the leader lacks (end of §5.3).",
     'If the leader has no entry of `reply.conflictTerm`, set `me.nextIndex[reply.from] = reply.conflictIndex`.',
   ],
   jobHints: goingBackHints,

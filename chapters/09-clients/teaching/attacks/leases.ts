@@ -63,8 +63,8 @@ export const expiredLease: Attack = {
     readWithLeaseAtB(run);
   },
   hints: [
-    'When did a majority last reply to A? For how long does that rule out another leader?',
-    'A lease starts with a round that a majority replies to, and ends before an election timeout has passed (thesis §6.4.1). After that, somebody else may lead.',
+    'When did A send the last heartbeats that a majority replied to? For how long after that can nobody else lead?',
+    'Once a majority replies to a round, a lease counts from when that round was sent. It ends before an election timeout has passed (thesis §6.4.1). After that, somebody else may lead.',
     'Add `holdsLease(me)` to the condition.',
   ],
 };
