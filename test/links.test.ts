@@ -32,9 +32,13 @@ test('a link to any scene of a released walkthrough still lands', (t) => {
   t.ok(pages.length > 150);
   // Parsing the steps in the folds would take seconds.
   const lost = pages.flatMap(([file, anchors]) =>
-    missingIn(file, anchors, textOf(file).match(/^#.*/gm).join('\n')).map(
-      (each) => `${file}#${each}`,
-    ),
+    missingIn(
+      file,
+      anchors,
+      textOf(file)
+        .match(/^(#|<a id=).*/gm)
+        .join('\n'),
+    ).map((each) => `${file}#${each}`),
   );
   t.deepEqual(lost, []);
   t.end();

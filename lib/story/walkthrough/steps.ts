@@ -2,27 +2,16 @@
 // An author's notes are left out, because the scenes tell the same story.
 
 import { isNo } from '../moment/happened.ts';
-import type { Moment } from '../moment/moment.ts';
 import { momentsOf } from '../moment/moment.ts';
-import { turnsAfter } from '../narrator/events.ts';
 import { tell } from '../narrator/narrator.ts';
+import { saySetup } from '../narrator/setup.ts';
 import type { RuleNode } from '../../rules/node.ts';
 import type { RuleInfo } from '../../rules/rule.ts';
 import type { Change, StepDescription, Work } from '../../trace/describe.ts';
 import { describeStep, sayReason } from '../../trace/describe.ts';
 import type { Trace, TraceStep } from '../../trace/trace.ts';
 import { crashesIn, crashesWithin, hasDisks, statesOf } from '../../trace/trace.ts';
-import {
-  blocks,
-  contentOf,
-  list,
-  midSentence,
-  sayActBriefly,
-  sayFields,
-  sayId,
-  sayNumbers,
-  sayTime,
-} from '../../trace/words.ts';
+import { blocks, contentOf, sayFields, sayId, sayNumbers, sayTime } from '../../trace/words.ts';
 import { code, details, markdown } from './markdown.ts';
 import type { Passage } from './passages.ts';
 
@@ -103,21 +92,6 @@ export function stepFolds(
       ),
     );
   };
-}
-
-/** The events among steps that only lead up to something. If there are none, the author's note or the messages say what they are. */
-function saySetup(steps: readonly TraceStep[], moments: readonly Moment[]): string {
-  const [first = 0, last = first] = [steps[0]?.step, steps.at(-1)?.step];
-  const events = turnsAfter(first - 1, moments.slice(0, last + 1)).map(({ title, moment }) =>
-    midSentence(title, moment.world.nodes),
-  );
-  const types = steps.flatMap(({ act }) => (act.type === 'deliver' ? act.message.type : []));
-  const receivers = steps.flatMap(({ act }) => (act.type === 'deliver' ? act.message.to : []));
-  if (events.length > 0) return `In short: ${events.join('; ')}.`;
-  if (steps[0]?.prologue && steps[0].note) return steps[0].note;
-  return types.length > 0
-    ? `In short: ${list([...new Set(types)])} messages reach ${list([...new Set(receivers)].sort())}.`
-    : [...new Set(steps.map((step) => `${sayActBriefly(step)}.`))].join(' ');
 }
 
 /** Which message a step is about, and what the message says. */

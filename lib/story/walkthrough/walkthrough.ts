@@ -51,11 +51,12 @@ export function walkthroughOf(recorded: Trace, telling: Telling): Walkthrough {
     const { what, outcome } = tell(scene.moment);
     const says = point.says || (title === endTitle ? `${what} ${outcome}`.trim() : '');
     const from = points[place - 1]?.step ?? 0;
-    // GitHub does not open a fold for a link, so the anchors of its steps are at the heading.
+    // GitHub does not open a fold for a link, so the anchors of its steps are outside, on a line of their own before the heading.
     const former = formerSceneAnchor(place, title) + lostAnchors(trace.header, place);
     const anchors = former + anchorsOf(trace, from, step);
     return blocks(
-      [`## ${anchors}${markdown(title)}`],
+      anchors ? [anchors] : [],
+      [`## ${markdown(title)}`],
       says ? [markdown(says)] : [],
       [image(sayPicture(scene), pictureName(name, step))],
       fold(from, step),

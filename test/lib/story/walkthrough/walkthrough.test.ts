@@ -31,7 +31,7 @@ function unfolded(text: string): string {
 const unlinked = (text: string) => text.replace(/(?<![!\\])\[([^\]]+)\]\(.*?\)/g, '$1');
 
 const headingsIn = (text: string) =>
-  [...unfolded(text).matchAll(/^## (?:<a [^>]*><\/a>)*(.*)/gm)].map(([, heading]) => heading);
+  [...unfolded(text).matchAll(/^## (.*)/gm)].map(([, heading]) => heading);
 
 /** A passage begins with `3.`, `3 and 4.`, or `3 to 7.` */
 const stepsToldIn = (text: string) =>
@@ -192,9 +192,9 @@ test('a run without an author gets its turning points from what happens in it', 
 
 /** The paragraphs between each heading and its picture. */
 const sectionsIn = (text: string) =>
-  [
-    ...unlinked(text).matchAll(/^## (?:<a [^>]*><\/a>)*(.*)\n\n(?:(?!!\[)(.*)\n\n)?!\[(?!Space)/gm),
-  ].map(([, title, says = '']) => ({ title, says }));
+  [...unlinked(text).matchAll(/^## (.*)\n\n(?:(?!!\[)(.*)\n\n)?!\[(?!Space)/gm)].map(
+    ([, title, says = '']) => ({ title, says }),
+  );
 
 const pageOf = (t, trace) =>
   readFileSync(writeWalkthrough(trace, join(emptyFolder(t), 'run.md'))[0], 'utf8');
@@ -214,6 +214,30 @@ test("the page of anybody's run asks its questions last, and links each to the s
   t.end();
 });
 
+test('a heading is only its words, and the anchors of its scene come right before it', (t) => {
+  const text = pageOf(t, readTrace(join(root, 'traces/03-voting/even-cluster.trace.jsonl')));
+  t.deepEqual(text.match(/^#.*<.*/gm), null);
+  const scenes = [...text.matchAll(/^(<a id=.*)\n\n## .*\n\n.*\n\n!.*\.(step-\d+)\.svg/gm)];
+  t.equal(scenes.length, text.match(/^<a id=/gm).length);
+  for (const [, anchors, step] of scenes) t.ok(anchors.endsWith(`<a id="${step}"></a>`), step);
+  t.end();
+});
+
+test('a setup without events says what the nodes have done, and not which messages they got', (t) => {
+  const trace = record(solution(4), { nodes: ['A', 'B', 'C'], chapter: 4 }, (run) => {
+    run.timeout('A');
+    run.settle();
+    run.request('A', 'x=1');
+    run.prologue(() => {
+      run.deliver('AppendEntries', 'A', 'B');
+      run.deliver('AppendEntries', 'A', 'C');
+    });
+    run.crash('A');
+  });
+  t.match(pageOf(t, trace), /^\*\*\d+ and \d+\.\*\* B and C append x=1\.$/m);
+  t.end();
+});
+
 test('the setup is a sentence, and a round that is repeated is told once', (t) => {
   const trace = record(solution(3), { nodes: ['A', 'B', 'C'], chapter: 3 }, (run) => {
     run.prologue(() => {
@@ -230,7 +254,7 @@ test('the setup is a sentence, and a round that is repeated is told once', (t) =
     stepsToldIn(text),
     trace.steps.map(({ step }) => step),
   );
-  t.match(text, /^\*\*1 to \d+\.\*\* In short: A leads term 1\.$/m);
+  t.match(text, /^\*\*1 to \d+\.\*\* A leads term 1\.$/m);
   t.equal(text.match(/A's heartbeat timer runs out/g).length, 1);
   t.match(text, /^\*\*\d+ to \d+\. More steps like \d+ to \d+\.\*\*$/m);
   t.end();

@@ -1,0 +1,37 @@
+// Tells several steps that only lead up to something in a sentence or two.
+
+import type { TraceStep } from '../../trace/trace.ts';
+import { list, sayActBriefly } from '../../trace/words.ts';
+import type { Moment } from '../moment/moment.ts';
+import { changesOf, sayPhrases } from './changes.ts';
+import { turnsAfter } from './events.ts';
+import { tell } from './narrator.ts';
+
+/** The events among consecutive steps. If there are none, it falls back on what has changed, the author's note, what the nodes replied, and last the acts. */
+export function saySetup(steps: readonly TraceStep[], moments: readonly Moment[]): string {
+  const [first = 0, last = first] = [steps[0]?.step, steps.at(-1)?.step];
+  const own = moments.slice(first, last + 1);
+  const candidates = [
+    turnsAfter(first - 1, moments.slice(0, last + 1)).map(({ title }) => `${title}.`),
+    sayChangesIn(own),
+    steps[0]?.prologue && steps[0].note ? [steps[0].note] : [],
+    [...new Set(own.map(tell).flatMap(({ outcome, isRoutine }) => (isRoutine ? [] : outcome)))],
+    [...new Set(steps.map((step) => `${sayActBriefly(step)}.`))],
+  ];
+  return candidates.find(({ length }) => length > 0)?.join(' ') ?? '';
+}
+
+/** Nodes that have changed in the same way share a sentence: `C and D append the no-op.` */
+function sayChangesIn(moments: readonly Moment[]): string[] {
+  const [before, after] = [moments[0]?.before, moments.at(-1)?.world];
+  const changes = (after?.nodes ?? []).flatMap((node) => {
+    const [was, is] = [before?.states[node], after?.states[node]];
+    const phrases = was && is ? changesOf(was, is) : [];
+    return phrases.length > 0 ? { node, phrases, says: sayPhrases(phrases) } : [];
+  });
+  const sentences = changes.map(({ phrases, says }) => {
+    const nodes = changes.filter((other) => other.says === says).map(({ node }) => node);
+    return `${list(nodes)} ${sayPhrases(phrases, nodes.length > 1)}.`;
+  });
+  return [...new Set(sentences)];
+}
