@@ -1,6 +1,7 @@
 // Leads a reader through a chapter: the problem before its first run, and after each run, what it showed and what comes next.
 
 import { chapterNumber, exerciseFile } from '../chapter/files.ts';
+import type { Chapter } from '../chapter/scenario.ts';
 import { styled, wrap } from '../terminal/text.ts';
 import { typed } from '../terminal/typed.ts';
 import { blocks } from '../trace/words.ts';
@@ -29,8 +30,11 @@ export function endLines(scene: Scene, place: number, count: number, width: numb
   if (!isInLesson(scene, place, count)) return shown;
   const next = chapter.scenarios[place + 1];
   if (next) return blocks(shown, section(`Next, with →: ${next.title}`, next.about));
-  const task = chapter.rulesFrom
+  return blocks(shown, section('That was the last run', sayExercise(chapter)));
+}
+
+/** Its command is on a line of its own. */
+export const sayExercise = (chapter: Chapter): string =>
+  chapter.rulesFrom
     ? 'This chapter adds no rules, so it has no exercise.'
     : `Now write the rules yourself, in ${exerciseFile(chapter)}. This checks each save:\n${typed('watch')} ${chapterNumber(chapter.name)}`;
-  return blocks(shown, section('That was the last run', task));
-}

@@ -13,7 +13,7 @@ import { command, main, named, UsageError } from '../terminal/flags.ts';
 import type { ExerciseView } from './exercise.ts';
 import { forExercise, isForStudent, unsolved } from './exercise.ts';
 import { viewOf } from './keys.ts';
-import { printMoment, printRun } from './print.ts';
+import { printChapter, printMoment, printRun } from './print.ts';
 import type { Scene } from './scene.ts';
 import { momentOfStep, sceneOf } from './scene.ts';
 import type { Session } from './session.ts';
@@ -82,6 +82,8 @@ export async function open(
   chapter: Chapter,
   flags: StepperFlags,
   opening: Opening = {},
+  /** The flags that have chosen the node of `opening`, for a command that goes on with it. */
+  nodeFlags = '',
 ): Promise<void> {
   const { write = writeOut, record: traceOf = (scenario) => record(chapter, scenario).trace } =
     opening;
@@ -95,7 +97,12 @@ export async function open(
           forExercise(sceneOf(chapter, traceOf(each)), opening.exercise),
         )
       : { first: 0, scenes: only(await read(chapter, flags.trace, flags.scenario)) };
-  return show({ first, scenes }, flags, write);
+  const isWhole = [flags.trace, flags.scenario, flags.step, flags.out].every(
+    (flag) => flag === undefined,
+  );
+  if (!isWhole || canDraw(flags)) return show({ first, scenes }, flags, write);
+  const all = Array.from({ length: scenes.count }, (_, index) => scenes.at(index));
+  return write(printChapter(chapter, all, nodeFlags));
 }
 
 async function play(
@@ -170,10 +177,7 @@ async function show(
     return draw({ ...scenes, at }, { stage: at(first), view: viewOf(first, moment), hints: 0 });
   }
   const asked = scenes.at(first).moments[moment ?? -1];
-  if (asked) return write(printMoment(scenes.at(first), asked));
-  const all = flags.scenario === undefined ? [...Array(scenes.count).keys()] : [first];
-  const explained = new Set<string>();
-  write(all.map((index) => printRun(scenes.at(index), explained)).join('\n\n'));
+  write(asked ? printMoment(scenes.at(first), asked) : printRun(scenes.at(first)));
 }
 
 /** The scenarios of the chapter, each recorded in memory when it is first shown. */

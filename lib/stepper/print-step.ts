@@ -12,6 +12,7 @@ import type { TraceStep, TurningPoint } from '../trace/trace.ts';
 import { crashesWithin } from '../trace/trace.ts';
 import { sayTime } from '../trace/words.ts';
 import { block, describe, pointLines, printsAt } from './moment.ts';
+import { isTold } from './print-omissions.ts';
 import type { Moment, Scene } from './scene.ts';
 
 export function printStep(scene: Scene, moment: Moment, width: number): string[] {
@@ -20,29 +21,56 @@ export function printStep(scene: Scene, moment: Moment, width: number): string[]
   if (moment.kind !== 'step')
     return point && !about.includes(point.says) ? pointLines(point, width) : [];
   const { question, note = '' } = moment.record;
-  const next = authored.find((each) => each.step >= step && each.says !== '');
-  // An author's turning point takes the place of the narrator's outcome, the note, and the reasons for an answer.
+  const next = pointFrom(authored, step);
+  // An author's turning point takes the place of the narrator's outcome and the note.
   const isAuthored = point !== undefined && next?.step === step;
   const why = point && (isAuthored ? point.says : sayFinding(scene, point));
   const unlessTold = (text: string) => ((why || next?.says)?.includes(text) ? '' : text);
-  const answer = unlessTold(
-    (isAuthored ? question?.answer.split(/(?<=\.) /)[0] : question?.answer) ?? '',
-  );
-  const says = sayStep(scene, moment.record, isAuthored, width);
+  const answer = unlessTold(answerOf(moment.record, authored));
+  // As in a walkthrough, the notes are left out if the turning points tell the same story.
+  const isNoted = !question && !isAuthored && !(next && isTold(scene));
+  // An answer says what has come of its step, so neither the narrator nor a title says it again.
+  const says = sayStep(scene, moment.record, isAuthored || answer !== '', width);
+  const headline = isAuthored && answer ? `Answer: ${answer}` : point && titleOf(scene, point);
   const indented = (text?: string) => (text ? beside('  ', text, width) : []);
-  const [first = '', ...rest] = wrap(says, width);
   const prevented = crashesWithin(moment.record) ? describe(scene, moment)?.prevented : [];
   return [
     ...(question ? beside('? ', `${unlessTold(note)} ${question.asks}`.trim(), width) : []),
-    first,
-    ...indented(rest.join(' ')),
-    ...indented(question ? answer && `Answer: ${answer}` : isAuthored ? '' : unlessTold(note)),
-    ...(point && (why || !says.includes(point.title)) ? beside('★ ', point.title, width) : []),
+    ...hanging(says, width),
+    ...indented(isNoted ? unlessTold(note) : answer && !isAuthored ? `Answer: ${answer}` : ''),
+    ...(headline && (why || !says.includes(headline)) ? beside('★ ', headline, width) : []),
     ...indented(why),
     ...(point || lacksReason(scene, step) ? ruleLines(scene, moment, width) : []),
     ...block('Prevented', prevented?.join('; '), width),
     ...block('Printed', printsAt(scene, moment).join('\n'), width),
   ];
+}
+
+/** The lines after the first are indented. */
+export function hanging(text: string, width: number): string[] {
+  const [first = '', ...rest] = wrap(text, width);
+  return [first, ...(rest.length > 0 ? beside('  ', rest.join(' '), width) : [])];
+}
+
+/** The turning point whose words tell of a step. */
+const pointFrom = (points: readonly TurningPoint[], step: number) =>
+  points.find((each) => each.step >= step && each.says !== '');
+
+/** An answer goes without its reasons if a turning point is about to give them. */
+function answerOf({ step, question }: TraceStep, points: readonly TurningPoint[]): string {
+  const isExplained = (pointFrom(points, step)?.step ?? Infinity) <= step + 1;
+  const answer = question?.answer ?? '';
+  return isExplained ? answer.replace(/(\. |, because ).*/s, '.') : answer;
+}
+
+/** An answer that is part of a turning point's words is printed only there, so the title has to say that it answers a question. */
+function titleOf({ trace }: Scene, { step, title }: TurningPoint): string {
+  const { turningPoints = [] } = trace.header;
+  const answers = trace.steps.some((asked) => {
+    const point = asked.question && pointFrom(turningPoints, asked.step);
+    return point?.step === step && point.says.includes(answerOf(asked, turningPoints));
+  });
+  return answers ? `Answer: ${title}` : title;
 }
 
 function sayStep(
@@ -51,16 +79,20 @@ function sayStep(
   isBrief: boolean,
   width: number,
 ): string {
-  const { step, time, event } = record;
+  const { step, time, event, changed = {} } = record;
   const now = known[step];
   if (!now) throw new Error(`the run has no step ${step}`);
   const { what, outcome, isRoutine } = tell(now);
   const brief = `Step ${step}, ${sayTime(trace.header, time)}: ${what}`;
   if (isBrief) return brief;
   const isRejection = event && isMessage(event) && isNo(event);
-  if (outcome && (!isRoutine || isRejection)) return `${brief} ${outcome}`;
+  // An earlier step has told of a rejection. When it arrives, it is news only if the node acts on it.
+  const isEcho = isRoutine && isRejection && Object.keys(changed).length === 0;
+  if (outcome && !isEcho && (!isRoutine || isRejection)) return `${brief} ${outcome}`;
   const gist = event && isMessage(event) && gistOf(event) !== event.type && gistOf(event);
-  const longer = [outcome && `${brief} ${outcome}`, gist && `${brief.slice(0, -1)}: “${gist}”.`];
+  const quoting = gist && `${brief.slice(0, -1)}: “${gist}”.`;
+  if (isEcho && quoting) return quoting;
+  const longer = [outcome && `${brief} ${outcome}`, quoting];
   return longer.find((line) => line && widthOf(line) <= width) || brief;
 }
 

@@ -7,6 +7,7 @@ import { exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { open } from '../../../lib/stepper/open.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
+import { quoted } from '../../../lib/terminal/typed.ts';
 import { withExercise } from './chapter-names.ts';
 import { ownWork } from './project.ts';
 
@@ -35,5 +36,10 @@ export async function openWithFlags(
   withExercise(chapter);
   const { openingFor } = await import('../../grader/own-runs.ts');
   const file = exercise === true ? ownWork(exerciseFile(chapter)) : exercise;
-  return open(chapter, flags, await openingFor(chapter, file, { own: own ?? false }));
+  const nodeFlags = [
+    own && '--own',
+    exercise === true ? !own && '--exercise' : `--exercise ${quoted(exercise)}`,
+  ];
+  const opening = await openingFor(chapter, file, { own: own ?? false });
+  return open(chapter, flags, opening, nodeFlags.filter(Boolean).join(' '));
 }

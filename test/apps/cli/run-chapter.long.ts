@@ -38,6 +38,36 @@ test("a checkout's run.ts has the flags of `run`, and plays an exercise as it do
   t.end();
 });
 
+/** The commands at the end of a printed chapter, without `npx raft-notebook`. */
+const commandsIn = (folder: string, ...args: string[]) =>
+  typedIn(folder, ['run', ...args])
+    .stdout.split('\nWhat to do next\n')[1]
+    .match(/(?<=^npx raft-notebook ).*/gm)
+    .map((line) => line.split(' '));
+
+test('the commands at the end of a printed chapter work in a checkout and in a project', (t) => {
+  for (const folder of [root, project]) {
+    const [step, watch] = commandsIn(folder, '1');
+    t.match(typedIn(folder, step).stdout, /^Chapter 1: Roles\n.*\(first-to-time-out\)\n/);
+    t.match(typedIn(folder, [...watch, '--once']).stdout, /01-roles\/exercise\.ts/);
+  }
+  t.end();
+});
+
+test("a chapter without an exercise names none, and one with a student's node goes on with that node", (t) => {
+  for (const [args, opens] of [
+    [['14'], /^Chapter 14: /],
+    [['1', '--own'], /with your node/],
+    [['1', '--exercise'], /with your node/],
+    [['1', '--exercise', 'chapters/01-roles/exercise.ts'], /with your node/],
+  ] as const) {
+    const [step, ...others] = commandsIn(project, ...args);
+    t.deepEqual([step.slice(1, -2), others], [args, []]);
+    t.match(typedIn(project, step).stdout, opens);
+  }
+  t.end();
+});
+
 test('an older project gets the files, and is told what they need', (t) => {
   const manifest = '{ "dependencies": { "raft-notebook": "0.7.0" } }';
   const older = holding({

@@ -29,6 +29,16 @@ test('a chapter prints its runs, a list of them, one step, or a recorded trace',
   t.equal(await printed('--trace', file), await printed('--scenario', 'one-vote-a-term'));
 });
 
+test('a printed chapter names itself and its problem once, and lists its runs before the first', async (t) => {
+  const whole = await printed();
+  const [opening, ...runs] = whole.split(/^Run \d+: /m).map((each) => each.replace(/\s+/g, ' '));
+  t.deepEqual(whole.match(/^(Chapter 3|The problem):/gm), ['Chapter 3:', 'The problem:']);
+  for (const [place, { title, name }] of chapter.scenarios.entries()) {
+    t.ok(opening.includes(`${place + 1}. ${title}`), title);
+    t.ok(runs[place].startsWith(`${title} (${name})`), name);
+  }
+});
+
 test('the nearest name begins with what was typed, or is most like it', (t) => {
   t.equal(nearestTo('one-vote', ['late-vote', 'one-vote-a-term']), 'one-vote-a-term');
   t.equal(nearestTo('lete-vote', ['late-vote', 'one-vote-a-term']), 'late-vote');

@@ -12,21 +12,31 @@ import { sceneNamed } from './scenes.ts';
 const flat = (text: string) => text.replace(/\s+/g, ' ').trim();
 const countIn = (text: string, part: string) => flat(text).split(flat(part)).length - 1;
 
-test('a printed run has the problem and a drawing, then every step, then the outcome and the lesson, in 80 columns', (t) => {
+const stepsIn = (text: string) =>
+  [...text.matchAll(/^Steps? (\d+)(?: to (\d+))?, (?:until )?\d+ ms: /gm)].flatMap(
+    ([, first, last = first]) =>
+      Array.from({ length: last - first + 1 }, (_, place) => Number(first) + place),
+  );
+
+test('a printed run opens with a drawing, then accounts for every step and answers every question, and ends with the outcome and the lesson, in 80 columns', (t) => {
   for (const { chapter, trace } of ['01-roles', '03-voting', '07-prevote'].flatMap((name) =>
     shownRuns(chapterNamed(name)),
   )) {
     const { about, outcome, turningPoints, scenario, story } = trace.header;
     const text = printRun(sceneOf(chapter, trace));
-    const [opening] = text.split(/^Step 1,/m);
+    const [opening] = text.split(/^Steps? 1\b/m);
     t.ok(countIn(opening, about) === 1 && /^ {4}A +\w/m.test(opening), scenario);
     t.same(
       text.split('\n').filter((line) => widthOf(line) > 80 || line !== plainText(line)),
       [],
     );
     t.same(
-      text.match(/(?<=^Step )\d+(?=, \d+ ms: )/gm).map(Number),
+      stepsIn(text),
       trace.steps.map(({ step }) => step),
+    );
+    t.same(
+      text.match(/^\? |Answer: /gm) ?? [],
+      trace.steps.flatMap(({ question }) => (question ? ['? ', 'Answer: '] : [])),
     );
     t.same(
       turningPoints.filter(({ says }) => countIn(text, says) !== 1),
@@ -49,13 +59,60 @@ test('the printed run of a myth ends with what is true', (t) => {
 test('a routine step has one line, and its fields and rules are printed with --step', (t) => {
   const scene = sceneNamed('07-prevote', 'returns-in-peace');
   const text = printRun(scene);
-  t.match(text, /^Step 5,.*\nStep 6,.*\nStep 7,.*“ok”\.\nStep 8,/m);
+  t.match(text, /^Step 23,.*“would not”\.\nStep 24,.*\nStep 25,/m);
   const step = printMoment(scene, scene.moments[momentOfStep(scene.moments, 6)]);
   for (const detail of ['nextIndex {}', 'prevLogIndex 1', '✓ acknowledge: Tell', 'did not apply'])
     t.same([flat(text).includes(detail), flat(step).includes(detail)], [false, true], detail);
   t.equal(countIn(text, scene.trace.steps[8].note), 0, 'a turning point replaces its note');
   t.equal(countIn(text, '◁╌ in flight'), 1, 'a mark is explained once');
   t.match(text, /^\? .*\n( .*\n)*Step 21,/m, 'a question comes before its step');
+  t.end();
+});
+
+test('what the narrator has said of a step, a note does not say again', (t) => {
+  const scene = sceneNamed('03-voting', 'one-vote-a-term');
+  const text = printRun(scene);
+  t.equal(countIn(text, 'B refuses to vote for A'), 1);
+  t.equal(countIn(text, scene.trace.steps[4].note), 0);
+  t.end();
+});
+
+test('an answer that a later turning point gives is printed there, and only there', (t) => {
+  const { chapter, trace } = sceneNamed('03-voting', 'one-vote-a-term');
+  const { answer } = trace.steps[3].question;
+  const turningPoints = [{ step: 8, title: 'C has decided', says: answer }];
+  const text = printRun(sceneOf(chapter, { ...trace, header: { ...trace.header, turningPoints } }));
+  t.match(text, /^★ Answer: C has decided$/m);
+  t.equal(countIn(text, answer), 1);
+  t.end();
+});
+
+test("the setup of an author's run shares a line, and so do rounds that repeat, but any other run has every step", (t) => {
+  const trace = traceOf('03-voting', (run) => {
+    run.prologue(() => {
+      run.timeout('A');
+      run.settle();
+    });
+    for (let round = 0; round < 3; round++) {
+      run.timeout('A', 'heartbeat');
+      run.settle();
+    }
+    run.turningPoint('A stays leader', 'Nobody has timed out.');
+  });
+  const printWith = (story) =>
+    printRun(sceneOf(chapterNamed('03-voting'), { ...trace, header: { ...trace.header, story } }));
+  const told = printWith({ stake: 'A leader must last.', teaches: 'Heartbeats keep it.' });
+  t.match(told, /^Steps 1 to \d+, until \d+ ms: A leads term 1\.$/m);
+  t.match(told, /^Steps \d+ to \d+, until \d+ ms: More steps like \d+ to \d+\.$/m);
+  t.same(stepsIn(told), stepsIn(printWith(undefined)));
+  t.doesNotMatch(printWith(undefined), /^Steps /m);
+  t.end();
+});
+
+test('a printed run says so if its script skips heartbeats, and only then', (t) => {
+  const skips = (name: string) => printRun(sceneNamed('01-roles', name)).match(/.*skips some.*/g);
+  t.same(skips('first-to-time-out'), ["(This run skips some heartbeats, such as A's at 250 ms.)"]);
+  t.equal(skips('leader-crashes'), null);
   t.end();
 });
 
