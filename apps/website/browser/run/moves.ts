@@ -98,11 +98,3 @@ export function firstDifference(one: Played, other: Played): number | undefined 
   });
   return found?.step;
 }
-
-/** Where a run shows how it ends: at its last step, or, without a rule, where the last property breaks. */
-export function endingOf(live: LiveRun): Place {
-  const { violations, trace } = play(live);
-  const broken = [...violations.values()].map(({ later }) => later.step);
-  const isBroken = live.without.length > 0 && broken.length > 0;
-  return { live, step: isBroken ? Math.max(...broken) : trace.steps.length };
-}

@@ -9,7 +9,6 @@ import { pictureOf } from '../../../../lib/story/picture/picture.ts';
 import { sceneAt, settingOf } from '../../../../lib/story/picture/recorded.ts';
 import { nodeOf } from '../../../../lib/chapter/scenario.ts';
 import { asRecorded, play } from '../../../../apps/website/browser/run/live-run.ts';
-import { endingOf } from '../../../../apps/website/browser/run/moves.ts';
 import { Simulation } from '../../../../apps/website/browser/playground/simulation.ts';
 import { logsPictures } from '../../../../apps/website/markdown/pictures.ts';
 import { chapterNamed, runNamed, traceOf } from '../../../support.ts';
@@ -74,8 +73,8 @@ test('each side of a partition names its voters, if the sides count by different
 test('two leaders that count by different lists each have their own group of voters', (t) => {
   const { chapter, scenario } = runNamed('11-membership', 'joint-consensus');
   const without = [{ rule: 'change-one', condition: 'one node is added or removed' }];
-  const { live, step } = endingOf({ ...asRecorded(chapter, scenario), without });
-  const { setting, moments } = play(live);
+  const { setting, moments, violations } = play({ ...asRecorded(chapter, scenario), without });
+  const { step } = violations.get('Leader Completeness').later;
   const words = wordsIn(svgOf(sceneAt(setting, moments, [], step), 'own'));
   has(t, words, 'A’s voters', 'B’s voters');
   t.notOk(words.includes('no vote'));
