@@ -2,21 +2,63 @@
 
 import type { MinimalCounterexample } from '../../../lib/checks/linearizability/counterexample.ts';
 import { LinearizabilityMonitor } from '../../../lib/checks/linearizability/monitor.ts';
-import type { Trace, TraceStep } from '../../../lib/trace/trace.ts';
+import { requestIn } from '../../../lib/checks/operation.ts';
+import { execute, isRead } from '../../../lib/node/key-value.ts';
+import { momentsOf } from '../../../lib/story/moment/moment.ts';
+import { readable } from '../../../lib/trace/readable.ts';
+import { hasNewsInResult } from '../../../lib/trace/words.ts';
+import type { EffectRecord, Trace, TraceStep } from '../../../lib/trace/trace.ts';
 import { crashesWithin, effectOf, onceForEach } from '../../../lib/trace/trace.ts';
 import { historyPicture } from '../../../lib/story/diagram/history.ts';
 import { contradictionFile, pathBetween } from './links.ts';
 import { markdown } from '../../../lib/story/walkthrough/markdown.ts';
 
 /** What clients contradict each other in; undefined when some order explains all their answers. */
-export const contradictionIn = onceForEach(({ steps }): MinimalCounterexample | undefined => {
+export const contradictionIn = onceForEach((recorded): MinimalCounterexample | undefined => {
+  const trace = readable(recorded);
   const watch = new LinearizabilityMonitor();
-  for (const step of steps) {
-    const found = watch.see(seenIn(step));
+  for (const state of Object.values(momentsOf(trace)[0]?.world.states ?? {})) watch.start(state);
+  for (const step of trace.steps) {
+    const found = watch.see(seenIn(withNames(trace, step)));
     if (found) return found;
   }
   return undefined;
 });
+
+/**
+ * The monitor takes a command without a client to be unanswered, because a node's answer doesn't say which request it is for.
+ * Here we know that, so the command gets a client and a number. Only a plain write has a result that is known without being told.
+ */
+function withNames(trace: Trace, record: TraceStep): TraceStep {
+  const { step, event, effects = [] } = record;
+  const nameAt = (askedAt: number) => ({
+    client: 'a client',
+    sequence: trace.steps.slice(0, askedAt).filter((each) => isUnnamed(each.event)).length,
+  });
+  const done = (momentsOf(trace)[step]?.exchanges ?? []).filter(
+    ({ client, status, changedAt, askedAt, command }) =>
+      !client &&
+      status === 'done' &&
+      changedAt === step &&
+      askedAt > 0 &&
+      !isRead(command) &&
+      !hasNewsInResult(command),
+  );
+  const answers = done.map(({ command, askedAt, node }): EffectRecord => {
+    const { result } = execute({}, command);
+    return { type: 'answer', command, applied: true, leaderId: node, result, ...nameAt(askedAt) };
+  });
+  return {
+    ...record,
+    ...(event && isUnnamed(event) && { event: { ...event, ...nameAt(step) } }),
+    effects: [...effects, ...answers],
+  };
+}
+
+function isUnnamed(event: TraceStep['event']): boolean {
+  const request = requestIn(event);
+  return request !== undefined && request.client === undefined;
+}
 
 /** A recorded step, as clients see it. */
 const seenIn = (record: TraceStep) => {

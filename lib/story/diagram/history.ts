@@ -3,6 +3,7 @@
 import type { Operation } from '../../checks/operation.ts';
 import type { MinimalCounterexample } from '../../checks/linearizability/counterexample.ts';
 import { sayResult } from '../../trace/words.ts';
+import type { Sign } from './key.ts';
 import { drawKey } from './key.ts';
 import { colors, style } from './style.ts';
 import { element, picture, textElement } from './svg.ts';
@@ -22,6 +23,13 @@ const barStyle = `
 .says{font-size:13px}
 `.trimEnd();
 
+const impossible: Sign = {
+  says: 'an answer that no order of the commands explains',
+  width: 20,
+  draw: (x, y) =>
+    element('rect', { class: 'bar wrong', x, y: y - 5, width: 20, height: 10, rx: 4 }),
+};
+
 /** At the same step, what begins comes before what ends. A command without an answer never ends. */
 const beginOf = ({ invoked }: Operation) => 2 * invoked;
 const endOf = ({ answered = Infinity }: Operation) => 2 * answered + 1;
@@ -40,7 +48,7 @@ export function historyPicture({
   const xOf = (moment: number) =>
     left + ((right - left) * moments.indexOf(moment)) / (moments.length - 1);
   const top = operations.length * rowHeight + 12;
-  const signs = drawKey([], width, top, ['The numbers are steps.']);
+  const signs = drawKey([impossible], width, top, ['The numbers are steps.']);
   const about = {
     title: `What clients were told about ${key}`,
     says: reason,
@@ -57,9 +65,11 @@ export function historyPicture({
       const y = 24 + row * rowHeight;
       const { client, command, result, invoked, answered } = each;
       const told = answered === undefined ? `${command}, no answer` : sayResult(command, result);
+      // What the nodes hold at the start counts as a write that is done at step 0.
+      const says = answered === 0 ? `Before the run: ${command}` : `${client}: ${told}`;
       const number = { class: 'time', y: y + 19 };
       return [
-        textElement('text', { class: 'says', x: margin, y }, `${client}: ${told}`),
+        textElement('text', { class: 'says', x: margin, y }, says),
         element('rect', {
           class: `bar ${look}`.trim(),
           x: from,
