@@ -6,7 +6,7 @@ import { isReply } from '../../node/contract.ts';
 import { isNo } from '../moment/happened.ts';
 import { termColor } from '../picture/colors.ts';
 import type { Box, Curve, Point } from '../picture/geometry.ts';
-import { cheapest, distance, overlap, pointsAlong, toward } from './geometry.ts';
+import { cheapest, distance, gapTo, overlap, pointsAlong, toward } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import type { SentMessage } from './messages.ts';
 import { sayMessage } from './reasons.ts';
@@ -118,12 +118,13 @@ function withClearEnds(all: readonly Arrow[], layout: Layout, marks: readonly Bo
     const mostAhead = endsAt === sentAt ? 12 : Math.abs(layout.x(message.to) - to.x) - 12;
     const curves = shifts
       .filter(({ back, down }) => back <= mostBack && -back <= mostAhead && to.y + down > highest)
+      .filter(({ down }) => to.y + down < layout.bottom)
       .map(({ back, down }) => {
         const end = { x: to.x - Math.sign(to.x - from.x) * back, y: to.y + down };
         return { from, control: toward(from, end, distance(from, end) / 2), to: end };
       });
     const crowding = (point: Point, near: readonly Point[]) =>
-      Math.max(0, crossRoomPx + 2 - Math.min(...near.map((each) => distance(each, point))));
+      Math.max(0, crossRoomPx + 2 - gapTo(point, near));
     const curve = cheapest(arrow.curve, curves, (each) => {
       const line = pointsAlong(each);
       const isOnMark = marks.some((mark) => overlap(mark, { ...each.to, width: 10, height: 10 }));

@@ -7,8 +7,12 @@ import { color, darkStyle } from '../picture/colors.ts';
 import { readable } from '../../trace/readable.ts';
 import type { FactRecord } from '../../trace/trace.gen.ts';
 import type { Trace } from '../../trace/trace.ts';
+import { list } from '../../trace/words.ts';
 import type { Arrow } from './arrows.ts';
 import { arrowsOf, drawArrow, drawCross, drawHead } from './arrows.ts';
+import type { ClientArrow } from './client-lanes.ts';
+import { clientArrowsOf, drawClientArrow, drawClientLifelines } from './client-lanes.ts';
+import { pointsAlong } from './geometry.ts';
 import type { Sign } from './key.ts';
 import { drawKey } from './key.ts';
 import { clearLabels, drawLabel, labelsOf } from './labels.ts';
@@ -35,16 +39,23 @@ import { element, picture, textElement } from './svg.ts';
 export function partsOf(trace: Trace, facts: readonly FactRecord[] = [], screenPx?: number) {
   const outline = outlineOf(trace, facts);
   const layout = layoutOf(trace, outline, rowsOf(trace, outline, facts), screenPx);
-  const marks = marksOf(worldsOf(trace), layout);
+  const marks = marksOf(worldsOf(trace), layout, outline.topics.disks === true);
   const messages = [...messagesOf(trace).values()].filter(
     ({ endsAt = 0 }) => !trace.header.log || layout.rowOf(endsAt),
   );
   const arrows = arrowsOf(messages, worldsOf(trace), layout, marks);
-  const bars = barsOf(worldsOf(trace), layout);
-  const placed = labelsOf(arrows, layout, marks);
+  const clientArrows = clientArrowsOf(layout, marks);
+  const bars = [
+    ...barsOf(worldsOf(trace), layout),
+    ...clientArrows
+      .flatMap(({ curve }) => pointsAlong(curve))
+      .map((point) => ({ ...point, width: 0, height: 0 })),
+  ];
+  const taken = [...marks, ...clientArrows.map(({ label }) => label)];
+  const placed = labelsOf(arrows, layout, taken);
   // The diagram of a log has only a few arrows.
-  const labels = trace.header.log ? placed : clearLabels(placed, arrows, layout, marks, bars);
-  return { layout, marks, bars, arrows, labels };
+  const labels = trace.header.log ? placed : clearLabels(placed, arrows, layout, taken, bars);
+  return { layout, marks, bars, arrows, clientArrows, labels };
 }
 
 /** Draws a trace. The same trace gives the same text. The step of a fact is never folded, and is labeled with the fact. */
@@ -56,10 +67,18 @@ export function diagramOf(
   const trace = readable(recorded);
   const { header } = trace;
   const worlds = worldsOf(trace);
-  const { layout, marks, arrows, labels } = partsOf(trace, facts, screenPx);
+  const parts = partsOf(trace, facts, screenPx);
+  const { layout, marks, arrows, clientArrows, labels } = parts;
   const height = layout.bottom + 68;
   const { bands, walls } = drawCuts(worlds, layout);
-  const signs = signsOf(worlds, layout, marks, arrows, walls.length > 0 && !header.log);
+  const signs = signsOf(
+    worlds,
+    layout,
+    marks,
+    arrows,
+    clientArrows,
+    walls.length > 0 && !header.log,
+  );
   const key = drawKey(signs, layout.viewPx, height, header.log ? [onlyVotes] : []);
   const quiet = arrows.filter(({ isQuiet }) => isQuiet).map(drawArrow);
   const drawn = element(
@@ -69,19 +88,22 @@ export function diagramOf(
     ...walls,
     ...drawLines(layout.setup, 12, 22),
     ...drawRows(trace, layout),
+    ...layout.rows.flatMap((row) => drawSilence(row, layout)),
+    ...drawClientLifelines(layout),
     ...drawLifelines(worlds, layout),
     ...layout.rows
       .filter(({ kind }) => kind === 'fold')
       .map(({ y }) => drawFold(layout.left, y, layout.right - layout.left - 8)),
     ...(quiet.length > 0 ? [element('g', { class: 'quiet' }, ...quiet)] : []),
     ...arrows.filter(({ isQuiet }) => !isQuiet).map(drawArrow),
+    ...clientArrows.map(drawClientArrow),
     ...marks.map(drawMark),
     ...labels.map(drawLabel),
     ...key.parts,
   );
   const about = {
     title: header.title,
-    says: `${header.about} ${header.outcome.says}`,
+    says: `${header.about} ${header.outcome.says} ${sayParts(parts)}`,
     width: layout.width,
     height: height + key.height,
     style: `${styleFor(drawn)}\n${darkStyle(drawn)}`,
@@ -89,6 +111,32 @@ export function diagramOf(
   };
   return picture(about, [drawn]);
 }
+
+/** What is drawn, for readers who cannot see it. */
+function sayParts({ layout: { clients, nodes, rows }, marks }: ReturnType<typeof partsOf>): string {
+  const longestMs = rows.reduce((most, { silenceMs }) => Math.max(most, silenceMs), 0);
+  return [
+    `Time runs down the lifelines of ${list(nodes)}, and each arrow is a message.`,
+    clients.length > 0 && 'Clients have lifelines at the left, with their requests and answers.',
+    marks.some(({ write }) => write) && 'Writes to disk are marked.',
+    longestMs > 0 && `The longest silence lasts ${longestMs} ms.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** The sentence is out of view on a phone, so the margin has the time, too. */
+const drawSilence = ({ silenceMs, silenceY }: PlacedRow, { right }: Layout): string[] =>
+  silenceMs > 0
+    ? [
+        textElement('text', { class: 'time', x: 12, y: silenceY + 4 }, `+${silenceMs} ms`),
+        textElement(
+          'text',
+          { class: 'time', x: right, y: silenceY + 4 },
+          `Nothing happens for ${silenceMs} ms.`,
+        ),
+      ]
+    : [];
 
 const onlyVotes =
   'Of the messages, only requests that got a vote and the deciding votes are drawn.';
@@ -148,6 +196,7 @@ function signsOf(
   { nodes, rows, start }: Layout,
   marks: readonly Mark[],
   arrows: readonly Arrow[],
+  clientArrows: readonly ClientArrow[],
   hasWall: boolean,
 ): Sign[] {
   const plain = color('muted');
@@ -155,13 +204,13 @@ function signsOf(
   const arrived = arrows.flatMap(({ sent }) => (sent.isLost ? [] : isReply(sent.message)));
   const newTerm = marks.find(({ isNewTerm }) => isNewTerm);
   const sign = (says: string, width: number, draw: Sign['draw']) => ({ says, width, draw });
-  const arrow = (isOpen: boolean) =>
+  const arrow = (says: string, isOpen: boolean, paint: string, look: string) =>
     sign(
-      isOpen ? 'reply' : 'request',
+      says,
       26,
       (x, y) =>
-        element('path', { class: 'message', stroke: plain, d: `M${x},${y} h20` }) +
-        drawHead({ x, y }, { x: x + 26, y }, plain, isOpen),
+        element('path', { class: look, stroke: paint, d: `M${x},${y} h20` }) +
+        drawHead({ x, y }, { x: x + 26, y }, paint, isOpen),
     );
   const faint = (says: string, look: string) =>
     sign(says, 22, (x, y) =>
@@ -173,9 +222,27 @@ function signsOf(
       .map((look) => sign(look, 10, (x, y) => drawStretch(look, plain, x + 5, y - 8, y + 8))),
     newTerm &&
       sign('new term', newTerm.width, (x, y) =>
-        drawMark({ ...newTerm, x: x + newTerm.width / 2, y }),
+        drawMark({ ...newTerm, x: x + newTerm.width / 2, y, height: 18, write: undefined }),
       ),
-    ...[false, true].map((isOpen) => arrived.includes(isOpen) && arrow(isOpen)),
+    ...(['done', 'begun'] as const).map((write) => {
+      const mark = marks.find((each) => each.write === write);
+      const disk = { width: 16, height: 16, isNewTerm: false };
+      return (
+        mark &&
+        sign(write === 'done' ? 'write to disk' : 'write that is not done yet', 16, (x, y) =>
+          drawMark({ ...mark, ...disk, x: x + 8, y }),
+        )
+      );
+    }),
+    ...[false, true].map(
+      (isOpen) =>
+        arrived.includes(isOpen) && arrow(isOpen ? 'reply' : 'request', isOpen, plain, 'message'),
+    ),
+    ...[false, true].map(
+      (isOpen) =>
+        clientArrows.some(({ isAnswer }) => isAnswer === isOpen) &&
+        arrow(isOpen ? 'answer to a client' : "client's request", isOpen, color('text'), 'client'),
+    ),
     arrows.some(({ isQuiet, sent }) => isQuiet && sent.endsAt && !sent.isLost) &&
       faint('routine message', 'thin'),
     arrows.some(({ sent }) => !sent.endsAt) && faint('not delivered in this run', 'delayed'),

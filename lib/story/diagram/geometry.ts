@@ -5,6 +5,15 @@ import { pointOn } from '../picture/geometry.ts';
 
 export const distance = (one: Point, other: Point) => Math.hypot(one.x - other.x, one.y - other.y);
 
+/** The distance to the nearest of the others. */
+export const gapTo = (point: Point, others: readonly Point[]): number =>
+  Math.sqrt(
+    others.reduce(
+      (least, { x, y }) => Math.min(least, (x - point.x) ** 2 + (y - point.y) ** 2),
+      Infinity,
+    ),
+  );
+
 /** A point is a box without a size. */
 export const overlap = (one: Box, other: Point & Partial<Box>): boolean =>
   2 * Math.abs(one.x - other.x) < one.width + (other.width ?? 0) &&

@@ -4,10 +4,10 @@ import { isReply } from '../../node/contract.ts';
 import { isRoutine } from '../narrator/messages.ts';
 import { isNo } from '../moment/happened.ts';
 import { color as colorNamed } from '../picture/colors.ts';
-import type { Box } from '../picture/geometry.ts';
+import type { Box, Point } from '../picture/geometry.ts';
 import { pointOn } from '../picture/geometry.ts';
 import type { Arrow } from './arrows.ts';
-import { cheapest, overlap, pointsAlong, toward } from './geometry.ts';
+import { cheapest, gapTo, overlap, pointsAlong, toward } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import { element, textElement } from './svg.ts';
 import { widthOf } from './words.ts';
@@ -82,21 +82,24 @@ export function labelsOf(arrows: readonly Arrow[], layout: Layout, marks: readon
 
 const linePx = 11;
 
+type Shape = Pick<Label, 'lines' | 'width' | 'height'>;
+
 /** A close fit in Helvetica, on one line, and on two if the text has a space. */
-function shapesOf(says: string) {
+export function shapesOf(says: string): [Shape, ...Shape[]] {
   const fitted = (line: string) =>
     widthOf(line, 12) -
     3 * (line.match(/[ fijlrt(),-]/g)?.length ?? 0) +
     2 * (line.match(/[mwA-Z]/g)?.length ?? 0);
   const halves = /^(.+) (\(.+)$/.exec(says) ?? /^(.+?) ((?:up to |for |snapshot )?\S+)$/.exec(says);
-  return [[says], ...(halves ? [halves.slice(1)] : [])].map((lines) => ({
+  const shapeOf = (lines: readonly string[]) => ({
     lines,
     width: 2 * Math.ceil(Math.max(...lines.map(fitted)) / 2) + 2,
     height: linePx * lines.length + 1,
-  }));
+  });
+  return halves ? [shapeOf([says]), shapeOf(halves.slice(1))] : [shapeOf([says])];
 }
 
-/** Once all labels have a place, each slides along its arrows, off the other arrows and off `bars`: role bars and partition lines. */
+/** Once all labels have a place, each slides along its arrows, off the other arrows and off `bars`: role bars, partition lines, and the arrows of clients. */
 export function clearLabels(
   placed: readonly Label[],
   arrows: readonly Arrow[],
@@ -119,10 +122,12 @@ export function clearLabels(
     const isNear = ({ y }: { y: number }) => y > top && y < bottom;
     const taken = [...marks, ...labels].filter(isNear);
     const tips = heads.filter(isNear);
+    const near = bars.filter(({ y, height }) => y + height / 2 > top && y - height / 2 < bottom);
     const others = lines.filter(
       ({ arrow }) =>
         !group.includes(arrow) && arrow.curve.to.y > top && arrow.curve.from.y < bottom,
     );
+    const ends = group.flatMap(({ sent: { message } }) => [message.from, message.to]);
     const costOf = (box: Box) => {
       const count = (all: readonly Box[]) => all.filter((other) => overlap(box, other)).length;
       const around = { x: box.x, y: box.y, width: box.width + 2, height: box.height + 2 };
@@ -132,16 +137,22 @@ export function clearLabels(
           (cost, { arrow }) => cost + (arrow.says === says ? 6 : arrow.isQuiet ? 14 : 30),
           500 * count(taken) +
             60 * count(tips) +
-            35 * count(bars) +
+            35 * count(near) +
             (box.x - box.width / 2 < layout.left || box.x + box.width / 2 > layout.right
               ? 100
               : 0) +
-            4 *
-              layout.nodes.filter((node) => overlap(around, { x: layout.x(node), y: box.y }))
-                .length,
+            // On the lifeline of a node that its arrow only passes, a label seems to be that node's.
+            layout.nodes
+              .filter((node) => overlap(around, { x: layout.x(node), y: box.y }))
+              .reduce((cost, node) => cost + (ends.includes(node) ? 4 : 18), 0),
         );
     };
-    let best = { label, cost: costOf(label) + 40 };
+    const own = lines.flatMap(({ arrow, points }) => (group.includes(arrow) ? points : []));
+    const foreign = others.flatMap(({ arrow, points }) => (arrow.says === says ? [] : points));
+    // A reader takes a label to be about the arrow that is nearest to its middle.
+    const confusionOf = (middle: Point) =>
+      gapTo(middle, foreign) < gapTo(middle, own) + 4 ? 40 : 0;
+    let best = { label, cost: costOf(label) + confusionOf(label) + 40 };
     for (const shape of shapesOf(says))
       for (const { curve, sent, isQuiet } of group) {
         const { from, to } = curve;
@@ -158,7 +169,8 @@ export function clearLabels(
             const on = pointOn(curve, part);
             const x = Math.round(on.x + (right * width) / 2);
             const y = Math.round(on.y + down * (height / 2 + 2));
-            const cost = least + costOf({ x, y, width, height });
+            const hiding = least + costOf({ x, y, width, height });
+            const cost = hiding < best.cost ? hiding + confusionOf({ x, y }) : hiding;
             if (cost < best.cost) best = { label: { ...label, ...shape, x, y }, cost };
           }
       }
@@ -180,7 +192,14 @@ const sides = [0, -0.9, 0.9].flatMap((right) =>
   [0, -0.5, 0.5, -1, 1].map((down) => [right, down] as const),
 );
 
-export const drawLabel = ({ x, y, width, height, lines, color }: Label): string =>
+export const drawLabel = ({
+  x,
+  y,
+  width,
+  height,
+  lines,
+  color,
+}: Omit<Label, 'says' | 'group'>): string =>
   element('rect', { class: 'open', x: x - width / 2, y: y - height / 2, width, height, rx: 7 }) +
   lines
     .map((line, place) => {

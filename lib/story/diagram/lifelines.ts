@@ -3,10 +3,11 @@
 import { link } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
 import type { NodeState } from '../../node/contract.ts';
+import type { TraceStep } from '../../trace/trace.ts';
 import { termColor } from '../picture/colors.ts';
 import type { Box } from '../picture/geometry.ts';
 import type { Layout } from './layout.ts';
-import { element, textElement } from './svg.ts';
+import { at, element, textElement } from './svg.ts';
 import { widthOf } from './words.ts';
 
 export const looks = ['follower', 'pre-candidate', 'candidate', 'leader', 'down'] as const;
@@ -73,27 +74,58 @@ function drawName(world: World | undefined, node: string, layout: Layout, y: num
   ];
 }
 
-/** Where something happens to a node. If that brings a new term, the mark has its number. */
+/** Where something happens to a node. If that brings a new term, the mark has its number. A write is drawn as a disk. */
 export interface Mark extends Box {
   readonly term: NodeState['currentTerm'];
   readonly isNewTerm: boolean;
+  readonly write: Write | undefined;
 }
 
-export function marksOf(worlds: readonly World[], layout: Layout): Mark[] {
+/** A write has only `begun` if the node doesn't wait for it, or if its disk stalls. */
+type Write = 'done' | 'begun';
+
+function writeIn(steps: readonly TraceStep[]): Write | undefined {
+  const last = steps
+    .flatMap(({ effects = [] }) => effects)
+    .findLast((each) => each.type === 'persist');
+  return last && (last.lazily || steps.some(({ disk }) => disk === 'stalls') ? 'begun' : 'done');
+}
+
+export function marksOf(worlds: readonly World[], layout: Layout, showsWrites: boolean): Mark[] {
   return layout.rows.flatMap(({ steps, kind, after, y }, place) =>
     layout.nodes.flatMap((node) => {
       const before = layout.rows[place - 1]?.after ?? layout.start;
       const [old, term] = [before, after].map((step) => worlds[step]?.states[node]?.currentTerm);
       const isNewTerm = term !== undefined && term !== old;
-      if (!isNewTerm && steps.every((step) => step.node !== node)) return [];
-      const height = isNewTerm ? 18 : kind === 'told' ? 10 : 7;
-      const width = isNewTerm ? Math.max(height, widthOf(String(term)) + 8) : height;
-      return { x: layout.x(node), y, width, height, term, isNewTerm };
+      const own = steps.filter((step) => step.node === node);
+      if (!isNewTerm && own.length === 0) return [];
+      const write = showsWrites && kind !== 'fold' ? writeIn(own) : undefined;
+      const size = isNewTerm || write ? 18 : kind === 'told' ? 10 : 7;
+      const width = isNewTerm ? Math.max(size, widthOf(String(term)) + 8) : size;
+      const height = write && isNewTerm ? 24 : size;
+      return { x: layout.x(node), y, width, height, term, isNewTerm, write };
     }),
   );
 }
 
-export function drawMark({ x, y, width, height, term, isNewTerm }: Mark): string {
+/** A cylinder, which is hollow until the write is done. */
+function drawDisk({ x, y, width, height, term, isNewTerm, write }: Mark): string {
+  const paint = termColor(term);
+  const across = Math.round(width);
+  const arc = (side: number, sweep: number) => `a${across / 2},3 0 0 ${sweep} ${side * across},0`;
+  const outline = `${arc(1, 1)}v${height - 6}${arc(-1, 1)}z`;
+  const d = `M${at({ x: x - across / 2, y: y - height / 2 + 3 })}${outline}${arc(1, 0)}${arc(-1, 1)}`;
+  const isDone = write === 'done';
+  const look = isDone ? { class: 'mark', fill: paint } : { class: 'open', stroke: paint };
+  const number = { class: isDone ? 'middle on-mark' : 'middle', x, y: y + 7 };
+  return (
+    element('path', { ...look, d }) + (isNewTerm ? textElement('text', number, String(term)) : '')
+  );
+}
+
+export function drawMark(drawn: Mark): string {
+  if (drawn.write) return drawDisk(drawn);
+  const { x, y, width, height, term, isNewTerm } = drawn;
   const look = { class: 'mark', fill: termColor(term) };
   const place = { x: x - width / 2, y: y - height / 2, width, height, rx: height / 2 };
   const mark =
@@ -106,7 +138,7 @@ export function drawMark({ x, y, width, height, term, isNewTerm }: Mark): string
 
 /** A shade while links are cut, and a wall between neighbors that cannot talk at all. */
 export function drawCuts(worlds: readonly World[], layout: Layout) {
-  const { nodes, left, right, column } = layout;
+  const { nodes, nodesLeft: left, right, column } = layout;
   const where = (holds: (cut: World['cut']) => boolean) =>
     stretchesOf(layout, (step) => holds(worlds[step]?.cut ?? new Set())).filter(
       ({ value }) => value,

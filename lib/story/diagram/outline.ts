@@ -10,7 +10,9 @@ import type { NodeState } from '../../node/contract.ts';
 import { isReply } from '../../node/contract.ts';
 import type { FactRecord } from '../../trace/trace.gen.ts';
 import type { Trace, TraceStep, TurningPoint } from '../../trace/trace.ts';
-import { crashesWithin, prologueOf, statesOf } from '../../trace/trace.ts';
+import { crashesWithin, hasDisks, prologueOf, statesOf } from '../../trace/trace.ts';
+import type { Topics } from '../picture/topics.ts';
+import { topicsOf } from '../picture/topics.ts';
 import { messagesOf } from './messages.ts';
 
 export interface Outline {
@@ -22,6 +24,7 @@ export interface Outline {
   readonly told: ReadonlySet<number>;
   /** The steps that no fold may hide. */
   readonly unfolded: ReadonlySet<number>;
+  readonly topics: Topics;
 }
 
 const maxUnfoldedSteps = 50;
@@ -70,7 +73,9 @@ export function outlineOf(trace: Trace, facts: readonly FactRecord[]): Outline {
       step = sentIn(step)?.sentAt ?? 0;
     }
   const unfolded = unfoldedOf(trace, steps, [...points, ...facts, ...noted.slice(-1)]);
-  return { start, points, told, unfolded };
+  const moments = momentsOf(trace).slice(prologueOf(trace));
+  const topics = topicsOf(moments, hasDisks(trace), trace.header.shows);
+  return { start, points, told, unfolded, topics };
 }
 
 type Labeled = readonly { readonly step: number }[];

@@ -64,10 +64,12 @@ export function sayNextRound(before: NodeState, after: NodeState): string {
 
 /** For a crash in the middle of a step. What has reached the disk decides what the node knows after its restart. */
 export function sayCrashWithin({ node, effects = [] }: TraceStep): string {
-  const writes = effects.filter(({ type }) => type === 'persist').map((each) => sayEffect(each));
-  return writes.length > 0
-    ? `${node} ${writes.join('; ')}. Then it crashes, in the middle of this step.`
-    : `${node} crashes in the middle of this step, before it writes anything to disk.`;
+  const applied = effects.findLast(({ type }) => type === 'apply');
+  const done = effects.filter((each) => each.type === 'persist' || each === applied);
+  // A trace doesn't tell whether the rest of the step would have written anything.
+  return done.length > 0
+    ? `${node} ${done.map((each) => sayEffect(each)).join('; ')}. Then it crashes, in the middle of this step.`
+    : `${node} crashes in the middle of this step. Nothing from this step is on its disk.`;
 }
 
 /** What a step means that leaves the role, the term, and the log as they are. Empty if there is nothing to add to the narrator's words. */

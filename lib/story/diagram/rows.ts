@@ -27,6 +27,17 @@ export interface Row {
   readonly says: string;
   /** Of the turning point that the row ends with. */
   readonly title: string | undefined;
+  /** How long nothing has happened before the row. Zero unless that is a long time. */
+  readonly silenceMs: number;
+}
+
+/** Our leaders send a heartbeat this often, so a longer time without a step is unusual. */
+const longestPauseMs = 50;
+
+function silenceBefore({ header, steps }: Trace, { step, time }: TraceStep): number {
+  const ms = Math.round(time - (steps[step - 2]?.time ?? time));
+  // A log has line numbers in place of times.
+  return ms > longestPauseMs && !header.log ? ms : 0;
 }
 
 /** Fewer steps are drawn one by one. */
@@ -56,7 +67,7 @@ export function rowsOf(
       const one = sentIn(step);
       const other = sentIn(next);
       if (!one || !other || step.act.type !== next.act.type) return false;
-      if (step.act.type === 'duplicate') return false;
+      if (step.act.type === 'duplicate' || silenceBefore(trace, next) > 0) return false;
       if (![...row, next].some(isTold))
         return other.sentAt !== step.step && (step.node !== next.node || !senders.has(step.step));
       // A title is about the end of its row, and a refusal needs a row of its own for the reason.
@@ -75,7 +86,7 @@ export function rowsOf(
   );
   const moments = momentsOf(trace);
   const broken = moments.find(({ contradiction }) => contradiction);
-  return rows.map((row) => {
+  return rows.map((row, place) => {
     const has = (step?: number) => row.some((each) => each.step === step);
     const found = facts
       .filter(({ step }) => has(step))
@@ -92,7 +103,8 @@ export function rowsOf(
       facts.length === 0 && has(broken?.step) && broken?.contradiction?.says,
       ...found,
     ];
-    return { steps: row, kind, says: says.filter(Boolean).join(' '), title };
+    const silenceMs = place > 0 && row[0] ? silenceBefore(trace, row[0]) : 0;
+    return { steps: row, kind, says: says.filter(Boolean).join(' '), title, silenceMs };
   });
 }
 

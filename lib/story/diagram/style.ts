@@ -33,6 +33,8 @@ text.on-mark{fill:var(--panel);font-weight:bold}
 .down{stroke-width:1.5;stroke-dasharray:1 6;stroke-linecap:round}
 .mark{stroke:var(--panel);stroke-width:1.5}
 .message{fill:none;stroke-width:1.4}
+.client{fill:none;stroke:var(--text)}
+.lane{stroke:var(--muted)}
 .thin{fill:none;stroke-width:.9}
 .quiet{opacity:.42}
 .delayed{fill:none;stroke-dasharray:3 3}

@@ -2,11 +2,12 @@
 
 import test from 'tape';
 import { within } from '../../../../apps/website/markdown/files.ts';
+import { contradictionFiles } from '../../../../apps/website/markdown/contradiction.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import { crossRoomPx } from '../../../../lib/story/diagram/arrows.ts';
 import { diagramOf, partsOf } from '../../../../lib/story/diagram/diagram.ts';
-import { distance, overlap, pointsAlong } from '../../../../lib/story/diagram/geometry.ts';
+import { distance, gapTo, overlap, pointsAlong } from '../../../../lib/story/diagram/geometry.ts';
 import { messagesOf } from '../../../../lib/story/diagram/messages.ts';
 import { widthOf } from '../../../../lib/story/diagram/words.ts';
 import { gistOf } from '../../../../lib/story/narrator/messages.ts';
@@ -354,7 +355,8 @@ test('every change of a role, a term, or a log has a row, and no message goes ba
 });
 
 test('no label in the diagram of any recorded run hides another or a mark, or is too small', (t) => {
-  for (const { trace, layout, marks, labels } of recorded) {
+  for (const { trace, layout, marks, clientArrows, labels: ofNodes } of recorded) {
+    const labels = [...ofNodes, ...clientArrows.map(({ label }) => label)];
     const { chapter, scenario, nodes } = trace.header;
     if (nodes.length <= 5) t.ok(layout.width <= githubWidth, 'it keeps its size');
     const hiding = labels.filter((label, place) =>
@@ -392,7 +394,9 @@ test('a crash in the middle of a step says what has reached the disk', (t) => {
     crashIn('reply-after-write'),
     /B writes to disk: log from 2 \[t1 x=1\]\. Then it crashes/,
   );
-  t.match(crashIn('reply-too-early'), /B crashes .*before it writes anything to disk/);
+  t.match(crashIn('reply-too-early'), /B crashes .*Nothing from this step is on its disk/);
+  t.match(crashIn('executed-once'), /^A applies entry 2: x\+=a\. Then it crashes/);
+  t.doesNotMatch(crashIn('executed-once'), /disk/, 'A has stored the entry in an earlier step');
   t.end();
 });
 
@@ -465,5 +469,109 @@ test('captions tell why an election fails, a mistake of omission, a new round, a
   t.match(harm('the-latest-configuration-is-in-force').rowOf(39).says, /A still thinks/);
   t.match(diagramNamed('too-slow').layout.rowOf(24).says, /another catch-up round, up to entry 3/);
   t.match(diagramNamed('figure-7-one-by-one').layout.rowOf(2).says, /folded, with \d+ rejections/);
+  t.end();
+});
+
+const clientArrowsIn = ({ clientArrows }) =>
+  clientArrows.map(
+    ({ step, client, node, isAnswer, says }) =>
+      `${step} ${client} ${isAnswer ? '<' : '>'} ${node} ${says}`,
+  );
+
+test('a client has a lifeline with its requests, retries, and answers, if the run is about clients', (t) => {
+  const once = diagramNamed('executed-once');
+  t.same(once.layout.clients, ['Ann']);
+  t.same(clientArrowsIn(once), ['14 Ann > A x+=a', '32 Ann > B retry x+=a', '32 Ann < B got a']);
+  t.match(
+    diagramOf(once.trace),
+    /<desc.*Clients have[^]*>client's request<[^]*>answer to a client</,
+  );
+  t.match(clientArrowsIn(diagramNamed('executed-twice')).join(), /client > B retry /);
+  const { header, steps } = once.trace;
+  const without = { header: { ...header, shows: { clients: false } }, steps };
+  t.same(partsOf(without).layout.clients, []);
+  t.end();
+});
+
+test('an arrow of a client joins its lifeline and the node, and every request has one', (t) => {
+  const wrong = recorded
+    .filter(({ layout }) => layout.clients.length > 0)
+    .filter(({ trace, layout, clientArrows }) => {
+      const requests = trace.steps
+        .slice(layout.start)
+        .filter(({ act }) => ['request', 'change', 'transfer'].includes(act.type));
+      const joins = ({ curve: { from, to }, isAnswer, client, node }) =>
+        from.y < to.y &&
+        (isAnswer ? to : from).x === layout.clientX(client) &&
+        Math.abs((isAnswer ? from : to).x - layout.x(node)) < 14;
+      return (
+        !clientArrows.every(joins) ||
+        clientArrows.filter(({ isAnswer }) => !isAnswer).length !== requests.length
+      );
+    });
+  t.same(
+    wrong.map(({ trace }) => trace.header.scenario),
+    [],
+  );
+  t.end();
+});
+
+test('clients share a lifeline if there is no room for each, and then the labels name them', (t) => {
+  const parts = partsOf(diagramNamed('read-together').trace, [], 360);
+  t.same(parts.layout.clients, ['clients']);
+  t.ok(parts.layout.right <= 340);
+  t.same(
+    parts.clientArrows.map(({ says }) => says),
+    ['Ann: read x', 'Ben: read x', 'Cleo: read x', 'Ann: x has no value', '2 answers'],
+  );
+  t.end();
+});
+
+test('a run about the disk marks its writes, and tells those that are not done', (t) => {
+  const writesIn = (name) => {
+    const { marks, layout } = diagramNamed(name);
+    return marks.flatMap(({ y, write }) =>
+      write ? `${layout.rows.find((row) => row.y === y).after} ${write}` : [],
+    );
+  };
+  t.same(writesIn('reply-after-write').slice(0, 3), ['1 done', '3 done', '13 done']);
+  t.match(writesIn('slow-leader').join(), /begun/);
+  t.same(writesIn('executed-once'), []);
+  t.match(diagramOf(diagramNamed('reply-after-write').trace), />write to disk</);
+  t.end();
+});
+
+test('a long silence takes more room than a hop, and says how long it is', (t) => {
+  const { trace, layout } = diagramNamed('leader-crashes');
+  t.ok(layout.y(8) - layout.y(7) > 2.5 * (layout.y(9) - layout.y(8)));
+  t.same(diagramOf(trace).match(/Nothing happens[^<]*/g), ['Nothing happens for 150 ms.']);
+  t.end();
+});
+
+test('fewer than one label in 100 is nearer to an arrow that says something else than to its own', (t) => {
+  const strayIn = ({ labels, arrows }) => {
+    const lines = arrows.map((arrow) => ({ arrow, points: pointsAlong(arrow.curve) }));
+    const gap = (label, counts) =>
+      gapTo(
+        label,
+        lines.flatMap(({ arrow, points }) => (counts(arrow) ? points : [])),
+      );
+    return labels.filter(
+      (label) =>
+        gap(label, ({ says }) => says !== label.says) <
+        gap(label, (each) => label.group.includes(each)),
+    );
+  };
+  t.same(strayIn(diagramNamed('duplicate-vote')), []);
+  t.ok(recorded.flatMap(strayIn).length < recorded.flatMap(({ labels }) => labels).length / 100);
+  t.end();
+});
+
+test('a history has the write that a read contradicts, even if its client has no name', (t) => {
+  const [[, svg]] = contradictionFiles(diagramNamed('force-new-cluster').trace);
+  t.same(
+    Array.from(svg.matchAll(/class="says"[^>]*>([^<]*)/g), ([, says]) => says),
+    ['Before the run: x=3', 'a client: x=4 is done', 'Ann: x is 3'],
+  );
   t.end();
 });
