@@ -2,6 +2,7 @@
 
 import type { RefObject } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
+import { isOnSmallPhone, showFrom } from '../stage/small-phone.ts';
 
 /** What the bar at the top of the page covers. */
 const barPx = 56;
@@ -16,6 +17,18 @@ function pinOutcome(figure: HTMLElement, isPinned: boolean): void {
   header.classList.toggle('pinned', isPinned);
 }
 
+/** Shows the cluster, the caption, and Next. The slider gives way, then the header, and last the caption lies over the end of the logs. */
+function showEssentials(figure: HTMLElement): void {
+  const first = figure.querySelector('.invitation :is(.right, .wrong), .cluster');
+  const footer = figure.querySelector('footer');
+  const slider = figure.querySelector('.slider');
+  if (!first || !footer || !slider) return;
+  const belowPx = footer.getBoundingClientRect().bottom - slider.getBoundingClientRect().top;
+  figure.style.setProperty('--below-buttons', `${belowPx}px`);
+  figure.style.setProperty('--below-caption', `${footer.offsetHeight - belowPx}px`);
+  showFrom(first, figure.getBoundingClientRect().bottom - belowPx);
+}
+
 /** Sets `--around-stage`. It only grows, or the picture would change its size with every caption. */
 export function useRoom(box: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
@@ -25,23 +38,28 @@ export function useRoom(box: RefObject<HTMLElement | null>): void {
     let widthPx = 0;
     let mostPx = 0;
     let frame = 0;
-    let isUsed = false;
-    let needsCaption = false;
+    /** The elements around the latest click. */
+    let clicked: Element[] = [];
+    const wasIn = (selector: string) => clicked.some((each) => each.matches(selector));
     const showAll = () => {
       // In an embed, this would scroll the page around it.
       if (figure.matches('.full-size')) return;
-      const isTooTall = !figure.matches('.detailed') && figure.offsetHeight > innerHeight - barPx;
-      pinOutcome(figure, isTooTall && needsCaption);
+      // After a click further up, the invitation or a menu must stay in sight.
+      const needsCaption = wasIn('.caption, footer, .next');
+      const isSmall = isOnSmallPhone(figure);
+      const roomPx = innerHeight - (isSmall ? 0 : barPx);
+      const isTooTall = !figure.matches('.detailed') && figure.offsetHeight > roomPx;
+      pinOutcome(figure, isTooTall && needsCaption && !isSmall);
+      if (!wasIn('.stage'))
+        parts.at(-1)?.classList.toggle('pinned', isTooTall && needsCaption && isSmall);
       if (!isTooTall) figure.scrollIntoView({ block: 'nearest' });
       // Of a figure that is too tall, the caption and the controls come first, and then as much of the picture as fits.
-      else if (needsCaption) parts.at(-1)?.scrollIntoView({ block: 'end' });
+      else if (needsCaption && !isSmall) parts.at(-1)?.scrollIntoView({ block: 'end' });
+      // The slider must stay under the finger.
+      else if (needsCaption && !wasIn('.slider')) showEssentials(figure);
     };
     const use = (event: Event) => {
-      // After a click further up, the invitation or a menu must stay in sight.
-      needsCaption = event
-        .composedPath()
-        .some((each) => each instanceof Element && each.matches('.caption, footer, .next'));
-      isUsed = true;
+      clicked = event.composedPath().filter((each) => each instanceof Element);
       // After the click has changed the figure's height.
       requestAnimationFrame(showAll);
     };
@@ -52,7 +70,7 @@ export function useRoom(box: RefObject<HTMLElement | null>): void {
       figure.style.setProperty('--around-stage', `${mostPx}px`);
       // A question may come long after the click. A reader who has scrolled on is left alone.
       const { top, bottom } = figure.getBoundingClientRect();
-      if (isUsed && top < innerHeight / 2 && bottom > innerHeight / 2) showAll();
+      if (clicked.length > 0 && top < innerHeight / 2 && bottom > innerHeight / 2) showAll();
     };
     // An observer may not resize what another one observes in the same frame.
     const observer = new ResizeObserver(() => (frame = requestAnimationFrame(measure)));

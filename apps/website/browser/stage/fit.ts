@@ -7,10 +7,12 @@ import { clamp } from '../../../../lib/story/picture/geometry.ts';
 import { heightOf } from '../../../../lib/story/picture/picture.ts';
 import type { Scene } from '../../../../lib/story/picture/scene.ts';
 import { useSize } from './pointer.ts';
+import { isOnSmallPhone } from './small-phone.ts';
 
 /** The size at which to draw, and how much to enlarge the drawing. */
 interface Fit extends Size {
   readonly zoom: number;
+  readonly isCompact: boolean;
 }
 
 /** A picture is enlarged only if it keeps this width. */
@@ -24,16 +26,16 @@ const leastZoomIn = (room: HTMLElement | null): number =>
   Number(room && getComputedStyle(room).getPropertyValue('--stage-least-zoom')) ||
   leastZooms.inPage;
 
-function fitOf(scenes: readonly Scene[], room: Size, leastZoom: number): Fit {
+function fitOf(scenes: readonly Scene[], room: Size, leastZoom: number, isCompact: boolean): Fit {
   const roomy = scenes.some(({ topics }) => topics.logs) ? roomyPx.withLogs : roomyPx.without;
   let zoom = Math.min(Math.max(1, room.width / roomy), room.width / narrowestPx);
   for (;;) {
     const width = Math.floor(room.width / zoom);
-    const height = Math.max(...scenes.map((scene) => heightOf(scene, width)));
+    const height = Math.max(...scenes.map((scene) => heightOf({ ...scene, isCompact }, width)));
     // On a large screen, there is height to spare.
     const sparePx = room.width > roomyPx.withLogs ? clamp(room.height / zoom - height, 0, 70) : 0;
     if (height * zoom <= room.height || zoom <= leastZoom)
-      return { width, height: Math.floor(height + sparePx), zoom };
+      return { width, height: Math.floor(height + sparePx), zoom, isCompact };
     zoom = Math.max(leastZoom, 0.96 * zoom);
   }
 }
@@ -51,9 +53,13 @@ export function useFit(
     [others, mustFit, room.width, room.height, scene.moment.world.nodes.length],
   );
   if (room.width === 0) return undefined;
-  if (!kept.fit || heightOf(scene, kept.fit.width) > kept.fit.height) {
+  if (
+    !kept.fit ||
+    heightOf({ ...scene, isCompact: kept.fit.isCompact }, kept.fit.width) > kept.fit.height
+  ) {
     const scenes = [scene, ...(kept.largest ? [kept.largest] : []), ...(others ?? [])];
-    kept.fit = fitOf(scenes, room, mustFit ? leastZooms.alone : leastZoomIn(box.current));
+    const leastZoom = mustFit ? leastZooms.alone : leastZoomIn(box.current);
+    kept.fit = fitOf(scenes, room, leastZoom, isOnSmallPhone(box.current));
     kept.largest = scene;
   }
   return kept.fit;

@@ -49,7 +49,7 @@ export function Stage(props: Props) {
       {fit && (
         <Cluster
           {...props}
-          picture={pictureOf(props.scene, fit.width, fit.height)}
+          picture={pictureOf({ ...props.scene, isCompact: fit.isCompact }, fit.width, fit.height)}
           zoom={fit.zoom}
         />
       )}

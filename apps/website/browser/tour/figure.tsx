@@ -6,6 +6,7 @@ import { labelOf, Visit } from '../../../../chapters/tour/stop.ts';
 import type { Move } from '../../../../lib/cluster/moves.ts';
 import type { Scene } from '../../../../lib/story/picture/scene.ts';
 import { prefersReducedMotion } from '../platform/motion.ts';
+import { isOnSmallPhone, showFrom } from '../stage/small-phone.ts';
 import { Stage } from '../stage/stage.tsx';
 import { useFilm } from './film.ts';
 import { sceneOf } from './scene.ts';
@@ -46,6 +47,13 @@ export function Figure({ stop, next }: { readonly stop: Stop; readonly next: str
         ?.querySelector<HTMLElement>('button:enabled, a')
         ?.focus({ preventScroll: true });
   }, [state, step, outcome]);
+  // On a small phone, the title of a stop gives way once the reader acts.
+  useLayoutEffect(() => {
+    const section = panel.current?.closest('section');
+    const cluster = section?.querySelector('.cluster');
+    if (hasActed.current && section && cluster && isOnSmallPhone(section))
+      showFrom(cluster, Math.max(innerHeight, section.getBoundingClientRect().bottom));
+  }, [state, step, outcome, isHinting]);
   const change = (how?: () => void) => () => {
     hasActed.current = true;
     setHinting(false);

@@ -212,17 +212,24 @@ export const screens = [
   { width: 390, height: 844 },
 ];
 
+/** The smallest screen on which a cluster, its caption, and the main button must be in view together. */
+export const smallPhone = { width: 375, height: 667 };
+
 /** Those of these parts that are not wholly on the screen, below the bar at the top. */
 export async function outOfSight(...parts: Locator[]): Promise<string[]> {
   const page = parts[0].page();
-  await page.evaluate('new Promise((done) => requestAnimationFrame(() => setTimeout(done)))');
+  // On a small phone, the bar scrolls away.
+  const barPx = await page.evaluate<number>(
+    `new Promise((done) => requestAnimationFrame(() => setTimeout(done)))
+      .then(() => document.querySelector('.top')?.getBoundingClientRect().bottom ?? 50)`,
+  );
   const { width, height } = page.viewportSize();
   const hidden = [];
   for (const part of parts) {
     const box = await part.boundingBox();
     const isSeen =
       box &&
-      box.y >= 50 &&
+      box.y >= Math.max(-1, Math.min(50, barPx - 1)) &&
       box.y + box.height <= height + 1 &&
       box.x >= 0 &&
       box.x + box.width <= width + 1;

@@ -2,25 +2,45 @@
 
 import { stops } from '../../../../chapters/tour/stops.ts';
 import { smallestPx } from '../../../../lib/story/picture/shapes.ts';
-import { barriersIn, outOfSight, press, roleOf, screens, tabTo, visit } from './in-browser.ts';
+import {
+  barriersIn,
+  outOfSight,
+  press,
+  roleOf,
+  screens,
+  smallPhone,
+  tabTo,
+  visit,
+} from './in-browser.ts';
+
+/** Runs in the browser. The caption may lie over the end of the logs, but not over the cluster. */
+const covered = (live: HTMLElement) =>
+  [...live.querySelectorAll('.picture :is(.node, .tally)')]
+    .filter(
+      (each) =>
+        each.getBoundingClientRect().bottom >
+        live.querySelector('footer').getBoundingClientRect().top,
+    )
+    .map((each) => `${each.textContent} is covered`);
 
 visit(
   'a reader who always takes the first choice finishes the tour on any screen, and sees the picture with its buttons',
   'index.html',
   async (t, live, page) => {
+    const parts = ['.cluster', '.says', '.choices'].map((part) => live.locator(part));
+    const faults = async () => [...(await outOfSight(...parts)), ...(await live.evaluate(covered))];
     await page.locator('.hero .action.main').click();
-    for (const screen of screens) {
+    for (const screen of [screens[0], smallPhone]) {
       await page.setViewportSize(screen);
       await page.goto(page.url().replace(/#.*/, ''));
       for (const { name, steps } of stops) {
         await page.locator(`#${name} .live`).waitFor();
         for (const { task } of steps) {
-          const parts = ['.cluster', '.says', '.choices'].map((part) => live.locator(part));
-          t.deepEqual(await outOfSight(...parts), [], name);
+          t.deepEqual(await faults(), [], name);
           if (task) await live.locator('.row button').first().click();
           while (/choosing|failed/.test(await live.getAttribute('data-state')))
             await press(live, 'Show me');
-          t.deepEqual(await outOfSight(...parts), [], name);
+          t.deepEqual(await faults(), [], name);
           await live.locator('.choices .main').click();
         }
       }

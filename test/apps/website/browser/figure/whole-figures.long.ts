@@ -1,7 +1,7 @@
 // Goes through every figure of every lesson on a laptop and on a phone, as a reader does.
 
 import { chapters } from '../../../../../chapters/chapters.ts';
-import { figuresShown, newPage, screens, visit } from '../in-browser.ts';
+import { figuresShown, newPage, screens, smallPhone, visit } from '../in-browser.ts';
 
 /** Runs in the browser. Presses Next to the end, once for each place of an answer, and flips the switch. Says what is wrong on the way. */
 async function faultsIn(figure: HTMLElement) {
@@ -10,20 +10,33 @@ async function faultsIn(figure: HTMLElement) {
   const faults = new Set<string>();
   const verdicts = new Set<string>();
   const fail = (what: string) => faults.add(`${one('header .name').innerText}: ${what}`);
+  const isPhone = innerWidth < 500;
+  const faultsAfter = (control: HTMLElement) => {
+    // The switch stays under the finger.
+    if (isPhone && figure.offsetHeight > innerHeight && control.closest('header')) return [];
+    const barPx = Math.max(0, document.querySelector('.top').getBoundingClientRect().bottom);
+    const needed = isPhone ? [one('.cluster'), one('.story'), one('.main')] : [figure];
+    const found = [...needed, ...all('.invitation :is(.right, .wrong)')].flatMap((part) => {
+      const { top, bottom } = part.getBoundingClientRect();
+      // The caption may lie over the end of the logs.
+      const isCutOff = bottom > innerHeight + 1 && !part.matches('.cluster');
+      return top < barPx - 2 || isCutOff ? `${part.className} is at ${top} to ${bottom}` : [];
+    });
+    const captionPx = one('.caption').getBoundingClientRect().top;
+    if (all('.node, .tally').some((each) => each.getBoundingClientRect().bottom > captionPx + 1))
+      found.push('the caption covers the cluster');
+    if (isPhone && figure.querySelector<SVGSVGElement>('.picture').getScreenCTM().a < 0.89)
+      found.push('the labels are too small');
+    return found;
+  };
   const press = async (control: HTMLElement) => {
     control.click();
     // The figure measures itself, and then the picture fits itself in.
     for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
     // A figure that barely fits may take longer to settle.
-    for (let frame = 0; frame < 4 && figure.getBoundingClientRect().top < 50; frame++)
+    for (let frame = 0; frame < 4 && faultsAfter(control).length > 0; frame++)
       await new Promise(requestAnimationFrame);
-    const isTooTall = innerWidth < 500 && figure.offsetHeight > innerHeight - 56;
-    if (isTooTall && control.closest('header')) return;
-    if (one('.invitation :is(.right, .wrong)')?.getBoundingClientRect().top < 50)
-      fail('the outcome is out of sight');
-    const { top } = (isTooTall ? one('.caption') : figure).getBoundingClientRect();
-    const { bottom } = (isTooTall ? one('footer') : figure).getBoundingClientRect();
-    if (top < 50 || bottom > innerHeight + 1) fail(`it reaches from ${top} to ${bottom}`);
+    faultsAfter(control).forEach(fail);
   };
   const answer = async (choice: HTMLElement) => {
     await press(choice);
@@ -48,17 +61,17 @@ async function faultsIn(figure: HTMLElement) {
     while (one('.main').innerText !== 'Again') await press(one('.main'));
     if (!one('.invitation span[aria-live]').innerText.startsWith(words)) fail(`no “${words}”`);
   }
-  if (innerWidth < 500 && all('.slider button').some(({ offsetWidth }) => offsetWidth < 24))
+  if (isPhone && all('.slider button').some(({ offsetWidth }) => offsetWidth < 24))
     fail('a turning point is too small for a finger');
   return [...faults];
 }
 
 visit(
-  'every figure is seen whole, or on a phone at least its caption and its controls',
+  'every figure is seen whole, or on a small phone at least its cluster, its caption, and Next',
   'about:blank',
   async (t, _, __, notebook) => {
     // Both at once, because much of the time goes into waiting for frames.
-    const readings = screens.map(async (screen) => {
+    const readings = [screens[0], smallPhone].map(async (screen) => {
       const page = await newPage(notebook);
       t.teardown(() => page.context().close());
       await page.setViewportSize(screen);
