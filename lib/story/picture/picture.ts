@@ -46,8 +46,9 @@ function partsOf(scene: Scene, width: number) {
   const inner = width - 2 * marginPx;
   const isBeside = rows.length > 0 && width >= besidePx && !scene.onlyLogs && !scene.isCompact;
   const overlap = overlapShown(scene);
-  // Beside the cluster, the room is kept, so that the logs stay where they are.
-  const belowPx = overlap || (isBeside && scene.topics.overlap) ? overlapPx : 0;
+  // The room is kept, so that the logs stay where they are, and a small phone's caption lies over nothing else.
+  const keepsRoom = (isBeside || scene.isCompact) && scene.topics.overlap;
+  const belowPx = overlap || keepsRoom ? overlapPx : 0;
   const logs = {
     width: isBeside
       ? Math.min(logsWidth(scene), inner - Math.max(clusterPxOf(scene), 0.43 * inner) - marginPx)
