@@ -8,6 +8,7 @@ const lost: Readonly<Record<string, Readonly<Record<number, string>>>> = {
   '04-replication/longest-log-leads': { 0: 'a-appends-x1-which-reaches-nobody', 1: '1-b-leads-term-2-and-a-tries-for-term-3 b-leads-term-2-and-a-tries-for-term-3', 2: '2-b-commits-x2-at-the-same-index b-commits-x2-at-the-same-index' },
   '04-replication/never-catches-up': { 3: '2-a-sends-the-same-message-again a-sends-the-same-message-again' },
   '05-conflict-backoff/commit-up-to-the-length-of-the-log': { 2: '2-bs-heartbeat-says-that-index-1-is-committed 3-a-applies-x1-instead-of-x2 bs-heartbeat-says-that-index-1-is-committed' },
+  '05-conflict-backoff/figure-7-one-by-one': { 1: '1-repairing-a-b-and-e-took-12-rejections repairing-a-b-and-e-took-12-rejections' },
   '05-conflict-backoff/minority-goes-on-writing': { 0: 'nothing-from-a-reaches-b-and-c-anymore', 2: '1-a-accepts-a-write-on-its-own 2-b-is-elected-without-x1 b-is-elected-without-x1' },
   '06-partitions/figure-8-d': { 1: '1-a-doesnt-commit-x2 2-e-is-elected-without-x2 a-doesnt-commit-x2 e-is-elected-without-x2', 2: '3-e-overwrites-x2-on-b-and-c' },
   '06-partitions/leader-waits-for-all': { 2: '3-the-client-keeps-waiting the-client-keeps-waiting' },

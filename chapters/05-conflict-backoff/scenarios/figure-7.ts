@@ -159,8 +159,8 @@ export const figure7OneByOne: Scenario = {
   script(run) {
     repairUpToE(run);
     run.turningPoint(
-      'Repairing A, B, and E took 12 rejections',
-      "This leader goes back by only one index each time, as in the paper's basic algorithm. C and D have all that L has, and never said no. F is next.",
+      'A, B, and E are repaired',
+      "That took 12 rejections, because this leader goes back by only one index each time, as in the paper's basic algorithm. C and D have all that L has, and never said no. F is next.",
       { arrived: ['A>L', 'B>L', 'E>L'] },
     );
     run.roundTrip('AppendEntries', 'L', 'F');

@@ -240,7 +240,7 @@ export const sameAnswer: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
       'A sets x to 2 and answers yes',
-      'B has stored the command, so A commits and executes it. Now suppose that the answer gets lost on its way to Ann.',
+      'B has stored the command, so A commits and executes it. But a leader can\'t know whether its answer has arrived, so it has to be ready for the same request again.',
     );
     run.ask(
       'Ann sends the command again, with the same number. By now, x is 2 and not 1. What does A answer?',
