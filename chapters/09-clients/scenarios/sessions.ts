@@ -36,6 +36,7 @@ export const executedOnce: Scenario = {
     run.turningPoint(
       'A crashes just before it answers',
       'A has committed the command with B, so it will survive. But Ann hears nothing, and she cannot tell whether her command or only the answer was lost.',
+      { arrived: ['A>B', 'B>A'] },
     );
     run.dropAll();
     loseContact(run, 'B', 'C');
@@ -57,6 +58,7 @@ export const executedOnce: Scenario = {
     run.turningPoint(
       'B takes over and executes the command',
       'B is elected with the entry in its log. It copies the entry to C, commits it, and applies it, so x is "a".',
+      { arrived: ['B>C'] },
     );
     run.note('A never answered.');
     run.ask(
@@ -107,6 +109,7 @@ export const twiceInTheLog: Scenario = {
     run.turningPoint(
       "A crashes before it commits Ann's command",
       'Ann has asked A to append "a" to x, and has called this her command 1. B has stored the entry, but A never found out. Ann gets no answer.',
+      { arrived: ['A>B'], lost: ['B>A'] },
     );
     run.note(
       'A has crashed, and B becomes leader. It has not committed anything in its term yet.',
@@ -237,7 +240,7 @@ export const sameAnswer: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
       'A sets x to 2 and answers yes',
-      'B has stored the command, so A commits and executes it. Now suppose that the answer gets lost on its way to Ann.',
+      "B has stored the command, so A commits and executes it. But a leader can't know whether its answer has arrived, so it has to be ready for the same request again.",
     );
     run.ask(
       'Ann sends the command again, with the same number. By now, x is 2 and not 1. What does A answer?',
@@ -262,6 +265,7 @@ export const sameAnswer: Scenario = {
     run.mainPoint(
       'Ben sends the same command and gets a no',
       'Ben is another client, so this is no retry. His command gets its own entry and is executed. By now, x is 2, so the comparison fails.',
+      { arrived: [] },
     );
   },
   outcome: {
