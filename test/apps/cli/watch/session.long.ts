@@ -108,7 +108,7 @@ test(
     const pid = Number(/pid (\d+)/.exec(sent())?.[1]);
     await press('s', /Step \d+ of \d+/);
     await press('q', /s step through the run/);
-    await press('h', /notebook figure-2/);
+    await press('h', /What must hold/);
     process.kill(pid, 'SIGTERM');
     await shows(ended);
     t.equal(afterward(), 'code 143\r\nicanon\r\n');
