@@ -19,7 +19,7 @@ export const switches: Switches = {
     label: 'Check the term of a vote',
     without: [{ rule: 'count-vote', condition: 'the reply is from the current term' }],
     outcome: {
-      says: 'A counts the old vote, so A and C both lead term 2.',
+      says: 'A counted B’s old vote, and C its new one, so both lead term 2.',
       nodes: {
         A: { role: 'leader', currentTerm: 2, votesGranted: ['A', 'B'] },
         B: { currentTerm: 2, votedFor: 'C' },

@@ -7,7 +7,7 @@ export const switches: Switches = {
     label: 'Keep your promise',
     without: [{ rule: 'accept', condition: 'no newer term was promised' }],
     outcome: {
-      says: 'C accepts both proposals, so x=1 and x=2 are both chosen.',
+      says: 'C accepted x=1 earlier, and now x=2, so both are chosen.',
       nodes: {
         A: { chosen: 'x=1', acceptedBy: ['A', 'C'] },
         B: { chosen: 'x=2', acceptedBy: ['B', 'C'] },

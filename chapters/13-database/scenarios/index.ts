@@ -216,7 +216,7 @@ const replyToOlderRound: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       "B's first reply makes A send nothing",
-      'A and B both have x=1, so A commits it. But the heartbeat is still in flight, so z=3 keeps waiting.',
+      'A and B both have x=1, so A commits it. But the heartbeat, which carries two entries, is still in flight, so z=3 keeps waiting.',
     );
     run.roundTrip('AppendEntries', 'A', 'B');
     run.turningPoint(
