@@ -12,7 +12,7 @@ const challengeCount = chapters.flatMap(({ challenges = [] }) => challenges).len
 /** The picture in traces/ that stands for each chapter. A whole one would be too small to read, so a card shows a part. */
 const covers = new Map<string, readonly [picture: string, leftPx: number, widthPx: number]>([
   ['01-roles', ['first-to-time-out.step-1', 78, 420]],
-  ['02-terms', ['newer-term-wins.step-14', 78, 420]],
+  ['02-terms', ['newer-term-wins.step-14', 38, 500]],
   ['03-voting', ['one-vote-a-term.step-4', 73, 430]],
   ['04-replication', ['one-entry.step-3', 440, 310]],
   ['05-conflict-backoff', ['conflict-repaired.step-4', 380, 360]],

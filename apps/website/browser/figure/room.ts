@@ -75,10 +75,16 @@ export function useRoom(box: RefObject<HTMLElement | null>): void {
     // An observer may not resize what another one observes in the same frame.
     const observer = new ResizeObserver(() => (frame = requestAnimationFrame(measure)));
     for (const part of [figure, ...parts]) observer.observe(part);
+    // If the reader scrolls back, a pinned caption would slide up over the nodes.
+    const unpin = () => {
+      if (figure.getBoundingClientRect().top > 0) parts.at(-1)?.classList.remove('pinned');
+    };
     figure.addEventListener('click', use);
+    addEventListener('scroll', unpin, { passive: true });
     measure();
     return () => {
       observer.disconnect();
+      removeEventListener('scroll', unpin);
       cancelAnimationFrame(frame);
     };
   }, []);

@@ -220,7 +220,7 @@ for (const [ending, tool, prompt, functions] of [
     ]) {
       writeFileSync(program, starter);
       for (const [step, stop] of functions.entries()) {
-        const { debug } = writeSteps(requests, { folder: project, program }, 'chapter', step);
+        const { debug } = writeSteps(requests, { folder: project, program }, 'chapter', [step]);
         const said = await session(
           `${debug?.command}${piped}`,
           '.',
@@ -247,7 +247,7 @@ function debugging(name: string, text: string): string {
       requests,
       { folder: project, program },
       'chapter',
-      1,
+      [1],
       'chapters/08-persistence/exercise',
     ).debug?.command ?? ''
   );

@@ -8,7 +8,7 @@ import { traceText } from '../../../../lib/trace/format.ts';
 import { placeIn } from '../../../../apps/website/browser/run/address.ts';
 import { play } from '../../../../apps/website/browser/run/live-run.ts';
 import { isNightly } from '../../../tiers.ts';
-import { openDetails, press, roleOf, share, tabTo, visit } from './in-browser.ts';
+import { smallPhone, openDetails, press, roleOf, share, tabTo, visit } from './in-browser.ts';
 
 const lessonOf = (chapter: string) => `chapters/${chapter}/index.html`;
 
@@ -116,6 +116,12 @@ function layoutOf(figure: Element) {
   return {
     isApart: picture.bottom <= caption.top + 1 && caption.bottom <= controls.top + 1,
     isInSight: caption.top >= 50 && controls.bottom <= innerHeight + 1,
+    // On a small phone, the slider may be off the screen, and the caption may lie over the end of the logs.
+    hasEssentials:
+      figure.querySelector('.main').getBoundingClientRect().bottom <= innerHeight + 1 &&
+      [...figure.querySelectorAll('.node')]
+        .map((node) => node.getBoundingClientRect())
+        .every(({ top, bottom }) => top >= -1 && bottom <= caption.top + 1),
     smallestPx: Math.min(...sizesPx),
   };
 }
@@ -149,8 +155,11 @@ visit(
       );
       // Playwright's own click would scroll, too.
       await figure.locator('.main').dispatchEvent('click');
-      const { isApart, isInSight, smallestPx } = await settled();
-      t.ok(isApart && isInSight, `${size}: the caption and the controls are in sight`);
+      const { isApart, isInSight, hasEssentials, smallestPx } = await settled();
+      t.ok(
+        width <= smallPhone.width ? hasEssentials : isApart && isInSight,
+        `${size}: the caption and the controls are in sight`,
+      );
       if (width < 1000) t.ok(smallestPx >= 9.8, `${size}: the smallest text has ${smallestPx} px`);
     }
   },
