@@ -58,8 +58,8 @@ export interface FailingRun extends Schedule {
   readonly isTold: boolean;
   /** The step to show first. */
   readonly step: number;
-  /** The step in which a rule makes the mistake. */
-  readonly cause?: { readonly step: number; readonly rule: string };
+  /** The step with the mistake, and its rule if the node has that rule. */
+  readonly cause?: { readonly step: number; readonly rule?: string };
 }
 
 /** The worst that has gone wrong. */
@@ -168,7 +168,9 @@ function runOf({ shortest, cause }: Diagnosis): FailingRun | undefined {
     nodes,
     acts,
     ...(start && { start }),
-    ...(cause && { cause: { step: cause.step, rule: cause.rule } }),
+    ...(cause && {
+      cause: { step: cause.step, ...(cause.isInSubmission && { rule: cause.rule }) },
+    }),
     title: shortest.harm,
     // The name of a lesser property says what the rule has to do, which is for a hint to tell.
     violation:

@@ -85,7 +85,8 @@ function scenarioOf({
     outcome: { says: outcome, nodes: {} },
     script(run) {
       for (const [index, act] of acts.entries()) {
-        if (index + 1 === cause?.step) run.note(`This is where ${cause.rule} goes wrong.`);
+        if (index + 1 === cause?.step)
+          run.note(`This is where ${cause.rule ?? 'your node'} goes wrong.`);
         run.attempt(act);
       }
     },

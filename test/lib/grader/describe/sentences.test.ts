@@ -51,7 +51,7 @@ test("a wrong condition is shown with the student's own value, and its line", (t
   );
   t.match(
     main.details,
-    /^That breaks "A leader has a majority" \(.*Candidates 2\)\.\nA candidate leads only[^]*\nWithout this requirement, two nodes can lead the same term\./,
+    /^That breaks "A leader has a majority" \(.*Candidates 2\)\.\nA candidate leads only[^]*\nThe run breaks a requirement. Without it, two nodes can lead the same term\./,
   );
   t.match(
     main?.details ?? '',

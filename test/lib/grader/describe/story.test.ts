@@ -80,7 +80,7 @@ test('a vote that is counted twice is told as a copy, with the field that counts
   for (const text of [full, flat(screen)]) {
     t.match(text, /step 4: A receives RequestVoteReply from B: voters \[A, B\]\s▶ step 5/);
     t.match(text, /again \(a copy of step 4\): .*voters \[A, B\] → \[A, B', B\]/);
-    t.match(text, /Without this requirement, two nodes can lead the same term/);
+    t.match(text, /The run breaks a requirement. Without it, two nodes can lead the same term/);
     t.notOk(text.includes(cause.rule), 'no rule of ours is named');
   }
   t.equal(cause.rule, 'count-vote', 'but the result formats keep it');
@@ -176,7 +176,7 @@ test('a follower that is counted when its message is sent is told with that mess
     run.request('A', 'x=1');
   });
   t.match(full, /▶ step \d+: .*matchIndex\.B 0 → 1.*sends AppendEntries to B and C/);
-  t.match(full, /Without this requirement, a committed entry can be lost/);
+  t.match(full, /The run breaks a requirement. Without it, a committed entry can be lost/);
   t.end();
 });
 

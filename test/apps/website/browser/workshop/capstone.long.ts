@@ -49,6 +49,7 @@ visit(
     );
     await page.locator('.milestones').getByRole('button', { name: 'can wait forever' }).click();
     await page.locator('aside .details', { hasText: 'can wait forever' }).waitFor();
+    await live.getByText('This is where your node goes wrong').waitFor({ timeout: 60_000 });
     await write(page, `// @ts-nocheck\n${nodeAfter(2)}`);
     // A new page doesn't know which milestone was begun.
     await page.reload();
