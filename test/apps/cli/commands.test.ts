@@ -138,7 +138,7 @@ longTest('the help of grade names every milestone, and loads no chapter', (t) =>
   const { stdout, stderr } = spawnSync(process.execPath, ['--eval', code], { encoding: 'utf8' });
   const names = milestones.map(({ name }) => name.replace('capstone-', ''));
   t.ok(stdout.replace(/\s+/g, ' ').includes(`(${names.join(', ')})`), stdout);
-  t.match(stderr, /cli.grade\.js/);
+  t.match(stderr, /cli.grade.grade\.js/);
   t.doesNotMatch(stderr, /chapters.\d|apps.grader/);
   t.end();
 });
