@@ -49,7 +49,7 @@ longTest('a difference is one at the end of the step, whichever rule does the wo
   // The node sends the same reply as our skip-old-snapshot, but from another rule.
   t.match(
     verdictOn('older-snapshot-installed'),
-    /from A\n {2}afterward, commitIndex is 4; with ours, 5/,
+    /from A again \(a copy of step \d+\)\n {2}afterward, commitIndex is 4; with ours, 5/,
   );
   t.end();
 });
