@@ -7,23 +7,28 @@ declare const self: ServiceWorkerGlobalScope;
 /** Every file. The website puts the list here. */
 declare const FILES: readonly string[];
 
-const stored = () => caches.open('raft-notebook');
+const cacheName = 'raft-notebook';
 
 self.addEventListener('install', (event) => {
-  event.waitUntil(stored().then((cache) => cache.addAll(FILES)));
+  event.waitUntil(caches.open(cacheName).then((cache) => cache.addAll(FILES)));
 });
+
+// We keep serving open pages after the reader has removed the copy, and opening the cache then would create it again.
+let opened: Promise<Cache | undefined> | undefined;
+const openIfStored = async () =>
+  (await caches.has(cacheName)) ? caches.open(cacheName) : undefined;
 
 self.addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET') return;
   const answer = async () => {
-    const cache = await stored();
+    const cache = await (opened ??= openIfStored());
     try {
       const response = await fetch(request);
-      if (response.ok) await cache.put(request, response.clone());
+      if (response.ok) await cache?.put(request, response.clone());
       return response;
     } catch {
-      return (await cache.match(request, { ignoreSearch: true })) ?? Response.error();
+      return (await caches.match(request, { cacheName, ignoreSearch: true })) ?? Response.error();
     }
   };
   event.respondWith(answer());

@@ -280,7 +280,9 @@ visit(
     await page.getByRole('button', { name: 'Lessons' }).click();
     await page.getByRole('button', { name: 'Remove the offline copy' }).click();
     await save.waitFor();
-    t.deepEqual(await stored(), []);
+    await page.context().setOffline(false);
+    await page.evaluate(`fetch('${address}index.html').then((response) => response.text())`);
+    t.deepEqual(await stored(), [], 'what the open page loads afterward is not stored, either');
   },
 );
 
