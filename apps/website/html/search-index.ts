@@ -55,7 +55,9 @@ export function entriesOf(tokens: readonly Token[], address: string): Section[] 
   if (top?.text === '') top.text = next?.text ?? '';
   // A myth's page first says what it is about, and then tells a run, in the same words as any other run.
   const isMyth = /^traces\/myths\/(?!index)/.test(address);
-  return entries.slice(0, isMyth ? 1 : undefined).filter(({ text }) => text !== '');
+  // The zoo's tables name hundreds of rules and checks, and would crowd out the pages that explain them.
+  const isOnlyTopFound = isMyth || address === 'docs/zoo.html';
+  return entries.slice(0, isOnlyTopFound ? 1 : undefined).filter(({ text }) => text !== '');
 }
 
 /** A line of nothing but links answers no question. */

@@ -124,6 +124,14 @@ test('the title of a fold is searched, unless other folds of the page have it, t
   t.end();
 });
 
+test("the zoo's page is found by its introduction, and not by its tables", (t) => {
+  const fromZoo = (query) => search(query).filter(({ address }) => address.startsWith('docs/zoo'));
+  t.equal(fromZoo('zoo').length, 1);
+  t.deepEqual(fromZoo('struck through'), []);
+  t.deepEqual(fromZoo('grant-vote'), []);
+  t.end();
+});
+
 test('a chapter is found by the usual name of its subject, and a question finds its answer', (t) => {
   t.equal(search('leader election')[0].address, 'chapters/03-voting/index.html');
   for (const query of [
