@@ -6,6 +6,7 @@ import { paperTest } from '../../lib/grader/score/score.ts';
 import { newPrecheckMemory, Precheck } from '../../lib/grader/judge/precheck.ts';
 import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import { assignPoints } from '../../lib/grader/report/manifest.ts';
+import { withPartialCreditInView } from '../../lib/grader/report/partial-credit.ts';
 import type { Report } from '../../lib/grader/report/report.ts';
 import { timeLimitNote } from '../../lib/grader/report/report.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
@@ -60,8 +61,10 @@ export async function grade(submission: Submission, grading: Grading): Promise<R
     seed,
     ...(problem !== undefined && { error: problem }),
     files: new Map(files),
-    tests: tests.map((test) =>
-      course.hidden.includes(test.id) ? { ...test, visibility: course.visibility } : test,
+    tests: withPartialCreditInView(
+      tests.map((test) =>
+        course.hidden.includes(test.id) ? { ...test, visibility: course.visibility } : test,
+      ),
     ),
   };
 }

@@ -4,11 +4,29 @@ import type { AttackResult } from '../../exercise/attack-progress.ts';
 import { countSurvived } from '../../exercise/attack-progress.ts';
 import { shareByAttacks } from '../score/attack-credit.ts';
 import type { TestResult } from './report.ts';
+import { isPassed } from './report.ts';
 
 /** It says "built-in" because a course's own tests earn all or nothing. */
 export function sayPartialCredit(attacks: readonly AttackResult[]): string {
   const percent = Math.round(1000 * shareByAttacks(attacks)) / 10;
   return `The node survives ${countSurvived(attacks)} of ${attacks.length} attacks, so until it passes the safety test, every other built-in test earns ${percent}% of its points, pass or fail.`;
+}
+
+/** If a course hides `safety`, another test carries that sentence. Some formats show only the notes on a failure. */
+export function withPartialCreditInView(tests: readonly TestResult[]): readonly TestResult[] {
+  const credit = new Map<TestResult | undefined, readonly string[]>();
+  for (const hidden of tests.filter(({ attacks, visibility }) => attacks && visibility)) {
+    const shown = tests.filter(
+      ({ chapter, share, visibility }) =>
+        chapter === hidden.chapter && share !== undefined && !visibility,
+    );
+    const carrier = shown.find((test) => !isPassed(test)) ?? shown[0];
+    credit.set(carrier, splitOffPartialCredit([hidden]).credit);
+  }
+  return tests.map((test) => {
+    const more = credit.get(test) ?? [];
+    return more.length > 0 ? { ...test, notes: [...(test.notes ?? []), ...more] } : test;
+  });
 }
 
 /** Takes that sentence out of the notes on `safety`, for a format that can show it above the points that it explains. */

@@ -16,6 +16,7 @@ import { work } from '../../../apps/grader/jobs/worker.ts';
 import { Workers } from '../../../apps/grader/jobs/workers.ts';
 import { statusOf } from '../../../lib/grader/exercise-status.ts';
 import { formats } from '../../../lib/grader/report/formats.ts';
+import { sayPartialCredit } from '../../../lib/grader/report/partial-credit.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import { passingResult } from '../../../lib/grader/report/results.ts';
 import { testsOf } from '../../../lib/grader/score/score.ts';
@@ -123,4 +124,25 @@ test('if the type checker does not finish, the exercise keeps its points, but is
     t.ok(checked.report.tests.every(isPassed));
     t.equal(statusOf(factsOf({ ...checked, text: '', attacks: [] })).kind, kind);
   }
+});
+
+test('a course that hides safety still explains partial credit, in every format', async (t) => {
+  const attacks = [{ name: 'a secret', rule: 'vote', status: 'survived' }];
+  const results = allPassed.map((each) =>
+    each.id === '01-roles/safety'
+      ? { ...each, status: 'failed', attacks, notes: [sayPartialCredit(attacks), 'A secret.'] }
+      : { ...each, share: 0.5, ...(each.id === '01-roles/paper' && { status: 'failed' }) },
+  );
+  const course = { ...(await courseAt(undefined, [roles])), hidden: ['01-roles/safety'] };
+  const report = await reportBy(() => ({ results }), true, { course });
+  const { tests } = JSON.parse(formats.gradescope.write(report));
+  const shown = (name) =>
+    name === 'gradescope'
+      ? JSON.stringify(tests.filter(({ visibility }) => visibility === 'visible'))
+      : formats[name].write(report);
+  for (const name of Object.keys(formats)) {
+    t.match(shown(name), /survives 1 of 1 attacks/, name);
+    t.doesNotMatch(shown(name), /secret/, name);
+  }
+  t.match(JSON.stringify(tests), /secret/, 'the instructor sees the other notes');
 });
