@@ -11,6 +11,7 @@ import { drawEndOfRun } from '../../../lib/stepper/drawing/compact.ts';
 import type { ExerciseView } from '../../../lib/stepper/exercise.ts';
 import { styled } from '../../../lib/terminal/text.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
+import { TraceError } from '../../../lib/trace/trace.ts';
 
 export interface Answer {
   readonly progress: string;
@@ -142,17 +143,23 @@ export function withSample(finding: AnswerBody, { tests }: Report): AnswerBody {
     : finding;
 }
 
+/** A faulty rule can produce a value that no trace may hold. The story is still worth telling. */
+export function parseIfValid(text: string) {
+  try {
+    return parseTrace(text, 'the failing run');
+  } catch (error) {
+    if (error instanceof TraceError) return undefined;
+    throw error;
+  }
+}
+
 /** Draws the cluster as a step leaves it. The screen is drawn after every key, so the drawing is kept. */
 function drawAfter(text: string, step: number): (columns: number) => string[] {
   const byWidth = new Map<number, string[]>();
   const draw = (columns: number) => {
-    try {
-      const trace = parseTrace(text, 'the failing run');
-      return drawEndOfRun({ ...trace, steps: trace.steps.slice(0, step) }, step, columns);
-    } catch {
-      // A node may have a state that a drawing has no place for. The steps tell enough.
-      return [];
-    }
+    const trace = parseIfValid(text);
+    if (!trace) return [];
+    return drawEndOfRun({ ...trace, steps: trace.steps.slice(0, step) }, step, columns);
   };
   return (columns) => {
     const drawn = byWidth.get(columns) ?? draw(columns);

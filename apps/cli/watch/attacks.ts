@@ -11,9 +11,8 @@ import type { Report } from '../../../lib/grader/report/report.ts';
 import { drawEndOfRun } from '../../../lib/stepper/drawing/compact.ts';
 import type { ExerciseView } from '../../../lib/stepper/exercise.ts';
 import { styled } from '../../../lib/terminal/text.ts';
-import { parseTrace } from '../../../lib/trace/format.ts';
-import { TraceError } from '../../../lib/trace/trace.ts';
 import type { AnswerBody } from './answer.ts';
+import { parseIfValid } from './answer.ts';
 
 export const attacksIn = ({ tests }: Report, early: readonly AttackResult[] = []): AttackResult[] =>
   settleAttacks(
@@ -78,14 +77,4 @@ export function aboutAttack(
       await openTrace(trace, run.step, await exercise?.());
     },
   };
-}
-
-/** A faulty rule can produce a value that no trace may hold. The story is still worth telling. */
-function parseIfValid(text: string) {
-  try {
-    return parseTrace(text, 'the lost attack');
-  } catch (error) {
-    if (error instanceof TraceError) return undefined;
-    throw error;
-  }
 }

@@ -1,7 +1,9 @@
 // When `watch` says that an exercise is solved, what it tells instead, and when `--once` exits with 0.
 
 import test from 'tape';
+import { aboutFailure } from '../../../../apps/cli/watch/answer.ts';
 import { answerTo } from '../../../../apps/cli/watch/exercise.ts';
+import { textOf } from '../../../../lib/root.ts';
 import { resultOf } from '../../../lib/grader/made-up.ts';
 
 const chapter = {
@@ -72,5 +74,18 @@ test("a rule's hints say that they are general beside a failure, but not beside 
   const withOwn = attackThat('lost', { problem: { ...problem, hints: ['a', 'b', 'c'] } });
   t.equal(headingWith(withOwn), 'Hint 1 of 3 for vote.');
   t.equal(headingWith(todo), 'Hint 1 of 3 for vote.');
+  t.end();
+});
+
+test('a run that no trace may hold is told without a drawing, but a fault in our drawing is not hidden', (t) => {
+  const problem = { ...about('the failure'), steps: [{ step: 1, says: '', isSuspect: true }] };
+  const drawn = (trace) => aboutFailure(resultOf('03-voting/safety', { problem, trace })).draw(78);
+  const trace = textOf('traces/08-persistence/vote-remembered.trace.jsonl');
+  t.match(drawn(trace)[0], /after step 1/);
+  t.deepEqual(drawn('{}'), []);
+  t.capture(require('../../../../lib/stepper/drawing/compact.ts'), 'drawEndOfRun', () => {
+    throw new Error('ours');
+  });
+  t.throws(() => drawn(trace), /ours/);
   t.end();
 });
