@@ -30,7 +30,7 @@ export interface Facts {
   readonly typeCheckerCrash?: Problem | undefined;
 }
 
-export interface RunFailure {
+interface RunFailure {
   readonly kind:
     | 'earlierFailure'
     | 'lostAttack'

@@ -10,17 +10,13 @@ const byproduct = /\.(class|exe|o|pyc|log|out|err|jsonl)$|(?<!^CMakeLists)\.txt$
 const isSource = (name: string) => /^[^.].*\.\w+$/.test(name) && !byproduct.test(name);
 
 /** True if our own output goes to this file, whatever it is called. */
-function isOutput(file: string): boolean {
-  try {
+const isOutput = (file: string) =>
+  ifPossible(() => {
     const { dev, ino } = statSync(file, { bigint: true });
     return [process.stdout, process.stderr]
       .map(({ fd }) => fstatSync(fd, { bigint: true }))
       .some((output) => output.isFile() && output.dev === dev && output.ino === ino);
-  } catch {
-    // An editor may remove a file for a moment while it saves.
-    return false;
-  }
-}
+  });
 
 /** A file or a folder may vanish at any moment. That is a change like any other, and no error. */
 function ifPossible<T>(act: () => T): T | undefined {

@@ -29,7 +29,7 @@ export const isSameStudent = (row: Whose, { owner, originals, name }: Whose): bo
   (owner !== undefined && row.owner === owner) ||
   (row.originals?.some((each) => originals?.includes(each)) ?? row.name === name);
 
-const originalsOf = (all: readonly Whose[]) =>
+export const originalsOf = (all: readonly Whose[]) =>
   all.flatMap(({ name, originals = [name] }) => originals);
 
 /** What the results say about one student. */
@@ -39,12 +39,12 @@ interface History {
 }
 
 function historyOf(row: StoredRow, earlier: readonly StoredRow[]): History {
-  const { contentHash = '', replaced = [], seenIn = {} } = row;
+  const { contentHash = '', replaced, seenIn = {} } = row;
   const originals = originalsOf(earlier.filter((each) => isSameStudent(each, row)));
   const unnamed = Object.values(seenIn).map((hash) => ({ originals: [], contentHash: hash }));
   return {
     current: { originals, contentHash },
-    replaced: (row.replaced ? replaced : unnamed).filter((old) => old.contentHash !== contentHash),
+    replaced: (replaced ?? unnamed).filter((old) => old.contentHash !== contentHash),
   };
 }
 

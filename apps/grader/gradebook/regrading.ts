@@ -8,7 +8,7 @@ import { hashGrading } from './fingerprints.ts';
 import { go, python, versionIn } from '../submission/toolchains.ts';
 import type { Class } from '../intake/class.ts';
 import type { Hashed, LatestWork } from './latest-work.ts';
-import { findLatestWork, isSameStudent } from './latest-work.ts';
+import { findLatestWork, isSameStudent, originalsOf } from './latest-work.ts';
 import type { ResultsFolder, StoredRow } from './results-folder.ts';
 
 export interface RegradingPlan extends Omit<LatestWork, 'latest'> {
@@ -74,12 +74,11 @@ function withUnusedNames(submissions: readonly Hashed[], others: readonly Stored
 }
 
 function staleError(stale: readonly StoredRow[], out: string): UsageError {
-  const files = stale.flatMap(({ name, originals = [name] }) => originals);
   return new UsageError(
     [
       `${out} has results that are out of date: they are unfinished, or were graded with another course, seed, chapter, flag, or version. ` +
         'Nothing was changed. To grade them again, this download also needs:',
-      ...files.map((file) => `  ${cleanLine(file, Infinity)}`),
+      ...originalsOf(stale).map((file) => `  ${cleanLine(file, Infinity)}`),
       'Copy these into the unzipped download, in place of any with the same name, and repeat this command. ' +
         'Or start over: grade the first download without --continue, and then each folder of late work with it, oldest first. ' +
         'That also drops students who are in none of them.',

@@ -8,7 +8,7 @@ export const formatStep = ({ step, says, isSuspect }: ToldStep): string =>
 /** A step that does not fit is left out whole, because half a value misleads. */
 export function fitSteps(
   steps: readonly ToldStep[],
-  rows = Infinity,
+  rows: number,
   countRows: (step: ToldStep) => number = () => 1,
 ): ToldStep[] {
   let free = rows;
