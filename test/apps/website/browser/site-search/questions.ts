@@ -39,7 +39,7 @@ export const questions: Record<string, RegExp> = {
   'how long should the heartbeat interval be': /timing-requirement|#heartbeat|#how-long-should/,
   'which log is more up to date': /election-restriction|04-.*step-3|#which-node-becomes/,
   'do leases depend on clocks': /09-.*read-by-lease|#lease|synchronized-clocks/,
-  'does raft tolerate byzantine failures': /#byzantine|failure-model/,
+  'does raft tolerate byzantine failures': /#byzantine|failure-model|node-that-lies/,
   'follower is too far behind install snapshot':
     /10-.*#send-a-snapshot|#snapshot$|follower-catch-up/,
   'commit index vs last applied': /04-.*(step-2|#committed)|figure-2.*#state|between-committed-and/,
