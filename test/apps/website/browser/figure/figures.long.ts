@@ -277,10 +277,11 @@ visit(
     await click(live, 'timeout A');
     await page.goto(`${address}chapters/04-replication/exercise.ts.html`);
     await page.locator('.cm-content').waitFor();
+    // The workshop may still be loading its checker, which fails with neither a copy nor a network.
+    await page.context().setOffline(false);
     await page.getByRole('button', { name: 'Lessons' }).click();
     await page.getByRole('button', { name: 'Remove the offline copy' }).click();
     await save.waitFor();
-    await page.context().setOffline(false);
     await page.evaluate(`fetch('${address}index.html').then((response) => response.text())`);
     t.deepEqual(await stored(), [], 'what the open page loads afterward is not stored, either');
   },
@@ -291,9 +292,12 @@ visit(
   { address: 'about:blank', hasOwnPage: true },
   async (t, _, page, { address }) => {
     const scripts = [];
-    page.on('response', (each) => each.url().endsWith('.js') && scripts.push(each.text()));
+    const read = (response) => response.url().endsWith('.js') && scripts.push(response.text());
+    page.on('response', read);
     await page.goto(`${address}chapters/11-membership/index.html`);
     await figuresShown(page);
+    // A script that is still being read when the page closes would be an unhandled rejection.
+    page.off('response', read);
     const code = (await Promise.all(scripts)).join();
     const loaded = chapters.filter(({ scenarios }) =>
       scenarios.every(({ name }) => code.includes(`name:"${name}"`)),

@@ -2,7 +2,7 @@
 
 import { capstoneStarter } from '../../../../../lib/chapter/files.ts';
 import { forgettingTimer, nodeAfter } from '../../../../chapters/capstone/partial.ts';
-import { press, visit, write } from '../in-browser.ts';
+import { press, verdictOf, visit, write } from '../in-browser.ts';
 import { breaksContract } from '../../../../phrases.ts';
 
 const solved = /Solved/;
@@ -41,7 +41,9 @@ visit(
     await write(page, `// @ts-nocheck\n${forgettingTimer(nodeAfter(1))}`);
     await page.getByText('You have reached Elect').waitFor();
     await press(page.locator('aside'), 'Next milestone: Replicate');
-    await page.locator('aside h2', { hasText: 'needs the field log' }).waitFor();
+    // A later verdict would replace the one that is chosen below, so wait for the last.
+    const final = verdictOf(page).filter({ hasNotText: /Checking/ });
+    await final.locator('h2', { hasText: 'needs the field log' }).waitFor();
     t.equal(
       await current.innerText(),
       'Replicate',

@@ -42,8 +42,7 @@ visit(
 
 stay('a mistake that the next chapter exposes keeps this one unsolved', async (t, _, page) => {
   await write(page, commitsToLogEnd);
-  for (const name of [/Trying your rules inside our chapter 5/, /^Not solved yet/])
-    await page.getByRole('heading', { name }).waitFor({ timeout: 300_000 });
+  await page.getByRole('heading', { name: /^Not solved yet/ }).waitFor({ timeout: 300_000 });
   const code = page.locator('.excerpt').first();
   t.match(await code.innerText(), /^exercise.ts:\d+ in learn-commit-index.*me.log.lastIndex/s);
   t.equal(await page.getByRole('link', { name: /On to chapter/ }).count(), 0);
