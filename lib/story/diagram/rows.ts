@@ -1,5 +1,6 @@
 // Puts the steps of a diagram into rows, each with the narrator's words for what happens in it.
 
+import { heartbeatInterval } from '../../cluster/random.ts';
 import { fieldOf, isNo } from '../moment/happened.ts';
 import { momentsOf } from '../moment/moment.ts';
 import { worldsOf } from '../moment/worlds.ts';
@@ -31,13 +32,11 @@ export interface Row {
   readonly silenceMs: number;
 }
 
-/** Our leaders send a heartbeat this often, so a longer time without a step is unusual. */
-const longestPauseMs = 50;
-
+/** While a leader sends heartbeats, no pause between two steps is longer than their interval. */
 function silenceBefore({ header, steps }: Trace, { step, time }: TraceStep): number {
   const ms = Math.round(time - (steps[step - 2]?.time ?? time));
   // A log has line numbers in place of times.
-  return ms > longestPauseMs && !header.log ? ms : 0;
+  return ms > heartbeatInterval && !header.log ? ms : 0;
 }
 
 /** Fewer steps are drawn one by one. */

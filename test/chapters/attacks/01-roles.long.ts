@@ -27,7 +27,6 @@ checkAttacks(chapter, student, [
 test('no screen speaks of terms or guarantees, which this chapter does not have', async (t) => {
   for (const place of chapter.attacks.keys()) {
     const { screen } = await screenAfter(chapter, student, place, { hasOthersRight: true });
-    if (process.env.SHOW_STORIES) console.log(screen.replace(/^/gm, '# '));
     t.match(screen, /after step \d/);
     t.doesNotMatch(screen, /\bterm|undefined|guarantee/i);
   }

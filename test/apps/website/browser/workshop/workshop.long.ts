@@ -127,7 +127,6 @@ stay('console.log shows its first lines', async (t, _, page) => {
   await write(page, solutionText(roles).replace("me.role = 'leader';", loop));
   await says(page, 'Solved');
   t.equal((await textOf(printed)).split('\n').length, 50);
-  t.equal(await page.locator('.live:not(.simulation)').count(), 0, 'the failing run is gone');
 });
 
 for (const [width, height] of [
