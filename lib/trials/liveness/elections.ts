@@ -109,7 +109,7 @@ export const evenSplit: Trial = {
   },
 };
 
-/** Exposes nodes whose terms never converge, such as a candidate that ignores the newer term in a rejection. */
+/** Exposes nodes whose terms never converge, because they don't adopt the newer term in a message (§5.1). */
 export const scatteredTerms: Trial = {
   name: 'scattered-terms',
   title: 'Nodes in different terms elect a leader',

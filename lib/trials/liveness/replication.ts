@@ -30,7 +30,7 @@ export const replicates: Trial = {
   },
 };
 
-/** Exposes a voter that compares logs by length before their last terms, or that misses a newer term when it refuses a candidate. */
+/** Exposes a voter that compares logs by length before their last terms, or that refuses a pre-vote without telling its newer term. */
 export const longerButOlder: Trial = {
   name: 'longer-but-older',
   title: 'A newer log wins over a longer one',

@@ -15,7 +15,7 @@ import type { ShortRun, Trial } from '../trial.ts';
 import { expect, logAt, miss, nodesNamed, others } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** Exposes entries that are acknowledged before they are on disk, or that a restart doesn't restore. */
+/** Exposes a node that never writes its entries to disk, or doesn't read them back when it restarts. */
 export const powerFailure: Trial = {
   name: 'power-failure',
   title: 'Finished commands survive a power failure',

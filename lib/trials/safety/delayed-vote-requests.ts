@@ -1,6 +1,6 @@
 // Exposes a voter that grants a vote or pre-vote at the wrong moment, for example while its log is being repaired, because it
 // doesn't count a rejected AppendEntries as contact with the leader. A rival's delayed requests arrive after each step of an
-// election and a repair. They fire timers early, which would break a lease, so they send no reads.
+// election and a repair. These runs fire timers early, which would break a lease, so they have no reads.
 
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
