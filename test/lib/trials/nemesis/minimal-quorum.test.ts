@@ -91,14 +91,10 @@ test('each mistake that needs too many nodes misses a goal', (t) => {
 
 test('without PreVote, new nodes whose terms are ahead do not keep a change from ending', (t) => {
   const { abilities } = withFeatures(['membership']).rubric;
-  const { problem } = playTrial(
-    stormsWithChanges,
-    textbookNode(['membership'], { changes: 'single' }),
-    41,
-    [],
-    abilities,
-  );
-  t.equal(problem, undefined);
+  const node = textbookNode(['membership'], { changes: 'single' });
+  // In these rare storms, the change never ends unless the administrator crashes a new node that has deposed the leader.
+  for (const seed of [214, 449])
+    t.equal(playTrial(stormsWithChanges, node, seed, [], abilities).problem, undefined);
   t.end();
 });
 
