@@ -93,7 +93,7 @@ export function canWin(
 }
 
 /** The terms of the leaders, and of the messages in flight, that could put something else in the place of an entry. */
-export function rivalTerms(at: Position, entry: Placed): number[] {
+function rivalTerms(at: Position, entry: Placed): number[] {
   const holders = holdersOf(at, entry);
   const isRival = (message: Rpc) => {
     const last = entriesCarried(message).at(-1);

@@ -22,8 +22,8 @@ export const intersectsEveryQuorum = (groups: Configuration, nodes: ReadonlySet<
   groups.every((group) => 2 * countIn(group, nodes) >= group.length);
 
 /**
- * Says how many of the voters are among `nodes`: `of 3 nodes, 1`, or `in the joint configuration, of the nodes A B C, 1, and of A D
- * E, 2`.
+ * Says how many of the voters are among `nodes`: `of 3 nodes, 1`, or
+ * `in the joint configuration, of the nodes A B C, 1, and of A D E, 2`.
  */
 export function sayVoterCount(
   groups: Configuration,

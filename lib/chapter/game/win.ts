@@ -9,7 +9,7 @@ import { logsOf } from '../../story/narrator/changes.ts';
 import type { Attempt } from './attempt.ts';
 import { momentsOfAttempt } from './attempt.ts';
 
-export type WinEvidence = Pick<Contradiction, 'says' | 'marks'>;
+type WinEvidence = Pick<Contradiction, 'says' | 'marks'>;
 
 /** Undefined if the attempt is not won, or if there is nothing to point at. */
 export function findingOf(played: Attempt): WinEvidence | undefined {

@@ -1,7 +1,6 @@
 // Reads what an AppendEntries request says about its sender's log, even if its fields have names of their own.
 
-import { isRecord } from '../../node/canonical.ts';
-import { sameContent } from '../../node/canonical.ts';
+import { isRecord, sameContent } from '../../node/canonical.ts';
 import type { Message, NodeEvent, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import type { Entry } from '../../node/log.ts';

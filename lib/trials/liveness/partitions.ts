@@ -56,10 +56,10 @@ export const deafLeader: Trial = {
 /** Asks the leader to add two nodes. One stays down, so the other remains a learner. Returns that learner. */
 function addStuckLearner(run: Run, leader: NodeId, voters: readonly NodeId[]): NodeId[] {
   restartAll(run);
-  const [heardNodes, ...down] = others(run, ...voters);
+  const [learner, ...down] = others(run, ...voters);
   for (const id of down) run.crash(id);
   run.change(leader, ...run.cluster.nodes);
-  return heardNodes === undefined ? [] : [heardNodes];
+  return learner === undefined ? [] : [learner];
 }
 
 /** Exposes a missing or wrong PreVote, with which a node that rejoins forces a new term on the cluster. */

@@ -16,7 +16,7 @@ import { others } from '../trial.ts';
 /** What happens to the first leader while the messages are delayed. There is one run for each. */
 export const leaderFates = ['stays', 'restarts', 'is deposed'] as const;
 
-export type LeaderFate = (typeof leaderFates)[number];
+type LeaderFate = (typeof leaderFates)[number];
 
 /** The heartbeats that make a leader abort a transfer, because together they exceed an election timeout (thesis §3.10). */
 const heartbeatsToAbortTransfer = 7;

@@ -2,8 +2,8 @@
 
 import { readByAnn, setByAnn } from '../../../chapters/09-clients/scenarios/requests.ts';
 import { deliverNewest, exchange, three } from '../../../lib/chapter/attack-moves.ts';
-import { oldSnapshotsChangeNothing } from '../../../lib/checks/properties/snapshot.ts';
 import {
+  oldSnapshotsChangeNothing,
   snapshotCoversLog,
   snapshotMatchesAppliedState,
   snapshotKeepsLogSuffix,
