@@ -26,7 +26,14 @@ import { variants } from '../test/bugs/variants/variants.ts';
 import { pointsFor } from '../apps/grader/course/points.ts';
 import { root } from '../lib/root.ts';
 import type { Blame, MistakeResult, VariantResult } from './zoo-results.ts';
-import { resultsFile, resultsText, rowOf, summaryOf, zooPageFiles } from './zoo-results.ts';
+import {
+  resultsFile,
+  resultsText,
+  rowOf,
+  storedResults,
+  summaryOf,
+  zooPageFiles,
+} from './zoo-results.ts';
 
 interface Entry {
   readonly chapter: string;
@@ -162,17 +169,30 @@ const placesOf = (entries: readonly (Bug | Variant)[], texts: readonly string[])
   );
 
 async function gradeZoo(texts: readonly string[]): Promise<void> {
-  const results = {
-    mistakes: await inParallel('mistake', placesOf(bugs, texts), rowOf),
-    variants: await inParallel('variant', placesOf(variants, texts), rowOf),
-  };
-  if (results.mistakes.length + results.variants.length === 0)
+  const mistakes = await inParallel('mistake', placesOf(bugs, texts), rowOf);
+  const correct = await inParallel('variant', placesOf(variants, texts), rowOf);
+  if (mistakes.length + correct.length === 0)
     throw new UsageError(`There is no entry like ${texts.join(' ')}.`);
-  if (texts.length > 0) return;
+  // A whole grading reads no old results, so it also repairs a file with merge conflicts.
+  const old = texts.length > 0 ? storedResults() : { mistakes: [], variants: [] };
+  const results = {
+    mistakes: firstResults(bugs, [...mistakes, ...old.mistakes]),
+    variants: firstResults(variants, [...correct, ...old.variants]),
+  };
   for (const [file, text] of zooPageFiles(results).set(resultsFile, resultsText(results)))
     writeWhole(join(root, file), text);
   console.log(`\n${summaryOf(results)}`);
 }
+
+/** The first result of each entry that has one, in the order of the entries. */
+const firstResults = <Result extends MistakeResult | VariantResult>(
+  entries: readonly (Bug | Variant)[],
+  results: readonly Result[],
+): Result[] =>
+  entries.flatMap(
+    ({ chapter, name }) =>
+      results.find((each) => each.chapter === chapter && each.name === name) ?? [],
+  );
 
 async function compareSeeds(texts: readonly string[]): Promise<void> {
   const early = placesOf(bugs, texts).filter((place) => (bugs[place]?.chapter ?? '') < '09');
@@ -193,7 +213,7 @@ export const zoo = command(
 )
   .argument(
     '[entries...]',
-    'grade only those whose name or chapter contains one of these, and write nothing',
+    'grade only those whose name or chapter contains one of these, and keep the other results',
   )
   .option(
     '--seeds',

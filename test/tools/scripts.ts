@@ -13,7 +13,7 @@ import { Client } from '../../apps/database/client.ts';
 import { root, textOf } from '../../lib/root.ts';
 import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
 import { kinds } from '../../tools/generate.ts';
-import { rowOf } from '../../tools/zoo-results.ts';
+import { resultsFile, rowOf } from '../../tools/zoo-results.ts';
 import { quickMistakes, recordOf } from '../bugs/results.ts';
 import { solutionText } from '../apps/cli/solutions.ts';
 import { emptyFolder, releasedFolder } from '../apps/database/folders.ts';
@@ -121,8 +121,13 @@ export const tries: Record<string, (t: Test, copy: string) => Promise<unknown>> 
 
   async zoo(t, copy) {
     const [bug] = quickMistakes;
+    const results = join(copy, resultsFile);
+    const stale = JSON.stringify({ ...recordOf(bug), points: -1 });
+    fs.writeFileSync(results, textOf(resultsFile).replace(JSON.stringify(recordOf(bug)), stale));
+    t.notEqual(fs.readFileSync(results, 'utf8'), textOf(resultsFile));
     const output = await run(t, copy, ['zoo', bug.name, 'as-written-in-01'], /\| 20 of 20 \|/);
     t.ok(output.includes(rowOf(recordOf(bug))), output);
+    t.equal(fs.readFileSync(results, 'utf8'), textOf(resultsFile), 'only that result is replaced');
     t.equal(fs.readFileSync(join(copy, 'docs/zoo.md'), 'utf8'), textOf('docs/zoo.md'));
   },
 
