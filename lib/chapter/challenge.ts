@@ -37,7 +37,10 @@ export interface Challenge extends ClusterOptions {
   readonly setup?: (run: Run) => void;
   readonly powers: Powers;
   readonly goals: readonly Goal[];
-  /** From a nudge to nearly the answer. One with `untilMove` is left out once the player has done as much as that many moves of the solution. */
+  /**
+   * From a nudge to nearly the answer. One with `untilMove` is left out once the player has done as much as that many moves of the solution.
+   * A last hint, with the next move, is added for you.
+   */
   readonly hints: readonly (string | { readonly says: string; readonly untilMove: number })[];
   /** The names of the moves of the best solution that we know. Its length is the par. */
   readonly solution: readonly string[];

@@ -58,6 +58,8 @@ export function isSafeTransition(before: Configuration, next: Configuration): bo
 /**
  * The configurations by which a leader may have counted during a step: the first, the last, and any that it appended in between.
  * If it has already discarded such an entry, its snapshot has the configuration.
+ * So a sole voter that adds a node may commit the joint configuration alone. §6 asks for both majorities, but this is safe,
+ * because no quorum of the old or the joint configuration can do without that voter.
  */
 export function configurationsIn({ state }: NodeStep, before?: NodeStep): Configuration[] {
   const oldState = before?.state ?? state;

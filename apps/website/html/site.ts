@@ -72,6 +72,8 @@ function writePages(folder: string, published?: Publishing): void {
   for (const page of [tour, ...playPages()]) writePage(page);
   writePage(frontPage);
   writePage(recordingPage);
+  // preview.png is a screenshot, for link previews. To take it again, present chapter 5's last figure in a window of 1200×630,
+  // and go to its second turning point.
   for (const file of ['icon.svg', 'preview.png'])
     copy(join(root, 'apps/website/html', file), join(folder, file));
   for (const file of others) {
