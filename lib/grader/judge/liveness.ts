@@ -57,15 +57,23 @@ export function checkLiveness(
     }
     return problem;
   };
-  const withCommands = rubric.abilities.commands ? [leadOnRequest, commitCommand] : [];
-  for (const task of [replaceLeaders, ...withCommands]) {
+  /** Not every protocol does all of it: Paxos has no log, and no leader until it gets a command. */
+  const faultIn = (task: (run: Run) => void): string | undefined => {
     const problem = problemOf(node, task);
-    // Not every protocol does all of it: Paxos has no log, and no leader until it gets a command.
-    if (problem === undefined || problemOf(ours, task) !== undefined) continue;
-    return {
-      says: `It fails all ${attempts} runs of ${nodes.length} nodes that were drawn from the seed. In the last one, ${problem}.`,
-      isTotal: !leading.has(node),
-    };
+    return problem !== undefined && problemOf(ours, task) === undefined ? problem : undefined;
+  };
+  const failure = (problem: string, isTotal: boolean): LivenessFailure => ({
+    says: `It fails all ${attempts} runs of ${nodes.length} nodes that were drawn from the seed. In the last one, ${problem}.`,
+    isTotal,
+  });
+  const { commands } = rubric.abilities;
+  for (const task of [replaceLeaders, ...(commands ? [leadOnRequest, commitCommand] : [])]) {
+    const problem = faultIn(task);
+    if (problem === undefined) continue;
+    if (!leading.has(node)) return failure(problem, true);
+    // A node that sorts its peers, as one with membership does, may know a first election by heart, but never a drawn command.
+    const ignored = commands && task === replaceLeaders ? faultIn(appendCommand) : undefined;
+    return ignored ? failure(ignored, true) : failure(problem, false);
   }
   return undefined;
 }
@@ -102,6 +110,12 @@ function askUntil(run: Run, what: string, shows: (step: Step, command: string) =
 
 const leadOnRequest = (run: Run): void =>
   askUntil(run, 'becomes leader', ({ after }) => after?.role === 'leader');
+
+const appendCommand = (run: Run): void =>
+  askUntil(run, 'appends a command', ({ after }, command) => {
+    const log = after && logOf(after);
+    return log?.entryAt(log.lastIndex)?.command === command;
+  });
 
 const commitCommand = (run: Run): void =>
   askUntil(

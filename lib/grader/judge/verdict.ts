@@ -40,7 +40,7 @@ export const worstFailure = ({ unsafe, missed, departures }: Verdict): Failure |
 export interface LivenessFailure {
   /** What the cluster failed to do, as a sentence. */
   readonly says: string;
-  /** Whether the cluster never elects any leader. */
+  /** Whether the cluster never elects any leader, or neither replaces one nor appends a command. */
   readonly isTotal: boolean;
 }
 

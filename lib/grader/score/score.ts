@@ -39,7 +39,7 @@ const unchecked = `It was not checked to the end, because the nodes send more an
 const nothingReached = 'It reaches no goal, and a node that does nothing breaks nothing.';
 
 const onlyInKnownRuns = ({ says }: LivenessFailure) =>
-  `The runs that are the same for everybody count only if it also elects a leader in others. ${says}`;
+  `The runs that are the same for everybody count only if it also works in others. ${says}`;
 
 /** Why a goal earns no points. Undefined if it passes. */
 export const goalFailureReason = (goal: Trial, { missed, noProgress }: Verdict) =>

@@ -45,6 +45,21 @@ test('an ordinary mistake that slows a cluster down is not taken for stopping', 
   t.end();
 });
 
+test('a first election saves the goals only of a node that also appends a drawn command', (t) => {
+  const assignment = assignmentNamed('04-replication');
+  const { init, step } = assignment.node;
+  const isTotalIfItIgnores = (type) => {
+    const stopping = (state, event) => {
+      const result = step(state, event);
+      return event.type === type || result.state.currentTerm > 1 ? { state, effects: [] } : result;
+    };
+    return checkLiveness({ init, step: stopping }, assignment, 1, 1).isTotal;
+  };
+  t.equal(isTotalIfItIgnores('ClientRequest'), true);
+  t.equal(isTotalIfItIgnores('nothing'), false);
+  t.end();
+});
+
 longTest('no fixed run lists its nodes in the order that the runs for progress have', (t) => {
   for (const chapter of gradedChapters) {
     const orders = planRuns(chapter, 1).map(({ script, seed }) => script.nodes(seed).join(''));
