@@ -11,6 +11,7 @@ import { failingNodes } from './failing-nodes.ts';
 
 const checks = chapters.flatMap(({ rubric }) => rubric.checks);
 const hasHarmRun = (name: string) => harms.some(({ property }) => property.name === name);
+const nameOf = ({ script, seed }) => `${script.name} ${seed}`;
 
 test('every check of every rubric has a node that fails it', (t) => {
   // harm.test.ts plays the runs, and zoo.long.ts plays the witnesses of each mistake.
@@ -26,17 +27,18 @@ test('each listed node fails its check in a run of the grader, and our node does
   for (const [name, [run, { chapter, node }]] of Object.entries(failingNodes)) {
     const assignment = assignmentNamed(chapter)!;
     const { rubric } = assignment;
-    const plans = planRuns(assignment, 1).filter(
-      ({ script, seed }) => `${script.name} ${seed}` === run,
-    );
+    const plans = planRuns(assignment, 1);
     const watching = {
       checks: rubric.checks.filter(({ property }) => property.name === name),
       maxThrows: 1,
     };
-    const fails = [node, assignment.node].map((each) =>
-      plans.some((plan) => play(plan, each, rubric, watching).broken.size > 0),
-    );
-    t.deepEqual(fails, [true, false], name);
+    const firstFailing = (each, among) =>
+      among.find((plan) => play(plan, each, rubric, watching).broken.size > 0);
+    const listed = plans.filter((plan) => nameOf(plan) === run);
+    // If the listed run is wrong, the failure names a right one.
+    const failing = firstFailing(node, listed) ?? firstFailing(node, plans);
+    t.equal(failing && nameOf(failing), run, `the run in which a node fails "${name}"`);
+    t.notOk(firstFailing(assignment.node, listed), name);
   }
   t.end();
 });
