@@ -2,6 +2,10 @@
 
 import { named } from '../../lib/terminal/flags.ts';
 
+/**
+ * Add a new one at the end, and record it, or the judge may blame a correct program for its effects. Released seeds must keep their
+ * runs, so draw no random number (even `r.chance(0)` draws one), start no goroutine, and set no timer unless the fault is on.
+ */
 export const allFaults = [
   'drop',
   'delay',

@@ -1,4 +1,6 @@
 // The rules of Raft that show in messages, what each needs to understand, and what a proof against one is.
+// A rule must never accuse a correct program, and one with threads may handle and send messages in any order. So a rule may rely on
+// only two things: a node made a message before it sent it, and it handled a request between the delivery and the reply.
 
 import { appliesInOrder } from '../../../lib/checks/properties/state-machine.ts';
 import { linearizability } from '../../../lib/checks/properties/client.ts';

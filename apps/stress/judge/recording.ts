@@ -8,7 +8,10 @@ import { jsonIn, UnusableLog } from '../../../lib/lines.ts';
 
 export const recordingFormat = 'raft-notebook-stress';
 
-/** Version 2 added the reports of what a node applies, and how a lab has crashed. Version 3 added groups, and a lab's lines. */
+/**
+ * Version 2 added the reports of what a node applies, and how a lab has crashed. Version 3 added groups, and a lab's lines.
+ * Raise it for a new event, which an older release can't read, and let `headerOf` accept the old one.
+ */
 export const recordingVersion = 3;
 
 export type Body = Readonly<Record<string, unknown>>;
