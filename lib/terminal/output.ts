@@ -24,7 +24,13 @@ const kinds = {
     // An autograder may first write a result of its own, in case the grading never ends.
     /^\s*\{\s*(\}\s*$|"(score|output|status)"\s*:|"version"\s*:\s*\d,\s*"status"|"tests"\s*:\s*\[\s*[{\]])/,
   ],
-  summary: [/^\uFEFF?submission,points,out of,/],
+  // A spreadsheet may have saved it since, without quotes or with another separator.
+  gradebook: [
+    /^\W*submission\W+points\W+out of\W/,
+    /^\W*Student\W+ID\W+Section\W+Raft notebook\b/,
+    /^\W*Identifier\W+Full name\W+Grade\W+Maximum Grade\W/,
+    /^PK[^]{0,500}_feedback\.html/,
+  ],
   trace: [/^\{"format":"raft-notebook-trace"/],
   story: [marked('story'), unmarked.story],
   worksheet: [marked('worksheet')],
@@ -45,12 +51,20 @@ export function mustBeReplaceable(
     .some((input) => input?.ino === found.ino && input.dev === found.dev);
   if (isInput)
     throw new UsageError(`${quoted(file)} is an input of this command. Write somewhere else.`);
-  if (!found.isFile()) return;
-  const text = found.size > maxBytes ? undefined : readFileSync(file, 'utf8');
-  if (text?.trim() === '' || kinds[kind].some((start) => start.test(text ?? ''))) return;
+  if (!found.isFile() || isOfKind(file, kind) || textIn(file)?.trim() === '') return;
   throw new UsageError(
     `${quoted(file)} exists, and is not a ${kind} that this command wrote. Write somewhere else, or delete it first.`,
   );
+}
+
+export function isOfKind(file: string, kind: keyof typeof kinds): boolean {
+  const text = textIn(file) ?? '';
+  return kinds[kind].some((pattern) => pattern.test(text));
+}
+
+function textIn(file: string): string | undefined {
+  const found = statOf(file);
+  return found?.isFile() && found.size <= maxBytes ? readFileSync(file, 'utf8') : undefined;
 }
 
 /** No string can be much longer. */

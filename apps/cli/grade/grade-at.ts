@@ -33,7 +33,7 @@ import { NotRun } from '../../grader/submission/process-limits.ts';
 import type { Outcome } from '../../grader/gradebook/grade-all.ts';
 import { gradeAll } from '../../grader/gradebook/grade-all.ts';
 import { courseAt, fileIn, settingsFile } from '../../grader/course/course.ts';
-import { classAt } from '../../grader/intake/class.ts';
+import { withDownloads } from '../../grader/gradebook/downloads.ts';
 import { Refused } from '../../grader/intake/items.ts';
 import type { ProgramFlags } from '../../grader/submission/programs.ts';
 import { commandsFrom, programAt } from '../../grader/submission/programs.ts';
@@ -61,13 +61,13 @@ export type TypedFlags = Omit<Flags, 'features'> & { readonly features?: string 
 
 /** It stops its threads afterward, unless they are `borrowed`. */
 export async function gradeAsTyped(
-  [first, second]: readonly (string | undefined)[],
+  words: readonly string[],
   { features, ...others }: TypedFlags,
   borrowed?: Workers,
 ): Promise<Outcome> {
   const flags = { ...others, ...(features !== undefined && { features: featuresFrom(features) }) };
   const own = new Workers();
-  return gradeAt(choiceOf(first, second, flags), flags, borrowed ?? own).finally(() => own.stop());
+  return gradeAt(choiceOf(words, flags), flags, borrowed ?? own).finally(() => own.stop());
 }
 
 async function gradeAt(choice: Choice, flags: Flags, workers: Workers): Promise<Outcome> {
@@ -88,21 +88,15 @@ async function gradeAt(choice: Choice, flags: Flags, workers: Workers): Promise<
     if (runs !== undefined) throw new UsageError('--runs cannot be used with --all.');
     const course = await courseFor(flags, asked.chapters.length > 0 ? asked.chapters : chapters);
     const folder = out ?? inProject('graded');
-    mustBeReplaceable(folder, 'result', [path]);
+    const paths = [path, ...choice.laterPaths];
+    mustBeReplaceable(folder, 'result', paths);
     const results = new ResultsFolder(folder, format);
     const isContinued = flags.continue ?? false;
     const classmates = results.earlierRows.flatMap(({ originals = [] }) => originals);
-    const all = await classAt(path, folder, isContinued ? classmates : []);
-    return gradeAll(all, {
-      asked,
-      commands,
-      course,
-      format,
-      results,
-      skipTypes,
-      isContinued,
-      workers,
-    }).finally(all.close);
+    const batch = { asked, commands, course, format, results, skipTypes, isContinued, workers };
+    return withDownloads(paths, folder, isContinued ? classmates : [], (downloads) =>
+      gradeAll(downloads, batch),
+    );
   }
   const runsFolder = runs ?? usualRuns(flags);
   mustLoseNothing(out, runsFolder, path);

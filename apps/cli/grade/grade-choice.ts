@@ -22,6 +22,8 @@ interface Flags {
 
 export interface Choice {
   readonly path: string | undefined;
+  /** With `--all`, the downloads that follow the one at `path`. */
+  readonly laterPaths: readonly string[];
   readonly asked: Asked;
   /** Whether it is the capstone in the project's own folder. Only there do Python and Go run without being allowed to. */
   readonly isOwn: boolean;
@@ -40,26 +42,32 @@ const isInOwnFolder = (path: string) =>
   [resolve(path), dirname(resolve(path))].includes(resolve(inProject(capstone)));
 
 /** Throws UsageError if a name is unknown, or the words don't go together. */
-export function choiceOf(
-  first: string | undefined,
-  second: string | undefined,
-  flags: Flags,
-): Choice {
+export function choiceOf(words: readonly string[], flags: Flags): Choice {
+  const [first, ...laterPaths] = words;
+  const isAboutCapstone = first !== undefined && (isCapstone(first) || milestoneMeantBy(first));
+  const second = isAboutCapstone ? laterPaths.shift() : undefined;
   const { chapter: names = [], all } = flags;
+  if (laterPaths.length > 0 && !all)
+    throw new UsageError(
+      'Too many arguments. Name one submission, or the downloads of a class with --all.',
+    );
   const choice = (path: string | undefined, more: readonly string[], isForAuthor = false) => {
     const asked = askedBy([...names, ...more], flags, first === capstone);
     const isOwn = path === undefined || (isForAuthor && isInOwnFolder(path));
-    return { path, asked, isForAuthor, isOwn: isOwn && asked.isCapstone === true && !all };
+    return {
+      path,
+      laterPaths,
+      asked,
+      isForAuthor,
+      isOwn: isOwn && asked.isCapstone === true && !all,
+    };
   };
   if (first === undefined) return choice(undefined, []);
   if (second !== undefined) {
-    if (!isCapstone(first) && !milestoneMeantBy(first))
-      throw new UsageError(
-        'Too many arguments. Name one submission, or a folder of them with --all.',
-      );
     const { path, milestone } = afterCapstone(second);
     return choice(path, [first, ...(milestone ? [milestone.name] : [])], true);
   }
+  if (laterPaths.length > 0) return choice(first, []);
   const isWord = !existsSync(first) || (first === capstone && !isOtherFolder(first));
   // With a chapter, `capstone` is a folder like any other.
   if (first === capstone && isWord && !all && names.every(milestoneMeantBy))

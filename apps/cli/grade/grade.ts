@@ -21,7 +21,10 @@ export const gradeCommand = (tell: (outcome: Outcome) => void, borrowed?: Worker
       '[path]',
       'a chapter of your own, capstone, an exercise, a folder, a zip file, or with --all a folder or zip file of submissions; without it, all of your own',
     )
-    .argument('[what]', 'after capstone: the file to grade, or one milestone')
+    .argument(
+      '[more...]',
+      'with --all: later downloads, oldest first; after capstone: the file to grade, or one milestone',
+    )
     .option(
       '--chapter <chapter>',
       `grade only this chapter, the capstone, or this milestone of it (${milestoneNames.join(', ')}); may be repeated`,
@@ -42,17 +45,17 @@ export const gradeCommand = (tell: (outcome: Outcome) => void, borrowed?: Worker
     )
     .option('--out <file>', 'write the result there; with --all, a folder for all results')
     .option('--runs <folder>', 'write failing runs there instead of beside the result')
-    .option('--all', 'grade every submission in the folder')
+    .option('--all', 'grade a class; for each student, the last download with work counts')
     .option(
       '--continue',
-      'with --all, add these submissions to the class, and keep the results that are up to date',
+      'with --all, reuse the results that are up to date, and keep students who are in no download',
     )
     .option('--seed <number>', 'repeat a grading with the number in its result', seedFrom)
     .option('--skip-types', 'do not type-check')
-    .action(async (first: string | undefined, second: string | undefined, flags: TypedFlags) => {
+    .action(async (first: string | undefined, more: string[], flags: TypedFlags) => {
       if (!borrowed) (await import('../../grader/jobs/workers.ts')).startThreadEarly();
       const { gradeAsTyped } = await import('./grade-at.ts');
-      tell(await gradeAsTyped([first, second], flags, borrowed));
+      tell(await gradeAsTyped(first === undefined ? [] : [first, ...more], flags, borrowed));
     });
 
 export const command = gradeCommand(({ text, ok, isIncomplete }) => {

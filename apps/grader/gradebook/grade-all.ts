@@ -5,9 +5,11 @@ import { join, relative } from 'node:path';
 import { gradeHandedIn } from '../capstone.ts';
 import { NotRun } from '../submission/process-limits.ts';
 import { inClass, notesOn } from './review-flags.ts';
+import { chooseColumn } from './canvas-column.ts';
+import type { Download } from './downloads.ts';
 import type { GradingSettings } from './fingerprints.ts';
 import { changesBetween, sayChanges } from './grade-changes.ts';
-import type { Class, HandedIn } from '../intake/class.ts';
+import type { HandedIn } from '../intake/class.ts';
 import { byName, NoWork, Refused } from '../intake/items.ts';
 import type { Hashed } from './latest-work.ts';
 import { programIn } from '../submission/programs.ts';
@@ -40,27 +42,30 @@ export interface Batch extends GradingSettings {
 /** How often the rows are saved, and how often a log gets a line of progress. */
 const everyMs = { save: 1000, log: 10_000 };
 
-export async function gradeAll(download: Class, batch: Batch): Promise<Outcome> {
+export async function gradeAll(downloads: readonly Download[], batch: Batch): Promise<Outcome> {
   const { results, course, isContinued } = batch;
-  const plan = await planRegrading(download, results, batch, isContinued);
+  const plan = await planRegrading(downloads, results, batch, isContinued);
   results.mustLoseNothing(plan.toGrade.map(({ name }) => name));
   results.beginGrading();
   const stored = await updateResults(plan, batch);
+  const column = chooseColumn(results.finishedRows, stored);
+  results.saveRows(stored.map((row) => ({ ...row, column })));
   const changes = changesBetween(results.finishedRows, stored);
   const previous = changes.some(({ isOtherGrade }) => isOtherGrade) && results.keepSummary();
   const lines = withWhoseItIs(stored);
-  const toUpload = await results.replaceGradebooks(lines);
+  const toUpload = await results.replaceGradebooks(lines, column);
   results.finishGrading();
   const rows = lines.map(([, row]) => row);
-  const leftOut = [...download.leftOut, ...plan.superseded];
+  const leftOut = [...new Set(downloads.flatMap((each) => each.leftOut)), ...plan.superseded];
   const text = [
-    tableOf(rows, leftOut, [...course.warnings, ...plan.withoutWork]),
+    tableOf(rows, leftOut, [...course.warnings, ...plan.doubts]),
     isContinued || results.earlierRows.length > 0 ? sayCounts(plan) : '',
     results.finishedRows.length > 0 ? sayChanges(changes) : '',
     previous ? `The previous summary is now ${previous}.\n` : '',
     plan.removed.length > 0
-      ? 'To get back those who were removed, grade their submissions with --continue.\n'
+      ? 'To get back those who were removed, name their downloads, too, oldest first.\n'
       : '',
+    results.sayKept(),
     toUpload,
   ];
   return {
@@ -97,9 +102,7 @@ async function updateResults(plan: RegradingPlan, batch: Batch): Promise<StoredR
   });
   for (const row of obsolete) if (!sharesFiles(row)) results.removeResult(row.name);
   const inDownload = ({ name, originals }: StoredRow) => ({ name: originals?.[0] ?? name });
-  const sorted = [...rows.values()].sort((a, b) => byName(inDownload(a), inDownload(b)));
-  results.saveRows(sorted);
-  return sorted;
+  return [...rows.values()].sort((a, b) => byName(inDownload(a), inDownload(b)));
 }
 
 async function withProgress(
@@ -125,7 +128,7 @@ async function withProgress(
 }
 
 const withoutWork =
-  'If that is all, enter 0 in your gradebook by hand. If you get the work, put it into the unzipped download in place of this, under the same name but for the ending, and grade that folder with --continue.';
+  'If that is all, enter 0 on your platform. If you get the work, save it in a new folder, under the same name but for the ending, and name that folder as the last download.';
 
 async function rowFor(handedIn: HandedIn, batch: Batch, seed: number): Promise<StoredRow> {
   const { asked, commands, course, results, skipTypes, workers } = batch;
@@ -187,12 +190,12 @@ function withWhoseItIs(rows: readonly StoredRow[]): GradebookEntry[] {
       ...(row.notes ?? []),
       ...(count > 1
         ? [
-            `This student has ${count} submissions. Enter the points of the one that counts by hand.`,
+            `This student has ${count} submissions. Enter the points of the one that counts on your platform.`,
           ]
         : []),
       ...(ids
         ? [
-            `Its name is ambiguous: the ID in Canvas may be ${ids}. Look up whose it is, and enter the points by hand.`,
+            `Its name is ambiguous: the ID in Canvas may be ${ids}. Look up whose it is, and enter the points in Canvas.`,
           ]
         : []),
     ];

@@ -1,7 +1,7 @@
 // Compares a class's rows with those of the grading before, and says whose grade has changed, and why.
 
 import { cleanLine } from '../../../lib/grader/report/clean.ts';
-import { isSameStudent } from './latest-work.ts';
+import { isSameStudent } from './work-history.ts';
 import type { StoredRow } from './results-folder.ts';
 
 /** In the order in which they are listed. */
@@ -39,7 +39,7 @@ export function changesBetween(
     line: `${nameOf(old)}: ${gradeOf(old)} → removed, because ${
       after.some((row) => isSameStudent(old, row))
         ? 'other work of theirs has replaced it'
-        : 'this download has nothing of theirs'
+        : 'no download has anything of theirs'
     }`,
   }));
   return [
@@ -54,7 +54,7 @@ const gradeOf = ({ points, maxPoints }: StoredRow, showsMaximum = false): string
 function changeOf(name: string, old: StoredRow | undefined, row: StoredRow): Change | undefined {
   // Releases before 0.8.0 stored no hash of the work.
   const isNewWork = !old || (old.contentHash ?? row.contentHash) !== row.contentHash;
-  const work = isNewWork ? `. New work: ${row.originals?.join(', ')}` : '';
+  const work = isNewWork ? `. Now graded: ${row.originals?.join(', ')}` : '';
   const showsMaximum = Boolean(old?.maxPoints && row.maxPoints && old.maxPoints !== row.maxPoints);
   const from = old ? gradeOf(old, showsMaximum) : 'no grade';
   const to = gradeOf(row, showsMaximum);

@@ -1,15 +1,24 @@
-// Finds the submissions in a download that count: not work that has been replaced, and not a hand-in without work that would replace some.
+// Finds the work that counts for each student: that of the last download in which they have any.
 
 import { cleanLine } from '../../../lib/grader/report/clean.ts';
 import { list } from '../../../lib/trace/words.ts';
 import { NotRun } from '../submission/process-limits.ts';
+import type { Download } from './downloads.ts';
 import type { GradingSettings } from './fingerprints.ts';
 import { hashContent } from './fingerprints.ts';
-import type { Class, HandedIn } from '../intake/class.ts';
+import type { HandedIn } from '../intake/class.ts';
 import { contentsOf, otherArchive } from '../intake/contents.ts';
 import { NoWork, Refused } from '../intake/items.ts';
 import type { StoredRow, Work } from './results-folder.ts';
 import { submissionIn } from '../submission/submissions.ts';
+import {
+  historyOf,
+  isSameStudent,
+  originalsOf,
+  sayReplaced,
+  withoutReplacedFiles,
+  workBefore,
+} from './work-history.ts';
 
 /** A submission at hand, with what its row will say about its content. */
 export type Hashed = HandedIn & Required<Pick<StoredRow, 'contentHash' | 'replaced'>>;
@@ -18,119 +27,119 @@ export interface LatestWork {
   readonly latest: readonly Hashed[];
   /** A line for each piece of work that is left out because it has been replaced. */
   readonly superseded: readonly string[];
-  /** A line for each hand-in that is left out because it has no work, while its student has some. */
-  readonly withoutWork: readonly string[];
+  /** A line for each choice that the teacher should check. */
+  readonly doubts: readonly string[];
 }
 
-type Whose = Pick<StoredRow, 'name' | 'originals' | 'owner'>;
-
-/** The rows of earlier releases have no owner, and the oldest have only a name. */
-export const isSameStudent = (row: Whose, { owner, originals, name }: Whose): boolean =>
-  (owner !== undefined && row.owner === owner) ||
-  (row.originals?.some((each) => originals?.includes(each)) ?? row.name === name);
-
-export const originalsOf = (all: readonly Whose[]) =>
-  all.flatMap(({ name, originals = [name] }) => originals);
-
-/** What the results say about one student. */
-interface History {
-  readonly current: Work;
-  readonly replaced: readonly Work[];
+/** All that one student has in one download. */
+interface HandIn {
+  readonly path: string;
+  readonly submissions: readonly HandedIn[];
 }
 
-function historyOf(row: StoredRow, earlier: readonly StoredRow[]): History {
-  const { contentHash = '', replaced, seenIn = {} } = row;
-  const originals = originalsOf(earlier.filter((each) => isSameStudent(each, row)));
-  const unnamed = Object.values(seenIn).map((hash) => ({ originals: [], contentHash: hash }));
-  return {
-    current: { originals, contentHash },
-    replaced: (replaced ?? unnamed).filter((old) => old.contentHash !== contentHash),
-  };
-}
-
+/** `downloads` are oldest first. One download states no order, so then the history in the `earlier` rows says which work is old. */
 export async function findLatestWork(
-  download: Class,
+  downloads: readonly Download[],
   earlier: readonly StoredRow[],
   settings: GradingSettings,
 ): Promise<LatestWork> {
-  const { handedIn, superseded } = await withoutReplacedFiles(download, earlier);
+  const single = downloads.length === 1 ? downloads[0] : undefined;
+  const filtered = single && { ...single, ...(await withoutReplacedFiles(single, earlier)) };
+  const superseded = filtered?.superseded ?? [];
   const latest: Hashed[] = [];
-  const withoutWork: string[] = [];
-  for (const all of byOwner(handedIn)) {
+  const doubts: string[] = [];
+  for (const handIns of byStudent(filtered ? [filtered] : downloads)) {
+    const all = handIns.flatMap(({ submissions }) => submissions);
     const row = earlier.find((other) => all.some((each) => isSameStudent(other, each)));
     const history = row && historyOf(row, earlier);
-    let own = all;
-    let contentHash = await hashContent(own);
-    const isSame = (work: Work | undefined) => work?.contentHash === contentHash;
-    const gradedFiles =
-      row && hasWork(row) && !isSame(history?.current) ? history?.current.originals : undefined;
-    if (gradedFiles || all.length > 1) {
-      const reasons = await Promise.all(all.map((each) => whyNoWork(each, settings)));
-      const withWork = all.filter((_, index) => reasons[index] === undefined);
-      const counting = withWork.length > 0 ? originalsOf(withWork) : gradedFiles;
-      if (counting && withWork.length < all.length) {
-        for (const why of reasons)
-          if (why !== undefined)
-            withoutWork.push(`${why} It does not replace the work in ${list(counting)}.`);
-        own = withWork;
-        contentHash = await hashContent(own);
-      }
-    }
-    if (history?.replaced.some(isSame)) {
-      superseded.push(sayReplaced(originalsOf(own), history.current));
+    const graded = row && hasWork(row) ? history?.current : undefined;
+    const { counting, older, warnings } = await chooseHandIn(handIns, graded, settings);
+    doubts.push(...warnings);
+    if (!counting) continue;
+    const { contentHash, originals } = await workOf(counting);
+    if (single && history?.replaced.some((work) => work.contentHash === contentHash)) {
+      superseded.push(sayReplaced(originals, history.current));
       continue;
     }
-    const replaced = history
-      ? [...history.replaced, history.current].filter((work) => !isSame(work))
-      : [];
-    for (const each of own) {
-      // A folder that is copied out of Gradescope's export no longer says whose it is.
-      const { student, owner = each.owner } = !each.student && row?.student ? row : each;
+    const replaced = history ? workBefore(contentHash, history) : [];
+    for (const handIn of older) {
+      const work = await workOf(handIn);
+      if (work.contentHash === contentHash) continue;
+      if (!replaced.some((known) => known.contentHash === work.contentHash)) replaced.push(work);
+      superseded.push(`${sayHandIn(handIn)}: replaced by ${sayHandIn(counting)}`);
+      if (lastAttachmentOf(handIn) > lastAttachmentOf(counting))
+        doubts.push(
+          `${sayHandIn(counting)} counts, but ${sayHandIn(handIn)} has a higher attachment ID in Canvas. Are the downloads named oldest first?`,
+        );
+    }
+    // A folder that is copied out of Gradescope's export no longer says whose it is.
+    const known = [...all, row].find((each) => each?.student);
+    for (const each of counting.submissions) {
+      const { student, owner = each.owner } = each.student ? each : (known ?? each);
       latest.push({ ...each, student, owner, contentHash, replaced });
     }
   }
-  return { latest, superseded, withoutWork };
+  return { latest, superseded, doubts };
 }
 
-function byOwner(handedIn: readonly HandedIn[]): HandedIn[][] {
-  const groups = new Map<string, HandedIn[]>();
-  for (const each of handedIn) groups.set(each.owner, [...(groups.get(each.owner) ?? []), each]);
-  return [...groups.values()];
-}
-
-/**
- * In a folder into which several downloads were copied, a student's old and new files look like a single submission, or like two.
- * So the old ones are taken out before the files are put together.
- */
-async function withoutReplacedFiles(download: Class, earlier: readonly StoredRow[]) {
-  const remaining = new Set(originalsOf(download.handedIn));
-  const isHere = async ({ originals, contentHash }: Work) =>
-    originals.length > 0 &&
-    originals.every((name) => remaining.has(name)) &&
-    (await hashContent(await download.only(originals))) === contentHash;
-  const superseded: string[] = [];
-  for (const row of earlier.filter(({ replaced }) => replaced?.length)) {
-    const { current, replaced } = historyOf(row, earlier);
-    const found = new Set<string>();
-    for (const work of replaced)
-      if (await isHere(work)) for (const name of work.originals) found.add(name);
-    if (found.size === 0) continue;
-    const isOld = (name: string) => found.has(name);
-    // An old file that comes with one that we don't know is part of new work.
-    const old = (await isHere(current))
-      ? [...found].filter((name) => !current.originals.includes(name))
-      : originalsOf(download.handedIn.filter(({ originals }) => originals.every(isOld)));
-    for (const name of old) remaining.delete(name);
-    if (old.length > 0) superseded.push(sayReplaced(old, current));
+/** Each student's hand-ins, oldest first. */
+function byStudent(downloads: readonly Download[]): HandIn[][] {
+  const students: HandIn[][] = [];
+  for (const { path, handedIn } of downloads) {
+    const known = [...students];
+    const byOwner = new Map<string, HandedIn[]>();
+    for (const each of handedIn)
+      byOwner.set(each.owner, [...(byOwner.get(each.owner) ?? []), each]);
+    for (const submissions of byOwner.values()) {
+      const isTheirs = (other: HandedIn) => submissions.some((each) => isSameStudent(other, each));
+      const own = known.find((handIns) => handIns.some((old) => old.submissions.some(isTheirs)));
+      if (own) own.push({ path, submissions });
+      else students.push([{ path, submissions }]);
+    }
   }
-  const handedIn = superseded.length > 0 ? await download.only([...remaining]) : download.handedIn;
-  return { handedIn, superseded };
+  return students;
 }
 
-function sayReplaced(old: readonly string[], { originals }: Work): string {
-  const by = originals.some((name) => old.includes(name)) ? 'another version' : list(originals);
-  return `${list(old)}: it was graded before, and then replaced by ${by}. To count it again, add an empty line to its code.`;
+/** The last hand-in with work counts. If none has any, the work that was `graded` stays, and without that, the last hand-in gets a row. */
+async function chooseHandIn(
+  handIns: readonly HandIn[],
+  graded: Work | undefined,
+  settings: GradingSettings,
+): Promise<{ counting: HandIn | undefined; older: readonly HandIn[]; warnings: string[] }> {
+  const last = handIns.at(-1);
+  const lastCounts = { counting: last, older: handIns.slice(0, -1), warnings: [] };
+  const other = graded && last && (await workOf(last)).contentHash !== graded.contentHash && graded;
+  // Looking for work unpacks archives, so it is skipped where there is nothing to choose from.
+  if (!other && handIns.length === 1 && last?.submissions.length === 1) return lastCounts;
+  const reasons = new Set<string>();
+  const warningsFor = (originals: readonly string[]) =>
+    [...reasons].map((why) => `${why} It does not replace the work in ${list(originals)}.`);
+  for (const [index, { path, submissions: all }] of [...handIns.entries()].reverse()) {
+    const submissions: HandedIn[] = [];
+    for (const each of all) {
+      const why = await whyNoWork(each, settings);
+      if (why === undefined) submissions.push(each);
+      else reasons.add(why);
+    }
+    if (submissions.length === 0) continue;
+    const warnings = warningsFor(originalsOf(submissions));
+    return { counting: { path, submissions }, older: handIns.slice(0, index), warnings };
+  }
+  return other
+    ? { counting: undefined, older: [], warnings: warningsFor(other.originals) }
+    : lastCounts;
 }
+
+const workOf = async ({ submissions }: HandIn): Promise<Work> => ({
+  originals: originalsOf(submissions),
+  contentHash: await hashContent(submissions),
+});
+
+const sayHandIn = ({ path, submissions }: HandIn) => `${list(originalsOf(submissions))} in ${path}`;
+
+/** Canvas counts its attachments upward. NaN for a hand-in that has none. */
+const lastAttachmentOf = ({ submissions }: HandIn) =>
+  Math.max(...submissions.map(({ student }) => Number(student?.attachment)));
 
 /** A row that is unfinished, or that waits for another attempt, may still get points. */
 const hasWork = ({ points, needsRetry, contentHash, gradingHash }: StoredRow): boolean =>

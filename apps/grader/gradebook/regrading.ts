@@ -1,4 +1,4 @@
-// Compares a download with the results that a class already has, and decides which to keep, to grade, and to remove.
+// Compares the downloads with the results that a class already has, and decides which to keep, to grade, and to remove.
 
 import { randomInt } from 'node:crypto';
 import { cleanLine } from '../../../lib/grader/report/clean.ts';
@@ -6,9 +6,10 @@ import { UsageError } from '../../../lib/terminal/flags.ts';
 import type { GradingSettings } from './fingerprints.ts';
 import { hashGrading } from './fingerprints.ts';
 import { go, python, versionIn } from '../submission/toolchains.ts';
-import type { Class } from '../intake/class.ts';
+import type { Download } from './downloads.ts';
 import type { Hashed, LatestWork } from './latest-work.ts';
-import { findLatestWork, isSameStudent, originalsOf } from './latest-work.ts';
+import { findLatestWork } from './latest-work.ts';
+import { isSameStudent, originalsOf } from './work-history.ts';
 import type { ResultsFolder, StoredRow } from './results-folder.ts';
 
 export interface RegradingPlan extends Omit<LatestWork, 'latest'> {
@@ -22,13 +23,13 @@ export interface RegradingPlan extends Omit<LatestWork, 'latest'> {
 
 /** Changes nothing. Throws UsageError if a result is out of date, and can be neither graded again nor removed. */
 export async function planRegrading(
-  download: Class,
+  downloads: readonly Download[],
   results: ResultsFolder,
   settings: GradingSettings,
   isContinued: boolean,
 ): Promise<RegradingPlan> {
   const earlier = isContinued ? withoutLeftovers(results.earlierRows) : [];
-  const { latest, ...setAside } = await findLatestWork(download, earlier, settings);
+  const { latest, ...setAside } = await findLatestWork(downloads, earlier, settings);
   const isAbsent = (row: StoredRow) => !latest.some((each) => isSameStudent(row, each));
   const absent = earlier.filter(isAbsent);
   const seed = settings.course.seed ?? (absent[0] ?? earlier[0])?.seed ?? randomInt(1_000_000);
@@ -77,11 +78,9 @@ function staleError(stale: readonly StoredRow[], out: string): UsageError {
   return new UsageError(
     [
       `${out} has results that are out of date: they are unfinished, or were graded with another course, seed, chapter, flag, or version. ` +
-        'Nothing was changed. To grade them again, this download also needs:',
+        'Nothing was changed. To grade them again, this command needs the downloads with:',
       ...originalsOf(stale).map((file) => `  ${cleanLine(file, Infinity)}`),
-      'Copy these into the unzipped download, in place of any with the same name, and repeat this command. ' +
-        'Or start over: grade the first download without --continue, and then each folder of late work with it, oldest first. ' +
-        'That also drops students who are in none of them.',
+      'Name all downloads, oldest first, as in `grade on-time.zip late --all`. To drop this work instead, leave out --continue.',
     ].join('\n'),
   );
 }

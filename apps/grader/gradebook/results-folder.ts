@@ -1,19 +1,20 @@
 // The folder with a class's results: each student's files, the gradebooks, and the rows from which a grading can be continued.
 
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import type { FormatName } from '../../../lib/grader/report/formats.ts';
 import { formats } from '../../../lib/grader/report/formats.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
 import { isRecord } from '../../../lib/node/canonical.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { readJson } from '../../../lib/terminal/json-file.ts';
-import { mustBeReplaceable } from '../../../lib/terminal/output.ts';
+import { isOfKind, mustBeReplaceable } from '../../../lib/terminal/output.ts';
 import { writeWhole } from '../../../lib/trace/files.ts';
 import type { HandedIn } from '../intake/class.ts';
 import type { GradebookEntry, Row } from './summary.ts';
 import { csvOf } from './summary.ts';
-import { uploadsIn, writeUploads } from './uploads.ts';
+import { prepareUploads, uploadsIn } from './uploads.ts';
+import { entriesIn, filesBelow, moveAside, WrittenFiles } from './written-files.ts';
 
 /** All that one student has in a download. */
 export interface Work {
@@ -34,6 +35,8 @@ export interface StoredRow extends Row, Partial<Pick<HandedIn, 'originals' | 'ow
   readonly toolVersion?: string;
   /** Whether it has no result through no fault of the student, so that another attempt may succeed. */
   readonly needsRetry?: true;
+  /** The title under which Canvas got its points. */
+  readonly column?: string;
 }
 
 export class ResultsFolder {
@@ -43,6 +46,7 @@ export class ResultsFolder {
   /** As the last finished grading left them. They differ from `earlierRows` after an interruption. */
   readonly finishedRows: readonly StoredRow[];
   readonly #formats;
+  readonly #files;
   readonly #rowsFile;
   /** Exists only while a grading is unfinished. */
   readonly #finishedRowsFile;
@@ -51,6 +55,7 @@ export class ResultsFolder {
   constructor(path: string, format: FormatName) {
     this.path = path;
     this.#formats = [...new Set([formats[format], formats.html])];
+    this.#files = new WrittenFiles(path);
     // No result can have this name, because no submission's name begins with a dot.
     this.#rowsFile = join(path, '.rows.json');
     this.#finishedRowsFile = join(path, '.finished-rows.json');
@@ -63,9 +68,9 @@ export class ResultsFolder {
     const known = new Set(this.earlierRows.map(({ name }) => name));
     for (const name of names.filter((each) => !known.has(each)))
       for (const file of this.#pagesOf(name)) mustBeReplaceable(file, 'result');
-    // In a folder that has had a grading, these are ours, even if a spreadsheet has saved them since.
+    // In a folder that has had a grading, a gradebook that is not ours is kept instead.
     if (!existsSync(this.#rowsFile))
-      for (const file of this.#gradebooks()) mustBeReplaceable(file, 'summary');
+      for (const file of this.#gradebooks()) mustBeReplaceable(file, 'gradebook');
   }
 
   hasResult(name: string): boolean {
@@ -76,6 +81,15 @@ export class ResultsFolder {
   beginGrading(): void {
     mkdirSync(this.path, { recursive: true });
     writeWhole(this.#finishedRowsFile, `${JSON.stringify(this.finishedRows)}\n`);
+    if (!this.#files.hadList) this.#claimByKind();
+  }
+
+  /** Without a list, pages and runs are known by their form and their place. A gradebook isn't, because an edit keeps its form. */
+  #claimByKind(): void {
+    const pages = entriesIn(this.path).filter((file) => isOfKind(file, 'result'));
+    const chapterFolders = entriesIn(join(this.path, 'runs')).flatMap(entriesIn);
+    const runs = chapterFolders.flatMap(filesBelow).filter((file) => isOfKind(file, 'trace'));
+    for (const file of [...pages, ...runs]) this.#files.claim(file, readFileSync(file));
   }
 
   finishGrading(): void {
@@ -93,38 +107,45 @@ export class ResultsFolder {
   /** `newRuns` is the folder in which the report's failing runs were written, if it has any. */
   replaceResult(name: string, report: Report, newRuns: string): void {
     for (const { extension, write } of this.#formats)
-      writeWhole(join(this.path, `${name}.${extension}`), write(report));
+      this.#files.write(join(this.path, `${name}.${extension}`), write(report));
     this.removeResult(name, this.#pagesOf(name));
-    if (!existsSync(newRuns)) return;
-    mkdirSync(join(this.path, 'runs'), { recursive: true });
-    renameSync(newRuns, this.runsOf(name));
+    for (const run of filesBelow(newRuns))
+      this.#files.write(join(this.runsOf(name), relative(newRuns, run)), readFileSync(run));
   }
 
   removeResult(name: string, except: readonly string[] = []): void {
-    // Beside a student's first result, a file in another format is not ours.
-    const wasGraded = this.earlierRows.some((row) => row.name === name);
-    for (const file of this.#pagesOf(name, wasGraded ? Object.values(formats) : this.#formats))
-      if (!except.includes(file)) rmSync(file, { force: true });
-    rmSync(this.runsOf(name), { recursive: true, force: true });
+    for (const file of this.#pagesOf(name, Object.values(formats)))
+      if (!except.includes(file)) this.#files.remove(file);
+    this.#files.remove(this.runsOf(name));
   }
 
-  /** Moves the summary to a name that is still free, and returns that. One slip after another must not overwrite the last good one. */
+  /** Moves the summary aside, and returns its new path. `sayKept` tells of an edited one instead. */
   keepSummary(): string | undefined {
     const summary = join(this.path, 'summary.csv');
-    if (!existsSync(summary)) return undefined;
-    const numbers = readdirSync(this.path).map((name) =>
-      Number(/^summary-previous-(\d{1,9})\.csv$/i.exec(name)?.[1] ?? 0),
-    );
-    const kept = join(this.path, `summary-previous-${Math.max(...numbers) + 1}.csv`);
-    renameSync(summary, kept);
-    return kept;
+    this.#files.keepIfEdited(summary);
+    return existsSync(summary) ? moveAside(summary) : undefined;
   }
 
-  /** Returns what to upload. All old gradebooks go first, so an interruption can't leave old points beside new feedback. */
-  async replaceGradebooks(lines: readonly GradebookEntry[]): Promise<string> {
-    for (const file of this.#gradebooks()) rmSync(file, { force: true });
-    writeWhole(join(this.path, 'summary.csv'), csvOf(lines));
-    return writeUploads(lines, this.path);
+  /** Returns what to upload. */
+  async replaceGradebooks(lines: readonly GradebookEntry[], column: string): Promise<string> {
+    const { files, advice } = await prepareUploads(lines, this.path, column);
+    files.set(join(this.path, 'summary.csv'), csvOf(lines));
+    // An old gradebook that equals the new one has nothing to lose.
+    for (const [file, content] of files) this.#files.claim(file, content);
+    // All old ones go first, so an interruption can't leave old points beside new feedback.
+    for (const file of this.#gradebooks()) {
+      this.#files.keepIfEdited(file);
+      this.#files.remove(file);
+    }
+    for (const [file, content] of files) this.#files.write(file, content);
+    return advice;
+  }
+
+  sayKept(): string {
+    const { kept } = this.#files;
+    if (kept.size === 0) return '';
+    const moves = [...kept].map(([file, newName]) => `  ${file} is now ${newName}\n`);
+    return `\nYou may have edited these files, so they were kept. No edit is carried over to the new ones:\n${moves.join('')}`;
   }
 
   #pagesOf(name: string, written = this.#formats): string[] {

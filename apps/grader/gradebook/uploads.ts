@@ -1,9 +1,8 @@
-// Writes what takes a grading back to Canvas or Moodle: a file for the gradebook, and a zip file with each student's page.
+// Prepares what takes a grading back to Canvas or Moodle: a file for the gradebook, and a zip file with each student's page.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cleanLine } from '../../../lib/grader/report/clean.ts';
-import { writeWhole } from '../../../lib/trace/files.ts';
 import { safeName } from '../intake/class.ts';
 import type { Student } from '../intake/origin.ts';
 import type { GradebookEntry, Row } from './summary.ts';
@@ -13,11 +12,13 @@ type Graded = readonly [Student, Row];
 
 interface Platform {
   readonly name: Student['platform'];
-  readonly gradebook: (graded: readonly Graded[]) => string;
+  readonly gradebook: (graded: readonly Graded[], column: string) => string;
   /** Undefined if the platform has no place for it. */
   readonly feedbackName: (student: Student) => string | undefined;
   readonly beforePage: string;
-  readonly advice: string;
+  readonly advice: (column: string) => string;
+  /** Where a teacher enters points by hand. */
+  readonly placeForPoints: string;
   /** Whether it shows that the numbers in the download are not those of students. */
   readonly isNoStudent: (student: Student) => boolean;
 }
@@ -26,9 +27,9 @@ interface Platform {
 const canvas: Platform = {
   name: 'canvas',
   // No BOM: the importer does not remove it, and then the quotes after it are malformed.
-  gradebook: (graded) =>
+  gradebook: (graded, column) =>
     csvText([
-      ['Student', 'ID', 'Section', 'Raft notebook'],
+      ['Student', 'ID', 'Section', column],
       ['Points Possible', '', '', graded[0]?.[1].maxPoints],
       ...graded.map(([{ name, id }, { points }]) => [name, BigInt(id), '', points]),
     ]),
@@ -38,7 +39,9 @@ const canvas: Platform = {
   // Canvas shows it under the name of the file that the student has handed in.
   beforePage:
     '<!-- This is your feedback. Rename this file to feedback.html, and open it in a browser. -->\n',
-  advice: 'Canvas asks which assignment the column belongs to.',
+  advice: (column) =>
+    `Canvas gives the points to the assignment "${column}", or asks if it has none of that name.`,
+  placeForPoints: 'in Canvas, under Grades',
   isNoStudent: ({ id }) => id.startsWith('anon'),
 };
 
@@ -60,7 +63,8 @@ const moodle: Platform = {
     ]),
   feedbackName: ({ name, id }) => `${wordOf(name)}_${id}_assignsubmission_file_feedback.html`,
   beforePage: '',
-  advice:
+  placeForPoints: 'in Moodle, in the assignment',
+  advice: () =>
     'Upload the worksheet first. Do not upload them for a group assignment: Moodle would take the number of a group for that of a student.',
   // Older versions write `Group A-Jane Doe`, with the number of the student.
   isNoStudent: ({ name, id }) => id === '' || /^(group|team)(?!\p{L})[^-]*$/iu.test(name),
@@ -81,8 +85,13 @@ const filesOf = (out: string, { name }: Platform) =>
 
 export const uploadsIn = (out: string): string[] => platforms.flatMap((each) => filesOf(out, each));
 
-/** The pages must be in `out`.  Returns what to tell the instructor. */
-export async function writeUploads(lines: readonly GradebookEntry[], out: string): Promise<string> {
+/** The pages must be in `out`. Returns the content of each file by its path, and what to tell the instructor. */
+export async function prepareUploads(
+  lines: readonly GradebookEntry[],
+  out: string,
+  column: string,
+) {
+  const files = new Map<string, string | Buffer>();
   const said: string[] = [];
   for (const platform of platforms) {
     const all = lines.flatMap(([{ student }, row]): Graded[] =>
@@ -93,7 +102,7 @@ export async function writeUploads(lines: readonly GradebookEntry[], out: string
     const unnumbered = all.find(([student]) => platform.isNoStudent(student));
     if (unnumbered) {
       said.push(
-        `There is no ${gradebook}: ${unnumbered[1].name} has no student's number, so the assignment is anonymous or for groups. Enter the points from summary.csv.`,
+        `There is no ${gradebook}: ${unnumbered[1].name} has no student's number, so the assignment is anonymous or for groups. Enter the points from summary.csv ${platform.placeForPoints}.`,
       );
       continue;
     }
@@ -110,21 +119,22 @@ export async function writeUploads(lines: readonly GradebookEntry[], out: string
       );
       continue;
     }
-    writeWhole(gradebook, platform.gradebook(graded));
-    writeWhole(feedback, await feedbackOf(graded, platform, out));
+    files.set(gradebook, platform.gradebook(graded, column));
+    files.set(feedback, await feedbackOf(graded, platform, out));
     const missing = lines
       .filter(([, row]) => !graded.some(([, each]) => each === row))
       .map(([, { name }]) => name);
     said.push(
-      `To upload: ${gradebook} and ${feedback}. ${platform.advice}`,
+      `To upload: ${gradebook} and ${feedback}. ${platform.advice(column)}`,
       ...(missing.length > 0
-        ? [`Not in these files: ${missing.join(', ')}. Enter their points by hand.`]
+        ? [
+            `Not in these files: ${missing.join(', ')}. Enter their points by hand ${platform.placeForPoints}.`,
+          ]
         : []),
     );
   }
-  return said.length === 0
-    ? ''
-    : `\n${said.map((each) => `${cleanLine(each, Infinity)}\n`).join('')}`;
+  const advice = said.map((each) => `${cleanLine(each, Infinity)}\n`).join('');
+  return { files, advice: advice && `\n${advice}` };
 }
 
 async function feedbackOf(

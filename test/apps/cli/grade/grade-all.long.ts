@@ -1,7 +1,7 @@
 // Grades and regrades a class with the commands of docs/teaching.md.
 
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { root, textOf } from '../../../../lib/root.ts';
@@ -38,6 +38,7 @@ test('a repaired submission joins the class, and still counts after a change of 
   t.match(read('canvas.csv'), /"ada",4001,"",35\r\n"bob",4002,"",35/);
   t.notOk(existsSync(join(home, run)));
   t.equal(read('summary-previous-1.csv'), summary);
-  follow('Change the points');
-  t.equal(read('canvas.csv').replaceAll('\r', ''), blocksUnder('Change the points', 'text')[0]);
+  const points = join(home, 'points.json');
+  writeFileSync(points, readFileSync(points, 'utf8').replace('a-crash": 5', 'a-crash": 10'));
+  t.match(follow('Regrade'), /ada: 35 \/ 35 → 40 \/ 40.*\n {2}bob: 35 \/ 35 → 40 \/ 40/);
 });

@@ -5,10 +5,8 @@ import { withFeatures } from '../../../../chapters/teaching/features.ts';
 import { choiceOf } from '../../../../apps/cli/grade/grade-choice.ts';
 import { UsageError } from '../../../../lib/terminal/flags.ts';
 
-const chosen = (words: string, chapter?: string, more = {}) => {
-  const [first, second] = words.split(' ');
-  return choiceOf(first || undefined, second, { chapter: chapter?.split(','), ...more });
-};
+const chosen = (words: string, chapter?: string, more = {}) =>
+  choiceOf(words.split(' ').filter(Boolean), { chapter: chapter?.split(','), ...more });
 
 test('a milestone is named after capstone, or like a chapter', (t) => {
   for (const [words, chapter, path] of [
@@ -41,6 +39,14 @@ test("a program outside the project's capstone folder is not trusted", (t) => {
 test('with the number of a chapter, capstone is a folder', (t) => {
   const { path, asked } = chosen('capstone', '6');
   t.deepEqual([path, asked.chapters[0].name], ['capstone', '06-partitions']);
+  t.end();
+});
+
+test('with --all, several downloads may follow each other, also after capstone', (t) => {
+  for (const words of ['a.zip late b.zip', 'capstone a.zip late b.zip']) {
+    const { path, laterPaths } = chosen(words, undefined, { all: true });
+    t.deepEqual([path, ...laterPaths], ['a.zip', 'late', 'b.zip']);
+  }
   t.end();
 });
 

@@ -1,6 +1,7 @@
 // `grade --all --continue` gives what a fresh grading of everybody's latest submission would give.
 
 import fs, {
+  appendFileSync,
   cpSync,
   existsSync,
   mkdirSync,
@@ -10,9 +11,8 @@ import fs, {
   rmSync,
   writeFileSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { TextReader, Uint8ArrayWriter, ZipWriter } from '@zip.js/zip.js';
 import test from 'tape';
 import { changesBetween, sayChanges } from '../../../../apps/grader/gradebook/grade-changes.ts';
 import { classAt } from '../../../../apps/grader/intake/class.ts';
@@ -23,7 +23,8 @@ import { randomFrom } from '../../../../lib/cluster/random.ts';
 import { root } from '../../../../lib/root.ts';
 import { isLong } from '../../../tiers.ts';
 import { outcomeOf } from '../../cli/solutions.ts';
-import { holding } from '../handed-in.ts';
+import { releasedFolder } from '../../database/folders.ts';
+import { holding, zipped } from '../handed-in.ts';
 
 /** Stands in for the judge, which is not the subject here. Its verdict changes with each of its inputs, so a stale one shows. */
 const workers = Object.assign(new Workers(0), {
@@ -48,11 +49,14 @@ const workers = Object.assign(new Workers(0), {
 
 async function grade(download, out, ...flags) {
   const chapter = flags.includes('--chapter') ? [] : ['--chapter', '1'];
-  return (await outcomeOf([download, '--all', '--out', out, ...chapter, ...flags], workers)).text;
+  return (await outcomeOf([download, '--all', '--out', out, ...chapter, ...flags].flat(), workers))
+    .text;
 }
 
 const code = (version) => `export const version = ${version};`;
 const classOf = (...names) => holding(Object.fromEntries(names.map((name) => [name, code(0)])));
+
+const zipOf = async (files) => join(holding({ 'class.zip': await zipped(files) }), 'class.zip');
 
 const isPrevious = (name) => name.startsWith('summary-previous-');
 const previousIn = (out) =>
@@ -180,9 +184,7 @@ test('after any edits, late arrivals, notes, old downloads, changes of the cours
           if (!/out of date/.test(error.message)) throw error;
           outcomes.add('refused');
           t.deepEqual(filesIn(out), before, `${label}: a refusal changes nothing`);
-          download = copyOf(download);
-          for (const [, name] of error.message.matchAll(/^ {2}(.*)$/gm))
-            cpSync(join(whole, name), join(download, name));
+          download = downloads;
           return gradeNow(download, out, '--continue');
         });
       };
@@ -218,6 +220,107 @@ test('after any edits, late arrivals, notes, old downloads, changes of the cours
     }
   }
   t.deepEqual([...outcomes].sort(), ['finished', 'killed', 'refused']);
+});
+
+test('whatever was graded before, the last download with work counts, as in an empty folder', async (t) => {
+  const namings = [
+    (name, id, number, file) => `${name}_${id}_${90_000 + 10 * number + (id % 10)}_${file}`,
+    (name, id, _, file) => `${name}_${id}_assignsubmission_file/${file}`,
+    (name, _, number, file) => `HW_x_${name}_attempt_2026-10-0${number}-12-00-00_${file}`,
+    (name, _id, _number, file) => `${name}/${file}`,
+  ];
+  const countedIn = (out) =>
+    new ResultsFolder(out, 'text').earlierRows
+      .filter(({ points }) => points !== null)
+      .map(({ originals, points, problem }) => JSON.stringify([originals, points, problem]));
+  for (let seed = 0; seed < (isLong ? 12 : 2); seed++) {
+    const [random, out, downloads] = [randomFrom(seed), holding({}), []];
+    for (let number = 1; number <= 4; number++) {
+      const [files, work] = [{}, {}];
+      for (const [index, name] of ['ada', 'bob', 'cy'].entries()) {
+        if (index !== number % 3 && random.chance(0.4)) continue;
+        const isNote = index !== number % 3 && random.chance(0.4);
+        const file = namings[seed % 4](
+          name,
+          4001 + index,
+          number,
+          isNote ? 'note.txt' : 'exercise.ts',
+        );
+        files[file] = code(random.between(0, 2));
+        if (!isNote) work[name] = [file, files[file]];
+      }
+      downloads.push({ path: number === 2 ? await zipOf(files) : holding(files), work });
+    }
+    await grade(
+      downloads.map(({ path }) => path),
+      out,
+      '--seed',
+      '1',
+    );
+    for (let round = 1; round <= 4; round++) {
+      await grade(random.pick(downloads).path, out, '--continue');
+      const named = Array.from({ length: random.between(2, 4) }, () => random.pick(downloads));
+      const paths = named.map(({ path }) => path);
+      const latest = Object.values(Object.assign({}, ...named.map(({ work }) => work)));
+      const [alone, fresh, label] = [holding({}), holding({}), `seed ${seed}, round ${round}`];
+      await grade(holding(Object.fromEntries(latest)), alone, '--seed', '1');
+      await grade(paths, fresh, '--seed', '1');
+      t.deepEqual(countedIn(fresh), countedIn(alone), label);
+      await isKilledAfter(random.between(0, 15), () => grade(paths, out, '--continue'));
+      await grade(paths, out, '--continue');
+      const lacking = countedIn(fresh).filter((row) => !countedIn(out).includes(row));
+      t.deepEqual([lacking, countedIn(out).length], [[], 3], `${label}: continued`);
+      t.match(await grade(paths, out, '--continue'), /3 kept, 0 graded.*\nNo grade changed/);
+    }
+  }
+});
+
+test('downloads in a doubtful order get a warning, and one inside another is refused', async (t) => {
+  const [old, late] = [
+    classOf('bob_4002_90002_exercise.ts'),
+    classOf('bob_4002_90004_exercise.ts'),
+  ];
+  t.match(await grade([late, old], holding({})), /90002.* counts, but .*90004.* oldest first\?/);
+  t.doesNotMatch(await grade([old, late], holding({})), /oldest first\?/);
+  const outer = classOf('ada.ts', 'late/bob.ts');
+  t.match(await grade([outer, join(outer, 'late')], holding({})).catch(String), /late is inside/);
+});
+
+test("a teacher's edits are kept under another name, and their own files stay", async (t) => {
+  const ada = 'ada_4001_90001_exercise';
+  const own = { [`runs/${ada}/notes.md`]: 'Mine', [`${ada}.txt`]: 'Mine' };
+  const [download, out] = [classOf(`${ada}.ts`), holding(own)];
+  const again = (into = out) => grade(download, into, '--format', 'gradescope', '--seed', '1');
+  await again();
+  const [written, copy] = [filesIn(out), holding({})];
+  cpSync(out, copy, { recursive: true, filter: (file) => !basename(file).startsWith('.') });
+  t.match(await again(copy), /To upload/, 'a copy without the hidden files');
+  const edited = ['summary.csv', 'canvas.csv', `${ada}.html`];
+  for (const name of edited) appendFileSync(join(out, name), 'Mine');
+  const text = await again();
+  for (const name of edited) {
+    const kept = name.replace('.', '-previous-1.');
+    t.ok(text.includes(`${name} is now ${join(out, kept)}`));
+    t.equal(filesIn(out)[name], written[name]);
+    own[kept] = `${written[name]}Mine`;
+  }
+  t.doesNotMatch(await again(), / is now /);
+  await grade(classOf('bob.ts'), out);
+  for (const name in own) t.equal(readFileSync(join(out, name), 'utf8'), own[name], name);
+});
+
+test('the results of 0.9.0 open: a doubtful gradebook is kept once, and the column keeps its name for that chapter', async (t) => {
+  const out = releasedFolder(t, 'c46c0178/class');
+  const before = filesIn(out);
+  const downloads = [classOf('ada_4001_90001_exercise.ts'), classOf('bob_4002_90009_exercise.ts')];
+  t.match(await grade(downloads, out, '--continue'), /You may have edited/);
+  t.equal(filesIn(out)['canvas-previous-1.csv'], before['canvas.csv']);
+  t.ok(previousIn(out).includes(before['summary.csv']));
+  t.deepEqual([pagesIn(out).length, readdirSync(join(out, 'runs'))], [2, []]);
+  t.doesNotMatch(await grade(downloads, out, '--continue'), / is now /);
+  t.match(filesIn(out)['canvas.csv'], /"Raft notebook"/);
+  await grade(downloads, out, '--chapter', '2');
+  t.match(filesIn(out)['canvas.csv'], /"Raft notebook: 02-terms"/);
 });
 
 test('only what has changed is graded again, with the seed that the class has', async (t) => {
@@ -271,17 +374,20 @@ test('replaced work does not come back, zipped or not, until it has a new file n
   const [download, out] = [classOf('ada.ts', 'bob/exercise.ts'), holding({})];
   mkdirSync(join(download, 'bob/empty'));
   await grade(download, out);
-  await grade(holding({ 'bob/exercise.ts': code(1) }), out, '--continue');
+  const late = holding({ 'bob/exercise.ts': code(1) });
+  await grade(late, out, '--continue');
   const repaired = filesIn(out);
-  const zip = new ZipWriter(new Uint8ArrayWriter(), { useWebWorkers: false });
-  for (const name of ['ada.ts', 'bob/exercise.ts']) await zip.add(name, new TextReader(code(0)));
-  const zipped = join(holding({}), 'class.zip');
-  writeFileSync(zipped, await zip.close());
-  for (const each of [download, zipped]) {
+  const zip = await zipOf({ 'ada.ts': code(0), 'bob/exercise.ts': code(0) });
+  for (const each of [download, zip]) {
     t.match(await grade(each, out, '--continue'), /Left out:\n {2}bob: it was graded before/);
     t.deepEqual(filesIn(out), repaired);
   }
-  t.match(await grade(classOf('bob/exercise-1.ts'), out, '--continue'), /New work: bob\n/);
+  t.match(
+    await grade([late, download], copyOf(out), '--continue'),
+    /Now graded: bob\n/,
+    'named last',
+  );
+  t.match(await grade(classOf('bob/exercise-1.ts'), out, '--continue'), /Now graded: bob\n/);
 });
 
 test('old and new work in one folder are told apart, also if Canvas would take them for one submission', async (t) => {
@@ -310,8 +416,8 @@ test('a note replaces no work, in either order or in one folder, and also with -
   t.deepEqual([filesIn(second), filesIn(together)], [filesIn(first), filesIn(first)]);
   const settings = { commands: { command: 'true' } };
   const rows = new ResultsFolder(first, 'text').earlierRows;
-  const { latest, withoutWork } = await findLatestWork(await classAt(note, first), rows, settings);
-  t.deepEqual([latest.length, withoutWork.length], [0, 1]);
+  const { latest, doubts } = await findLatestWork([await classAt(note, first)], rows, settings);
+  t.deepEqual([latest.length, doubts.length], [0, 1]);
 });
 
 test('removals and falls come first, each with its cause', (t) => {
@@ -331,14 +437,14 @@ test('removals and falls come first, each with its cause', (t) => {
   ];
   t.deepEqual(sayChanges(changesBetween(before, after)).split('\n'), [
     'Grades that changed:',
-    '  eve: 10 → removed, because this download has nothing of theirs',
+    '  eve: 10 → removed, because no download has anything of theirs',
     '  di: 10 → no grade, although the work and the settings are the same',
     '  cy: 10 / 30 → 10 / 40, because the settings changed',
-    '  gus: 10 → 0, because the work changed. New work: gus.ts',
-    '  ada: 10 → 30, because the work and the settings changed. New work: ada.ts',
-    '  abe: no grade → 5. New work: abe.ts',
+    '  gus: 10 → 0, because the work changed. Now graded: gus.ts',
+    '  ada: 10 → 30, because the work and the settings changed. Now graded: ada.ts',
+    '  abe: no grade → 5. Now graded: abe.ts',
     'Grades that stay the same:',
-    '  bob: 10. New work: bob.ts',
+    '  bob: 10. Now graded: bob.ts',
     '',
   ]);
   t.end();
@@ -359,7 +465,7 @@ test('without --continue, those who are removed are named, and can be brought ba
     /1 graded, 2 removed\.\n.*\n {2}ada: \S+ → removed.*\n {2}rows: \S+ → removed/,
   );
   t.deepEqual(pagesIn(out), ['cy.html']);
-  t.match(await grade(download, out, '--continue'), /1 kept, 2 graded/);
+  t.match(await grade([download, classOf('cy.ts')], out, '--continue'), /1 kept, 2 graded/);
 });
 
 test('the results of 0.7.0 open, and count as out of date', async (t) => {

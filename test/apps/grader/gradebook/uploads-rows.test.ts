@@ -1,9 +1,8 @@
 // Who gets a row in a platform's gradebook. Nothing is graded here.
 
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { writeUploads } from '../../../../apps/grader/gradebook/uploads.ts';
+import { prepareUploads } from '../../../../apps/grader/gradebook/uploads.ts';
 import { holding } from '../handed-in.ts';
 
 const line = (name, id, points) => [
@@ -13,11 +12,12 @@ const line = (name, id, points) => [
 
 test('only a student with exactly one submission, which has points, gets a row', async (t) => {
   const out = holding({});
-  const said = await writeUploads(
+  const { files, advice } = await prepareUploads(
     [line('doe', '1', 20), line('doe', '1', 5), line('poe', '2', null), line('roe', '3', 0)],
     out,
+    'Week 1',
   );
-  const rows = readFileSync(join(out, 'canvas.csv'), 'utf8').split('\r\n');
+  const rows = files.get(join(out, 'canvas.csv')).split('\r\n');
   t.deepEqual(rows.slice(2), ['"roe",3,"",0', '']);
-  t.match(said, /Not in these files: doe, doe, poe\./);
+  t.match(advice, /Not in these files: doe, doe, poe\. .* in Canvas, under Grades/);
 });

@@ -43,7 +43,7 @@ test('Canvas gets the points and pages of those who were graded, and the others 
     'loe_17_907_work.7z': '',
   });
   t.deepEqual(read('canvas.csv').split('\r\n'), [
-    '"Student","ID","Section","Raft notebook"',
+    '"Student","ID","Section","Raft notebook: 01-roles"',
     '"Points Possible","","",20',
     '"doe",170000000000012,"",20',
     '"roe",13,"",0',
@@ -113,7 +113,7 @@ test('no grade is uploaded for two submissions of a student, an ambiguous name, 
   for (const says of [
     /doe_LATE.*: This student has 2 submissions\. Enter/,
     /lab.*: Its name is ambiguous: .* 800 or 900\./,
-    /poe.*holds no exercise.*enter 0 .* --continue/,
+    /poe.*holds no exercise.*enter 0 .* last download/,
     /Not in these files: doe_812.*doe_LATE.*lab_800.*moe_800.*poe_814/,
   ])
     t.match(text, says);
