@@ -13,7 +13,16 @@ import { chapterNamed } from '../support.ts';
 import { filesOf, typed } from './files.ts';
 
 /** Earlier releases have not stored all of these lists. Since 0f9dca37, a list may have only what is new. */
-const latest = ['41a1adc4', 'f3cd4f9e', '0f9dca37', '957ba086', '5a701095', '710965f8', '37762a6f'];
+const latest = [
+  '41a1adc4',
+  'f3cd4f9e',
+  '0f9dca37',
+  '957ba086',
+  '5a701095',
+  '710965f8',
+  '37762a6f',
+  'c46c0178',
+];
 
 test('every public import path exports all that it did', (t) => {
   const exported = latest.flatMap((release) =>
