@@ -18,6 +18,8 @@ export interface Session {
   readonly hints: number;
   /** What is shown instead of the view's panel. */
   readonly page?: Menu | 'hints' | 'lesson' | undefined;
+  /** The last key, if it was held back because it would discard the reader's moves. */
+  readonly keyToConfirm?: string | undefined;
 }
 
 export const sessionOf = (stages: Stages, view: View): Session => ({
@@ -41,6 +43,12 @@ const isSolution = ({ stage: { game } }: Session) => game?.shows === 'solution';
 const isPlaying = (session: Session) =>
   !hasWon(session) && !isReal(session) && !isSolution(session);
 const isLost = ({ stage: { game } }: Session) => game?.played.lost !== undefined;
+
+/** Whether the reader has made moves that they may want to go on with. After a win, the next challenge is the way on. */
+function hasMovesToLose(session: Session): boolean {
+  if (!session.before) return false;
+  return isSolution(session) ? hasMovesToLose(session.before) : isPlaying(session);
+}
 
 const playBindings: readonly PlayBinding[] = [
   {
@@ -163,7 +171,7 @@ export const quits = ({ page }: Session, key: string): boolean =>
 /** The session after a key. `maxScroll` is how far the screen in view scrolls. */
 export function pressIn(now: Session, key: string, stages: Stages, maxScroll: number): Session {
   const { notice: _, ...view } = now.view;
-  const session = { ...now, view };
+  const session = { ...now, view, keyToConfirm: undefined };
   const { page, stage } = session;
   if (typeof page === 'object') return choose(session, page, key);
   const binding = playKeysOf(session).find(({ keys }) => keys.includes(key));
@@ -171,7 +179,12 @@ export function pressIn(now: Session, key: string, stages: Stages, maxScroll: nu
   const { moments } = stage.scene;
   const hasEnd = !stage.game && !session.before;
   const next = press(view, key, { scenes: stages.count, moments, hasEnd, maxScroll });
-  if (next.scene !== view.scene) return sessionOf(stages, next);
+  if (next.scene !== view.scene) {
+    if (!hasMovesToLose(session) || now.keyToConfirm === key) return sessionOf(stages, next);
+    const { typed: _digits, ...here } = view;
+    const notice = `Leaving this run discards your moves. Press ${key} again to leave.`;
+    return { ...session, view: { ...here, notice }, keyToConfirm: key };
+  }
   const staysOnPage = key !== 'escape' && next.moment === view.moment && next.panel === view.panel;
   return { ...session, view: next, page: staysOnPage ? page : undefined };
 }

@@ -56,6 +56,23 @@ test('a move takes over the run at the moment in view, and u gives it back', (t)
   t.end();
 });
 
+test('s and S ask before they discard moves, in a run and in a challenge', (t) => {
+  const warning = /discards your moves\. Press s again/i;
+  const stages = { count: 2, at: () => stageOf(election) };
+  const { press, move } = playerOf({ stages, session: sessionOf(stages, viewOf()) });
+  for (const key of ['s', 'S']) {
+    move('crash C');
+    t.match(press('right', key), warning);
+    t.match(press('escape', key), /with your moves/, 'another key takes the question back');
+    t.doesNotMatch(press(key), /your moves/);
+  }
+  const game = playerOf(openChallenge(chapter, true));
+  t.match(game.press('v', 's'), /challenge 2 of 2/, 'watching a solution is no move');
+  game.move('timeout C');
+  t.match(game.press('v', 'S'), warning);
+  t.end();
+});
+
 test('the nodes that talk can be typed in any order, and the others hear nothing', (t) => {
   const { move } = readerOf(election);
   t.match(
@@ -112,6 +129,7 @@ test('a win shows the lesson and the rule, then the real rules, then the next ch
   t.match(press('end'), /\[ \] Another node .* keep the same moves from reaching the goal/);
   t.equal(press('r'), won);
   t.match(press('u'), /2 moves · par 3/);
+  move('talk B C');
   t.match(press('s'), /Do it again .* 0 moves · par 3 · challenge 2 of 2/);
   t.match(move(...twice.solution), /last challenge of the chapter/);
   t.end();
