@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { nextChapterCheckFor } from '../../chapters/teaching/exercises/next-chapter.ts';
-import { gapsOf, findTodoLines } from '../../lib/exercise/gaps.ts';
+import { countWrittenRules, todoCount } from '../../lib/exercise/gaps.ts';
 import { nextStage, statusOf } from '../../lib/grader/exercise-status.ts';
 import { cleanLine } from '../../lib/grader/report/clean.ts';
 import { isPassed } from '../../lib/grader/report/report.ts';
@@ -48,13 +48,11 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
   for (const chapter of present) {
     const submission = await submissionAt(fileOf(chapter), { chapters: [chapter] });
     const text = textIn(submission, chapter);
-    const left = findTodoLines(text).size;
-    const rules = gapsOf(chapter, text).length;
     const options = {
       course,
       workers,
       seed: 1,
-      skipTypes: left > 0,
+      skipTypes: todoCount(text) > 0,
       runs: { folder: inProject('graded/runs') },
       skipsSandbox: true,
     };
@@ -72,10 +70,13 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
     );
     const isSolved = kind === 'solved';
     if (!isSolved) unsolved ??= chapter;
+    const { written, all } = countWrittenRules(chapter, text);
+    // A node can work without our names for its rules, as with a handwritten `step`. Then there is nothing to count.
+    const hasOwnDesign = written < all && todoCount(text) === 0 && passed > 0;
     const cells = [
       `${chapterNumber(chapter.name)}`.padStart(2),
       chapter.title.padEnd(width),
-      `${rules - left} of ${rules}`.padStart(9),
+      (hasOwnDesign ? '' : `${written} of ${all}`).padStart(9),
       (attacks.length > 0 ? `${countSurvived(attacks)} of ${attacks.length}` : '').padStart(9),
       `${passed} of ${tests.length}`.padStart(11),
       isSolved ? '✓ solved' : '',

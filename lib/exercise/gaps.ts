@@ -70,6 +70,17 @@ export function gapsOf(chapter: Chapter, written?: string): Gap[] {
   );
 }
 
+/** How many of an exercise's rules are written: they are declared or imported in this text, and hold no todo. */
+export function countWrittenRules(chapter: Chapter, text: string) {
+  const gaps = gapsOf(chapter, listsRules(text) ? text : undefined);
+  const todos = findTodoLines(text);
+  const isPresent = (rule: string) =>
+    findDeclarationLine(rule, text) !== undefined ||
+    outlineOf(text).imports.has(toRuleIdentifier(rule));
+  const written = gaps.filter(({ rule }) => isPresent(rule.name) && !todos.has(rule.name));
+  return { written: written.length, all: gaps.length };
+}
+
 /** What a student is told about a rule before writing it. */
 export const purposeOf = ({ tasks }: Chapter, { name, says }: RuleInfo): string =>
   tasks?.[name]?.purpose ?? says;

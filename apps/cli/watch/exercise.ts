@@ -3,7 +3,7 @@
 import { chapterNumber, exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import {
-  gapsOf,
+  countWrittenRules,
   listsRules,
   purposeOf,
   findTodoLines,
@@ -111,11 +111,9 @@ function progressOf({ chapter, text, isBugHunt, attacks, attacksBefore = [] }: A
       progress: `${title}   ${formatAttackBar(attacks)}`,
       news: formatNews(attacksBefore, attacks),
     };
-  const todos = findTodoLines(text);
-  const gaps = listsRules(text) && !isBugHunt ? gapsOf(chapter, text) : [];
-  if (gaps.length === 0) return { progress: title };
-  const written = gaps.filter(({ rule }) => !todos.has(rule.name));
-  return { progress: `${title}   ${progressBar(written.length, gaps.length)} rules written` };
+  if (!listsRules(text) || isBugHunt) return { progress: title };
+  const { written, all } = countWrittenRules(chapter, text);
+  return { progress: `${title}   ${progressBar(written, all)} rules written` };
 }
 
 function lostAttack({ chapter, text, attacks, exercise }: Attacked): AnswerBody | undefined {

@@ -56,15 +56,16 @@ test('chapter 7 exposes a step-down that only sets the role', async (t) => {
   t.deepEqual(spoilersIn(JSON.stringify(problem), six, onlySetsRole), []);
 });
 
-test('progress holds back such an exercise, and one with a type error, but not a correct one', (t) => {
+test('progress holds back such an exercise, an empty one, and one with a type error, but not a correct one', (t) => {
   const home = holding({
     'chapters/01-roles/exercise.ts': `${answerTo('01-roles')}\nexport const count: number = 'three';`,
+    'chapters/03-voting/exercise.ts': '',
     [exerciseFile(four)]: commitsToLogEnd,
     [exerciseFile(six)]: answerTo(six.name),
   });
   t.match(
     typedIn(home, ['progress']).stdout,
-    /\d\n +✗ Type error.*\n 4 .*\d\n +✗ Not solved yet.*\n 6 .*✓ solved\n+Next: .*watch 1/,
+    /\d\n +✗ Type error.*\n 3 Voting +0 of .*\n +✗ .*\n 4 \D+(\d+) of \1 .*\d\n +✗ Not solved yet.*\n 6 .*✓ solved\n+Next: .*watch 1/,
   );
   t.end();
 });
