@@ -43,6 +43,13 @@ interface Props {
   readonly text: string;
 }
 
+/** Makes a milestone the subject of the verdict, if a test fails in it. */
+function aboutMilestone(verdict: Verdict, milestone: Assignment | undefined): Verdict {
+  if (verdict.kind !== 'judged') return verdict;
+  const tried = verdict.stages.find(({ assignment, failed }) => assignment === milestone && failed);
+  return tried ? { ...verdict, tried } : verdict;
+}
+
 export function Workshop({ name: exercise, file, assignments, text }: Props) {
   const [chapter] = assignments;
   const key = storageKey(exercise);
@@ -68,6 +75,8 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
   const panel = useRef<HTMLElement>(null);
   const editor = useRef<Editor>(undefined);
   const begin = useRef<(milestone: Assignment) => void>(undefined);
+  // The milestone that the student has clicked since the last change. Later verdicts stay with it, as long as it fails.
+  const clicked = useRef<Assignment>(undefined);
   const gaps = gapsOf(chapter, written);
   const run = tried?.lost ?? tried?.failed?.run;
   // A run that fails beside a type error is shown only on request, like its verdict.
@@ -81,7 +90,8 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
     return isOld && mood === 'passes' ? 'open' : mood;
   };
 
-  const say = (next: Verdict) => {
+  const say = (told: Verdict) => {
+    const next = aboutMilestone(told, clicked.current);
     setOld(false);
     setVerdict(next);
     if (next.kind === 'judged' && next.isSolved) setSolved(exercise);
@@ -126,6 +136,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
       }
     };
     const judgeAfter = (delayMs: number) => {
+      clicked.current = undefined;
       latest.abort();
       latest = new AbortController();
       clearTimeout(timer);
@@ -197,7 +208,8 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
           <Milestones
             stages={stages}
             show={(stage) => {
-              if (verdict.kind === 'judged') setVerdict({ ...verdict, tried: stage });
+              clicked.current = stage.assignment;
+              setVerdict((now) => aboutMilestone(now, stage.assignment));
               setTried(stage);
               setPane('Code');
             }}

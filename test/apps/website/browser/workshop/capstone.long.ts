@@ -40,10 +40,14 @@ visit(
     // What is cut out leaves type errors, which would fold the verdict away.
     await write(page, `// @ts-nocheck\n${forgettingTimer(nodeAfter(1))}`);
     await page.getByText('You have reached Elect').waitFor();
-    await press(page.locator('aside'), 'Next milestone: Replicate');
-    // A later verdict would replace the one that is chosen below, so wait for the last.
-    const final = verdictOf(page).filter({ hasNotText: /Checking/ });
-    await final.locator('h2', { hasText: 'needs the field log' }).waitFor();
+    // Both clicks are in one task, so that all verdicts on Replicate come after the choice of Elect.
+    await page.evaluate(`for (const name of ['Next milestone: Replicate', 'can wait forever'])
+      [...document.querySelectorAll('button')].find((each) => each.textContent.includes(name)).click()`);
+    const replicate = page.locator('.milestones [aria-current=true] button');
+    await replicate.waitFor();
+    t.match(await verdictOf(page).textContent(), /can wait forever/, 'the clicked milestone stays');
+    await replicate.click();
+    await verdictOf(page).locator('h2', { hasText: 'needs the field log' }).waitFor();
     t.equal(
       await current.innerText(),
       'Replicate',
