@@ -10,6 +10,8 @@ declare const FILES: readonly string[];
 const cacheName = 'raft-notebook';
 
 self.addEventListener('install', (event) => {
+  // Otherwise, we would wait until the reader has closed all pages of an earlier worker.
+  void self.skipWaiting();
   event.waitUntil(caches.open(cacheName).then((cache) => cache.addAll(FILES)));
 });
 

@@ -42,10 +42,12 @@ export function onStored(key: string, tell: (text: string | undefined) => void):
   );
 }
 
+const cacheName = 'raft-notebook';
+
 /** Whether the whole website is stored. Undefined if the browser doesn't allow that. */
 export async function isWebsiteStored(): Promise<boolean | undefined> {
   try {
-    return (await workerOf())?.active?.scriptURL !== undefined;
+    return Boolean((await workerOf())?.active) && (await caches.has(cacheName));
   } catch {
     return undefined;
   }
@@ -60,9 +62,19 @@ async function workerOf(): Promise<ServiceWorkerRegistration | undefined> {
 
 /** False if a file could not be loaded, or the browser has no room. */
 export async function storeWebsite(): Promise<boolean> {
-  const registering = navigator.serviceWorker.register(inSite('offline.js'));
-  const { installing, active } = (await registering.catch(() => undefined)) ?? {};
-  if (!installing) return Boolean(active);
+  // Another tab may have stored it meanwhile.
+  const isStored = (await isWebsiteStored()) || (await installWorker());
+  // An earlier worker with an empty cache would pass for a copy.
+  if (!isStored) await forgetWebsite().catch(() => undefined);
+  return isStored;
+}
+
+/** The worker stores all files while it is being installed. */
+async function installWorker(): Promise<boolean> {
+  // A removed worker lives on while its pages are open. Given the same address, the browser would revive it, and install nothing.
+  const registering = navigator.serviceWorker.register(inSite(`offline.js?${Date.now()}`));
+  const { installing } = (await registering.catch(() => undefined)) ?? {};
+  if (!installing) return false;
   return new Promise((resolve) =>
     installing.addEventListener('statechange', () => {
       const { state } = installing;
@@ -73,5 +85,5 @@ export async function storeWebsite(): Promise<boolean> {
 
 export async function forgetWebsite(): Promise<void> {
   await (await workerOf())?.unregister();
-  await caches.delete('raft-notebook');
+  await caches.delete(cacheName);
 }

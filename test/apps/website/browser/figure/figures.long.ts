@@ -284,6 +284,12 @@ visit(
     await save.waitFor();
     await page.evaluate(`fetch('${address}index.html').then((response) => response.text())`);
     t.deepEqual(await stored(), [], 'what the open page loads afterward is not stored, either');
+    await save.click();
+    await page.getByText('now works without a network').waitFor({ timeout: 120_000 });
+    t.ok(
+      await page.evaluate(`caches.match('${address + lesson}').then(Boolean)`),
+      'it can be saved again',
+    );
   },
 );
 
