@@ -5,6 +5,7 @@ import { relative } from 'node:path';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { isFlawless, isReached, nextOf } from '../../../chapters/capstone/teaching/reached.ts';
 import { begunIn, gradeStages, stagesWith } from '../../grader/capstone.ts';
+import type { Course } from '../../grader/course/course.ts';
 import { courseAt } from '../../grader/course/course.ts';
 import type { Workers } from '../../grader/jobs/workers.ts';
 import { testsOf } from '../../../lib/grader/score/score.ts';
@@ -135,8 +136,12 @@ export const sayReached = (stages: readonly Assignment[], report: Report, color:
   sayCourseFailures(stages, report, color) +
   sayVerdict(stages, report, color);
 
-export const ownGrading = async (stages: readonly Assignment[], workers: Workers) => ({
-  course: await courseAt(undefined, stages),
+export const ownGrading = async (
+  stages: readonly Assignment[],
+  workers: Workers,
+  course?: Course,
+) => ({
+  course: course ?? (await courseAt(undefined, stages)),
   workers,
   runs: { folder: inProject('graded/runs/capstone') },
   skipsSandbox: true,

@@ -58,8 +58,8 @@ export interface Listener extends Pick<Grading, 'signal' | 'onSmokeTest' | 'onTy
 export interface Watched extends Pick<Answer, 'isBugHunt'> {
   readonly name: string;
   readonly folder: string;
-  /** A save in one of these counts too. */
-  readonly earlierFolders?: readonly string[];
+  /** The absolute paths of the files whose imports are watched, too. The main one comes first. */
+  readonly scripts: readonly string[];
   /** Grades what is saved now. */
   check(listener: Listener): Promise<Answer>;
 }

@@ -2,7 +2,7 @@
 
 import { randomInt } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { isFlawless, isReached, nextOf } from '../../../chapters/capstone/teaching/reached.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import {
@@ -37,6 +37,7 @@ import {
   withCompilerError,
   withSample,
 } from './answer.ts';
+import { followCourse } from './inputs.ts';
 import { withSources } from './source.ts';
 
 /** The failure in the stage to work on. */
@@ -88,11 +89,12 @@ export async function watchedCapstone(
   if (!existsSync(path)) throw new UsageError(`There is no file ${path}.`);
   const folder = statSync(path).isDirectory() ? path : dirname(path);
   const stages = stagesFor(milestone ? [milestone] : [], features);
-  const grading = await ownGrading(stages, workers);
+  const currentCourse = await followCourse(stages);
   const seed = randomInt(1_000_000);
   /** The most stages that a save has passed. */
   let best: number | undefined;
   const check: Watched['check'] = async (listener) => {
+    const grading = await ownGrading(stages, workers, await currentCourse());
     const options = { ...grading, seed, skipTypes: false };
     const work = { path, ...flags, offersDebugger: true };
     const checked = await withCompilerError(listener, (told) =>
@@ -128,5 +130,6 @@ export async function watchedCapstone(
       nextMilestone: answer,
     };
   };
-  return { name: path, folder, check };
+  const scripts = [folder === path ? resolve(path, 'raft.ts') : resolve(path)];
+  return { name: path, folder, scripts, check };
 }

@@ -19,7 +19,7 @@ const isOutput = (file: string) =>
   });
 
 /** A file or a folder may vanish at any moment. That is a change like any other, and no error. */
-function ifPossible<T>(act: () => T): T | undefined {
+export function ifPossible<T>(act: () => T): T | undefined {
   try {
     return act();
   } catch {
@@ -27,19 +27,21 @@ function ifPossible<T>(act: () => T): T | undefined {
   }
 }
 
+/** Changes whenever the file is saved. Undefined if it is missing, or holds our output. */
+export function stampOf(file: string): string | undefined {
+  const stats = ifPossible(() => statSync(file));
+  return stats?.isFile() && !isOutput(file)
+    ? [file, stats.size, stats.mtimeMs, stats.ctimeMs].join()
+    : undefined;
+}
+
 /** The names, sizes, and times of the sources. It never enters a subfolder, so node_modules or .venv costs nothing. */
 function snapshotOf(folders: readonly string[]): string {
-  const stampOf = (file: string) => {
-    const stats = ifPossible(() => statSync(file));
-    return stats?.isFile() && !isOutput(file)
-      ? [[file, stats.size, stats.mtimeMs, stats.ctimeMs]]
-      : [];
-  };
   const stampsIn = (folder: string) =>
     ifPossible(() => readdirSync(folder))
       ?.filter(isSource)
       .toSorted()
-      .flatMap((name) => stampOf(join(folder, name)));
+      .flatMap((name) => stampOf(join(folder, name)) ?? []);
   return JSON.stringify(folders.map(stampsIn));
 }
 
@@ -55,7 +57,8 @@ const pollMs = 250;
  * Only a new snapshot counts as a save. An event just makes us look sooner, because events are unreliable: a watcher stays with
  * a folder that was deleted or moved away, and a Windows drive under WSL sends none.
  */
-function watchSaves(folders: readonly string[], onSave: () => void): () => void {
+function watchSaves(listFolders: () => readonly string[], onSave: () => void): () => void {
+  let folders = listFolders();
   let saved = snapshotOf(folders);
   let timer: NodeJS.Timeout | undefined;
   /** If the folders then differ from `expected`, the editor may still be writing. */
@@ -65,8 +68,9 @@ function watchSaves(folders: readonly string[], onSave: () => void): () => void 
       const now = snapshotOf(folders);
       if (now === saved) return lookIn(pollMs, saved);
       if (expected !== undefined && now !== expected) return lookIn(quietMs, now);
-      saved = now;
-      // The change may have replaced a folder.
+      // The change may have added an import, or replaced a folder.
+      folders = listFolders();
+      saved = snapshotOf(folders);
       closeWatchers();
       watchers = openWatchers();
       lookIn(pollMs, saved);
@@ -92,7 +96,7 @@ type Check = (signal: AbortSignal) => () => Promise<unknown>;
 
 /** Goes on until it is stopped, or a check throws, other than because it was cancelled. */
 export function checkEachSave(
-  folders: readonly string[],
+  listFolders: () => readonly string[],
   stop: AbortSignal | undefined,
   check: Check,
 ): Promise<void> {
@@ -117,7 +121,7 @@ export function checkEachSave(
         });
     };
     const stopWatching = watchSaves(
-      folders.map((folder) => resolvePath(folder)),
+      () => [...new Set(listFolders().map((folder) => resolvePath(cwd, folder)))],
       begin,
     );
     const end = () => {

@@ -8,6 +8,7 @@ import { cleanLine } from '../../../lib/grader/report/clean.ts';
 import { isSystemError, UsageError } from '../../../lib/terminal/flags.ts';
 import type { FullScreen, Size } from '../../../lib/terminal/full-screen.ts';
 import { fullScreen, hasTerminal } from '../../../lib/terminal/full-screen.ts';
+import { inputFolders } from './inputs.ts';
 import { checkEachSave } from './saves.ts';
 import type { Answer, AnswerBody, Listener, Watched } from './answer.ts';
 import { saying } from './answer.ts';
@@ -90,28 +91,32 @@ const answerEachSave = (
   add: (more: AnswerBody | undefined) => void,
   stop?: AbortSignal,
 ) =>
-  checkEachSave([watched.folder, ...(watched.earlierFolders ?? [])], stop, (signal) => {
-    const showIfLatest: Show = (answer) =>
-      signal.aborted || show({ ...answer, isBugHunt: watched.isBugHunt });
-    const listener = { ...earlyAnswers(watched.name, showIfLatest), signal };
-    const showAll = async (answer: Answer) => {
-      showIfLatest(answer);
-      const more = signal.aborted ? undefined : await answer.afterward?.();
-      if (answer.afterward && !signal.aborted) add(more);
-    };
-    return () =>
-      checkIfPresent(watched, listener)
-        .then(showAll)
-        .catch((error: unknown) => {
-          if (!(error instanceof UsageError || isSystemError(error))) throw error;
-          // The next save may put it right, so the watch goes on.
-          showIfLatest({
-            progress: cleanLine(watched.name),
-            kind: 'wrong',
-            problem: saying(error.message),
+  checkEachSave(
+    () => [watched.folder, ...inputFolders(watched.scripts)],
+    stop,
+    (signal) => {
+      const showIfLatest: Show = (answer) =>
+        signal.aborted || show({ ...answer, isBugHunt: watched.isBugHunt });
+      const listener = { ...earlyAnswers(watched.name, showIfLatest), signal };
+      const showAll = async (answer: Answer) => {
+        showIfLatest(answer);
+        const more = signal.aborted ? undefined : await answer.afterward?.();
+        if (answer.afterward && !signal.aborted) add(more);
+      };
+      return () =>
+        checkIfPresent(watched, listener)
+          .then(showAll)
+          .catch((error: unknown) => {
+            if (!(error instanceof UsageError || isSystemError(error))) throw error;
+            // The next save may put it right, so the watch goes on.
+            showIfLatest({
+              progress: cleanLine(watched.name),
+              kind: 'wrong',
+              problem: saying(error.message),
+            });
           });
-        });
-  });
+    },
+  );
 
 const scrollKeys: Readonly<Record<string, number>> = {
   up: -1,

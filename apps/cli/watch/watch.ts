@@ -31,7 +31,7 @@ import { attacksIn } from './attacks.ts';
 import { answerTo, earlyAnswerTo, factsOf } from './exercise.ts';
 import { keepWatching, watchOnce } from './session.ts';
 import { withSources } from './source.ts';
-import { courseAt } from '../../grader/course/course.ts';
+import { followCourse } from './inputs.ts';
 import { Refused } from '../../grader/intake/items.ts';
 import type { ProgramFlags } from '../../grader/submission/programs.ts';
 import { commandsFrom, programAt } from '../../grader/submission/programs.ts';
@@ -98,7 +98,7 @@ async function watchedExercise(
   if (!existsSync(file)) throw new UsageError(`There is no file ${given}.`);
   const asked = { chapters: [chapter] };
   const commands = commandsFrom(flags, asked);
-  const course = await courseAt(undefined, [chapter]);
+  const currentCourse = await followCourse([chapter]);
   const shown = path ?? exec ?? given;
   const folder = commands ? file : dirname(file);
   const next = chapters[chapters.indexOf(chapter) + 1];
@@ -124,7 +124,7 @@ async function watchedExercise(
     const submission = own?.submission ?? alone;
     const runs = { folder: inProject('graded/runs') };
     const grading = {
-      course,
+      course: await currentCourse(),
       workers,
       seed,
       // The debugger loads a file on our chapters, where it would take another step.
@@ -198,6 +198,9 @@ async function watchedExercise(
         }),
     };
   };
-  const earlierFolders = isExercise ? earlierExercises(chapter, file).map(dirname) : [];
-  return { name: shown, folder, earlierFolders, isBugHunt: bug, check };
+  // An exercise may also be named by its project or its folder.
+  const inside = [exerciseFile(chapter), `${chapter.name}/exercise.ts`, 'exercise.ts'];
+  const script = inside.map((each) => join(file, each)).find((each) => existsSync(each)) ?? file;
+  const scripts = commands ? [] : [script, ...(bug ? [] : earlierExercises(chapter, file))];
+  return { name: shown, folder, scripts, isBugHunt: bug, check };
 }

@@ -35,7 +35,7 @@ function ourFilesOf({ name }: Chapter): ReadonlySet<string> {
 }
 
 /** A submission may have a copy of the whole notebook. It still gets our files, and not those. */
-function isOurs(place: string): boolean {
+export function isOurs(place: string): boolean {
   const chapter = chapters.find(({ name }) => place.startsWith(`chapters/${name}/`));
   return chapter
     ? ourFilesOf(chapter).has(sourceMeant(`${place}.ts`))

@@ -1,7 +1,7 @@
 // Threads for `watch`, which answer from memory when they are asked about a program that they have graded already.
 
 import { hash } from 'node:crypto';
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { Recent } from '../../../lib/recent.ts';
 import type { Job, JobResult } from './job.ts';
@@ -70,7 +70,10 @@ function keyOf({ kind, chapter, seed, submitted, waived, suite }: Job): string |
   if ('command' in submitted || suite !== undefined) return undefined;
   const { place, files, carried = [], allowed, root } = submitted;
   // In a checkout, a student can also edit the files of ours that the exercise imports.
-  const changedAtMs = allowed.map(
+  const ourFiles = allowed.flatMap((path) =>
+    path.endsWith('/') ? readdirSync(join(root, path)).map((name) => path + name) : path,
+  );
+  const changedAtMs = ourFiles.map(
     (file) => statSync(join(root, file), { throwIfNoEntry: false })?.mtimeMs,
   );
   const text = JSON.stringify(

@@ -28,7 +28,7 @@ export interface TypeMistake {
 
 const { options } = ts.convertCompilerOptionsFromJson(compilerOptions, '');
 
-/** The files that every submission sees, parsed once. */
+/** The files that every submission sees, by path and time: in a checkout, they can be edited during `watch`. */
 const parsed = new Map<string, ts.SourceFile | undefined>();
 
 export function typeMistakes(submitted: Submitted): TypeMistake[] {
@@ -58,8 +58,9 @@ export function typeMistakes(submitted: Submitted): TypeMistake[] {
       const own = places.get(path);
       if (own !== undefined) return ts.createSourceFile(path, files.get(own)?.text ?? '', language);
       if (!mayRead(path, root, library)) return undefined;
-      if (!parsed.has(path)) parsed.set(path, usual.getSourceFile(path, language));
-      return parsed.get(path);
+      const key = `${path} ${ts.sys.getModifiedTime?.(path)?.getTime()}`;
+      if (!parsed.has(key)) parsed.set(key, usual.getSourceFile(path, language));
+      return parsed.get(key);
     },
   };
   const program = ts.createProgram({

@@ -27,8 +27,8 @@ export function typedIn(cwd: string, args: readonly string[], more = {}) {
 }
 
 /** Runs `watch` until the test ends. `until` waits for a text, and returns all that was printed. */
-export function watchIn(t: Test, cwd: string, args: readonly string[], more = {}) {
-  const child = spawn(process.execPath, [bin, 'watch', ...args], {
+export function watchIn(t: Test, cwd: string, args: readonly string[], more = {}, command = bin) {
+  const child = spawn(process.execPath, [command, 'watch', ...args], {
     cwd,
     env: { ...outsideNpm, ...more },
   });

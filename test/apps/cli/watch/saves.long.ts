@@ -1,4 +1,4 @@
-// What a check writes into the watched folder is no save, and a watch outlives its folder.
+// A save counts in every file that a verdict depends on, but not in what a check writes, and a watch outlives its folder.
 
 import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { chapterNamed } from '../../../support.ts';
+import { copyCheckout } from '../../../tools/checkout.ts';
 import { holding } from '../../grader/handed-in.ts';
 import { bin, outsideNpm, watchIn } from '../command.ts';
 import { solutionText } from '../solutions.ts';
@@ -52,3 +53,25 @@ test(
     t.match(await until('is solved'), /is gone.*is solved/s);
   },
 );
+
+test('in a checkout, watch follows the points, our library, and a helper in another folder', async (t) => {
+  const checkout = holding({ 'mine/helper.ts': 'export {};' });
+  copyCheckout(checkout);
+  const edit = (file: string, from: string, to: string) =>
+    writeFileSync(
+      join(checkout, file),
+      readFileSync(join(checkout, file), 'utf8').replace(from, to),
+    );
+  writeFileSync(
+    join(checkout, 'chapters/01-roles/exercise.ts'),
+    `import '../../mine/helper.ts';\n${solutionText(chapterNamed('01-roles'))}`,
+  );
+  const { until } = watchIn(t, checkout, ['1'], {}, join(checkout, 'bin/raft-notebook.js'));
+  await until('is solved');
+  edit('chapters/points.json', '"safety": 10', '"safety": 90');
+  await until('100 of 100 points');
+  edit('lib/node/contract.ts', 'interface NodeState {', '$& added: number;');
+  await until('Type error');
+  edit('mine/helper.ts', '{};', 'const (');
+  t.match(await until('export const ('), /helper\.ts:1/);
+});

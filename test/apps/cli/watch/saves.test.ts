@@ -6,11 +6,12 @@ import { join } from 'node:path';
 import { mock } from 'node:test';
 import type { Test } from 'tape';
 import test from 'tape';
+import { inputFolders } from '../../../../apps/cli/watch/inputs.ts';
 import { checkEachSave } from '../../../../apps/cli/watch/saves.ts';
 import { holding } from '../../grader/handed-in.ts';
 
 /** The test has the clock, and the watchers send only what it emits. `checksAfter` counts the checks that a change starts. */
-function watching(t: Test) {
+function watching(t: Test, script = 'raft.py') {
   const folder = holding({ 'raft.py': 'first' });
   const watchers: EventEmitter[] = [];
   mock.timers.enable({ apis: ['setTimeout'] });
@@ -23,8 +24,9 @@ function watching(t: Test) {
     stop.abort();
     mock.reset();
   });
+  const list = () => inputFolders([join(folder, script)]).filter((each) => each.startsWith(folder));
   let checks = 0;
-  void checkEachSave([folder], stop.signal, () => {
+  void checkEachSave(list, stop.signal, () => {
     checks++;
     return async () => undefined;
   });
@@ -80,6 +82,27 @@ test('after a watcher fails and its folder is replaced, a new one takes over', (
     1,
   );
   t.equal(watchers.length, before + 1);
+  t.end();
+});
+
+test('a file in another folder counts as long as it is imported, even before it exists', (t) => {
+  const exercise = 'chapters/03-voting/exercise.ts';
+  const { folder, checksAfter, write } = watching(t, exercise);
+  for (const [name, text, checks] of [
+    [exercise, "import '../helpers.js';", 1],
+    ['chapters/helpers.ts', "export * from '../Shared/Math'; import './03-voting/exercise';", 1],
+    ['Shared/Math/index.ts', "import 'raft-notebook/mine/half.ts';", 1],
+    ['mine/half.ts', '', 1],
+    [exercise, '', 1],
+    ['mine/half.ts', '// Nobody imports this now.', 0],
+  ] as const) {
+    fs.mkdirSync(join(folder, name, '..'), { recursive: true });
+    t.equal(
+      checksAfter(() => write(text, name)),
+      checks,
+      name,
+    );
+  }
   t.end();
 });
 

@@ -9,7 +9,7 @@ import { holding } from '../handed-in.ts';
 
 /** Here, the text of a program is the status that it gets. */
 function watching(t) {
-  const root = holding({ 'state.ts': '', 'runs/index.html': '' });
+  const root = holding({ 'state.ts': '', 'lib/log.ts': '', 'runs/index.html': '' });
   let gradings = 0;
   t.capture(Workers.prototype, 'run', async ({ submitted }, { onAttacks }) => {
     gradings++;
@@ -20,7 +20,11 @@ function watching(t) {
   const workers = new RememberingWorkers(1);
   async function isGraded(text, more = {}, following = {}) {
     const before = gradings;
-    const submitted = { root, allowed: ['state.ts'], files: new Map([['exercise', { text }]]) };
+    const submitted = {
+      root,
+      allowed: ['state.ts', 'lib/'],
+      files: new Map([['exercise', { text }]]),
+    };
     const runs = { folder: join(root, 'runs') };
     await workers.run({ kind: 'runs', chapter: '3', seed: 1, submitted, runs, ...more }, following);
     return gradings > before;
@@ -34,8 +38,10 @@ test('a program is graded once for each chapter and seed, until an import change
   t.deepEqual([await isGraded('passed'), await isGraded('failed')], [false, false]);
   t.ok(await isGraded('passed', { chapter: '4' }));
   t.ok(await isGraded('passed', { seed: 2 }));
-  utimesSync(join(root, 'state.ts'), 1, 1);
-  t.ok(await isGraded('passed'));
+  for (const file of ['state.ts', 'lib/log.ts']) {
+    utimesSync(join(root, file), 1, 1);
+    t.ok(await isGraded('passed'), file);
+  }
 });
 
 test('a failure is graded again if its run was overwritten or deleted', async (t) => {

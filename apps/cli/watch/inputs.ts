@@ -1,0 +1,89 @@
+// Finds what a verdict depends on, so that `watch` notices every save that can change it.
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, dirname, join, posix, relative, resolve } from 'node:path';
+import { gradedChapters } from '../../../chapters/chapters.ts';
+import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import { pathInPackage } from '../../../lib/exercise/imports.ts';
+import { importedPaths } from '../../../lib/exercise/outline.ts';
+import { Recent } from '../../../lib/recent.ts';
+import { root } from '../../../lib/root.ts';
+import { maxSourceCharacters, savedText } from '../../../lib/saved-text.ts';
+import type { Course } from '../../grader/course/course.ts';
+import { courseAt, fileIn, settingsFile } from '../../grader/course/course.ts';
+import { isOurs } from '../../grader/intake/imports.ts';
+import { isSource, originalStemOf, stemOf } from '../../grader/intake/sources.ts';
+import { ifPossible, stampOf } from './saves.ts';
+
+/** In a checkout, a student can also edit the points, and our code that exercises build on. */
+const ourFolders = (): string[] =>
+  existsSync(join(root, 'tools'))
+    ? ['lib/node', 'lib/rules', 'chapters', ...gradedChapters.map(({ name }) => `chapters/${name}`)]
+    : [];
+
+/**
+ * The folders of these scripts and of all that they import, directly or not. A folder is listed even if the imported file is missing,
+ * because creating that file changes the verdict, too.
+ */
+export function inputFolders(scripts: readonly string[]): string[] {
+  const folders = new Set(ourFolders().map((folder) => join(root, folder)));
+  const files = new Set<string>();
+  const add = (folder: string, name: string) => {
+    folders.add(folder);
+    for (const each of ifPossible(() => readdirSync(folder)) ?? [])
+      if (isSource(each) && [stemOf(each), originalStemOf(each)].includes(stemOf(name)))
+        files.add(join(folder, each));
+  };
+  for (const script of scripts) add(resolve(script, '..'), basename(script));
+  const project = resolve(scripts[0] ?? '', '../../..');
+  for (const file of files) {
+    for (const path of ifPossible(() => importsIn(file)) ?? []) {
+      const inProject = pathInPackage(path);
+      if (inProject === undefined ? !path.startsWith('.') : isOurs(stemOf(inProject))) continue;
+      const target = pathIn(inProject === undefined ? dirname(file) : project, inProject ?? path);
+      add(dirname(target), basename(target));
+      if (!isSource(basename(target))) add(target, 'index');
+    }
+  }
+  return [...folders];
+}
+
+/** By each file's stamp, so that a save doesn't parse all earlier exercises again. */
+const knownImports = new Recent<string[]>(200);
+
+/** Our own files are not parsed, because that would delay each verdict, and `ourFolders` has what they import. */
+function importsIn(file: string): string[] {
+  if (isOurs(stemOf(relative(root, file).replaceAll('\\', '/')))) return [];
+  const stamp = stampOf(file);
+  if (stamp === undefined) return [];
+  const paths =
+    knownImports.get(stamp) ??
+    importedPaths(savedText(readFileSync(file)).slice(0, maxSourceCharacters));
+  knownImports.set(stamp, paths);
+  return paths;
+}
+
+/** Like the grader, this ignores the letter case of an import. */
+const pathIn = (folder: string, path: string): string =>
+  posix
+    .normalize(path)
+    .split('/')
+    .reduce((at, name) => {
+      const found = ifPossible(() => fileIn(at, name.toLowerCase()));
+      return found !== undefined && existsSync(found) ? found : join(at, name);
+    }, folder);
+
+/** Returns a function that gives the course as it is saved now. Reading a course runs its tests, so that is only done after a change. */
+export async function followCourse(
+  counting: readonly Assignment[],
+): Promise<() => Promise<Course>> {
+  const suites = counting.flatMap(({ name }) => [`${name}/course.ts`, `${name}/course.js`]);
+  const files = ['points.json', settingsFile, ...suites];
+  const stamps = () => files.map((file) => stampOf(pathIn(root, `chapters/${file}`))).join();
+  const read = async () => ({ stamps: stamps(), course: await courseAt(undefined, counting) });
+  let latest = await read();
+  return async () => {
+    if (stamps() !== latest.stamps) latest = await read();
+    return latest.course;
+  };
+}
