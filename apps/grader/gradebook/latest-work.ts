@@ -119,7 +119,7 @@ async function chooseHandIn(
     for (const each of all) {
       const why = await whyNoWork(each, settings);
       if (why === undefined) submissions.push(each);
-      else reasons.add(why);
+      else reasons.add(handIns.length > 1 ? `In ${path}, ${why}` : why);
     }
     if (submissions.length === 0) continue;
     const warnings = warningsFor(originalsOf(submissions));

@@ -80,7 +80,7 @@ function staleError(stale: readonly StoredRow[], out: string): UsageError {
       `${out} has results that are out of date: they are unfinished, or were graded with another course, seed, chapter, flag, or version. ` +
         'Nothing was changed. To grade them again, this command needs the downloads with:',
       ...originalsOf(stale).map((file) => `  ${cleanLine(file, Infinity)}`),
-      'Name all downloads, oldest first, as in `grade on-time.zip late --all`. To drop this work instead, leave out --continue.',
+      'Name all downloads, oldest first, as in `grade on-time.zip late --all`. For another assignment, choose another --out. To remove these results, leave out --continue.',
     ].join('\n'),
   );
 }

@@ -114,6 +114,8 @@ export class ResultsFolder {
   }
 
   removeResult(name: string, except: readonly string[] = []): void {
+    // Under its own name, an edited page would pass for the current one.
+    for (const file of this.#pagesOf(name)) this.#files.keepIfEdited(file);
     for (const file of this.#pagesOf(name, Object.values(formats)))
       if (!except.includes(file)) this.#files.remove(file);
     this.#files.remove(this.runsOf(name));
@@ -141,11 +143,13 @@ export class ResultsFolder {
     return advice;
   }
 
+  /** Tells of each edited file once. */
   sayKept(): string {
-    const { kept } = this.#files;
-    if (kept.size === 0) return '';
-    const moves = [...kept].map(([file, newName]) => `  ${file} is now ${newName}\n`);
-    return `\nYou may have edited these files, so they were kept. No edit is carried over to the new ones:\n${moves.join('')}`;
+    const lines = this.#files.takeKeptLines();
+    return (
+      lines &&
+      `\nYou may have edited these files, so they were kept. No edit is carried over to the new ones:\n${lines}`
+    );
   }
 
   #pagesOf(name: string, written = this.#formats): string[] {

@@ -18,16 +18,17 @@ import { writeWhole } from '../../../lib/trace/files.ts';
 export class WrittenFiles {
   /** False for the folder of an earlier release, and for a copy without the hidden files. */
   readonly hadList: boolean;
-  /** The files that were in the way and are not on the list, each with its new name. */
-  readonly kept = new Map<string, string>();
   readonly #folder;
   readonly #listFile;
+  /** Says which files were moved aside. It outlasts an interruption, so that the teacher is still told. */
+  readonly #keptFile;
   readonly #hashes;
 
   /** Writes nothing. */
   constructor(folder: string) {
     this.#folder = folder;
     this.#listFile = join(folder, '.written');
+    this.#keptFile = join(folder, '.kept');
     this.hadList = existsSync(this.#listFile);
     this.#hashes = new Set(this.hadList ? readFileSync(this.#listFile, 'utf8').split(/\s+/) : []);
   }
@@ -48,7 +49,15 @@ export class WrittenFiles {
   }
 
   keepIfEdited(file: string): void {
-    if (existsSync(file) && !this.#isOurs(file)) this.kept.set(file, moveAside(file));
+    if (existsSync(file) && !this.#isOurs(file))
+      appendFileSync(this.#keptFile, `  ${file} is now ${moveAside(file)}\n`);
+  }
+
+  /** A line for each file that was kept since the last call. */
+  takeKeptLines(): string {
+    const lines = existsSync(this.#keptFile) ? readFileSync(this.#keptFile, 'utf8') : '';
+    rmSync(this.#keptFile, { force: true });
+    return lines;
   }
 
   /** Deletes our files at or below this path, and each folder that this empties. */

@@ -21,6 +21,8 @@ function blocksUnder(heading, language) {
 test('a repaired submission joins the class, and still counts after a change of points, as the guide says', async (t) => {
   const home = holding({});
   typedIn(home, ['init', '.', '--course']);
+  // With a few seeds, Bob also fails the course's own test.
+  writeFileSync(join(home, 'course.json'), '{ "seed": 1 }');
   mkdirSync(join(home, 'node_modules'));
   symlinkSync(root, join(home, 'node_modules/raft-notebook'));
   const follow = (heading) => {

@@ -297,6 +297,8 @@ test("a teacher's edits are kept under another name, and their own files stay", 
   t.match(await again(copy), /To upload/, 'a copy without the hidden files');
   const edited = ['summary.csv', 'canvas.csv', `${ada}.html`];
   for (const name of edited) appendFileSync(join(out, name), 'Mine');
+  t.ok(await isKilledAfter(6, again));
+  t.ok(existsSync(join(out, `${ada}-previous-1.html`)), 'it is moved before the interruption');
   const text = await again();
   for (const name of edited) {
     const kept = name.replace('.', '-previous-1.');
@@ -305,7 +307,8 @@ test("a teacher's edits are kept under another name, and their own files stay", 
     own[kept] = `${written[name]}Mine`;
   }
   t.doesNotMatch(await again(), / is now /);
-  await grade(classOf('bob.ts'), out);
+  appendFileSync(join(out, `${ada}.html`), 'Mine');
+  t.match(await grade(classOf('bob.ts'), out, '--format', 'tap'), /exercise-previous-2\.html/);
   for (const name in own) t.equal(readFileSync(join(out, name), 'utf8'), own[name], name);
 });
 
