@@ -8,13 +8,13 @@ import { UsageError } from './flags.ts';
 /** This leaves room for the stored results of a large class. */
 const maxBytes = 100_000_000;
 
-/** Its value. Throws UsageError with the line of a syntax error. */
+/** Its value. It may have comments and trailing commas. Throws UsageError with the line of a syntax error. */
 export function readJson(path: string, shownAs = path): unknown {
   const text = readText(path, shownAs);
   try {
     return JSON.parse(text);
   } catch {
-    throw new UsageError(`${shownAs}:${syntaxErrorIn(text)}`);
+    return parseLeniently(text, shownAs);
   }
 }
 
@@ -26,16 +26,13 @@ function readText(path: string, shownAs: string): string {
   }
 }
 
-/** `3: this is not valid JSON (comma expected).` JSON.parse often doesn't say where. */
-function syntaxErrorIn(text: string): string {
+function parseLeniently(text: string, shownAs: string): unknown {
   const { parse, printParseErrorCode } = require('jsonc-parser') as typeof Jsonc;
   const errors: Jsonc.ParseError[] = [];
-  parse(text, errors, { disallowComments: true });
+  const value: unknown = parse(text, errors, { allowTrailingComma: true });
   const [first] = errors;
-  const before = text.slice(0, first?.offset).trimEnd();
-  if (before.endsWith(',') && /[\]}]/.test(text.charAt(first?.offset ?? 0)))
-    return `${before.split('\n').length}: this is not valid JSON (remove the last comma).`;
-  const words = first && printParseErrorCode(first.error).replace(/\B(?=[A-Z])/g, ' ');
-  const line = text.slice(0, first?.offset).split('\n').length;
-  return `${line}: this is not valid JSON${words ? ` (${words.toLowerCase()})` : ''}.`;
+  if (!first) return value;
+  const words = printParseErrorCode(first.error).replace(/\B(?=[A-Z])/g, ' ');
+  const line = text.slice(0, first.offset).split('\n').length;
+  throw new UsageError(`${shownAs}:${line}: this is not valid JSON (${words.toLowerCase()}).`);
 }

@@ -80,7 +80,10 @@ test('a mistake in a course is found before anybody is graded, with its place', 
     [{ [file]: passing }, /Add to "03-voting": "one": 5/],
     [{ 'points.json': points({ saftey: 1 }) }, /no test 'saftey'. Did you mean safety/],
     [{ 'points.json': '{ "03-votin": {} }' }, /Did you mean 03-voting/],
-    [{ 'points.json': '{\n  "03-voting": {\n "safety": 1,\n}}' }, /points\.json:3: .*last comma/],
+    [
+      { 'points.json': '{\n  "03-voting": {\n "safety": 1,5\n}}' },
+      /points\.json:3: this is not valid JSON/,
+    ],
     [{ 'course.json': '{\n\n seed: 1 }' }, /course\.json:3: this is not valid JSON/],
     [{ 'course.json': '{ "hidden": ["03-voting/two"] }' }, /hidden lists '03-voting\/two'/],
     [{ '3-voting/course.ts': passing }, /the name of a chapter/],
@@ -93,6 +96,15 @@ test('a mistake in a course is found before anybody is graded, with its place', 
   ]) {
     t.match(await courseAt(holding(files), [voting]).then(() => 'accepted', String), says);
   }
+});
+
+test("a course's files may have comments and trailing commas", async (t) => {
+  const files = {
+    'points.json': '{ "03-voting": { /* "safety": 1, */ "safety": 7, }, }',
+    'course.json': '// Fall term\n{ "seed": 42, }',
+  };
+  const { seed, points } = await courseAt(holding(files), [voting]);
+  t.deepEqual([seed, points.chapters.get('03-voting').get('safety')], [42, 7]);
 });
 
 test('whoever follows the message about points keeps our tests, and is told if they are worth nothing', async (t) => {
