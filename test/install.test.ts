@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
+import { within } from '../apps/website/markdown/files.ts';
 import { parse } from 'yaml';
 import { root, textOf } from '../lib/root.ts';
 import { holding } from './apps/grader/handed-in.ts';
@@ -112,5 +113,18 @@ test("macOS gets Delve before its tests, and the nightly tests get Debian 12's e
   const commands = jobsOf('compatibility')['other-systems'].steps.map(({ run }) => run);
   t.match(commands.join('\n'), /go install \S+dlv@[^]*npm test &&/);
   t.match(jobsOf('nightly').test.container.image, /-bookworm$/);
+  t.end();
+});
+
+test('each path that a workflow gives to npm test matches a test file', (t) => {
+  const files = within('test').filter((file) => /\.(test|long|nightly)\.ts$/.test(file));
+  const paths = within('.github/workflows')
+    .flatMap((file) => textOf(file).match(/(?<=npm test -- )[^&\n]*/g) ?? [])
+    .flatMap((line) => line.split(' ').filter((word) => !word.startsWith('--')));
+  t.ok(paths.length > 0);
+  t.deepEqual(
+    paths.filter((path) => !files.some((file) => file.includes(path))),
+    [],
+  );
   t.end();
 });
