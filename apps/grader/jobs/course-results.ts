@@ -15,6 +15,7 @@ export async function courseResults(
   node: JsonNode,
   { seed, runs, hidden, waived }: Job,
   source: Source | undefined,
+  unwritten: readonly string[] | undefined,
 ): Promise<readonly UnscoredResult[]> {
   // A file that has changed since it was tried is no mistake of the student.
   const file = await suiteFileAt(suite).catch((cause: unknown) => {
@@ -24,6 +25,7 @@ export async function courseResults(
     hidden,
     source,
     waived,
+    unwritten,
     write: runs && ((run) => writeRun(run, runs, run.header.steps, subfolderOf(assignment))),
   });
 }

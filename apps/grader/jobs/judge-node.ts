@@ -179,7 +179,7 @@ export const judgeInFull = (
     if (suite !== undefined && !hasGap && !isRefused) {
       const { courseResults } = await import('./course-results.ts');
       const fresh = await runner.fresh();
-      ofCourse = await courseResults(assignment, suite, fresh, job, source);
+      ofCourse = await courseResults(assignment, suite, fresh, job, source, unwritten);
       wasTooSlow ||= fresh.wasTooSlow;
     }
     const place = node.brokenAt ?? (isRefused ? placeOfUse(node.refused, job) : undefined);

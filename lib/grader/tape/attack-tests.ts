@@ -2,7 +2,6 @@
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Attack } from '../../chapter/attack.ts';
-import { findTodoLines } from '../../exercise/gaps.ts';
 import { named, UsageError } from '../../terminal/flags.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import { describeAttack } from '../describe/attack.ts';
@@ -63,11 +62,10 @@ export class AttackTests {
 
   /** Undefined if the node survives. One that doesn't face the attack has to survive it as a whole. */
   failureOf(attack: Attack): AttackFailure | undefined {
-    const { node, source } = this.subject;
+    const { node, source, unwritten } = this.subject;
     const played = this.outcomes.get(attack);
     const outcome = played && this.settle(played);
-    // In grading, our rule may stand in for a todo.
-    if (outcome?.status === 'unwritten' || findTodoLines(source?.text ?? '').has(attack.rule))
+    if (outcome?.status === 'unwritten' || unwritten?.includes(attack.rule))
       return { says: `The rule ${attack.rule} is still to be written.` };
     if (outcome?.status === 'survived') return undefined;
     if (outcome?.status === 'lost') {

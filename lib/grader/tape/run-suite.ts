@@ -43,7 +43,7 @@ export interface SuiteFile {
   readonly load: (tape: DefineTest) => unknown;
 }
 
-interface Options extends Pick<SuiteSubject, 'waived'> {
+interface Options extends Pick<SuiteSubject, 'waived' | 'unwritten'> {
   /** Stores the run of a failure. */
   readonly write?: ((trace: Trace) => Partial<UnscoredResult>) | undefined;
   /** The tests whose runs are not stored: `03-voting/after-a-crash`. */
@@ -87,7 +87,15 @@ export async function runSuite(
   suite: Suite | SuiteFile,
   node: RaftNode,
   seed: number,
-  { write, hidden = [], onTap, title: submission = 'a submission', source, waived }: Options = {},
+  {
+    write,
+    hidden = [],
+    onTap,
+    title: submission = 'a submission',
+    source,
+    waived,
+    unwritten,
+  }: Options = {},
 ): Promise<SuiteResult[]> {
   const file = typeof suite === 'function' ? undefined : suite;
   let latest: ShownRun | undefined;
@@ -99,6 +107,7 @@ export async function runSuite(
     seed,
     source,
     waived,
+    unwritten,
     isScored,
     explains: !isScored,
     show: (run) => void (latest = run),

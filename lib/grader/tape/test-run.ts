@@ -22,6 +22,8 @@ export interface TestSubject {
   readonly node: RaftNode;
   readonly seed: number;
   readonly source?: Source | undefined;
+  /** The rules for which ours stand in, because grading has reached a todo. */
+  readonly unwritten?: readonly string[] | undefined;
   /** The goals for which the course gives no points. */
   readonly waived?: readonly string[] | undefined;
   /** Whether to diagnose a failure at once. Off when tests are worth points, because shrinking can use up the node's limits. */

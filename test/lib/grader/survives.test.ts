@@ -126,3 +126,8 @@ longTest(
     t.equal(refusal.status, 'failed');
   },
 );
+
+test('a todo that no run reaches fails no attack, just as it costs no points', async (t) => {
+  const source = { file: 'ada.ts', text: "const unused = () => todo('count-vote');" };
+  t.equal((await resultOf(voting.node, twice, { source })).status, 'passed');
+});
