@@ -233,6 +233,8 @@ test("installed from a tarball, it runs a chapter, grades a student's project, s
   t.match(node(folder, bin, ...course).stdout, /35 of 35 points/);
   const tape = join(folder, 'node_modules/tape/bin/tape');
   t.match(node(folder, tape, 'my course/03-voting/course.ts').stdout, /# pass +1\n/);
+  const tsNode = [require.resolve('ts-node/dist/bin.js'), '03-voting/course.ts'];
+  t.match(node(join(folder, 'my course'), ...tsNode).stdout, /# pass +1\n/);
 
   writeFileSync(join(folder, 'ada.ts'), forgetful);
   const [, suite] = /^SUBMISSION=ada\.ts npx tsx (.*)$/m.exec(textOf('docs/grading.md'));

@@ -28,6 +28,23 @@ export function courseFiles(source: string): Record<string, string> {
       private: true,
       dependencies: { 'raft-notebook': source, tape: '^5', tsx: '^4' },
     }),
+    'tsconfig.json': json({
+      compilerOptions: {
+        target: 'es2023',
+        module: 'nodenext',
+        types: ['node'],
+        strict: true,
+        noEmit: true,
+        allowImportingTsExtensions: true,
+        skipLibCheck: true,
+      },
+      // ts-node hooks only `require`, and would skip our suites because they are in node_modules.
+      'ts-node': {
+        compilerOptions: { module: 'commonjs', moduleResolution: 'bundler', rootDir: '.' },
+        ignore: ['node_modules/(?!(.*/)?raft-notebook/suites/)'],
+      },
+      include: ['*/course.ts'],
+    }),
     '.gitignore': 'node_modules/\ngraded*/\nsubmissions*\nlate/\n',
     'README.md': readme,
   };
