@@ -13,7 +13,7 @@ import { runSuite } from '../lib/grader/suite.ts';
 import { writeTap } from '../lib/grader/report/tap.ts';
 import { root, textOf } from '../lib/root.ts';
 import { outsideNpm, typedIn } from './apps/cli/command.ts';
-import { holding } from './apps/grader/handed-in.ts';
+import { holding, zipped } from './apps/grader/handed-in.ts';
 import { forgetful, isShownIn, samples } from './grading-guide.ts';
 import { everyReport } from './lib/grader/report/reports.ts';
 
@@ -267,3 +267,31 @@ if (process.platform !== 'win32') {
     t.end();
   });
 }
+
+test('a suite fails for a class, and its advice tests a student with all of their files', async (t) => {
+  const home = holding({
+    'my class.zip': await zipped({
+      'ada_4001_90001_exercise.ts': textOf('chapters/03-voting/voting.ts'),
+      'bob_4002_90002_exercise.ts': `import './util.ts';\n${forgetful}`,
+      'bob_4002_90003_util.ts': '',
+    }),
+    'suite.js': `const { keeps } = require(${JSON.stringify(root)}).underTest(3);
+      require(${JSON.stringify(require.resolve('tape'))})('Votes', async (t) => keeps(t, 'A vote counts for one candidate'));`,
+  });
+  const type = (line) => {
+    const local = line
+      .replace('npx raft-notebook', `node '${bin}'`)
+      .replace('npx tsx', `node '${tsx}'`);
+    return spawnSync(local, { shell: true, cwd: home, env: outsideNpm, encoding: 'utf8' });
+  };
+  for (const line of [
+    "npx raft-notebook test 3 'my class.zip' --seed 2",
+    "SUBMISSION='my class.zip' SEED=2 npx tsx suite.js",
+  ]) {
+    const refused = type(line);
+    t.equal(refused.status, 2);
+    const { status, stdout } = type(/^ +(.*bob_4002.*)$/m.exec(refused.stdout)[1]);
+    t.equal(status, 1);
+    t.match(stdout, /^# Tested my class\.zip\/bob_4002\/exercise\.ts .*seed 2/m);
+  }
+});

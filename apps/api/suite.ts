@@ -24,7 +24,7 @@ export function underTest(against: Against): UnderTest {
   const graded = gradedSubject(assignment);
   if (graded) return createSuiteHelpers(assignment, () => graded);
   const { path, seed } = settings();
-  const whose = describeTestedNode(assignment, path, seed);
+  let whose = describeTestedNode(assignment, path, seed);
   let subject: TestSubject | undefined =
     path === undefined ? { node: assignment.node, seed } : undefined;
   let skipped = 0;
@@ -33,7 +33,7 @@ export function underTest(against: Against): UnderTest {
   test(`Testing ${whose}`, async (t) => {
     if (path === undefined) return;
     const { nodeAt } = await import('../grader/submission/load.ts');
-    const loaded = await nodeAt(path, assignment).catch((error: unknown) => {
+    const loaded = await nodeAt(path, assignment, sameCommandFor).catch((error: unknown) => {
       const why = error instanceof Error ? error.message : String(error);
       // tape copies the operator into the YAML as it is.
       const extra = {
@@ -46,6 +46,7 @@ export function underTest(against: Against): UnderTest {
       test.getHarness().close();
       return process.exit(2);
     });
+    whose = describeTestedNode(assignment, loaded.title, seed);
     subject = { ...loaded, seed, explains: true, onSkip: () => skipped++ };
   });
   // These come before tape's totals, because faucet paints `# fail 1` green if a comment follows it.
@@ -84,6 +85,14 @@ function settings() {
     );
   if (!Number.isSafeInteger(Number(seed))) refuse(`SEED must be a whole number, but is '${seed}'.`);
   return { path, seed: Number(seed) };
+}
+
+/** Runs the suites of this process on another submission. */
+function sameCommandFor(submission: string): string {
+  const args = process.argv.slice(1);
+  const suites = args.filter(isSuite).map((suite) => relative('.', suite));
+  // The runner may have got a pattern instead of files.
+  return commandForAll(suites.length > 0 ? suites : args.slice(1), submission);
 }
 
 /** It repeats the variables, because without SUBMISSION, the suites would test our solution, and pass. */

@@ -12,7 +12,7 @@ import { namedBy } from '../../grader/intake/choose.ts';
 import { namedNode, sourceOf } from '../../grader/submission/load.ts';
 import type { ProgramFlags } from '../../grader/submission/programs.ts';
 import { commandsFrom, programAt } from '../../grader/submission/programs.ts';
-import { submissionAt } from '../../grader/submission/submissions.ts';
+import { testedAt } from '../../grader/submission/tested.ts';
 import { suiteFileAt } from '../../grader/course/suite-file.ts';
 import { writeRun } from '../../grader/debug/write-run.ts';
 import { assignmentAskedBy, runSuite } from '../../../lib/grader/suite.ts';
@@ -21,7 +21,7 @@ import { withTotalsLast } from '../../../lib/grader/report/tap.ts';
 import { root } from '../../../lib/root.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { seedFrom, subcommand, UsageError } from '../../../lib/terminal/flags.ts';
-import { quoted } from '../../../lib/terminal/typed.ts';
+import { quoted, typed } from '../../../lib/terminal/typed.ts';
 import { capstone } from './capstone.ts';
 import { aboutUnsandboxed } from './grade.ts';
 import { gradedChapterFrom, featuresFrom } from '../common/choose-chapter.ts';
@@ -41,6 +41,12 @@ function assignmentFrom(text: string): Assignment {
   return (name === capstone ? milestones.at(-1) : assignmentNamed(name)) ?? gradedChapterFrom(text);
 }
 
+/** The command as it was typed, with another submission. */
+function sameCommandFor(path: string, other: string): string {
+  const words = process.argv.slice(3);
+  return [typed('test'), ...words.with(words.lastIndexOf(path), other).map(quoted)].join(' ');
+}
+
 /** Without a path or a command, there is no submission. */
 async function loaded(path: string | undefined, assignment: Assignment, flags: Flags) {
   const asked = {
@@ -53,7 +59,7 @@ async function loaded(path: string | undefined, assignment: Assignment, flags: F
   process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
   const submission = commands
     ? await programAt(path ?? '.', asked, commands, scratch)
-    : path !== undefined && (await submissionAt(path, asked));
+    : path !== undefined && (await testedAt(path, asked, (other) => sameCommandFor(path, other)));
   const node =
     submission &&
     (await namedNode(submission.exercises.get(assignment)?.submitted, submission.title));

@@ -119,18 +119,26 @@ export function canvasOrigins(
     !inClass.flat().some(({ ownName = '' }) => /^(exercise|raft)\b/i.test(ownName));
   if (isOnePrefix) return new Map();
   const sameUser = alike(files.filter(({ length }) => length === 1).flat(), ({ id }) => id);
-  // A user has one name, and each of their files has a number and a name of its own.
-  const isUser = (own: readonly Reading[]) =>
+  // A user has one name, and each of their files has a number of its own.
+  const mayBeUser = (own: readonly Reading[]) =>
     count(own.map(({ name }) => name)) === 1 &&
-    count(own.map(({ attachment }) => attachment)) === own.length &&
-    count(own.map(({ key, ownName }) => `${key}/${ownName}`)) === own.length;
+    count(own.map(({ attachment }) => attachment)) === own.length;
+  // `hw_3_1001_exercise.ts` and `hw_3_1002_exercise.ts` may be from two students, unless other names show that this is Canvas.
+  const certain = inClass.filter(({ length }) => length === 1).flat();
+  const isSurelyCanvas =
+    certain.some(({ isLate }) => isLate) ||
+    (count(certain.map(({ name }) => name)) > 1 && count(certain.map(({ id }) => id)) > 1);
+  const isUser = (own: readonly Reading[]) =>
+    mayBeUser(own) &&
+    (isSurelyCanvas || count(own.map(({ key, ownName }) => `${key}/${ownName}`)) === own.length);
+  const users = new Set([...new Set(files.flat().map(sameUser))].filter(isUser));
   return new Map(
     files.flatMap((readings): [string, Origin][] => {
       const [first] = readings;
       if (!first) return [];
       const { file, key, ownName, ...student } = first;
       if (readings.length === 1)
-        return isUser(sameUser(first))
+        return users.has(sameUser(first))
           ? [[file, { key, ownName, student: { ...student, platform: 'canvas' } }]]
           : [];
       const possibleIds = readings.map(({ id }) => id);
@@ -139,4 +147,11 @@ export function canvasOrigins(
       return [[file, { key: `${key}/`, ownName, student: unknown }]];
     }),
   );
+}
+
+/** The attachment ID in each name, if those from Canvas are all one student's. */
+export function attachmentsOfOneStudent(names: readonly string[]): ReadonlyMap<string, number> {
+  const origins = [...canvasOrigins(names)];
+  if (count(origins.map(([, { student }]) => student?.id)) > 1) return new Map();
+  return new Map(origins.map(([name, { student }]) => [name, Number(student?.attachment ?? 0)]));
 }

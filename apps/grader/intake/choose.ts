@@ -9,7 +9,8 @@ import { importedPaths, looksLikeNode } from '../../../lib/exercise/outline.ts';
 import { inSideFolder } from '../../../lib/side-folders.ts';
 import { list } from '../../../lib/trace/words.ts';
 import type { Found } from './contents.ts';
-import { isSource, originalStemOf, readSource, stemOf } from './sources.ts';
+import { byLatestUpload } from './items.ts';
+import { isCopy, isSource, originalStemOf, readSource, stemOf } from './sources.ts';
 
 /** More files that could be the exercise are not read. */
 export const maxCandidates = 100;
@@ -42,7 +43,17 @@ export interface Choice {
   readonly found: Found;
   /** Which other files could have been meant. */
   readonly note?: string;
+  /** Those of them that no documented rule puts behind it. */
+  readonly tied?: readonly Found[];
 }
+
+export interface Candidate {
+  readonly found: Found;
+  readonly text: string;
+}
+
+export const filesOf = (candidates: readonly Candidate[]): Found[] =>
+  candidates.map(({ found }) => found);
 
 /** If the chapter is the only one that counts, no path has to name it. */
 export async function choose(
@@ -77,19 +88,28 @@ export async function choose(
   const read = sources.filter(({ text }) => !isGuess || !importedPaths(text).includes(runImport));
   const nodes = read.filter(({ text }) => looksLikeNode(text));
   const gapsIn = (text: string) => (looksLikeNode(text) ? todoCount(text) : 1000);
-  const [best, ...others] = (isGuess && read.length > 1 ? nodes : read).toSorted(
-    (one, other) => gapsIn(one.text) - gapsIn(other.text),
-  );
+  const isCompiled = ({ file }: Found) =>
+    /\.[cm]?js$/i.test(file.name) &&
+    read.some(({ found }) => found.file.name.toLowerCase() === `${stemOf(file.name)}.ts`);
+  const byPreference = (one: Candidate, other: Candidate) =>
+    gapsIn(one.text) - gapsIn(other.text) ||
+    Number(isCompiled(one.found)) - Number(isCompiled(other.found)) ||
+    byLatestUpload(one.found.file, other.found.file) ||
+    Number(isCopy(one.found.file.name)) - Number(isCopy(other.found.file.name));
+  const [best, ...others] = (isGuess && read.length > 1 ? nodes : read).toSorted(byPreference);
   if (!best) return undefined;
   // A copy of our repository has sources that are named after exercises, but are none.
   const isCheckout = all.some(({ file }) => file.name === 'chapters.ts');
   const rivals = others
     .filter(({ text }) => text !== best.text)
-    .filter(({ found, text }) => !isCheckout || namedBy(found.path) || looksLikeNode(text))
-    .map(({ found }) => found);
+    .filter(({ found, text }) => !isCheckout || namedBy(found.path) || looksLikeNode(text));
   if (rivals.length === 0) return { found: best.found };
-  const note = `It is unclear which file is meant. ${sayFiles([best.found])} was graded, and not ${sayFiles(rivals, 2)}.`;
-  return { found: best.found, note };
+  const note = `It is unclear which file is meant. ${sayFiles([best.found])} was graded, and not ${sayFiles(filesOf(rivals), 2)}.`;
+  return {
+    found: best.found,
+    note,
+    tied: filesOf(rivals.filter((each) => byPreference(best, each) === 0)),
+  };
 }
 
 /** `a.ts, b.ts, and 3 more`. */
@@ -102,9 +122,7 @@ export function sayFiles(files: readonly Found[], most = 3): string {
 function byPlainness(...both: [Found, Found]): number {
   const [one = 0, other = 0] = both.map(
     ({ file: { name }, path }) =>
-      (stemOf(name) === originalStemOf(name) ? 0 : 100) +
-      2 * path.length +
-      (/\.ts$/i.test(name) ? 0 : 1),
+      (isCopy(name) ? 100 : 0) + 2 * path.length + (/\.ts$/i.test(name) ? 0 : 1),
   );
   return one - other;
 }

@@ -68,7 +68,17 @@ export async function classAt(
   return { handedIn, leftOut, only, close };
 }
 
-async function split(items: readonly Item[], out: string, classmates: readonly string[]) {
+/** The submissions in a folder, if it were that of a class. */
+export async function handInsOf(folder: Folder): Promise<HandedIn[]> {
+  const items = folder.items().filter((item) => !isLitter(item));
+  return (await split(items, undefined, [])).handedIn;
+}
+
+async function split(
+  items: readonly Item[],
+  out: string | undefined,
+  classmates: readonly string[],
+) {
   const originOf = await originsOf(items, classmates);
   const groups = new Map<string, [Item, Origin][]>();
   const leftOut: string[] = [];
@@ -98,9 +108,14 @@ function topOf(folder: Folder, levels: number): Item[] {
     : items;
 }
 
-function whyLeftOut(item: Item, out: string): string | undefined {
+function whyLeftOut(item: Item, out: string | undefined): string | undefined {
   if (item.name === gradescopeMetadata) return 'it only says who the students are';
-  if (item.kind === 'folder' && item.path !== undefined && resolve(item.path) === resolve(out))
+  if (
+    item.kind === 'folder' &&
+    item.path !== undefined &&
+    out !== undefined &&
+    resolve(item.path) === resolve(out)
+  )
     return 'it is the folder for the results';
   if (item.name.startsWith('.')) return 'its name begins with a dot';
   return item.kind === 'file' && /\.(md|csv|xlsx?|json|ya?ml)$/i.test(item.name)
@@ -109,7 +124,11 @@ function whyLeftOut(item: Item, out: string): string | undefined {
 }
 
 function handedInOf(group: readonly [Item, Origin][], taken: Set<string>): HandedIn {
-  const items = group.map(([item, { ownName = item.name }]) => ({ ...item, name: ownName }));
+  const items = group.map(([item, { ownName = item.name, student }]) => ({
+    ...item,
+    name: ownName,
+    attachment: Number(student?.attachment ?? 0),
+  }));
   const [[first, { key, student }] = [folderOf('', []), { key: '' }]] = group;
   const stem = withoutArchiveEnding(first.name.replace(sourceExtension, ''));
   // A long name from a platform would be cut before the part that tells students apart.

@@ -1,5 +1,6 @@
 // Lists all files of one submission, also those in zip files, within its limits.
 
+import { attachmentsOfOneStudent } from './canvas.ts';
 import type { File, Folder, Item } from './items.ts';
 import { isLitter, isTar, isZip, Refused } from './items.ts';
 
@@ -65,7 +66,14 @@ export async function contentsOf(top: Folder, outside: readonly Folder[] = []): 
     }
   };
 
-  const visit = async (item: Item, around: Found['around'], path: string[], zips: number) => {
+  const visit = async (
+    item: Item,
+    around: Found['around'],
+    path: string[],
+    zips: number,
+    outerAttachment = 0,
+  ) => {
+    const attachment = outerAttachment || (item.kind === 'file' && item.attachment) || 0;
     if (++used.files > limits.files)
       throw refuse(`it has more than ${limits.files.toLocaleString('en')} files`);
     if (path.length > limits.folderDepth)
@@ -78,12 +86,22 @@ export async function contentsOf(top: Folder, outside: readonly Folder[] = []): 
         );
       if (zips > 0 && (used.unpackedBytes += item.bytes) > limits.unpackedBytes)
         throw refuse(`it unpacks to more than ${megabytes(limits.unpackedBytes)}`);
-      return void files.push({ file: item, around, path });
+      return void files.push({ file: { ...item, attachment }, around, path });
     }
     const folder = item.kind === 'folder' ? item : await opened(item, zips);
-    for (const each of folder?.items() ?? []) {
+    const items = folder?.items() ?? [];
+    const attachments = attachmentsOfOneStudent(
+      items.slice(0, limits.files).map(({ name }) => name),
+    );
+    for (const each of items) {
       if (!folder || isLitter(each) || each.name.startsWith('.')) continue;
-      await visit(each, [...around, folder], [...path, each.name], zips + Number(isZip(item)));
+      await visit(
+        each,
+        [...around, folder],
+        [...path, each.name],
+        zips + Number(isZip(item)),
+        attachment || attachments.get(each.name),
+      );
     }
   };
 

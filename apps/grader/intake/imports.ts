@@ -11,7 +11,8 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { choose } from './choose.ts';
 import type { Found } from './contents.ts';
 import type { Folder } from './items.ts';
-import { isSource, originalStemOf, readSource, stemOf } from './sources.ts';
+import { byLatestUpload } from './items.ts';
+import { isCopy, isSource, originalStemOf, readSource, stemOf } from './sources.ts';
 
 /** All thirteen solutions together have a quarter of this. */
 const maxCharactersInAll = 500_000;
@@ -129,11 +130,15 @@ function beside(from: Found, relative: string): Found | undefined {
     .filter((item) => item.kind === 'file')
     .filter(({ name }) => isSource(name))
     .toSorted(
-      (one, other) => Number(other.name.endsWith('.ts')) - Number(one.name.endsWith('.ts')),
+      (one, other) =>
+        Number(other.name.endsWith('.ts')) - Number(one.name.endsWith('.ts')) ||
+        byLatestUpload(one, other),
     );
-  const file =
-    sources.find(({ name }) => stemOf(name) === stem) ??
-    sources.find(({ name }) => originalStemOf(name) === stem);
+  const exact = sources.find(({ name }) => stemOf(name) === stem);
+  const latest = sources.find(({ name }) => originalStemOf(name) === stem);
+  // Canvas renames what is handed in again, so `exercise-1.ts` means `util-1.ts`, even if the old `util.ts` is there, too.
+  const isRenamed = exact && latest && isCopy(from.file.name) && byLatestUpload(latest, exact) < 0;
+  const file = isRenamed ? latest : (exact ?? latest);
   return (
     file && { file, around, path: posix.join(...from.path, '..', ...names, file.name).split('/') }
   );

@@ -9,6 +9,8 @@ export interface File {
   readonly kind: 'file';
   readonly name: string;
   readonly bytes: number;
+  /** Canvas's ID of the upload that it is, or is in. A later upload has a higher one. */
+  readonly attachment?: number;
   read(): Promise<Buffer>;
 }
 
@@ -57,6 +59,10 @@ export function itemAt(path: string, stat: typeof statSync = statSync): Item {
 
 export const byName = (one: { name: string }, other: { name: string }): number =>
   one.name < other.name ? -1 : Number(one.name > other.name);
+
+/** Sorts the last upload to Canvas first. */
+export const byLatestUpload = (one: File, other: File): number =>
+  (other.attachment ?? 0) - (one.attachment ?? 0);
 
 /** What operating systems and tools leave behind. */
 export const isLitter = ({ name }: Pick<Item, 'name'>): boolean =>

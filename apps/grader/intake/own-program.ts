@@ -2,11 +2,12 @@
 
 import { textOf } from '../../../lib/root.ts';
 import { inSideFolder } from '../../../lib/side-folders.ts';
-import type { Choice } from './choose.ts';
+import type { Candidate, Choice } from './choose.ts';
 import { todoCount } from '../../../lib/exercise/gaps.ts';
 import { importedPaths, looksLikeNode } from '../../../lib/exercise/outline.ts';
-import { isCalledExercise, maxCandidates, namedBy, sayFiles } from './choose.ts';
+import { filesOf, isCalledExercise, maxCandidates, namedBy, sayFiles } from './choose.ts';
 import type { Found } from './contents.ts';
+import { byLatestUpload } from './items.ts';
 import { isSource, originalStemOf, readSource, stemOf } from './sources.ts';
 
 export type Language = 'TypeScript' | 'Python' | 'Go';
@@ -35,7 +36,7 @@ export const isBlank = (text: string): boolean =>
   codeOf(text) === '' || blankFiles().some(([, blank]) => codeOf(blank) === codeOf(text));
 
 /** Whether a file with any name could be a whole program. */
-const looksLikeProgram: Readonly<Record<Language, (text: string) => boolean>> = {
+export const looksLikeProgram: Readonly<Record<Language, (text: string) => boolean>> = {
   // An exercise may have been renamed.
   TypeScript: (text) => looksLikeNode(text) && todoCount(text) === 0,
   Python: (text) => /\bstdin\b|\binput\(/.test(text) && /\bstep\b/.test(text),
@@ -81,7 +82,7 @@ export async function ownProgramIn(
   all: readonly Found[],
   alsoMeant: readonly Found[] = [],
 ): Promise<Choice | undefined> {
-  const begun: { found: Found; text: string }[] = [];
+  const begun: Candidate[] = [];
   const candidates = candidatesIn(all).sort((one, other) => rankOf(one) - rankOf(other));
   for (const found of candidates.slice(0, maxCandidates)) {
     const { text, problem } = await readSource(found.file, '');
@@ -97,19 +98,28 @@ export async function ownProgramIn(
           stemOf(path).endsWith(`/${stemOf(found.file.name)}`),
         ),
     );
-  const [best, ...others] = begun
-    .filter((each) => isCalledRaft(each.found) || !imported(each))
-    .sort(
-      (one, other) =>
-        rankOf(one.found) - rankOf(other.found) ||
-        codeOf(other.text).length - codeOf(one.text).length,
+  const programs = begun.filter((each) => isCalledRaft(each.found) || !imported(each));
+  // Files of one hand-in have different IDs, too. So only one of the same kind replaces another.
+  const isReplaced = ({ found: old }: Candidate) =>
+    programs.some(
+      ({ found }) =>
+        byLatestUpload(found.file, old.file) < 0 &&
+        languageOf(found.file.name) === languageOf(old.file.name) &&
+        isCalledRaft(found) >= isCalledRaft(old),
     );
+  const byPreference = (one: Candidate, other: Candidate) =>
+    Number(isReplaced(one)) - Number(isReplaced(other)) ||
+    rankOf(one.found) - rankOf(other.found) ||
+    codeOf(other.text).length - codeOf(one.text).length;
+  const [best, ...others] = programs.toSorted(byPreference);
   if (!best) return undefined;
-  const rivals = [
-    ...others.filter(({ text }) => text !== best.text).map(({ found }) => found),
-    ...alsoMeant,
-  ];
+  const different = others.filter(({ text }) => text !== best.text);
+  const rivals = [...filesOf(different), ...alsoMeant];
   if (rivals.length === 0) return { found: best.found };
   const note = `Several programs are begun. ${sayFiles([best.found])} was taken, and not ${sayFiles(rivals)}. If another is meant, grade that file by itself.`;
-  return { found: best.found, note };
+  return {
+    found: best.found,
+    note,
+    tied: filesOf(different.filter((each) => byPreference(best, each) === 0)),
+  };
 }

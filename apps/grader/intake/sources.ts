@@ -29,6 +29,8 @@ export const originalStemOf = (name: string): string =>
     '',
   );
 
+export const isCopy = (name: string): boolean => stemOf(name) !== originalStemOf(name);
+
 export async function readSource(file: File, name: string): Promise<OwnFile> {
   const unusable = (problem: string) => ({ name, text: '', problem });
   const tooLong = unusable(`${file.name} is too long: ${sourceLimit}`);

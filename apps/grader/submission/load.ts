@@ -54,12 +54,16 @@ export function sourceOf(submitted: Submitted | Program | undefined): Source | u
   return file && { file: file.name, text: file.text };
 }
 
-/** The node in a file, a folder, or a zip file. Throws UsageError. */
-export async function nodeAt(path: string, assignment: Assignment) {
-  const { submissionAt } = await import('./submissions.ts');
-  const { exercises } = await submissionAt(path, { chapters: [assignment] });
+/** The node in a file, a folder, or a zip file, for a suite. Throws UsageError. */
+export async function nodeAt(
+  path: string,
+  assignment: Assignment,
+  commandFor: (path: string) => string,
+) {
+  const { testedAt } = await import('./tested.ts');
+  const { exercises, title } = await testedAt(path, { chapters: [assignment] }, commandFor);
   const submitted = exercises.get(assignment)?.submitted;
-  return { node: await namedNode(submitted, path), source: sourceOf(submitted) };
+  return { node: await namedNode(submitted, title), source: sourceOf(submitted), title };
 }
 
 /** The program after it was compiled. Throws BuildError if it cannot be, and LimitError if that takes too long. */

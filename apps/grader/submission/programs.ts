@@ -7,7 +7,15 @@ import { UsageError } from '../../../lib/terminal/flags.ts';
 import { isInstalled, versionIn } from './toolchains.ts';
 import { contentsOf, limits } from '../intake/contents.ts';
 import type { Folder } from '../intake/items.ts';
-import { folderOf, isLitter, isZip, itemAt, NoWork, Refused } from '../intake/items.ts';
+import {
+  byLatestUpload,
+  folderOf,
+  isLitter,
+  isZip,
+  itemAt,
+  NoWork,
+  Refused,
+} from '../intake/items.ts';
 import type { Asked, Submission } from './submissions.ts';
 import { shownPath } from './submissions.ts';
 
@@ -80,7 +88,10 @@ export async function programIn(
     top++;
   rmSync(scratch, { recursive: true, force: true });
   mkdirSync(scratch, { recursive: true });
-  for (const { file, path } of wanted) {
+  // Of two uploads with one name, the later overwrites the earlier.
+  for (const { file, path } of wanted.toSorted((one, other) =>
+    byLatestUpload(other.file, one.file),
+  )) {
     const target = join(scratch, ...path.slice(top));
     const bytes = await file.read();
     try {

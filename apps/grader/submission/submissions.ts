@@ -53,6 +53,8 @@ export interface Asked {
   readonly isCapstone?: boolean;
   /** Whether a Python or Go program that is found may run. */
   readonly allowsUnsandboxed?: boolean | undefined;
+  /** Sees which file was chosen among several, before anything runs. It may throw. */
+  readonly checkChoice?: (choice: Choice, files: readonly Found[]) => Promise<void>;
 }
 
 const orAll = (asked: readonly Assignment[]): readonly Assignment[] =>
@@ -140,13 +142,14 @@ export const submissionIn = async (
 ): Promise<Submission> =>
   submissionOf(title, await contentsOf(folder), asked, (path) => path.join('/'));
 
-async function submissionOf(
+export async function submissionOf(
   title: string,
   contents: Contents,
   asked: Asked,
   shown: (path: Found['path']) => string,
 ): Promise<Submission> {
   const own = isWhole(asked) ? await ownProgramFor(contents, asked) : undefined;
+  if (own) await asked.checkChoice?.(own, contents.files);
   if (own) return ownSubmission(title, own, contents, asked, shown);
   const Nothing = contents.problems.length === 0 ? NoWork : Refused;
   if (asked.isCapstone) throw new Nothing(noCapstone(title, contents));
@@ -156,6 +159,7 @@ async function submissionOf(
     const chapter = (assignment.standsIn && asked.importsAs) ?? chapterOf(assignment);
     const choice = await choose(chapter, contents.files, wanted.length === 1);
     if (!choice) continue;
+    await asked.checkChoice?.(choice, contents.files);
     const { submitted, notes } = await withImports(chapter, choice.found, contents.files, shown);
     const doubts = [
       ...(choice.note === undefined ? [] : [choice.note]),

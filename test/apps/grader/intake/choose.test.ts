@@ -1,10 +1,12 @@
 // Which files count as rivals of the exercise that is graded.
 
 import test from 'tape';
-import { submissionAt } from '../../../../apps/grader/submission/submissions.ts';
+import { classAt } from '../../../../apps/grader/intake/class.ts';
+import { submissionAt, submissionIn } from '../../../../apps/grader/submission/submissions.ts';
+import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
-import { holding } from '../handed-in.ts';
+import { holding, zipped } from '../handed-in.ts';
 
 const exercise = textOf('chapters/10-snapshots/exercise.ts');
 const plans = textOf('chapters/teaching/exercises/exercise-plans.ts');
@@ -23,4 +25,39 @@ test("in a checkout of any age, our own sources are no rivals, but a student's s
   for (const folder of ['chapters', 'chapters/teaching/exercises'])
     t.equal(await notesOn({ [`${folder}/exercise-plans.ts`]: plans }), '', folder);
   t.match(await notesOn({ 'exercise.ts': `${exercise}// mine` }), /unclear which file is meant/);
+});
+
+test("of a student's files that tie, the higher Canvas attachment ID wins, with a warning", async (t) => {
+  const [old, latest] = ['longer', 'last'].map(
+    (name) => `import './util'; export const ${name} = nodeFromRules();`,
+  );
+  const voting = { chapters: [chapterNamed('03-voting')] };
+  const capstone = { chapters: [milestones[0]], isCapstone: true };
+  const packed = (name, text, util) =>
+    name.endsWith('.zip') ? zipped({ 'exercise.ts': text, 'util.ts': util }) : text;
+  for (const [first, second, util, asked = voting] of [
+    ['exercise-1.ts', 'exercise-2.ts', 'util-1.ts'],
+    ['exercise.ts', 'exercise-1.ts', 'util-1.ts'],
+    ['exercise.ts', 'exercise.ts', 'util.ts'],
+    ['work.zip', 'work-1.zip', 'util-1.ts'],
+    ['raft.ts', 'raft-1.ts', 'util-1.ts', capstone],
+  ]) {
+    const files = {
+      'ada_4001_90001_exercise.ts': '',
+      [`bob_4002_90002_${first}`]: await packed(first, old, '// old'),
+      'bob_4002_90003_util.ts': '// old',
+      [`bob_4002_90008_${second}`]: await packed(second, latest, '// new'),
+      [`bob_4002_90009_${util}`]: '// new',
+    };
+    const [, bob] = (await classAt(holding(files), 'graded')).handedIn;
+    const [{ submitted, notes }] = (
+      await submissionIn('bob', bob.folder, asked)
+    ).exercises.values();
+    t.deepEqual(
+      [...submitted.files.values()].map(({ text }) => text),
+      [latest, '// new'],
+      second,
+    );
+    t.match(notes.join(), /, and not /);
+  }
 });

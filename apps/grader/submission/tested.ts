@@ -1,0 +1,85 @@
+// Finds the one program that a suite tests. A grade can warn of a doubtful choice, but a suite can only pass or fail, so it refuses.
+
+import { existsSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { cleanLine } from '../../../lib/grader/report/clean.ts';
+import { UsageError } from '../../../lib/terminal/flags.ts';
+import type { Choice } from '../intake/choose.ts';
+import { handInsOf } from '../intake/class.ts';
+import { classmatesOf, nameInPath } from '../intake/classmates.ts';
+import type { Found } from '../intake/contents.ts';
+import { contentsOf } from '../intake/contents.ts';
+import type { Folder, Item } from '../intake/items.ts';
+import { folderOf, isZip, itemAt } from '../intake/items.ts';
+import type { Asked, Submission } from './submissions.ts';
+import { shownPath, submissionAt, submissionIn, submissionOf } from './submissions.ts';
+
+/**
+ * The submission at a path, with the chosen file as its title. The path may lead into an archive, or to one student's files in a
+ * download. Throws UsageError if several are there, with what `commandFor` says about each.
+ */
+export async function testedAt(
+  path: string,
+  asked: Asked,
+  commandFor: (path: string) => string,
+): Promise<Submission> {
+  const place = await placeAt(path);
+  // The paths of files begin with the name of an archive, but not with that of a folder.
+  const below = (inside: Found['path']) => inside.slice(place?.item.kind === 'folder' ? 0 : 1);
+  let title = shownPath(path);
+
+  function refuse(what: string, paths: readonly Found['path'][]): never {
+    const commands = paths.map((each) => commandFor(join(path, ...below(each))));
+    const says = `${cleanLine(title)} holds ${what}, but a suite tests only one. To test each:`;
+    // Students chose these names.
+    throw new UsageError(
+      [says, ...commands].map((line) => line.replace(/\p{Cc}/gu, '?')).join('\n  '),
+    );
+  }
+
+  async function checkChoice({ found, tied = [] }: Choice, files: readonly Found[]) {
+    const students = await classmatesOf(found, files, asked.chapters);
+    if (students.length > 0) refuse(`${students.length} submissions`, students);
+    const paths = [found, ...tied].map((each) => each.path);
+    if (tied.length > 0) refuse(`${paths.length} files that could be meant`, paths);
+    title = join(title, ...below(found.path));
+  }
+
+  const checked = { ...asked, checkChoice };
+  const submission = await (place && !existsSync(path)
+    ? submissionInside(title, place, checked)
+    : submissionAt(path, checked));
+  return { ...submission, title };
+}
+
+interface Place {
+  readonly item: Item;
+  /** The folders around it, the innermost last. */
+  readonly around: readonly Folder[];
+}
+
+async function placeAt(path: string): Promise<Place | undefined> {
+  if (existsSync(path)) return { item: itemAt(path), around: [] };
+  const outer = dirname(path) === path ? undefined : await placeAt(dirname(path));
+  const folder = outer && (await openAsFolder(outer.item));
+  if (!folder) return undefined;
+  const name = basename(path);
+  const item =
+    folder.items().find((each) => each.name === name) ??
+    (await handInsOf(folder)).find((each) => nameInPath(each) === name)?.folder;
+  return item && { item, around: [...outer.around, folder] };
+}
+
+async function openAsFolder(item: Item): Promise<Folder | undefined> {
+  if (item.kind === 'folder') return item;
+  return isZip(item) ? (await contentsOf(folderOf('', [item]))).files[0]?.around[1] : undefined;
+}
+
+function submissionInside(title: string, { item, around }: Place, asked: Asked) {
+  if (item.kind === 'folder') return submissionIn(title, item, asked);
+  if (item.kind === 'link' || isZip(item)) return submissionIn(title, folderOf('', [item]), asked);
+  // A file that is named needs no choice, but may import those beside it.
+  const { checkChoice: _, ...unchecked } = asked;
+  const files = [{ file: item, around, path: [item.name] }];
+  return submissionOf(title, { files, problems: [] }, unchecked, (path) => path.join('/'));
+}
