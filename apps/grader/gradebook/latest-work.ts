@@ -122,8 +122,17 @@ async function chooseHandIn(
       else reasons.add(handIns.length > 1 ? `In ${path}, ${why}` : why);
     }
     if (submissions.length === 0) continue;
-    const warnings = warningsFor(originalsOf(submissions));
-    return { counting: { path, submissions }, older: handIns.slice(0, index), warnings };
+    // Canvas marks a late attempt in its name, so in one folder, it is another submission than the one on time.
+    const lastId = lastAttachmentOf({ path, submissions });
+    const outdated = submissions.filter(({ student }) => Number(student?.attachment) < lastId);
+    const counting = { path, submissions: submissions.filter((each) => !outdated.includes(each)) };
+    const names = originalsOf(counting.submissions);
+    const warnings = warningsFor(names);
+    if (outdated.length > 0)
+      warnings.push(
+        `It is unclear which submission is meant. ${list(names)} has the higher attachment ID in Canvas, so it was graded, and not ${list(originalsOf(outdated))}.`,
+      );
+    return { counting, older: handIns.slice(0, index), warnings };
   }
   return other
     ? { counting: undefined, older: [], warnings: warningsFor(other.originals) }

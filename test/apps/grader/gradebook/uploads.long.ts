@@ -96,7 +96,7 @@ test('Moodle gets a grading worksheet in which names are text, unless the assign
   }
 });
 
-test('no grade is uploaded for two submissions of a student, an ambiguous name, or no work, and each gets advice', async (t) => {
+test('of two submissions, the later counts; no grade is uploaded for an ambiguous name or no work; and each gets advice', async (t) => {
   const { text, read, packed } = await grading({
     'doe_812_901_exercise.ts': '',
     'doe_LATE_812_902_exercise.ts': '',
@@ -105,16 +105,16 @@ test('no grade is uploaded for two submissions of a student, an ambiguous name, 
     'poe_814_904_essay.pdf': '',
     'roe_813_905_exercise.ts': '',
   });
-  t.deepEqual(read('canvas.csv').split('\r\n').slice(2), ['"roe",813,"",0', '']);
+  t.deepEqual(read('canvas.csv').split('\r\n').slice(2), ['"doe",812,"",0', '"roe",813,"",0', '']);
   t.deepEqual(
     (await packed('canvas-feedback.zip')).map(({ name }) => name),
-    ['roe_813_905_feedback.html'],
+    ['doe_812_902_feedback.html', 'roe_813_905_feedback.html'],
   );
   for (const says of [
-    /doe_LATE.*: This student has 2 submissions\. Enter/,
+    /doe_LATE.* so it was graded, and not doe_812_901/,
     /lab.*: Its name is ambiguous: .* 800 or 900\./,
     /poe.*holds no exercise.*enter 0 .* last download/,
-    /Not in these files: doe_812.*doe_LATE.*lab_800.*moe_800.*poe_814/,
+    /Not in these files: lab_800.*moe_800.*poe_814/,
   ])
     t.match(text, says);
   const alone = await grading({ 'lab_1_4001_90001_exercise.ts': '' });
