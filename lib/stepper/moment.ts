@@ -26,6 +26,13 @@ export function chapterHeading({ name, title }: Chapter): string {
   return number === 0 ? title : `Chapter ${number}: ${title}`;
 }
 
+/** True for the run of a submission without rules, such as a capstone. Its trace names a chapter only to borrow its stepper. */
+export const isWithoutRules = ({ exercise, recorded }: Scene): boolean =>
+  exercise !== undefined && !exercise.own && recorded.steps.every(({ fired }) => !fired);
+
+export const sceneHeading = (scene: Scene): string =>
+  isWithoutRules(scene) ? 'Your node' : chapterHeading(scene.chapter);
+
 export const labelWidth = 11;
 
 /** Lines with a label before the first of them; without lines there is no label either. */

@@ -9,6 +9,7 @@ import { drawCluster } from './drawing/cluster.ts';
 import { problemLines, sayExercise } from './guide.ts';
 import {
   chapterHeading,
+  sceneHeading,
   everything,
   headline,
   labeled,
@@ -119,10 +120,7 @@ const underlined = (heading: string): string[] => [
   '─'.repeat(textWidth),
 ];
 
-const title = (scene: Scene): string[] => [
-  chapterHeading(scene.chapter),
-  ...underlined(nameOf(scene)),
-];
+const title = (scene: Scene): string[] => [sceneHeading(scene), ...underlined(nameOf(scene))];
 
 function head(scene: Scene, moment: Moment): string[] {
   const when =

@@ -5,7 +5,7 @@ import { blocks, sayTime } from '../trace/words.ts';
 import { endLines, problemLines } from './guide.ts';
 import type { View } from './keys.ts';
 import { bindings, placeOf } from './keys.ts';
-import { chapterHeading, everything, headline } from './moment.ts';
+import { everything, headline, sceneHeading } from './moment.ts';
 import type { Moment, Scene } from './scene.ts';
 import { startOf } from './scene.ts';
 import { stepPage } from './step-page.ts';
@@ -89,7 +89,7 @@ function headerOf(scene: Scene, moment: Moment, right: string, width: number) {
   const left = `${place} · ${sayTime(header, time)}`;
   const space = '─'.repeat(Math.max(1, width - widthOf(left) - widthOf(right) - 2));
   return [
-    styled('strong', `${chapterHeading(scene.chapter)} · ${header.title}`),
+    styled('strong', `${sceneHeading(scene)} · ${header.title}`),
     left + styled('quiet', ` ${space} ${right}`),
   ];
 }

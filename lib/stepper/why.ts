@@ -10,12 +10,17 @@ import { describeStep, sayReason } from '../trace/describe.ts';
 import { statesOf } from '../trace/trace.ts';
 import { blocks } from '../trace/words.ts';
 import { RuleError } from './exercise.ts';
-import { namesOf, workOf } from './moment.ts';
+import { isWithoutRules, namesOf, workOf } from './moment.ts';
 import type { Moment, Scene } from './scene.ts';
 import { ourSource } from './sources.ts';
 
 /** Why each rule fired or did not: its code, the values that its conditions read, and what it did. */
 export function whyLines(scene: Scene, moment: Moment, width: number): string[] {
+  if (isWithoutRules(scene))
+    return wrap(
+      'This run records what your node did, but no named rules, so there is no code to show.',
+      width,
+    );
   if (moment.kind !== 'step')
     return wrap('No rule was checked yet. Press → to see the first step.', width);
   const isOwn = scene.exercise?.own?.byRule !== undefined;

@@ -59,9 +59,13 @@ export function aboutAttack(
     : [];
   // The title has room for this, and a row of its own would cost a line of code.
   const says = run?.whoseRules ? `${problem.says} (${run.whoseRules})` : problem.says;
+  // An attack takes only one rule from the student, so the drawing may show what the student's other rules would never do.
+  const code = problem.code.map((each, place) =>
+    place === 0 ? { ...each, label: `${each.label} (all other rules are ours)` } : each,
+  );
   const finding = {
     kind: 'wrong',
-    problem: { ...problem, says, story: [...(problem.story ?? []), ...cost] },
+    problem: { ...problem, says, code, story: [...(problem.story ?? []), ...cost] },
   } as const;
   const trace = run && parseIfValid(run.trace);
   if (!run || !trace) return finding;

@@ -87,7 +87,7 @@ const crossingHeartbeat: Attack = {
       failsJob({
         network,
         node: `After the next message from your A, B still lacks ${missing} of them.`,
-        risk: 'Their clients have to wait for more round trips.',
+        risk: 'Their clients have to wait for more round trips. `sendNext` sends only a few entries, unless its `limits` are `large`.',
         isOnlySlower: true,
       });
     run.request('A', 'y=1');

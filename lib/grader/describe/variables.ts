@@ -16,16 +16,21 @@ const rootOf = (target: Syntax | undefined): string | undefined =>
 const isMutation = (syntax: Syntax) =>
   syntax.kind === 'AssignmentExpression' ||
   syntax.children.some(({ text }) => text === '++' || text === '--') ||
-  mutatingMethods.test(calleeOf(syntax) ?? '');
+  (syntax.children[0]?.kind === 'MemberExpression' && mutatingMethods.test(calleeOf(syntax) ?? ''));
 
 /** Warns of a top-level variable that a function changes. With one, a step can fail because of another node, or an earlier run. */
 export function describeSharedVariable(source: Source | undefined): string | undefined {
   if (!source || !usesRules(source.text)) return undefined;
-  const changed = parseTree(source.text).children.flatMap((statement) => {
+  const tree = parseTree(source.text);
+  // A student's own `votes.add` need not change anything.
+  const ownMethods = flattenTree(tree).flatMap(({ kind, text }) =>
+    kind === 'PropertyDefinition' ? text : [],
+  );
+  const changed = tree.children.flatMap((statement) => {
     const inside = listInsideFunctions(statement);
     const locals = inside.flatMap(({ kind, text }) => (kind === 'VariableDefinition' ? text : []));
     return inside
-      .filter(isMutation)
+      .filter((each) => isMutation(each) && !ownMethods.includes(calleeOf(each) ?? ''))
       .flatMap((each) => rootOf(itemsOf(each).find(({ kind }) => kind !== 'ArithOp')) ?? [])
       .filter((name) => !locals.includes(name));
   });

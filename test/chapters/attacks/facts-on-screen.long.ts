@@ -5,6 +5,7 @@ import { chapter as partitions } from '../../../chapters/06-partitions/teaching/
 import { chapter as preVote } from '../../../chapters/07-prevote/teaching/chapter.ts';
 import { chapter as persistence } from '../../../chapters/08-persistence/teaching/chapter.ts';
 import { chapter as clients } from '../../../chapters/09-clients/teaching/chapter.ts';
+import { chapter as database } from '../../../chapters/13-database/teaching/chapter.ts';
 import { entriesStayOnDisk } from '../../../lib/checks/properties/persistence.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { screenAfter } from './screens.ts';
@@ -74,8 +75,15 @@ test('a node that cuts too much from its disk is told of a crash between two wri
   t.match(persistence.hints['truncate-conflict'][0], /crashes between two writes/);
 });
 
-test('the title says which nodes run our rules', async (t) => {
-  t.match(await screenOfAttack(clients, 1), /Attack 1: .* \(C runs our rules\)/);
+test("the screen says which nodes run our rules, and that only one rule is the student's", async (t) => {
+  const screen = await screenOfAttack(clients, 1);
+  t.match(screen, /Attack 1: .* \(C runs our rules\)/);
+  t.match(screen, /exercise\.ts:\d+ in \S+ \(all other rules are ours\)/);
+});
+
+test('a batch that is too small is told with the limits that the exercise declares', async (t) => {
+  const code = { 'catch-up': ['reply.round === me.round', 'sendNext(me, reply.from, act)'] };
+  t.match(await screenOfAttack(database, 2, { code }), /still\s+lacks.*`large`/s);
 });
 
 test("a lost session is told with the other client's write, in the step that erased it", async (t) => {
