@@ -8,11 +8,8 @@ export const forgetful = textOf('chapters/03-voting/voting.ts').replace(
   '',
 );
 
-const [list, verdict, story, tap, fixed] = [
-  ...textOf('docs/grading.md').matchAll(/```text\n(.*?)```/gs),
-].map(([, text]) => text);
-
-export const samples = { list, verdict, story, tap, fixed };
+/** `npm run generate` writes it, and every way to run the suite must print it. */
+export const tapSample = /^TAP version.*?(?=^```)/ms.exec(textOf('docs/grading.md'))?.[0];
 
 /** In a sample, a line with only `…` stands for any lines. */
 export function isShownIn(t: Test, sample: string, output: string): void {

@@ -26,7 +26,7 @@ import { writeExamples } from './apps/api/examples.ts';
 import { solutionText } from './apps/cli/solutions.ts';
 import { filesIn } from './apps/database/folders.ts';
 import { followRecipes } from './autograders.ts';
-import { forgetful, isShownIn, samples } from './grading-guide.ts';
+import { forgetful, isShownIn, tapSample } from './grading-guide.ts';
 import { anyNote } from './phrases.ts';
 import { chapterNamed } from './support.ts';
 import { nightlyTest } from './tiers.ts';
@@ -245,7 +245,7 @@ test("installed from a tarball, it runs a chapter, grades a student's project, s
   });
   for (const { status, stdout } of [withTsx, node(folder, bin, 'test', '3', 'ada.ts')]) {
     t.equal(status, 1);
-    isShownIn(t, samples.tap, stdout);
+    isShownIn(t, tapSample, stdout);
   }
 
   const examples = writeExamples(folder);

@@ -14,7 +14,7 @@ import { writeTap } from '../lib/grader/report/tap.ts';
 import { root, textOf } from '../lib/root.ts';
 import { outsideNpm, typedIn } from './apps/cli/command.ts';
 import { holding, zipped } from './apps/grader/handed-in.ts';
-import { forgetful, isShownIn, samples } from './grading-guide.ts';
+import { forgetful, isShownIn, tapSample } from './grading-guide.ts';
 import { everyReport } from './lib/grader/report/reports.ts';
 
 for (const { name, node, rubric } of gradedChapters) {
@@ -74,19 +74,11 @@ function ran(args: string[], more = {}) {
   return outputs.get(key);
 }
 
-test('the guide to grading shows what its commands print', (t) => {
-  const [grade, story, suite] = [
-    ...textOf('docs/grading.md').matchAll(/^npx raft-notebook (.*)/gm),
-  ].map(([, args]) => args);
-  const printed = (args: string) => typedIn(cwd, args.split(' ')).stdout;
-  isShownIn(t, `${samples.list}\n${samples.verdict}`, printed(grade));
-  isShownIn(t, samples.story, printed(story));
-  isShownIn(t, samples.tap, printed(suite));
-  isShownIn(t, samples.fixed, printed(grade.replace('ada', 'fixed')));
+test('under tape, a suite prints what the guide to grading shows', (t) => {
   // test/three-uses.test.ts runs the same suite under tsx.
   const { status, stdout } = ran([tape, voting], { SUBMISSION: 'ada.ts' });
   t.equal(status, 1);
-  isShownIn(t, samples.tap, stdout);
+  isShownIn(t, tapSample, stdout);
   t.match(stdout, /# skip +20\n# fail +2\n+$/, 'faucet needs the failures in the last comment');
   t.end();
 });

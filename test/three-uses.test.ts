@@ -7,7 +7,7 @@ import test from 'tape';
 import { root } from '../lib/root.ts';
 import { bin, outsideNpm } from './apps/cli/command.ts';
 import { holding } from './apps/grader/handed-in.ts';
-import { forgetful, isShownIn, samples } from './grading-guide.ts';
+import { forgetful, isShownIn, tapSample } from './grading-guide.ts';
 
 const tsx = require.resolve('tsx/cli');
 const cwd = holding({ 'ada.ts': forgetful });
@@ -26,7 +26,7 @@ test('a grader runs a tape suite on a faulty submission, and sees what the guide
     SUBMISSION: 'ada.ts',
   });
   t.equal(status, 1);
-  isShownIn(t, samples.tap, stdout);
+  isShownIn(t, tapSample, stdout);
   t.end();
 });
 

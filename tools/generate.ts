@@ -23,6 +23,7 @@ export const kinds = {
     (await import('../apps/website/markdown/known-findings.ts')).whatBreaksFiles(),
   programs: async () => (await import('../apps/website/markdown/one-file.ts')).programFiles(),
   pages: async () => (await import('../apps/website/markdown/walkthroughs.ts')).walkthroughFiles(),
+  samples: async () => (await import('./samples.ts')).sampleFiles(),
 } satisfies Record<string, () => Promise<Files>>;
 
 export const generate = command('npm run generate --', 'Writes the generated files again.')

@@ -6,6 +6,7 @@ import { join, resolve } from 'node:path';
 import type { Test } from 'tape';
 import { root } from '../../../lib/root.ts';
 import { runWarm } from './warm.ts';
+import { nextCheck, withMarks } from './watch/marks.js';
 
 export const bin = join(root, 'bin/raft-notebook.js');
 
@@ -26,17 +27,24 @@ export function typedIn(cwd: string, args: readonly string[], more = {}) {
     : runWarm(resolve(cwd), args, env);
 }
 
-/** Runs `watch` until the test ends. `until` waits for a text, and returns all that was printed. */
+/** Runs `watch` until the test ends. Call `until` right after the start or a save: it returns all that was printed up to a text, and throws if the check ends without it. */
 export function watchIn(t: Test, cwd: string, args: readonly string[], more = {}, command = bin) {
   const child = spawn(process.execPath, [command, 'watch', ...args], {
     cwd,
-    env: { ...outsideNpm, ...more },
+    env: withMarks({ ...outsideNpm, ...more }),
   });
   t.teardown(() => void child.kill());
   let said = '';
-  child.stdout.on('data', (chunk: Buffer) => (said += chunk.toString()));
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (chunk: string) => (said += chunk));
+  let hasEnded = false;
+  const ended = once(child, 'close').then(() => (hasEnded = true));
   const until = async (text: string) => {
-    while (!said.includes(text)) await once(child.stdout, 'data');
+    const isChecked = nextCheck();
+    while (!said.includes(text)) {
+      if (hasEnded || isChecked(said)) throw new Error(`watch did not say "${text}":\n${said}`);
+      await Promise.race([once(child.stdout, 'data'), ended]);
+    }
     return said;
   };
   return { child, until };

@@ -4,6 +4,7 @@ import type { Answer } from '../../../apps/cli/watch/answer.ts';
 import { earlyAnswerTo } from '../../../apps/cli/watch/exercise.ts';
 import { screenOf } from '../../../apps/cli/watch/screen.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import type { AttackOutcome } from '../../../lib/grader/judge/attacks.ts';
 import { judgeAttack } from '../../../lib/grader/judge/attacks.ts';
 import { renderAttacks } from '../../../lib/grader/render/attacks.ts';
 import { plainText } from '../../../lib/terminal/text.ts';
@@ -18,9 +19,9 @@ export async function screenAfter(
   repairs: number,
   { hasOthersRight = false, hint = 0 } = {},
 ) {
-  const known = chapter.attacks
+  const known = (chapter.attacks ?? [])
     .filter(
-      ({ rule }, place, all) => place < repairs || (hasOthersRight && rule !== all[repairs].rule),
+      ({ rule }, place, all) => place < repairs || (hasOthersRight && rule !== all[repairs]?.rule),
     )
     .map(({ name }) => name);
   const text = writeExercise(
@@ -29,15 +30,27 @@ export async function screenAfter(
   );
   const source = { file: 'exercise.ts', text };
   const node = await loadExercise(chapter, text);
+  const rules = node.byRule();
+  if (!rules) throw new Error('The exercise has no rules.');
   // Only the attack on the screen is played. check-attacks.ts tests that the student meets them in order.
-  const outcomes = chapter.attacks.map((attack, place) =>
+  const outcomes = (chapter.attacks ?? []).map((attack, place): AttackOutcome =>
     place === repairs
-      ? judgeAttack(chapter, attack, node, node.byRule())
+      ? judgeAttack(chapter, attack, node, rules)
       : { attack, status: known.includes(attack.name) ? 'survived' : 'lost' },
   );
   const attacks = renderAttacks(chapter, outcomes, node, source);
-  const attacksBefore = [{ name: chapter.attacks[repairs - 1]?.name, status: 'lost' }];
-  const answer = earlyAnswerTo({ chapter, ...source, attacks, attacksBefore });
+  const attacksBefore = attacks
+    .slice(0, repairs)
+    .slice(-1)
+    .map((each) => ({ ...each, status: 'lost' as const }));
+  const answer = earlyAnswerTo({
+    chapter,
+    ...source,
+    attacks,
+    attacksBefore,
+    isBugHunt: false,
+    exercise: undefined,
+  });
   return { answer, screen: drawScreen(answer, hint) };
 }
 

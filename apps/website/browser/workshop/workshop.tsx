@@ -64,6 +64,8 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
   const [verdict, setVerdict] = useState<Verdict>({ kind: 'loading', mistakes: [] });
   // Whether the text has changed since the verdict.
   const [isOld, setOld] = useState(false);
+  // Whether every stage of the check has ended. Tests wait for that, whatever the verdict says.
+  const [isFinal, setFinal] = useState(false);
   const [tried, setTried] = useState<Tried>();
   const [stages, setStages] = useState<readonly Tried[]>([]);
   const [passed, setPassed] = useState<Tried>();
@@ -134,9 +136,11 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
         const message = error instanceof Error ? error.message : String(error);
         tell({ kind: 'error', message, mistakes });
       }
+      if (!signal.aborted) setFinal(true);
     };
     const judgeAfter = (delayMs: number) => {
       clicked.current = undefined;
+      setFinal(false);
       latest.abort();
       latest = new AbortController();
       clearTimeout(timer);
@@ -243,6 +247,7 @@ export function Workshop({ name: exercise, file, assignments, text }: Props) {
           tabindex={0}
           aria-label="Verdict"
           aria-live="polite"
+          data-final={isFinal}
           aria-busy={isOld && verdict.kind !== 'loading'}
         >
           {!isStored && (

@@ -10,6 +10,7 @@ import { copyCheckout } from '../../../tools/checkout.ts';
 import { holding } from '../../grader/handed-in.ts';
 import { bin, outsideNpm, watchIn } from '../command.ts';
 import { solutionText } from '../solutions.ts';
+import { withMarks } from './marks.js';
 
 for (const [file, redirect] of [
   ['result.md', '>'],
@@ -22,7 +23,12 @@ for (const [file, redirect] of [
       const solution = solutionText(chapterNamed('01-roles'));
       const folder = holding({ 'exercise.ts': solution, [file]: '' });
       const command = `"${process.execPath}" "${bin}" watch 1 exercise.ts ${redirect} ${file}`;
-      const options = { cwd: folder, env: outsideNpm, stdio: 'ignore', detached: true } as const;
+      const options = {
+        cwd: folder,
+        env: withMarks(outsideNpm),
+        stdio: 'ignore',
+        detached: true,
+      } as const;
       const { pid } = spawn('sh', ['-c', command], options);
       t.teardown(() => process.kill(-pid));
       const count = (text: RegExp) =>
@@ -30,8 +36,8 @@ for (const [file, redirect] of [
       // A check also says so when it shows the result of its smoke test.
       const checks = () => count(/Checking(?!.*\W*Nothing wrong so far)/g);
       for (const saves of [1, 2]) {
-        while (count(/is solved/g) < saves && checks() <= saves) await setTimeout(20);
-        t.equal(checks(), saves);
+        while (count(/<checked/g) < saves && checks() <= saves) await setTimeout(20);
+        t.deepEqual([checks(), count(/is solved/g)], [saves, saves]);
         writeFileSync(join(folder, 'exercise.ts'), solution);
       }
       const [first, second] = readFileSync(join(folder, file), 'utf8').match(/--seed \d+/g);

@@ -15,6 +15,7 @@ import { chapterNamed } from '../../../support.ts';
 import { holding } from '../../grader/handed-in.ts';
 import { bin } from '../command.ts';
 import { typedIn, withShortPlans } from '../short-gradings.ts';
+import { nextCheck, withMarks } from './marks.js';
 
 const project = holding({});
 typedIn(project, ['init', '.']);
@@ -24,17 +25,26 @@ const save = (file: string, text: string) =>
 
 function watching(t: test.Test, what: string) {
   const command = `echo "pid $$"; npm_package_name= exec "${process.execPath}" "${bin}" watch ${what}`;
-  const { terminal, sent, shows, forget } = inShell(
+  const { terminal, sent, shows, until, forget } = inShell(
     t,
     `cd "${project}"; sh -c '${command}'`,
-    withShortPlans,
+    withMarks(withShortPlans),
   );
-  const press = (key: string, expected: RegExp) => {
+  /** Each key draws one screen. If it starts a check, `isOver` tells when that has ended. */
+  const press = async (keys: string, expected: RegExp, isOver = (_sent: string) => true) => {
     forget();
-    terminal.write(key);
-    return shows(expected);
+    terminal.write(keys);
+    if (expected === ended) return shows(ended);
+    const screens = () => sent().match(/\[\?2026h.*?\[\?2026l/gs) ?? [];
+    await until(() => screens().length >= keys.length, `a screen for each of "${keys}"`);
+    await shows(expected, isOver);
   };
-  return { sent, shows, press, afterward: () => sent().split(givenBack).at(-1) };
+  return {
+    sent,
+    shows: (expected: RegExp) => shows(expected, expected === ended ? undefined : nextCheck()),
+    press,
+    afterward: () => sent().split(givenBack).at(-1),
+  };
 }
 
 const ended = /icanon\r\n$/;
@@ -52,8 +62,8 @@ test('keys give hints, the run, the tests, and the next chapter', { skip }, asyn
   await press('s', /Step \d+ of \d+/);
   await press('w', /grant-vote/);
   save('chapters/03-voting/exercise.ts', solution);
-  await press('q', /now survives two candidates.*Chapter 3 is solved.*n next chapter/);
-  await press('n', /Chapter 4 [ ·]+0 of \d+ attacks.*→ Write/);
+  await press('q', /now survives two candidates.*Chapter 3 is solved.*n next chapter/, nextCheck());
+  await press('n', /Chapter 4 [ ·]+0 of \d+ attacks.*→ Write/, nextCheck());
   await press('q', ended);
   t.equal(afterward(), 'code 0\r\nicanon\r\n');
 });
@@ -61,7 +71,7 @@ test('keys give hints, the run, the tests, and the next chapter', { skip }, asyn
 test('a bug hunt names the rule and the line only when it is asked', { skip }, async (t) => {
   const { sent, shows, press } = watching(t, '6 --bug');
   const blame = /The (cause|mistake) is in|bug\.ts:\d/;
-  await shows(/h hint/);
+  await shows(/h hint.*l list all tests/);
   t.doesNotMatch(sent(), blame, 'not even while it is checking');
   await press('s', /Step \d+ of \d+/);
   t.doesNotMatch(sent(), blame, 'nor in the stepper');
@@ -78,7 +88,9 @@ test('the screen and the stepper show the attack, and a repair is news', { skip 
   const { sent, shows, press } = watching(t, '3');
   await shows(/l list all tests/);
   const told = stripVTControlCharacters(sent());
-  t.match(told, /✓ ✓ ✓ ✗ ✓ ✓ ✓ +6 of 7 attacks +still running the tests.*✗ Attack 4: a vote that/s);
+  const { length } = chapterNamed('03-voting').attacks;
+  const bar = `✓ ✓ ✓ ✗[ ✓]+${length - 1} of ${length} attacks`;
+  t.match(told, RegExp(`${bar} +still running the tests.*✗ Attack 4: a vote that`, 's'));
   t.doesNotMatch(told, /The cause is in/, 'the first answer stays');
   await press('s', /Step 5 of \d+/);
   await press('q', /Attack 4/);
@@ -104,9 +116,10 @@ test(
   async (t) => {
     save('capstone/raft.ts', withoutTypeCheck(forgettingTimer(nodeAfter(1))));
     const { sent, shows, press, afterward } = watching(t, 'capstone elect');
-    await shows(/s step through the run/);
+    await shows(/s step through the run.*l list all tests/);
     const pid = Number(/pid (\d+)/.exec(sent())?.[1]);
     await press('s', /Step \d+ of \d+/);
+    await press('w', /Your node · Failed.*no named rules/);
     await press('q', /s step through the run/);
     await press('h', /What must hold/);
     process.kill(pid, 'SIGTERM');

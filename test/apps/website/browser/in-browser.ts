@@ -157,12 +157,30 @@ export async function editorBeside(page: Page, address: string): Promise<Page> {
   return tab;
 }
 
-/** Waits for a final verdict with these words. */
-export const says = (page: Page, words: string | RegExp) =>
-  verdictOf(page)
-    .filter({ hasNotText: /Checking/ })
-    .getByText(words)
-    .waitFor({ timeout: 300_000 });
+/** Waits until the workshop's check has ended, or until it shows `early`. */
+export async function checked(page: Page, early?: Locator): Promise<void> {
+  // By the next frame, the workshop has noticed the latest change.
+  await page.evaluate('new Promise((done) => requestAnimationFrame(() => setTimeout(done)))');
+  const final = page.locator('aside[data-final=true]');
+  await (early?.or(final) ?? final).first().waitFor({ state: 'attached', timeout: 300_000 });
+}
+
+/** Waits for this part of a workshop, and throws as soon as the check has ended without it. */
+export async function appears(part: Locator): Promise<void> {
+  const page = part.page();
+  for (let isFinal = false; !isFinal;) {
+    await checked(page, part);
+    isFinal = (await verdictOf(page).getAttribute('data-final')) === 'true';
+    if (await part.isVisible()) return;
+  }
+  throw new Error(`There is no ${part}. The verdict is:\n${await verdictOf(page).innerText()}`);
+}
+
+/** Waits for the final verdict, and throws unless it has these words. */
+export async function says(page: Page, words: string | RegExp): Promise<void> {
+  await checked(page);
+  await appears(verdictOf(page).getByText(words));
+}
 
 export const stepOf = async (live: Locator) => Number(await sliderOf(live).inputValue());
 

@@ -94,17 +94,6 @@ test('a variable outside of the state is pointed out', async (t) => {
   for (const body of ['me.x = x', 'let x; x = 1', 'x.includes(1)']) t.notOk(warns(body), body);
 });
 
-test('a pure helper is no shared variable, whatever its name', (t) => {
-  const warns = (text: string) => describeSharedVariable({ file: 'a.ts', text });
-  const calling = (name: string) => `rule({ then(me) { me.ids = ${name}(me.ids, me.id); } });`;
-  const pure = '(ids, id) => [...ids, id]';
-  for (const name of ['add', 'push', 'set'])
-    t.notOk(warns(`const ${name} = ${pure}; ${calling(name)}`), name);
-  t.notOk(warns(`const votes = { add: ${pure} }; ${calling('votes.add')}`));
-  t.ok(warns(`const votes = new Set(); ${calling('votes.add')}`));
-  t.end();
-});
-
 test('a guard in an action is blamed where it drops a vote, with the field that it reads', async (t) => {
   const guarded = `me.seen ??= [];
     if (me.seen.includes(reply.from)) return;

@@ -50,10 +50,11 @@ test('every format says how partial points came about, in one sentence', (t) => 
     'has not voted for another candidate this term',
   );
   const report = grade(generous, 3);
+  const share = `${voting.attacks.length - 1} of ${voting.attacks.length} attacks`;
   for (const [name, { write }] of Object.entries(formats)) {
-    t.match(write(report), /survives 6 of 7 attacks[^.]* 75% of its points, pass or fail/, name);
+    t.match(write(report), RegExp(`survives ${share}[^.]* 75% of its points, pass or fail`), name);
     // TAP repeats a chapter's main failure for the reporters that skip subtests.
-    if (name !== 'tap') t.equal(write(report).match(/of 7 attacks/g).length, 1, name);
+    if (name !== 'tap') t.equal(write(report).match(/of \d+ attacks/g).length, 1, name);
   }
   for (const { write } of [formats.text, formats.html])
     t.match(write(report), /^[^✓✗]*75%/, 'it comes before the points that it explains');

@@ -64,7 +64,7 @@ longTest(
   (t) => {
     const [kinds, wrong] = [new Set(), []];
     for (const { name, scenarios } of chapters) {
-      for (const scenario of scenarios.filter(({ without }) => !without)) {
+      for (const scenario of scenarios) {
         const { trace } = runNamed(name, scenario.name);
         for (const { step, act, node, event, fired = [] } of trace.steps) {
           const moment = momentsOf(trace)[step - 1];

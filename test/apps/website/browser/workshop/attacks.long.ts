@@ -8,10 +8,13 @@ import { filesOf } from '../../../../released/files.ts';
 import { chapterNamed } from '../../../../support.ts';
 import { solutionText, withRules } from '../../../cli/solutions.ts';
 import {
+  appears,
   barriersIn,
+  checked,
   openDetails,
   outOfSight,
   press,
+  says,
   screens,
   stay,
   stepOf,
@@ -21,13 +24,14 @@ import {
 } from '../in-browser.ts';
 
 const voting = chapterNamed('03-voting');
+const { attacks } = voting;
 const third = `${exerciseFile(voting)}.html`;
 const guards = {
   'a vote that arrives twice': '!me.votesGranted.includes(reply.from)',
   'a vote from an earlier election': 'reply.term === me.currentTerm',
 };
 const [twice, earlier] = Object.keys(guards).map((name) =>
-  voting.attacks.find((attack) => attack.name === name),
+  attacks.find((attack) => attack.name === name),
 );
 
 /** Today's exercise, in which `count-vote` has these guards. */
@@ -41,8 +45,7 @@ const counting = (...some: string[]) =>
 /** Replaces all that is in the editor, and waits for the final verdict. */
 async function submit(page: Page, text: string): Promise<void> {
   await write(page, text);
-  await verdictOf(page).filter({ hasText: 'Checking' }).waitFor();
-  await verdictOf(page).filter({ hasNotText: 'Checking' }).waitFor({ timeout: 300_000 });
+  await checked(page);
 }
 
 async function nextHint(page: Page): Promise<string> {
@@ -59,9 +62,7 @@ visit(
   'work from an earlier release is judged and has hints, in view on a laptop and a phone',
   { address: third, saved: { '03-voting': saved } },
   async (t, _, page) => {
-    await verdictOf(page)
-      .filter({ hasText: twice.name, hasNotText: 'Checking' })
-      .waitFor({ timeout: 300_000 });
+    await says(page, twice.name);
     for (const [level, screen] of screens.entries()) {
       await page.setViewportSize(screen);
       if (screen.width < 1000)
@@ -98,7 +99,9 @@ stay(
     await submit(page, counting(guards[twice.name]));
     t.match(
       await verdictOf(page).textContent(),
-      /^6 of 7 attacks.*now survives a vote that arrives twice.*no longer survives a vote from an earlier election.*Attack 5/,
+      RegExp(
+        `^${attacks.length - 1} of ${attacks.length} attacks.*now survives a vote that arrives twice.*no longer survives a vote from an earlier election.*Attack 5`,
+      ),
     );
     t.equal(await page.locator('.hint').count(), 0);
     t.ok((await nextHint(page)).includes(earlier.hints[0]));
@@ -109,7 +112,7 @@ stay(
     await submit(page, counting(...Object.values(guards)));
     t.deepEqual(
       await verdictOf(page).getByRole('listitem').allTextContents(),
-      voting.attacks.map(({ name }) => name),
+      attacks.map(({ name }) => name),
     );
     const link = verdictOf(page).getByRole('link', { name: 'Play the challenge' });
     const tab = await page.context().newPage();
@@ -133,7 +136,8 @@ for (const screen of screens) {
       const isPhone = screen.width < 1000;
       if (isPhone) await page.getByRole('button', { name: 'Code', exact: true }).click();
       await write(page, counting().replace('=> reply.voteGranted', "=> todo('count-vote')"));
-      await verdictOf(page).getByText('4 of 7 attacks').waitFor({ timeout: 300_000 });
+      const won = attacks.filter(({ rule }) => rule !== 'count-vote');
+      await appears(verdictOf(page).getByText(`${won.length} of ${attacks.length} attacks`));
       if (isPhone) await page.getByRole('button', { name: 'Task', exact: true }).click();
       await page.getByTitle('count-vote').click();
       if (isPhone) await page.getByRole('button', { name: 'Code', exact: true }).click();
@@ -141,7 +145,7 @@ for (const screen of screens) {
       const line = page.locator('.cm-line', { hasText: 'the vote counts' });
       await line.evaluate((element) => element.scrollIntoView({ block: 'end' }));
       await page.keyboard.insertText('reply.voteGranted');
-      await verdictOf(page).getByText(twice.name).waitFor();
+      await appears(verdictOf(page).getByText(twice.name));
       const parts = ['.won', '.attack-story'].map((each) => verdictOf(page).locator(each));
       t.deepEqual(await outOfSight(line, ...parts), []);
       const [edited, verdict] = [await line.boundingBox(), await verdictOf(page).boundingBox()];

@@ -42,7 +42,7 @@ visit(
 
 stay('a mistake that the next chapter exposes keeps this one unsolved', async (t, _, page) => {
   await write(page, commitsToLogEnd);
-  await page.getByRole('heading', { name: /^Not solved yet/ }).waitFor({ timeout: 300_000 });
+  await says(page, /^Not solved yet/);
   const code = page.locator('.excerpt').first();
   t.match(await code.innerText(), /^exercise.ts:\d+ in learn-commit-index.*me.log.lastIndex/s);
   t.equal(await page.getByRole('link', { name: /On to chapter/ }).count(), 0);

@@ -6,7 +6,7 @@ import { chapter as voting } from '../../../../../chapters/03-voting/teaching/ch
 import { chapter as replication } from '../../../../../chapters/04-replication/teaching/chapter.ts';
 import { graded, solutionText } from '../../../cli/solutions.ts';
 import { emptyFolder } from '../../../database/folders.ts';
-import { editorBeside, verdictOf, visit, write } from '../in-browser.ts';
+import { checked, editorBeside, verdictOf, visit, write } from '../in-browser.ts';
 import { changesState, typeError } from '../../../../phrases.ts';
 
 const pageOf = ({ name }) => `chapters/${name}/exercise.ts.html`;
@@ -19,9 +19,10 @@ const asInThePaper = solutionText(replication).replace(
 );
 
 async function verdictIn(page) {
-  const final = verdictOf(page).filter({ hasNotText: /Checking|Loading|Trying/ });
-  await final.locator('h2').waitFor({ timeout: 300_000 });
-  const texts = await final.locator('.attack-progress, h2, .details > p').allTextContents();
+  await checked(page);
+  const texts = await verdictOf(page)
+    .locator('.attack-progress, h2, .details > p')
+    .allTextContents();
   return texts.join('\n').replace(/^Solved\..*/ms, 'Solved');
 }
 

@@ -14,6 +14,7 @@ import { exerciseFile } from '../../../../../lib/chapter/files.ts';
 import { typeCheck } from '../../../../../lib/grader/sandbox/type-check.ts';
 import { solutionText, withRules } from '../../../cli/solutions.ts';
 import {
+  appears,
   barriersIn,
   outOfSight,
   press,
@@ -253,9 +254,7 @@ stay('an exception has its line, also while our rules stand in', async (t, _, pa
   for (const text of [throwing, withTodo(throwing)]) {
     await write(page, text);
     const line = 1 + text.split('\n').findIndex((each) => each.includes("Error('no')"));
-    await verdictOf(page)
-      .getByRole('button', { name: `exercise.ts:${line}` })
-      .waitFor({ timeout: 300_000 });
+    await appears(verdictOf(page).getByRole('button', { name: `exercise.ts:${line}` }));
     t.match(await textOf(verdictOf(page).locator('mark')), /throw new Error/);
   }
 });
@@ -282,12 +281,15 @@ stay('the verdict comes in two stages, and a change cancels the old work', async
     new MutationObserver(() => said.push(verdict.textContent))
       .observe(verdict, { subtree: true, childList: true, characterData: true });
   }`);
+  const { length } = voting.attacks;
   const said = async () => (await page.evaluate<string[]>('said.splice(0)')).join('\n');
   await write(page, solution.replace('me.votedFor = request.from;', ''));
   await says(page, 'Attack 1');
   t.match(
     await said(),
-    /^Checking… This is from before[^]*Attack 1[^]*Checking the rest…[^]*\n6 of 7[^]*The full verdict/,
+    RegExp(
+      `^Checking… This is from before[^]*Attack 1[^]*Checking the rest…[^]*\n${length - 1} of ${length}[^]*The full verdict`,
+    ),
   );
 
   await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
@@ -298,7 +300,9 @@ stay('the verdict comes in two stages, and a change cancels the old work', async
   await says(page, 'Solved');
   t.match(
     await said(),
-    /\n7 of 7.*Nothing wrong so far\..*Checking the rest…\n.*Checking it with your earlier chapters….*\n.*Solved.*$/,
+    RegExp(
+      `\n${length} of ${length}.*Nothing wrong so far\\..*Checking the rest…\n.*Checking it with your earlier chapters….*\n.*Solved.*$`,
+    ),
   );
 });
 
@@ -331,9 +335,8 @@ stay(
     const [task, moodOf] = [paneOf(page, 'Task'), () => verdictOf(page).getAttribute('class')];
     await write(page, withRules(blank, ['truncate-conflict'], solved));
     await task.getByRole('button', { name: 'truncate-conflict, written' }).click();
-    await verdictOf(page)
-      .getByRole('button', { name: 'Next rule: check-consistency' })
-      .click({ timeout: 300_000 });
+    await says(page, 'Next rule: check-consistency');
+    await press(verdictOf(page), 'Next rule');
     await says(page, 'check-consistency is not checked yet');
     t.equal(await moodOf(), 'open');
     t.doesNotMatch(await textOf(verdictOf(page)), /Next rule/);
@@ -360,9 +363,7 @@ visit(
       page,
       solutionText(prevote).replace(/'is still a pre-candidate'.*\n.*voteGranted,/, ''),
     );
-    await verdictOf(page)
-      .getByText(/^Attack \d/)
-      .waitFor({ timeout: 300_000 });
+    await appears(verdictOf(page).getByText(/^Attack \d/));
     await press(live, 'One step back');
     const step = await stepOf(live);
     await says(page, 'The full verdict');
