@@ -30,8 +30,8 @@ export async function screenAfter(
   );
   const source = { file: 'exercise.ts', text };
   const node = await loadExercise(chapter, text);
-  const rules = node.byRule();
-  if (!rules) throw new Error('The exercise has no rules.');
+  const rules = node?.byRule();
+  if (!node || !rules) throw new Error('The exercise has no rules.');
   // Only the attack on the screen is played. check-attacks.ts tests that the student meets them in order.
   const outcomes = (chapter.attacks ?? []).map((attack, place): AttackOutcome =>
     place === repairs
