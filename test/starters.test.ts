@@ -5,11 +5,13 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
+import { isInstalled } from '../apps/grader/submission/toolchains.ts';
 import { ProcessNode } from '../lib/grader/sandbox/process-node.ts';
 import { Process } from '../lib/grader/sandbox/process.ts';
 import { root } from '../lib/root.ts';
 import { schemas } from '../tools/types.ts';
 import { graded } from '../tools/zoo.ts';
+import { pythonWith } from './plain/python.ts';
 import { chapterNamed } from './support.ts';
 import { longTest } from './tiers.ts';
 
@@ -51,6 +53,28 @@ for (const { file, language, build, command } of starters) {
     t.end();
   });
 }
+
+longTest(
+  'a Python starter names the field that JSON cannot keep, and its advice works',
+  { skip: !isInstalled('python3') },
+  (t) => {
+    for (const file of ['starters/capstone/raft.py', 'starters/python/node.py']) {
+      const stepWith = (value: string) => {
+        const program = new Process(
+          pythonWith(file, [
+            ['    return effects', `    me["own"] = ${value}\n    return effects`],
+          ]),
+        );
+        t.teardown(() => program.stop());
+        return JSON.parse(program.ask(example[1][1], 600)).state.own;
+      };
+      t.throws(() => stepWith('{"A"}'), /: state\.own is a set.*sorted/);
+      t.throws(() => stepWith('[{1: "x"}]'), /: state\.own\[0\] has the key 1, .*str\(key\)/);
+      t.deepEqual(stepWith('{str(1): sorted({"A"})}'), { 1: ['A'] });
+    }
+    t.end();
+  },
+);
 
 test('each starter says what the rules of chapter 2 do', (t) => {
   const { rules } = chapterNamed('02-terms').node;

@@ -12,7 +12,7 @@ import type { Grading } from './grade.ts';
 import { grade } from './grade.ts';
 import { executable, python, pythonNames } from './submission/toolchains.ts';
 import { Refused } from './intake/items.ts';
-import { blankFiles } from './intake/own-program.ts';
+import { blankFiles, blankTexts } from './intake/own-program.ts';
 import type { PassedByProgram } from './jobs/job.ts';
 import type { ProgramFlags } from './submission/programs.ts';
 import { commandsFrom, programAt } from './submission/programs.ts';
@@ -26,10 +26,14 @@ const words = (text: string) => text.replace(/\s+/g, ' ').trim();
 /** The file in this folder that is no longer blank. If there are several, the one that was saved last. */
 export const begunIn = (folder: string): string | undefined =>
   blankFiles()
-    .map(([name, blank]) => ({ file: join(folder, name), blank }))
-    .filter(({ file }) => existsSync(file))
-    .filter(({ file, blank }) => words(readFileSync(file, 'utf8')) !== words(blank))
-    .map(({ file }) => file)
+    .map(([name]) => join(folder, name))
+    .filter((file) => existsSync(file))
+    .filter(
+      (file) =>
+        !blankTexts()
+          .map(words)
+          .includes(words(readFileSync(file, 'utf8'))),
+    )
     .sort((one, other) => statSync(other).mtimeMs - statSync(one).mtimeMs)[0];
 
 /** The milestones, and then the extensions, if some were chosen. */

@@ -68,6 +68,21 @@ def step(me, event):
     return effects
 
 
+def check_json(value, path):
+    """Stops at what would not come back from JSON as it was. The state goes through JSON after every step."""
+    if isinstance(value, (set, frozenset)):
+        sys.exit(f"{path} is a set, which JSON can't hold. Store a list, such as sorted(...)")
+    if isinstance(value, dict):
+        for key, part in value.items():
+            if not isinstance(key, str):
+                sys.exit(f"{path} has the key {key!r}, but JSON has only strings as keys. Use str(key) to store it and to look it up")
+            if not isinstance(part, (str, int)):
+                check_json(part, f"{path}.{key}" if path else key)
+    elif isinstance(value, (list, tuple)):
+        for index, part in enumerate(value):
+            check_json(part, f"{path}[{index}]")
+
+
 for line in sys.stdin:
     request = json.loads(line)
     if "init" in request:
@@ -76,4 +91,5 @@ for line in sys.stdin:
         state, event = request["step"]["state"], request["step"]["event"]
         effects = step(state, event)
         answer = {"state": state, "effects": effects}
+    check_json(answer, "")
     print(json.dumps(answer), flush=True)

@@ -10,6 +10,7 @@ import { nodeAfter } from '../../test/chapters/capstone/partial.ts';
 import type { Cost } from './process.ts';
 import { costOf } from './process.ts';
 import { inScratchFolder, median } from './support.ts';
+import { benchTypos } from './typos.ts';
 
 interface Part {
   readonly title: string;
@@ -73,12 +74,13 @@ const parts = {
   },
 } satisfies Record<string, Part>;
 
-export type PartName = keyof typeof parts;
+export type PartName = keyof typeof parts | 'typos';
 
-export const partNames = Object.keys(parts) as PartName[];
+export const partNames = [...Object.keys(parts), 'typos'] as PartName[];
 
 export async function benchCommands(names: readonly PartName[], rounds = 3): Promise<void> {
-  for (const name of names) await measure(parts[name], rounds);
+  for (const name of names)
+    await (name === 'typos' ? benchTypos(rounds) : measure(parts[name], rounds));
 }
 
 /** How many milestones each of ten students passes. Most stop early, because a whole Raft takes the longest to grade. */

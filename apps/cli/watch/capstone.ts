@@ -62,10 +62,16 @@ function answerTo(stages: readonly Assignment[], checked: Checked): Answer {
   const { report, error } = checked;
   const next = nextOf(stages, report.tests);
   const reached = stages.filter((stage) => isReached(stage, report.tests));
-  const progress = [
-    `${progressBar(reached.length, stages.length)} reached`,
-    ...(next ? [`${titleOf(next)}: ${formatScore(testsIn(next, report))}`] : []),
-  ];
+  const bar = `${progressBar(reached.length, stages.length)} reached`;
+  const score = next && formatScore(testsIn(next, report));
+  // A full bar would look like success.
+  const progress =
+    next && reached.includes(next)
+      ? [
+          `${styled('bad', `${next.title} fails a test`)}: ${score}`,
+          `${reached.length} of ${stages.length} reached`,
+        ]
+      : [bar, ...(next ? [`${titleOf(next)}: ${score}`] : [])];
   return {
     ...(error ?? findingIn(stages, checked)),
     progress: [styled('strong', 'Capstone'), ...(error ? [] : progress)].join(' · '),

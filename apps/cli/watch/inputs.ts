@@ -48,6 +48,22 @@ export function inputFolders(scripts: readonly string[]): string[] {
   return [...folders];
 }
 
+/** The folders with Python or Go, from this one down. It enters only those that the code above them names, so a virtual environment costs nothing. */
+export function packageFolders(folder: string, codeAbove = ''): string[] {
+  const items = ifPossible(() => readdirSync(folder, { withFileTypes: true })) ?? [];
+  const sources = items.filter(({ name }) => /\.(py|go)$/.test(name));
+  const code =
+    codeAbove +
+    sources
+      .map(({ name }) => ifPossible(() => readFileSync(join(folder, name), 'utf8')))
+      .join('\n');
+  const below = items
+    // Each check writes a debug.py into graded.
+    .filter((item) => item.isDirectory() && item.name !== 'graded' && code.includes(item.name))
+    .flatMap(({ name }) => packageFolders(join(folder, name), code));
+  return sources.length > 0 ? [folder, ...below] : below;
+}
+
 /** By each file's stamp, so that a save doesn't parse all earlier exercises again. */
 const knownImports = new Recent<string[]>(200);
 

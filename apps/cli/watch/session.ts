@@ -8,7 +8,7 @@ import { cleanLine } from '../../../lib/grader/report/clean.ts';
 import { isSystemError, UsageError } from '../../../lib/terminal/flags.ts';
 import type { FullScreen, Size } from '../../../lib/terminal/full-screen.ts';
 import { fullScreen, hasTerminal } from '../../../lib/terminal/full-screen.ts';
-import { inputFolders } from './inputs.ts';
+import { inputFolders, packageFolders } from './inputs.ts';
 import { checkEachSave } from './saves.ts';
 import type { Answer, AnswerBody, Listener, Watched } from './answer.ts';
 import { saying } from './answer.ts';
@@ -92,7 +92,7 @@ const answerEachSave = (
   stop?: AbortSignal,
 ) =>
   checkEachSave(
-    () => [watched.folder, ...inputFolders(watched.scripts)],
+    () => [watched.folder, ...packageFolders(watched.folder), ...inputFolders(watched.scripts)],
     stop,
     (signal) => {
       const showIfLatest: Show = (answer) =>

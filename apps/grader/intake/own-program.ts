@@ -1,5 +1,6 @@
 // Chooses the Raft that a student has written from a blank file, in any of our languages, among all that they have handed in.
 
+import { formerStarters } from '../../../compat/former-starters.ts';
 import { textOf } from '../../../lib/root.ts';
 import { inSideFolder } from '../../../lib/side-folders.ts';
 import type { Candidate, Choice } from './choose.ts';
@@ -26,6 +27,12 @@ export const blankFiles = (): [name: string, text: string][] =>
     textOf(`starters/capstone/${name}`).replaceAll("from '../../", "from 'raft-notebook/"),
   ]);
 
+/** Their texts, in this release and in earlier ones. */
+export const blankTexts = (): string[] => [
+  ...blankFiles().map(([, text]) => text),
+  ...formerStarters,
+];
+
 /** Without what differs between releases, editors, and formatters: comments, the start of import paths, spaces, and punctuation. */
 const codeOf = (text: string) =>
   text
@@ -33,7 +40,7 @@ const codeOf = (text: string) =>
     .replace(/raft-notebook\/|\.\.\/|[\s'";,]/g, '');
 
 export const isBlank = (text: string): boolean =>
-  codeOf(text) === '' || blankFiles().some(([, blank]) => codeOf(blank) === codeOf(text));
+  codeOf(text) === '' || blankTexts().some((blank) => codeOf(blank) === codeOf(text));
 
 /** Whether a file with any name could be a whole program. */
 export const looksLikeProgram: Readonly<Record<Language, (text: string) => boolean>> = {

@@ -127,7 +127,10 @@ async function gradeRuns(assignment: Assignment, job: Job, tell: Tell): Promise<
   if (!('command' in submitted)) return gradeScript(common, submitted, tell);
   const node = await nodeOf(submitted);
   try {
-    const { results, passed } = await inStages({ ...common, runner: processRunner(node) }, tell);
+    const { results, passed } = await inStages(
+      { ...common, runner: processRunner(node, submitted) },
+      tell,
+    );
     if (!(node instanceof ProcessNode) || !node.crash) return { results, passed };
     const { during, says } = node.crash;
     const unloaded = during === 'start' && { doubt: sayUnloaded(job, says) };

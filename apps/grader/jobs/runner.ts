@@ -4,10 +4,17 @@ import { hash } from 'node:crypto';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import type { Diagnosis } from '../../../lib/grader/diagnose/diagnose.ts';
 import type { Printer } from '../../../lib/grader/diagnose/printed-output.ts';
-import { Printout, printerFor, printsOf } from '../../../lib/grader/diagnose/printed-output.ts';
+import {
+  Printout,
+  printerFor,
+  printerOf,
+  printsOf,
+} from '../../../lib/grader/diagnose/printed-output.ts';
 import { DirectNode } from '../../../lib/grader/sandbox/direct-node.ts';
 import { LimitError } from '../../../lib/grader/sandbox/errors.ts';
 import type { JsonNode } from '../../../lib/grader/sandbox/json-node.ts';
+import { PrintingProcess } from '../../../lib/grader/sandbox/printing-process.ts';
+import type { Program } from '../../../lib/grader/sandbox/process-node.ts';
 import { bundleWithSourceMap, bundleSubmission } from '../../../lib/grader/sandbox/program.ts';
 import { Sandbox } from '../../../lib/grader/sandbox/sandbox.ts';
 import type { Submitted } from '../../../lib/grader/sandbox/submitted.ts';
@@ -29,14 +36,26 @@ export interface Runner {
 }
 
 /** Starting a program takes long, so all work shares one node, and what that has answered. */
-export const processRunner = (node: JsonNode): Runner => ({
+export const processRunner = (node: JsonNode, program: Program): Runner => ({
   fingerprint: 'process',
   use: (work) => work(node),
   fresh: () => Promise.resolve(node),
   traced: () => Promise.resolve(node),
-  printed: () => Promise.resolve([]),
+  printed: (diagnosis) =>
+    Promise.resolve(diagnosis && !node.wasTooSlow ? stderrIn(diagnosis, program) : []),
   printer: () => Promise.resolve(undefined),
 });
+
+/** The judged processes have also run the course's hidden tests, so nothing that they have printed is shown. */
+function stderrIn(diagnosis: Diagnosis, program: Program): string[] {
+  const printout = new Printout();
+  const node = new PrintingProcess(program, printout.print);
+  try {
+    return printerOf(node, printout).inFailure(diagnosis, 'step');
+  } finally {
+    node.stop();
+  }
+}
 
 interface ScriptOptions {
   /** Given if the script may run without the sandbox. It tells another thread of a step that does not end. */

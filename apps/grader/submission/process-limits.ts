@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { savedText, unfenced } from '../../../lib/saved-text.ts';
 import type { Program } from '../../../lib/grader/sandbox/process-node.ts';
+import { loopInPython, loopInShell } from '../../../lib/grader/sandbox/start-over.ts';
 import { quoted } from '../../../lib/terminal/typed.ts';
 import { go, python, pythonNames, versionIn } from './toolchains.ts';
 import type { Found } from '../intake/contents.ts';
@@ -97,13 +98,18 @@ export async function confined(found: Found, shown: string): Promise<Confined> {
       : { command: `${tool} ${file}` };
     return { program: { ...commands, ...about, env }, close };
   }
+  const forPython = { ...usual, PYTHONUTF8: '1' };
   const commands = isGo
     ? {
         build: limited(buildLimits, { ...usual, ...offline }, `${tool} build -o ../raft ${file}`),
         maxBuildSeconds: buildLimits.cpuSeconds,
         command: limited(nodeLimits, usual, '../raft'),
+        loop: loopInShell(limited(nodeLimits, usual, '../raft')),
       }
-    : { command: limited(nodeLimits, { ...usual, PYTHONUTF8: '1' }, `${tool} ${file}`) };
+    : {
+        command: limited(nodeLimits, forPython, `${tool} ${file}`),
+        loop: limited(nodeLimits, forPython, loopInPython(tool, file)),
+      };
   return { program: { ...commands, ...about, limits: nodeLimits, buildLimits }, close };
 }
 

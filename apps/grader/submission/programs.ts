@@ -3,6 +3,7 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Program } from '../../../lib/grader/sandbox/process-node.ts';
+import { loopInPython, loopInShell } from '../../../lib/grader/sandbox/start-over.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { isInstalled, versionIn } from './toolchains.ts';
 import { contentsOf, limits } from '../intake/contents.ts';
@@ -44,7 +45,24 @@ export function commandsFrom({ exec, build }: ProgramFlags, asked: Asked): Comma
       );
   }
   const version = versionIn(build ?? exec);
-  return { command: exec, ...(build !== undefined && { build }), ...(version && { version }) };
+  const loop = loopFor(exec, version);
+  return {
+    command: exec,
+    ...(loop && { loop }),
+    ...(build !== undefined && { build }),
+    ...(version && { version }),
+  };
+}
+
+/** Undefined unless the command is known to start Go, or nothing but one file of Python. */
+function loopFor(exec: string, version = ''): string | undefined {
+  if (process.platform === 'win32') return undefined;
+  if (version.startsWith('Go ')) return loopInShell(exec);
+  const [, python, file] =
+    /^('[^']*python[\d.]*'|[\w./@+-]*python[\d.]*(?: -u)?) ('[^']+\.py'|[\w./-]+\.py)$/.exec(
+      exec,
+    ) ?? [];
+  return python && file && version.startsWith('Python 3') ? loopInPython(python, file) : undefined;
 }
 
 /** The program in the folder or the zip file at a path. */

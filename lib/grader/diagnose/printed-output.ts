@@ -1,12 +1,14 @@
-// Finds out what a student's code prints. Steps are taken again in a sandbox of their own, so that printing changes no points.
+// Finds out what a student's code prints. Steps are taken again in a sandbox or a process of their own, so that printing changes no points.
 
 import { startingFrom } from '../../chapter/start.ts';
 import { Run } from '../../cluster/run.ts';
 import type { NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
 import type { Diagnosis } from './diagnose.ts';
+import type { JsonNode } from '../sandbox/json-node.ts';
 import { Sandbox } from '../sandbox/sandbox.ts';
 
 const maxLines = 50;
+const maxLineCharacters = 500;
 
 /** The first lines of what is printed, without anything that could control a terminal. */
 export class Printout {
@@ -14,9 +16,12 @@ export class Printout {
 
   readonly print = (text: string, node?: NodeId): void => {
     const lines = text
-      .replace(/\p{Cc}\[[\d;]*m|\n$/gu, '')
+      .replace(/\p{Cc}\[[\d;]*m|\r?\n$/gu, '')
       .replaceAll('\t', '  ')
       .split(/\r?\n/, maxLines - this.lines.length)
+      .map((line) =>
+        line.length > maxLineCharacters ? `${line.slice(0, maxLineCharacters)}…` : line,
+      )
       .map((line) => line.replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}]/gu, '\ufffd'));
     this.lines.push(...lines.map((line) => (node ? `${node}: ${line}` : line)));
   };
@@ -34,20 +39,22 @@ export interface Printer {
 /** Undefined if the program (program.ts) never prints, or cannot be loaded. */
 export async function printerFor(program: string): Promise<Printer | undefined> {
   if (!/\b(console|stdout|stderr)\b/.test(program)) return undefined;
-  let printout = new Printout();
-  const node = await Sandbox.load(program, (...given) => printout.print(...given)).catch(
-    () => undefined,
-  );
-  if (!node) return undefined;
+  const printout = new Printout();
+  const node = await Sandbox.load(program, printout.print).catch(() => undefined);
+  return node && printerOf(node, printout);
+}
+
+/** `node` must print to `printout`. */
+export function printerOf(node: JsonNode, printout: Printout): Printer {
   const during = (work: () => unknown): string[] => {
-    printout = new Printout();
+    printout.lines.length = 0;
     node.forget();
     try {
       work();
     } catch {
       // The verdict tells of the error. What was printed before it helps to find it.
     }
-    return printout.lines;
+    return [...printout.lines];
   };
   return {
     inStep: (state, event) => during(() => node.step(state, event)),

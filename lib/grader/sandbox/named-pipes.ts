@@ -72,9 +72,8 @@ export class NamedPipes implements Pipes {
     Atomics.wait(nothing, 0, 0, ms);
   }
 
-  answered(): void {
-    // Only the end of it is ever read, and a program that prints at each step must not reach a limit on files.
-    if (fstatSync(this.errorFile).size > maxBytes) ftruncateSync(this.errorFile);
+  dropErrorsOver(bytes: number): void {
+    if (fstatSync(this.errorFile).size > bytes) ftruncateSync(this.errorFile);
   }
 
   errors(): string {

@@ -26,10 +26,10 @@ export interface Pipes {
   read(bytes: Buffer, start: number): number | undefined;
   /** Sleeps for about this long, or until there is something to read. */
   wait(ms: number): void;
-  /** Hears that a whole answer was read. */
-  answered?(): void;
-  /** The end of standard error, once the output has ended. */
+  /** The end of what it has printed to standard error. */
   errors(): string;
+  /** Forgets that, if it has more than this many bytes. */
+  dropErrorsOver(bytes: number): void;
   /** Ends the program, and what it has started. */
   stop(): void;
 }

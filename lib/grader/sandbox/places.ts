@@ -64,16 +64,24 @@ export const framesOfJavaScript = (stack: string): SourceLocation[] =>
 export function parseCrash(errors: string): {
   readonly says: string;
   readonly frames: SourceLocation[];
+  /** Where the report of the crash begins. */
+  readonly start: number;
 } {
   const last = errors.trimEnd().split('\n').at(-1) ?? '';
+  const start = errors.trimEnd().length - last.length;
   const python = errors.lastIndexOf('Traceback (most recent call last):');
   const go = [...errors.matchAll(/^(?:panic|fatal error): .*/gm)].at(-1);
   if (go && python < go.index)
-    return { says: go[0], frames: framesIn(errors.slice(go.index), /^\t(.+\.go):(\d+)/gm) };
+    return {
+      says: go[0],
+      start: go.index,
+      frames: framesIn(errors.slice(go.index), /^\t(.+\.go):(\d+)/gm),
+    };
   // A syntax error of Python has a frame, but no heading.
   const frames = framesIn(errors.slice(Math.max(0, python)), /^ {2}File "(.+)", line (\d+)/gm);
-  if (frames.length > 0) return { says: last, frames: frames.reverse() };
+  if (frames.length > 0)
+    return { says: last, start: Math.max(0, python), frames: frames.reverse() };
   const node = [...errors.matchAll(/^\w*Error\b.*(?=\n\s+at )/gm)].at(-1);
-  if (!node) return { says: last, frames: [] };
-  return { says: node[0], frames: framesOfJavaScript(errors.slice(node.index)) };
+  if (!node) return { says: last, start, frames: [] };
+  return { says: node[0], start: node.index, frames: framesOfJavaScript(errors.slice(node.index)) };
 }

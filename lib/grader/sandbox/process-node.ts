@@ -24,6 +24,8 @@ import {
 } from './process.ts';
 
 export interface Program extends LaunchOptions {
+  /** Replaces `command` once a step has crashed; see start-over.ts. */
+  readonly loop?: string;
   /** What compiles it, if it has to be compiled. */
   readonly build?: string;
   /** Without it, compiling may take any time. */
@@ -36,7 +38,7 @@ export interface Program extends LaunchOptions {
 }
 
 /** A busy machine may need seconds for an answer. */
-const usualLimits = { secondsPerAnswer: 10, secondsInAll: 120 };
+export const usualLimits = { secondsPerAnswer: 10, secondsInAll: 120 };
 
 /** A node with `$private` gets this many times as long in all, because it reads, writes, and often replays its history. */
 const forReplays = 5;
@@ -114,7 +116,7 @@ export class ProcessNode extends JsonNode {
     try {
       return this.read(process.ask(request, secondsPerAnswer));
     } catch (error) {
-      if (error instanceof ProgramEnded) this.end(name);
+      if (error instanceof ProgramEnded && !process.startOver()) this.end(name);
       throw error;
     } finally {
       this.waitedMs += performance.now() - start;
@@ -155,7 +157,10 @@ export class ProcessNode extends JsonNode {
   }
 
   private start(): Process {
-    return new Process(this.program, this.connect);
+    const { loop } = this.program;
+    return this.crash && loop !== undefined
+      ? new Process({ ...this.program, command: loop }, this.connect, true)
+      : new Process(this.program, this.connect);
   }
 
   private end(name: string): void {

@@ -7,6 +7,7 @@ import type { LaunchOptions, Pipes, SystemLimits } from './pipes.ts';
 import { maxBytes } from './pipes.ts';
 import { parseCrash } from './places.ts';
 import { RelayedPipes } from './relayed-pipes.ts';
+import { endMark } from './start-over.ts';
 
 /** Starts a program in the fastest way that this system has. */
 export const spawnWithPipes = (launch: LaunchOptions): Pipes =>
@@ -41,8 +42,12 @@ export class ProgramEnded extends ThrownError {}
 export class Process {
   private readonly pipes: Pipes;
   private readonly launch: LaunchOptions;
+  /** Whether its command is one of start-over.ts. */
+  private readonly isLoop: boolean;
+  private isAtMark = false;
 
-  constructor(launch: LaunchOptions, start = spawnWithPipes) {
+  constructor(launch: LaunchOptions, start = spawnWithPipes, isLoop = false) {
+    this.isLoop = isLoop;
     this.launch = launch;
     this.pipes = start(launch);
   }
@@ -50,7 +55,9 @@ export class Process {
   /** Writes a line, and returns the line that the program answers. Throws ProtocolViolation or ProgramEnded. */
   ask(line: string, seconds: number): string {
     const patience = new Patience(seconds, this.pipes);
-    const early = this.pipes.read(bytes, 0);
+    // A program that prints at each step must not reach a limit on files.
+    this.pipes.dropErrorsOver(maxBytes);
+    const early = this.readSome(0);
     if (early) throw new StrayOutput(`it printed this before it was asked: ${shown(early)}`);
     this.write(Buffer.from(`${line}\n`), patience);
     const length = this.read(patience);
@@ -58,8 +65,22 @@ export class Process {
       const lines = bytes.subarray(0, length).filter((byte) => byte === newline).length;
       throw new StrayOutput(`expected one line, but it printed ${lines}: ${shown(length)}`);
     }
-    this.pipes.answered?.();
     return bytes.toString('utf8', 0, length - (bytes[length - 2] === carriageReturn ? 2 : 1));
+  }
+
+  /** What it has printed to standard error since the last call. */
+  takeErrors(): string {
+    const errors = this.pipes.errors();
+    this.pipes.dropErrorsOver(0);
+    return errors;
+  }
+
+  /** Starts a program over that has ended. False if that takes a new process. */
+  startOver(): boolean {
+    if (!this.isAtMark) return false;
+    this.isAtMark = false;
+    this.pipes.dropErrorsOver(0);
+    return this.pipes.write(Buffer.from(`\n${endMark}\n`), 0) !== undefined;
   }
 
   /** Ends the program, and everything that it has started. */
@@ -76,12 +97,21 @@ export class Process {
     }
   }
 
+  /** Like `Pipes.read`, but the mark of a loop counts as the end of the output. */
+  private readSome(start: number): number | undefined {
+    if (this.isAtMark) return 0;
+    const count = this.pipes.read(bytes, start);
+    if (!count || !this.isLoop) return count;
+    this.isAtMark = bytes[start + count - 1] === endMark.charCodeAt(0);
+    return this.isAtMark ? count - 1 : count;
+  }
+
   /** Reads up to the end of a line. Returns the number of bytes. */
   private read(patience: Patience): number {
     let length = 0;
     while (length === 0 || bytes[length - 1] !== newline) {
       if (length === maxBytes) throw new AnswerTooLong(`it printed more than ${maxBytes} bytes`);
-      const count = this.pipes.read(bytes, length);
+      const count = this.readSome(length);
       if (count) length += count;
       else if (count === 0) throw this.ended();
       else patience.pause();

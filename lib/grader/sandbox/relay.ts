@@ -42,14 +42,17 @@ function started({ command, folder, env }: LaunchOptions): ChildProcessWithoutNu
 }
 
 function relay({ launch, port, sent }: SpawnRequest): void {
-  const send = (message: RelayedOutput) => {
-    port.postMessage(message);
-    Atomics.add(sent, 0, 1);
-    Atomics.notify(sent, 0);
-  };
+  let errors = '';
+  // Standard error is another pipe, which may be read later in the same turn of the event loop.
+  const send = (output: RelayedOutput['output']) =>
+    void setImmediate(() => {
+      port.postMessage({ output, errors } satisfies RelayedOutput);
+      errors = '';
+      Atomics.add(sent, 0, 1);
+      Atomics.notify(sent, 0);
+    });
   const child = started(launch);
   const { stdin, stdout, stderr, pid } = child;
-  let errors = '';
   let bytesSinceRequest = 0;
   let lateness: NodeJS.Timeout | undefined;
   let isLate = false;
@@ -63,7 +66,12 @@ function relay({ launch, port, sent }: SpawnRequest): void {
     if (pid !== undefined && child.exitCode === null && child.signalCode === null) killTree(pid);
   };
 
-  child.on('error', ({ message }) => send(message)).on('exit', stopWaiting);
+  child
+    .on('error', ({ message }) => {
+      errors = message;
+      send(null);
+    })
+    .on('exit', stopWaiting);
   // That the program has ended is told by its output.
   stdin.on('error', () => undefined);
   stderr.setEncoding('utf8').on('data', (text: string) => {
@@ -77,10 +85,10 @@ function relay({ launch, port, sent }: SpawnRequest): void {
     if ((bytesSinceRequest += bytes.length) > maxBytes) stdout.pause();
   });
   stdout.on('end', () => {
-    if (stderr.readableEnded) return send(errors);
-    stderr.on('end', () => send(errors));
+    if (stderr.readableEnded) return send(null);
+    stderr.on('end', () => send(null));
     // It may have closed only its output.
-    setTimeout(() => setImmediate(() => send(errors)), lateMs);
+    setTimeout(() => send(null), lateMs);
   });
 
   port.on('message', (request: string | null) => {

@@ -15,8 +15,11 @@ export interface SpawnRequest {
   readonly sent: Int32Array;
 }
 
-/** A part of the output, or after the last one, the end of standard error. */
-export type RelayedOutput = Uint8Array | string;
+/** A part of the output, or after the last one, null. With it comes what is new on standard error. */
+export interface RelayedOutput {
+  readonly output: Uint8Array | null;
+  readonly errors: string;
+}
 
 /** One for all programs of this thread. */
 let relay: Worker | undefined;
@@ -25,7 +28,8 @@ export class RelayedPipes implements Pipes {
   private readonly port: MessagePort;
   private readonly sent = new Int32Array(new SharedArrayBuffer(4));
   private received = 0;
-  private unread: RelayedOutput = new Uint8Array();
+  private unread: RelayedOutput['output'] = new Uint8Array();
+  private errorText = '';
 
   constructor({ command, folder, env }: LaunchOptions) {
     relay ??= new Worker(join(root, 'dist/lib/grader/sandbox/relay.js'), { execArgv: [] });
@@ -43,13 +47,15 @@ export class RelayedPipes implements Pipes {
   }
 
   read(bytes: Buffer, start: number): number | undefined {
-    if (typeof this.unread !== 'string' && this.unread.length === 0) {
+    if (this.unread?.length === 0) {
       const next = receiveMessageOnPort(this.port);
       if (!next) return undefined;
       this.received++;
-      this.unread = next.message as RelayedOutput;
+      const { output, errors } = next.message as RelayedOutput;
+      this.unread = output;
+      this.errorText += errors;
     }
-    if (typeof this.unread === 'string') return 0;
+    if (this.unread === null) return 0;
     const part = this.unread.subarray(0, bytes.length - start);
     bytes.set(part, start);
     this.unread = this.unread.subarray(part.length);
@@ -62,7 +68,11 @@ export class RelayedPipes implements Pipes {
   }
 
   errors(): string {
-    return typeof this.unread === 'string' ? this.unread : '';
+    return this.errorText;
+  }
+
+  dropErrorsOver(bytes: number): void {
+    if (this.errorText.length > bytes) this.errorText = '';
   }
 
   stop(): void {

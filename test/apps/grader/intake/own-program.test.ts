@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
+import { begunIn } from '../../../../apps/grader/capstone.ts';
 import { blankFiles, isBlank } from '../../../../apps/grader/intake/own-program.ts';
 import { submissionAt } from '../../../../apps/grader/submission/submissions.ts';
 import { textOf } from '../../../../lib/root.ts';
@@ -41,6 +42,10 @@ test('a starter is blank, also from an earlier release, reformatted, or with a c
     t.ok(isBlank(`${comment} Ada\n${text}`.replaceAll('\n', '\r\n').replaceAll("'", '"')), ending);
     t.notOk(isBlank(text.replace('follower', 'leader')), ending);
   }
+  t.equal(
+    begunIn(holding({ 'raft.py': textOf('test/released/6ed37a5d/starter.py.txt') })),
+    undefined,
+  );
   t.end();
 });
 

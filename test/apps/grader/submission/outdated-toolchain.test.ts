@@ -61,8 +61,7 @@ test('a program that does not start may be the fault of any Python', { skip }, a
   );
 });
 
-test('a crash in a step is a doubt only if Python may lack something', (t) => {
-  const isDoubt = (says) => doubtAbout('Python 3.99.0', { during: 'step', says }) !== undefined;
+test('a crash is a doubt only if Python may lack something', (t) => {
   const lacking = [
     "NameError: name 'frozendict' is not defined",
     "AttributeError: module 'itertools' has no attribute 'batched'",
@@ -71,9 +70,18 @@ test('a crash in a step is a doubt only if Python may lack something', (t) => {
   ];
   const ordinary = [
     "KeyError: 'term'",
+    "AttributeError: 'list' object has no attribute 'add'",
+    "AttributeError: 'Node' object has no attribute 'curentTerm'",
+    "AttributeError: module 'node' has no attribute 'stpe'",
+    "ModuleNotFoundError: No module named 'nod'",
+    "NameError: name 'efects' is not defined",
+    "TypeError: send() got an unexpected keyword argument 'trem'",
     "AttributeError: 'NoneType' object has no attribute 'term'",
     "TypeError: '<' not supported between instances of 'int' and 'NoneType'",
   ];
-  t.deepEqual([...lacking, ...ordinary].filter(isDoubt), lacking);
+  for (const during of ['start', 'step']) {
+    const isDoubt = (says) => doubtAbout('Python 3.99.0', { during, says }) !== undefined;
+    t.deepEqual([...lacking, ...ordinary].filter(isDoubt), lacking);
+  }
   t.end();
 });

@@ -4,6 +4,9 @@ import test from 'tape';
 import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
 import { submittedText } from '../../../../apps/grader/intake/imports.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
+import { commandsFrom } from '../../../../apps/grader/submission/programs.ts';
+import { isInstalled } from '../../../../apps/grader/submission/toolchains.ts';
+import { pythonWith } from '../../../plain/python.ts';
 import { chapterNamed } from '../../../support.ts';
 
 const voting = chapterNamed('03-voting');
@@ -46,3 +49,30 @@ test('what is printed before an error is shown, and `print` is as unknown as in 
   t.match(main.verdict + main.details, /print'? is not defined/);
   t.match(main.problem.printed.join('\n'), /^step \d+, \w: before$/);
 });
+
+test(
+  'the verdict on a program has the standard error of its failing step, short and harmless',
+  { skip: !isInstalled('python3') },
+  async (t) => {
+    const code = String.raw`    print("\x1b[2J" + event["type"], "x" * 900, sep="\n", file=sys.stderr)
+    assert event["type"] != "AppendEntries"
+    return effects`;
+    const { command, folder } = pythonWith('starters/python/node.py', [
+      ['    return effects', code],
+    ]);
+    const roles = chapterNamed('01-roles');
+    const submitted = { ...commandsFrom({ exec: command }, { chapters: [roles] }), folder };
+    const { results } = await judgeJob({
+      kind: 'runs',
+      chapter: roles.name,
+      submitted,
+      seed: 1,
+      waived: [],
+    });
+    const main = results.find(({ isMain }) => isMain);
+    t.match(
+      main.problem.printed.join('\n'),
+      /^step 2, \w: \ufffd\[2JAppendEntries\nstep 2, \w: x{500}…$/,
+    );
+  },
+);

@@ -41,6 +41,16 @@ for (const [way, start] of [
     t.end();
   });
 
+  test(`through ${way}, each answer comes with its own standard error`, (t) => {
+    const program = new Process(launchOf('console.error(line); console.log()'), start);
+    for (const line of ['one', 'two']) {
+      program.ask(line, 600);
+      t.equal(program.takeErrors(), `${line}\n`);
+    }
+    program.stop();
+    t.end();
+  });
+
   test(`through ${way}, a crash with the line ends of Windows has its message and place`, (t) => {
     writeFileSync(join(folder, 'raft.py'), '');
     const trace = `${'noise\r\n'.repeat(200_000)}Traceback (most recent call last):\r\n  File "raft.py", line 7, in step\r\nKeyError: 'ë'\r\n`;
