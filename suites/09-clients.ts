@@ -223,7 +223,7 @@ test("Safety: State Machine Safety", async (t) => {
   keeps(t, 'State Machine Safety');
 });
 
-// A node votes only for a candidate whose log is at least as up to date as its own. (§5.4.1, Fig. 2 RequestVote 2)
+// A node votes only for a candidate whose log is at least as up to date as its own. The term of the last entry decides first, and the length only if those terms are equal. (§5.4.1, Fig. 2 RequestVote 2)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Safety: Only an up-to-date candidate gets a vote", async (t) => {
   keeps(t, 'Only an up-to-date candidate gets a vote');

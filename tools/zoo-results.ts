@@ -21,6 +21,9 @@ export interface MistakeResult extends Result {
   readonly blamed: Blame;
   /** As if the node were a plain program, whose rules nobody can see. */
   readonly blamedIfHidden: Blame;
+  /** Whether the correct node acts differently in a step that the verdict marks. Null if it marks none. */
+  readonly isRightStep: boolean | null;
+  readonly isRightStepIfHidden: boolean | null;
   /** The runs that expose it, as in `rivals 0`. Null if its grade takes all runs. */
   readonly witnesses: readonly string[] | null;
 }
@@ -47,6 +50,9 @@ const row = (cells: readonly (string | number)[]) => `| ${cells.join(' | ')} |`;
 const sayBlame = (blame: Blame) =>
   blame ? (blame.isRight ? blame.rule : `~~${blame.rule}~~`) : 'none';
 
+const sayMark = (isRight: boolean | null) =>
+  isRight === null ? 'none' : isRight ? 'right' : 'wrong';
+
 export function rowOf(result: MistakeResult | VariantResult): string {
   const score = [result.chapter, result.name, `${result.points} of ${result.maxPoints}`];
   if ('notes' in result) return row([...score, result.notes]);
@@ -56,6 +62,8 @@ export function rowOf(result: MistakeResult | VariantResult): string {
     result.brokenCheck ?? '',
     sayBlame(result.blamed),
     sayBlame(result.blamedIfHidden),
+    sayMark(result.isRightStep),
+    sayMark(result.isRightStepIfHidden),
   ]);
 }
 
@@ -71,6 +79,12 @@ const table = (head: readonly string[], results: readonly (MistakeResult | Varia
 export function summaryOf({ mistakes, variants }: ZooResults): string {
   const count = (isCounted: (result: MistakeResult) => unknown) =>
     mistakes.filter(isCounted).length;
+  const sayMarks = (field: 'isRightStep' | 'isRightStepIfHidden') => {
+    const [right, wrong, none] = [true, false, null].map((is) =>
+      count((each) => each[field] === is),
+    );
+    return `right for ${right} mistakes, wrong for ${wrong}, and missing for ${none}`;
+  };
   const accepted = variants.filter(({ points, maxPoints }) => points === maxPoints);
   return [
     `- ${count(({ points, maxPoints }) => points < maxPoints)} of ${mistakes.length} mistakes cost points.`,
@@ -80,6 +94,7 @@ export function summaryOf({ mistakes, variants }: ZooResults): string {
       `Then it finds the faulty rule for ${count(({ blamedIfHidden }) => blamedIfHidden?.isRight)} mistakes, ` +
       `another rule for ${count(({ blamedIfHidden }) => blamedIfHidden?.isRight === false)}, ` +
       `and none for ${count(({ blamedIfHidden }) => !blamedIfHidden)}.`,
+    `- The marked step is ${sayMarks('isRightStep')}. With the rules hidden, it is ${sayMarks('isRightStepIfHidden')}.`,
   ].join('\n');
 }
 
@@ -89,7 +104,7 @@ export function zooPageFiles(results = storedResults()): Map<string, string> {
     'The zoo is our collection of faulty and correct nodes. `npm run zoo` grades each of them with seed 1 and the default points.',
     summaryOf(results),
     '## Mistakes',
-    'A rule that is wrongly blamed is struck through.',
+    'A rule that is wrongly blamed is struck through. A marked step is right if the correct node acts differently there, given the same state and event. If a verdict marks two steps, one is enough.',
     table(
       [
         'chapter',
@@ -98,6 +113,8 @@ export function zooPageFiles(results = storedResults()): Map<string, string> {
         'failed tests',
         'broken check',
         'blamed',
+        'with rules hidden',
+        'marked step',
         'with rules hidden',
       ],
       results.mistakes,

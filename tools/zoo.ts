@@ -6,12 +6,14 @@ import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { assignmentNamed } from '../chapters/teaching/assignments.ts';
+import type { Diagnosis } from '../lib/grader/diagnose/diagnose.ts';
 import { diagnose } from '../lib/grader/diagnose/diagnose.ts';
 import type { Plan } from '../lib/grader/judge/plans.ts';
 import { planRuns } from '../lib/grader/judge/plans.ts';
 import type { Verdict } from '../lib/grader/judge/verdict.ts';
 import { assess } from '../lib/grader/assess.ts';
 import { judgeAttacks } from '../lib/grader/judge/attacks.ts';
+import { submittedRulesOf } from '../lib/grader/sandbox/json-node.ts';
 import { sameContent } from '../lib/node/canonical.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
 import { assignPoints } from '../lib/grader/report/manifest.ts';
@@ -22,6 +24,7 @@ import { command, main, UsageError } from '../lib/terminal/flags.ts';
 import { writeWhole } from '../lib/trace/files.ts';
 import type { Bug, Variant } from '../test/bugs/bug.ts';
 import { bugs } from '../test/bugs/bugs.ts';
+import { marksRightStep } from '../test/bugs/right-step.ts';
 import { variants } from '../test/bugs/variants/variants.ts';
 import { pointsFor } from '../apps/grader/course/points.ts';
 import { root } from '../lib/root.ts';
@@ -95,17 +98,22 @@ function witnessesOf(bug: Bug, whole: Graded): string[] | null {
 export function resultOf(bug: Bug, runs?: readonly string[] | null): MistakeResult {
   const result = graded(bug, 1, runs);
   const { assignment, verdict } = result;
-  const causeBy = (rules?: () => undefined) =>
-    diagnose(assignment, bug.node, verdict, rules)?.cause;
-  const cause = causeBy();
+  const shown = diagnose(assignment, bug.node, verdict);
+  const hidden = submittedRulesOf(bug.node)
+    ? diagnose(assignment, bug.node, verdict, () => undefined)
+    : shown;
+  const isRight = (diagnosis?: Diagnosis) =>
+    diagnosis ? marksRightStep(diagnosis, bug.node, bug.correct ?? assignment.node) : null;
   const blame = (rule?: string): Blame =>
     rule ? { rule, isRight: bug.damages.includes(rule) } : null;
   return {
     chapter: bug.chapter,
     name: bug.name,
     ...costOf(result),
-    blamed: blame(cause?.rule),
-    blamedIfHidden: blame((cause?.isInSubmission ? causeBy(() => undefined) : cause)?.rule),
+    blamed: blame(shown?.cause?.rule),
+    blamedIfHidden: blame(hidden?.cause?.rule),
+    isRightStep: isRight(shown),
+    isRightStepIfHidden: isRight(hidden),
     witnesses: runs ?? witnessesOf(bug, result),
   };
 }

@@ -3,6 +3,7 @@
 
 import * as apply from '../../lib/checks/properties/state-machine.ts';
 import * as client from '../../lib/checks/properties/client.ts';
+import * as disks from '../../lib/checks/requirements/disks.ts';
 import * as election from '../../lib/checks/properties/election.ts';
 import * as follower from '../../lib/checks/properties/follower.ts';
 import * as followers from '../../lib/checks/requirements/followers.ts';
@@ -39,8 +40,10 @@ const requirement = (
 const graded: typeof requirement = (property, rule, more) =>
   requirement(property, rule, { needs: property, ...more });
 
-const unwritten = (field: servers.PersistentField, needs: Property, rules: Requirement['rules']) =>
-  requirement(servers.changeIsWritten(field, needs), rules, { needs, isEarlier: true });
+const unwritten = (field: disks.PersistentField, needs: Property, rules: Requirement['rules']) =>
+  [disks.changeIsWritten, disks.writeMatchesMemory].map((traceBack) =>
+    requirement(traceBack(field, needs), rules, { needs, isEarlier: true }),
+  );
 
 const hidesProgress = ({ state }: Breach) => !state.matchIndex;
 
@@ -77,6 +80,7 @@ export const requirements: readonly Requirement[] = [
   graded(election.voterResetsTimer, 'grant-vote'),
   graded(election.refusalKeepsTimer, responsible.handler),
   graded(message.timeoutsStartElections, () => ['start-pre-vote', 'start-election']),
+  requirement(servers.upToDateLogsGetVotes, 'grant-vote', { needs: message.votesAreNotRefused }),
   graded(message.votesAreNotRefused, 'grant-vote'),
   graded(message.leadersAreFollowed, 'follow-leader'),
   graded(message.newLeaderSendsHeartbeats, 'become-leader'),
@@ -84,7 +88,7 @@ export const requirements: readonly Requirement[] = [
   requirement(servers.majoritiesElect, 'become-leader'),
   requirement(servers.leadersStartNoElection, 'start-election'),
   requirement(leaders.heartbeatsReachAll, 'send-heartbeats'),
-  graded(leadersHearQuorum, 'step-down'),
+  graded(leadersHearQuorum, 'step-down', { isEarlier: true }),
   graded(preVote.preVotesChangeNothing, 'grant-pre-vote'),
   graded(preVote.preVotesPredictVotes, 'grant-pre-vote'),
   graded(preVote.electionsNeedPreVotes, 'start-election'),
@@ -130,6 +134,7 @@ export const requirements: readonly Requirement[] = [
   graded(leader.matchIndexOnlyGrows, responsible.handler),
   graded(leader.acknowledgmentsAdvanceNextIndex, responsible.handler),
   graded(reply.nextIndexIsInRange, responsible.handler, { isShared: () => true }),
+  requirement(leaders.nextIndexNeverLeavesRange, responsible.handler, { explains: 'only throws' }),
   requirement(leaders.commandsAreAppended, 'append-command', { isEarlier: true }),
   requirement(leaders.rejectionsBackUp, responsible.ofEndlessRejection, { isShared: () => true }),
   requirement(leaders.acceptanceAdvancesNextIndex, 'count-acknowledgment', {
@@ -161,11 +166,11 @@ export const requirements: readonly Requirement[] = [
   requirement(leaders.commandsAreAnswered, 'apply-committed', { isEarlier: true }),
 
   // The disk
-  unwritten('currentTerm', persistence.persistedBeforePromised, responsible.ofTerm),
-  unwritten('votedFor', persistence.persistedBeforePromised, responsible.ofVote),
-  unwritten('log', persistence.persistedBeforePromised, responsible.ofLog),
-  unwritten('log', persistence.committedIsOnDisk, responsible.ofLog),
-  unwritten('currentTerm', persistence.termIsWrittenFirst, responsible.ofTerm),
+  ...unwritten('currentTerm', persistence.persistedBeforePromised, responsible.ofTerm),
+  ...unwritten('votedFor', persistence.persistedBeforePromised, responsible.ofVote),
+  ...unwritten('log', persistence.persistedBeforePromised, responsible.ofLog),
+  ...unwritten('log', persistence.committedIsOnDisk, responsible.ofLog),
+  ...unwritten('currentTerm', persistence.termIsWrittenFirst, responsible.ofTerm),
   graded(persistence.voteStaysOnDisk, responsible.ofTerm),
   graded(persistence.entriesStayOnDisk, responsible.ofLog),
   graded(persistence.logOnDiskIsInOrder, responsible.ofLog),

@@ -58,7 +58,10 @@ export interface LeaderContact {
   readonly follows: boolean;
 }
 
-/** Something that was true at a step. */
+/**
+ * Something that was true at a step. A faulty node may send other values than it holds, so a value from `received.sender` is
+ * worded as the sender's, never as the message's.
+ */
 export interface Fact {
   readonly step: number;
   readonly says: string;
@@ -122,6 +125,8 @@ interface ClaimInvariant<F extends Claim = Claim> {
    * a different `is`, such as two leaders of term 2.
    */
   contradicted?(known: readonly F[], claim: F): Conflict<F> | undefined;
+  /** Words two claims that contradict each other by that default, in place of their `says`. */
+  contrast?(known: F, claim: F): readonly [earlier: string, later: string];
   /** True if a search may forget the claims that the node's state no longer shows after this step. That shrinks the state space. */
   forgets?(now: NodeStep, before: NodeStep): boolean;
 }
@@ -136,7 +141,7 @@ export function claimsAgree<F extends Claim>(
   return { name, paper, says, remembers: definition, watch: () => watchClaims(definition) };
 }
 
-function watchClaims<F extends Claim>({ shows, contradicted }: ClaimInvariant<F>): Watch {
+function watchClaims<F extends Claim>({ shows, contradicted, contrast }: ClaimInvariant<F>): Watch {
   const known = new Map<string, { readonly step: number; readonly claim: F }>();
   /** The claims in `known`, cached until it changes. */
   let claims: readonly F[] | undefined;
@@ -145,8 +150,10 @@ function watchClaims<F extends Claim>({ shows, contradicted }: ClaimInvariant<F>
       claims ??= [...known.values()].map((each) => each.claim);
       return contradicted(claims, claim);
     }
-    const earlier = known.get(claim.about);
-    return earlier && earlier.claim.is !== claim.is ? { by: earlier.claim } : undefined;
+    const by = known.get(claim.about)?.claim;
+    if (!by || by.is === claim.is) return undefined;
+    const [earlier, later] = contrast?.(by, claim) ?? [by.says, claim.says];
+    return { by, earlier, later };
   };
   return (now, before) => {
     const { step } = now;

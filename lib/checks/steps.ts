@@ -52,6 +52,9 @@ export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {
     : candidateLog.lastTerm > voterLog.lastTerm;
 }
 
+export const howLogsCompare =
+  'The term of the last entry decides first, and the length only if those terms are equal.';
+
 /** Describes the end of a log: `3 with term 2`. The index alone would make two different logs read the same. */
 export const sayLogEnd = ({ lastIndex, lastTerm }: Log) => `${lastIndex} with term ${lastTerm}`;
 
@@ -60,7 +63,7 @@ export const sayLog = (state: NodeState) =>
 
 /** Describes the two logs that a voter compares. `candidate` is its state when it asked, since its log may have changed. */
 export const sayComparison = (candidate: NodeState, voter: NodeState): string =>
-  `${candidate.id} asked with a log that ends at ${sayLogEnd(logOf(candidate))}, and ${sayLog(voter)}`;
+  `the log of ${candidate.id} ended at ${sayLogEnd(logOf(candidate))} when it asked, and ${sayLog(voter)}`;
 
 /** `sayComparison` in parentheses, or nothing for nodes that have no logs yet. */
 export const sayLogs = (candidate: NodeState, voter: NodeState): string =>

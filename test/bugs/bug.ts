@@ -14,6 +14,8 @@ export interface Bug {
   /** The names of the rules that were edited, left out, or added, and of those that an added one interferes with; or `init`. */
   readonly damages: readonly string[];
   readonly node: RaftNode;
+  /** The same node without the mistake, unless that is the node of its chapter. */
+  readonly correct?: RaftNode;
 }
 
 /** A deviation from the rules of a chapter that is as correct as they are. */

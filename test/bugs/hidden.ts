@@ -32,6 +32,8 @@ const halfCommits = inChapter11(chapter11.advanceCommitIndex, {
   },
 });
 
+const namesLeader = ['entries: node.log.slice(prevLogIndex),', '$& leader: node.id,'] as const;
+
 export const hidden: readonly Bug[] = [
   {
     name: 'follower-is-disturbed-without-the-field',
@@ -40,6 +42,7 @@ export const hidden: readonly Bug[] = [
     origin: '§6, thesis §4.2.3',
     ...onlyLeaderDisregards,
     node: withNames(onlyLeaderDisregards.node, { hearsLeader: 'inTouch' }, {}),
+    correct: withNames(chapter11.membership, { hearsLeader: 'inTouch' }, {}),
   },
   {
     name: 'half-commits-without-the-field',
@@ -48,6 +51,7 @@ export const hidden: readonly Bug[] = [
     origin: '§6, thesis §4.1',
     ...halfCommits,
     node: withHiddenFields(halfCommits.node),
+    correct: withHiddenFields(chapter11.membership),
   },
   {
     name: 'heartbeat-unchecked-with-another-field',
@@ -56,8 +60,9 @@ export const hidden: readonly Bug[] = [
       'A follower accepts every heartbeat, although neither side relies on that. Each request has a field that Figure 2 lacks.',
     origin: 'Fig. 2 AppendEntries 2',
     damages: ['check-consistency'],
+    correct: figure2With(namesLeader),
     node: figure2With(
-      ['entries: node.log.slice(prevLogIndex),', '$& leader: node.id,'],
+      namesLeader,
       [
         'termAt(node, prevLogIndex) === prevLogTerm;',
         '(entries.length === 0 || termAt(node, prevLogIndex) === prevLogTerm);',

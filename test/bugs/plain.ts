@@ -205,6 +205,8 @@ const mistakes: readonly (readonly [
   ['forgets-its-vote', 'init', 'It restarts without its vote.', 'saved?.votedFor ?? null', 'null'],
 ];
 
+const correct = figure2With();
+
 export const plain: readonly Bug[] = mistakes.map(
   ([name, rules, wrong, old, instead, ...more]) => ({
     name: `plain-${name}`,
@@ -213,5 +215,6 @@ export const plain: readonly Bug[] = mistakes.map(
     origin: 'Fig. 2',
     damages: rules.split(' '),
     node: figure2With([old, instead], ...more),
+    correct,
   }),
 );

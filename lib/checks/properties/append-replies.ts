@@ -133,7 +133,7 @@ export const staleRejectionsDoNotDepose = everyStep({
       return undefined;
     return [
       `${node} leads term ${term}, and ${sender.id} knew no newer one when it replied`,
-      `${node} steps down when it receives ${sender.id}'s rejection of its AppendEntries of term ${termOf(requester)}`,
+      `${node} steps down when it receives ${sender.id}'s rejection of an AppendEntries that ${node} sent while it was in term ${termOf(requester)}`,
     ];
   }),
 });

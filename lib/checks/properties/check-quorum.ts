@@ -22,6 +22,8 @@ const timeoutLimits: Timeouts = { election: 4, heartbeat: 24, contact: 8 };
 
 interface Leadership {
   timeouts: Timeouts;
+  /** The step of its latest election timeout. A leader that runs that timer would have stepped down there. */
+  timedOutIn?: number;
   /** What `timeouts` was when each node's latest message arrived. */
   readonly heardAt: Map<NodeId, Timeouts>;
 }
@@ -32,7 +34,7 @@ export const leadersHearQuorum = everyStep({
   says: 'A leader steps down if it has not heard from a majority for an election timeout. We allow four.',
   watch() {
     const leaders = new Map<NodeId, Leadership>();
-    return ({ node, state, event, effects, isRunning }, before) => {
+    return ({ step, node, state, event, effects, isRunning }, before) => {
       if (state.role !== 'leader' || !event || !before) return undefined;
       const groups = groupsOf(state);
       const leadership = leaders.get(node);
@@ -52,6 +54,7 @@ export const leadersHearQuorum = everyStep({
         ...leadership.timeouts,
         [firedTimer]: leadership.timeouts[firedTimer] + 1,
       };
+      if (firedTimer === 'election') leadership.timedOutIn = step;
       // Excuse a leader that falls silent instead of stepping down: the others can still elect a new leader.
       if (messagesIn(effects).length === 0) return undefined;
       // The leader may measure time by any running timer, and a scripted run may delay some, so all must have reached their limits.
@@ -67,7 +70,10 @@ export const leadersHearQuorum = everyStep({
       if (!silentGroup) return undefined;
       const joint = groups.length > 1 ? ' (one group of its joint configuration)' : '';
       return [
-        `${node} has heard from no majority of the voters ${sayVoters([silentGroup])}${joint} for ${timeoutLimits.election} election timeouts`,
+        {
+          step: clocks.includes('election') ? (leadership.timedOutIn ?? step) : step,
+          says: `${node} has heard from no majority of the voters ${sayVoters([silentGroup])}${joint} for ${timeoutLimits.election} election timeouts`,
+        },
         `${node} has not stepped down in all that time`,
       ];
     };

@@ -5,12 +5,13 @@ import { operationIdOf, requestIn, sayClientOutcome } from '../operation.ts';
 import { LinearizabilityMonitor } from '../linearizability/monitor.ts';
 import type { Entry } from '../../node/log.ts';
 import type { KeyValues } from '../../node/key-value.ts';
-import { execute, isRead } from '../../node/key-value.ts';
+import { execute, isRead, keyOf } from '../../node/key-value.ts';
 import type { CommandResult, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { sayValue } from '../../trace/words.ts';
 import { CommittedEntries } from '../committed.ts';
+import { sayDifferingKeys } from '../differences.ts';
 import { messagesIn } from '../effects.ts';
 import type { Fact, NodeStep } from '../property.ts';
 import { everyStep } from '../property.ts';
@@ -89,8 +90,8 @@ function describeLatest(operations: readonly Operation[]): Fact {
 class ReferenceStateMachine {
   index = 0;
   store: KeyValues = {};
-  /** True once an entry has been skipped as a duplicate. */
-  hasSkipped = false;
+  /** By key: the latest entry that was skipped as a duplicate, in words. */
+  readonly skipped = new Map<string | undefined, string>();
   private readonly lastSequence = new Map<string, number>();
 
   private readonly committed: CommittedEntries;
@@ -117,8 +118,13 @@ class ReferenceStateMachine {
   executeNext({ command, client, sequence = 0 }: Entry): string | null | undefined {
     this.index += 1;
     if (client !== undefined) {
-      if ((this.lastSequence.get(client) ?? 0) >= sequence) {
-        this.hasSkipped = true;
+      const last = this.lastSequence.get(client) ?? 0;
+      if (last >= sequence) {
+        const why = last === sequence ? 'again' : `after #${last}`;
+        this.skipped.set(
+          keyOf(command ?? ''),
+          `entry ${this.index} is ${client} #${sequence} ${why}`,
+        );
         return undefined;
       }
       this.lastSequence.set(client, sequence);
@@ -161,16 +167,17 @@ export const machineFollowsLog = everyStep({
       models.set(node, model);
       for (let entry; (entry = model.nextEntry(state, lastApplied));) model.executeNext(entry);
       const machine = machineOf(state);
+      if (!machine || model.index !== lastApplied) return undefined;
       // Compare as text, and only our keys: a node may store numbers, or store something for a no-op.
-      const isRight = Object.entries(model.store).every(
-        ([key, value]) => !machine || sayValue(machine[key]) === value,
-      );
-      if (isRight || model.index !== lastApplied) return undefined;
-      const entries = sayValue(logOf(state).upTo(lastApplied));
-      const give = model.hasSkipped ? 'should give' : 'give';
+      const { store } = model;
+      const wrongKeys = Object.keys(store).filter((key) => sayValue(machine[key]) !== store[key]);
+      if (wrongKeys.length === 0) return undefined;
+      const [expected, actual] = sayDifferingKeys(wrongKeys, store, machine);
+      const skipped = model.skipped.get(wrongKeys[0]);
+      const give = skipped ? `should give ${expected} (${skipped})` : `give ${expected}`;
       return [
-        `${node} has lastApplied ${lastApplied}, and the entries up to there, ${entries}, ${give} ${sayValue(model.store)}`,
-        `the machine of ${node} holds ${sayValue(state.machine)}`,
+        `${node} has lastApplied ${lastApplied}, and the entries up to there ${give}`,
+        `the machine of ${node} holds ${actual}`,
       ];
     };
   },

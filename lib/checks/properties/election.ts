@@ -64,7 +64,7 @@ export const electionsStartTerms = everyStep({
       event?.type === 'RequestVoteReply' && !isPreVote(event) && before.role === 'candidate';
     if (!sender || !(isRefusal || event?.type.startsWith('AppendEntries'))) return undefined;
     if (term <= Math.max(oldTerm, termOf(sender))) return undefined;
-    const hears = `${node} hears from ${sender.id} in term ${termOf(sender)}`;
+    const hears = `${node} hears from ${sender.id}, which was in term ${termOf(sender)}`;
     return [hears, `${node} starts term ${term}`];
   }),
 });

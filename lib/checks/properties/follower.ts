@@ -39,8 +39,8 @@ export const followersNeverCommitAhead = everyStep({
       ) {
         const { id, commitIndex: committed = 0 } = received.sender;
         return [
-          `the snapshot from ${id} goes up to ${commitIndex}, although ${id} had committed only up to ${committed}`,
-          `${node} installs it, and takes all of it as committed`,
+          `${id} had committed only up to ${committed} when it sent InstallSnapshot`,
+          `${node} ends up with a snapshot up to ${commitIndex}, and takes all of it as committed`,
         ];
       }
       const hears = `${node} is ${role}, and no message has reached it from a node with a commitIndex above ${heardIndex}`;

@@ -123,7 +123,8 @@ export const acknowledgmentsAdvanceNextIndex = everyStep({
     });
     if (peer === undefined) return undefined;
     const learns = `${node} raises its matchIndex for ${peer} to ${matchIndex[peer]}`;
-    return [learns, `${node} still has nextIndex ${nextIndex[peer]} for ${peer}`];
+    const has = nextIndex[peer] === before.state.nextIndex?.[peer] ? 'still has' : 'now has';
+    return [learns, `${node} ${has} nextIndex ${nextIndex[peer]} for ${peer}`];
   },
 });
 
@@ -353,7 +354,7 @@ export const staleRepliesAreIgnored = everyStep({
     const newMatchIndex = state.matchIndex?.[follower] ?? 0;
     if (newMatchIndex <= oldMatchIndex || state.role !== 'leader') return undefined;
     return [
-      `${state.id} receives ${follower}'s reply to a message of term ${termOf(requester)}`,
+      `${state.id} receives ${follower}'s reply to a message that ${state.id} sent while it was in term ${termOf(requester)}`,
       `${state.id} leads term ${termOf(state)} and sets matchIndex to ${newMatchIndex} for ${follower}`,
     ];
   }),

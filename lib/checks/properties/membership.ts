@@ -127,7 +127,7 @@ export const oneChangeAtATime = everyStep({
     // Joint consensus needs no entry of the leader's term: two rival joint configurations both need a majority of the old voters.
     const isJoint = next.length > 1 || (previous?.length ?? 0) > 1;
     if (isJoint || log.termAt(lastCommit) === currentTerm) return undefined;
-    return `${id} leads term ${currentTerm} and is still at commitIndex ${lastCommit}`;
+    return `${id} leads term ${currentTerm} and is at commitIndex ${lastCommit}, before any entry of that term`;
   }),
 });
 

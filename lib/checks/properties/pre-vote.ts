@@ -114,7 +114,7 @@ export const stalePreVotesAreRefused = everyStep({
     if (!received || !event || !isPreVote(event) || isReply(event)) return undefined;
     const { sender } = received;
     if (termOf(sender) >= termOf(before)) return undefined;
-    const asks = `${sender.id} asked in term ${termOf(sender)}, and ${before.id} is in term ${termOf(before)}`;
+    const asks = `${sender.id} was in term ${termOf(sender)} when it asked, and ${before.id} is in term ${termOf(before)}`;
     if (voteGrantedIn(effects, `${event.type}Reply`)) return [asks, `${before.id} says yes`];
     // A node that hears from a leader leaves it to the leader to tell the candidate.
     if (contact?.hears || before.role === 'leader' || tellsTerm(before, sender, effects))
@@ -176,15 +176,23 @@ export const electionsNeedPreVotes = everyStep({
           ? [`${node} is not asking for pre-votes`, `${node} stands for election`]
           : [{ step: ended, says }, `${node} stands for election without a new round`];
       }
-      // A request is about the term after the one in which it is sent.
       const staleGrants = allGrants
         .filter(([id]) => id !== node && !voters.has(id))
-        .map(([id, requestTerm]) => `${id}'s yes was for term ${requestTerm + 1}`);
+        .map(
+          ([id, requestTerm]) =>
+            `${id}'s yes is to a request from when ${node} was in term ${requestTerm}`,
+        );
       if (staleGrants.length > 0 && isMajority(groups, new Set([node, ...grantTerms.keys()])))
         return [staleGrants.join(' and '), `${node} stands for election in term ${termOf(state)}`];
+      // Only its own yes is out of date.
+      if (isMajority(groups, voters.add(node)))
+        return [
+          `${node} has gone from term ${grantTerms.get(node)} to term ${term} during its round of pre-votes`,
+          `${node} stands for election in term ${termOf(state)} without a new round`,
+        ];
       const lacks = (others: string) =>
-        `since it last asked, it has received no yes for term ${term + 1} from ${others}`;
-      return reportMissingQuorum(voters.add(node), state, lacks, 'stands for election');
+        `since it last asked, it has received no yes from ${others} to what it sent while in term ${term}`;
+      return reportMissingQuorum(voters, state, lacks, 'stands for election');
     });
   },
 });

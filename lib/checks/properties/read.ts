@@ -75,8 +75,12 @@ export const readsAreConfirmed = everyStep({
           return [`${node} is ${state.role}`, `${node} answers ${effect.command} by lease`];
         const waitingRead = reads.get(`${node} ${operationIdOf(effect)}`);
         if (!waitingRead) continue;
+        const confirmers = confirmersSince(waitingRead.since);
+        // A sole voter lacks nobody's reply, but it has to lead.
+        if (isQuorumInStep(confirmers, now, before))
+          return [`${node} did not lead before this step`, `${node} answers ${effect.command}`];
         return reportMissingQuorum(
-          confirmersSince(waitingRead.since),
+          confirmers,
           state,
           (others) =>
             `has received no reply from ${others} to a message that it sent after the read arrived`,

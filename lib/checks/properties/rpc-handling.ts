@@ -11,6 +11,7 @@ import {
   voteGrantedIn,
   field,
   hasResigned,
+  howLogsCompare,
   inTerm,
   isFromLeader,
   isPreVote,
@@ -25,7 +26,7 @@ import {
 export const electionRestriction = everyStep({
   name: 'Only an up-to-date candidate gets a vote',
   paper: '§5.4.1, Fig. 2 RequestVote 2',
-  says: 'A node votes only for a candidate whose log is at least as up to date as its own.',
+  says: `A node votes only for a candidate whose log is at least as up to date as its own. ${howLogsCompare}`,
   needsHistory: true,
   breaks: unlessCrashed(({ event, received, effects }, before) => {
     if (!received || event?.type !== 'RequestVote' || isPreVote(event)) return undefined;
@@ -46,7 +47,7 @@ export const staleCandidatesGetNoVote = everyStep({
     if (term >= termOf(before) || !voteGrantedIn(effects, 'RequestVoteReply')) return undefined;
     return [
       `${before.id} is in term ${termOf(before)}`,
-      `${before.id} votes for ${received.sender.id}, which asked in term ${term}`,
+      `${before.id} votes for ${received.sender.id}, which was in term ${term} when it asked`,
     ];
   }),
 });
@@ -106,7 +107,7 @@ export const votesAreNotRefused = everyStep({
         ? ', also if its own configuration lacks it (thesis §4.1)'
         : '';
       return [
-        `${before.id} could vote for ${sender.id} in term ${termOf(sender)}${sayLogs(sender, before)}${also}`,
+        `${before.id} could vote for ${sender.id}, a candidate of term ${termOf(sender)}${sayLogs(sender, before)}${also}`,
         `${state.id} refuses`,
       ];
     });
@@ -131,7 +132,7 @@ export const staleEntriesAreRejected = everyStep({
       if (index > Math.max(log.lastIndex, old.lastIndex)) return undefined;
       return [
         `${before.id} is in term ${termOf(before)}`,
-        `${before.id} changes its log at ${index} for a message that ${sender.id} sent in term ${termOf(sender)}`,
+        `${before.id} changes its log at ${index} for a message that ${sender.id} sent while it was in term ${termOf(sender)}`,
       ];
     }),
   ),
@@ -170,7 +171,7 @@ export const staleLeadersChangeNothing = everyStep({
       const what = hasChanged ? `changes its ${changedField}` : 'restarts its election timer';
       return [
         `${before.id} is in term ${termOf(before)}`,
-        `${before.id} ${what} for a message that ${received.sender.id} sent in term ${term}`,
+        `${before.id} ${what} for a message that ${received.sender.id} sent while it was in term ${term}`,
       ];
     });
     return allowBufferedEntries(judge)();

@@ -7,8 +7,10 @@ import { afterWrite } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';
 import { sayValue } from '../../trace/words.ts';
 import { CommittedEntries } from '../committed.ts';
+import type { ValueClaim } from '../differences.ts';
+import { contrastValues } from '../differences.ts';
 import { resetsElectionTimer } from '../effects.ts';
-import type { Claim, Fact } from '../property.ts';
+import type { Fact } from '../property.ts';
 import { claimsAgree, everyStep, unlessCrashed } from '../property.ts';
 
 const saySnapshotEnd = (node: NodeId, { lastIncludedIndex, lastIncludedTerm }: Snapshot) =>
@@ -143,26 +145,32 @@ export const snapshotMatchesAppliedState = claimsAgree({
   shows({ node, state, lost }, before) {
     if (lost) return [];
     const { snapshot, lastApplied = 0 } = state;
-    const claims: Claim[] = [];
+    const claims: ValueClaim[] = [];
     const claim = (holder: object, index: number, term: number | undefined, has: string) => {
       for (const [name, value] of replicatedState(holder)) {
         const about = `${name} after entry ${index} of term ${term}`;
-        claims.push({ about, is: canonical(value), says: `${has} the ${name} ${sayValue(value)}` });
+        claims.push({
+          about,
+          is: canonical(value),
+          says: `${has} ${name} ${name === 'machine' ? 'holds' : 'hold'}`,
+          value,
+        });
       }
     };
     if (snapshot && before?.state.snapshot !== snapshot) {
       const { lastIncludedIndex: end, lastIncludedTerm } = snapshot;
-      claim(snapshot, end, lastIncludedTerm, `${node} has a snapshot up to ${end} with`);
+      claim(snapshot, end, lastIncludedTerm, `${node} has a snapshot up to ${end} whose`);
     }
     if (!('machine' in state)) return claims;
     const isSameMachine =
       before && 'machine' in before.state && before.state.machine === state.machine;
     if (lastApplied > 0 && !isSameMachine) {
-      const has = `${node} has lastApplied ${lastApplied} and holds`;
+      const has = `${node} has lastApplied ${lastApplied}, and its`;
       claim(state, lastApplied, logOf(state).termAt(lastApplied), has);
     }
     return claims;
   },
+  contrast: contrastValues,
 });
 
 /** Invariant: a snapshot of a prefix of the log leaves the rest in place (Fig. 13). The node may have acknowledged those entries. */
@@ -212,7 +220,7 @@ export const snapshotsReplaceConflicts = everyStep({
     if (areNew && received && logOf(received.sender).mayHold(lastIndex, log.lastTerm))
       return undefined;
     return [
-      `${state.id} gets a snapshot up to ${end}, and has another entry there, or none`,
+      `${state.id} discards its log up to ${end} for a snapshot, and had another entry there, or none`,
       `${state.id} keeps the entries up to ${lastIndex}`,
     ];
   }),

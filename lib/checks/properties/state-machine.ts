@@ -5,8 +5,8 @@ import type { NodeId, NodeState, CommandResult } from '../../node/contract.ts';
 import { isRead, keyOf } from '../../node/key-value.ts';
 import type { Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
-import { sayValue } from '../../trace/words.ts';
 import { CommittedEntries, lastSnapshotIndex } from '../committed.ts';
+import { contrastValues } from '../differences.ts';
 import type { Property } from '../property.ts';
 import { claimsAgree, everyStep, unlessCrashed } from '../property.ts';
 import { isSameConfiguration } from '../quorums.ts';
@@ -206,9 +206,10 @@ export const machinesAgree = claimsAgree({
     // By Log Matching, an index and its term identify all entries up to there.
     const term = logOf(state).termAt(lastApplied) ?? 0;
     const about = `state after entry ${lastApplied} of term ${term}`;
-    const says = `${node} has lastApplied ${lastApplied} and holds ${sayValue(state.machine)}`;
-    return [{ about, is: canonical(state.machine), says }];
+    const says = `${node} has lastApplied ${lastApplied} and holds`;
+    return [{ about, is: canonical(state.machine), says, value: state.machine }];
   },
+  contrast: contrastValues,
 });
 
 export const onlyOwnClientsAreAnswered = everyStep({

@@ -111,7 +111,7 @@ export const successorGetsVotes = everyStep({
         termOf(state) < termOf(sender) || voteGrantedIn(effects, 'RequestVoteReply') === false;
       if (!deservesVote || !refuses) return undefined;
       return [
-        `${sender.id} was told to start an election, and asks in term ${termOf(sender)}`,
+        `${sender.id} was told to start an election, and was in term ${termOf(sender)} when it asked`,
         `${node} does not vote for it`,
       ];
     };

@@ -65,7 +65,7 @@ export const matchIsAccepted = everyStep({
     ({ success, prevLogMatches, prevLogIndex }) =>
       success === false &&
       prevLogMatches &&
-      `rejects it, although its log matches at index ${prevLogIndex}`,
+      `rejects it, although its log matches the leader's at index ${prevLogIndex}`,
   ),
 });
 
@@ -79,7 +79,7 @@ export const conflictIsDeleted = everyStep({
       success && prevLogMatches ? old.firstConflict(prevLogIndex + 1, entries) : undefined;
     if (index === undefined) return false;
     if (log.termAt(index) === old.termAt(index))
-      return `accepts it and keeps ${sayEntry(old, index)}, where the request has term ${entries[index - prevLogIndex - 1]?.term}`;
+      return `accepts it and keeps ${sayEntry(old, index)}, where the leader's log has term ${entries[index - prevLogIndex - 1]?.term}`;
     const keepsTail = log.lastIndex > end && log.termAt(end + 1) === old.termAt(end + 1);
     return keepsTail && `has a conflict at index ${index} and keeps ${sayEntry(old, end + 1)}`;
   }),
@@ -113,14 +113,14 @@ export const newEntriesAreAppended = everyStep({
       if (!success || !prevLogMatches || !received) return false;
       const offset = entries.findIndex(({ term }, i) => !log.mayHold(prevLogIndex + 1 + i, term));
       if (offset >= 0)
-        return `accepts it and then has ${sayEntry(log, prevLogIndex + 1 + offset)}, where the request has term ${entries[offset]?.term}`;
+        return `accepts it and then has ${sayEntry(log, prevLogIndex + 1 + offset)}, where the leader's log has term ${entries[offset]?.term}`;
       // Detects entries that are appended twice. A follower may also append what it has buffered, so a longer log alone proves
       // nothing.
       const grewByAllEntries = log.lastIndex === old.lastIndex + entries.length;
       return (
         grewByAllEntries &&
         log.lastIndex > Math.max(end, old.lastIndex) &&
-        `extends its log from index ${old.lastIndex} to ${log.lastIndex}, although the request ends at ${end}`
+        `extends its log from index ${old.lastIndex} to ${log.lastIndex}, although those entries end at ${end} in the leader's log`
       );
     },
   ),

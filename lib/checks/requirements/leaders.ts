@@ -5,7 +5,8 @@ import type { NodeEvent, NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { list } from '../../trace/words.ts';
 import { messagesIn } from '../effects.ts';
-import type { Fact, NodeStep, Watch } from '../property.ts';
+import { nextIndexIsInRange } from '../properties/append-replies.ts';
+import type { Fact, NodeStep, Property, Watch } from '../property.ts';
 import { everyStep } from '../property.ts';
 import { groupsOf, isMajority } from '../quorums.ts';
 import { isLeaderInSameTerm, termOf } from '../steps.ts';
@@ -142,6 +143,26 @@ export const majoritiesCommit = everyStep({
     );
   }),
 });
+
+/** `nextIndexIsInRange` without its time to recover, which a leader that throws doesn't get to use. */
+export const nextIndexNeverLeavesRange: Property = {
+  ...nextIndexIsInRange,
+  watch:
+    () =>
+    ({ node, state }) => {
+      if (state.role !== 'leader') return undefined;
+      const { lastIndex } = logOf(state);
+      const [peer, index] =
+        Object.entries(state.nextIndex ?? {}).find(
+          ([id, next]) => id !== node && (next < 1 || next > lastIndex + 1),
+        ) ?? [];
+      if (peer === undefined) return undefined;
+      return [
+        `the log of ${node} ends at ${lastIndex}`,
+        `${node} has nextIndex ${index} for ${peer}`,
+      ];
+    },
+};
 
 /** How many round trips without progress we report. Fewer are fine, because a leader may ignore a reply as if it were lost. */
 const maxFruitlessRoundTrips = 5;

@@ -2,14 +2,19 @@
 
 import { isRecord, sameContent } from '../../node/canonical.ts';
 import type { Message, NodeEvent, NodeState } from '../../node/contract.ts';
-import { isMessage } from '../../node/contract.ts';
+import { isMessage, isReply } from '../../node/contract.ts';
 import type { Entry } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
-import { messagesIn } from '../effects.ts';
+import { sayValue } from '../../trace/words.ts';
+import { messagesIn, startedTermOf } from '../effects.ts';
 import type { NodeStep } from '../property.ts';
-import { field, termOf } from '../steps.ts';
+import { field, isPreVote, termOf } from '../steps.ts';
 
+/** The part of its sender's log that a request stands for. A faulty sender's `message` may say something else. */
 export interface AppendRequest {
+  readonly message: Message;
+  /** How many entries the message has. */
+  readonly count: number;
   readonly prevLogIndex: number;
   readonly prevLogTerm: number;
   readonly entries: readonly Entry[];
@@ -53,15 +58,42 @@ export function parseAppendEntries(
   const prevLogTerm = log.termAt(prevLogIndex);
   if (prevLogTerm === undefined) return undefined;
   const entries = log.entriesFrom(prevLogIndex + 1, sentEntries.length);
-  return { prevLogIndex, prevLogTerm, entries, end: prevLogIndex + entries.length };
+  return {
+    message,
+    count: sentEntries.length,
+    prevLogIndex,
+    prevLogTerm,
+    entries,
+    end: prevLogIndex + entries.length,
+  };
 }
 
-export const sayRequest = ({
-  prevLogIndex,
-  prevLogTerm,
-  entries: { length },
-}: AppendRequest): string =>
-  `prevLogIndex ${prevLogIndex}, prevLogTerm ${prevLogTerm}, and ${length || 'no'} ${length === 1 ? 'entry' : 'entries'}`;
+/** Quotes a request. What only its sender's log tells is worded as that. */
+export function sayRequest({ message, count, prevLogIndex, prevLogTerm }: AppendRequest): string {
+  const entries = `${count || 'no'} ${count === 1 ? 'entry' : 'entries'}`;
+  const held = prevLogIndex === 0 ? 'no entry' : `term ${prevLogTerm}`;
+  const inLog = ` (the log of ${message.from} has ${held} there)`;
+  if (prevLogIndexIn(message) === undefined)
+    return `${entries} that ${message.from} stores after index ${prevLogIndex}${inLog}`;
+  const stated = field(message, 'prevLogTerm');
+  if (stated === undefined) return `prevLogIndex ${prevLogIndex}${inLog} and ${entries}`;
+  return `prevLogIndex ${prevLogIndex}, prevLogTerm ${sayValue(stated)}${stated === prevLogTerm ? '' : inLog}, and ${entries}`;
+}
+
+/** Whether the message that a node handles disagrees with its sender's state, by which the requirements judge the receiver. */
+export function misstatesSender(now: NodeStep): boolean {
+  const { event, received } = now;
+  // An accepted request was understood. For example, both sides may use prevLogTerm -1 at index 0.
+  if (!event || !isMessage(event) || !received || successIn(now)) return false;
+  const { sender } = received;
+  const log = isPreVote(event) && !isReply(event) ? logOf(sender) : undefined;
+  return [
+    [startedTermOf(event), termOf(sender)],
+    [field(event, 'prevLogTerm'), parseAppendEntries(event, sender)?.prevLogTerm],
+    [field(event, 'lastLogIndex'), log?.lastIndex],
+    [field(event, 'lastLogTerm'), log?.lastTerm],
+  ].some(([stated, held]) => stated !== undefined && held !== undefined && stated !== held);
+}
 
 /** Whether a follower accepts in this step; undefined if it doesn't say. */
 export function successIn({ effects }: NodeStep): boolean | undefined {

@@ -21,9 +21,9 @@ export interface Requirement {
   readonly needs?: Property;
   /**
    * Which failures a breach may explain besides a liveness failure: safety violations, or any. A requirement about timers, for
-   * example, never explains a lost entry.
+   * example, never explains a lost entry. With `only throws`, it explains no liveness failure either.
    */
-  readonly explains?: 'unsafety' | 'anything';
+  readonly explains?: 'unsafety' | 'anything' | 'only throws';
   /** Whether the mistake is in the step of the earlier fact, and the later one only proves it. */
   readonly isEarlier?: true;
   /**

@@ -1,17 +1,25 @@
-// The requirements for terms, votes, RPC arguments, and persistent state.
+// The requirements for terms, votes, and RPC arguments.
 
-import type { Message, NodeId, NodeState, Saved } from '../../node/contract.ts';
+import type { Message, NodeId } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
-import { afterWrite } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';
 import { list } from '../../trace/words.ts';
 import { messagesIn, startedTermOf } from '../effects.ts';
 import { sayLogBehindSnapshot } from '../properties/log.ts';
-import { repliesCarryCurrentTerm } from '../properties/rpc-handling.ts';
-import type { Fact, NodeStep, Property } from '../property.ts';
+import { repliesCarryCurrentTerm, votesAreNotRefused } from '../properties/rpc-handling.ts';
+import type { Fact, Property } from '../property.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { groupsOf, isMajority } from '../quorums.ts';
-import { field, isPreVote, isGrantedVote, sayLog, termIn, termOf } from '../steps.ts';
+import {
+  field,
+  howLogsCompare,
+  isPreVote,
+  isGrantedVote,
+  sayLog,
+  termIn,
+  termOf,
+} from '../steps.ts';
+import { differs } from './disks.ts';
 import { prevLogIndexIn } from './requests.ts';
 
 export const newerTermDeposes = everyStep({
@@ -65,6 +73,19 @@ export const votesCarryCurrentTerm: Property = {
     const check = repliesCarryCurrentTerm.watch();
     return (now, before) =>
       messagesIn(now.effects).some(isGrantedVote) ? check(now, before) : undefined;
+  },
+};
+
+/** `votesAreNotRefused` where there are entries to compare. That check can't speak of logs, because it also grades nodes without one. */
+export const upToDateLogsGetVotes: Property = {
+  ...votesAreNotRefused,
+  says: `A node that is free to vote does so if the candidate's log is at least as up to date. ${howLogsCompare}`,
+  watch() {
+    const check = votesAreNotRefused.watch();
+    return (now, before) => {
+      const contradiction = check(now, before);
+      return now.received && logOf(now.received.sender).lastIndex > 0 ? contradiction : undefined;
+    };
   },
 };
 
@@ -221,65 +242,3 @@ export const logsFollowSnapshots = everyStep({
     return says === undefined ? undefined : [says, says];
   },
 });
-
-export type PersistentField = 'currentTerm' | 'votedFor' | 'log';
-
-function differs(name: PersistentField, state: NodeState, other: NodeState | Saved): boolean {
-  if (name !== 'log') return Boolean(state[name]) && state[name] !== other[name];
-  const [own, theirs] = [logOf(state), logOf(other)];
-  return own.firstDifference(theirs) <= Math.max(own.lastIndex, theirs.lastIndex);
-}
-
-/** What a step changes, and why that is not on the disk in time. `saved` is the disk after the step. */
-function sayUnpersistedChange(name: PersistentField, now: NodeStep, saved: Saved): string {
-  const { lost, state: after, effects = [] } = now;
-  const state = lost ?? after;
-  const change = name === 'log' ? 'changes its log' : `sets ${name} to ${state[name]}`;
-  if (!differs(name, state, saved)) return `${change}, and writes it to disk only after sending`;
-  if (lost && effects.some(({ type }) => type === 'send'))
-    return `${change}, and crashes after it has sent a message and before it has written that change`;
-  const index = logOf(state).firstDifference(logOf(saved));
-  const deletedEntry =
-    name === 'log' && index > logOf(state).lastIndex && logOf(saved).entryAt(index);
-  return deletedEntry
-    ? `deletes ${deletedEntry.command ?? 'the entry'} (term ${deletedEntry.term}) at index ${index} only in memory, so a restart brings it back`
-    : `${change}, and does not get that onto its disk`;
-}
-
-/**
- * Traces a violation of `durability` back to the step that changed this field without persisting it. A node may write late, so that
- * step alone is no violation.
- */
-export const changeIsWritten = (name: PersistentField, durability: Property): Property =>
-  everyStep({
-    name: `A change of ${name} is written in time`,
-    paper: 'Fig. 2 Persistent state',
-    says: `A node writes ${name} to disk before it sends or commits anything that relies on the new value.`,
-    isAboutDisks: true,
-    needsHistory: true,
-    watch() {
-      const checkDurability = durability.watch();
-      const dirtySince = new Map<NodeId, Fact>();
-      return (now, before) => {
-        const { step, node, state: after, lost: state = after, effects = [] } = now;
-        const contradiction = checkDurability(now, before);
-        let disk = now.diskBefore;
-        if (!disk || !before || !now.diskAfter) return undefined;
-        for (const effect of effects) {
-          if (effect.type === 'send') break;
-          if (effect.type === 'persist') disk = afterWrite(disk, effect);
-        }
-        const isWritten = !differs(name, state, now.diskAfter.synced);
-        if (differs(name, state, before.state) && !(name === 'log' && dirtySince.has(node)))
-          dirtySince.set(node, {
-            step,
-            says: `${node} ${sayUnpersistedChange(name, now, now.diskAfter.synced)}`,
-          });
-        const since = dirtySince.get(node);
-        if (isWritten) dirtySince.delete(node);
-        return contradiction && since && differs(name, state, disk.synced)
-          ? [since, contradiction[1]]
-          : undefined;
-      };
-    },
-  });

@@ -6,11 +6,12 @@ import type { Rubric } from '../../chapter/rubric.ts';
 import { startingFrom } from '../../chapter/start.ts';
 import { createChecker } from '../../checks/checker.ts';
 import { messagesIn } from '../../checks/effects.ts';
+import { misstatesSender } from '../../checks/requirements/requests.ts';
 import type { Requirement } from '../../checks/requirements/requirement.ts';
 import type { NodeStep, Violation } from '../../checks/property.ts';
 import { everyStep, factsOf } from '../../checks/property.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
-import { nodeStepOf, Run } from '../../cluster/run.ts';
+import { nodeError, nodeStepOf, Run } from '../../cluster/run.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import type { Cause, BlameInput } from './evidence.ts';
@@ -60,6 +61,7 @@ function requirementsFor(rubric: Rubric, node: RaftNode, violation?: Violation):
   return rubric.requirements.filter(({ needs, explains }) => {
     const check = graded.find(({ property }) => property === needs);
     if (needs && !check) return false;
+    if (explains === 'only throws') return violation?.property === nodeError;
     if (!violation || explains === 'anything' || (check && check === failed)) return true;
     return failed && isAboutSafety(failed) && (explains || (check && isAboutSafety(check)));
   });
@@ -85,7 +87,10 @@ function causeIn(
     return undefined;
   const [rule] = isStart ? [init] : names.flatMap((each) => ruleNamed(assignment, each) ?? []);
   if (!rule) return undefined;
-  const otherStep = isShared?.(breach) && findSenderOfReply(now, steps);
+  const suspectsSender = misstatesSender(now) || (isShared?.(breach) && handlesFollowersReply(now));
+  const otherStep =
+    suspectsSender &&
+    steps.find(({ effects }) => messagesIn(effects).some((each) => each === event))?.step;
   return {
     foundBy: 'line',
     line: { name, says, paper, facts: factsOf(violation), ...(otherStep && { otherStep }) },
@@ -99,8 +104,5 @@ function causeIn(
   };
 }
 
-/** The step that sent the reply which a leader handles. */
-function findSenderOfReply({ event }: NodeStep, steps: readonly NodeStep[]): number | undefined {
-  if (!event || !isMessage(event) || !isReply(event) || 'voteGranted' in event) return undefined;
-  return steps.find(({ effects }) => messagesIn(effects).includes(event))?.step;
-}
+const handlesFollowersReply = ({ event }: NodeStep) =>
+  event && isMessage(event) && isReply(event) && !('voteGranted' in event);

@@ -42,7 +42,7 @@ export interface ViolatedRequirement {
   readonly paper: string;
   /** The values that decide, and then what the node did. */
   readonly facts: readonly Fact[];
-  /** If the fault may as well be in the follower's reply: the step in which it was sent. */
+  /** If the fault may as well be in the message that the node handles: the step in which it was sent. */
   readonly otherStep?: number;
 }
 

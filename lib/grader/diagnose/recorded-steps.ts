@@ -35,12 +35,17 @@ export const findReceiptOfReply = (steps: readonly RecordedStep[], request: Reco
       node !== undefined && node === request.envelope?.message.from && sentIn === request.number,
   );
 
-/** The numbers of the steps that may be at fault, the likelier one first. Two steps are the two sides of one exchange. */
+/**
+ * The numbers of the steps that may be at fault, the likelier one first. Two steps are the two sides of one exchange, or a broken
+ * requirement and a later throw, which need not follow from it.
+ */
 export function findSuspects(
   steps: readonly RecordedStep[],
   failure: Failure,
   cause: Cause | undefined,
 ): number[] {
+  if (cause?.foundBy === 'line' && !cause.isInSubmission && failure.kind === 'throw')
+    return [cause.step, failure.violation.later.step];
   if (cause) return [cause.step, cause.isInSubmission ? [] : (cause.line?.otherStep ?? [])].flat();
   if (failure.kind !== 'miss') return [failure.violation.later.step];
   const request = steps.find(({ number }) => number === failure.standstill?.facts.at(-1)?.step);

@@ -2,6 +2,7 @@
 
 import type { Violation } from '../../checks/property.ts';
 import type { Check, Stake } from '../../checks/stakes.ts';
+import { isAboutSafety } from '../../checks/stakes.ts';
 import type { Schedule } from '../../search/shorten.ts';
 import type { ShortRun, Trial } from '../../trials/trial.ts';
 import { Missed } from '../../trials/trial.ts';
@@ -29,12 +30,16 @@ export class VerdictBuilder {
     const { kind, goal } = plan;
     this.milliseconds.set(goal, (this.milliseconds.get(goal) ?? 0) + tookMs);
     if (played.isComplete) this.countComplete(plan);
+    const isCharged = runPolicies[kind].failedStep === 'charged';
+    // A step that throws is left undone, so a later departure, such as a timer that nobody restarted, may be no mistake of its own.
+    const threwIn = isCharged && played.threw ? played.threw.violation.later.step : Infinity;
     for (const [check, violation] of played.broken)
-      this.broken.set(check, brokenCheckIn(plan, played, check, violation));
+      if (isAboutSafety(check) || violation.later.step < threwIn)
+        this.broken.set(check, brokenCheckIn(plan, played, check, violation));
     this.throws += played.throws;
     if (played.stopped instanceof FloodError) this.floods += 1;
     this.unread ??= played.unread;
-    const failure = runPolicies[kind].failedStep === 'charged' && failureIn(plan, played, limits);
+    const failure = isCharged && failureIn(plan, played, limits);
     if (!failure) return;
     if (goal && played.stopped && !this.missed.has(goal)) this.missed.set(goal, failure);
     if (played.threw || !goal) this.charged.push(failure);

@@ -48,7 +48,7 @@ export const goalFailureReason = (goal: Trial, { missed, noProgress }: Verdict) 
 /** Why `paper` fails. After a missed goal, departures are free, because one of them may be its cause. Throwing always costs. */
 export function paperFailureReason(goals: readonly Trial[], verdict: Verdict) {
   const { unsafe, threw, noProgress, missed, departures } = verdict;
-  if (unsafe) return 'An unsafe node does not keep to the paper.';
+  if (unsafe) return 'A node that fails a safety check also fails this test.';
   if (verdict.keepsFlooding) return unchecked;
   if (missed.size === goals.length) return nothingReached;
   if (noProgress?.isTotal) return onlyInKnownRuns(noProgress);

@@ -7,6 +7,7 @@ import {
 } from '../../../../lib/checks/properties/election.ts';
 import { followersNeverCommitAhead } from '../../../../lib/checks/properties/follower.ts';
 import {
+  acknowledgmentsAdvanceNextIndex,
   matchIndexIsReplicated,
   staleRepliesAreIgnored,
 } from '../../../../lib/checks/properties/leader.ts';
@@ -14,6 +15,8 @@ import { stateMachineSafety } from '../../../../lib/checks/properties/log.ts';
 import { electionRestriction } from '../../../../lib/checks/properties/rpc-handling.ts';
 import { sayViolation } from '../../../../lib/checks/property.ts';
 import { snapshotCoversLog } from '../../../../lib/checks/properties/snapshot.ts';
+import { machinesAgree } from '../../../../lib/checks/properties/state-machine.ts';
+import { parseAppendEntries, sayRequest } from '../../../../lib/checks/requirements/requests.ts';
 import { leadersAreElected } from '../../../../lib/checks/properties/vote-counting.ts';
 import { entries, send, step, violationIn, withDisk } from '../written-steps.ts';
 
@@ -61,7 +64,7 @@ test('a late message tells of its sender as it was then', (t) => {
       step('B', voter),
       step('B', voter, request, send(vote('B', true))),
     ),
-    'A asked with a log that ends at 0 with term 0, and the log of B ends at 1 with term 2, but B votes for A.',
+    'The log of A ended at 0 with term 0 when it asked, and the log of B ends at 1 with term 2, but B votes for A.',
   );
   const append = { type: 'AppendEntries', from: 'A', to: 'B' };
   const reply = { type: 'AppendEntriesReply', from: 'B', to: 'A' };
@@ -73,7 +76,7 @@ test('a late message tells of its sender as it was then', (t) => {
       step('A', { role: 'leader' }, tick),
       step('A', { role: 'leader', matchIndex: { B: 1 } }, reply),
     ),
-    /^A receives B's reply to a message of term 1, but/,
+    /^A receives B's reply to a message that A sent while it was in term 1, but/,
   );
   t.end();
 });
@@ -154,7 +157,42 @@ test('a follower that installs too long a snapshot is told whose snapshot it is'
       step('B', {}),
       step('B', { commitIndex: 4, snapshot }, install),
     ),
-    /snapshot from A goes up to 4, although A had committed only up to 1/,
+    /A had committed only up to 1 when it sent InstallSnapshot, but . ends up with a snapshot up to 4/,
   );
+  t.end();
+});
+
+test('a request is quoted with its own values, and the rest is said of its sender', (t) => {
+  const { state } = step('A', { log: entries(1, 2) });
+  const quote = (fields) =>
+    sayRequest(
+      parseAppendEntries(
+        { type: 'AppendEntries', from: 'A', to: 'B', entries: entries(2), ...fields },
+        state,
+      ),
+    );
+  t.equal(quote({ prevLogIndex: 1, prevLogTerm: 1 }), 'prevLogIndex 1, prevLogTerm 1, and 1 entry');
+  t.equal(quote({ prevLogIndex: 2 }), 'prevLogIndex 2 (the log of A has term 2 there) and 1 entry');
+  t.equal(quote({}), '1 entry that A stores after index 1 (the log of A has term 1 there)');
+  t.end();
+});
+
+test('a nextIndex that has changed is not said to be still the same', (t) => {
+  const leader = (match, next) =>
+    step('A', { role: 'leader', peers: ['B'], matchIndex: { B: match }, nextIndex: { B: next } });
+  t.match(said(acknowledgmentsAdvanceNextIndex, leader(0, 1), leader(2, 2)), /now has nextIndex 2/);
+  t.end();
+});
+
+test('of two state machines, only the first differences are told', (t) => {
+  const compared = (one, other) =>
+    said(
+      machinesAgree,
+      step('A', { lastApplied: 1, machine: one }),
+      step('B', { lastApplied: 1, machine: other }),
+    );
+  t.match(compared({ x: 1, y: 2 }, { x: 1 }), /holds y=2\. .* holds no y\.$/);
+  t.match(compared([1, 2], [1, 3]), /holds \[1\]=2\. .* holds \[1\]=3\.$/);
+  t.match(compared({}, { a: 1, b: 1, c: 1, d: 1 }), /a=1, b=1, and c=1 \(4 keys differ\)\.$/);
   t.end();
 });

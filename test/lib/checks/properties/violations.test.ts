@@ -54,7 +54,7 @@ const notices = `
   A committed entry is on disk | entries-not-written | of 3 disks, 1 would keep the entry
   A node restarts from its disk | starts-with-an-empty-disk | restarts in term 0
   A node restarts as a follower | starts-as-leader | leader
-  A command is executed once | executed-each-time | holds {x aa}
+  A command is executed once | executed-each-time | holds x=aa
   An answer is the result of the command | sessions-without-results | answers that x+=a gave none
   A read sees what was committed before it | read-at-once | answers x? with lastApplied
   A node that hears from a leader does not vote | lease-without-vote-block | votes for C in term 2
@@ -62,13 +62,13 @@ const notices = `
   Linearizability | executed-each-time | was told that x+=a is done and gave aa
   The snapshot covers what the log lacks | log-gone-before-its-snapshot | begins after 4; it has no snapshot
   A snapshot is applied | installed-and-not-committed | C has lastApplied 0
-  A snapshot is the state after its last entry | chunks-of-two-snapshots | has a snapshot up to 8 with the machine {x 6, y 2, z 3}
-  A snapshot is the state after its last entry | snapshot-without-sessions | has a snapshot up to 4 with the sessions {}
+  A snapshot is the state after its last entry | chunks-of-two-snapshots | has a snapshot up to 8 whose machine holds
+  A snapshot is the state after its last entry | snapshot-without-sessions | has a snapshot up to 4 whose sessions hold no
   A snapshot deletes no entry that follows it | suffix-discarded | has a snapshot, and its log ends at
   A chunk is a sign of life | no-sign-of-life | does not reset its election timer
   The latest configuration is in force | no-way-back | uses the voters (old A B C, new A B C D E)
   One change at a time | second-change-too-soon | does not know that the configuration at 2 is committed
-  One change at a time | change-before-an-own-entry | leads term 2 and is still at commitIndex
+  One change at a time | change-before-an-own-entry | leads term 2 and is at commitIndex
   Old and new voters overlap | two-nodes-at-once | appends the voters A B C D E
   A leader stays until its removal is committed | removed-leader-goes-too-soon | steps down with commitIndex
   A snapshot holds the members of the cluster | later-members-in-the-snapshot | has a snapshot up to 4 with the voters

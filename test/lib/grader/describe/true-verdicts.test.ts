@@ -36,7 +36,7 @@ longTest('a commit that ends a joint configuration is counted by both of its gro
 longTest('a command that is applied too late is not said to be applied twice', (t) => {
   t.match(
     verdictOn('only-the-same-number-is-known', hidden),
-    /\(Ben #6\), .*\(Ben #5\).*\], should give \{k0 Ben1\}, but the machine of . holds \{k0 Ben5\}\.\n/,
+    /should give k0=Ben1 \(entry \d+ is Ben #5 after #6\), but the machine of . holds k0=Ben5\.\n/,
   );
   t.end();
 });

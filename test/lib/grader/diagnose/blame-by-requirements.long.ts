@@ -3,13 +3,13 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { blameByRequirements } from '../../../../lib/grader/diagnose/blame-by-requirements.ts';
-import { replaySteps } from '../../../../lib/grader/diagnose/evidence.ts';
 import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { judge } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { play } from '../../../../lib/grader/judge/play.ts';
-import { sameContent } from '../../../../lib/node/canonical.ts';
+import { bugs } from '../../../bugs/bugs.ts';
 import { figure2With } from '../../../bugs/plain.ts';
+import { marksRightStep } from '../../../bugs/right-step.ts';
 import { variants } from '../../../bugs/variants/variants.ts';
 import { hosts } from '../../../plain/family/hosts.ts';
 import { assignmentFor } from '../../../plain/family/marks.ts';
@@ -25,13 +25,8 @@ function blamed(
 ) {
   const plans = planRuns(assignment, 1).filter(isPlayed);
   const verdict = judge(assignment, node, 1, { plans, stopsAtFailure: true });
-  const { cause, shortest } = diagnose(assignment, node, verdict, () => undefined);
-  const isRightStep = replaySteps(node, shortest).steps.some(
-    ({ number, before, event }) =>
-      [cause?.step, cause?.line.otherStep].includes(number) &&
-      !sameContent(node.step(before, event), correct.step(before, event)),
-  );
-  return { ...cause, isRightStep };
+  const diagnosis = diagnose(assignment, node, verdict, () => undefined);
+  return { ...diagnosis.cause, isRightStep: marksRightStep(diagnosis, node, correct), verdict };
 }
 
 test('classic mistakes get the right step and rule, whatever their fields are called', (t) => {
@@ -108,6 +103,77 @@ test('a node that restarts with its whole log committed is wrong in init', (t) =
   const node = figure2With(['commitIndex: 0', 'commitIndex: saved?.log?.lastIndex ?? 0']);
   const { rule, line } = blamed(assignmentNamed('figure-2'), node, node);
   t.deepEqual([rule, line.name], ['init', 'A restart commits nothing']);
+  t.end();
+});
+
+/** Plays one script with Figure 2, which has a mistake, and possibly harmless edits. */
+function blamedIn(name: string, mistake, ...design) {
+  const found = blamed(
+    assignmentNamed('figure-2'),
+    figure2With(...design, mistake),
+    figure2With(...design),
+    ({ script }) => script.name === name,
+  );
+  return { ...found, facts: found.line?.facts.map(({ says }) => says).join('; ') ?? '' };
+}
+
+test('a request that misstates its sender is quoted as it is, and its sender is marked', (t) => {
+  const { facts, isRightStep } = blamedIn('replicates', [
+    'index === 0 ? 0',
+    'index === 0 ? lastTerm(node)',
+  ]);
+  t.match(facts, /prevLogIndex 0, prevLogTerm 1 \(the log of . has no entry there\)/);
+  t.ok(isRightStep);
+  t.end();
+});
+
+test('a throw is traced to a nextIndex beyond the log, and the timer that it stops is no finding', (t) => {
+  const { isRightStep, verdict } = blamedIn(
+    'steady-leader',
+    ['[from]: match + 1', '[from]: match + 1 + entryCount'],
+    ['termAt(node, prevLogIndex) ?? 0', 'prevLogIndex && node.log[prevLogIndex - 1].term'],
+  );
+  t.ok(isRightStep);
+  t.ok(verdict.threw);
+  t.deepEqual(
+    verdict.departures.flatMap(({ check }) => check?.property.name ?? []),
+    [],
+  );
+  t.end();
+});
+
+test('a write that spoils the disk is marked, and not the next reply', (t) => {
+  const { facts, isRightStep } = blamedIn('power-failure', [
+    'const isFree =',
+    "out.push({ type: 'persist', fields: { log: { from: node.log.length + 1, entries: node.log } } }); $&",
+  ]);
+  t.match(facts, /at index \d+ on its disk, and no entry in its memory/);
+  t.ok(isRightStep);
+  t.end();
+});
+
+test('a node that acknowledges less than its log is told what we take success to mean', (t) => {
+  const { facts } = blamedIn('replicates', [
+    'if (held >= 0) writeAfter(node, out, prevLogIndex + held, entries.slice(held));',
+    '$& if (held >= 0) return void (out.at(-1).lazily = true);',
+  ]);
+  t.match(facts, /does not wait for that write; .* success to mean that the whole log is on disk/);
+  t.end();
+});
+
+test('a voter that is too strict is told how logs compare', (t) => {
+  const { line } = blamedIn('longer-but-older', [
+    'lastLogTerm > lastTerm(node)',
+    '$& && lastLogIndex >= node.log.length',
+  ]);
+  t.match(line.says, /term of the last entry decides first/);
+  t.end();
+});
+
+test('a node that changes its term while it asks for pre-votes is not said to lack a yes', (t) => {
+  const { chapter, node } = bugs.find(({ name }) => name === 'pre-candidate-starts-a-term');
+  const { line } = blamed(assignmentNamed(chapter), node, node);
+  t.match(line.facts[0].says, /from term 0 to term 1 during its round of pre-votes/);
   t.end();
 });
 
