@@ -15,17 +15,35 @@ export interface ShownCode extends Excerpt {
   readonly fillerLines?: readonly number[];
 }
 
+/** A field with its value, or an effect. */
+export interface StepPart {
+  readonly text: string;
+  /** Whether it is worth another line. */
+  readonly isEvidence: boolean;
+}
+
+export interface StepRow {
+  /** A verb such as `sends` if the step is told in full, and otherwise its event. */
+  readonly label: string;
+  readonly parts: readonly StepPart[];
+}
+
 /** One recorded step of a failing run, in words. */
 export interface ToldStep {
   readonly step: number;
-  readonly says: string;
-  /** Whether the fault may be in this step. */
-  readonly isSuspect?: true;
+  /** Empty for what the network does. */
+  readonly node: string;
+  readonly rows: readonly StepRow[];
+  readonly isInFull: boolean;
+  /** Whether it is marked, because the mistake is made or shows in it. */
+  readonly isSuspect: boolean;
 }
 
 export interface Problem {
   /** What is wrong, in a sentence or two. */
   readonly says: string;
+  /** A sentence that names the violated requirement, and its place in the paper. */
+  readonly requirement?: string;
   /** The sentences that tell a lost attack. `says` is then its title. */
   readonly story?: readonly string[];
   /** The steps that led to a failure that no attack has found, the most telling first. */

@@ -16,6 +16,7 @@ import {
   isEntry,
   isSnapshot,
   list,
+  listWithCounts,
   sayEffect,
   sayId,
   sayMessage,
@@ -263,7 +264,7 @@ function sayEffects(effects: readonly AnyEffect[], node?: string, withValues = f
     if (effect.type === 'send')
       to.push('id' in effect ? `${effect.message.to} (${sayId(effect.id)})` : effect.message.to);
   }
-  return said.map(({ says, to }) => (to.length === 0 ? says : `${says} to ${list(to)}`));
+  return said.map(({ says, to }) => (to.length === 0 ? says : `${says} to ${listWithCounts(to)}`));
 }
 
 /** Its receiver learns what a long message contains. */

@@ -90,6 +90,15 @@ let lists: Intl.ListFormat | undefined;
 export const list = (items: readonly string[]): string =>
   (lists ??= new Intl.ListFormat('en-US')).format(items);
 
+/** The same with each item once: `A (twice) and B`. */
+export const listWithCounts = (items: readonly string[]): string =>
+  list(
+    [...new Set(items)].map((item) => {
+      const count = items.filter((each) => each === item).length;
+      return count === 1 ? item : `${item} (${count === 2 ? 'twice' : `${count} times`})`;
+    }),
+  );
+
 /** `3`, `3 and 4`, `3 to 5`, `3, 5, and 6`. */
 export function sayNumbers(numbers: readonly number[]): string {
   const [first = 0] = numbers;
@@ -215,7 +224,7 @@ export function sayResult(command: string, result: string | null | undefined): s
 }
 
 /** `currentTerm 1, votedFor A`, `log cut after 2`, `log discarded up to 2`, `log from 3 [t1 x=1]`. */
-function sayWrite({ log = {}, ...fields }: Write): string {
+export function sayWrite({ log = {}, ...fields }: Write): string {
   const { upTo, lastIncludedIndex, from, entries = [] } = log;
   return [
     ...(Object.keys(fields).length > 0 ? [sayFields(fields)] : []),

@@ -85,7 +85,7 @@ function pictureOf(trace: Trace, step?: number): Pick<TestResult, 'picture'> {
   // A diagram gives the step with the last note a caption, and never folds it.
   const shown = trace.steps.map(({ note: _note, question: _question, ...each }) => ({
     ...each,
-    ...(each.step === step && { note: 'This is where it goes wrong.' }),
+    ...(each.step === step && { note: 'The mistake shows here.' }),
   }));
   try {
     return { picture: diagramOf({ ...trace, steps: shown }, facts) };

@@ -19,7 +19,6 @@ import {
   describeSymptom,
   describeThrowSite,
   failedRequirement,
-  formatFact,
   formatFacts,
   truncateFact,
 } from './sentences.ts';
@@ -68,9 +67,9 @@ export function describe(
   const diagnosis = withFate(subject);
   const summary = summarizeCause(assignment, diagnosis, source, stack);
   const wording = describeByCase(diagnosis, source, stack);
-  // A blamed rule's own values go on from where the steps end.
+  // A blamed rule's own values go on from its step.
   const end = cause && blamesRule(cause) ? cause.step : Infinity;
-  const steps = tellRun(subject).filter(({ step }) => step < end);
+  const steps = tellRun(subject).filter(({ step }) => step <= end);
   const command = harmRunCommand(assignment, failure.check);
   const shared = describeSharedVariable(source);
   const notes = [
@@ -78,6 +77,7 @@ export function describe(
     ...summary.notes,
     ...describeMistake(failure, cause?.line),
     ...wording.notes,
+    ...describeMark(diagnosis),
     ...note('remark', 'required', shared),
     ...note(
       'remark',
@@ -87,7 +87,17 @@ export function describe(
     ...note('harm run', 'low', command && `See the harm in another faulty node:\n  ${command}`),
   ];
   const ending = describeEnding(failure, command);
-  return { ...summary, ...wording, notes, ending, ...(steps.length > 0 && { steps }) };
+  // An exercise asks for what a requirement says, so there it is a hint. A whole Raft is written from the paper.
+  const violated =
+    assignment.standsIn && failure.kind !== 'throw' && (cause?.line ?? failedRequirement(failure));
+  return {
+    ...summary,
+    ...wording,
+    notes,
+    ending,
+    ...(violated && { requirement: formatViolated(violated) }),
+    ...(steps.length > 0 && { steps }),
+  };
 }
 
 function withFate(diagnosis: Diagnosed): Diagnosed {
@@ -98,12 +108,22 @@ function withFate(diagnosis: Diagnosed): Diagnosed {
     : diagnosis;
 }
 
-/** A reply's fields are the node's own, so we can't tell whether its sender wrote a wrong value, or its receiver misread it. */
-function describeDoubt({ shortest, cause, steps = [] }: Diagnosed): Note[] {
-  const suspects = blamesRule(cause) ? [] : findSuspects(steps, shortest, cause);
-  const [one, other] = suspects.toSorted((a, b) => a - b);
-  if (other === undefined) return [];
-  const says = `The fault may be in step ${one}, which sends the reply, or in step ${other}, which receives it.`;
+/** Only a requirement or an exchange of rules finds a cause. Any other mark is just where the run fails. */
+function describeMark({ shortest, cause, steps = [] }: Diagnosed): Note[] {
+  if (cause || steps.length === 0) return [];
+  const marked = findSuspects(steps, shortest, cause).toSorted((a, b) => a - b);
+  const where = marked.map((step) => `step ${step}`).join(' and ');
+  const says = where
+    ? `The mistake shows in ${where}, but may have been made earlier.`
+    : 'The grader has not found the faulty step.';
+  return [...note('no cause', 'required', says), ...note('summary', 'none', says)];
+}
+
+/** A message's fields are the node's own, so we can't tell whether its sender wrote a wrong value, or its receiver misread it. */
+function describeDoubt({ cause }: Diagnosed): Note[] {
+  if (cause?.line?.otherStep === undefined || blamesRule(cause)) return [];
+  const [one, other] = [cause.step, cause.line.otherStep].sort((a, b) => a - b);
+  const says = `The fault may be in step ${one}, which sends the message, or in step ${other}, which receives it.`;
   return [...note('doubt', 'required', says), ...note('summary', 'none', says)];
 }
 
@@ -187,7 +207,6 @@ function describeStall(diagnosis: Diagnosed): Wording {
     liveHeadline: summarize(failure),
     notes: [
       ...note('evidence', 'high', ...stuck.slice(1)),
-      ...describeDoubt(diagnosis),
       ...note('harm', 'required', describeHarm(failure)),
       ...describeWait(failure, says === undefined ? 'symptom' : 'stall'),
       ...note('summary', 'none', says, ...stuck.slice(1)),
@@ -220,7 +239,7 @@ function describeLaterViolation(
   if (sameContent(facts, first.facts)) return [];
   return [
     ...spoiler('requirement', 'required', `This run also breaks "${name}" (${paper}).`),
-    ...note('remark', 'medium', facts.map((fact) => `  ${formatFact(fact)}`).join('\n')),
+    ...note('remark', 'medium', formatFacts(facts)),
   ];
 }
 

@@ -3,7 +3,10 @@
 import type { Violation } from '../../checks/property.ts';
 import type { Problem } from '../../exercise/problem.ts';
 
-export interface Diagnostic extends Pick<Problem, 'code' | 'rules' | 'hints' | 'steps'> {
+export interface Diagnostic extends Pick<
+  Problem,
+  'code' | 'rules' | 'hints' | 'steps' | 'requirement'
+> {
   /** What is wrong, in a sentence or two. */
   readonly headline: string;
   /** The headline for `watch` and the workshop, if it differs. It never spoils. */
@@ -34,6 +37,7 @@ export type NoteKind =
   | 'evidence' // a value that shows the stall
   | 'requirement' // what the paper demands
   | 'mistake' // a violation in the blamed step, other than the one that ends the run
+  | 'no cause' // that the marked step only shows the mistake
   | 'doubt' // that another node's step may be at fault
   | 'rule' // the blamed rule
   | 'event' // what the node handles in the blamed step

@@ -33,9 +33,7 @@ export function formatFacts([first, second]: readonly Fact[]): string {
 export const describeHarm = (failure: Failure, line?: ViolatedRequirement) => {
   const { harm, check } = failure;
   const isRisk = check && (check.stake !== 'guarantee' || hasSameFacts(line, failure));
-  return isRisk
-    ? `The run breaks a requirement. Without it, ${midSentence(harm, [])}`
-    : `The harm: ${harm}`;
+  return isRisk ? `The risk: ${midSentence(harm, [])}` : `The harm: ${harm}`;
 };
 
 /** The check that has failed the run. */

@@ -6,7 +6,8 @@ import { isReply } from '../../node/contract.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { RecordedStep } from '../diagnose/recorded-steps.ts';
 import { findReceiptOfReply, findSuspects } from '../diagnose/recorded-steps.ts';
-import { findOriginal, listChangedFields, sayStep } from './step-words.ts';
+import { isOwnField, rowInShort, rowsInFull } from './step-rows.ts';
+import { fieldOf, findOriginal, isSame, listChangedFields } from './step-words.ts';
 
 /** No screen has room for more. */
 const maxStepsTold = 12;
@@ -58,12 +59,46 @@ export function tellRun({
     ...anchors,
     ...inTurns(2, maxStepsTold),
   ]);
-  return [...chosen].slice(0, maxStepsTold).map((step) => ({
-    step: step.number,
-    says: sayStep(steps, step, suspects.includes(step) || otherSides.includes(step)),
-    ...(suspects.includes(step) && { isSuspect: true }),
-  }));
+  const told = [...chosen].slice(0, maxStepsTold).map((step) => {
+    const isInFull = suspects.includes(step) || otherSides.includes(step);
+    const matters = (field: string) =>
+      named.includes(step) ||
+      field === 'log' ||
+      field === 'role' ||
+      isEvidence(field, step, anchors);
+    return {
+      step: step.number,
+      node: step.node ?? '',
+      rows: isInFull ? rowsInFull(steps, step) : [rowInShort(steps, step, matters)],
+      isInFull,
+      isSuspect: suspects.includes(step),
+    };
+  });
+  // One heartbeat says as much as three.
+  const isRepeat = (step: ToldStep, place: number) =>
+    place >= new Set(named).size &&
+    byNumber.get(step.step)?.act.type === 'timeout' &&
+    told.slice(0, place).some(({ node, rows }) => node === step.node && isSame(rows, step.rows));
+  return told.filter((step, place) => !isRepeat(step, place));
 }
+
+/**
+ * Whether the value that a step gives a field is still there in one of the `anchors`, the steps that the verdict is about, and may
+ * decide in it. The verdict's facts have the standard fields that decide, but know none of a node's own.
+ */
+const isEvidence = (
+  field: string,
+  { node, number, after }: RecordedStep,
+  anchors: readonly RecordedStep[],
+) =>
+  isOwnField(field) &&
+  fieldOf(after, field) !== undefined &&
+  anchors.some(
+    (anchor) =>
+      anchor.node === node &&
+      anchor.number > number &&
+      isSame(fieldOf(anchor.before, field), fieldOf(after, field)),
+  );
 
 /**
  * The earlier steps that made a node what it is, the latest first. Those that were the last to set some field come before the

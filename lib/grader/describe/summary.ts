@@ -35,6 +35,7 @@ export function summarizeCause(
   const blamed =
     source && !isStackEnough ? sides.flatMap((side) => blamedCode(side, source, assignment)) : [];
   const guarded = source ? listNamesInGuards(blamed, source) : [];
+  const isTold = steps?.some(({ number }) => number === cause?.step) ?? false;
   const violated = cause?.line ?? (failure && failedRequirement(failure));
   return {
     code: withoutRepeats([...codeAt(stack, source), ...blamed]),
@@ -43,7 +44,9 @@ export function summarizeCause(
       ...note(
         'summary',
         'none',
-        ...(cause && blamesRule(cause) ? describeBlame(withFields(cause, guarded), source) : []),
+        ...(cause && blamesRule(cause)
+          ? describeBlame(withFields(cause, guarded), source, isTold)
+          : []),
       ),
       ...spoiler('summary', 'none', ...describeRepair(assignment, cause, violated)),
     ],
@@ -69,9 +72,11 @@ function withOwnConditions(assignment: Assignment, cause: Cause): Cause {
   return own?.length ? { ...cause, conditions: own } : cause;
 }
 
-function describeBlame(cause: Cause, source: Source | undefined): string[] {
+/** `isTold` says that the told steps have the event of the cause. */
+function describeBlame(cause: Cause, source: Source | undefined, isTold: boolean): string[] {
   const { rule, alternative, isInSubmission, line, says } = cause;
-  const formatEvent = (each: Cause) => formatFact(describeEvent(each));
+  const formatEvent = (each: Cause) =>
+    isTold && each.step === cause.step ? [] : [formatFact(describeEvent(each))];
   // Unless one of two suspects violates a requirement, nothing tells which does the harm.
   if (alternative && !line) {
     const both = [cause, alternative];
@@ -81,10 +86,10 @@ function describeBlame(cause: Cause, source: Source | undefined): string[] {
         (each) =>
           `${each.rule}, step ${each.step}: ${[each.says ?? [], describeDecidingValues(each, source).slice(-1)].flat().join(' ')}`,
       ),
-      ...new Set(both.map(formatEvent)),
+      ...new Set(both.flatMap(formatEvent)),
     ];
   }
-  const values = [formatEvent(cause), ...describeDecidingValues(cause, source)];
+  const values = [...formatEvent(cause), ...describeDecidingValues(cause, source)];
   const doubt = describeAlternative(cause, undefined);
   if (isInSubmission)
     return [`The cause is in ${rule}.${says ? ` ${says}` : ''}`, ...values, ...doubt];

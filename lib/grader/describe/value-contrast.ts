@@ -13,13 +13,21 @@ interface Contrast {
   readonly ours: string;
 }
 
+/** In longer values, a reader would have to search for the difference. */
+const maxCharactersToCompare = 40;
+
 /** Formats two values so that they never print alike. Undefined if the values have the same content. */
 export function contrastValues(name: string, theirs: unknown, ours: unknown): Contrast | undefined {
   if (sameContent(theirs, ours)) return undefined;
   const said = { name, theirs: sayValue(theirs, true), ours: sayValue(ours, true) };
   // In a table such as nextIndex, only the follower whose number differs is of interest.
   const isTable = leaderOnlyFields.includes(name) && isRecord(theirs) && isRecord(ours);
-  return isTable || said.theirs === said.ours ? contrastNestedValues(name, theirs, ours) : said;
+  const isLong =
+    typeof theirs === typeof ours &&
+    Math.min(said.theirs.length, said.ours.length) > maxCharactersToCompare;
+  return isTable || isLong || said.theirs === said.ours
+    ? contrastNestedValues(name, theirs, ours)
+    : said;
 }
 
 /** How a log differs from ours after a step, in place of two logs to compare. Undefined if they differ only in their snapshots. */

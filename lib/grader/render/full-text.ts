@@ -3,13 +3,13 @@
 import type { Diagnostic, Note, NoteKind } from '../describe/diagnostic.ts';
 import { priorities } from '../describe/diagnostic.ts';
 import { formatFact } from '../describe/sentences.ts';
-import { fitSteps, formatStep } from './steps.ts';
+import { countMarkedRows, layOutSteps, wrapWords } from './steps.ts';
 
 /** What is left of 80×24 beside the name of the test, the commands that show the run, and the score. */
 const screen = { columns: 76, rows: 15 };
 
 /** The told steps have rows of their own, because nobody has to read them who understands the notes. */
-const rowsOfSteps = { withSuspect: 15, beforeRule: 6 };
+const rowsOfSteps = { withoutRule: 15, withRule: 8 };
 
 /** The notes that the steps lead up to. */
 const kindsAfterSteps: readonly NoteKind[] = [
@@ -36,19 +36,24 @@ export function renderFullText(
   for (const priority of priorities) {
     for (const note of notes) {
       if (note.priority !== priority || note.kind === omittedKind) continue;
+      if (note.kind === 'event' && steps.some(({ step }) => step === note.step)) continue;
       const needed = countRows(formatNote(note));
       if (priority !== 'required' && rows + needed > screen.rows) continue;
       shown.add(note);
       rows += needed;
     }
   }
-  const kept = notes.filter((note) => shown.has(note));
-  const room = rowsOfSteps[steps.some(({ isSuspect }) => isSuspect) ? 'withSuspect' : 'beforeRule'];
-  const told = fitSteps(steps, room, (step) => countRows(` ${formatStep(step)}`));
+  const kept = notes.filter((note) => shown.has(note) && note.kind !== 'no cause');
+  const room = rowsOfSteps[kept.some(({ kind }) => kind === 'rule') ? 'withRule' : 'withoutRule'];
+  const told = [
+    ...notes.flatMap(({ kind, text }) => (kind === 'no cause' ? text : [])),
+    ...(steps.length > 0 ? [''] : []),
+    ...layOutSteps(steps, screen.columns, Math.max(room, countMarkedRows(steps, screen.columns))),
+  ];
   const place = kept.findIndex(({ kind }) => kindsAfterSteps.includes(kind));
   const details = kept
     .map((note, position) => formatNote(note, position + told.length))
-    .toSpliced(place < 0 ? kept.length : place, 0, ...told.map(formatStep))
+    .toSpliced(place < 0 ? kept.length : place, 0, ...told)
     .join('\n');
   if (headline.length <= maxCharactersOfHeadline) return { verdict: headline, details };
   const start = headline.slice(0, maxCharactersOfHeadline).replace(/ \S*$/, '');
@@ -64,7 +69,6 @@ function formatNote({ kind, text, step }: Note, position?: number): string {
 
 /** A terminal breaks lines between words, and an indented one goes on with a deeper indent. */
 const countRows = (text: string): number =>
-  text.split('\n').flatMap((line) => {
-    const width = screen.columns - (line.startsWith(' ') ? 4 : 0);
-    return line.match(new RegExp(`\\S.{0,${width - 1}}(?= |$)|\\S{${width}}`, 'g')) ?? [line];
-  }).length;
+  text
+    .split('\n')
+    .flatMap((line) => wrapWords(line, screen.columns - (line.startsWith(' ') ? 4 : 0))).length;

@@ -9,7 +9,12 @@ export { renderFindings } from './trace-findings.ts';
 
 /** The short form for `watch` and the workshop. Its spoilers go into the answer, which only a hint shows. */
 export function renderProblem(diagnostic: Diagnostic): Problem {
-  const { headline, liveHeadline, code, rules, hints, steps } = diagnostic;
+  const { headline, liveHeadline, code, rules, hints, requirement } = diagnostic;
+  // The facts tell what a blamed rule does with its event, and its code needs the room.
+  const blamesRule = selectNotes(diagnostic, 'rule').length > 0;
+  const steps = diagnostic.steps?.map((step) =>
+    blamesRule && step.isSuspect ? { ...step, rows: step.rows.slice(0, 1) } : step,
+  );
   const pick = (kind: NoteKind, { spoils = false } = {}) =>
     selectNotes(diagnostic, kind).flatMap((note) => (note.spoils === spoils ? note.text : []));
   const answer = pick('summary', { spoils: true });
@@ -19,6 +24,7 @@ export function renderProblem(diagnostic: Diagnostic): Problem {
     says: liveHeadline ?? headline,
     facts: pick('summary'),
     code,
+    ...(requirement && { requirement }),
     ...(rules && { rules }),
     ...(steps && { steps }),
     ...(hints && { hints }),

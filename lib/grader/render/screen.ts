@@ -1,9 +1,9 @@
 // Lays out a problem for a terminal, as a compiler does an error. If rows are short, prose gives way to code.
 
 import { fitted, wrap } from '../../terminal/text.ts';
-import type { Problem, ToldStep } from '../../exercise/problem.ts';
+import type { Problem } from '../../exercise/problem.ts';
 import { clean, layOutExcerpts } from './excerpts.ts';
-import { fitSteps, formatStep } from './steps.ts';
+import { countMarkedRows, layOutSteps } from './steps.ts';
 
 interface Room {
   readonly columns: number;
@@ -38,6 +38,7 @@ export function layOutProblem(
 ): string[] {
   const opening = hanging(`${mark} `, problem.says, columns);
   const says: Part = (room) => cut(opening, room);
+  const requirement = sentences(problem.requirement ? [problem.requirement] : [], columns);
   const told = problem.story ? hanging('  ', problem.story.join(' '), columns) : [];
   const story: Part = (room) => cut(told, room);
   const drawing: Part = (room) => (cluster.length > room ? [] : cluster.map((row) => `  ${row}`));
@@ -46,7 +47,7 @@ export function layOutProblem(
   const facts = sentences(problem.facts.slice(0, outcomeAt), columns);
   const outcome = sentences(problem.facts.slice(outcomeAt), columns);
   const { show: code, neededRows } = layOutExcerpts(problem.code, columns);
-  const steps = tell(problem.steps ?? [], columns);
+  const steps: Part = (room) => layOutSteps(problem.steps ?? [], columns, room);
   const printed = prints(problem.printed ?? [], columns);
   const background = sentences(problem.background ?? [], columns);
   const shown = new Map<Part, string[]>();
@@ -56,13 +57,10 @@ export function layOutProblem(
     for (const part of parts) shown.set(part, part(Math.min(upTo, rowsOf(part).length + free())));
   };
   grow([says], firstRows.says);
-  grow([story]);
+  grow([requirement, story]);
   grow([code], Math.min(neededRows, firstRows.code));
   grow([outcome]);
-  grow(
-    [steps],
-    tell(problem.steps?.filter(({ isSuspect }) => isSuspect) ?? [], columns)(rows).length,
-  );
+  grow([steps], countMarkedRows(problem.steps ?? [], columns));
   // An open hint takes its rows from the drawing and the values, because it speaks of the code.
   if (problem.story && problem.code[0] && rows >= rowsWithoutHint) {
     grow([printed], 2);
@@ -86,10 +84,21 @@ export function layOutProblem(
   grow([code], neededRows);
   if (problem.story) grow([facts, printed]);
   grow([code]);
-  grow([says, facts, printed, background, steps]);
+  grow([says, facts, printed, background]);
+  // Two empty rows set the steps apart, and help more than two more steps would.
+  grow([steps], rowsOf(steps).length + Math.max(0, free() - 2));
   const main = problem.story
     ? [[says, story], [drawing], [code, facts, outcome]]
-    : [[says, steps, facts], [code], [drawing]];
+    : [
+        ...(problem.steps
+          ? [
+              [says, requirement],
+              [steps, facts],
+            ]
+          : [[says, requirement, facts]]),
+        [code],
+        [drawing],
+      ];
   const blocks = [...main, [printed], [background]]
     .map((parts) => parts.flatMap(rowsOf))
     .filter((block) => block.length > 0);
@@ -115,14 +124,6 @@ function sentences(texts: readonly string[], columns: number): Part {
   const all = texts.map((text) => hanging('  ', text, columns, '    '));
   return (rows) =>
     all.reduce((kept, each) => (kept.length + each.length > rows ? kept : [...kept, ...each]), []);
-}
-
-function tell(steps: readonly ToldStep[], columns: number): Part {
-  const rowsOf = (step: ToldStep) => {
-    const line = formatStep(step);
-    return hanging(line.slice(0, 2), line.slice(2), columns, '    ');
-  };
-  return (rows) => fitSteps(steps, rows, (step) => rowsOf(step).length).flatMap(rowsOf);
 }
 
 function prints(lines: readonly string[], columns: number): Part {

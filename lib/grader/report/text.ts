@@ -1,7 +1,7 @@
 // The report for people, in a terminal: every test that ran in a line, and then the main failure and the score.
 
 import type { Style } from '../../terminal/text.ts';
-import { plainText, styled, wrap } from '../../terminal/text.ts';
+import { plainText, styled, widthOf, wrap } from '../../terminal/text.ts';
 import type { Report, Status, TestResult } from './report.ts';
 import {
   isPassed,
@@ -175,6 +175,7 @@ const columns = 80;
 
 /** A line as rows that each begin with the margin. An indented or marked line goes on with a deeper indent. */
 function wrapInMargin(line: string, margin: string): string[] {
+  if (widthOf(margin + line) <= columns) return [(margin + line).trimEnd()];
   const [indent = ''] = /^(?:▶ | {0,8})/.exec(line) ?? [];
   const width = columns - margin.length - (indent ? indent.length + 2 : 0);
   return wrap(line.slice(indent.length).trimStart(), width).map((row, place) =>

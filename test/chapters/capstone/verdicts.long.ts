@@ -40,7 +40,7 @@ test('a write after its reply is the cause, and no value is called wrong', { ski
   );
   t.match(
     details,
-    /\n▶ step \d+: . receives .*sends AppendEntriesReply.*writes to disk: log/,
+    /\n▶ .* sends +AppendEntriesReply.* writes +log/s,
     'the effects are told in order',
   );
 });
@@ -95,8 +95,8 @@ test('writes to disk ahead of the milestone are not the cause', { skip }, async 
     ['(msg["lastLogTerm"], msg["lastLogIndex"])', '(msg["lastLogIndex"], msg["lastLogTerm"])'],
   );
   t.equal(finding?.rule, 'grant-vote');
-  t.match(details, /▶ step/);
-  t.doesNotMatch(verdict + details.replace(/^. step .*/gm, ''), /disk/);
+  t.match(details, /▶ +\d/);
+  t.doesNotMatch(verdict + details.replace(/^[▶ ] .*/gm, ''), /disk/);
 });
 
 test(
@@ -109,7 +109,7 @@ test(
     ]);
     t.match(verdict, /prevLogTerm \d+.*accepts it, although it has an entry of term \d+/);
     // The told steps have the node's own fields, whatever they are called.
-    const ours = verdict + details.replace(/^. step .*/gm, '');
+    const ours = verdict + details.replace(/^[▶ ] .*/gm, '');
     t.doesNotMatch(ours, /conflictTerm|conflictIndex|lastIndex|votesGranted|…/);
   },
 );

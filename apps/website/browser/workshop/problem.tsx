@@ -1,13 +1,16 @@
 // Shows the short form of a verdict below its first sentence: the story, or the steps and the facts, and the student's code with links into the editor.
 
 import type { ComponentChildren } from 'preact';
-import type { Problem } from '../../../../lib/exercise/problem.ts';
-import { fitSteps, formatStep } from '../../../../lib/grader/render/steps.ts';
+import type { Problem, ToldStep } from '../../../../lib/exercise/problem.ts';
+import { inRunOrder, punctuate, selectParts } from '../../../../lib/grader/render/steps.ts';
 import { inSite } from '../platform/in-site.ts';
 import { openFile } from './earlier-work.ts';
 
 /** More would push the code out of view. */
 const maxSteps = 6;
+
+/** What a terminal has beside an event, so that both leave out about the same. */
+const columnsOfOutcome = 44;
 
 interface Props {
   readonly problem: Problem;
@@ -18,8 +21,30 @@ interface Props {
   readonly toCluster?: () => void;
 }
 
+function StepView({ told, withSteps }: { told: ToldStep } & Pick<Props, 'withSteps'>) {
+  const { step, node, rows, isInFull, isSuspect } = told;
+  return (
+    <li class={isSuspect ? 'marked' : undefined}>
+      <span>{withSteps(`${isSuspect ? '▶ ' : ''}step ${step}`)}</span>
+      <b>{node}</b>
+      <dl class={isInFull ? 'in-full' : undefined}>
+        {rows.map(({ label, parts }, place) => (
+          <div key={place}>
+            <dt>{label}</dt>
+            <dd>
+              {withSteps(
+                punctuate(isInFull ? parts : selectParts(parts, columnsOfOutcome)).join(' '),
+              )}
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </li>
+  );
+}
+
 export function ProblemView({
-  problem: { story, steps = [], facts, code, background },
+  problem: { requirement, story, steps = [], facts, code, background },
   withSteps,
   toLine,
   toCluster,
@@ -27,10 +52,11 @@ export function ProblemView({
   const values = facts.length > 0 && <p>{withSteps(facts.join('\n'))}</p>;
   return (
     <div class="details">
+      {requirement && <p>{requirement}</p>}
       {steps.length > 0 && (
         <ol class="told-steps">
-          {fitSteps(steps, maxSteps).map((step) => (
-            <li key={step.step}>{withSteps(formatStep(step))}</li>
+          {inRunOrder(steps.slice(0, maxSteps)).map((told) => (
+            <StepView key={told.step} told={told} withSteps={withSteps} />
           ))}
         </ol>
       )}

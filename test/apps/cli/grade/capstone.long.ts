@@ -73,7 +73,7 @@ test('grading stops at the first milestone that fails, with a run that the stepp
   const { status, stdout } = typed('grade', 'capstone', '--skip-types', '--seed', '1');
   t.equal(status, 1);
   t.match(stdout, /^✓ Elect\n✓ Replicate\n✓ Repair\n[^]*Milestone 4, Commit safely/);
-  t.match(stdout, /│ That breaks "[^]*│ ▶ step \d+: [^]*See this run/);
+  t.match(stdout, /│ That breaks "[^]*│ ▶ +\d+ +. +gets [^]*See this run/);
   t.doesNotMatch(stdout, /Restart/);
   const [, command = ''] = /See this run: npx raft-notebook (.*)/.exec(stdout) ?? [];
   t.match(typed(...command.split(' '), '--print').stdout, /leader/);

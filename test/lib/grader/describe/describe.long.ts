@@ -152,7 +152,7 @@ test('a missing guard comes with the values that it would read, and its name onl
   const problem = await problemIn(text);
   const screen = screenOf(t, problem, text).replace(/\s+/g, ' ');
   const [, ofReply, ofNode] =
-    /RequestVoteReply \(term (\d+).* currentTerm (\d+)/.exec(screen) ?? [];
+    /▶ .*RequestVoteReply .*?: term (\d+).* currentTerm (\d+)/.exec(screen) ?? [];
   t.ok(Number(ofReply) < Number(ofNode), 'both terms are there');
   for (const secret of [guard, 'What must hold'])
     t.deepEqual([screen.includes(secret), problem.answer.join().includes(secret)], [false, true]);

@@ -1,6 +1,7 @@
 // Mistakes whose first symptom points away from their cause get a verdict that points to it.
 
 import test from 'tape';
+import { layOutSteps } from '../../../../lib/grader/render/steps.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
 import { submissionAt } from '../../../../apps/grader/submission/submissions.ts';
 import { appliesAtOnce } from '../../../../chapters/04-replication/teaching/rubric.ts';
@@ -21,7 +22,7 @@ function read(results) {
   const lost = results.flatMap(({ attacks = [] }) => attacks).find((each) => each.problem);
   const [facts, attack] = [problem, lost?.problem].map((each) => each?.facts.join('\n'));
   return {
-    steps: problem.steps?.map(({ says }) => says).join('\n'),
+    steps: layOutSteps(problem.steps ?? [], 80).join('\n'),
     full: `${verdict}\n${details}`,
     facts,
     attack,
@@ -63,7 +64,7 @@ test('a throw shows the message that led to it, also if a timer comes between', 
       if (event.type === type) throw new Error('oops');
       return voting.node.step(state, event);
     });
-    for (const said of [full, steps]) t.match(said, /receives RequestVoteReply/);
+    for (const said of [full, steps]) t.match(said, /RequestVoteReply from/);
   }
   t.end();
 });
@@ -77,7 +78,7 @@ test('a votedFor that is left over is not blamed on a timer', async (t) => {
     ],
   });
   t.match(full, /adopt-newer-term/);
-  t.match(full, /step \d+: . has votedFor . in term/);
+  t.match(full, /step \d+, . has votedFor . in term/);
   t.doesNotMatch(all, /does not reset|A voter resets/);
 });
 

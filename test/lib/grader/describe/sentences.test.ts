@@ -10,7 +10,6 @@ import { momentsOf } from '../../../../lib/story/moment/moment.ts';
 import { turningPointsOf } from '../../../../lib/story/narrator/turning-points.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { assignPoints } from '../../../../lib/grader/report/manifest.ts';
-import { formatStep } from '../../../../lib/grader/render/steps.ts';
 import { quoteBehindBar, writeText } from '../../../../lib/grader/report/text.ts';
 import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
 import { pointsFor } from '../../../../apps/grader/course/points.ts';
@@ -51,7 +50,7 @@ test("a wrong condition is shown with the student's own value, and its line", (t
   );
   t.match(
     main.details,
-    /^That breaks "A leader has a majority" \(.*Candidates 2\)\.\nA candidate leads only[^]*\nThe run breaks a requirement. Without it, two nodes can lead the same term\./,
+    /^That breaks "A leader has a majority" \(.*Candidates 2\)\.\nA candidate leads only[^]*\nThe risk: two nodes can lead the same term\./,
   );
   t.match(
     main?.details ?? '',
@@ -72,13 +71,12 @@ longTest(
       'plain-leader-stays',
     ]) {
       const { text, main } = bugNamed(name);
-      const steps = (main.problem.steps ?? []).map(formatStep);
       const lines = text
         .slice(text.lastIndexOf('\n✗') + 1)
         .trimEnd()
         .split('\n');
       const rows = lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / 80)), 0);
-      const told = main.details.split('\n').filter((line) => steps.includes(line));
+      const told = ['', ...(main.details.match(/^[▶ ] +\d+ {2}.*|^ {8}.*/gm) ?? [])];
       t.ok(rows - quoteBehindBar(told.join('\n')).length <= 24, `${name}: ${rows} rows`);
       t.equal(text.replace(/\n +│/g, '').split(main.verdict).length, 2);
     }

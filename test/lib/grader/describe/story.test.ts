@@ -10,7 +10,7 @@ import { blameByRequirements } from '../../../../lib/grader/diagnose/blame-by-re
 import { recordSteps } from '../../../../lib/grader/diagnose/recorded-steps.ts';
 import { renderFullText, renderProblem } from '../../../../lib/grader/render/render.ts';
 import { layOutProblem } from '../../../../lib/grader/render/screen.ts';
-import { formatStep } from '../../../../lib/grader/render/steps.ts';
+import { layOutSteps } from '../../../../lib/grader/render/steps.ts';
 import { formatReplayCommands, quoteBehindBar } from '../../../../lib/grader/report/text.ts';
 import { plainText } from '../../../../lib/terminal/text.ts';
 import { describeStep } from '../../../../lib/trace/describe.ts';
@@ -48,7 +48,7 @@ function told(node, nodes: string, script: (run: Run) => void, name = 'figure-2'
   const diagnostic = describe(assignment, { shortest, cause, steps: recordSteps(node, shortest) });
   const { verdict, details } = renderFullText(diagnostic);
   const screen = layOutProblem('✗', renderProblem(diagnostic), { columns: 80, rows: 21 });
-  return { full: `${verdict}\n${details}`, screen: screen.map(plainText), cause };
+  return { full: flat([verdict, details]), screen: screen.map(plainText), cause };
 }
 
 const timeout = { type: 'timeout', node: 'A', timer: 'election' };
@@ -78,11 +78,20 @@ function duplicateVote(run: Run) {
 test('a vote that is counted twice is told as a copy, with the field that counts it', (t) => {
   const { full, screen, cause } = told(countsTwice, 'ABCD', duplicateVote);
   for (const text of [full, flat(screen)]) {
-    t.match(text, /step 4: A receives RequestVoteReply from B: voters \[A, B\]\s▶ step 5/);
-    t.match(text, /again \(a copy of step 4\): .*voters \[A, B\] → \[A, B', B\]/);
-    t.match(text, /The run breaks a requirement. Without it, two nodes can lead the same term/);
+    t.match(text, /That breaks "A leader has a majority" \(§5\.2/);
+    t.match(text, /The risk: two nodes can lead the same term/);
+    t.doesNotMatch(text, /The mistake shows/);
     t.notOk(text.includes(cause.rule), 'no rule of ours is named');
   }
+  const marked = screen.findIndex((row) => row.startsWith('▶'));
+  t.deepEqual(screen.slice(marked - 2, marked + 4), [
+    '  2  B  RequestVote from A       currentTerm 1, votedFor A',
+    '  4  A  RequestVoteReply from B  voters [A, B]',
+    '▶ 5  A  gets    RequestVoteReply from B (a copy of step 4): voteGranted true,',
+    '                term 1',
+    '        sets    role candidate → leader, matchIndex {} → {B 0, C 0, D 0},',
+    "                nextIndex {} → {B 1, C 1, D 1}, voters [A, B] → [A, B', B],",
+  ]);
   t.equal(cause.rule, 'count-vote', 'but the result formats keep it');
   t.end();
 });
@@ -99,13 +108,18 @@ test('the writes before a crash are told in order, also one that equals an earli
   ];
   const shortest = { nodes: ['A', 'B', 'C'], acts, kind: 'miss' };
   const steps = recordSteps(wipesFirst, shortest);
-  const [{ says }] = tellRun({ shortest, steps, cause: { step: 2 } });
-  t.deepEqual(says.split('; ').slice(1), [
-    'writes to disk: currentTerm 0, votedFor none',
-    'writes to disk: currentTerm 1, votedFor none',
-    'writes to disk: currentTerm 0, votedFor none',
-    'crashes midway',
-  ]);
+  const [step] = tellRun({ shortest, steps, cause: { step: 2 } });
+  t.deepEqual(
+    layOutSteps([step], 80)
+      .slice(-4)
+      .map((row) => row.trim()),
+    [
+      'writes   currentTerm 0, votedFor none',
+      'writes   currentTerm 1, votedFor none',
+      'writes   currentTerm 0, votedFor none',
+      'crashes  midway',
+    ],
+  );
   t.end();
 });
 
@@ -149,7 +163,7 @@ test('a stall shows the request, the reply, and the step that receives it', (t) 
   for (const text of [full, flat(screen)]) {
     t.match(
       text,
-      /▶ step (\d+): B receives AppendEntries .*x=1.*entryCount 0.*▶ step (\d+): A receives AppendEntriesReply .*nothing changes.*may be in step \1, .* or in step \2,/s,
+      /▶ (\d+) B gets AppendEntries .*x=1.*entryCount 0.*▶ (\d+) A gets AppendEntriesReply .*sets nothing.*may be in step \1, .* or in step \2,/s,
     );
   }
   t.ok(screen.length <= 21 && screen.every(({ length }) => length <= 80));
@@ -175,8 +189,8 @@ test('a follower that is counted when its message is sent is told with that mess
     elect(run);
     run.request('A', 'x=1');
   });
-  t.match(full, /▶ step \d+: .*matchIndex\.B 0 → 1.*sends AppendEntries to B and C/);
-  t.match(full, /The run breaks a requirement. Without it, a committed entry can be lost/);
+  t.match(full, /▶ \d+ .*matchIndex\.B 0 → 1.*sends AppendEntries to B and C/);
+  t.match(full, /The risk: a committed entry can be lost/);
   t.end();
 });
 
@@ -202,7 +216,7 @@ test('a round of pre-votes that outlives a heartbeat is told with that heartbeat
     run.act({ type: 'deliver', message: { type: 'PreVoteReply', from: 'C', to: 'B' } });
   };
   const { full } = told(keepsPolling, 'ABC', script, '07-prevote');
-  t.match(full, /^In step (\d+), B hears from a leader.*polling true.*step \1: B receives Append/s);
+  t.match(full, /^In step (\d+), B hears from a leader.*polling true.* \1 B Append/s);
   t.end();
 });
 
@@ -210,8 +224,33 @@ test('a round of pre-votes that outlives a heartbeat is told with that heartbeat
 function lastOf(node, ...acts) {
   const shortest = { nodes: ['A', 'B'], acts, kind: 'miss' };
   const steps = recordSteps(node, shortest);
-  return tellRun({ shortest, steps, cause: { step: acts.length } })[0];
+  const rows = layOutSteps(
+    tellRun({ shortest, steps, cause: { step: acts.length } }).slice(0, 1),
+    76,
+  );
+  return { rows, says: flat(rows) };
 }
+
+test('a receiver is named once, and of a long value only the difference is told', (t) => {
+  const machine = Object.fromEntries([...'abcdefghijklmnopqrst'].map((key) => [key, 1]));
+  const node = patched(({ state, effects }) => ({
+    state: {
+      ...state,
+      machine: {
+        ...machine,
+        r: state.currentTerm,
+        s: 0,
+        t: -state.currentTerm,
+        u: state.currentTerm,
+      },
+    },
+    effects: [...effects, ...effects.filter(({ type }) => type === 'send')],
+  }));
+  const { says } = lastOf(node, timeout, timeout);
+  t.match(says, /machine\.r 1 → 2, machine\.t -1 → -2, machine\.u 1 → 2 /);
+  t.match(says, /sends RequestVote to B \(twice\)/);
+  t.end();
+});
 
 test('a gap in the sequence of a client is said to be allowed', (t) => {
   const asks = (sequence) => ({
@@ -236,11 +275,11 @@ test('a message that a later one has overtaken is told with the step that sent i
     deliver({ ...request, nth: 2 }),
     deliver(request),
   );
-  t.match(says, /RequestVote \(.*term 1\) from A, sent in step 1 and overtaken since/);
+  t.match(says, /RequestVote from A \(sent in step 1, and overtaken\): .*term 1/);
   t.end();
 });
 
-test("a hostile node's values stay one bounded line of text, without what is private", (t) => {
+test("a hostile node's values stay bounded text, without what is private", (t) => {
   const fields = Array.from({ length: 500 }, (_, at) => [`field${at}`, 'x'.repeat(10_000)]);
   const hostile = patched(({ state, effects }) => ({
     state: {
@@ -262,6 +301,6 @@ test("a hostile node's values stay one bounded line of text, without what is pri
   );
   t.match(step.says, /a = \ufffd\[2J\ufffd▶ step 9/);
   t.doesNotMatch(step.says, /secret/);
-  t.equal(quoteBehindBar(formatStep(step)).filter((row) => row.startsWith('  │ ▶')).length, 1);
+  t.equal(quoteBehindBar(step.rows.join('\n')).filter((row) => row.startsWith('  │ ▶')).length, 1);
   t.end();
 });

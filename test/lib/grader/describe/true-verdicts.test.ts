@@ -49,7 +49,7 @@ longTest('a difference is one at the end of the step, whichever rule does the wo
   // The node sends the same reply as our skip-old-snapshot, but from another rule.
   t.match(
     verdictOn('older-snapshot-installed'),
-    /from A again \(a copy of step \d+\)\n {2}afterward, commitIndex is 4; with ours, 5/,
+    /from A \(a copy of step \d+\)[^]*\n {2}afterward, commitIndex is 4; with ours, 5/,
   );
   t.end();
 });
@@ -62,7 +62,7 @@ longTest('a crash between two writes is told, and a short log is not called a wr
   );
   t.match(
     said,
-    /crashes midway\n.*snapshot, and then log; ours, log and snapshot in one write\n\nThe run breaks/,
+    /crashes +midway\n.*snapshot, and then log; ours, log and snapshot in one write\n\nThe risk/,
   );
   t.end();
 });

@@ -28,9 +28,9 @@ async function judged(code: string) {
 test('a failure has the prints of its step, but the first answer does not wait for them', async (t) => {
   const { smokeTests, main } = await judged("console.log('votes', new Set([1]));");
   t.equal(smokeTests[0].printed, undefined);
-  for (const { facts, printed } of [smokeTests[1], main.problem]) {
-    const [step] = /^step \d+/m.exec(facts.join('\n'));
-    t.match(printed.join('\n'), new RegExp(`^${step}, \\w: votes \\[1\\]$`));
+  for (const { steps, printed } of [smokeTests[1], main.problem]) {
+    const { step } = steps.find(({ isSuspect }) => isSuspect);
+    t.match(printed.join('\n'), new RegExp(`^step ${step}, \\w: votes \\[1\\]$`));
   }
 });
 

@@ -67,7 +67,7 @@ test('a stall shows the lost message, the exchange that repeats, and the values 
   );
   t.match(
     details,
-    /from B to A is lost\n.*▶[^\n]*x=1[^\n]*Index 0\) to A\n.*▶[^\n]*A receives AppendEntriesReply.*A's commitIndex stays at 0.*\n\nThe harm: No answer/s,
+    /^The mistake shows in step \d+ and step \d+,.*from B to A is lost\n.*▶.*x=1.*Reply to A.*Index 0.*▶[^\n]*A +gets +AppendEntriesReply.*A's commitIndex stays at 0.*\n\nThe harm: No answer/s,
   );
   t.end();
 });
@@ -81,7 +81,7 @@ test('if the follower or the leader may be at fault, the verdict shows both step
   const { details } = results.find(({ isMain }) => isMain);
   t.match(
     details,
-    /▶ step (\d+): .*sends AppendEntriesReply[^]*▶ step (\d+): . receives AppendEntriesReply[^]*may be in step \1, .* step \2,/,
+    /▶ +(\d+) [^]*sends +AppendEntriesReply[^]*▶ +(\d+) +. +gets +AppendEntriesReply[^]*may be in step \1, .* step \2,/,
   );
   t.match(details, /The run is shown up to step \d+/);
   t.end();
