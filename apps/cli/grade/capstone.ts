@@ -53,7 +53,7 @@ export const testsIn = ({ name }: Assignment, report: Report): TestResult[] =>
 export function sayStage(stage: Assignment, report: Report): string {
   if (isFlawless(stage, report.tests)) return `✓ ${stage.title}\n`;
   const tests = testsIn(stage, report);
-  const head = `✓ ${stage.title}, but with ${formatScore(tests)}`;
+  const head = `✗ ${stage.title}: ${formatScore(tests)}. A test fails, but you can go on.`;
   return [head, ...quoteBehindBar(mainFailureOf(tests)?.verdict ?? ''), ''].join('\n');
 }
 
@@ -160,6 +160,6 @@ export async function capstoneProgress(path: string, workers: Workers): Promise<
   const count = `Capstone: ${reached.length} of ${milestones.length} milestones`;
   if (!next) return `${count} ✓ solved\n`;
   return reached.includes(next)
-    ? `${count}, but a test of "${next.title}" fails: ${watch}\n`
+    ? `Capstone: a test of "${next.title}" fails, with ${reached.length} of ${milestones.length} milestones reached: ${watch}\n`
     : `${count}. For "${next.title}": ${watch}\n`;
 }

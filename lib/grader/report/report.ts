@@ -45,7 +45,7 @@ export interface TestResult {
   readonly failsToLoad?: true;
   /** Whether the test fails only because a rule is still to be written. */
   readonly waitsForTodo?: true;
-  /** A sample of what the node printed, if no run fails. Otherwise, `problem` has the prints. No result format has them. */
+  /** A sample of what the node printed, if no run fails. Otherwise, `problem` has the prints, which only the text format shows. */
   readonly printed?: readonly string[];
   /** Whether a program was stopped by the clock, so that a faster machine might give another result. */
   readonly wasTooSlow?: true;

@@ -126,9 +126,11 @@ function testLines(test: TestResult, printed: Set<string>): string[] {
 
 function failureLines(test: TestResult, isTerminal: boolean): string[] {
   const { mark, style } = marks[test.status];
+  const printed = test.problem?.printed ?? [];
   return [
     styled(style, `${mark} ${cleanLine(test.name)}`),
     ...quoteBehindBar(explainTest({ ...test, notes: [] })),
+    ...(printed.length > 0 ? ['Your code printed:', ...printed.flatMap(quoteBehindBar)] : []),
     ...formatReplayCommands(test, isTerminal),
   ];
 }

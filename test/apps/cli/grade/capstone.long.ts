@@ -84,7 +84,10 @@ test('a departure from the paper costs its points, and the next milestone is gra
   write(forgettingTimer(nodeAfter(1)));
   const { status, stdout } = typed('grade', 'capstone', 'capstone/raft.ts', '--skip-types');
   t.equal(status, 1);
-  t.match(stdout, /^✓ Elect, but with 55 of 60 points\n[^]*See this run[^]*Milestone 2, Replicate/);
+  t.match(
+    stdout,
+    /^✗ Elect: 55 of 60 points\. .*go on\.\n[^]*See this run[^]*Milestone 2, Replicate/,
+  );
   t.match(
     stdout,
     /\? capstone-repair to capstone-restart: never ran; Replicate comes first\n55 of/,
