@@ -128,7 +128,7 @@ longTest('a voter that refuses a good candidate is told where both logs end', (t
   const { main } = verdictOn('04-replication', { init: node.init, step });
   t.match(
     main.verdict,
-    /(.) could vote for (.) .*\2 asked with a log that ends at \d+ with term \d+, and the log of \1 ends at \d+ with term \d+/,
+    /(.) could vote for (.), .*the log of \2 ended at \d+ with term \d+ when it asked, and the log of \1 ends at \d+ with term \d+/,
   );
   t.end();
 });
