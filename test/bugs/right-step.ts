@@ -18,11 +18,11 @@ function outcomeOf(call: Call, node: RaftNode): unknown {
 
 /** Both nodes get the same state and event, or the same disk. If two steps are marked, one is enough. Null if none is marked. */
 export function marksRightStep(
-  { steps: recorded = [], shortest, cause }: Diagnosis,
+  { shortest, cause }: Diagnosis,
   faulty: RaftNode,
   correct: RaftNode,
 ): boolean | null {
-  const marks = findSuspects(recorded, shortest, cause);
+  const marks = findSuspects(shortest, cause);
   if (marks.length === 0) return null;
   const { starts, steps } = replaySteps(faulty, shortest);
   const differsIn = (number: number, call: Call) =>

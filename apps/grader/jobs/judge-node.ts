@@ -4,7 +4,7 @@ import type { AttackResult } from '../../../lib/exercise/attack-progress.ts';
 import type { AssessOptions, DiagnosedResults } from '../../../lib/grader/assess.ts';
 import { assess } from '../../../lib/grader/assess.ts';
 import type { Diagnosis } from '../../../lib/grader/diagnose/diagnose.ts';
-import { findSuspects } from '../../../lib/grader/diagnose/recorded-steps.ts';
+import { findKeySteps } from '../../../lib/grader/diagnose/recorded-steps.ts';
 import type { AttackOutcome } from '../../../lib/grader/judge/attacks.ts';
 import { hasAttacks, judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
 import { reportAttacks } from '../../../lib/grader/report/attack-results.ts';
@@ -224,8 +224,8 @@ export const judgeInFull = (
         requests?.onStep,
       );
       if (!trace) return undefined;
-      const suspects = findSuspects(steps, shortest, cause);
-      const wanted = suspects.length > 0 ? suspects : [trace.steps.length];
+      const keySteps = findKeySteps(steps, shortest, cause);
+      const wanted = keySteps.length > 0 ? keySteps : [trace.steps.length];
       return {
         ...writeRun(trace, runs, cause?.step, subfolder),
         ...(requests && writeSteps(requests.byStep, runs, subfolder, wanted, placeOfFile)),

@@ -111,10 +111,9 @@ function withFate(diagnosis: Diagnosed): Diagnosed {
 /** Only a requirement or an exchange of rules finds a cause. Any other mark is just where the run fails. */
 function describeMark({ shortest, cause, steps = [] }: Diagnosed): Note[] {
   if (cause || steps.length === 0) return [];
-  const marked = findSuspects(steps, shortest, cause).toSorted((a, b) => a - b);
-  const where = marked.map((step) => `step ${step}`).join(' and ');
-  const says = where
-    ? `The mistake shows in ${where}, but may have been made earlier.`
+  const [step] = findSuspects(shortest, cause);
+  const says = step
+    ? `The mistake shows in step ${step}, but may have been made earlier.`
     : 'The grader has not found the faulty step.';
   return [...note('no cause', 'required', says), ...note('summary', 'none', says)];
 }

@@ -92,8 +92,14 @@ export const sayEvent = ({ act }: RecordedStep): string =>
       case 'restart':
         if (act.disk === 'forced') return 'restart as the only voter';
         return act.disk ? 'restart with an empty disk' : 'restart';
-      default:
-        return 'message' in act ? sayAct({ act }) : midSentence(sayAct({ act }), []);
+      case 'drop':
+      case 'duplicate':
+      case 'observed':
+        return sayAct({ act });
+      case 'cut':
+      case 'heal':
+      case 'partition':
+        return midSentence(sayAct({ act }), []);
     }
   });
 

@@ -5,7 +5,7 @@ import type { ToldStep } from '../../exercise/problem.ts';
 import { isReply } from '../../node/contract.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { RecordedStep } from '../diagnose/recorded-steps.ts';
-import { findReceiptOfReply, findSuspects } from '../diagnose/recorded-steps.ts';
+import { findKeySteps, findReceiptOfReply, findSuspects } from '../diagnose/recorded-steps.ts';
 import { isOwnField, rowInShort, rowsInFull } from './step-rows.ts';
 import { fieldOf, findOriginal, isSame, listChangedFields } from './step-words.ts';
 
@@ -27,9 +27,9 @@ export function tellRun({
   );
   const at = (numbers: readonly (number | undefined)[]) =>
     numbers.flatMap((number) => byNumber.get(number) ?? []);
-  const suspects = at(findSuspects(steps, failure, cause));
+  const keySteps = at(findKeySteps(steps, failure, cause));
   const isMiss = failure.kind === 'miss';
-  const otherSides = suspects.flatMap((step) => {
+  const otherSides = keySteps.flatMap((step) => {
     const message = step.envelope?.message;
     if (message && isReply(message))
       return isMiss || step.error !== undefined ? at([step.sentIn]) : [];
@@ -39,7 +39,7 @@ export function tellRun({
     ...(cause?.line?.facts ?? []),
     ...(isMiss ? (cause ? [] : (failure.standstill?.facts ?? [])) : factsOf(failure.violation)),
   ];
-  const named = [...suspects, ...otherSides, ...at(facts.map(({ step }) => step))];
+  const named = [...keySteps, ...otherSides, ...at(facts.map(({ step }) => step))];
   // If nothing points at a step, each node's last one shows where the cluster has ended up.
   const anchors =
     named.length > 0
@@ -52,15 +52,15 @@ export function tellRun({
     ).flat();
   const chosen = new Set([
     ...named,
-    ...suspects.flatMap((step) => findOriginal(steps, step) ?? []),
+    ...keySteps.flatMap((step) => findOriginal(steps, step) ?? []),
     ...inTurns(0, 2),
-    ...suspects.flatMap((step) => listFaults(steps, step)),
-    ...at(suspects.map(({ sentIn }) => sentIn)),
+    ...keySteps.flatMap((step) => listFaults(steps, step)),
+    ...at(keySteps.map(({ sentIn }) => sentIn)),
     ...anchors,
     ...inTurns(2, maxStepsTold),
   ]);
   const told = [...chosen].slice(0, maxStepsTold).map((step) => {
-    const isInFull = suspects.includes(step) || otherSides.includes(step);
+    const isInFull = keySteps.includes(step) || otherSides.includes(step);
     const matters = (field: string) =>
       named.includes(step) ||
       field === 'log' ||
@@ -71,7 +71,7 @@ export function tellRun({
       node: step.node ?? '',
       rows: isInFull ? rowsInFull(steps, step) : [rowInShort(steps, step, matters)],
       isInFull,
-      isSuspect: suspects.includes(step),
+      isSuspect: findSuspects(failure, cause).includes(step.number),
     };
   });
   // One heartbeat says as much as three.

@@ -39,15 +39,20 @@ export const findReceiptOfReply = (steps: readonly RecordedStep[], request: Reco
  * The numbers of the steps that may be at fault, the likelier one first. Two steps are the two sides of one exchange, or a broken
  * requirement and a later throw, which need not follow from it.
  */
-export function findSuspects(
+export function findSuspects(failure: Failure, cause: Cause | undefined): number[] {
+  if (cause?.foundBy === 'line' && !cause.isInSubmission && failure.kind === 'throw')
+    return [cause.step, failure.violation.later.step];
+  if (cause) return [cause.step, cause.isInSubmission ? [] : (cause.line?.otherStep ?? [])].flat();
+  return failure.kind === 'miss' ? [] : [failure.violation.later.step];
+}
+
+/** The suspects, or else the request and the reply that repeat in a stall. Those are evidence, but as often correct as not. */
+export function findKeySteps(
   steps: readonly RecordedStep[],
   failure: Failure,
   cause: Cause | undefined,
 ): number[] {
-  if (cause?.foundBy === 'line' && !cause.isInSubmission && failure.kind === 'throw')
-    return [cause.step, failure.violation.later.step];
-  if (cause) return [cause.step, cause.isInSubmission ? [] : (cause.line?.otherStep ?? [])].flat();
-  if (failure.kind !== 'miss') return [failure.violation.later.step];
+  if (cause || failure.kind !== 'miss') return findSuspects(failure, cause);
   const request = steps.find(({ number }) => number === failure.standstill?.facts.at(-1)?.step);
   return request ? [request.number, findReceiptOfReply(steps, request)?.number ?? []].flat() : [];
 }

@@ -55,7 +55,9 @@ function recordLoss(assignment: Assignment, attack: Attack, loss: AttackLoss, ti
     chapter: chapter.name,
     scenario: 'attack',
     title,
-    about: whoseRules ? `${story.network} (${whoseRules}.)` : story.network,
+    about: whoseRules
+      ? `${story.network} (${whoseRules}. Only ${attack.rule} is yours.)`
+      : story.network,
     ...(attack.shows && { shows: attack.shows }),
     outcome: { says: `${story.node} ${story.risk}`, nodes: {} },
   };

@@ -231,6 +231,21 @@ function lastOf(node, ...acts) {
   return { rows, says: flat(rows) };
 }
 
+test('a mark that no requirement has found is only where the mistake shows', (t) => {
+  const throws = patched(() => {
+    throw new Error('oops');
+  });
+  const fact = { step: 1, says: 'A throws' };
+  const violation = { earlier: fact, later: fact };
+  const shortest = { nodes: ['A'], acts: [timeout], kind: 'throw', harm: '', plan: {}, violation };
+  const said = describe(assignmentNamed('figure-2'), {
+    shortest,
+    steps: recordSteps(throws, shortest),
+  });
+  t.match(renderFullText(said).details, /The mistake shows in step 1, .*▶ 1 .*throws/s);
+  t.end();
+});
+
 test('a receiver is named once, and of a long value only the difference is told', (t) => {
   const machine = Object.fromEntries([...'abcdefghijklmnopqrst'].map((key) => [key, 1]));
   const node = patched(({ state, effects }) => ({

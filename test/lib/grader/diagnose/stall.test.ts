@@ -67,7 +67,7 @@ test('a stall shows the lost message, the exchange that repeats, and the values 
   );
   t.match(
     details,
-    /^The mistake shows in step \d+ and step \d+,.*from B to A is lost\n.*▶.*x=1.*Reply to A.*Index 0.*▶[^\n]*A +gets +AppendEntriesReply.*A's commitIndex stays at 0.*\n\nThe harm: No answer/s,
+    /^The grader has not found the faulty step.*from B to A is lost\n[^▶]*B +gets [^▶]*x=1.*Reply to A.*Index 0[^▶]*A +gets +AppendEntriesReply.*A's commitIndex stays at 0.*\n\nThe harm: No answer/s,
   );
   t.end();
 });
