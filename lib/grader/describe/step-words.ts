@@ -153,6 +153,9 @@ export function sayField(step: RecordedStep, name: string, withOld: boolean): st
     const [oldStart = 0, start = 0] = [old, value].map((log) =>
       name === 'log' ? Log.of((log ?? []) as PlainLog).lastIncludedIndex : 0,
     );
+    const [deleted, added] = changes;
+    if (withOld && name === 'log' && start === oldStart && deleted && added)
+      return [`${deleted.field} was [${deleted.before}]`, `${added.field} is now [${added.after}]`];
     return changes.map((change, at) => {
       if (at === 0 && start > oldStart && change.after === undefined)
         return `log discarded up to ${start}`;

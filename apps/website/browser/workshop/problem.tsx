@@ -32,8 +32,10 @@ function StepView({ told, withSteps }: { told: ToldStep } & Pick<Props, 'withSte
           <div key={place}>
             <dt>{label}</dt>
             <dd>
-              {withSteps(
-                punctuate(isInFull ? parts : selectParts(parts, columnsOfOutcome)).join(' '),
+              {punctuate(isInFull ? parts : selectParts(parts, columnsOfOutcome)).map(
+                (part, at) => (
+                  <span key={at}>{withSteps(`${part} `)}</span>
+                ),
               )}
             </dd>
           </div>
