@@ -201,7 +201,7 @@ const watchStalledReplication = (isOfKind: (exchange: Exchange) => boolean, outc
       if (!counts || streak.trips + 1 < maxFruitlessRoundTrips) return undefined;
       const next = state.nextIndex?.[id];
       return [
-        `${id} keeps ${isAccepted ? 'accepting' : 'rejecting'} ${request ? `a request with ${sayRequest(request)}` : 'the same request'}`,
+        `${node} hears again that ${id} has ${isAccepted ? 'accepted' : 'rejected'} ${request ? `a request with ${sayRequest(request)}` : 'the same request'}`,
         `after ${maxFruitlessRoundTrips} round trips, ${node} ${outcome}${next === undefined ? '' : `: its nextIndex for ${id} is ${next}`}`,
       ];
     };

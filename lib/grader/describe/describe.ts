@@ -222,7 +222,7 @@ const formatViolated = ({ name, paper }: ViolatedRequirement) =>
 
 /** What a test has waited for in vain. A run that is cut short says so, or its clock would contradict the deadline. */
 function describeWait(failure: Failure, inHeadline?: 'symptom' | 'stall'): Note[] {
-  const cut = `The run is shown up to step ${failure.acts.length}, because the rest only repeats.`;
+  const cut = `The saved run ends at step ${failure.acts.length}, because the rest only repeats.`;
   return [
     ...note('symptom', inHeadline === 'symptom' ? 'none' : 'required', describeSymptom(failure)),
     ...(failure.kind === 'miss' && failure.isCut ? note('remark', 'required', cut) : []),

@@ -6,6 +6,7 @@ import { submittedText } from '../../../../apps/grader/intake/imports.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
 import { commandsFrom } from '../../../../apps/grader/submission/programs.ts';
 import { isInstalled } from '../../../../apps/grader/submission/toolchains.ts';
+import { redactHiddenTests } from '../../../../lib/grader/report/report.ts';
 import { writeFailure } from '../../../../lib/grader/report/text.ts';
 import { pythonWith } from '../../../plain/python.ts';
 import { chapterNamed } from '../../../support.ts';
@@ -76,5 +77,7 @@ test(
       /^step 2, \w: \ufffd\[2JAppendEntries\nstep 2, \w: x{500}…$/,
     );
     t.match(writeFailure(main, false), /Your code printed:\n {2}│ step 2, .*AppendEntries/);
+    const { tests } = redactHiddenTests({ tests: [{ ...main, visibility: 'hidden' }] });
+    t.doesNotMatch(writeFailure(tests[0], false), /printed|AppendEntries/, 'unless it is hidden');
   },
 );

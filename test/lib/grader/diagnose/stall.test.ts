@@ -83,7 +83,7 @@ test('if the follower or the leader may be at fault, the verdict shows both step
     details,
     /▶ +(\d+) [^]*sends +AppendEntriesReply[^]*▶ +(\d+) +. +gets +AppendEntriesReply[^]*may be in step \1, .* step \2,/,
   );
-  t.match(details, /The run is shown up to step \d+/);
+  t.match(details, /The saved run ends at step \d+/);
   t.end();
 });
 
