@@ -25,19 +25,17 @@ const save = (file: string, text: string) =>
 
 function watching(t: test.Test, what: string) {
   const command = `echo "pid $$"; npm_package_name= exec "${process.execPath}" "${bin}" watch ${what}`;
-  const { terminal, sent, shows, until, forget } = inShell(
+  const { terminal, sent, shows, forget } = inShell(
     t,
     `cd "${project}"; sh -c '${command}'`,
     withMarks(withShortPlans),
   );
-  /** Each key draws one screen. If it starts a check, `isOver` tells when that has ended. */
-  const press = async (keys: string, expected: RegExp, isOver = (_sent: string) => true) => {
+  /** A key that starts no check is answered at once, but a check that is still running may draw first. */
+  const press = (keys: string, expected: RegExp, isOver?: (sent: string) => boolean) => {
+    const giveUpAtMs = Date.now() + 30_000;
     forget();
     terminal.write(keys);
-    if (expected === ended) return shows(ended);
-    const screens = () => sent().match(/\[\?2026h.*?\[\?2026l/gs) ?? [];
-    await until(() => screens().length >= keys.length, `a screen for each of "${keys}"`);
-    await shows(expected, isOver);
+    return shows(expected, isOver ?? (() => Date.now() > giveUpAtMs));
   };
   return {
     sent,
