@@ -29,10 +29,13 @@ export const startElection = rule({
   says: 'A node whose election timer runs out becomes a candidate.',
   on: 'ElectionTimeout',
   when: {
-    'is not the leader': (me) => todo('start-election'),
+    // Given: this matters from chapter 2 on, where each election starts a new term.
+    'is not the leader': (me) => me.role !== 'leader',
   },
   then(me, timeout, act) {
     todo('start-election');
+    // Given: this matters from chapter 3 on, where a candidate can lose and must try again.
+    act.restartElectionTimer();
   },
 });
 

@@ -26,9 +26,9 @@ import type { Snapshots } from './state.ts';
 const { rule } = rulesFor<Snapshots>();
 
 // Snapshots are costly, so take one only when it lets the log discard at least compactAfter
-// entries. A Snapshot is { lastIncludedIndex, lastIncludedTerm, machine, sessions }. Save it and
-// shorten the log on disk in one write: act.persist({ snapshot, log: { lastIncludedIndex,
-// lastIncludedTerm } }).
+// entries. You may wait for a few more. A Snapshot is { lastIncludedIndex, lastIncludedTerm,
+// machine, sessions }. Save it and shorten the log on disk in one write: act.persist({ snapshot,
+// log: { lastIncludedIndex, lastIncludedTerm } }).
 export const compactLog = rule({
   name: 'compact-log',
   paper: '§7, Fig. 12, thesis §5.1.2',

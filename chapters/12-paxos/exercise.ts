@@ -25,13 +25,16 @@ export const noteRequest = rule({
   says: 'A node remembers the first value that a client asks it to propose.',
   on: 'ClientRequest',
   when: {
-    'wants no value yet': (me) => todo('note-request'),
+    // Given: this matters if a second request arrives, though either value would be safe.
+    'wants no value yet': (me) => me.wanted === null,
   },
   then(me, request) {
     todo('note-request');
   },
 });
 
+// A timer that has run out stays off until it is restarted. A node needs its next timeout in either
+// case: this attempt may fail, or a client may ask later.
 export const prepare = rule({
   name: 'prepare',
   paper: 'Paxos Made Simple §2.2, phase 1a, §2.4, §2.5',
@@ -39,7 +42,8 @@ export const prepare = rule({
   on: 'ElectionTimeout',
   when: {
     'wants a value': (me) => todo('prepare'),
-    'does not know which value is chosen': (me) => todo('prepare'),
+    // Given: once a value is chosen, more terms would only choose it again.
+    'does not know which value is chosen': (me) => me.chosen === null,
   },
   then(me, timeout, act) {
     todo('prepare');
@@ -117,7 +121,8 @@ export const accept = rule({
     todo('accept');
   },
   otherwise(me, request, act) {
-    todo('accept');
+    // Given: silence would be safe, too, but this tells an outdated leader the newer term.
+    act.reply({ type: 'AcceptReply', term: me.currentTerm, success: false });
   },
 });
 
@@ -135,6 +140,7 @@ export const countAcceptance = rule({
   },
 });
 
+// This rule sees every event, including a Chosen from another node.
 export const choose = rule({
   name: 'choose',
   paper: 'Paxos Made Simple §2.2, §2.3',
@@ -146,6 +152,8 @@ export const choose = rule({
   },
   then(me, event, act) {
     todo('choose');
+    // Given: a node that stayed leader would repeat its announcement at the next event.
+    me.role = 'follower';
   },
 });
 
@@ -155,6 +163,8 @@ export const learn = rule({
   says: 'A node that hears which value is chosen stops trying to propose one.',
   on: 'Chosen',
   then(me, { value }) {
+    // Given: this saves messages if the node is in the middle of an attempt of its own.
+    me.role = 'follower';
     todo('learn');
   },
 });

@@ -15,13 +15,15 @@ export interface GapContext {
   readonly earlier: (rule: RuleInfo, action: string) => readonly ts.Statement[];
   /** Tasks by rule name. If a rule has none, the student writes all of its functions and the helpers that it uses. */
   readonly tasks: Readonly<Record<string, Task>>;
+  /** The comment above a condition or a statement that comes ready-made, by its name or its code. Undefined if it is to be written. */
+  readonly readyMade?: (rule: RuleInfo, line: string) => string | undefined;
 }
 
 /** Turns a solution into an exercise, with todos for the student. `rules` is keyed by export name. */
 export function replaceWithTodos(
   file: SourceText,
   rules: ReadonlyMap<string, RuleInfo>,
-  { comment, earlier, tasks }: GapContext,
+  { comment, earlier, tasks, readyMade }: GapContext,
 ): SourceText {
   const { statements } = parse(file);
   const ruleIn = (statement: ts.Statement) => rules.get(namesDeclared(statement)[0] ?? '');
@@ -37,7 +39,11 @@ export function replaceWithTodos(
     const rule = ruleIn(statement);
     const gap = rule?.name ?? gaps.get(namesDeclared(statement)[0] ?? '');
     if (gap === undefined) return statement.getFullText();
-    const blank = blankFor(gap, (action) => (rule ? earlier(rule, action) : []));
+    const blank = blankFor(
+      gap,
+      (action) => (rule ? earlier(rule, action) : []),
+      (line) => rule && readyMade?.(rule, line),
+    );
     if (!rule) return statement.getFullText().replace(statement.getText(), blank(statement));
     const task = tasks[gap];
     const text = task ? asTask(statement, gap, task, blank) : blank(statement);
@@ -63,11 +69,17 @@ function rewrite(node: ts.Node, change: (node: ts.Node) => string | undefined): 
   return written + text.slice(end, node.end);
 }
 
-/** Makes the body of each function a todo. */
+/** Makes the body of each function a todo, except for the lines that have a comment in `readyMade`. */
 const blankFor =
-  (gap: string, earlier: (action: string) => readonly ts.Statement[]): Blank =>
+  (
+    gap: string,
+    earlier: (action: string) => readonly ts.Statement[],
+    readyMade: (line: string) => string | undefined,
+  ): Blank =>
   (node) =>
     rewrite(node, (each) => {
+      const why = ts.isPropertyAssignment(each) && readyMade(keyOf(each) ?? '');
+      if (why) return `${why}\n${each.getText()}`;
       const { parent } = each;
       if (!ts.isFunctionLike(parent) || !('body' in parent) || parent.body !== each)
         return undefined;
@@ -75,7 +87,14 @@ const blankFor =
       const start = ts.isMethodDeclaration(parent)
         ? copyEarlierStatements(parent, earlier(parent.name.getText()))
         : [];
-      return `${['{', ...start, `todo('${gap}');`].join('\n    ')}\n  }`;
+      const todo = `todo('${gap}');`;
+      const lines = (ts.isBlock(each) ? [...each.statements] : []).map((statement) => {
+        const comment = readyMade(statement.getText());
+        return comment ? `${comment}\n${statement.getText()}` : todo;
+      });
+      // One todo stands for all the statements that are left to write.
+      const body = lines.length === 0 ? [todo] : new Set(lines);
+      return `${['{', ...start, ...body].join('\n    ')}\n  }`;
     });
 
 const keyOf = ({ name }: ts.ObjectLiteralElementLike) =>

@@ -87,11 +87,14 @@ test('whatever is left to write says so when it is reached', async (t) => {
         const added = conditions.filter((each) =>
           task ? each.name in (task.when ?? {}) : !refines?.conditions.includes(each),
         );
-        const reached = added.map(({ holds }) => gapReached(() => holds(me, message)));
+        const readyMade = exercisePlans[chapter.name]?.readyMade?.[value.name] ?? {};
+        const reached = added
+          .filter((each) => !(each.name in readyMade))
+          .map(({ holds }) => gapReached(() => holds(me, message)));
         if (!task && (!refines || added.length === 0)) {
           reached.push(gapReached(() => value.then({ ...me }, message, act)));
         }
-        if (!task && !refines && otherwise) {
+        if (!task && !refines && String(otherwise).includes('todo')) {
           reached.push(gapReached(() => otherwise({ ...me }, message, act)));
         }
         t.ok(
@@ -205,6 +208,18 @@ test('an untouched exercise may be replaced, but not one of an earlier release, 
     if (chapter.tasks)
       t.ok(isBegun(chapter, String(gunzipSync(readFileSync(earlier)))), chapter.name);
   }
+  t.end();
+});
+
+test('an earlier exercise is kept if its student has written just the lines that are now given', (t) => {
+  const chapter = chapterNamed('01-roles');
+  const file = join(root, 'test/released/5a701095/blank', `${exerciseFile(chapter)}.gz`);
+  const text = String(gunzipSync(readFileSync(file))).replace(
+    "todo('start-election')",
+    "me.role !== 'leader'",
+  );
+  t.equal(todoCount(text), todoCount(textOf(chapter)));
+  t.ok(isBegun(chapter, text));
   t.end();
 });
 

@@ -58,6 +58,16 @@ export function aboutRule(
   ].join('\n');
 }
 
+/** What stands above a line that comes ready-made. Undefined for any other line. */
+export function aboutReadyMade(
+  { name }: Chapter,
+  rule: RuleInfo,
+  line: string,
+): string | undefined {
+  const why = exercisePlans[name]?.readyMade?.[rule.name]?.[line];
+  return why && `// Given: ${why}`;
+}
+
 /** The lesson's note about a rule may explain a decision, so a task has its own. */
 export function noteOf({ name, tasks }: Chapter, rule: string): string | undefined {
   const task = tasks?.[rule];

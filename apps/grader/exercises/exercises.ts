@@ -3,6 +3,7 @@
 import { posix } from 'node:path';
 import ts from 'typescript';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
+import { exercisePlans } from '../../../chapters/teaching/exercises/exercise-plans.ts';
 import { solutions } from '../../../chapters/teaching/exercises/solutions.ts';
 import { replaceWithTodos } from '../../../lib/exercise/blanks.ts';
 import { findActionBody } from '../../../lib/exercise/earlier-action.ts';
@@ -28,7 +29,7 @@ import { textOf } from '../../../lib/root.ts';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import { exerciseFile, topicFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { aboutExercise, aboutRule, formatReference } from './exercise-comments.ts';
+import { aboutExercise, aboutReadyMade, aboutRule, formatReference } from './exercise-comments.ts';
 import { inheritedIn } from './inherited.ts';
 
 /** The text of a chapter's exercise, before it is formatted. Without `needs`, it has the same code, but only short comments. */
@@ -52,6 +53,7 @@ export function unformattedExercise(chapter: Chapter, needs?: readonly ApiEntry[
       comment: (rule, code) => aboutRule(chapter, rule, code, inherited?.[rule.name]),
       earlier: ({ refines }, action) => (action === 'also' ? [] : statementsOf(refines, action)),
       tasks: chapter.tasks ?? {},
+      readyMade: (rule, line) => aboutReadyMade(chapter, rule, line),
     },
   );
   const shown = parts.flatMap(({ helpers, hidden }) =>
@@ -154,9 +156,18 @@ export function isBegun(chapter: Chapter, text: string): boolean {
   const strings = flattenTree(parseTree(text)).map(stringValueOf);
   return (
     todoCount(text) < todoCount(unformattedExercise(chapter)) ||
+    lacksReadyMadeLine(chapter, text) ||
     gapsOf(chapter, text).length > gapsOf(chapter).length ||
     Object.values(chapter.tasks ?? {}).some(({ purpose }) => !strings.includes(purpose))
   );
+}
+
+/** An earlier exercise had more todos, so a begun one may have as many left as today's has. The comments tell them apart. */
+function lacksReadyMadeLine({ name }: Chapter, text: string): boolean {
+  const comments = Object.values(exercisePlans[name]?.readyMade ?? {}).flatMap((lines) =>
+    Object.values(lines),
+  );
+  return comments.some((comment) => !text.includes(comment));
 }
 
 /** The rules that a chapter writes, and what its exercise does without: variants and their rules. */

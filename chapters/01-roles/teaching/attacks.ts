@@ -1,5 +1,5 @@
 // The attacks on the exercise of chapter 1, in the order in which a student meets them. This chapter guarantees nothing, so they ask
-// only for what its rubric asks for. A candidate need not restart its election timer, for example, because it can't lose yet.
+// only for what its rubric asks for. A candidate can't lose yet, for example, so the line that restarts its timer comes ready-made.
 
 import { leads, three } from '../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../lib/chapter/attack.ts';
@@ -41,12 +41,12 @@ const noLeader: Attack = {
   hints: [
     'Taking over needs two rules. Which role does the second one, become-leader, wait for?',
     'A node whose election timer runs out first becomes a candidate (§5.2). Then become-leader fires, makes it the leader, and tells the others.',
-    "In `then`, set `me.role = 'candidate'`, and call `act.restartElectionTimer()`.",
+    "In `then`, set `me.role = 'candidate'`.",
   ],
   jobHints: [
-    'A is a follower. Does your condition hold for it, and which role does `then` give it?',
+    'A is a follower. Which role does `then` give it, if the condition holds?',
     'A node that hears from no leader becomes a candidate (§5.2). Only a leader ignores its election timer.',
-    "The condition is `me.role !== 'leader'`. In `then`, set `me.role = 'candidate'`, and call `act.restartElectionTimer()`.",
+    "The condition is `me.role !== 'leader'`. In `then`, set `me.role = 'candidate'`.",
   ],
 };
 

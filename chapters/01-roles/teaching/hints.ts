@@ -4,9 +4,9 @@ import type { Hints } from '../../../lib/chapter/scenario.ts';
 
 export const hints: Hints = {
   'start-election': [
-    'Which role never waits for a leader? And if this attempt fails, what makes the node try again? See §5.2 and Fig. 4.',
-    'The condition looks at me.role. The action changes me.role, and uses act to restart the timer that just ran out.',
-    "The condition holds for every role but 'leader'. The role becomes 'candidate', and the election timer restarts.",
+    'A node has waited for a leader in vain. Which role does it take next? See §5.2 and Fig. 4.',
+    'A condition only reads me.role. The action assigns it a new value, the one that become-leader waits for.',
+    "Write `me.role = 'candidate';`. The rest of the rule leaves out a 'leader', and restarts the election timer.",
   ],
   'become-leader': [
     'In this chapter, a candidate needs no permission. How do the others find out that it leads? See §5.2.',

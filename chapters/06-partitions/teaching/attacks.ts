@@ -3,7 +3,10 @@
 import {
   campaign,
   commitIndexOf,
+  countInFlight,
+  deliverNewest,
   electA,
+  exchange,
   five,
   lastIndexOf,
   leads,
@@ -12,6 +15,7 @@ import {
 } from '../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../lib/chapter/attack.ts';
+import { resetsElectionTimer } from '../../../lib/checks/effects.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import { logOf } from '../../../lib/node/log.ts';
@@ -107,6 +111,39 @@ const figure8: Attack = {
   ],
 };
 
+/** The rubric allows a leader this many election timeouts to notice that it is cut off. */
+const patienceInTimeouts = 4;
+
+/** B loses its quorum, and runs again. This time, C's vote arrives just before B's election timer runs out. */
+function winAtLastMoment(run: Run): void {
+  for (let checks = 0; checks < patienceInTimeouts && leads(run, 'B'); checks++) run.timeout('B');
+  run.dropAll();
+  run.attempt({ type: 'timeout', node: 'C', timer: 'contact' });
+  run.timeout('B');
+  if (countInFlight(run, 'PreVote', 'B', 'C') > 0) exchange(run, 'PreVote', 'B', 'C');
+  const dueMs = run.cluster.timerDue('B', 'election');
+  if (dueMs === undefined || countInFlight(run, 'RequestVote', 'B', 'C') === 0) return;
+  deliverNewest(run, 'RequestVote', 'B', 'C');
+  run.cluster.advanceTo(dueMs - 1);
+  const { effects } = deliverNewest(run, 'RequestVoteReply', 'C', 'B');
+  if (!leads(run, 'B') || resetsElectionTimer(effects)) return;
+  const step = run.steps;
+  run.timeout('B');
+  if (!leads(run, 'B'))
+    beaten({
+      network: "In a later election, C's vote reaches B just before B's election timer runs out.",
+      node: 'Your B takes the lead, and steps down before any follower has had time to reply.',
+      risk: 'So the cluster needs yet another election.',
+      isOnlySlower: true,
+      step,
+      hints: [
+        'When did the timer start that made B check for a quorum?',
+        'A leader steps down after a whole election timeout without replies from a majority (thesis §6.2). Its time as a candidate should not count.',
+        'Add `act.restartElectionTimer();`.',
+      ],
+    });
+}
+
 const silentClients: Attack = {
   name: 'a change of leader while the clients are silent',
   rule: 'become-leader',
@@ -130,7 +167,7 @@ const silentClients: Attack = {
           : 'Your B does not take the lead.',
         risk: 'So the cluster will need yet another election.',
       });
-    if (commitsUpTo(run, 'B', inherited)) return;
+    if (commitsUpTo(run, 'B', inherited)) return winAtLastMoment(run);
     const network =
       'A copies x=1 to everyone, and crashes before it can commit. B is elected, and no client sends anything new.';
     const { lastIndex, lastTerm } = logOf(run.stateOf('B'));
@@ -164,9 +201,6 @@ const silentClients: Attack = {
     'Begin with `startLeading(me)`, and end with `act.restartHeartbeatTimer(); act.restartElectionTimer();`.',
   ],
 };
-
-/** The rubric allows a leader this many election timeouts to notice that it is cut off. */
-const patienceInTimeouts = 4;
 
 /** Whether A still takes commands after several checks for a quorum. A correct leader may reject them instead of stepping down. */
 function keepsLeading(run: Run): boolean {

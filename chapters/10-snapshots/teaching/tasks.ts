@@ -7,7 +7,7 @@ export const tasks: Readonly<Record<string, Task>> = {
     purpose: 'A node keeps its log short: it replaces entries with a snapshot.',
     when: { 'it is time to compact': ['the log has enough applied entries'] },
     writes: ['then'],
-    note: 'Snapshots are costly, so take one only when it lets the log discard at least compactAfter entries. A Snapshot is { lastIncludedIndex, lastIncludedTerm, machine, sessions }. Save it and shorten the log on disk in one write: act.persist({ snapshot, log: { lastIncludedIndex, lastIncludedTerm } }).',
+    note: 'Snapshots are costly, so take one only when it lets the log discard at least compactAfter entries. You may wait for a few more. A Snapshot is { lastIncludedIndex, lastIncludedTerm, machine, sessions }. Save it and shorten the log on disk in one write: act.persist({ snapshot, log: { lastIncludedIndex, lastIncludedTerm } }).',
   },
   'store-chunk': {
     purpose: 'A follower puts a snapshot together from its chunks.',

@@ -4,7 +4,7 @@ import type { Hints } from '../../../lib/chapter/scenario.ts';
 
 export const hints: Hints = {
   'note-request': [
-    'The nodes choose one value. What should a node do if its client asks for a second one?',
+    'A node proposes nothing until its timer runs out. Where does it keep the value until then?',
     'me.wanted is null until a client asks.',
     'If me.wanted is null, set it to request.command.',
   ],
@@ -16,7 +16,7 @@ export const hints: Hints = {
   'adopt-newer-term': [
     'In Raft, a node that sees a newer term adopts it. Which promise does it make by that here, and what if it crashes?',
     'Two fields change, currentTerm and role. One of them must be on disk before any reply leaves.',
-    'Set me.currentTerm to message.term and the role to follower. Persist currentTerm, and restart the election timer, which gives the candidate time to get its value chosen.',
+    'Set me.currentTerm to message.term and the role to follower. Persist currentTerm. You may also restart the election timer, which gives the candidate more time to get its value chosen.',
   ],
   promise: [
     'When this rule sees the request, adopt-newer-term has already made the promise. What does the candidate need to know?',
@@ -36,7 +36,7 @@ export const hints: Hints = {
   accept: [
     'A node may accept a value in a term that it never promised. When must it refuse?',
     'Compare request.term with me.currentTerm. The accepted value must be on disk before the reply leaves.',
-    'If the term is at least me.currentTerm, set me.accepted to that term and value, persist it, restart the election timer, and reply with success true. Otherwise reply with me.currentTerm and success false.',
+    'If the term is at least me.currentTerm, set me.accepted to that term and value, persist it, and reply with success true. Otherwise reply with me.currentTerm and success false. A node that accepts may also restart its election timer, which gives the leader more time.',
   ],
   'count-acceptance': [
     'A value is chosen by a majority in one term. Which replies say nothing about your current term?',
@@ -49,8 +49,8 @@ export const hints: Hints = {
     'If you are the leader and acceptedBy has majority(me) members, become a follower, set me.chosen to the command in me.accepted, and broadcast a Chosen.',
   ],
   learn: [
-    'What is left to do for a candidate or a leader that hears which value is chosen?',
-    'Two fields change: chosen and role.',
+    'This node may have missed both phases. Where does it find the chosen value?',
+    'The message has the value. Besides the role, only me.chosen changes.',
     'Set me.chosen to the value in the message, and become a follower.',
   ],
 };

@@ -9,9 +9,24 @@ export interface ExercisePlan {
   readonly notes?: Readonly<Record<string, string>>;
   /** By rule, what its `also` has to do. Its sentence also tells what the inherited action does. */
   readonly adds?: Readonly<Record<string, string>>;
+  /**
+   * By rule, the lines that the exercise gives, because leaving them out does no harm that an attack could show. Each is a condition's
+   * name or a statement's code, with a one-line comment on when it matters.
+   */
+  readonly readyMade?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
 export const exercisePlans: Readonly<Record<string, ExercisePlan>> = {
+  '01-roles': {
+    readyMade: {
+      'start-election': {
+        'is not the leader':
+          'this matters from chapter 2 on, where each election starts a new term.',
+        'act.restartElectionTimer();':
+          'this matters from chapter 3 on, where a candidate can lose and must try again.',
+      },
+    },
+  },
   '02-terms': {
     adds: { 'start-election': 'the node starts a new term' },
     notes: {
@@ -97,6 +112,35 @@ export const exercisePlans: Readonly<Record<string, ExercisePlan>> = {
         'The rule does nothing itself. It only keeps the later rules from seeing the request, and so from adopting its term.',
       'transfer-leadership':
         'The election timer is the deadline of the transfer. A second request must not extend it, or an impatient administrator could keep the leader from ever giving up. Until the transfer ends, the leader appends nothing, not even a configuration.',
+    },
+  },
+  '12-paxos': {
+    notes: {
+      prepare:
+        'A timer that has run out stays off until it is restarted. A node needs its next timeout in either case: this attempt may fail, or a client may ask later.',
+      choose: 'This rule sees every event, including a Chosen from another node.',
+    },
+    readyMade: {
+      'note-request': {
+        'wants no value yet':
+          'this matters if a second request arrives, though either value would be safe.',
+      },
+      prepare: {
+        'does not know which value is chosen':
+          'once a value is chosen, more terms would only choose it again.',
+      },
+      accept: {
+        "act.reply({ type: 'AcceptReply', term: me.currentTerm, success: false });":
+          'silence would be safe, too, but this tells an outdated leader the newer term.',
+      },
+      choose: {
+        "me.role = 'follower';":
+          'a node that stayed leader would repeat its announcement at the next event.',
+      },
+      learn: {
+        "me.role = 'follower';":
+          'this saves messages if the node is in the middle of an attempt of its own.',
+      },
     },
   },
 };

@@ -9,7 +9,11 @@ import { student } from './students/01-roles.ts';
 const slip = slipsOf(student);
 
 checkAttacks(chapter, student, [
-  [slip('start-election', '!==', '==='), 'a cluster without a leader', /ends up as a follower/],
+  [
+    slip('start-election', 'candidate', 'follower'),
+    'a cluster without a leader',
+    /ends up as a follower/,
+  ],
   [slip('become-leader', "me.role = 'leader'", ''), 'a leader that nobody knows of', /a candidate/],
   [
     slip('send-heartbeats', 'HeartbeatTimer', 'ElectionTimer'),

@@ -19,7 +19,7 @@ checkAttacks(chapter, student, [
   [slip('apply-committed', '...me.sessions,', ''), twice, /returns abcb/],
   [slip('apply-committed', ' && session.sequence > sequence', ''), twice, /should have made it ab/],
   [
-    slip('apply-committed', />=? sequence/g, '=== sequence'),
+    slip('apply-committed', /> sequence[^]*>= sequence/, '=== sequence'),
     'a late copy of an earlier command',
     /from ab to aba/,
   ],

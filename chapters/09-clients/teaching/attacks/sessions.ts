@@ -1,12 +1,12 @@
 // The attacks on sessions: copies of a command must not change the data or its answer.
 
-import { electA, three } from '../../../../lib/chapter/attack-moves.ts';
+import { electA, lastIndexOf, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Hint } from '../../../../lib/chapter/task.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { ClientCommand } from '../../../../lib/node/contract.ts';
-import { ask, valueAt } from './moves.ts';
+import { ask, takeOver, valueAt } from './moves.ts';
 
 const lookUp =
   "`const { client, sequence = 0 } = command;` `const session = me.sessions[client ?? ''];`";
@@ -80,6 +80,30 @@ function retrySecondAfter(run: Run, meanwhile: string, applyOther: () => void): 
     });
 }
 
+/** A leader answers only for entries of its own term, so here only the second copy can get an answer. */
+function retryInNextTerm(run: Run): void {
+  const third = { command: 'x+=e', client: 'Ann', sequence: 3 };
+  run.request('A', third);
+  reboot(run, 'A');
+  run.dropAll();
+  takeOver(run, 'A', 'B');
+  const before = lastIndexOf(run, 'A');
+  const results = ask(run, 'A', third);
+  if (results.length === 0 && lastIndexOf(run, 'A') > before)
+    beaten({
+      network:
+        "A stores Ann's x+=e, restarts, and is elected again. She retries, and both copies are committed.",
+      node: 'Your A answers neither.',
+      risk: 'Ann has to time out and ask a third time.',
+      isOnlySlower: true,
+      hints: [
+        'A leader answers only for entries of its own term. What does executeOnce return for the second copy?',
+        'A command with the number of its session is not executed again, but its client may still be waiting. It gets the saved result (§8, thesis §6.3).',
+        'Return undefined only for a lower number. For the same number, return `{ ...whose(command), result: session.result }`.',
+      ],
+    });
+}
+
 export const duplicateEntry: Attack = {
   name: 'a command that is in the log twice',
   rule: 'apply-committed',
@@ -113,6 +137,7 @@ export const duplicateEntry: Attack = {
       executeNew(run, { command: 'x+=c', client: 'Ben', sequence: 1 }, 'abc'),
     );
     for (const x of ['abcd', 'abcdd']) executeNew(run, { command: 'x+=d' }, x);
+    retryInNextTerm(run);
   },
   hints: [
     'Look at the client and the number of each entry. Which command should have changed nothing, and how could the node tell?',

@@ -1,8 +1,11 @@
 // The attacks in which a snapshot meets a follower that already has a long log.
 
 import {
+  campaign,
+  countInFlight,
   deliverNewest,
   exchange,
+  five,
   leads,
   logText,
   three,
@@ -12,6 +15,7 @@ import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten } from '../../../../lib/chapter/attack.ts';
 import type { Hint } from '../../../../lib/chapter/task.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
+import type { NodeId } from '../../../../lib/node/contract.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { takeOver, valueAt } from '../../../09-clients/teaching/attacks/moves.ts';
 
@@ -19,13 +23,26 @@ function writeX(run: Run, ...values: number[]): void {
   for (const value of values) run.request('A', `x=${value}`);
 }
 
+/** B elects a candidate, along with D if the cluster has five nodes. */
+function elect(run: Run, candidate: NodeId): void {
+  const voters = run.cluster.nodes.filter((id) => id === 'B' || id === 'D');
+  for (const voter of voters) if (run.stateOf(voter).hearsLeader) run.timeout(voter, 'contact');
+  campaign(run, candidate, ...voters);
+}
+
+const cutOff = (run: Run, id: NodeId) =>
+  run.partition(
+    run.cluster.nodes.filter((each) => each !== id),
+    [id],
+  );
+
 /** C's log goes up to index 5, with writes that nobody else has. A has replaced it, and sends it a snapshot up to index 4. */
 function strandC(run: Run): void {
   run.prologue(() => {
     timeOut(run, 'C');
-    run.partition(['A', 'B'], ['C']);
+    cutOff(run, 'C');
     for (const value of [1, 2, 3, 4]) run.request('C', `y=${value}`);
-    takeOver(run, 'A', 'B');
+    elect(run, 'A');
     writeX(run, 3, 4);
     run.settle();
     run.heal();
@@ -54,12 +71,54 @@ function replaceConflictingLog(run: Run): void {
   run.settle();
 }
 
+/**
+ * As in Figure 8, A's entries of term 2 win over C's of term 3. A's own snapshot would end in the term that commits them. But E
+ * catches up in batches, so it compacts at index 10, before that term begins. Then E leads.
+ */
+function strandCInLaterTerm(run: Run): void {
+  cutOff(run, 'A');
+  writeX(run, 5, 6, 7, 8, 9, 10);
+  elect(run, 'C');
+  run.dropAll();
+  cutOff(run, 'C');
+  for (const value of [6, 7, 8, 9, 10, 11]) run.request('C', `y=${value}`);
+  timeOut(run, 'A', 'heartbeat');
+  run.restart('E');
+  elect(run, 'A');
+  // A postpones its next snapshot while E is catching up.
+  exchange(run, 'AppendEntries', 'A', 'E');
+  exchange(run, 'InstallSnapshot', 'A', 'E');
+  run.settle('A', 'B', 'D');
+  run.settle();
+  elect(run, 'E');
+  run.settle();
+  run.heal();
+}
+
+function replaceLogOfLaterTerm(run: Run): void {
+  run.prologue(() => strandCInLaterTerm(run));
+  run.timeout('E', 'heartbeat');
+  if (countInFlight(run, 'AppendEntries', 'E', 'C') > 0) exchange(run, 'AppendEntries', 'E', 'C');
+  run.deliver('InstallSnapshot', 'E', 'C');
+  const { lastIncludedIndex, lastIncludedTerm, lastIndex } = logOf(run.stateOf('C'));
+  if (lastIncludedIndex > 4 && lastIndex > lastIncludedIndex)
+    beaten({
+      network: `C is cut off as leader of term 3, and takes writes that are never committed. Then it gets E's snapshot, which ends in term ${lastIncludedTerm}.`,
+      node: `Your C keeps ${logText(run, 'C')} from term 3 after it.`,
+      risk: 'Its log now joins two histories, in a way that no leader ever had them.',
+    });
+}
+
 export const conflictingLog: Attack = {
   name: 'a log that conflicts with the snapshot',
   rule: 'discard-log',
-  nodes: three,
+  nodes: five,
   targets: ['C'],
-  play: replaceConflictingLog,
+  play(run) {
+    run.prologue(() => run.crash('E'));
+    replaceConflictingLog(run);
+    replaceLogOfLaterTerm(run);
+  },
   hints: conflictHints,
 };
 

@@ -1,6 +1,12 @@
 // The attacks on phase 2 of Paxos, in which a value is accepted, chosen, and learned.
 
-import { five, reboot, saysYes, three } from '../../../../lib/chapter/attack-moves.ts';
+import {
+  countInFlight,
+  five,
+  reboot,
+  saysYes,
+  three,
+} from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
@@ -108,11 +114,34 @@ export const duplicateAcceptance: Attack = {
   ],
 };
 
+/** E has missed A's announcement, so it has the value chosen again, and announces it, too. */
+function announceTwice(run: Run): void {
+  run.dropAll();
+  choose(run, 'E', 'x=2', 'B', 'C');
+  for (let rounds = 0; rounds < 2; rounds++) {
+    if (countInFlight(run, 'Chosen', 'E', 'A') === 0) return;
+    run.deliver('Chosen', 'E', 'A');
+    if (countInFlight(run, 'Chosen', 'A', 'E') === 0) return;
+    run.deliver('Chosen', 'A', 'E');
+  }
+  beaten({
+    network: "E misses A's announcement, has x=1 chosen again, and announces that, too.",
+    node: "Your A and E keep answering each other's Chosen with another one.",
+    risk: 'The value is safe, but the network fills with needless messages.',
+    isOnlySlower: true,
+    hints: [
+      'This rule sees every event. What keeps it from firing again after the announcement?',
+      'me.acceptedBy still holds a majority afterward. But only a leader announces, and then it becomes a follower.',
+      "The first condition is `me.role === 'leader'`.",
+    ],
+  });
+}
+
 export const minority: Attack = {
   name: 'a proposal that reaches only a minority',
   rule: 'choose',
   nodes: five,
-  targets: ['A'],
+  targets: ['A', 'E'],
   play(run) {
     prepare(run, 'A', 'x=1', 'B', 'C');
     if (chosenAt(run, 'A') === null) ask(run, 'Accept', 'A', 'B');
@@ -133,6 +162,7 @@ export const minority: Attack = {
         risk: "D's clients do not find out.",
         step,
       });
+    announceTwice(run);
   },
 };
 

@@ -1,6 +1,6 @@
 // The attacks on phase 1 of Paxos, in which a proposer finds out which value it may propose.
 
-import { five, leads, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
+import { countInFlight, five, leads, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Hint } from '../../../../lib/chapter/task.ts';
@@ -21,13 +21,75 @@ export const firstRequest: Attack = {
   },
 };
 
+const timerHints: Hint = [
+  'What makes A start a term later on? Does that happen whether or not this rule fires?',
+  'A timer runs out only once. A node needs another timeout if its attempt fails, and also if it has nothing to propose yet.',
+  'Call `act.restartElectionTimer()` in both `then` and `otherwise`. The conditions ask only about `me.wanted` and `me.chosen`.',
+];
+
+const hasTimer = (run: Run) => run.cluster.timerDue('A', 'election') !== undefined;
+
+/** A's first timeout comes before its client asks for x=1. */
+function requestLate(run: Run): void {
+  run.timeout('A');
+  ask(run, 'Prepare', 'A', 'B');
+  if (proposalOf(run, 'A') !== undefined)
+    beaten({
+      network: 'A times out before any client has asked for a value.',
+      node: 'Your A starts a term anyway, and sends a proposal.',
+      risk: 'So a value that nobody asked for can be chosen.',
+      harm() {
+        ask(run, 'Accept', 'A', 'B');
+        const value = chosenAt(run, 'A');
+        return value !== null && `Now "${value}" is chosen for good, and nobody asked for it.`;
+      },
+      hints: [
+        'Which value does A have to propose?',
+        'Only one value is ever chosen, and it should come from a client. So a node waits until it wants one.',
+        'The condition is `me.wanted !== null`.',
+      ],
+    });
+  run.request('A', 'x=1');
+  if (!hasTimer(run))
+    beaten({
+      network: 'A times out with nothing to propose. Then a client asks it for x=1.',
+      node: 'Your A has no election timer running.',
+      risk: 'Left alone, it never proposes x=1, even on a healthy network.',
+      hints: timerHints,
+    });
+}
+
+/** A node may back off, and let a few timeouts pass before it tries again. */
+const patienceInTimeouts = 8;
+
+/** `step` is that of A's latest attempt. */
+function expectRetry(run: Run, step: number): void {
+  run.dropAll();
+  for (let waited = 0; waited < patienceInTimeouts && hasTimer(run); waited++) {
+    run.timeout('A');
+    if (countInFlight(run, 'Prepare', 'A', 'B') > 0) return;
+  }
+  beaten({
+    network: 'A and C each start a term, but the network loses their latest messages.',
+    node: hasTimer(run)
+      ? `Your A times out ${patienceInTimeouts} times, and does not try again.`
+      : 'Your A has no election timer running, so it does not try again.',
+    risk: 'If no node does, nothing is ever chosen.',
+    ...(!hasTimer(run) && { step }),
+    hints: timerHints,
+  });
+}
+
 export const twoProposers: Attack = {
   name: 'two proposers at the same moment',
   rule: 'prepare',
   nodes: three,
   targets: ['A', 'C'],
   play(run) {
-    prepare(run, 'A', 'x=1', 'B');
+    requestLate(run);
+    run.timeout('A');
+    const firstAttempt = run.steps;
+    ask(run, 'Prepare', 'A', 'B');
     expectProposal(run, 'A', 'x=1');
     prepare(run, 'C', 'x=2', 'B');
     const { currentTerm } = run.stateOf('C');
@@ -41,6 +103,9 @@ export const twoProposers: Attack = {
           return disagree(run, 'C', 'B');
         },
       });
+    // First A's proposal is lost, and then its next Prepare.
+    expectRetry(run, firstAttempt);
+    expectRetry(run, run.steps);
   },
   hints: [
     'Paxos has no votedFor. What else keeps two nodes from leading the same term?',

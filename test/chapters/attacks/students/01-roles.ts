@@ -7,13 +7,7 @@ const broadcast = "act.broadcast({ type: 'AppendEntries' })";
 const lines = (...statements: (string | false)[]) => statements.filter(Boolean).join(';\n    ');
 
 export const student: Student = (knows) => ({
-  'start-election': [
-    "me.role !== 'leader'",
-    lines(
-      `me.role = '${knows('a cluster without a leader') ? 'candidate' : 'leader'}'`,
-      'act.restartElectionTimer()',
-    ),
-  ],
+  'start-election': [`me.role = '${knows('a cluster without a leader') ? 'candidate' : 'leader'}'`],
   'become-leader': [
     knows('an event at a follower') ? "me.role === 'candidate'" : "me.role !== 'leader'",
     lines(

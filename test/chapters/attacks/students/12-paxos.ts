@@ -4,13 +4,9 @@ import type { Student } from '../student.ts';
 import { all } from '../student.ts';
 
 export const student: Student = (knows) => ({
-  'note-request': [
-    'me.wanted === null',
-    knows('a request before anybody leads') ? 'me.wanted = request.command' : '',
-  ],
+  'note-request': [knows('a request before anybody leads') ? 'me.wanted = request.command' : ''],
   prepare: [
     'me.wanted !== null',
-    'me.chosen === null',
     `me.role = 'candidate';
     me.currentTerm = ${knows('two proposers at the same moment') ? 'nextTerm(me)' : 'me.currentTerm + 1'};
     me.promises = { [me.id]: ${knows('a proposer that has already accepted a value') ? 'me.accepted' : 'null'} };
@@ -36,7 +32,7 @@ export const student: Student = (knows) => ({
     'Object.keys(me.promises).length >= majority(me)',
     `const reported = Object.values(me.promises).filter((entry) => entry !== null);
     ${knows('promises that report different values') ? 'reported.sort((a, b) => b.term - a.term);' : ''}
-    const value = reported[0]?.command ?? me.wanted;
+    const value = reported[0]?.command ?? me.wanted ?? '';
     me.role = 'leader';
     me.accepted = { term: me.currentTerm, command: value };
     me.acceptedBy = [me.id];
@@ -49,7 +45,6 @@ export const student: Student = (knows) => ({
     ${knows('a crash after a value is accepted') ? 'act.persist({ accepted: me.accepted });' : ''}
     act.restartElectionTimer();
     act.reply({ type: 'AcceptReply', term, success: true })`,
-    "act.reply({ type: 'AcceptReply', term: me.currentTerm, success: false })",
   ],
   'count-acceptance': [
     'reply.term === me.currentTerm',
@@ -64,11 +59,10 @@ export const student: Student = (knows) => ({
     knows('a proposal that reaches only a minority')
       ? 'me.acceptedBy.length >= majority(me)'
       : 'me.acceptedBy.length >= me.peers.length / 2',
-    `me.role = 'follower';
-    me.chosen = me.accepted!.command;
+    `me.chosen = me.accepted!.command;
     act.broadcast({ type: 'Chosen', term: me.currentTerm, value: me.chosen })`,
   ],
   learn: [
-    `me.role = 'follower'; me.chosen = ${knows('a node that has missed both phases') ? 'value' : 'me.accepted?.command ?? null'}`,
+    `me.chosen = ${knows('a node that has missed both phases') ? 'value' : 'me.accepted?.command ?? null'}`,
   ],
 });
