@@ -1,6 +1,6 @@
 // The attacks on phase 1 of Paxos, in which a proposer finds out which value it may propose.
 
-import { countInFlight, five, leads, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
+import { five, leads, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Hint } from '../../../../lib/chapter/task.ts';
@@ -67,7 +67,7 @@ function expectRetry(run: Run, step: number): void {
   run.dropAll();
   for (let waited = 0; waited < patienceInTimeouts && hasTimer(run); waited++) {
     run.timeout('A');
-    if (countInFlight(run, 'Prepare', 'A', 'B') > 0) return;
+    if (run.cluster.inFlight.length > 0) return;
   }
   beaten({
     network: 'A and C each start a term, but the network loses their latest messages.',
