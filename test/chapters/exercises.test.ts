@@ -213,7 +213,7 @@ test('an untouched exercise may be replaced, but not one of an earlier release, 
 
 test('an earlier exercise is kept if its student has written just the lines that are now given', (t) => {
   const chapter = chapterNamed('01-roles');
-  const file = join(root, 'test/released/5a701095/blank', `${exerciseFile(chapter)}.gz`);
+  const file = join(root, 'test/released/f3cd4f9e/blank', `${exerciseFile(chapter)}.gz`);
   const text = String(gunzipSync(readFileSync(file))).replace(
     "todo('start-election')",
     "me.role !== 'leader'",
