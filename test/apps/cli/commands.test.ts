@@ -57,7 +57,7 @@ const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
   [
     generate,
     'page',
-    'Allowed choices are types, exercises, myths, harm, points, zoo, suites, what-breaks, programs, pages.',
+    'Allowed choices are types, exercises, myths, harm, points, zoo, suites, what-breaks, programs, pages, samples.',
   ],
   [
     grade,
