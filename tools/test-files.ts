@@ -28,7 +28,7 @@ export const nightlyParts: Readonly<Record<string, number>> = {
   'test/lib/grader/judge/stopping.long.ts': 4,
   'test/plain/family/mistakes.long.ts': 3,
   'test/lib/trials/nemesis/storm.long.ts': 3,
-  'test/chapters/teaching/exercises/unchecked.nightly.ts': 2,
+  'test/chapters/mutants/survivors.nightly.ts': 5,
 };
 
 /** These take minutes in every tier. If one of them started last, the other cores would idle meanwhile. */

@@ -7,7 +7,6 @@ import { brokenRun, resolveLink, runNameOf } from '../../apps/website/browser/ru
 import { open } from '../../apps/website/browser/playground/address.ts';
 import { knownFindings } from '../../apps/website/markdown/known-findings.ts';
 import { chapters } from '../../chapters/chapters.ts';
-import { unchecked } from '../../chapters/teaching/exercises/unchecked.ts';
 import { additions, latestRevision, partsAddedTo } from '../../compat/revisions.ts';
 import { conditionAliases, resolveCondition } from '../../compat/reworded-conditions.ts';
 import { findDeclarationLine } from '../../lib/exercise/gaps.ts';
@@ -48,14 +47,13 @@ test('the tables name only rules and conditions that exist', (t) => {
       ...Object.entries(tasks).flatMap(([rule, { when = {} }]) =>
         toParts(rule, Object.values(when).flat()),
       ),
-      ...Object.entries(unchecked[name] ?? {}).flatMap(([rule, all]) => toParts(rule, all)),
       ...challenges.flatMap(({ without }) => without ?? []),
     ].filter(({ condition }) => condition);
     const own = partsOf(node).map(partName);
     t.deepEqual(
       named.map(partName).filter((each) => !own.includes(each)),
       [],
-      `the tasks, unchecked conditions, and challenges of ${name}`,
+      `the tasks and challenges of ${name}`,
     );
   }
   t.end();

@@ -22,7 +22,6 @@ import { lessonsOf } from './lessons.ts';
 import { mythFiles } from './myth-pages.ts';
 import { within } from './files.ts';
 import { ruleDeclarations, stateFiles } from './source.ts';
-import { teachingFile, teachingGuide } from './teaching-guide.ts';
 import { knownFindings } from './known-findings.ts';
 
 /** Every recorded run with its page and its diagram, the other pages, and nothing for files that are stale. */
@@ -66,7 +65,6 @@ export function walkthroughFiles(): Files {
     ...mythFiles(),
     ...etcdFiles(chapters),
     [challengesFile, challengesPage(chapters)],
-    [teachingFile, teachingGuide()],
     ['traces/readme.svg', readmePicture()],
   ]);
   for (const file of staleFiles(all)) all.set(file, undefined);

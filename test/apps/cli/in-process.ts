@@ -5,7 +5,7 @@ import { Workers } from '../../../apps/grader/jobs/workers.ts';
 import { outcomeOf } from './solutions.ts';
 
 /** One job at a time, because a job blocks the process, and the limits of the others would run out meanwhile. */
-function workersThat({ skipsSandbox }): Workers {
+export function workersThat({ skipsSandbox }): Workers {
   let last: Promise<unknown> = Promise.resolve();
   const run = (job) => (last = last.then(() => work({ ...job, skipsSandbox })));
   return Object.assign(new Workers(0), { run });
