@@ -148,6 +148,37 @@ const burstOfReads: Attack = {
   ],
 };
 
+/** A catches up with C, takes the lead back, and then gets one read. */
+function readAlone(run: Run): void {
+  timeOut(run, 'C', 'heartbeat');
+  run.timeout('B', 'contact');
+  campaign(run, 'A', 'B');
+  run.settle();
+  const step = run.steps + 1;
+  let sent = 0;
+  const { length } = resultsIn(run, () => {
+    read(run, 'Eve');
+    sent = countToB(run);
+    for (let trips = 0; trips < sent; trips++) run.roundTrip('AppendEntries', 'A', 'B');
+  });
+  if (length === 0)
+    failsJob({
+      network: 'Later, A leads again, and a single read arrives while no round is under way.',
+      node:
+        sent > 0
+          ? 'Your A starts a round, but does not answer when B confirms it.'
+          : 'Your A starts no round for it.',
+      risk: 'The client waits longer than the one round trip that it needs.',
+      isOnlySlower: true,
+      step,
+      hints: [
+        'If no round is under way, which round can serve this read, and who starts it?',
+        'Any round that begins after the read has arrived serves it (thesis §6.4), so an idle leader starts one at once.',
+        'If `confirmedRound(me) === me.round`, call `startRound(me, act, large)`, and let the read wait for the new `me.round`.',
+      ],
+    });
+}
+
 function expectNoEntryAfter(run: Run, index: number): void {
   if (lastIndexOf(run, 'A') > index)
     failsJob({
@@ -188,6 +219,7 @@ const oldRound: Attack = {
         risk: 'She misses a write that was confirmed before she asked.',
       });
     expectNoEntryAfter(run, before);
+    readAlone(run);
   },
 };
 

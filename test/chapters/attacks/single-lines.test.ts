@@ -41,14 +41,37 @@ const mistakes = [
   ],
   ['12-paxos', 'prepare', [`{\n    ${timer}`, '{'], 'harmful', /never proposes x=1/],
   ['12-paxos', 'choose', ["me.role === 'leader'", 'true'], 'only slower', /keep answering/],
+  [
+    '09-clients',
+    'apply-committed',
+    ['if (client !== undefined) me.sessions', 'me.sessions'],
+    'only slower',
+    /stores a session/,
+  ],
+  [
+    '13-database',
+    'read-by-index',
+    ['confirmedRound(me) < me.round', 'true'],
+    'only slower',
+    /starts no round/,
+  ],
+  [
+    '13-database',
+    'read-by-index',
+    ['isUnderWay ?', 'true ?'],
+    'only slower',
+    /does not answer when/,
+  ],
 ] as const;
 
 for (const [name, rule, edit, cost, story] of mistakes)
   test(`a wrong line in ${rule} of ${name} loses as ${cost}: ${story.source}`, async (t) => {
     const chapter = chapterNamed(name);
     const node = await loadExercise(chapter, withEdits(solutionText(chapter), [edit]));
-    const attack = chapter.attacks.find((each) => each.rule === rule);
-    const outcome = judgeAttack(chapter, attack, node, node.byRule());
+    const outcome = chapter.attacks
+      .filter((attack) => attack.rule === rule)
+      .map((attack) => judgeAttack(chapter, attack, node, node.byRule()))
+      .find(({ loss }) => loss);
     t.match(storyOf(outcome), story);
     t.ok(outcome.wholeLoss, 'the whole node loses, too');
     t.equal(outcome.wholeLoss?.story.isOnlySlower ? 'only slower' : 'harmful', cost);

@@ -1,7 +1,6 @@
 // The mutants that are still solved, and why. survivors.nightly.ts finds them again. The reasons are model-labelled.
 //
 // An equivalent mutant takes the same steps as the answer. A legal one differs in a way that Raft and the exercise allow.
-// A gap is safe, but departs from the exercise or the lesson, and no attack catches it.
 
 const newerTermAdopted =
   "Equivalent: adopt-newer-term runs first, so the reply's term is never greater.";
@@ -10,20 +9,16 @@ const sameCommitIndex = 'Equivalent: it sets commitIndex to the value that it al
 const noMatchIndex =
   'Equivalent: in this chapter, only a leader has a matchIndex, so the result is 0 anyway.';
 const noNegativeTerm = 'Equivalent: no term is negative.';
-const namelessSession =
-  'Gap: a command without a client gets a session, which the exercise rules out. No such command looks it up.';
 const sameSnapshotTerm =
   'Equivalent: after refuse-stale-snapshot and begin-snapshot, both terms are the current one.';
 const noNewerChunk =
   'Equivalent: if the chunk is of a newer snapshot, begin-snapshot has already switched to that one.';
 const needlessSnapshot =
-  'Gap: it installs a snapshot of the very state that it has. Figure 13 allows that, but the lesson skips it.';
+  'Legal: it installs a snapshot of the very state that it has. The lesson allows that.';
 const jointIsCommitted =
   'Legal: the joint configuration must still be committed, which is all that §6 asks for.';
 const timerKeepsRunning =
   'Legal: prepare keeps the timer running. The node may only compete with another proposer sooner.';
-const lateRound =
-  "Gap: an idle leader starts a read's round at a later event, at worst its next heartbeat. In the lesson, it does so at once.";
 const readsAnswered =
   'Equivalent: the latest round is confirmed, so answer-reads has left only the reads that wait for the next one.';
 
@@ -37,7 +32,7 @@ export const survivors: Readonly<Record<string, Readonly<Record<string, string>>
     'adoptNewerTerm.also: me.votesGranted = []; → deleted':
       "Legal: only a candidate's votes count, and start-election resets them.",
     'grantVote.when: me.votedFor === request.from → false':
-      'Gap: it refuses a repeated request, which Figure 2 and the lesson grant. The zoo allows that on purpose, as second-copy-refused.',
+      'Legal: a refusal is always safe, as the lesson says, although Figure 2 grants a repeated request. It is the correct variant second-copy-refused of the zoo.',
     'countVote.when: reply.term === me.currentTerm → >=': newerTermAdopted,
   },
   '04-replication': {
@@ -80,10 +75,8 @@ export const survivors: Readonly<Record<string, Readonly<Record<string, string>>
     'noteRound.when: reply.term === me.currentTerm → >=': newerTermAdopted,
     'executeOnce: client === undefined → false':
       'Equivalent, unless a client is named “undefined”: the lookup finds no session.',
-    'executeOnce: client !== undefined → true': namelessSession,
     'executeOnce: client !== undefined → true (again)':
       'Legal: the answer to a command without a client has the result, too, as the exercise suggests.',
-    'student executeOnce: client → true': namelessSession,
     'student readByIndex.when: me.log.termAt(me.commitIndex) === me.currentTerm → >=': noLaterEntry,
     'student readByLease.when: me.log.termAt(me.commitIndex) === me.currentTerm → >=': noLaterEntry,
   },
@@ -117,15 +110,8 @@ export const survivors: Readonly<Record<string, Readonly<Record<string, string>>
       'Equivalent: the log has just grown by one entry, so no nextIndex is beyond its end.',
     'catchUp.when: reply.round === me.round → >=':
       "Equivalent: a reply from the current term can't be for a round that the leader has not started.",
-    'readByIndex.then: confirmedRound(me) < me.round → true': lateRound,
-    'readByIndex.then: confirmedRound(me) < me.round → <=': lateRound,
-    'readByIndex.then: isUnderWay → true':
-      'Gap: a read at an idle leader waits for two rounds. In the lesson, the first one serves it.',
-    'student readByIndex.then: confirmedRound(me) === me.round → false': lateRound,
     'student readByIndex.then: confirmedRound(me) === me.round → >=':
       'Equivalent: no round is confirmed before it starts.',
-    'student readByIndex.then: if (isIdle) startRound(me, act, large); → deleted': lateRound,
-    'student readByIndex.then: isIdle → false': lateRound,
     "student beginReadRound.when: me.role === 'leader' → true":
       'Equivalent: on any other node, cancel-reads has turned away all waiting reads.',
     'student beginReadRound.when: read.round > me.round → true': readsAnswered,

@@ -62,10 +62,11 @@ function retrySecond(run: Run, earlier: (string | null)[]): void {
       });
 }
 
+const sessionsAtA = (run: Run): object => new Object(Reflect.get(run.stateOf('A'), 'sessions'));
+
 /** Ann retries after another entry was applied. If that entry has changed her session, its step is at fault, and not the retry's. */
 function retrySecondAfter(run: Run, meanwhile: string, applyOther: () => void): void {
-  const sessionOfAnn = () =>
-    JSON.stringify(Reflect.get(Object(Reflect.get(run.stateOf('A'), 'sessions')), 'Ann'));
+  const sessionOfAnn = () => JSON.stringify(Reflect.get(sessionsAtA(run), 'Ann'));
   const before = sessionOfAnn();
   applyOther();
   const step = sessionOfAnn() === before ? undefined : run.steps;
@@ -137,6 +138,18 @@ export const duplicateEntry: Attack = {
       executeNew(run, { command: 'x+=c', client: 'Ben', sequence: 1 }, 'abc'),
     );
     for (const x of ['abcd', 'abcdd']) executeNew(run, { command: 'x+=d' }, x);
+    if (Object.keys(sessionsAtA(run)).length > ['Ann', 'Ben'].length)
+      failsJob({
+        network: 'Commands from Ann and Ben are committed, and some without a client.',
+        node: 'Your A stores a session besides those of Ann and Ben.',
+        risk: 'That wastes space, because no retry can be matched with it.',
+        isOnlySlower: true,
+        hints: [
+          'Under which name does executeOnce store this session?',
+          'A session recognizes the retries of one client. A command without a client needs none.',
+          'Update `me.sessions` only if `command.client !== undefined`.',
+        ],
+      });
     retryInNextTerm(run);
   },
   hints: [
