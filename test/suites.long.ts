@@ -233,7 +233,7 @@ test("a grader's own test takes its chapter from underTest, and a violation gets
   const [, lastStep] = /See this run: .* --step (\d+)/.exec(stdout);
   t.match(
     stack,
-    new RegExp(`step ${lastStep}: . votes for`),
+    new RegExp(`step ${lastStep}, . votes for`),
     'the stored run is the explained one',
   );
   t.end();
