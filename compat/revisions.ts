@@ -4,7 +4,7 @@
 import { listWordings } from './reworded-conditions.ts';
 
 /** A link that names none has revision 1. Revising a scenario takes a new revision, too: see `former-runs/`. */
-export const latestRevision = 6;
+export const latestRevision = 7;
 
 /** The last revision that added or corrected a rule. The record of a real cluster names this one. */
 export const latestRulesRevision = 5;

@@ -42,11 +42,12 @@ function recorded(chapter: Chapter, scenario: Scenario): Recorded {
   return run;
 }
 
-/** The traces of a chapter's own list of rules, without those of its variants. */
+/** The traces of a chapter's own list of rules. Chapter 5 shows its repairs in a variant, but their scripts work without it. */
 export const ownRuns = (chapter: Chapter): readonly Trace[] =>
-  runsOf(chapter)
-    .filter(({ scenario }) => scenario.variant === undefined)
-    .map(({ trace }) => trace);
+  runsOf(chapter).flatMap(({ scenario: { variant, ...scenario }, trace }) => {
+    if (variant === 'own-term-commits') return record(chapter, scenario).trace;
+    return variant === undefined ? trace : [];
+  });
 
 export function chapterNamed(name: string): Chapter {
   const found = chapters.find((chapter) => chapter.name === name);

@@ -45,8 +45,8 @@ test('a lesson has its exercise, then its solution, and ends on what is still br
   for (const { name, beside } of chapters) {
     const headings = [...textOf(lessonFile(name)).matchAll(/^## (?:<a .*<\/a>)?(.*)/gm)]
       .map(([, heading]) => heading)
-      // "More" is an appendix of links and folds.
-      .filter((heading) => heading !== 'More');
+      // A recap may follow, and "More" is an appendix of links and folds.
+      .filter((heading) => heading !== 'Raft so far' && heading !== 'More');
     t.deepEqual(
       headings.filter((heading) => order.includes(heading)),
       order.filter((heading) => headings.includes(heading)),

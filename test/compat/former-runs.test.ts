@@ -1,6 +1,11 @@
 // An old link to a run that has been revised leads to that run as it was, and a new link to today's.
 
-import { addressOf, correctionIn, placeIn } from '../../apps/website/browser/run/address.ts';
+import {
+  addressOf,
+  correctionIn,
+  placeIn,
+  revisedRun,
+} from '../../apps/website/browser/run/address.ts';
 import { asRecorded, play } from '../../apps/website/browser/run/live-run.ts';
 import { mythRunIn } from '../../apps/website/browser/run/myth.ts';
 import { mythTraceFile } from '../../apps/website/markdown/myth-pages.ts';
@@ -10,6 +15,19 @@ import { textOf } from '../../lib/root.ts';
 import { variantMyths } from '../../myths/myths.ts';
 import { chapterNamed } from '../support.ts';
 import { longTest } from '../tiers.ts';
+
+longTest('an old link to a repair of chapter 5 keeps its commits and its captions', (t) => {
+  const chapter = chapterNamed('05-conflict-backoff');
+  const [old, today] = [6, 7].map((rules) => {
+    const place = placeIn(`run=conflict-repaired&step=5&rules=${rules}`, chapter);
+    const { header, steps } = play(place.live).trace;
+    return { ...header, commitIndex: steps[4].changed.commitIndex, says: correctionIn(place) };
+  });
+  t.deepEqual([old.commitIndex, today.commitIndex], [3, undefined]);
+  t.deepEqual([old.says, today.says], [revisedRun, undefined]);
+  t.deepEqual(old.turningPoints, today.turningPoints);
+  t.end();
+});
 
 for (const { chapters, name, until, acts } of formerRuns) {
   longTest(`only an old link to ${name} leads to its former acts, and says so`, (t) => {

@@ -1,7 +1,7 @@
 // The frame of every page of the website: the way to every chapter, to the sections of the page, and the search.
 
 import { chapters } from '../../../chapters/chapters.ts';
-import { mythsFile, pathBetween, safetyPage } from '../markdown/links.ts';
+import { mythsFile, overviewPage, pathBetween, safetyPage } from '../markdown/links.ts';
 import { capstoneLesson, chapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
 import { markup } from '../../../lib/story/diagram/markup.ts';
 
@@ -69,6 +69,7 @@ export function framed(
   };
   const links = [
     link(tourPage, 'Raft in ten minutes'),
+    link(overviewPage.file, overviewPage.title),
     ...chapters.flatMap(({ name, title }) => [
       link(lessonFile(name), `${chapterNumber(name)} ${title}`, name),
       ...(name === safetyPage.after ? [link(safetyPage.file, safetyPage.title)] : []),

@@ -33,7 +33,8 @@ const ending = `<section class="ending" id="dare" hidden>
 <li>It takes a <b>majority</b> to win an election, and to <b>commit</b> a write.</li>
 <li>The higher <b>term</b> wins, and nobody votes for a log that is <b>behind</b> their own.</li>
 </ul>
-<p>Getting servers to agree like this is called consensus. The chapters call a server a node, and a write in a log an entry.</p>
+<p>Getting servers to agree like this is called consensus. The chapters call a server a node, and a write in a log an entry.
+<a href="chapters/overview/index.html">Raft on one page</a> sums it all up in those words.</p>
 <h2>Want a hard one?</h2>
 <p>A new leader may find a write that an earlier leader left unfinished, and copy it to a majority. Even that doesn’t commit it: the new leader must also get a write of its own term onto a majority.
 Figure 8 of the Raft paper shows why. In this challenge, leaders skip that rule, and you deliver or lose each message yourself. There are hints, and you can watch a solution.</p>

@@ -15,7 +15,7 @@ import {
 import { experimentPicture } from './experiment.ts';
 import { instantsPicture } from './instants.ts';
 import { figureMarker } from '../browser/figure/marker.ts';
-import { experimentFile, safetyPage } from './links.ts';
+import { experimentFile, overviewPage, safetyPage } from './links.ts';
 import { exerciseLines } from './exercise.ts';
 import { lessonFile } from '../../../lib/chapter/files.ts';
 import type { Picture } from './pictures.ts';
@@ -57,7 +57,7 @@ export function lessonsOf(
     };
     return [file, fillRegions(textOf(file), file, fillers)];
   });
-  const others = ['README.md', safetyPage.file].map((file): [string, string] => {
+  const others = ['README.md', overviewPage.file, safetyPage.file].map((file): [string, string] => {
     const fillers = {
       ...fillersOf(file, traces, pictures),
       chapters: () => chapterTable(file, chapters),

@@ -26,6 +26,7 @@ export const experimentFile = 'traces/03-voting/downtime.chart.svg';
 /** The still picture of linearizability. */
 export const instantsFile = 'traces/09-clients/linearizability.chart.svg';
 export const mythsFile = 'traces/myths/README.md';
+export const overviewPage = { file: 'chapters/overview/README.md', title: 'Raft on one page' };
 /** It is no chapter, but readers come to it between two lessons. */
 export const safetyPage = {
   file: 'chapters/06-partitions/why-raft-is-safe.md',

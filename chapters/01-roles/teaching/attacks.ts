@@ -95,7 +95,7 @@ const eagerFollower: Attack = {
 };
 
 const waitingFollowers: Attack = {
-  name: 'followers that wait for heartbeats',
+  name: 'a heartbeat timer that runs out',
   rule: 'send-heartbeats',
   nodes: three,
   targets: ['A'],

@@ -206,9 +206,9 @@ export const scenarios: readonly Scenario[] = [
   oneVoteATerm,
   lateVote,
   splitVote,
-  duplicateVote,
   evenCluster,
   nothingIsStored,
+  duplicateVote,
   cleanElection,
   oldLeader,
 ];

@@ -108,7 +108,7 @@ export const figure7: Scenario = {
     stake:
       'After a few crashes, logs can be a mess: Figure 7 of the Raft paper shows six followers that lack entries, have extra ones, or both. The new leader, L, has to make them all match its own. For each, it moves a marker, nextIndex, back to where the logs agree, and it takes a shortcut: a whole term at a time.',
     teaches:
-      "However the logs came to differ, one procedure repairs them: go back to where they match, and copy the leader's from there (§5.3). With the shortcut, that costs about one rejection per conflicting term, instead of one per entry. Extra entries at the end of a log stay until one of the leader's conflicts with them. Unlike in real Raft, L also commits entries of earlier terms just by counting copies, which chapter 6 fixes (§5.4.2).",
+      "However the logs came to differ, one procedure repairs them: go back to where they match, and copy the leader's from there (§5.3). With the shortcut, that costs about one rejection per conflicting term, instead of one per entry. Extra entries at the end of a log stay until one of the leader's conflicts with them.",
   },
   ...startAfter(conflictBackoff, nodes, (run) => elect(run, 'L', 'A', 'B', 'E', 'F'), start),
   shows: { nextIndex: true, majorities: false, clients: false },
@@ -152,10 +152,10 @@ export const figure7OneByOne: Scenario = {
     stake:
       "These are the six untidy logs from Figure 7 of the Raft paper again, repaired with the paper's basic rule. After each rejection, the leader moves nextIndex, the place from which it sends, back by a single entry. The result is the same, but it takes 19 rejections instead of 6.",
     teaches:
-      'Skipping a whole term changes how long a repair takes, not how it ends. Going back by one costs a round trip per entry, which hurts only if a follower is far off. The paper doubts that the shortcut is needed, because failures are rare and logs seldom differ by much (§5.3). Unlike in real Raft, L also commits entries of earlier terms just by counting copies, which chapter 6 fixes (§5.4.2).',
+      'Skipping a whole term changes how long a repair takes, not how it ends. Going back by one costs a round trip per entry, which hurts only if a follower is far off. The paper doubts that the shortcut is needed, because failures are rare and logs seldom differ by much (§5.3).',
   },
   repeats: 'figure-7',
-  variant: 'one-by-one',
+  variant: 'one-by-one-with-own-term-commits',
   script(run) {
     repairUpToE(run);
     run.turningPoint(

@@ -6,15 +6,18 @@ import { figure7, figure7OneByOne } from './figure-7.ts';
 import { figure8 } from './figure-8.ts';
 import { conflictRepaired, lateRefusal, missingRepaired, onlyConflicts } from './repairs.ts';
 
+/** A repair copies entries from earlier terms, which the chapter's own node would commit too soon. */
+const asInRealRaft = (repair: Scenario): Scenario => ({ ...repair, variant: 'own-term-commits' });
+
 export const scenarios: readonly Scenario[] = [
-  conflictRepaired,
-  onlyConflicts,
-  figure7,
+  asInRealRaft(conflictRepaired),
+  asInRealRaft(onlyConflicts),
+  asInRealRaft(figure7),
   figure7OneByOne,
-  lateRefusal,
+  asInRealRaft(lateRefusal),
   figure8,
   cutOffLeader,
-  missingRepaired,
+  asInRealRaft(missingRepaired),
 ];
 
 export { replications, testScenarios } from './for-tests.ts';

@@ -26,7 +26,7 @@ export const missingRepaired: Scenario = {
     stake:
       "A new leader knows nothing about the logs of its followers. One of them lacks an entry, and can't store any later one until that gap is filled. The leader has to find the gap from the replies to its heartbeats.",
     teaches:
-      "A leader needs no separate recovery phase: it guesses, and goes back whenever a follower says no (§5.3). The search always ends, because at worst it reaches the start, where all logs match. One thing here isn't real Raft yet: A treats x=1 as committed, although it is from an earlier term. Chapter 6 is stricter (§5.4.2).",
+      'A leader needs no separate recovery phase: it guesses, and goes back whenever a follower says no (§5.3). The search always ends, because at worst it reaches the start, where all logs match.',
   },
   ...ledByA({ A: [entry(1, 'x=1')], B: [], C: [entry(1, 'x=1')] }),
   shows: { nextIndex: true, majorities: false },
@@ -80,7 +80,7 @@ export const conflictRepaired: Scenario = {
     stake:
       "A follower can have the wrong entries, and not just too few: leftovers from a leader that was replaced before it could commit them. The new leader has others in their place. It has to find the last point where the two logs agree, without ever seeing the follower's.",
     teaches:
-      "If two logs have an entry with the same index and term, they are identical up to there, which the paper calls Log Matching (§5.3). So comparing a single entry tells whether the logs agree up to that point. After it, the follower's entries give way to the leader's. Nothing committed is lost, as long as every leader is elected with all committed entries (§5.4). Unlike in real Raft, A also commits entries of earlier terms just by counting copies, which chapter 6 fixes (§5.4.2).",
+      "If two logs have an entry with the same index and term, they are identical up to there, which the paper calls Log Matching (§5.3). So comparing a single entry tells whether the logs agree up to that point. After it, the follower's entries give way to the leader's. Nothing committed is lost, as long as every leader is elected with all committed entries (§5.4).",
   },
   challenge: 'vanishing-write',
   ...ledByA(
@@ -156,7 +156,7 @@ export const onlyConflicts: Scenario = {
     stake:
       "A follower has to delete entries that conflict with the leader's. The easy way to code that is to truncate the log where a message begins, and append what the message contains. With one late message, that would erase a committed entry.",
     teaches:
-      "A follower truncates its log only at a real conflict: same index, different term (Figure 2, §5.3). If its log goes on past the last entry of a message, that message may just be stale. The leader counts on every entry that a follower has acknowledged, so the follower can't give one up because of a delay. Unlike in real Raft, A also commits x=1, from an earlier term, just by counting copies, which chapter 6 fixes (§5.4.2).",
+      "A follower truncates its log only at a real conflict: same index, different term (Figure 2, §5.3). If its log goes on past the last entry of a message, that message may just be stale. The leader counts on every entry that a follower has acknowledged, so the follower can't give one up because of a delay.",
   },
   challenge: 'late-eraser',
   ...ledByA({ A: [entry(1, 'x=1')], B: [], C: [entry(1, 'x=1')] }),
@@ -216,7 +216,7 @@ export const lateRefusal: Scenario = {
     stake:
       'For each follower, a leader keeps a nextIndex, the place in the log from which it sends, and lowers it when the follower rejects a message. But rejections can arrive late, or twice. A leader that acted on each of them would lose its place, and repeat work that is already done.',
     teaches:
-      "A rejection describes a follower's log as it was, not as it is. The paper pairs each reply with its request, and leaves late ones to the implementer; here, a reply names the index that it is about. The leader goes back only if that is its latest attempt, and the follower hasn't confirmed that index since. Unlike in real Raft, A also commits entries of an earlier term just by counting copies, which chapter 6 fixes (§5.4.2).",
+      "A rejection describes a follower's log as it was, not as it is. The paper pairs each reply with its request, and leaves late ones to the implementer; here, a reply names the index that it is about. The leader goes back only if that is its latest attempt, and the follower hasn't confirmed that index since.",
   },
   repeats: 'conflict-repaired',
   nodes: ['A', 'B', 'C'],

@@ -9,6 +9,7 @@ import * as finished from '../finished.ts';
 import { attacks } from './attacks.ts';
 import { tasks } from './tasks.ts';
 import { hints } from './hints.ts';
+import { ownTermCommits } from './own-term-commits.ts';
 import { rubric } from './rubric.ts';
 import { scenarios, testScenarios } from '../scenarios/index.ts';
 
@@ -21,7 +22,7 @@ export const chapter: Chapter = {
   stillBroken:
     'A write that was already carried out can be lost (Figure 8), and a leader does not notice that it is cut off.',
   node: conflictBackoff,
-  variants: { 'one-by-one': oneByOne },
+  variants: { 'one-by-one': oneByOne, ...ownTermCommits },
   properties: replication.properties,
   ...gradedBy(rubric),
   scenarios,

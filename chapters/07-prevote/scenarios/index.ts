@@ -10,10 +10,10 @@ export const scenarios: readonly Scenario[] = [
   cleanPreVote,
   stalled,
   unstalled,
-  wonAndLost,
   behind,
   outvoted,
   forgottenVote,
+  wonAndLost,
 ];
 
 export { testScenarios } from './for-tests.ts';

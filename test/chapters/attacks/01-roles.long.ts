@@ -17,7 +17,7 @@ checkAttacks(chapter, student, [
   [slip('become-leader', "me.role = 'leader'", ''), 'a leader that nobody knows of', /a candidate/],
   [
     slip('send-heartbeats', 'HeartbeatTimer', 'ElectionTimer'),
-    'followers that wait for heartbeats',
+    'a heartbeat timer that runs out',
     /no timer will make it send the next/,
     /How often does a timer run out/,
   ],

@@ -217,7 +217,7 @@ function followUpTo(run: Run, scenario: Scenario, upTo?: number): void {
 
 /** Does what happened in a scenario, as far as it is still possible with other rules. */
 function followActs(run: Run, { chapter, scenario }: LiveRun, upTo?: number): void {
-  const { acts } = isFormer(scenario) ? scenario : record(chapter, scenario).run;
+  const acts = (isFormer(scenario) && scenario.acts) || record(chapter, scenario).run.acts;
   for (const act of acts.slice(0, upTo)) run.attempt(act);
 }
 

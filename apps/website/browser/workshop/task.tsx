@@ -85,14 +85,6 @@ export function Task(props: Props) {
           {count === 0 ? 'Hint' : 'Another hint'}
         </button>
       )}
-      {lesson && (
-        <>
-          <div dangerouslySetInnerHTML={{ __html: lesson.html }} />
-          <p>
-            <a href={`index.html#${lesson.anchor}`}>Read this in the lesson</a>
-          </p>
-        </>
-      )}
       {props.needs.length > 0 && (
         <details class="needs" open={props.needs.length <= maxOpenNeeds}>
           <summary>What you can use in this file</summary>
@@ -107,6 +99,14 @@ export function Task(props: Props) {
             ))}
           </dl>
         </details>
+      )}
+      {lesson && (
+        <>
+          <div dangerouslySetInnerHTML={{ __html: lesson.html }} />
+          <p>
+            <a href={`index.html#${lesson.anchor}`}>Read this in the lesson</a>
+          </p>
+        </>
       )}
     </>
   );

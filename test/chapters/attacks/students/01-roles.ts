@@ -21,7 +21,7 @@ export const student: Student = (knows) => ({
   'send-heartbeats': [
     knows('a timer that is left over') ? "me.role === 'leader'" : 'true',
     lines(
-      knows('followers that wait for heartbeats')
+      knows('a heartbeat timer that runs out')
         ? broadcast
         : "act.send(me.peers[0], { type: 'AppendEntries' })",
       'act.restartHeartbeatTimer()',

@@ -1,0 +1,84 @@
+// The diagrams of roles are static files, so this compares their arrows with what the rules really do.
+
+import { SaxesParser } from 'saxes';
+import test from 'tape';
+import { pageFiles } from '../../apps/website/markdown/files.ts';
+import { Run } from '../../lib/cluster/run.ts';
+import { textOf } from '../../lib/root.ts';
+import { chapterNamed } from '../support.ts';
+
+function readDrawing(name) {
+  const drawing = { description: '', arrows: [] };
+  const open = [];
+  const parser = new SaxesParser();
+  parser.on('opentag', (tag) => open.push({ ...tag, lines: [] }));
+  parser.on('text', (text) => text.trim() && open.forEach(({ lines }) => lines.push(text)));
+  parser.on('closetag', () => {
+    const { name: tag, attributes, lines } = open.pop();
+    const { 'data-from': from, 'data-to': to, 'data-rules': rules } = attributes;
+    const label = lines.join(' ');
+    if (tag === 'desc') drawing.description = label;
+    if (from) drawing.arrows.push({ from, to, rules, label, isNew: attributes.class === 'new' });
+  });
+  parser.write(textOf(`chapters/drawings/${name}.svg`)).close();
+  return drawing;
+}
+
+/** Each `from to rule` in seeded random runs. The stored runs miss some. */
+function changesOfRole({ node }) {
+  const changes = new Set();
+  for (let seed = 1; seed <= 6; seed++) {
+    const run = new Run(node, { nodes: ['A', 'B', 'C', 'D', 'E'], seed });
+    run.listen(({ before, after, event, act }) => {
+      if (!event || (before.role === after.role && act.timer !== 'election')) return;
+      let from = before.role;
+      // One step can pass through several roles.
+      for (const { rule, fired, changed } of node.explain(before, event)) {
+        const to = changed.role ?? from;
+        const triesAgain = fired && rule.name.startsWith('start-');
+        if (to !== from || triesAgain) changes.add(`${from} ${to} ${rule.name}`);
+        from = to;
+      }
+    });
+    run.runFor(10_000, { drop: 0.4, partitionEveryMs: 1000 });
+  }
+  return [...changes].sort();
+}
+
+for (const [name, chapter, earlier] of [
+  ['roles-1', '01-roles'],
+  ['roles-3', '03-voting', 'roles-1'],
+  ['roles', '05-conflict-backoff'],
+  ['roles-7', '07-prevote', 'roles-3'],
+]) {
+  const { arrows, description } = readDrawing(name);
+
+  test(`${name}.svg has exactly the changes of role that the rules of ${chapter} make`, (t) => {
+    const drawn = arrows.flatMap(({ from, to, rules }) =>
+      rules.split(' ').map((rule) => `${from} ${to} ${rule}`),
+    );
+    t.deepEqual(drawn.sort(), changesOfRole(chapterNamed(chapter)));
+    t.end();
+  });
+
+  test(`${name}.svg marks what is new, and describes each arrow`, (t) => {
+    const known = readDrawing(earlier ?? name).arrows;
+    for (const { from, to, label, isNew } of arrows) {
+      const isKnown = known.some(
+        (old) => old.from === from && old.to === to && old.label === label,
+      );
+      t.equal(isNew, !isKnown, label);
+      t.ok(description.includes(`From ${from} to ${to}${isNew ? ' (new)' : ''}: ${label}.`), label);
+    }
+    t.end();
+  });
+}
+
+test("a drawing's alternative text is its description", (t) => {
+  const images = pageFiles()
+    .filter((file) => file.startsWith('chapters/'))
+    .flatMap((file) => [...textOf(file).matchAll(/!\[(.*)\]\(\.\.\/drawings\/(.+)\.svg\)/g)]);
+  t.ok(images.length > 0);
+  for (const [, text, name] of images) t.equal(text, readDrawing(name).description, name);
+  t.end();
+});
