@@ -108,7 +108,11 @@ function annotated({ trace, check, guarantee }: HarmRun): Trace {
   const [first] = turningPoints;
   if (first) first.says = sayOpening(trace, first);
   const last = turningPoints.at(-1);
-  if (last && last.step === step) last.title = `${title}, and breaks “${guarantee.property.name}”`;
+  if (last && last.step === step) {
+    last.title = `${title}, and breaks “${guarantee.property.name}”`;
+    // The violation has replaced the finding. Without this, the diagram would leave out the note on the mistake.
+    last.stepsAgo = 0;
+  }
   // A note says it in plainer words than the check.
   if (last && steps.at(-1)?.note !== undefined)
     last.says = last.says.replace(sayViolation(guarantee.violation), '').trim();

@@ -49,7 +49,7 @@ export function rowsOf(
   facts: readonly FactRecord[],
 ): Row[] {
   const states = statesOf(trace);
-  const { log } = trace.header;
+  const { log, violation } = trace.header;
   const isTold = ({ step }: TraceStep) => told.has(step);
   const steps = trace.steps.slice(start).filter((each) => !log || isTold(each));
   const senders = new Set(Array.from(messagesOf(trace).values(), ({ sentAt }) => sentAt));
@@ -93,7 +93,8 @@ export function rowsOf(
     const { title, stepsAgo, says: story } = pointAt(row.at(-1)) ?? {};
     // A mistake may be something that a node fails to do, which only the note on its step can tell.
     const note = row.at(-1)?.note;
-    const mistake = broken && !log && stepsAgo === 0 && note && story?.includes(note) && note;
+    const mistake =
+      (broken ?? violation) && !log && stepsAgo === 0 && note && story?.includes(note) && note;
     const kind = isFold(row) ? 'fold' : row.some(isTold) ? 'told' : 'quiet';
     const caption = kind === 'told' ? sayRow(trace, row, told, title !== undefined) : '';
     const says = [

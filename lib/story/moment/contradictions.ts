@@ -106,7 +106,7 @@ const leaderWithoutEntry: Finder = ({ applied, world, exchanges }) => {
   };
 };
 
-const executedTwice: Finder = ({ applied }) => {
+const executedTwice: Finder = ({ applied, exchanges }) => {
   for (const second of applied) {
     const { node, client, sequence, command, index, hadEffect } = second;
     if (sequence === undefined || !hadEffect) continue;
@@ -118,10 +118,15 @@ const executedTwice: Finder = ({ applied }) => {
         each.index < index,
     );
     if (!first) continue;
+    // Another node may have skipped the duplicate, and given the right answer.
+    const atNode = exchanges.filter(
+      (each) => each.node === node && each.client === client && each.sequence === sequence,
+    );
     return {
       title: 'One command was executed twice',
       says: `${client} wanted ${command} once, but ${node} applied it at index ${first.index} and again at index ${index}.`,
       marks: [first, second].map(markOf),
+      answers: second.asLeader ? promisesOf(second, atNode) : [],
     };
   }
   return undefined;

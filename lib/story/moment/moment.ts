@@ -123,14 +123,16 @@ export function withViolation(
   const nodes = [earlier, later].flatMap(({ step }) => moments[step]?.happened?.node ?? []);
   const { world, exchanges = [] } = moments[later.step] ?? {};
   const answered = exchanges.filter(({ changedAt }) => changedAt === later.step);
-  const contradiction = (world && brokenLogIn(world)) ?? {
+  // Only an answer can break that one. It is wrong even if the moment already shows another contradiction.
+  const wrong = property === 'Linearizability' ? answered.map(({ askedAt }) => askedAt) : [];
+  const found: Contradiction = (world && brokenLogIn(world)) ?? {
     title: `Broken: ${property}`,
     says: sayViolation(violation),
     marks: [...new Set(nodes)].map((node) => ({ node })),
-    // Only an answer can break that one.
-    answers: property === 'Linearizability' ? answered.map(({ askedAt }) => askedAt) : [],
   };
-  return moments.map((moment) =>
-    moment.step < later.step || moment.contradiction ? moment : { ...moment, contradiction },
-  );
+  return moments.map((moment) => {
+    if (moment.step < later.step) return moment;
+    const { answers = [], ...shown } = moment.contradiction ?? found;
+    return { ...moment, contradiction: { ...shown, answers: [...answers, ...wrong] } };
+  });
 }

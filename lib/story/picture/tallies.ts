@@ -65,7 +65,7 @@ function sayWhat(
   return {
     votes: `votes for ${id}`,
     'pre-votes': `pre-votes for ${id}`,
-    copies: isMereRecord ? `${id} last saw ${what} on` : `${id} counts copies of ${what}`,
+    copies: isMereRecord ? `${id} thinks ${what} is on` : `${id} counts copies of ${what}`,
     read: topics.rounds ? `confirm ${id} in round ${round}` : `confirm that ${id} leads`,
     replies: `in touch with ${id}`,
     reach: `${id} can reach`,

@@ -467,6 +467,7 @@ test('captions tell why an election fails, a mistake of omission, a new round, a
   const layout = harm('a-leader-commits-by-an-entry-of-its-own-term');
   for (const step of [9, 17, 29]) t.match(layout.rowOf(step).says, /B refuses to vote/);
   t.match(harm('the-latest-configuration-is-in-force').rowOf(39).says, /A still thinks/);
+  t.match(harm('a-snapshot-has-the-term-of-its-last-entry').rowOf(59).says, /is from term 1/);
   t.match(diagramNamed('too-slow').layout.rowOf(24).says, /another catch-up round, up to entry 3/);
   t.match(diagramNamed('figure-7-one-by-one').layout.rowOf(2).says, /folded, with \d+ rejections/);
   t.end();

@@ -105,7 +105,7 @@ for (const [behavior, name, verdict] of [
   [
     'shows the old entry for which a cut-off leader knows of a majority',
     '06-partitions/figure-8-d',
-    'A last saw x=2 on: 3 of 5, but an old term',
+    'A thinks x=2 is on: 3 of 5, but an old term',
   ],
   [
     'names an entry that a snapshot has just replaced',

@@ -334,6 +334,21 @@ test('an alarm points at the entries that are wrong, even if no two nodes have a
   t.end();
 });
 
+test('after a command is executed twice, the wrong answers are marked, and a right one is not', (t) => {
+  for (const [run, marked] of [
+    ['a-snapshot-is-the-state-after-its-last-entry', 'x+=a: aa, x?: aa'],
+    ['state-machines-agree', 'x?: aa'],
+  ]) {
+    const trace = readTrace(join(root, `traces/harm/${run}.trace.jsonl`));
+    const end = withViolation(momentsOf(trace), trace.header.violation).at(-1);
+    const wrong = end.exchanges.filter(({ askedAt }) =>
+      end.contradiction.answers?.includes(askedAt),
+    );
+    t.equal(wrong.map(({ command, result }) => `${command}: ${result}`).join(', '), marked);
+  }
+  t.end();
+});
+
 longTest('a run of thousands of steps gets a short page', (t) => {
   const trace = record(solution(4), { nodes: ['A', 'B', 'C'], seed: 1, chapter: 4 }, (run) => {
     for (let round = 0; round < 12; round++) {
