@@ -193,7 +193,7 @@ export const clients: readonly Harm[] = [
       run.note('A is cut off before it can answer Ann.');
       leadApart(run, 'B', 'C');
       run.note(
-        'Ann sends her command again. B recognizes the duplicate and skips it. But it did not cache the result, “a”, so it tells her that there is none.',
+        'Ann sends her command again. B recognizes the duplicate and skips it. But it ignores the result in her session, “a”, and tells her that there is none.',
       );
 
       run.request('B', appendByAnn);

@@ -169,7 +169,7 @@ export const disks: readonly Harm[] = [
       leadApart(run, 'A', 'B');
       run.request('A', 'x=1');
       run.note(
-        "Clients send x=1 and x=2. B has not acknowledged the first yet, so A's second message has both entries.",
+        'Clients send x=1 and x=2. A sends x=2 before B acknowledges x=1, so that second message has both entries.',
       );
 
       run.request('A', 'x=2');

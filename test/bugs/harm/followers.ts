@@ -69,7 +69,9 @@ function overwritesC(run: Run, note: string): void {
   run.timeout('A', 'heartbeat');
   run.note(note);
   run.deliver('AppendEntries', 'A', 'C');
-  run.note('Only B still stores x=2, and C can be elected without it.');
+  run.note(
+    "B still counts C's copy of x=2, but only B stores that entry now. So C can be elected without it.",
+  );
   elect(run, 'C', 'A');
 }
 
@@ -211,7 +213,7 @@ export const followers: readonly Harm[] = [
     nodes: five,
     script(run) {
       run.note(
-        'B stores x=1 and applies it at once. But only two of five nodes have it, so A has not committed it.',
+        "B stores x=1 and applies it at once. But A has not committed it: even with B's acknowledgment, it will count only two of five copies.",
         { B: { commitIndex: 1 } },
       );
       storedByMinority(run);

@@ -28,7 +28,7 @@ const keepingMatchIndex = (rule: Rule<Partitions>): Rule<Partitions> => ({
 /** A leads term 1, and only B stores its two entries. B's acknowledgment is in flight. */
 function storedByB(run: Run): void {
   elect(run, 'A', 'B', 'C');
-  run.note('A appends x=1 after its no-op, and only B stores these two entries.');
+  run.note('A appends x=1 after its no-op, and these two entries reach only B.');
   run.request('A', 'x=1');
   deliverNewest(run, 'AppendEntries', 'A', 'B');
 }

@@ -102,11 +102,14 @@ export const leases: readonly Harm[] = [
         run.timeout('A');
       });
       run.transfer('A', 'B');
-      run.note('A hands leadership to B instead, and B gets a lease of its own.');
+      run.note('A hands leadership to B instead.');
       run.prologue(() => {
         run.deliver('TimeoutNow', 'A', 'B');
         run.timeout('A', 'heartbeat');
         exchange(run, 'RequestVote', 'B', 'A');
+      });
+      run.note('B commits its no-op, and now holds a lease of its own.');
+      run.prologue(() => {
         for (const node of ['A', 'C']) run.deliver('AppendEntries', 'B', node);
         run.deliver('AppendEntriesReply', 'A', 'B');
       });

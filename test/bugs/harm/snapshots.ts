@@ -80,7 +80,7 @@ export const snapshots: readonly Harm[] = [
     },
     repair: {
       does: 'Take lastIncludedTerm from the entry at lastIncludedIndex, before you discard it. It stands in for that entry in elections and in the consistency check.',
-      here: "B's snapshot ends with term 2, so B refuses to vote for A, whose log ends with term 1.",
+      here: "B's snapshot ends with term 2, so B would refuse to vote for A, whose log ends with term 1.",
       paper: 'Raft paper, §7 and Figure 12; dissertation, §5.1',
       rules: ['compact-log', 'install-snapshot'],
       alsoCheck:
@@ -97,12 +97,12 @@ export const snapshots: readonly Harm[] = [
 
       replicate(run, 'A', appendByAnn, 'B');
       run.note(
-        "The snapshot has x and y, but not Ann's session, which records that her command was executed.",
+        "The snapshot has x and y, but not Ann's session, which records that her command was executed. A has that only in memory now.",
         { A: { commitIndex: 4 } },
       );
       compact(run, 'A', 'B');
       run.crash('A');
-      run.note("A continues from its snapshot, so it has forgotten Ann's command.");
+      run.note("A continues from its snapshot, so x is still “a”, but Ann's session is gone.");
       run.restart('A');
       lead(run, 'A', 'B');
       run.note('Ann sends the same command again, as a client does if an answer is lost.');
@@ -208,7 +208,7 @@ export const snapshots: readonly Harm[] = [
       replicate(run, 'A', setByAnn, 'C');
       beat(run, 'A', 'C');
       run.note(
-        'The copy of the snapshot arrives, and C goes back to that state. So it loses x=1, which it counts as applied and will never apply again.',
+        'The copy of the snapshot arrives, and C resets its state machine to it, so x has no value there. x=1 is still in the log, but C has applied it already, and will not apply it again.',
       );
       run.deliver('InstallSnapshot', 'A', 'C');
       leadApart(run, 'C', 'B');

@@ -44,7 +44,7 @@ export function lead(run: Run, leader: NodeId, ...voters: NodeId[]): void {
 export function leadApart(run: Run, leader: NodeId, ...voters: NodeId[]): void {
   // Later in a run, the story tells of the split by itself.
   if (run.acts.length === 0)
-    run.note(`${list([leader, ...voters].toSorted())} can reach only each other.`);
+    run.note(`At first, ${list([leader, ...voters].toSorted())} can reach only each other.`);
   connect(run, leader, ...voters);
   lead(run, leader, ...voters);
 }
