@@ -58,8 +58,8 @@ test("Attack: an event at a follower", async (t) => {
 });
 
 // It tests the rule send-heartbeats. Its script is listed in chapters/01-roles/teaching/attacks.ts.
-test("Attack: followers that wait for heartbeats", async (t) => {
-  survives(t, "followers that wait for heartbeats");
+test("Attack: a heartbeat timer that runs out", async (t) => {
+  survives(t, "a heartbeat timer that runs out");
 });
 
 // It tests the rule send-heartbeats. Its script is listed in chapters/01-roles/teaching/attacks.ts.

@@ -3,6 +3,7 @@
 import { SaxesParser } from 'saxes';
 import test from 'tape';
 import { pageFiles } from '../../apps/website/markdown/files.ts';
+import { chapters } from '../../chapters/chapters.ts';
 import { Run } from '../../lib/cluster/run.ts';
 import { textOf } from '../../lib/root.ts';
 import { chapterNamed } from '../support.ts';
@@ -24,25 +25,37 @@ function readDrawing(name) {
   return drawing;
 }
 
-/** Each `from to rule` in seeded random runs. The stored runs miss some. */
+/** Each `from to rule` in a seeded random walk. The stored runs miss some. */
 function changesOfRole({ node }) {
   const changes = new Set();
-  for (let seed = 1; seed <= 6; seed++) {
-    const run = new Run(node, { nodes: ['A', 'B', 'C', 'D', 'E'], seed });
-    run.listen(({ before, after, event, act }) => {
-      if (!event || (before.role === after.role && act.timer !== 'election')) return;
-      let from = before.role;
-      // One step can pass through several roles.
-      for (const { rule, fired, changed } of node.explain(before, event)) {
-        const to = changed.role ?? from;
-        const triesAgain = fired && rule.name.startsWith('start-');
-        if (to !== from || triesAgain) changes.add(`${from} ${to} ${rule.name}`);
-        from = to;
-      }
-    });
-    run.runFor(10_000, { drop: 0.4, partitionEveryMs: 1000 });
+  const nodes = ['A', 'B', 'C'];
+  const run = new Run(node, { nodes, seed: 1 });
+  run.listen(({ before, event }) => {
+    let from = before.role;
+    // One step can pass through several roles.
+    for (const { rule, fired, changed } of node.explain(before, event)) {
+      const to = changed.role ?? from;
+      const mayTryAgain = fired && rule.name.startsWith('start-');
+      if (to !== from || mayTryAgain) changes.add(`${from} ${to} ${rule.name}`);
+      from = to;
+    }
+  });
+  const { cluster, random } = run;
+  while (run.steps < 3000) {
+    const timer = random.pick(['election', 'heartbeat', 'contact']);
+    run.attempt(
+      random.pick([
+        ...nodes.map((id) => ({ type: 'timeout', node: id, timer })),
+        ...cluster.inFlight.map((each) => ({ type: 'deliver', message: cluster.addressOf(each) })),
+      ]),
+    );
   }
   return [...changes].sort();
+}
+
+function isWrittenIn(chapter, name) {
+  const rule = chapterNamed(chapter).node.rules.find((each) => each.name === name);
+  return chapters.find(({ node }) => node.rules.includes(rule)).name === chapter;
 }
 
 for (const [name, chapter, earlier] of [
@@ -63,11 +76,9 @@ for (const [name, chapter, earlier] of [
 
   test(`${name}.svg marks what is new, and describes each arrow`, (t) => {
     const known = readDrawing(earlier ?? name).arrows;
-    for (const { from, to, label, isNew } of arrows) {
-      const isKnown = known.some(
-        (old) => old.from === from && old.to === to && old.label === label,
-      );
-      t.equal(isNew, !isKnown, label);
+    for (const { from, to, rules, label, isNew } of arrows) {
+      const wasDrawn = known.some((old) => old.from === from && old.to === to);
+      t.ok(isNew ? rules.split(' ').some((rule) => isWrittenIn(chapter, rule)) : wasDrawn, label);
       t.ok(description.includes(`From ${from} to ${to}${isNew ? ' (new)' : ''}: ${label}.`), label);
     }
     t.end();

@@ -79,7 +79,7 @@ test('tallies, timers, disks, clients, and voters appear where a run is about th
   for (const [chapter, run, step, part] of drawn)
     t.match(screenAt(sceneNamed(chapter, run), step), part);
   const repair = screenAt(sceneNamed('05-conflict-backoff', 'figure-7'), 28);
-  t.match(repair, /└─▶ F follower 8 \[ 1 1 1 \+4 \+4 \+5\] .* deleted( -2){3}( -3){5}/);
+  t.match(repair, /└─▶ F follower 8 1 1 1 \+4 \+4 \+5 .* deleted( -2){3}( -3){5}/);
   t.doesNotMatch(repair, /●|━|disk⟨|voters:/);
   t.end();
 });

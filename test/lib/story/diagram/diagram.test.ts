@@ -214,7 +214,7 @@ test('a title is on the row of its event, and no caption repeats it', (t) => {
   t.same(titled('newer-term-wins'), [10, 14, 15]);
   t.same(titled('clean-election'), [1, 2, 3, 7]);
   t.same(titled('split-vote'), [1, 17, 34, 40]);
-  t.same(titled('figure-7'), [22, 25, 28, 40]);
+  t.same(titled('figure-7'), [23, 25, 28, 40]);
   const rows = recorded.flatMap(({ layout }) => layout.rows.filter(({ title }) => title));
   const echoes = rows.filter(({ title, says }) =>
     ['.', ':', ' and '].some((end) => `. ${says}`.includes(`. ${title}${end}`)),

@@ -135,12 +135,7 @@ for (const [what, name, step, words] of [
     '2 of ABC',
   ],
   ['which entries replace others', '05-conflict-backoff/figure-7', 28, 'replaces another'],
-  [
-    'all of a long key',
-    '05-conflict-backoff/missing-entry-repaired',
-    5,
-    'filled: known to be committed',
-  ],
+  ['all of a long key', '04-replication/far-behind', 1, 'filled: known to be committed'],
   ['what a snapshot holds', '11-membership/machine-replaced', 21, 'x is 2, voters ABD'],
   ['a fourth line on a disk', 'harm/commitindex-is-not-ahead-of-the-disk', 11, 'commit 1'],
 ])

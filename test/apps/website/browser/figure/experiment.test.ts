@@ -171,18 +171,11 @@ test('the last moment of every figure has the facts of its outcome', async (t) =
   t.end();
 });
 
-test('where a figure commits an entry from an earlier term in passing, its lesson says that Raft does not', async (t) => {
-  const warned = [];
-  for (const { name: lesson } of chapters) {
-    const [, ...after] = textOf(lessonFile(lesson)).split('<!-- /picture -->\n\n');
-    for (const [place, { name, original }] of (await figuresOf(lesson)).entries()) {
-      const { live } = original;
-      if (live.scenario.outcome.violates || !play(live).moments.some(commitsOldEntry)) continue;
-      t.match(after[place].split('\n\n')[0], /real Raft[^]*#what-is-still-broken/i, name);
-      warned.push(name);
-    }
-  }
-  t.ok(warned.includes('05-conflict-backoff/figure-7'));
+test('only Figure 8 commits an entry from an earlier term by counting its copies', async (t) => {
+  const wrong = (await allFigures()).filter(({ original }) =>
+    play(original.live).moments.some(commitsOldEntry),
+  );
+  t.deepEqual([...new Set(wrong.map(({ original }) => original.live.scenario.name))], ['figure-8']);
   t.end();
 });
 
