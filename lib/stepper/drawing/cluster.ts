@@ -101,7 +101,7 @@ export function drawCluster(
   ];
   return {
     nodes: withArrow([...(head.trim() ? [{ text: styled('quiet', head) }] : []), ...lines], scene),
-    captions: captionLines(scene, tallies, fullWidth),
+    captions: captionLines(scene, topics.majorities ? tallies : [], fullWidth),
     legend: packed(legend, fullWidth).map((line) => styled('quiet', line)),
     marks: [...legend.slice(0, -1), ...changes.map(String)],
   };
