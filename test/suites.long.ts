@@ -287,3 +287,10 @@ test('a suite fails for a class, and its advice tests a student with all of thei
     t.match(stdout, /^# Tested my class\.zip\/bob_4002\/exercise\.ts .*seed 2/m);
   }
 });
+
+test('the advice for a class leaves a flag alone whose value is also the name of the folder', (t) => {
+  const home = holding({ '03-voting/ada.ts': forgetful, '03-voting/bob.ts': forgetful });
+  const { stdout } = typedIn(home, ['test', '3', '03-voting', '--chapter', '03-voting']);
+  t.match(stdout, /test 3 \S*bob\.ts\S* --chapter 03-voting$/m);
+  t.end();
+});

@@ -64,7 +64,7 @@ export function choiceOf(words: readonly string[], flags: Flags): Choice {
   };
   if (first === undefined) return choice(undefined, []);
   if (second !== undefined) {
-    const { path, milestone } = afterCapstone(second);
+    const { path = laterPaths.shift(), milestone } = afterCapstone(second);
     return choice(path, [first, ...(milestone ? [milestone.name] : [])], true);
   }
   if (laterPaths.length > 0) return choice(first, []);

@@ -44,7 +44,11 @@ function assignmentFrom(text: string): Assignment {
 /** The command as it was typed, with another submission. */
 function sameCommandFor(path: string, other: string): string {
   const words = process.argv.slice(3);
-  return [typed('test'), ...words.with(words.lastIndexOf(path), other).map(quoted)].join(' ');
+  const flagsWithValue = command.options.flatMap(({ required, long }) => (required ? long : []));
+  const place = words.findLastIndex(
+    (word, at) => word === path && !flagsWithValue.includes(words[at - 1]),
+  );
+  return [typed('test'), ...words.with(place, other).map(quoted)].join(' ');
 }
 
 /** Without a path or a command, there is no submission. */

@@ -42,9 +42,9 @@ test('with the number of a chapter, capstone is a folder', (t) => {
   t.end();
 });
 
-test('with --all, several downloads may follow each other, also after capstone', (t) => {
-  for (const words of ['a.zip late b.zip', 'capstone a.zip late b.zip']) {
-    const { path, laterPaths } = chosen(words, undefined, { all: true });
+test('with --all, several downloads may follow each other, also after capstone or a milestone', (t) => {
+  for (const start of ['', 'capstone', 'elect', 'capstone elect']) {
+    const { path, laterPaths } = chosen(`${start} a.zip late b.zip`, undefined, { all: true });
     t.deepEqual([path, ...laterPaths], ['a.zip', 'late', 'b.zip']);
   }
   t.end();
