@@ -1,18 +1,17 @@
-// The one sentence that tells a student how attacks have earned partial credit.
+// The note that tells a student how attacks have earned partial credit.
 
 import type { AttackResult } from '../../exercise/attack-progress.ts';
 import { countSurvived } from '../../exercise/attack-progress.ts';
-import { shareByAttacks } from '../score/attack-credit.ts';
 import type { TestResult } from './report.ts';
 import { isPassed } from './report.ts';
 
-/** It says "built-in" because a course's own tests earn all or nothing. */
+/** The fraction is `shareByAttacks`. It says "built-in" because a course's own tests earn all or nothing. */
 export function sayPartialCredit(attacks: readonly AttackResult[]): string {
-  const percent = Math.round(1000 * shareByAttacks(attacks)) / 10;
-  return `The node survives ${countSurvived(attacks)} of ${attacks.length} attacks, so until it passes the safety test, every other built-in test earns ${percent}% of its points, pass or fail.`;
+  const survived = countSurvived(attacks);
+  return `The node survives ${survived} of ${attacks.length} attacks. The safety test counts as one more; until it passes, every other built-in test earns ${survived}/${attacks.length + 1} of its points, pass or fail.`;
 }
 
-/** If a course hides `safety`, another test carries that sentence. Some formats show only the notes on a failure. */
+/** If a course hides `safety`, another test carries that note. Some formats show only the notes on a failure. */
 export function withPartialCreditInView(tests: readonly TestResult[]): readonly TestResult[] {
   const credit = new Map<TestResult | undefined, readonly string[]>();
   for (const hidden of tests.filter(({ attacks, visibility }) => attacks && visibility)) {
@@ -29,7 +28,7 @@ export function withPartialCreditInView(tests: readonly TestResult[]): readonly 
   });
 }
 
-/** Takes that sentence out of the notes on `safety`, for a format that can show it above the points that it explains. */
+/** Takes that note away from `safety`, for a format that can show it above the points that it explains. */
 export function splitOffPartialCredit(tests: readonly TestResult[]): {
   readonly credit: readonly string[];
   readonly tests: readonly TestResult[];

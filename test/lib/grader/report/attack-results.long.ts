@@ -44,7 +44,7 @@ test('an attempt earns at least as much as a todo, and the same from the command
   }
 });
 
-test('every format says how partial points came about, in one sentence', (t) => {
+test('every format says how partial points came about, once', (t) => {
   const generous = voting.node.without(
     'grant-vote',
     'has not voted for another candidate this term',
@@ -52,12 +52,12 @@ test('every format says how partial points came about, in one sentence', (t) => 
   const report = grade(generous, 3);
   const share = `${voting.attacks.length - 1} of ${voting.attacks.length} attacks`;
   for (const [name, { write }] of Object.entries(formats)) {
-    t.match(write(report), RegExp(`survives ${share}[^.]* 75% of its points, pass or fail`), name);
+    t.match(write(report), RegExp(`survives ${share}[^]*? 6/8 of its points, pass or fail`), name);
     // TAP repeats a chapter's main failure for the reporters that skip subtests.
     if (name !== 'tap') t.equal(write(report).match(/of \d+ attacks/g).length, 1, name);
   }
   for (const { write } of [formats.text, formats.html])
-    t.match(write(report), /^[^✓✗]*75%/, 'it comes before the points that it explains');
+    t.match(write(report), /^[^✓✗]*6\/8/, 'it comes before the points that it explains');
   t.end();
 });
 
