@@ -24,24 +24,20 @@ export function inShell(t: test.Test, command: string, more = {}) {
   t.teardown(() => terminal.kill('SIGKILL'));
   let sent = '';
   terminal.onData((data) => (sent += data));
-  /** It gives up when the command ends, or `isOver` holds for what was sent. */
-  async function until(holds: () => boolean, what: string, isOver?: (sent: string) => boolean) {
-    const limit = Date.now() + patience;
-    while (!holds()) {
-      if (isOver?.(sent) || sent.endsWith('icanon\r\n') || Date.now() > limit)
-        throw new Error(`waited in vain for ${what}:\n${sent}`);
-      await setTimeout(20);
-    }
-  }
   return {
     terminal,
-    until,
     sent: () => sent,
     /** Forgets what was sent so far, so that `shows` waits for something new. */
     forget: () => void (sent = ''),
-    /** Waits until the terminal was sent this text. */
-    shows: (text: RegExp, isOver?: (sent: string) => boolean) =>
-      until(() => text.test(stripVTControlCharacters(sent)), String(text), isOver),
+    /** Waits until the terminal was sent this text. It gives up when the command ends, or `isOver` holds for what was sent. */
+    async shows(text: RegExp, isOver?: (sent: string) => boolean): Promise<void> {
+      const limit = Date.now() + patience;
+      while (!text.test(stripVTControlCharacters(sent))) {
+        if (isOver?.(sent) || sent.endsWith('icanon\r\n') || Date.now() > limit)
+          throw new Error(`waited in vain for ${text}:\n${sent}`);
+        await setTimeout(20);
+      }
+    },
   };
 }
 

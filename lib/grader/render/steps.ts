@@ -14,12 +14,7 @@ export function layOutSteps(
   columns: number,
   rows = Infinity,
 ): string[] {
-  const isTight =
-    align(
-      steps.filter(({ isSuspect }) => isSuspect),
-      columns,
-      false,
-    ).length > rows;
+  const isTight = align(selectMarked(steps), columns, false).length > rows;
   let kept: ToldStep[] = [];
   for (const step of steps) {
     const more = [...kept, step];
@@ -30,11 +25,9 @@ export function layOutSteps(
 
 /** The fewest rows in which the marked steps can be shown. */
 export const countMarkedRows = (steps: readonly ToldStep[], columns: number): number =>
-  align(
-    steps.filter(({ isSuspect }) => isSuspect),
-    columns,
-    true,
-  ).length;
+  align(selectMarked(steps), columns, true).length;
+
+const selectMarked = (steps: readonly ToldStep[]) => steps.filter(({ isSuspect }) => isSuspect);
 
 export const inRunOrder = (steps: readonly ToldStep[]): ToldStep[] =>
   steps.toSorted((one, other) => one.step - other.step);
