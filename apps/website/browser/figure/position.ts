@@ -1,5 +1,6 @@
 // Where a reader is in a figure, and where each control leads from there. It is pure, so tests play a figure as the browser does.
 
+import { tell } from '../../../../lib/story/narrator/narrator.ts';
 import { foundAfter } from '../../../../lib/story/narrator/turning-points.ts';
 import type { TurningPoint } from '../../../../lib/trace/trace.ts';
 import type { Place } from '../run/address.ts';
@@ -46,14 +47,16 @@ const lastStepOf = (figure: Figure, live: LiveRun): number =>
 export function pointsIn(figure: Figure, live: LiveRun): readonly TurningPoint[] {
   const { points, trace, moments, violations } = play(live);
   const last = lastStepOf(figure, live);
-  const { says } =
-    (isOnlySwitchedOff(figure, live) && figure.marker?.rule?.outcome) || live.scenario.outcome;
-  const ending = { step: last, title: 'How it ends', says };
+  // A figure with a switch tells its outcome above the picture, so the caption tells the last step.
+  const told = figure.marker?.rule && moments[last] && tell(moments[last]);
+  const ending = told
+    ? { step: last, title: told.what, says: told.outcome }
+    : { step: last, title: 'How it ends', says: live.scenario.outcome.says };
   const decision = decisionIn(figure, live);
   if (decision) {
     if (decision.step === last) return [decision];
     const between = points.filter(({ step }) => step > decision.step && step < last);
-    // The narrator's sentence about the last step is the result only if that step breaks a guarantee.
+    // A turning point at the last step is about the result only if that step breaks a guarantee.
     const [before, now] = [last - 1, last].map((step) => moments[step]?.contradiction?.title);
     const broken = now !== before && points.find(({ step }) => step === last);
     return [decision, ...between, broken || ending];

@@ -58,7 +58,7 @@ longTest(
 );
 
 longTest(
-  'a switch shows the decision that differs, and its last caption tells the result',
+  'a switch shows the decision that differs, and its captions do not repeat its outcomes',
   async (t) => {
     for (const figure of await switches()) {
       const { name, marker, original } = figure;
@@ -71,11 +71,8 @@ longTest(
       const end = endOf(figure);
       const last = later.at(-1) ?? decision;
       t.equal(last.step, end.step, `${name} stops at its result`);
-      const results = [decision, marker.rule.outcome, play(live).moments[end.step].contradiction];
-      t.ok(
-        results.some((result) => result && last.says.endsWith(result.says)),
-        `${name}: ${last.says}`,
-      );
+      t.notEqual(last.says, marker.rule.outcome.says, name);
+      t.notEqual(pointsIn(figure, original.live).at(-1).says, live.scenario.outcome.says, name);
       const back = flipped(figure, end);
       t.ok(back.live === original.live && back.step === step, `${name} goes back to the decision`);
     }
