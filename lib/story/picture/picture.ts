@@ -46,7 +46,7 @@ function partsOf(scene: Scene, width: number) {
   const inner = width - 2 * marginPx;
   const isBeside = rows.length > 0 && width >= besidePx && !scene.onlyLogs && !scene.isCompact;
   const overlap = overlapShown(scene);
-  // The room is kept, so that the logs stay where they are, and a small phone's caption lies over nothing else.
+  // The room is kept, so that the logs stay where they are.
   const keepsRoom = (isBeside || scene.isCompact) && scene.topics.overlap;
   const belowPx = overlap || keepsRoom ? overlapPx : 0;
   const logs = {

@@ -17,16 +17,19 @@ function pinOutcome(figure: HTMLElement, isPinned: boolean): void {
   header.classList.toggle('pinned', isPinned);
 }
 
-/** Shows the cluster, the caption, and Next. The slider gives way, then the header, and last the caption lies over the end of the logs. */
+const topOf = (part: Element | null): number => part?.getBoundingClientRect().top ?? 0;
+
+/** How much of a figure may be off a small phone's screen: the slider, and the header, except for what a switch says. */
+function optionalPxOf(figure: HTMLElement): number {
+  const first = figure.querySelector('.invitation:has([role=switch]) p, .stage');
+  const last = figure.querySelector('.slider');
+  return figure.offsetHeight - (topOf(last) - topOf(first));
+}
+
+/** Shows the picture, the caption, and Next. The slider gives way, then the header, and last the top of the picture. An outcome stays in sight. */
 function showEssentials(figure: HTMLElement): void {
-  const first = figure.querySelector('.invitation :is(.right, .wrong), .cluster');
-  const footer = figure.querySelector('footer');
-  const slider = figure.querySelector('.slider');
-  if (!first || !footer || !slider) return;
-  const belowPx = footer.getBoundingClientRect().bottom - slider.getBoundingClientRect().top;
-  figure.style.setProperty('--below-buttons', `${belowPx}px`);
-  figure.style.setProperty('--below-caption', `${footer.offsetHeight - belowPx}px`);
-  showFrom(first, figure.getBoundingClientRect().bottom - belowPx);
+  const first = figure.querySelector('.invitation :is(.right, .wrong), .caption');
+  if (first) showFrom(first, topOf(figure.querySelector('.slider')));
 }
 
 /** Sets `--around-stage`. It only grows, or the picture would change its size with every caption. */
@@ -50,8 +53,6 @@ export function useRoom(box: RefObject<HTMLElement | null>): void {
       const roomPx = innerHeight - (isSmall ? 0 : barPx);
       const isTooTall = !figure.matches('.detailed') && figure.offsetHeight > roomPx;
       pinOutcome(figure, isTooTall && needsCaption && !isSmall);
-      if (!wasIn('.stage'))
-        parts.at(-1)?.classList.toggle('pinned', isTooTall && needsCaption && isSmall);
       if (!isTooTall) figure.scrollIntoView({ block: 'nearest' });
       // Of a figure that is too tall, the caption and the controls come first, and then as much of the picture as fits.
       else if (needsCaption && !isSmall) parts.at(-1)?.scrollIntoView({ block: 'end' });
@@ -68,6 +69,8 @@ export function useRoom(box: RefObject<HTMLElement | null>): void {
       mostPx = figure.clientWidth === widthPx ? Math.max(mostPx, aroundPx) : aroundPx;
       widthPx = figure.clientWidth;
       figure.style.setProperty('--around-stage', `${mostPx}px`);
+      const mayShrink = isOnSmallPhone(figure) && !figure.matches('.detailed');
+      figure.style.setProperty('--stage-overflow-px', mayShrink ? `${optionalPxOf(figure)}` : '');
       // A question may come long after the click. A reader who has scrolled on is left alone.
       const { top, bottom } = figure.getBoundingClientRect();
       if (clicked.length > 0 && top < innerHeight / 2 && bottom > innerHeight / 2) showAll();
@@ -75,16 +78,10 @@ export function useRoom(box: RefObject<HTMLElement | null>): void {
     // An observer may not resize what another one observes in the same frame.
     const observer = new ResizeObserver(() => (frame = requestAnimationFrame(measure)));
     for (const part of [figure, ...parts]) observer.observe(part);
-    // If the reader scrolls back, a pinned caption would slide up over the nodes.
-    const unpin = () => {
-      if (figure.getBoundingClientRect().top > 0) parts.at(-1)?.classList.remove('pinned');
-    };
     figure.addEventListener('click', use);
-    addEventListener('scroll', unpin, { passive: true });
     measure();
     return () => {
       observer.disconnect();
-      removeEventListener('scroll', unpin);
       cancelAnimationFrame(frame);
     };
   }, []);

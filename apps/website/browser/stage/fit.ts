@@ -21,12 +21,22 @@ const narrowestPx = 340;
 /** If the room is lower than even this needs, the page gives way. Where there is no page, only tiny windows cut a picture off. */
 const leastZooms = { inPage: 0.6, alone: 0.25 };
 
-/** A page that would rather grow says so with `--stage-least-zoom`. */
-const leastZoomIn = (room: HTMLElement | null): number =>
-  Number(room && getComputedStyle(room).getPropertyValue('--stage-least-zoom')) ||
-  leastZooms.inPage;
+interface Limits {
+  /** A page that would rather grow says so with `--stage-least-zoom`. */
+  readonly leastZoom: number;
+  /** It can grow by `--stage-overflow-px` before the picture and its caption no longer share the screen. */
+  readonly overflowPx: number;
+}
 
-function fitOf(scenes: readonly Scene[], room: Size, leastZoom: number, isCompact: boolean): Fit {
+function limitsOf(room: HTMLElement | null, mustFit: boolean): Limits {
+  const read = (name: string) => Number(room && getComputedStyle(room).getPropertyValue(name));
+  return {
+    leastZoom: mustFit ? leastZooms.alone : read('--stage-least-zoom') || leastZooms.inPage,
+    overflowPx: read('--stage-overflow-px') || Infinity,
+  };
+}
+
+function fitOf(scenes: readonly Scene[], room: Size, limits: Limits, isCompact: boolean): Fit {
   const roomy = scenes.some(({ topics }) => topics.logs) ? roomyPx.withLogs : roomyPx.without;
   let zoom = Math.min(Math.max(1, room.width / roomy), room.width / narrowestPx);
   for (;;) {
@@ -34,9 +44,11 @@ function fitOf(scenes: readonly Scene[], room: Size, leastZoom: number, isCompac
     const height = Math.max(...scenes.map((scene) => heightOf({ ...scene, isCompact }, width)));
     // On a large screen, there is height to spare.
     const sparePx = room.width > roomyPx.withLogs ? clamp(room.height / zoom - height, 0, 70) : 0;
+    const isTooTall = isCompact && height * zoom > room.height + limits.overflowPx;
+    const leastZoom = isTooTall ? leastZooms.inPage : limits.leastZoom;
     if (height * zoom <= room.height || zoom <= leastZoom)
       return { width, height: Math.floor(height + sparePx), zoom, isCompact };
-    zoom = Math.max(leastZoom, 0.96 * zoom);
+    zoom = Math.max(zoom > limits.leastZoom ? limits.leastZoom : leastZoom, 0.96 * zoom);
   }
 }
 
@@ -58,8 +70,7 @@ export function useFit(
     heightOf({ ...scene, isCompact: kept.fit.isCompact }, kept.fit.width) > kept.fit.height
   ) {
     const scenes = [scene, ...(kept.largest ? [kept.largest] : []), ...(others ?? [])];
-    const leastZoom = mustFit ? leastZooms.alone : leastZoomIn(box.current);
-    kept.fit = fitOf(scenes, room, leastZoom, isOnSmallPhone(box.current));
+    kept.fit = fitOf(scenes, room, limitsOf(box.current, mustFit), isOnSmallPhone(box.current));
     kept.largest = scene;
   }
   return kept.fit;

@@ -47,12 +47,17 @@ export function Figure({ stop, next }: { readonly stop: Stop; readonly next: str
         ?.querySelector<HTMLElement>('button:enabled, a')
         ?.focus({ preventScroll: true });
   }, [state, step, outcome]);
-  // On a small phone, the title of a stop gives way once the reader acts.
+  // On a small phone, the title of a stop gives way to the choices, and once the reader acts, to the minor buttons.
   useLayoutEffect(() => {
-    const section = panel.current?.closest('section');
-    const cluster = section?.querySelector('.cluster');
-    if (hasActed.current && section && cluster && isOnSmallPhone(section))
-      showFrom(cluster, Math.max(innerHeight, section.getBoundingClientRect().bottom));
+    // By the next frame, the picture has its size.
+    const frame = requestAnimationFrame(() => {
+      const section = panel.current?.closest('section');
+      const cluster = section?.querySelector('.cluster');
+      const last = hasActed.current ? section : section?.querySelector('.choices');
+      if (last && cluster && isOnSmallPhone(last))
+        showFrom(cluster, Math.max(innerHeight, last.getBoundingClientRect().bottom + 4));
+    });
+    return () => cancelAnimationFrame(frame);
   }, [state, step, outcome, isHinting]);
   const change = (how?: () => void) => () => {
     hasActed.current = true;

@@ -116,7 +116,7 @@ function layoutOf(figure: Element) {
   return {
     isApart: picture.bottom <= caption.top + 1 && caption.bottom <= controls.top + 1,
     isInSight: caption.top >= 50 && controls.bottom <= innerHeight + 1,
-    // On a small phone, the slider may be off the screen, and the caption may lie over the end of the logs.
+    // On a small phone, the slider may be off the screen.
     hasEssentials:
       figure.querySelector('.main').getBoundingClientRect().bottom <= innerHeight + 1 &&
       [...figure.querySelectorAll('.node')]
@@ -157,10 +157,13 @@ visit(
       await figure.locator('.main').dispatchEvent('click');
       const { isApart, isInSight, hasEssentials, smallestPx } = await settled();
       t.ok(
-        width <= smallPhone.width ? hasEssentials : isApart && isInSight,
+        isApart && (width <= smallPhone.width ? hasEssentials : isInSight),
         `${size}: the caption and the controls are in sight`,
       );
-      if (width < 1000) t.ok(smallestPx >= 9.8, `${size}: the smallest text has ${smallestPx} px`);
+      // This is one of the tallest pictures, which a small phone shrinks to show it with its caption.
+      const leastPx = width <= smallPhone.width ? 6.5 : 9.8;
+      if (width < 1000)
+        t.ok(smallestPx >= leastPx, `${size}: the smallest text has ${smallestPx} px`);
     }
   },
 );

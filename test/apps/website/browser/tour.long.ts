@@ -13,9 +13,9 @@ import {
   visit,
 } from './in-browser.ts';
 
-/** Runs in the browser. The caption may lie over the end of the logs, but not over the cluster. */
+/** Runs in the browser. */
 const covered = (live: HTMLElement) =>
-  [...live.querySelectorAll('.picture :is(.node, .tally)')]
+  [...live.querySelectorAll('.picture text')]
     .filter(
       (each) =>
         each.getBoundingClientRect().bottom >

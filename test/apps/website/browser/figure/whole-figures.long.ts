@@ -18,14 +18,15 @@ async function faultsIn(figure: HTMLElement) {
     const needed = isPhone ? [one('.cluster'), one('.story'), one('.main')] : [figure];
     const found = [...needed, ...all('.invitation :is(.right, .wrong)')].flatMap((part) => {
       const { top, bottom } = part.getBoundingClientRect();
-      // The caption may lie over the end of the logs.
-      const isCutOff = bottom > innerHeight + 1 && !part.matches('.cluster');
+      const isCutOff = bottom > innerHeight + 1;
       return top < barPx - 2 || isCutOff ? `${part.className} is at ${top} to ${bottom}` : [];
     });
     const captionPx = one('.caption').getBoundingClientRect().top;
-    if (all('.node, .tally').some((each) => each.getBoundingClientRect().bottom > captionPx + 1))
-      found.push('the caption covers the cluster');
-    if (isPhone && figure.querySelector<SVGSVGElement>('.picture').getScreenCTM().a < 0.89)
+    const picture = one('.cluster').getBoundingClientRect();
+    if (picture.bottom > captionPx + 1) found.push('the caption covers the picture');
+    // Only a picture that fills most of the screen may shrink to make room for its caption.
+    const leastZoom = picture.height > 0.6 * innerHeight ? 0.65 : 0.89;
+    if (isPhone && figure.querySelector<SVGSVGElement>('.picture').getScreenCTM().a < leastZoom)
       found.push('the labels are too small');
     return found;
   };
@@ -67,7 +68,7 @@ async function faultsIn(figure: HTMLElement) {
 }
 
 visit(
-  'every figure is seen whole, or on a small phone at least its cluster, its caption, and Next',
+  'every figure is seen whole, or on a small phone at least its picture, its caption, and Next',
   'about:blank',
   async (t, _, __, notebook) => {
     // Both at once, because much of the time goes into waiting for frames.
