@@ -56,14 +56,14 @@ const splitVote: Scenario = {
     run.turningPoint(
       'C tries again first, and wins term 2',
       "Each candidate had picked a new timeout at random, and C's ran out first. In a new term, everyone has a new vote, and this time C had no rival. Three votes were enough, so it ignores the rest.",
-      { arrived: ['E>C', 'D>C', 'A>C', 'B>C'] },
+      { arrived: ['E>C', 'D>C'] },
     );
     run.note('The others hear from C and follow it.');
     run.prologue(() => run.runFor(31));
     run.turningPoint(
       'The others follow C',
-      "C's heartbeats keep them from starting another election. The split vote has cost some time, but done no other harm.",
-      { arrived: ['C>A', 'C>B', 'C>D', 'C>E'] },
+      "C's heartbeats, like this one to E, keep them from starting another election. The split vote has cost some time, but done no other harm.",
+      { arrived: ['C>E'] },
     );
   },
   whyNot: [

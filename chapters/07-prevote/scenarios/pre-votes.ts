@@ -47,7 +47,7 @@ export const cleanPreVote: Scenario = {
     run.prologue(() => run.settle());
     run.turningPoint(
       'A leads term 1',
-      "B's real vote gave A a quorum, and C has voted for A since. Both now follow A.",
+      "B's real vote gave A a quorum, so A didn't need C's, which came later. Both now follow A.",
       { stepsAgo: 8, arrived: ['RequestVoteReply B>A', 'RequestVoteReply C>A'] },
     );
   },

@@ -67,7 +67,7 @@ const cleanRound: Scenario = {
     run.timeout('B');
     run.turningPoint(
       'A second value comes too late',
-      'Every node knows that x=1 is chosen. A client asks B for x=2, but this Paxos agrees on only one value, so B proposes nothing.',
+      'Every node knows that x=1 is chosen. B has since been asked for x=2, but it sends nothing, and no node accepts x=2: this Paxos agrees on only one value.',
       { stepsAgo: 1 },
     );
   },

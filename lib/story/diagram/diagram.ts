@@ -125,16 +125,12 @@ function sayParts({ layout: { clients, nodes, rows }, marks }: ReturnType<typeof
     .join(' ');
 }
 
-/** The sentence is out of view on a phone, so the margin has the time, too. */
+/** The words are out of view on a phone, so the margin has the time, too. */
 const drawSilence = ({ silenceMs, silenceY }: PlacedRow, { right }: Layout): string[] =>
   silenceMs > 0
     ? [
         textElement('text', { class: 'time', x: 12, y: silenceY + 4 }, `+${silenceMs} ms`),
-        textElement(
-          'text',
-          { class: 'time', x: right, y: silenceY + 4 },
-          `Nothing happens for ${silenceMs} ms.`,
-        ),
+        textElement('text', { class: 'time', x: right, y: silenceY + 4 }, `${silenceMs} ms later`),
       ]
     : [];
 

@@ -7,7 +7,7 @@ import { logOf } from '../../node/log.ts';
 import type { TraceStep } from '../../trace/trace.ts';
 import { sayEffect } from '../../trace/words.ts';
 import { fieldOf, isNo, recordIn, roundOf } from '../moment/happened.ts';
-import { entriesIn, gistOf } from '../narrator/messages.ts';
+import { entriesIn, gistOf, rejectsByTerm } from '../narrator/messages.ts';
 import { hasAll } from '../narrator/outcome.ts';
 import type { SentMessage } from './messages.ts';
 import { shortened } from './words.ts';
@@ -23,9 +23,8 @@ export function sayMessage(sent: SentMessage, worlds: readonly World[]): string 
   const { type, from, to } = message;
   const states = isLost ? undefined : worlds[endsAt - 1]?.states;
   const [prev, upTo] = ['prevLogIndex', 'lastIndex'].map((name) => fieldOf(message, name));
-  // This reply has no field for a rejection. It rejects by its newer term (Fig. 13).
   const leaderTerm = worlds[sent.sentAt]?.states[to]?.currentTerm ?? Infinity;
-  if (type === 'InstallSnapshotReply' && Number(message.term) > leaderTerm) return 'rejected';
+  if (rejectsByTerm(message, leaderTerm)) return 'rejected';
   const { length } = entriesIn(message);
   const isAck = type === 'AppendEntriesReply' && !isNo(message) && typeof upTo === 'number';
   const gist =
@@ -35,7 +34,7 @@ export function sayMessage(sent: SentMessage, worlds: readonly World[]): string 
   const round = roundOf(message);
   const isRead = recordIn(states?.[isReply(message) ? to : from], 'waitingReads').length > 0;
   const notes = [
-    isStale(message, states?.[to]) && `term ${message.term}`,
+    type !== 'PrepareReply' && isStale(message, states?.[to]) && `term ${message.term}`,
     isRead && round && `round ${round}`,
     isCopy && 'copy',
   ].filter(Boolean);

@@ -26,6 +26,7 @@ export function gistOf(message: Message): string {
     if (entries.length > 1) return `${entries.length} entries`;
     return entries[0] ? shortCommand(entries[0].command) : 'heartbeat';
   }
+  const term = String(fieldOf(message, 'term'));
   const value = fieldOf(message, 'value');
   const accepted = fieldOf(message, 'accepted');
   const isFirst = !fieldOf(message, 'offset');
@@ -48,13 +49,21 @@ export function gistOf(message: Message): string {
         : 'send more',
     TimeoutNow: 'take over',
     Prepare: 'promise?',
-    PrepareReply: isEntry(accepted) ? `promise, has ${accepted.command}` : 'promise',
+    // A refusal is the same message with a rival's term, so the words must be true of both.
+    PrepareReply: isEntry(accepted)
+      ? `promised ${term}, has ${accepted.command}`
+      : `promised term ${term}`,
     Accept: `accept ${String(value)}`,
     AcceptReply: isYes ? 'accepted' : 'rejected',
     Chosen: `${String(value)} is chosen`,
   };
   return Object.hasOwn(words, type) ? (words[type] ?? type) : type;
 }
+
+/** True for a reply that has no field for a rejection, and rejects by a term newer than its receiver's (Fig. 13). */
+export const rejectsByTerm = (message: Message, receiverTerm: number): boolean =>
+  (message.type === 'InstallSnapshotReply' || message.type === 'PrepareReply') &&
+  Number(fieldOf(message, 'term')) > receiverTerm;
 
 /** The gist as a noun, for a message that was lost or ignored: `rejection`, `B’s vote`. */
 export function nounFor(message: Message): string {

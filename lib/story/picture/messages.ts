@@ -43,7 +43,9 @@ const mostMoving = 8;
 
 const isSound = ({ fate }: Parcel) => fate === 'flying' || fate === 'arrived';
 
-const hasIcon = (parcel: Parcel) => !isSound(parcel) || parcel.shown.type === 'InstallSnapshot';
+const isStopped = ({ fate }: Parcel) => fate === 'lost' || fate === 'held';
+
+const hasIcon = (parcel: Parcel) => isStopped(parcel) || parcel.shown.type === 'InstallSnapshot';
 
 const sizeOf = (parcel: Parcel): Size =>
   parcel.label
@@ -193,8 +195,8 @@ export function placeParcels(
 /** How much a reader minds each flaw in the place of a label. */
 const costs = { bend: 4, shift: 6, line: 20, crack: 30, head: 50, fewerWords: 60 };
 
-const endsEarly = ({ fate, shown }: Parcel, scene: Scene) =>
-  fate === 'lost' || fate === 'held' || isBlocked(shown, scene);
+const endsEarly = (parcel: Parcel, scene: Scene) =>
+  isStopped(parcel) || isBlocked(parcel.shown, scene);
 
 /** What `drawWay` covers. */
 function lineOf(parcel: PlacedParcel, scene: Scene) {
@@ -316,7 +318,7 @@ export function drawSignKey(
   );
 }
 
-/** A request is outlined, and a reply is filled. */
+/** A request is outlined, and a reply in flight is filled. Only a lost message has a cross. */
 export function drawParcel(parcel: PlacedParcel): Shape {
   const { key, id, shown, fate, label, box, route, way } = parcel;
   const paint = paintOf(parcel);
@@ -324,9 +326,9 @@ export function drawParcel(parcel: PlacedParcel): Shape {
   const name = String(id ?? key);
   if (!label) {
     const sign =
-      fate === 'flying' || fate === 'held'
-        ? arrowhead(origin, degreesOn(route, way), paint, isReply(shown) ? 0.9 : 1.2)
-        : cross(origin, 5);
+      fate === 'lost'
+        ? cross(origin, 5)
+        : arrowhead(origin, degreesOn(route, way), paint, isReply(shown) ? 0.9 : 1.2);
     return part(kind, name, box, sign);
   }
   const isFilled = fate === 'flying' && isReply(shown);
@@ -338,14 +340,14 @@ export function drawParcel(parcel: PlacedParcel): Shape {
     box,
     rect({ ...origin, width: box.width - 2, height: 21 }, 10.5, {
       fill: isFilled ? paint : color('paper'),
-      ...stroke(paint, 1.5, fate === 'flying' ? undefined : '3 3'),
+      ...stroke(paint, 1.5, isStopped(parcel) ? '3 3' : undefined),
     }),
     hasIcon(parcel) &&
       (fate === 'held'
         ? hourglass(iconAt)
-        : isSound(parcel)
-          ? camera(iconAt, ink)
-          : cross(iconAt, 3.5)),
+        : fate === 'lost'
+          ? cross(iconAt, 3.5)
+          : camera(iconAt, ink)),
     text(label, { x: hasIcon(parcel) ? 7.5 : 0, y: 0 }, { ...font, fill: ink }),
   );
 }

@@ -6,7 +6,14 @@ import { islandsOf } from '../../cluster/world.ts';
 import { fieldOf, isNo, recordIn, roundOf } from '../moment/happened.ts';
 import type { Moment } from '../moment/moment.ts';
 import { arrivedAt } from '../moment/subjects.ts';
-import { carriesOnly, gistOf, isHeartbeat, isRoutine, nounFor } from '../narrator/messages.ts';
+import {
+  carriesOnly,
+  gistOf,
+  isHeartbeat,
+  isRoutine,
+  nounFor,
+  rejectsByTerm,
+} from '../narrator/messages.ts';
 import type { Message } from '../../node/contract.ts';
 import { isReply } from '../../node/contract.ts';
 import { noOp } from '../../node/key-value.ts';
@@ -42,11 +49,10 @@ function labelOf(message: Message, { states }: World, copies: number): string {
   const [term = 0, theirs = 0] = [termOf(message), states[message.to]?.currentTerm];
   const isAsking = /^(RequestVote|PreVote|PreVoteReply|Prepare)$/.test(message.type);
   const isNewer = term > theirs && (isNo(message) || (theirs > 0 && !isAsking));
-  const isOdd = term > 0 && (term < theirs || isNewer);
-  const gist =
-    isOdd && term > theirs && message.type === 'InstallSnapshotReply'
-      ? 'rejected'
-      : gistOf(message);
+  // A promise names its term anyway.
+  const isOlder = term < theirs && message.type !== 'PrepareReply';
+  const isOdd = term > 0 && (isOlder || isNewer);
+  const gist = isOdd && rejectsByTerm(message, theirs) ? 'rejected' : gistOf(message);
   const times = copies === 2 ? 'twice' : `${copies} times`;
   return `${gist}${copies > 1 ? `, ${times}` : ''}${isOdd ? `, term ${term}` : ''}`;
 }

@@ -545,7 +545,7 @@ test('a run about the disk marks its writes, and tells those that are not done',
 test('a long silence takes more room than a hop, and says how long it is', (t) => {
   const { trace, layout } = diagramNamed('leader-crashes');
   t.ok(layout.y(8) - layout.y(7) > 2.5 * (layout.y(9) - layout.y(8)));
-  t.same(diagramOf(trace).match(/Nothing happens[^<]*/g), ['Nothing happens for 150 ms.']);
+  t.same(diagramOf(trace).match(/\d+ ms later/g), ['150 ms later']);
   t.end();
 });
 

@@ -6,7 +6,9 @@ import test from 'tape';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { root } from '../../../../lib/root.ts';
 import { momentsOf, timerShareOf } from '../../../../lib/story/moment/moment.ts';
+import { color } from '../../../../lib/story/picture/colors.ts';
 import { lookOf, svgOf } from '../../../../lib/story/picture/file.ts';
+import { drawParcel } from '../../../../lib/story/picture/messages.ts';
 import { pictureOf } from '../../../../lib/story/picture/picture.ts';
 import { sceneAt, settingOf } from '../../../../lib/story/picture/recorded.ts';
 import { countsOf, talliesShown } from '../../../../lib/story/picture/tallies.ts';
@@ -259,6 +261,41 @@ for (const [name, step, ...labels] of [
     t.same(labelsIn(scene), labels);
     t.end();
   });
+
+test('a vote that arrives does not look lost, even if it is not needed', (t) => {
+  const looksOf = (name, step) =>
+    pictureOf(freshScenes(name).find((each) => each.step === step).scene, 736).parcels.map(
+      (each) => {
+        const drawn = JSON.stringify(drawParcel(each));
+        return [each.fate, drawn.includes(color('bad')), drawn.includes('"3 3"')];
+      },
+    );
+  t.same(looksOf('07-prevote/clean-pre-vote', 13), [
+    ['arrived', false, false],
+    ['ignored', false, false],
+  ]);
+  t.same(looksOf('04-replication/lost-before-commit', 4)[0], ['lost', true, true]);
+  t.end();
+});
+
+test('a reply that refuses a Prepare is not drawn as a promise to its receiver', (t) => {
+  const trace = traceOf('12-paxos', (run) => {
+    for (const node of ['C', 'A']) {
+      run.request(node, `x=${node}`);
+      run.timeout(node);
+      run.deliver('Prepare', node, 'B');
+    }
+    run.deliver('Prepare', 'C', 'A');
+  });
+  const moments = momentsOf(trace);
+  const replyAt = (step) =>
+    labelsIn(sceneAt(settingOf(trace, moments), moments, [], step)).find((label) =>
+      label.startsWith('B>A'),
+    );
+  t.equal(replyAt(6), 'B>A rejected, term 3');
+  t.equal(replyAt(7), 'B>A promised term 3', 'once A is in the term of its rival, too');
+  t.end();
+});
 
 longTest('every message that a turning point names is in its picture', (t) => {
   const scenes = chapters
