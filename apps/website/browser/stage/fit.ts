@@ -18,6 +18,8 @@ interface Fit extends Size {
 /** A picture is enlarged only if it keeps this width. */
 const roomyPx = { withLogs: 800, without: 620 };
 const narrowestPx = 340;
+/** To make room for its caption, a small phone shrinks a drawing of at most this width to its own. */
+const widestOnPhonePx = 550;
 /** If the room is lower than even this needs, the page gives way. Where there is no page, only tiny windows cut a picture off. */
 const leastZooms = { inPage: 0.6, alone: 0.25 };
 
@@ -45,7 +47,9 @@ function fitOf(scenes: readonly Scene[], room: Size, limits: Limits, isCompact: 
     // On a large screen, there is height to spare.
     const sparePx = room.width > roomyPx.withLogs ? clamp(room.height / zoom - height, 0, 70) : 0;
     const isTooTall = isCompact && height * zoom > room.height + limits.overflowPx;
-    const leastZoom = isTooTall ? leastZooms.inPage : limits.leastZoom;
+    const leastZoom = isTooTall
+      ? Math.max(leastZooms.inPage, room.width / widestOnPhonePx)
+      : limits.leastZoom;
     if (height * zoom <= room.height || zoom <= leastZoom)
       return { width, height: Math.floor(height + sparePx), zoom, isCompact };
     zoom = Math.max(zoom > limits.leastZoom ? limits.leastZoom : leastZoom, 0.96 * zoom);
