@@ -1,4 +1,4 @@
-// What earlier releases called the checks and a course's own tests.
+// What earlier releases called the checks, the attacks, and a course's own tests.
 
 const formerNames = new Map([
   ['A client hears only of applied commands', 'A client hears only of committed commands'],
@@ -6,10 +6,11 @@ const formerNames = new Map([
   ['A node follows the leader of its term', 'A node follows the leader'],
   ['Every group of voters elects', 'A leader has a majority'],
   ['Nothing is sent before it is written', 'Nothing is promised before it is written'],
+  ['followers that wait for heartbeats', 'a heartbeat timer that runs out'],
 ]);
 
-/** Scripts and stored traces may use the former name of a property. */
-export const currentNameOf = (property: string): string => formerNames.get(property) ?? property;
+/** Scripts and stored traces may use the former name of a property or an attack. */
+export const currentNameOf = (name: string): string => formerNames.get(name) ?? name;
 
 /** The words in the former id of a test. If its title had any letters of ASCII, all others were dropped. */
 export function formerIdWords(title: string): string[] | null {

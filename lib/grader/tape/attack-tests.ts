@@ -1,5 +1,6 @@
 // Decides whether a node passes the tape test of an attack, and says why not.
 
+import { currentNameOf } from '../../../compat/former-names.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Attack } from '../../chapter/attack.ts';
 import { named, UsageError } from '../../terminal/flags.ts';
@@ -42,7 +43,7 @@ export class AttackTests {
     const { attacks, name, node: ours } = this.assignment;
     if (typeof given === 'string') {
       if (!attacks?.length) throw new UsageError(`${name} has no attacks.`);
-      return named(given, attacks, 'attack');
+      return named(currentNameOf(given), attacks, 'attack');
     }
     const { rule, nodes, targets } = given;
     named(rule, ours.rules, 'rule');
