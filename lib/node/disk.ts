@@ -13,23 +13,12 @@ export interface Disk {
 type Persist = Extract<Effect, { type: 'persist' }>;
 
 /** The disk of a node that starts in this state. It holds the persistent fields of Figure 2, and the snapshot. */
-export function diskOf({
-  currentTerm,
-  votedFor,
-  log,
-  snapshot,
-  configuration,
-}: Partial<NodeState>): Disk {
-  // A node that has voters never wrote an empty snapshot without any, and would take its voters from that at a restart.
-  const isPlaceholder =
-    !!configuration?.length &&
-    snapshot?.lastIncludedIndex === 0 &&
-    snapshot.configuration?.length === 0;
+export function diskOf({ currentTerm, votedFor, log, snapshot }: Partial<NodeState>): Disk {
   const saved: Saved = {
     ...(currentTerm !== undefined && { currentTerm }),
     ...(votedFor !== undefined && { votedFor }),
     ...(log && { log: Log.of(log) }),
-    ...(snapshot && !isPlaceholder && { snapshot }),
+    ...(snapshot && { snapshot }),
   };
   return { synced: saved, latest: saved };
 }

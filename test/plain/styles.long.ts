@@ -50,6 +50,23 @@ test('a node that starts with an empty snapshot gets it back after a crash', asy
   t.deepEqual(failuresOf(assignmentNamed('figure-2'), { ...figure2, init }, isPlayed), []);
 });
 
+test('a node with voters also gets back an empty snapshot that has none', async (t) => {
+  const empty = { lastIncludedIndex: 0, lastIncludedTerm: 0, machine: {}, configuration: [] };
+  const server = nodeWith(hosts['with-everything']);
+  const written = (state) => ({ ...state, snapshot: state.snapshot ?? empty });
+  const read = (state) =>
+    state.snapshot.lastIncludedIndex > 0 ? state : { ...state, snapshot: null };
+  const node = {
+    init: (id, peers, saved) => written(server.init(id, peers, saved && read(saved))),
+    step(before, event) {
+      const { state, effects } = server.step(read(before), event);
+      return { state: written(state), effects };
+    },
+  };
+  const isPlayed = ({ seed }) => seed === 0;
+  t.deepEqual(failuresOf(chapter11, node, isPlayed), []);
+});
+
 test('a mistake fails the same checks and goals in every style', async (t) => {
   for (const bug of bugs.filter(({ node }) => isNightly || !node.rules)) {
     const { witnesses } = recordOf(bug);

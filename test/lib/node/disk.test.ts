@@ -66,8 +66,3 @@ test('a crash undoes what was written lazily, unless a write that waits came aft
   t.deepEqual([synced.synced.currentTerm, synced.synced.votedFor], [2, 'C'], 'now both are safe');
   t.end();
 });
-
-test('a node with voters does not get back an empty snapshot that has none', async (t) => {
-  const snapshot = { lastIncludedIndex: 0, lastIncludedTerm: 0, configuration: [] };
-  t.deepEqual(diskOf({ snapshot, configuration: [['A']] }).synced, {});
-});
