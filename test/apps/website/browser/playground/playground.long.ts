@@ -9,6 +9,7 @@ import {
   roleOf,
   screens,
   share,
+  smallPhone,
   tabTo,
   visit,
 } from '../in-browser.ts';
@@ -126,5 +127,21 @@ visit(
     await page.getByText('more than the playground can replay').waitFor();
     await page.getByLabel('Speed').selectOption('20');
     await page.locator('.target.leader').waitFor();
+  },
+);
+
+visit(
+  'on a small phone, the playground is readable, and its caption and Play stay in view',
+  { address: paused },
+  async (t, _, page) => {
+    await page.setViewportSize(smallPhone);
+    await page.reload();
+    await page.locator('.target.node').first().waitFor();
+    const zoom = await page.evaluate("document.querySelector('.picture').getScreenCTM().a");
+    t.ok(zoom > 0.89, `the picture has ${zoom} of its size`);
+    const parts = [page.locator('.story'), page.locator('.controls .main')];
+    t.deepEqual(await outOfSight(...parts, ...(await page.locator('.target.node').all())), []);
+    await page.evaluate("scrollBy(0, document.querySelector('.options').offsetHeight)");
+    t.deepEqual(await outOfSight(...parts, page.locator('.picture')), [], 'with all the logs');
   },
 );
