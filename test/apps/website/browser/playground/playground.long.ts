@@ -143,5 +143,8 @@ visit(
     t.deepEqual(await outOfSight(...parts, ...(await page.locator('.target.node').all())), []);
     await page.evaluate("scrollBy(0, document.querySelector('.options').offsetHeight)");
     t.deepEqual(await outOfSight(...parts, page.locator('.picture')), [], 'with all the logs');
+    t.ok((await page.locator('.top').boundingBox()).y < 0, 'the bar covers no menu');
+    await page.setViewportSize({ width: 320, height: 568 });
+    t.equal(await page.evaluate('document.documentElement.scrollWidth'), 320, 'nothing overflows');
   },
 );
