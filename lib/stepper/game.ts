@@ -142,12 +142,13 @@ export function hintLines(chapter: Chapter, game: Game, count: number, width: nu
   );
 }
 
-/** What a win shows. `open` says how to get to the next challenge of the chapter. */
+/** What a win shows. `open` says how to get to the next challenge of the chapter, and `afterLast` where to go if there is none. */
 export function lessonLines(
   chapter: Chapter,
   game: Game,
   width: number,
   open: (next: Challenge) => string,
+  afterLast = 'For more, open another chapter with --challenge.',
 ): string[] {
   const { challenge } = game;
   const { challenges = [], node } = chapter;
@@ -155,7 +156,7 @@ export function lessonLines(
   const next = challenges[challenges.indexOf(challenge) + 1];
   const onward = next
     ? `${next.title}. ${open(next)}`
-    : 'This was the last challenge of the chapter. For more, open another chapter with --challenge.';
+    : `This was the last challenge of the chapter. ${afterLast}`;
   return blocks(
     [styled('good', `You won! ${sayScore(game)}`), ...wrap(challenge.lesson, width)],
     block('Real rule', rule && `${rule.name} (${rule.paper}): ${rule.says}`, width),

@@ -1,4 +1,4 @@
-// Leads a reader through a chapter: the problem before its first run, and after each run, what it showed and what comes next.
+// Leads a reader through the book: from a chapter's problem through its runs to its challenges, and on to the next chapter.
 
 import { chapterNumber, exerciseFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
@@ -6,6 +6,53 @@ import { styled, wrap } from '../terminal/text.ts';
 import { typed } from '../terminal/typed.ts';
 import { blocks } from '../trace/words.ts';
 import type { Scene } from './scene.ts';
+
+/** The book that a chapter was opened from. */
+export interface Book {
+  readonly openNextChapter: (() => Promise<void>) | undefined;
+}
+
+/** Another part of the book, which takes over the terminal. */
+export interface Exit {
+  /** Short enough for the line of keys: `challenges`, `chapter 4`. */
+  readonly name: string;
+  readonly open: () => Promise<void>;
+}
+
+/** The ways out of a chapter's runs, or out of its challenges. */
+export interface Exits {
+  readonly next?: Exit | undefined;
+  readonly previous?: Exit | undefined;
+  /** What stays on the screen when the reader quits. */
+  readonly farewell?: string | undefined;
+}
+
+/** The flags that choose a part of a chapter. */
+interface PartFlags {
+  readonly challenge?: string | true;
+  readonly scenario?: string;
+  readonly trace?: string;
+}
+
+export function exitsOf(
+  chapter: Chapter,
+  flags: PartFlags,
+  book: Book | undefined,
+  openPart: (flags: PartFlags) => Promise<void>,
+): Exits {
+  if (!book || flags.trace !== undefined) return {};
+  const { name, scenarios, challenges = [], rulesFrom } = chapter;
+  const farewell = rulesFrom ? undefined : sayExercise(chapter);
+  const open = book.openNextChapter;
+  const nextChapter = open && { name: `chapter ${chapterNumber(name) + 1}`, open };
+  if (flags.challenge === undefined) {
+    const toChallenges = { name: 'challenges', open: () => openPart({ challenge: true }) };
+    return { next: challenges.length > 0 ? toChallenges : nextChapter, farewell };
+  }
+  const last = scenarios.at(-1);
+  const previous = last && { name: 'runs', open: () => openPart({ scenario: last.name }) };
+  return { next: nextChapter, previous, farewell };
+}
 
 /** Whether the stepper has all the runs of the chapter, and not just one from a file. */
 const isInLesson = ({ chapter: { scenarios }, trace }: Scene, place: number, count: number) =>

@@ -19,13 +19,18 @@ export interface View {
 
 /** What the keys can reach from a view. */
 export interface Reach {
+  /** Counts one more if another part of the book follows the last scene. */
   readonly scenes: number;
+  /** Whether another part of the book comes before the first scene, as scene -1. */
+  readonly hasPrevious?: boolean;
   /** Of the scene in view. */
   readonly moments: readonly Moment[];
   /** Whether a page after the last step says what the run showed. A run that the reader plays has none. */
   readonly hasEnd?: boolean;
   /** How far the screen in view scrolls. */
   readonly maxScroll: number;
+  /** How far PageDown scrolls. */
+  readonly pageLines?: number;
 }
 
 export interface KeyWords {
@@ -52,9 +57,6 @@ export const viewOf = (scene = 0, moment?: number): View => ({
 export const placeOf = ({ moment }: View, moments: readonly Moment[]): number =>
   moment ?? startOf(moments);
 
-/** These end the stepper, which no view can do. */
-export const quitKeys: readonly string[] = ['q', 'ctrl-c', 'ctrl-d'];
-
 export const bindings: readonly Binding[] = [
   {
     keys: ['right', 'n', ' ', 'return'],
@@ -79,9 +81,9 @@ export const bindings: readonly Binding[] = [
   {
     keys: ['home'],
     help: ['Home End', 'to where the run opens, and to its last step'],
-    press: (view, reach) => goTo(view, reach, startOf(reach.moments)),
+    press: (view, reach) => jumpTo(view, reach, startOf(reach.moments)),
   },
-  { keys: ['end'], press: (view, reach) => goTo(view, reach, reach.moments.length - 1) },
+  { keys: ['end'], press: (view, reach) => jumpTo(view, reach, reach.moments.length - 1) },
   {
     keys: ['w'],
     help: [
@@ -89,7 +91,10 @@ export const bindings: readonly Binding[] = [
       'why? The code of the rules that handled this step, with the result of each condition',
     ],
     hint: ['w', 'why?'],
-    press: (view) => toggle(view, 'why'),
+    press: (view, { moments }) =>
+      moments[placeOf(view, moments)]?.kind === 'question'
+        ? { ...view, notice: 'This step has not happened yet. → takes it, and then w explains it.' }
+        : toggle(view, 'why'),
   },
   {
     keys: ['f'],
@@ -105,7 +110,7 @@ export const bindings: readonly Binding[] = [
   },
   {
     keys: ['s'],
-    help: ['s S', 'to the next run or challenge, and to the previous one'],
+    help: ['s S', 'to the next run, challenge, or chapter, and back within a chapter'],
     hint: ['s', 'next run'],
     press: (view, reach) => goToScene(view, reach, view.scene + 1),
   },
@@ -116,6 +121,12 @@ export const bindings: readonly Binding[] = [
     press: (view, reach) => scrollBy(view, reach, 1),
   },
   { keys: ['up', 'k'], press: (view, reach) => scrollBy(view, reach, -1) },
+  {
+    keys: ['pagedown'],
+    help: ['PgDn PgUp', 'the same, a page at a time'],
+    press: (view, reach) => scrollBy(view, reach, reach.pageLines ?? 1),
+  },
+  { keys: ['pageup'], press: (view, reach) => scrollBy(view, reach, -(reach.pageLines ?? 1)) },
   { keys: ['?', 'h'], help: ['?', 'this help, and back'], press: (view) => toggle(view, 'help') },
   {
     keys: ['escape'],
@@ -124,7 +135,7 @@ export const bindings: readonly Binding[] = [
   },
 ];
 
-/** The view after a key. A key without a binding changes nothing. */
+/** The view after a key. */
 export function press(view: View, key: string, reach: Reach): View {
   const { typed, scene, moment, panel, scroll } = view;
   const clear: View = { scene, moment, panel, scroll };
@@ -135,7 +146,16 @@ export function press(view: View, key: string, reach: Reach): View {
     if (key === 'escape') return clear;
   }
   const binding = bindings.find(({ keys }) => keys.includes(key));
-  return binding ? binding.press(clear, reach) : clear;
+  return binding ? binding.press(clear, reach) : { ...clear, notice: sayUnknown(key) };
+}
+
+const sayUnknown = (key: string): string =>
+  `That key does nothing here.${/^[A-Z]$/.test(key) ? ' Is Caps Lock on?' : ''} Press ? for help.`;
+
+function jumpTo(view: View, reach: Reach, moment: number): View {
+  const next = goTo(view, reach, moment);
+  const stays = moment === placeOf(view, reach.moments) && next.panel === view.panel;
+  return stays ? { ...next, notice: 'You are already at that step.' } : next;
 }
 
 function goTo(view: View, reach: Reach, moment: number): View {
@@ -144,7 +164,7 @@ function goTo(view: View, reach: Reach, moment: number): View {
   if (moment >= moments.length) {
     if (view.panel === 'end') return goToScene(view, reach, view.scene + 1);
     if (hasEnd) return { ...view, moment: moments.length - 1, panel: 'end', scroll: 0 };
-    const next = view.scene + 1 < scenes ? 's shows the next run.' : 'q quits.';
+    const next = view.scene + 1 < scenes ? 's skips to what comes next.' : 'q quits.';
     return { ...view, notice: `This is the end of the run. m makes a move, and ${next}` };
   }
   const stays = view.panel === 'why' || view.panel === 'fields';
@@ -173,16 +193,18 @@ function goToStep(view: View, reach: Reach, typed: string): View {
     : goTo(view, reach, moment);
 }
 
-function goToScene(view: View, { scenes }: Reach, scene: number): View {
-  if (scene < 0) return { ...view, notice: 'This is the first run.' };
+function goToScene(view: View, { scenes, hasPrevious }: Reach, scene: number): View {
+  if (scene < 0 && !hasPrevious) return { ...view, notice: 'This is the first run.' };
   return scene < scenes ? viewOf(scene) : { ...view, notice: 'This is the last run.' };
 }
 
-const scrollBy = (view: View, { maxScroll }: Reach, lines: number): View => ({
-  ...view,
+function scrollBy(view: View, { maxScroll }: Reach, lines: number): View {
   // The screen may have become larger since.
-  scroll: Math.max(0, Math.min(Math.min(view.scroll, maxScroll) + lines, maxScroll)),
-});
+  const top = Math.min(view.scroll, maxScroll);
+  const scroll = Math.max(0, Math.min(top + lines, maxScroll));
+  if (scroll !== top) return { ...view, scroll };
+  return { ...view, notice: `This is the ${lines > 0 ? 'bottom' : 'top'} of the page.` };
+}
 
 const toggle = (view: View, panel: View['panel']): View => ({
   ...view,

@@ -12,6 +12,8 @@ import type { Trace } from '../trace/trace.ts';
 import { command, main, named, UsageError } from '../terminal/flags.ts';
 import type { ExerciseView } from './exercise.ts';
 import { forExercise, isForStudent, unsolved } from './exercise.ts';
+import type { Book, Exits } from './guide.ts';
+import { exitsOf } from './guide.ts';
 import { viewOf } from './keys.ts';
 import { printChapter, printMoment, printRun } from './print.ts';
 import type { Scene } from './scene.ts';
@@ -81,7 +83,7 @@ export interface Opening {
 export async function open(
   chapter: Chapter,
   flags: StepperFlags,
-  opening: Opening = {},
+  opening: Opening & { readonly book?: Book } = {},
   /** The flags that have chosen the node of `opening`, for a command that goes on with it. */
   nodeFlags = '',
 ): Promise<void> {
@@ -89,7 +91,8 @@ export async function open(
     opening;
   if (flags.out !== undefined) expectOut(flags.out, flags);
   if (flags.list) return write(listOf(chapter));
-  if (flags.challenge !== undefined) return play(chapter, flags.challenge, flags, write);
+  const exits = exitsOf(chapter, flags, opening.book, (other) => open(chapter, other, opening));
+  if (flags.challenge !== undefined) return play(chapter, flags.challenge, flags, write, exits);
   if (flags.moves !== undefined) throw new UsageError('--moves needs --challenge.');
   const { first, scenes } =
     flags.trace === undefined
@@ -100,7 +103,7 @@ export async function open(
   const isWhole = [flags.trace, flags.scenario, flags.step, flags.out].every(
     (flag) => flag === undefined,
   );
-  if (!isWhole || canDraw(flags)) return show({ first, scenes }, flags, write);
+  if (!isWhole || canDraw(flags)) return show({ first, scenes }, flags, write, exits);
   const all = Array.from({ length: scenes.count }, (_, index) => scenes.at(index));
   return write(printChapter(chapter, all, nodeFlags));
 }
@@ -110,13 +113,16 @@ async function play(
   name: string | true,
   flags: StepperFlags,
   write: typeof writeOut,
+  exits: Exits,
 ): Promise<void> {
   const other = (['scenario', 'step', 'trace'] as const).find((flag) => flags[flag] !== undefined);
   if (other) throw new UsageError(`A challenge is a run of its own; leave out --${other}.`);
   const { openChallenge, printChallenge, toldScene } = await import('./open-challenge.ts');
   const { stages, session } = openChallenge(chapter, name, flags.moves);
   if (flags.out !== undefined) return writeOutTo(flags.out, toldScene(session.stage), write);
-  return canDraw(flags) ? draw(stages, session) : write(printChallenge(session.stage));
+  return canDraw(flags)
+    ? draw({ ...stages, ...exits }, session)
+    : write(printChallenge(session.stage));
 }
 
 const isTraceFile = (file: string): boolean => /\.jsonl$/i.test(file);
@@ -173,13 +179,17 @@ async function show(
   { first, scenes }: { readonly first: number; readonly scenes: Scenes },
   flags: StepperFlags,
   write: typeof writeOut,
+  exits: Exits = {},
 ): Promise<void> {
   if (flags.out !== undefined) return writeOutTo(flags.out, scenes.at(first), write);
   const moment = flags.step === undefined ? undefined : momentAt(scenes.at(first), flags.step);
   if (canDraw(flags)) {
     const { stageOf } = await import('./stage.ts');
     const at = (index: number) => stageOf(scenes.at(index));
-    return draw({ ...scenes, at }, { stage: at(first), view: viewOf(first, moment), hints: 0 });
+    return draw(
+      { ...scenes, ...exits, at },
+      { stage: at(first), view: viewOf(first, moment), hints: 0 },
+    );
   }
   const asked = scenes.at(first).moments[moment ?? -1];
   write(asked ? printMoment(scenes.at(first), asked) : printRun(scenes.at(first)));

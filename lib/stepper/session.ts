@@ -2,8 +2,9 @@
 
 import { flawOf } from '../chapter/challenge.ts';
 import { hintsIn, isWon, realStage, solutionStage } from './game.ts';
-import type { KeyWords, View } from './keys.ts';
-import { placeOf, press, quitKeys, viewOf } from './keys.ts';
+import type { Exit } from './guide.ts';
+import type { KeyWords, Reach, View } from './keys.ts';
+import { placeOf, press, viewOf } from './keys.ts';
 import type { Menu } from './menu.ts';
 import { matching, pressInMenu } from './menu.ts';
 import { momentOfStep } from './scene.ts';
@@ -20,6 +21,8 @@ export interface Session {
   readonly page?: Menu | 'hints' | 'lesson' | undefined;
   /** The last key, if it was held back because it would discard the reader's moves. */
   readonly keyToConfirm?: string | undefined;
+  /** Set once the reader has left these stages. */
+  readonly exit?: Exit | 'quit';
 }
 
 export const sessionOf = (stages: Stages, view: View): Session => ({
@@ -164,29 +167,55 @@ const playBindings: readonly PlayBinding[] = [
 export const playKeysOf = (session: Session): PlayBinding[] =>
   playBindings.filter(({ exists }) => exists?.(session) ?? true);
 
-/** In the menu, q is a letter like any other. */
-export const quits = ({ page }: Session, key: string): boolean =>
-  quitKeys.includes(key) && !(key === 'q' && typeof page === 'object');
+export const reachOf = ({ stage, before }: Session, stages: Stages, maxScroll = 0): Reach => ({
+  scenes: stages.count + (stages.next ? 1 : 0),
+  hasPrevious: stages.previous !== undefined,
+  moments: stage.scene.moments,
+  hasEnd: !stage.game && !before,
+  maxScroll,
+});
 
-/** The session after a key. `maxScroll` is how far the screen in view scrolls. */
-export function pressIn(now: Session, key: string, stages: Stages, maxScroll: number): Session {
+/** The session after a key. The screen in view scrolls by up to `maxScroll` lines, and by `pageLines` with PageDown. */
+export function pressIn(
+  now: Session,
+  key: string,
+  stages: Stages,
+  maxScroll: number,
+  pageLines = 1,
+): Session {
+  if (key === 'ctrl-c' || key === 'ctrl-d') return { ...now, exit: 'quit' };
   const { notice: _, ...view } = now.view;
   const session = { ...now, view, keyToConfirm: undefined };
-  const { page, stage } = session;
+  const { page } = session;
+  // In the menu, q is a letter like any other.
   if (typeof page === 'object') return choose(session, page, key);
+  if (key === 'q') return askBeforeLeaving(now, key) ?? { ...session, exit: 'quit' };
   const binding = playKeysOf(session).find(({ keys }) => keys.includes(key));
   if (binding && view.typed === undefined) return binding.press(session, stages);
-  const { moments } = stage.scene;
-  const hasEnd = !stage.game && !session.before;
-  const next = press(view, key, { scenes: stages.count, moments, hasEnd, maxScroll });
+  const next = press(view, key, { ...reachOf(session, stages, maxScroll), pageLines });
   if (next.scene !== view.scene) {
-    if (!hasMovesToLose(session) || now.keyToConfirm === key) return sessionOf(stages, next);
-    const { typed: _digits, ...here } = view;
-    const notice = `Leaving this run discards your moves. Press ${key} again to leave.`;
-    return { ...session, view: { ...here, notice }, keyToConfirm: key };
+    const exit = next.scene < 0 ? stages.previous : next.scene === stages.count && stages.next;
+    return askBeforeLeaving(now, key) ?? (exit ? { ...session, exit } : sessionOf(stages, next));
   }
   const staysOnPage = key !== 'escape' && next.moment === view.moment && next.panel === view.panel;
   return { ...session, view: next, page: staysOnPage ? page : undefined };
+}
+
+/** Undefined if there is nothing to lose, or if the key has just asked. */
+function askBeforeLeaving(session: Session, key: string): Session | undefined {
+  if (!hasMovesToLose(session) || session.keyToConfirm === key) return undefined;
+  const { typed: _digits, ...view } = session.view;
+  const notice = `Leaving this run discards your moves. Press ${key} again to leave.`;
+  return { ...session, view: { ...view, notice }, keyToConfirm: key };
+}
+
+/** Pasted text can name a move. Anywhere else, its letters would act as keys: the x of `npx` would write a file. */
+export function pasteIn(session: Session, text: string): Session {
+  const { page } = session;
+  if (typeof page === 'object')
+    return { ...session, page: text.split('').reduce(pressInMenu, page) };
+  const notice = 'Pasted text does nothing here. To run a command, first quit with q.';
+  return notify({ ...session, keyToConfirm: undefined }, notice);
 }
 
 const notify = (session: Session, notice: string): Session => ({

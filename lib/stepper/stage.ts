@@ -16,6 +16,7 @@ import { topicsOf } from '../story/picture/topics.ts';
 import type { Shows, TraceHeader, TurningPoint } from '../trace/trace.ts';
 import { hasDisks, prologueOf } from '../trace/trace.ts';
 import { forExercise } from './exercise.ts';
+import type { Exits } from './guide.ts';
 import type { Scene } from './scene.ts';
 import { sceneOf } from './scene.ts';
 
@@ -46,7 +47,7 @@ export interface Game {
 }
 
 /** The stages to step through; each is made when it is first shown. */
-export interface Stages {
+export interface Stages extends Exits {
   readonly count: number;
   at(index: number): Stage;
   /** Stores the run of a stage, and says where. */

@@ -5,8 +5,9 @@ import { emitKeypressEvents } from 'node:readline';
 import { plainText } from './text.ts';
 
 const escape = '\u001b[';
-const enter = `${escape}?1049h${escape}?25l`;
-const leave = `${escape}?25h${escape}?1049l`;
+/** Switches to the other screen, hides the cursor, and has the terminal mark pasted text. */
+const enter = `${escape}?1049h${escape}?25l${escape}?2004h`;
+const leave = `${escape}?2004l${escape}?25h${escape}?1049l`;
 /** Between these, a terminal that knows them waits until the drawing is complete. */
 const begin = `${escape}?2026h`;
 const end = `${escape}?2026l`;
@@ -24,10 +25,11 @@ export interface FullScreen {
 export const hasTerminal = (): boolean =>
   process.stdin.isTTY && process.stdout.isTTY && process.env.TERM !== 'dumb';
 
-/** `linesFor` returns a line for every row. The end of the input arrives as the key `ctrl-d`. */
+/** `linesFor` returns a line for every row. The end of the input arrives as the key `ctrl-d`. Pasted text does not count as keys. */
 export function fullScreen(
   linesFor: (size: Size) => readonly string[],
   onKey: (name: string) => void,
+  onPaste?: (text: string) => void,
 ): FullScreen {
   const { stdin: input, stdout: output } = process;
   const hasColors = output.hasColors();
@@ -39,9 +41,15 @@ export function fullScreen(
     output.write(begin + clear + drawn.join('') + end);
   };
   const drawAfresh = () => draw(`${escape}2J`);
+  let pasted: string | undefined;
   const onKeypress = (text: string | undefined, key: Key) => {
     const name = nameOf(text, key);
-    if (name === 'ctrl-z' && process.platform !== 'win32') suspend();
+    if (name === 'paste-start') pasted = '';
+    else if (name === 'paste-end') {
+      onPaste?.(pasted ?? '');
+      pasted = undefined;
+    } else if (pasted !== undefined && name !== 'ctrl-c') pasted += name.length === 1 ? name : '';
+    else if (name === 'ctrl-z' && process.platform !== 'win32') suspend();
     else onKey(name);
   };
   // In raw mode, the terminal sends no signal for Ctrl-Z.

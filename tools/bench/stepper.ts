@@ -21,7 +21,7 @@ export function benchStepper(chapterCount = chapters.length): void {
       const timed = (key: string, press: () => ReturnType<typeof pressIn>) => {
         const begunMs = performance.now();
         const session = press();
-        sessionScreen(session, 1, { columns: 80, rows: 24 });
+        sessionScreen(session, stages, { columns: 80, rows: 24 });
         msByKey.get(key)?.push(performance.now() - begunMs);
         return session;
       };

@@ -3,12 +3,13 @@
 import type { Command } from 'commander';
 import type { LogsFlags } from '../../../chapters/06-partitions/teaching/logs-flag.ts';
 import { openWithLogs, withLogsFlag } from '../../../chapters/06-partitions/teaching/logs-flag.ts';
-import { exerciseFile } from '../../../lib/chapter/files.ts';
+import { chapterNumber, exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import type { Book } from '../../../lib/stepper/guide.ts';
 import { open } from '../../../lib/stepper/open.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { quoted } from '../../../lib/terminal/typed.ts';
-import { withExercise } from './chapter-names.ts';
+import { chapterNamed, chapterNames, withExercise } from './chapter-names.ts';
 import { ownWork } from './project.ts';
 
 export interface ChapterFlags extends LogsFlags {
@@ -27,11 +28,16 @@ export function refuseChallengeAndLogs(flags: LogsFlags, other: string): void {
   if (flag) throw new UsageError(`--${flag} plays with the rules of a chapter, not with ${other}.`);
 }
 
+function bookAt({ name }: Chapter): Book {
+  const next = chapterNames.find((each) => chapterNumber(each) === chapterNumber(name) + 1);
+  return { openNextChapter: next && (async () => openWithFlags(await chapterNamed(next), {})) };
+}
+
 export async function openWithFlags(
   chapter: Chapter,
   { own, exercise = own, ...flags }: ChapterFlags,
 ): Promise<void> {
-  if (!exercise) return openWithLogs(chapter, flags);
+  if (!exercise) return openWithLogs(chapter, flags, bookAt(chapter));
   refuseChallengeAndLogs(flags, own ? '--own' : '--exercise');
   withExercise(chapter);
   const { openingFor } = await import('../../grader/own-runs.ts');

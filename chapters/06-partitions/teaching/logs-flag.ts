@@ -2,6 +2,7 @@
 
 import type { Command } from 'commander';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import type { Book } from '../../../lib/stepper/guide.ts';
 import type { StepperFlags } from '../../../lib/stepper/open.ts';
 import { open } from '../../../lib/stepper/open.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
@@ -25,8 +26,12 @@ export const withLogsFlag = (command: Command): Command =>
       throw error;
     });
 
-export async function openWithLogs(chapter: Chapter, { logs, ...flags }: LogsFlags): Promise<void> {
-  if (logs === undefined) return open(chapter, flags);
+export async function openWithLogs(
+  chapter: Chapter,
+  { logs, ...flags }: LogsFlags,
+  book: Book,
+): Promise<void> {
+  if (logs === undefined) return open(chapter, flags, { book });
   if (chapter.name !== '06-partitions')
     throw new UsageError(`--logs belongs to chapter 6, not to ${chapter.name}.`);
   const { openLogs } = await import('./logs-command.ts');

@@ -25,7 +25,7 @@ test('forward passes each step once, with a question before the step that answer
     view = press(view, 'right', reach);
   }
   t.same(passed, [0, 1, '?', 2, 3, 4, 5, 6, '?', 7]);
-  t.match(view.notice ?? '', /end of the run\. m makes a move, and s shows the next run/);
+  t.match(view.notice ?? '', /end of the run\. m makes a move, and s skips to what comes next/);
   t.equal(pressAll(view, 'left').moment, last - 1);
   t.match(pressAll(viewOf(), 'left').notice ?? '', /start of the run/);
   t.end();

@@ -34,12 +34,12 @@ export const chapter = {
 /** Each function returns what the screen shows afterward, without line breaks. */
 export function playerOf({ stages, session: first }: { stages: Stages; session: Session }) {
   let session = first;
-  const screen = () => sessionScreen(session, stages.count, { columns: 80, rows: 24 });
+  const screen = () => sessionScreen(session, stages, { columns: 80, rows: 24 });
   const press = (...keys: string[]) => {
     for (const key of keys) session = pressIn(session, key, stages, screen().maxScroll);
     return screen().lines.map(plainText).join(' ').replace(/\s+/g, ' ');
   };
   const move = (...names: readonly string[]) =>
     press(...names.flatMap((name) => ['m', ...name.split(''), 'return']));
-  return { press, move };
+  return { press, move, session: () => session };
 }

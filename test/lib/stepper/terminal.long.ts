@@ -1,9 +1,15 @@
 // The stepper in a real pseudo-terminal: keys move, resizing redraws, and the shell gets its terminal back.
 
 import test from 'tape';
+import { sayExercise } from '../../../lib/stepper/guide.ts';
+import { chapterNamed } from '../../support.ts';
 import { givenBack, inShell, skip, taken } from '../../pseudo-terminal.ts';
 
 const stepper = `"${process.execPath}" --import tsx chapters/01-roles/run.ts`;
+const afterQuitting = `${sayExercise(chapterNamed('01-roles'))}\ncode 0\nicanon\n`.replaceAll(
+  '\n',
+  '\r\n',
+);
 
 test('keys move, resizing redraws, and Ctrl-C restores the terminal', { skip }, async (t) => {
   const { terminal, sent, shows } = inShell(t, stepper);
@@ -17,7 +23,7 @@ test('keys move, resizing redraws, and Ctrl-C restores the terminal', { skip }, 
   await shows(/[^─]─{60}[^─]/);
   terminal.write('\u0003');
   await shows(/icanon\r\n$/);
-  t.equal(sent().split(givenBack)[1], 'code 0\r\nicanon\r\n');
+  t.equal(sent().split(givenBack)[1], afterQuitting);
 });
 
 test('a killed stepper restores the terminal, and NO_COLOR is respected', { skip }, async (t) => {
@@ -41,7 +47,7 @@ test('a challenge is won with arrows and by typing, even a q', { skip }, async (
   await shows(/You won! 3 moves/);
   terminal.write('q');
   await shows(/icanon\r\n$/);
-  t.equal(sent().split(givenBack)[1], 'code 0\r\nicanon\r\n');
+  t.equal(sent().split(givenBack)[1], afterQuitting);
 });
 
 test('Ctrl-Z gives the shell its terminal until fg, also under npm', { skip }, async (t) => {
@@ -61,5 +67,42 @@ test('Ctrl-Z gives the shell its terminal until fg, also under npm', { skip }, a
   t.ok(sent().includes(taken));
   terminal.write('q');
   await shows(/icanon\r\n$/);
-  t.equal(sent().split(givenBack)[1], 'code 0\r\nicanon\r\n');
+  t.equal(sent().split(givenBack)[1], afterQuitting);
+});
+
+test(
+  's leads through the challenges to the next chapter, whose exercise stays on the screen',
+  { skip },
+  async (t) => {
+    const { scenarios, challenges } = chapterNamed('01-roles');
+    const { terminal, sent, shows, forget } = inShell(
+      t,
+      `${stepper} --scenario ${scenarios.at(-1).name}`,
+    );
+    const press = (keys: string, expected: RegExp) => {
+      forget();
+      terminal.write(keys);
+      return shows(expected);
+    };
+    await shows(/q quit/);
+    await press('\u001b[Fn', /Next, with →: challenges/);
+    await press('n', /challenge 1 of/);
+    await press('S', /run (\d) of \1/);
+    await press('s', /challenge 1 of/);
+    await press('s'.repeat(challenges.length), /Chapter 2/);
+    await press('q', /icanon\r\n$/);
+    t.match(sent().split(givenBack)[1], /02-terms\/exercise\.ts[^]*watch.* 2\r\ncode 0/);
+  },
+);
+
+test('pasted text presses no keys, but can name a move', { skip }, async (t) => {
+  const { terminal, sent, shows } = inShell(t, stepper);
+  const paste = (text: string) => terminal.write(`\u001b[200~${text}\u001b[201~`);
+  await shows(/q quit/);
+  t.ok(sent().includes('\u001b[?2004h'), 'the terminal is asked to mark it');
+  paste('quit\r');
+  await shows(/Pasted text does nothing/);
+  terminal.write('m');
+  paste('crash b\r');
+  await shows(/Move: crash b_/);
 });
