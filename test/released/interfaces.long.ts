@@ -23,6 +23,7 @@ const latest = [
   '37762a6f',
   'c46c0178',
   '7a7560fe',
+  'b404fce8',
 ];
 
 test('every public import path exports all that it did', (t) => {

@@ -41,6 +41,7 @@ for (const [release, link, chapter] of [
   ['7a7560fe', 'late-refusal', '05-conflict-backoff'],
   ['7a7560fe', 'two-sides', '06-partitions'],
   ['7a7560fe', 'one-way', '06-partitions'],
+  ['b404fce8', 'four-in-two', '14-operations'],
 ]) {
   test(`the link "${link}" of ${release} leads to the same run of a figure`, (t) => {
     const place = placeIn(hashOf(release, link), chapterNamed(chapter));
