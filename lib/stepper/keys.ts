@@ -57,9 +57,11 @@ export const viewOf = (scene = 0, moment?: number): View => ({
 export const placeOf = ({ moment }: View, moments: readonly Moment[]): number =>
   moment ?? startOf(moments);
 
+export const forwardKeys: readonly string[] = ['right', 'n', ' ', 'return'];
+
 export const bindings: readonly Binding[] = [
   {
-    keys: ['right', 'n', ' ', 'return'],
+    keys: forwardKeys,
     help: ['→ n Enter', 'forward, as does space; a question comes before its answer'],
     hint: ['→', 'step'],
     press: (view, reach) => goTo(view, reach, placeOf(view, reach.moments) + 1),
@@ -167,6 +169,11 @@ function goTo(view: View, reach: Reach, moment: number): View {
     const next = view.scene + 1 < scenes ? 's skips to what comes next.' : 'q quits.';
     return { ...view, notice: `This is the end of the run. m makes a move, and ${next}` };
   }
+  return viewAt(view, moment);
+}
+
+/** The view of another moment of its scene. The panels that explain a step stay open. */
+export function viewAt(view: View, moment: number): View {
   const stays = view.panel === 'why' || view.panel === 'fields';
   return { ...view, moment, panel: stays ? view.panel : 'step', scroll: 0 };
 }

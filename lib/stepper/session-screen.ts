@@ -47,7 +47,8 @@ function keysOf(session: Session, stages: Stages): Pick<Additions, 'hints' | 'he
   const own = playKeysOf(session);
   const hintsOf = (keys: readonly KeyWords[]) => keys.flatMap(({ hint }) => (hint ? [hint] : []));
   const reach = reachOf(session, stages);
-  const works = (key: string) => press(view, key, reach).notice === undefined;
+  const works = (key: string) =>
+    own.some(({ keys }) => keys.includes(key)) || press(view, key, reach).notice === undefined;
   const offer = (key: string, does: string) => (works(key) ? [[key, does] as const] : []);
   const usual = (...keys: string[]) =>
     keys

@@ -4,9 +4,10 @@ import { flawOf } from '../chapter/challenge.ts';
 import { hintsIn, isWon, realStage, solutionStage } from './game.ts';
 import type { Exit } from './guide.ts';
 import type { KeyWords, Reach, View } from './keys.ts';
-import { placeOf, press, viewOf } from './keys.ts';
+import { forwardKeys, placeOf, press, viewAt, viewOf } from './keys.ts';
 import type { Menu } from './menu.ts';
 import { matching, pressInMenu } from './menu.ts';
+import { playOn } from './play-on.ts';
 import { momentOfStep } from './scene.ts';
 import type { Stage, Stages, Turn } from './stage.ts';
 
@@ -53,7 +54,29 @@ function hasMovesToLose(session: Session): boolean {
   return isSolution(session) ? hasMovesToLose(session.before) : isPlaying(session);
 }
 
+const countHints = ({ stage: { scene, game } }: Session) =>
+  game ? hintsIn(scene.chapter, game).length : 0;
+
+const momentsAhead = ({ stage: { scene }, view }: Session) =>
+  scene.moments.slice(placeOf(view, scene.moments) + 1);
+
 const playBindings: readonly PlayBinding[] = [
+  {
+    keys: forwardKeys,
+    help: ['→', 'after your move, play the next message or timer that is due'],
+    exists: (session) => !!session.stage.continuation && momentsAhead(session).length === 0,
+    isUseful: () => false,
+    press: (session) => afterPlayingOn(session, 'next step'),
+  },
+  {
+    keys: ['N'],
+    help: ['N', 'after your move, play on until something new happens'],
+    exists: (session) =>
+      !!session.stage.continuation &&
+      !momentsAhead(session).some(({ kind, point }) => kind === 'question' || point),
+    isUseful: () => false,
+    press: (session) => afterPlayingOn(session, 'news'),
+  },
   {
     keys: ['b'],
     help: ['b', 'go back to before the move that lost the challenge'],
@@ -78,7 +101,7 @@ const playBindings: readonly PlayBinding[] = [
   },
   {
     keys: ['u'],
-    help: ['u', 'undo your last move'],
+    help: ['u', 'undo your last move, and all that came of it'],
     hint: ['u', 'undo'],
     isUseful: (session) => session.before !== undefined && isPlaying(session),
     press: undo,
@@ -88,11 +111,12 @@ const playBindings: readonly PlayBinding[] = [
     help: ['h', 'show the hints, and then one more each time'],
     hint: ['h', 'hint'],
     exists: ({ stage }) => stage.game !== undefined,
-    isUseful: isPlaying,
+    isUseful: (session) =>
+      isPlaying(session) && (session.page !== 'hints' || session.hints < countHints(session)),
     press: (session) => {
-      const { hints, page, stage } = session;
+      const { hints, page } = session;
       const more = page === 'hints' || hints === 0 ? hints + 1 : hints;
-      const count = stage.game ? hintsIn(stage.scene.chapter, stage.game).length : 0;
+      const count = countHints(session);
       return more > count && (page === 'hints' || count === 0)
         ? notify(session, 'There are no more hints. m makes a move.')
         : { ...turnTo(session, 'hints'), hints: Math.min(more, count) };
@@ -236,6 +260,15 @@ function undo(session: Session): Session {
 
 function undoLoss(session: Session): Session {
   return isLost(session) && session.before ? undoLoss(undo(session)) : session;
+}
+
+/** Playing on is no move, so `before` stays, and u undoes these steps together with the move that led to them. */
+function afterPlayingOn(session: Session, until: 'next step' | 'news'): Session {
+  const { scene, continuation } = session.stage;
+  if (!continuation) return session;
+  const { stage = session.stage, notice } = playOn(scene, continuation, until);
+  const later = { ...session, stage, view: viewAt(session.view, stage.scene.moments.length - 1) };
+  return notice === undefined ? later : notify(later, notice);
 }
 
 function openMenu(session: Session): Session {

@@ -4,6 +4,8 @@ import type { Powers } from '../cluster/moves.ts';
 import { allPowers, diskPowers, makeMove } from '../cluster/moves.ts';
 import type { Random, Timing } from '../cluster/random.ts';
 import { scriptedTiming, seededTiming } from '../cluster/random.ts';
+import type { Run } from '../cluster/run.ts';
+import { nextAct } from '../cluster/schedule.ts';
 import type { World } from '../cluster/world.ts';
 import { worldOf } from '../cluster/world.ts';
 import type { Attempt } from '../chapter/game/attempt.ts';
@@ -11,7 +13,8 @@ import type { Challenge } from '../chapter/challenge.ts';
 import { clusterOf, differsAt } from '../chapter/replay.ts';
 import type { Prevention } from '../chapter/game/prevention.ts';
 import { recordRun } from '../chapter/scenario.ts';
-import { endTitle, foundPointsOf } from '../story/narrator/turning-points.ts';
+import { eventBetween } from '../story/narrator/events.ts';
+import { endTitle, foundPointsOf, pointOf } from '../story/narrator/turning-points.ts';
 import { topicsOf } from '../story/picture/topics.ts';
 import type { Shows, TraceHeader, TurningPoint } from '../trace/trace.ts';
 import { hasDisks, prologueOf } from '../trace/trace.ts';
@@ -25,6 +28,16 @@ export interface Stage {
   /** The reader's turn after this many steps, or why there is none. */
   readonly turnAt: (step: number) => Turn | string;
   readonly game?: Game;
+  /** Only a run that the reader has taken over has one. In a challenge, nothing happens without a move. */
+  readonly continuation?: Continuation;
+}
+
+/** How a run goes on if nobody interferes. */
+export interface Continuation {
+  /** The step at which the reader's last move has ended. */
+  readonly movedAt: number;
+  /** Adds up to this many steps. It stops early if nothing is due, or if a node throws, which `thrown` then tells. */
+  readonly play: (steps: number) => { readonly stage: Stage; readonly thrown: string | undefined };
 }
 
 export interface Turn {
@@ -71,61 +84,101 @@ const timing = (random: Random): Timing => ({
   election: () => seededTiming(random).election(),
 });
 
+/** A live run after the first steps of a scene, with the timers that the reader has seen. */
+function replayUpTo({ chapter, node, exercise, recorded, known }: Scene, step: number) {
+  const { header, steps } = recorded;
+  const past = steps.slice(0, step);
+  const options = { ...clusterOf(header), properties: chapter.properties, timing };
+  const shown = known.slice(0, step + 1).map(({ world }) => world.due);
+  const recording = recordRun(header, exercise?.own?.node ?? node, options, (run) => {
+    const { cluster } = run;
+    cluster.setElectionTimers(shown[0]);
+    for (const { act, time } of past) {
+      // A seeded run has other delays than this one, and the clock must read as it was recorded.
+      const envelope = act.type === 'deliver' && cluster.find(act.message);
+      if (envelope) cluster.delay(envelope, time - envelope.dueAt);
+      cluster.advanceTo(time);
+      run.act(act);
+      cluster.setElectionTimers(shown[run.steps]);
+    }
+  });
+  return { ...recording, past, shown };
+}
+
 /** `takenAt` counts the steps before the reader's first move. */
 function turnIn(from: Scene, step: number, takenAt = step): Turn {
-  const { chapter, node, moments, exercise } = from;
-  const { header, steps } = from.recorded;
-  const past = steps.slice(0, step);
+  const { run, past } = replayUpTo(from, step);
   const requests = past.filter(({ act }) => act.type === 'request').length;
-  const powers = { ...allPowers(node.rules, requests + 1), ...diskPowers(chapter.node) };
-  const options = { ...clusterOf(header), properties: chapter.properties, timing };
-  const shown = from.known.slice(0, step + 1).map(({ world }) => world.due);
-  const replay = () =>
-    recordRun(header, exercise?.own?.node ?? node, options, (run) => {
-      const { cluster } = run;
-      cluster.setElectionTimers(shown[0]);
-      for (const { act, time } of past) {
-        // A seeded run has other delays than this one, and the clock must read as it was recorded.
-        const envelope = act.type === 'deliver' && cluster.find(act.message);
-        if (envelope) cluster.delay(envelope, time - envelope.dueAt);
-        cluster.advanceTo(time);
-        run.act(act);
-        cluster.setElectionTimers(shown[run.steps]);
+  const powers = { ...allPowers(from.node.rules, requests + 1), ...diskPowers(from.chapter.node) };
+  const make = (name: string) =>
+    takenStage(
+      sceneAfter(from, step, (live) => makeMove(live, powers, name)),
+      takenAt,
+    );
+  return { step, world: worldOf(run.cluster), powers, make };
+}
+
+/** The first steps of a scene, and then those that `drive` takes. */
+function sceneAfter(from: Scene, step: number, drive: (run: Run) => void): Scene {
+  const { trace, run, past, shown } = replayUpTo(from, step);
+  const timers = [...shown];
+  run.listen(() => timers.push(worldOf(run.cluster).due));
+  drive(run);
+  const violates = run.violation?.property;
+  const outcome = { says: '', nodes: {}, ...(violates !== undefined && { violates }) };
+  // The recorded steps have the notes, the questions, and what becomes of the disks.
+  const all = [...past, ...trace.steps.slice(step)];
+  const points = pointsIn(from).filter((point) => point.step <= step && point.title !== endTitle);
+  const { violation: _old, ...rest } = from.recorded.header;
+  const taken = {
+    ...rest,
+    ...(run.violation && { violation: run.violation }),
+    outcome,
+    shows: shownIn(from),
+    steps: all.length,
+  };
+  return forExercise(
+    sceneOf(from.chapter, { header: taken, steps: all }, points, timers),
+    from.exercise,
+  );
+}
+
+const pointsIn = ({ moments }: Scene): TurningPoint[] => [
+  ...new Set(moments.flatMap(({ point }) => point ?? [])),
+];
+
+/** The stage of a run that the reader has taken over. */
+function takenStage(scene: Scene, takenAt: number, movedAt = scene.trace.steps.length): Stage {
+  const { steps } = scene.recorded;
+  const kept = takenOver(scene);
+  const header = { ...kept, turningPoints: keptPoints(scene, kept, pointsIn(scene), takenAt) };
+  const play = (count: number) => {
+    let thrown: string | undefined;
+    const longer = sceneAfter(scene, steps.length, (run) => {
+      while (run.steps < steps.length + count && !thrown) {
+        const act = nextAct(run.cluster, run.random);
+        if (!act) return;
+        const { node, error } = run.act(act);
+        if (error !== undefined) thrown = `${node} throws: ${error.replace(/\p{Cc}+/gu, ' ')}`;
       }
     });
-  const make = (name: string): Stage => {
-    const { trace, run } = replay();
-    const timers = [...shown];
-    run.listen(() => timers.push(worldOf(run.cluster).due));
-    makeMove(run, powers, name);
-    const violates = run.violation?.property;
-    const outcome = { says: '', nodes: {}, ...(violates !== undefined && { violates }) };
-    // The recorded steps have the notes, the questions, and what becomes of the disks.
-    const all = [...past, ...trace.steps.slice(step)];
-    const points = [...new Set(moments.flatMap(({ point }) => point ?? []))].filter(
-      (point) => point.step <= step && point.title !== endTitle,
-    );
-    const { violation: _old, ...rest } = header;
-    const taken = {
-      ...rest,
-      ...(run.violation && { violation: run.violation }),
-      outcome,
-      shows: shownIn(from),
-      steps: all.length,
-    };
-    const scene = forExercise(
-      sceneOf(chapter, { header: taken, steps: all }, points, timers),
-      exercise,
-    );
-    const kept = takenOver(scene);
-    const turningPoints = keptPoints(scene, kept, points, takenAt);
-    return {
-      scene: { ...scene, recorded: { header: { ...kept, turningPoints }, steps: all } },
-      turnAt: (later) => turnIn(scene, later, Math.min(later, takenAt)),
-    };
+    return { stage: takenStage(longer, takenAt, movedAt), thrown };
   };
-  return { step, world: worldOf(replay().run.cluster), powers, make };
+  return {
+    scene: { ...scene, moments: withStars(scene, takenAt), recorded: { header, steps } },
+    turnAt: (later) => turnIn(scene, later, Math.min(later, takenAt)),
+    continuation: { movedAt, play },
+  };
 }
+
+/** Marks what comes of the reader's moves. A fault gets no star, because it is such a move. */
+const withStars = ({ moments, known }: Scene, takenAt: number): Scene['moments'] =>
+  moments.map((each) => {
+    const [last, moment] = [known[each.step - 1], known[each.step]];
+    const event = each.step > takenAt && last && moment && eventBetween(last, moment);
+    if (!event || event.kind === 'fault' || event.kind === 'network') return each;
+    return { ...each, point: pointOf({ ...event, moment }) };
+  });
 
 /** What a run is about stays in sight after a move. Nothing stays switched off, because the move may be about that. */
 function shownIn({ trace, known }: Scene): Shows {

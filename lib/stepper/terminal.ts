@@ -1,6 +1,7 @@
 // The stepper on a real terminal.
 
 import { fullScreen } from '../terminal/full-screen.ts';
+import { wrap } from '../terminal/text.ts';
 import { saveRun } from './save.ts';
 import type { Session } from './session.ts';
 import { pasteIn, pressIn } from './session.ts';
@@ -22,7 +23,7 @@ export function stepThrough(stages: Stages, first: Session): Promise<void> {
       if (!exit) return terminal.draw();
       terminal.close();
       if (exit !== 'quit') return resolve(exit.open());
-      if (stages.farewell) process.stdout.write(`${stages.farewell}\n`);
+      if (stages.farewell) process.stdout.write(`${wrap(stages.farewell, 80).join('\n')}\n`);
       resolve();
     };
     const terminal = fullScreen(

@@ -157,7 +157,7 @@ function chosenFrom(
   return turns.filter((turn) => kept.has(turn));
 }
 
-function pointOf(turn: Turn): TurningPoint {
+export function pointOf(turn: Turn): TurningPoint {
   const { moment, title } = turn;
   const says = sayWhy(turn);
   return { step: moment.step, title, says: says === `${title}.` ? '' : says };

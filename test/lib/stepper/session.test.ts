@@ -3,21 +3,15 @@
 import test from 'tape';
 import { chapters } from '../../../chapters/chapters.ts';
 import { viewOf } from '../../../lib/stepper/keys.ts';
-import type { Scene } from '../../../lib/stepper/scene.ts';
 import { sceneOf } from '../../../lib/stepper/scene.ts';
 import { openChallenge } from '../../../lib/stepper/open-challenge.ts';
 import { sessionOf } from '../../../lib/stepper/session.ts';
 import { stageOf } from '../../../lib/stepper/stage.ts';
 import { chapterNamed, shownRuns } from '../../support.ts';
-import { chapter, playerOf, twice } from './players.ts';
+import { chapter, playerOf, readerOf, twice } from './players.ts';
 import { sceneNamed } from './scenes.ts';
 import { longTest } from '../../tiers.ts';
 import { games } from '../../chapters/challenges-search.ts';
-
-function readerOf(scene: Scene) {
-  const stages = { count: 1, at: () => stageOf(scene) };
-  return playerOf({ stages, session: sessionOf(stages, viewOf()) });
-}
 
 const recorded = sceneNamed('01-roles', 'first-to-time-out');
 const election = sceneOf(recorded.chapter, recorded.trace, []);
@@ -70,6 +64,29 @@ test('s and S ask before they discard moves, in a run and in a challenge', (t) =
   t.match(game.press('v', 's'), /challenge 2 of 2/, 'watching a solution is no move');
   game.move('timeout C');
   t.match(game.press('v', 'S'), warning);
+  t.end();
+});
+
+test('q asks before it discards moves, and Ctrl-C does not', (t) => {
+  const exitAfter = (moves: string[], ...keys: string[]) => {
+    const { press, move, session } = readerOf(election);
+    move(...moves);
+    press(...keys);
+    return session().exit;
+  };
+  t.equal(exitAfter([], 'q'), 'quit');
+  t.equal(exitAfter(['crash C'], 'q'), undefined);
+  t.equal(exitAfter(['crash C'], 'q', 'q'), 'quit');
+  t.equal(exitAfter(['crash C'], 'ctrl-c'), 'quit');
+  t.end();
+});
+
+test('PageDown and PageUp page, and an unknown key says that it does nothing', (t) => {
+  const { press } = readerOf(election);
+  const top = press('?');
+  t.match(press('pagedown'), /1\d more \(↑\)/);
+  t.equal(press('pageup'), top);
+  t.match(press('W'), /does nothing here. Is Caps Lock on/);
   t.end();
 });
 

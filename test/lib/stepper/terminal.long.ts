@@ -1,15 +1,11 @@
 // The stepper in a real pseudo-terminal: keys move, resizing redraws, and the shell gets its terminal back.
 
 import test from 'tape';
-import { sayExercise } from '../../../lib/stepper/guide.ts';
 import { chapterNamed } from '../../support.ts';
 import { givenBack, inShell, skip, taken } from '../../pseudo-terminal.ts';
 
 const stepper = `"${process.execPath}" --import tsx chapters/01-roles/run.ts`;
-const afterQuitting = `${sayExercise(chapterNamed('01-roles'))}\ncode 0\nicanon\n`.replaceAll(
-  '\n',
-  '\r\n',
-);
+const afterQuitting = /^Now write the rules [^]*watch.* 1\r\ncode 0\r\nicanon\r\n$/;
 
 test('keys move, resizing redraws, and Ctrl-C restores the terminal', { skip }, async (t) => {
   const { terminal, sent, shows } = inShell(t, stepper);
@@ -23,7 +19,7 @@ test('keys move, resizing redraws, and Ctrl-C restores the terminal', { skip }, 
   await shows(/[^─]─{60}[^─]/);
   terminal.write('\u0003');
   await shows(/icanon\r\n$/);
-  t.equal(sent().split(givenBack)[1], afterQuitting);
+  t.match(sent().split(givenBack)[1], afterQuitting);
 });
 
 test('a killed stepper restores the terminal, and NO_COLOR is respected', { skip }, async (t) => {
@@ -47,7 +43,7 @@ test('a challenge is won with arrows and by typing, even a q', { skip }, async (
   await shows(/You won! 3 moves/);
   terminal.write('q');
   await shows(/icanon\r\n$/);
-  t.equal(sent().split(givenBack)[1], afterQuitting);
+  t.match(sent().split(givenBack)[1], afterQuitting);
 });
 
 test('Ctrl-Z gives the shell its terminal until fg, also under npm', { skip }, async (t) => {
@@ -67,7 +63,7 @@ test('Ctrl-Z gives the shell its terminal until fg, also under npm', { skip }, a
   t.ok(sent().includes(taken));
   terminal.write('q');
   await shows(/icanon\r\n$/);
-  t.equal(sent().split(givenBack)[1], afterQuitting);
+  t.match(sent().split(givenBack)[1], afterQuitting);
 });
 
 test(

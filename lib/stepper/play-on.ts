@@ -1,0 +1,90 @@
+// Lets the cluster run by itself after a reader's move: for one step, or until something new happens.
+
+import { logOf } from '../node/log.ts';
+import type { Moment } from '../story/moment/moment.ts';
+import { tell } from '../story/narrator/narrator.ts';
+import { leaderIn } from '../trace/trace.ts';
+import type { Scene } from './scene.ts';
+import type { Continuation, Stage } from './stage.ts';
+
+/** Every key replays the whole run, so a run must not grow without end. */
+const maxStepsAfterMove = 500;
+/** A leader of five nodes takes 9 steps for each heartbeat, so this covers several election timeouts. */
+const stepsToLookAhead = 200;
+
+export interface PlayedOn {
+  /** Undefined if the run stays as it is. The notice then says why. */
+  readonly stage?: Stage;
+  readonly notice?: string | undefined;
+}
+
+export function playOn(
+  { trace }: Scene,
+  { movedAt, play }: Continuation,
+  until: 'next step' | 'news',
+): PlayedOn {
+  const last = trace.steps.length;
+  const left = movedAt + maxStepsAfterMove - last;
+  if (left <= 0)
+    return {
+      notice: `The cluster pauses ${maxStepsAfterMove} steps after your last move. m makes another.`,
+    };
+  const ahead = play(until === 'news' ? Math.min(left, stepsToLookAhead) : 1);
+  const { scene } = ahead.stage;
+  const end = scene.trace.steps.length;
+  if (end === last) return { notice: 'No message or timer is due. m makes a move.' };
+  const stop = until === 'news' ? findNews(scene, movedAt, last) : end;
+  if (stop === undefined && !ahead.thrown) return { notice: sayNoNews(scene, end - last) };
+  const { stage, thrown } = stop === undefined || stop === end ? ahead : play(stop - last);
+  return { stage, notice: thrown ?? sayStallEnds(stage.scene, last) };
+}
+
+/** The step of the next turning point, or else of the next thing that a node has not yet done since the move. */
+function findNews({ moments, known }: Scene, movedAt: number, last: number): number | undefined {
+  const starred = moments.find(({ step, point }) => step > last && point);
+  if (starred) return starred.step;
+  const seen = new Set(
+    known
+      .slice(movedAt, last + 1)
+      .filter(isNotable)
+      .map(repetitionKey),
+  );
+  return known.slice(last + 1).find((each) => isNotable(each) && !seen.has(repetitionKey(each)))
+    ?.step;
+}
+
+/** The narrator also tells of every quorum check that a leader passes, which changes nothing. */
+function isNotable(moment: Moment): boolean {
+  const { act, node = '' } = moment.happened ?? {};
+  const staysLeader = act?.type === 'timeout' && moment.world.states[node]?.role === 'leader';
+  return !staysLeader && !tell(moment).isRoutine;
+}
+
+/** Equal for steps that repeat each other. It leaves out the term, because a node that is cut off may run for one term after another. */
+function repetitionKey({ happened, world }: Moment): string {
+  const { node = '', event, effects = [] } = happened ?? {};
+  const { role, log, commitIndex } = world.states[node] ?? {};
+  return [
+    node,
+    event?.type,
+    role,
+    log && logOf({ log }).lastIndex,
+    commitIndex,
+    ...effects.map(({ type }) => type),
+  ].join();
+}
+
+function sayNoNews({ known }: Scene, steps: number): string {
+  const world = known.at(-1)?.world;
+  const leaderless = world && !leaderIn(world.states, world.down) ? ', and nobody leads' : '';
+  return `Nothing new happens in the next ${steps === 1 ? 'step' : `${steps} steps`}${leaderless}. m makes a move.`;
+}
+
+/** Only a script holds back a node whose disk stalls, so the write finishes once the cluster runs by itself. */
+function sayStallEnds({ known }: Scene, last: number): string | undefined {
+  const [node] =
+    Object.entries(known[last]?.diskFaults ?? {}).find(
+      ([id, { type }]) => type === 'stalls' && !known.at(-1)?.diskFaults[id],
+    ) ?? [];
+  return node && `${node}'s slow write has finished. Only the recorded run keeps its disk stalled.`;
+}

@@ -1,0 +1,111 @@
+// After a reader's move, the cluster runs by itself.
+
+import test from 'tape';
+import { chapters } from '../../../chapters/chapters.ts';
+import { firstMismatch } from '../../../lib/chapter/replay.ts';
+import type { RaftNode } from '../../../lib/node/contract.ts';
+import { forExercise } from '../../../lib/stepper/exercise.ts';
+import { openChallenge } from '../../../lib/stepper/open-challenge.ts';
+import { chapterNamed } from '../../support.ts';
+import { longTest } from '../../tiers.ts';
+import { chapter, playerOf, readerOf } from './players.ts';
+import { sceneNamed } from './scenes.ts';
+
+const election = sceneNamed('01-roles', 'first-to-time-out');
+const firstRunOf = (name: string) => sceneNamed(name, chapterNamed(name).scenarios[0].name);
+const runOf = (reader) => reader.session().stage.scene.recorded;
+
+function afterMoves(scene, ...moves: string[]) {
+  const reader = readerOf(scene);
+  reader.press('end');
+  reader.move(...moves);
+  return reader;
+}
+
+/** The screens at which N stops, up to the one that says that nothing new happens. */
+function stopsOf({ press }): string[] {
+  const stops = [press('N')];
+  while (stops.length < 20 && !stops.at(-1).includes('Nothing new')) stops.push(press('N'));
+  return stops;
+}
+
+test('N and → lead to the same new leader after a crash, and u undoes it all', (t) => {
+  const [jumping, stepping] = [afterMoves(election, 'crash A'), afterMoves(election, 'crash A')];
+  const elected = jumping.press('N');
+  t.match(elected, /★ [BC] becomes leader/);
+  const added = runOf(jumping).steps.slice(runOf(stepping).steps.length);
+  t.equal(stepping.press(...added.map(() => 'right')), elected);
+  t.same(runOf(stepping), runOf(jumping));
+  t.equal(jumping.press('u'), readerOf(election).press('end'));
+  t.end();
+});
+
+test('nothing happens by itself in a challenge, or when every node is down', (t) => {
+  const game = playerOf(openChallenge(chapter, true, 'timeout C'));
+  t.match(game.press('right', 'N'), /Step 2 of 2/);
+  const { press } = afterMoves(election, 'crash A', 'crash B', 'crash C');
+  t.match(press(...Array(6).fill('right')), /No message or timer is due/);
+  t.end();
+});
+
+longTest('N does not stop at every candidacy of a lone node, and says that nobody leads', (t) => {
+  const stops = stopsOf(afterMoves(firstRunOf('03-voting'), 'crash A', 'crash B'));
+  t.ok(stops.length <= 3);
+  t.match(stops.at(-1), /Nothing new happens .*, and nobody leads/);
+  t.end();
+});
+
+longTest('in every chapter, N comes to rest after a node is cut off, and the run replays', (t) => {
+  for (const { name } of chapters) {
+    const scene = firstRunOf(name);
+    const reader = afterMoves(scene, 'cut A');
+    t.match(stopsOf(reader).at(-1), /Nothing new/, name);
+    t.equal(firstMismatch(runOf(reader), scene.node), undefined);
+  }
+  t.end();
+});
+
+test('playing on says that it ends the stall of a disk', (t) => {
+  const scene = sceneNamed('14-operations', 'slow-leader');
+  const { step } = scene.trace.steps.find(({ disk }) => disk === 'stalls');
+  const { press, move } = readerOf(scene);
+  press('g', ...String(step).split(''), 'return');
+  move('crash C');
+  t.match(press('right'), /A's slow write has finished/);
+  t.end();
+});
+
+/** A reader whose own node handles messages like this, after A has timed out. */
+function withOwnNode(onMessage: RaftNode['step']) {
+  const step = (state, event) => ('from' in event ? onMessage : election.node.step)(state, event);
+  const own = { node: { ...election.node, step }, byRule: undefined };
+  const reader = readerOf(forExercise(election, { module: undefined, hidden: [], own }));
+  reader.press('g', '0', 'return');
+  reader.move('expire A');
+  return reader;
+}
+
+test("N stops each time that the reader's own node throws, and shows the error", (t) => {
+  const { press } = withOwnNode(() => {
+    throw new Error('not\nyet');
+  });
+  t.match(press('N'), /Step 2 of 2 .* B throws: not yet/);
+  t.match(press('N'), /Step 3 of 3 .* C throws: not yet/);
+  t.end();
+});
+
+longTest('nodes that send messages without end are paused', (t) => {
+  const reader = withOwnNode((state, event) => {
+    const send = { type: 'send', message: { ...event, from: event.to, to: event.from } };
+    return { state, effects: [send, send, send] };
+  });
+  t.match(stopsOf(reader).at(-1), /Nothing new/);
+  const session = reader.session();
+  const { stage } = session.stage.continuation.play(500);
+  const stages = { count: 1, at: () => stage };
+  t.match(
+    playerOf({ stages, session: { ...session, stage } }).press('end', 'right'),
+    /pauses 500 steps/,
+  );
+  t.end();
+});
