@@ -4,27 +4,40 @@ import { stripVTControlCharacters, styleText } from 'node:util';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 
+/**
+ * Medium shades among a terminal's 256 colors, which can be read on light and dark backgrounds. The 16 basic colors depend on
+ * the theme: yellow is too pale in Tango Light, and magenta is too dark in Campbell, the default of Windows Terminal.
+ */
+const colors = { red: 196, green: 29, olive: 100, blue: 32, violet: 99, magenta: 164 };
+
+const inColor = (color: keyof typeof colors, text: string): string =>
+  `\u001b[38;5;${colors[color]}m${text}\u001b[39m`;
+
 const styles = {
   strong: 'bold',
   quiet: 'dim',
   changed: 'magenta',
   good: 'green',
   bad: 'red',
-  accent: 'cyan',
+  accent: 'blue',
 } as const;
 
 export type Style = keyof typeof styles;
 
 /** The text with the escape sequences of a style. Words and marks never depend on it, so it can be left out. */
-export const styled = (style: Style, text: string): string =>
-  styleText(styles[style], text, { validateStream: false });
+export function styled(style: Style, text: string): string {
+  const look = styles[style];
+  return look === 'bold' || look === 'dim'
+    ? styleText(look, text, { validateStream: false })
+    : inColor(look, text);
+}
 
 /** None is red, which is kept for what is wrong. */
-const termColors = ['blueBright', 'yellow', 'green', 'magenta', 'cyan'] as const;
+const termColors = ['blue', 'olive', 'magenta', 'green', 'violet'] as const;
 
 export function inTermColor(term: number | undefined, text: string): string {
   const color = termColors[((term ?? 0) - 1) % termColors.length];
-  return color ? styleText(color, text, { validateStream: false }) : text;
+  return color ? inColor(color, text) : text;
 }
 
 /** What the stepper itself writes takes one column each. Measuring other characters is slow. */
@@ -70,7 +83,7 @@ export const hardSpace = '\u00a0';
 
 /** Everything but colors that a terminal would obey. */
 // eslint-disable-next-line no-control-regex
-const control = /(?!\u001b\[\d+m)\p{Cc}/gu;
+const control = /(?!\u001b\[(?:38;5;)?\d+m)\p{Cc}/gu;
 
 /** The line as it is drawn: no wider than the screen, and without control characters that a trace may contain. */
 export function fitted(line: string, width: number): string {
