@@ -3,6 +3,7 @@
 import type { Move } from '../cluster/moves.ts';
 import { movesIn, nextAmong, talkOf } from '../cluster/moves.ts';
 import type { World } from '../cluster/world.ts';
+import { gistOf } from '../story/narrator/messages.ts';
 import { padded, styled } from '../terminal/text.ts';
 import { contentOf, list, sayFields, sayId } from '../trace/words.ts';
 import type { Choice } from './move-search.ts';
@@ -43,7 +44,10 @@ function sayMove({ inFlight }: World, { on, label, act }: Move): string {
   if (act.type === 'heal')
     return on === undefined ? 'Restore every link' : `Undo the cut: ${on} reaches everybody again`;
   const flying = inFlight.find(({ id }) => id === on);
-  return flying ? `${sayId(flying.id)} ${sayFields(contentOf(flying.message), true)}` : label;
+  if (!flying) return label;
+  const { id, message } = flying;
+  // The gist comes first, because the screen cuts off the last fields.
+  return `${sayId(id)} (${gistOf(message)}) ${sayFields(contentOf(message), true)}`;
 }
 
 function wordsFor({ on, act }: Move): string[] {
