@@ -51,6 +51,11 @@ export const fieldOf =
   (states) =>
     states.get(node)?.[field] ?? undefined;
 
+export const hasVotedFor =
+  (voter: NodeId, candidate: NodeId): Reading =>
+  (states) =>
+    states.get(voter)?.votedFor === candidate ? 'Yes' : 'No';
+
 export const leaderOfTerm =
   (term: number): Reading =>
   (states) =>

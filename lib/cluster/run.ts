@@ -183,7 +183,9 @@ export class Run {
     const due = (node: NodeId, timer: TimerName) => this.cluster.timerDue(node, timer) ?? Infinity;
     const isNext = () => due(leader, 'heartbeat') < due(waiting, 'election');
     if (!isNext()) return;
-    this.note(`${leader}'s heartbeats reach ${followers.join(' and ') || 'nobody'}.`);
+    this.note(
+      `${leader} sends heartbeats, which will reach ${followers.join(' and ') || 'nobody'}.`,
+    );
     this.prologue(() => {
       while (isNext()) {
         this.timeout(leader, 'heartbeat');

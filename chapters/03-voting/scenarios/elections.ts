@@ -1,6 +1,6 @@
 // The elections of chapter 3. Later chapters run them again with their own rules.
 
-import { fieldOf, leaderOfTerm } from '../../../lib/cluster/questions.ts';
+import { hasVotedFor, leaderOfTerm, no } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { duplicateVote, lateVote, staleCandidate } from './stray-votes.ts';
 
@@ -96,11 +96,11 @@ export const oneVoteATerm: Scenario = {
       'They timed out together, and each has voted for itself. To lead, a candidate needs two of the three votes, so both ask C.',
     );
     run.deliver('RequestVote', 'A', 'C');
-    run.askWhich(
-      "A's request reaches C, and then B's does. Who has C's vote afterward?",
+    run.ask(
+      "A's request reaches C, and then B's does. Does B get C's vote, too?",
       "A keeps C's vote. A node has one vote per term, and C has given it to the first candidate that asked.",
-      'A',
-      fieldOf('C', 'votedFor'),
+      no,
+      hasVotedFor('C', 'B'),
     );
     run.deliver('RequestVote', 'B', 'C');
     run.mainPoint(
@@ -128,13 +128,7 @@ export const oneVoteATerm: Scenario = {
       { arrived: ['AppendEntries A>B'] },
     );
   },
-  whyNot: [
-    {
-      B: 'If C could change its vote, both A and B would count it.',
-      C: 'Only a candidate votes for itself.',
-      'None of them': "A second request doesn't cancel a vote.",
-    },
-  ],
+  whyNot: [{ Yes: 'If C could change its vote, both A and B would count it.' }],
   outcome: {
     says: 'Only A leads term 1.',
     nodes: {

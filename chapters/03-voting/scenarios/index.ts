@@ -179,7 +179,7 @@ const nothingIsStored: Scenario = {
       'A client asks the leader to set x',
       'A has won term 1. But unlike in real Raft, it has no log, so it neither stores the command nor passes it on.',
     );
-    run.note("A's next heartbeats reach B and C, but say nothing about x.");
+    run.note("A's next heartbeats to B and C say nothing about x.");
     run.timeout('A', 'heartbeat');
     run.settle();
     run.crash('A');

@@ -1,6 +1,6 @@
 // Elections of chapter 3 in which a vote, or a request for one, arrives late or twice.
 
-import { fieldOf, leaderOfTerm, noNode } from '../../../lib/cluster/questions.ts';
+import { fieldOf, hasVotedFor, leaderOfTerm, no, noNode } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
 
 export const staleCandidate: Scenario = {
@@ -139,11 +139,11 @@ export const lateVote: Scenario = {
     run.note('C times out again, and asks for votes in term 2.');
     run.timeout('C');
     run.deliver('RequestVote', 'C', 'B', 2);
-    run.askWhich(
-      "C runs in term 2 as well. Its request reaches B, and then A's does. Who has B's vote afterward?",
+    run.ask(
+      "C runs in term 2 as well. Its request reaches B, and then A's does. Does A get B's vote?",
       "C keeps B's vote, because its request arrived first. If A had counted the late vote, both A and C would win term 2.",
-      'C',
-      fieldOf('B', 'votedFor'),
+      no,
+      hasVotedFor('B', 'A'),
     );
     run.deliver('RequestVote', 'A', 'B');
     run.turningPoint(
@@ -161,10 +161,7 @@ export const lateVote: Scenario = {
   },
   whyNot: [
     { B: 'B is not a candidate.', C: 'Nobody has voted for C.' },
-    {
-      A: "A had B's vote in term 1, but that doesn't carry over.",
-      B: 'Only a candidate votes for itself.',
-    },
+    { Yes: "A had B's vote in term 1, but that doesn't carry over." },
   ],
   outcome: {
     says: 'C leads term 2. A is still a candidate with one vote.',

@@ -1,6 +1,6 @@
 // Runs of chapter 7 about pre-votes: who says yes, who says no, and what a yes is worth.
 
-import { fieldOf } from '../../../lib/cluster/questions.ts';
+import { hasVotedFor, no } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { askPreVotes } from './with-pre-votes.ts';
 
@@ -188,11 +188,11 @@ export const wonAndLost: Scenario = {
     run.deliver('PreVoteReply', 'C', 'B');
     run.note("Both have started term 1 and ask for votes. A's request arrives first.");
     run.deliver('RequestVote', 'A', 'C');
-    run.askWhich(
-      "A and B start term 1. A asks C for its real vote, and then B does. Who has C's vote afterward?",
+    run.ask(
+      'A and B start term 1. A asks C for its real vote, and then B does. Does B get it, too?',
       "A keeps C's vote. A pre-vote promises nothing, and C has only one vote in term 1.",
-      'A',
-      fieldOf('C', 'votedFor'),
+      no,
+      hasVotedFor('C', 'B'),
     );
     run.deliver('RequestVote', 'B', 'C');
     run.turningPoint(

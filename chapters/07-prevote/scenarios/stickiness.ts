@@ -1,6 +1,6 @@
 // Runs of chapter 7 about nodes that hear from a leader: why they refuse to elect another one, and when that is wrong.
 
-import { fieldOf } from '../../../lib/cluster/questions.ts';
+import { hasVotedFor, no, yes } from '../../../lib/cluster/questions.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { elect, ledByA } from './lead.ts';
@@ -257,11 +257,11 @@ export function votesTwice(run: Run, restarts: string, votedFor: string, answer:
   run.turningPoint('B crashes', "A's election counts on B not voting again in term 1.");
   run.note(restarts);
   run.restart('B');
-  run.askWhich(
-    "B restarts, and then gets C's request for term 1. Who has B's vote afterward?",
+  run.ask(
+    "B restarts, and then gets C's request for term 1. Does C get B's vote?",
     answer,
-    votedFor,
-    fieldOf('B', 'votedFor'),
+    votedFor === 'C' ? yes : no,
+    hasVotedFor('B', 'C'),
   );
   run.deliver('RequestVote', 'C', 'B');
 }

@@ -1,6 +1,6 @@
 // Runs of chapter 8 about a term and a vote that must survive a crash.
 
-import { fieldOf } from '../../../lib/cluster/questions.ts';
+import { fieldOf, hasVotedFor, no, yes } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import { bothAskB, votesTwice } from '../../07-prevote/scenarios/stickiness.ts';
 import { elect, lead, loseContact } from './lead.ts';
@@ -37,12 +37,7 @@ export const voteRemembered: Scenario = {
       "Without B's vote, C has no quorum. It hears from A and follows it.",
     );
   },
-  whyNot: [
-    {
-      C: 'That happened in chapter 7, where the vote was only in memory.',
-      B: 'Only a candidate votes for itself.',
-    },
-  ],
+  whyNot: [{ Yes: 'That happened in chapter 7, where the vote was only in memory.' }],
   outcome: {
     says: 'Only A leads term 1.',
     nodes: {
@@ -76,11 +71,11 @@ export const termWithoutVote: Scenario = {
       { arrived: ['A>B'] },
     );
     run.restart('B');
-    run.askWhich(
-      "B has restarted, and now C asks for its vote in term 1. Who has B's vote afterward?",
+    run.ask(
+      'B has restarted, and now C asks for its vote in term 1. Does C get it?',
       "C gets it, because B's disk has no vote. That is safe: B crashed before it could reply to A, so A never got its vote.",
-      'C',
-      fieldOf('B', 'votedFor'),
+      yes,
+      hasVotedFor('B', 'C'),
     );
     run.deliver('RequestVote', 'C', 'B');
     run.turningPoint(
@@ -128,11 +123,11 @@ export const ownVote: Scenario = {
       'A has written term 1 and a vote for itself to disk, but it has not asked anybody else for a vote yet. C is a candidate in the same term.',
     );
     run.restart('A');
-    run.askWhich(
-      "A restarts, and C asks for its vote in term 1. Who has A's vote afterward?",
+    run.ask(
+      'A restarts, and C asks for its vote in term 1. Does C get it?',
       'A keeps its own vote. Its disk says that it has voted for itself in term 1, so it refuses C.',
-      'A',
-      fieldOf('A', 'votedFor'),
+      no,
+      hasVotedFor('A', 'C'),
     );
     run.deliver('RequestVote', 'C', 'A');
     run.mainPoint(

@@ -30,7 +30,7 @@ export function ledByA(
 
 /** The leader's next heartbeat, and all that comes of it among these nodes; the rest is lost. */
 export function beat(run: Run, leader: string, ...among: string[]): void {
-  run.note(`${leader}'s next heartbeat reaches ${among.join(' and ') || 'nobody'}.`);
+  run.note(`${leader} sends heartbeats, which will reach ${among.join(' and ') || 'nobody'}.`);
   run.prologue(() => {
     run.timeout(leader, 'heartbeat');
     if (among.length > 0) run.settle(leader, ...among);

@@ -122,7 +122,7 @@ export const notHandedOver: Scenario = {
     run.note('C has replied to the new round, so A still leads. It answers Ann.');
     run.deliver('AppendEntriesReply', 'C', 'A');
     run.prologue(() => {
-      run.note("A's heartbeats reach B and C, but the TimeoutNow is still on its way.");
+      run.note('A sends heartbeats to B and C, while the TimeoutNow is still on its way.');
       for (let count = 0; count < 2; count++) {
         run.timeout('A', 'heartbeat');
         run.deliver('AppendEntries', 'A', 'B');

@@ -39,15 +39,25 @@ visit(
     await press(live, 'Play');
     await live.getByRole('group', { name: 'Your answer' }).waitFor();
     await live.getByRole('button', { name: 'Play' }).waitFor();
-    await press(story, 'None of them');
+    await press(story, 'Yes');
     t.match(
       await story.innerText(),
-      /Not quite\. A second request doesn't cancel a vote\. The answer: A\. C votes for A and refuses B\./,
+      /Not quite\. If C could change its vote, both A and B would count it\. The answer: No\. C votes for A and refuses B\./,
     );
     await press(live, 'One step back');
     await press(live, 'One step forward');
+    await press(story, 'No');
+    t.match(await story.innerText(), /Right: No\. C votes for A/);
+  },
+);
+
+visit(
+  'a click on a node answers a question',
+  'traces/03-voting/clean-election.html#step-2',
+  async (t, live) => {
+    await press(live, 'One step forward');
     await live.locator('.node[data-target="A"]').click();
-    t.match(await story.innerText(), /Right: A\. C votes for A/, 'a click on a node answers');
+    t.match(await live.locator('.story').innerText(), /Right: A\./);
   },
 );
 
