@@ -86,12 +86,24 @@ export function outcomeLines(
 }
 
 /** Which rules ran, if not the chapter's own. */
-export function otherRules({ trace }: Scene, width: number): string[] {
+export function otherRules({ chapter, trace }: Scene, width: number): string[] {
   const { variant, without } = trace.header;
   return [
-    ...block('Rules', variant && `The variant "${variant}" of this chapter's rules.`, width),
+    ...block('Rules', variant && sayVariant(chapter, variant), width),
     ...block('Rules', without && sayWithout(without), width),
   ];
+}
+
+/** The sentences of the rules that a variant has rewritten, or else the rules that it lacks. */
+function sayVariant({ node, variants }: Chapter, variant: string): string {
+  const { rules } = variants?.[variant] ?? node;
+  const rewritten = rules.filter(({ says }) => !node.rules.some((own) => own.says === says));
+  if (rewritten.length > 0)
+    return `Changed for this run: ${rewritten.map(({ says }) => says).join(' ')}`;
+  const missing = node.rules.filter(({ name }) => !rules.some((kept) => kept.name === name));
+  return missing.length > 0
+    ? sayWithout({ rule: namesOf(missing) })
+    : `Changed for this run: ${variant}.`;
 }
 
 const sayBefore = (steps: number) =>
@@ -169,7 +181,7 @@ function ruleLines(rules: readonly RuleDescription[], width: number): string[] {
 export const workOf = ({ changes, effects }: RuleDescription): string =>
   [...(changes.length > 0 ? [changes.map(sayChange).join(', ')] : []), ...effects].join('; ');
 
-export const namesOf = (rules: readonly RuleDescription[]) =>
+export const namesOf = (rules: readonly { readonly name: string }[]) =>
   rules.map(({ name }) => name).join(', ');
 
 export const everything = (scene: Scene, moment: Moment, width: number): string[] =>

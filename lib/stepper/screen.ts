@@ -39,6 +39,9 @@ export interface Additions {
 /** Nothing useful fits a smaller terminal. */
 const smallest: Size = { columns: 40, rows: 12 };
 
+/** A lower terminal, such as an editor's panel, needs the rows of the title and the ruler for the nodes. */
+const leastRowsForTitle = 16;
+
 /** Draws a view of a scene; `scenes` is how many there are. */
 export function screenOf(
   scene: Scene,
@@ -55,10 +58,8 @@ export function screenOf(
   }
   const moment = scene.moments[placeOf(view, scene.moments)];
   if (!moment) throw new Error(`the scene has no moment ${view.moment}`);
-  const name =
-    additions.played ?? `${scene.trace.header.scenario} · run ${view.scene + 1} of ${scenes}`;
-  const header = headerOf(scene, moment, name, columns);
-  const room = rows - header.length - 2;
+  const isLow = rows < leastRowsForTitle;
+  const room = rows - (isLow ? 2 : 4);
   const panel = panelOf(scene, moment, view, scenes, columns, room, additions);
   const maxScroll = Math.max(0, panel.length - room);
   const top = Math.min(view.scroll, maxScroll);
@@ -68,30 +69,45 @@ export function screenOf(
     ...(top > 0 ? [` … ${top} more (↑)`] : []),
     ...(maxScroll > top ? [` … ${maxScroll - top} more (↓)`] : []),
   ].join('');
+  const name = additions.played ?? `${nameAt(scene, moment)}run ${view.scene + 1} of ${scenes}`;
   const lines = [
-    ...header,
+    ...(isLow ? [] : [titleAt(scene, moment)]),
+    placeLine(
+      scene,
+      moment,
+      isLow && hidden ? styled('accent', hidden) : styled('quiet', ` ${name}`),
+      columns,
+    ),
     ...visible,
     ...empty,
-    ruler(columns, hidden),
+    ...(isLow ? [] : [ruler(columns, hidden)]),
     additions.footer ?? footer(view, columns, additions),
   ];
   return { lines: lines.map((each) => fitted(each, columns)), maxScroll };
 }
 
-function headerOf(scene: Scene, moment: Moment, right: string, width: number) {
+/** A name such as `leader-steps-down` tells how the run ends, so it waits until no question is left. */
+const nameAt = ({ trace: { header, steps } }: Scene, { step }: Moment): string =>
+  steps.slice(step).some(({ question }) => question) ? '' : `${header.scenario} · `;
+
+/** A title tells only the situation, but even that can hint at an answer. */
+const titleAt = (scene: Scene, { kind }: Moment): string =>
+  styled(
+    'strong',
+    sceneHeading(scene) + (kind === 'question' ? '' : ` · ${scene.trace.header.title}`),
+  );
+
+function placeLine(scene: Scene, moment: Moment, right: string, width: number) {
   const { header, steps } = scene.trace;
   const time = steps[moment.step - 1]?.time ?? 0;
   const count = steps.length;
   const start = `Start${moment.step === 0 ? '' : ` after step ${moment.step}`}`;
   // A challenge has no further steps until the first move.
-  const ahead = moment.step < count ? ` of ${count} steps` : '';
+  const ahead = moment.step < count ? ` of ${count} ${count === 1 ? 'step' : 'steps'}` : '';
   const place = moment.kind === 'start' ? start + ahead : `Step ${moment.step} of ${count}`;
   const left = `${place} · ${sayTime(header, time)}`;
-  const space = '─'.repeat(Math.max(1, width - widthOf(left) - widthOf(right) - 2));
-  return [
-    styled('strong', `${sceneHeading(scene)} · ${header.title}`),
-    left + styled('quiet', ` ${space} ${right}`),
-  ];
+  const space = '─'.repeat(Math.max(1, width - widthOf(left) - widthOf(right) - 1));
+  return `${left} ${styled('quiet', space)}${right}`;
 }
 
 /** A line across the screen, with a text at its end. */
@@ -113,12 +129,10 @@ function panelOf(
     // The address leads to the recorded run, which has none of the reader's moves.
     return blocks(helpLines(width, help), played ? [] : browserLines(scene, moment, width));
   }
-  const head = wrap(headline(scene, moment), width);
   // A question comes before its step, so there are no rules to explain yet.
-  if (view.panel === 'why' && moment.kind !== 'question') {
-    return blocks(head, whyLines(scene, moment, width));
-  }
-  if (view.panel === 'fields') return blocks(head, everything(scene, moment, width));
+  if (view.panel === 'why' && moment.kind !== 'question') return whyLines(scene, moment, width);
+  if (view.panel === 'fields')
+    return blocks(wrap(headline(scene, moment), width), everything(scene, moment, width));
   if (view.panel === 'end') return endLines(scene, view.scene, scenes, width);
   const isFirst = !played && moment === scene.moments[startOf(scene.moments)];
   const problem = isFirst ? problemLines(scene, view.scene, scenes, width) : [];

@@ -13,9 +13,18 @@ import type { Moment, Scene } from './scene.ts';
 import { opensAt, pictureAt } from './scene.ts';
 
 /** What is shown only if there is room, the most telling first. */
-const extras = ['gap', 'about', 'legend', 'rules', 'fields', 'more gaps', 'padding'] as const;
+const extras = [
+  'variant',
+  'gap',
+  'about',
+  'legend',
+  'rules',
+  'fields',
+  'more gaps',
+  'padding',
+] as const;
 
-type Part = readonly [lines: readonly string[], extra?: (typeof extras)[number]];
+type Part = readonly [lines: readonly string[], extra?: (typeof extras)[number] | undefined];
 
 /** Most texts fit into this many rows, so the drawing below them stands still. */
 const textRows = 4;
@@ -31,17 +40,19 @@ export function stepPage(
   width: number,
   room: number,
 ): string[] {
-  const { nodes, captions, legend } = drawCluster(pictureAt(scene, moment), width);
+  // A tally's verdict would give the answer away on the screen before a question, too.
+  const isAsking = scene.trace.steps[moment.step]?.question !== undefined;
+  const { nodes, captions, legend } = drawCluster({ ...pictureAt(scene, moment), isAsking }, width);
   const text = textLines(scene, moment, width);
   const isOpening = opensAt(scene, moment);
-  const { about } = scene.trace.header;
+  const { about, variant } = scene.trace.header;
   const isAboutNew = isOpening && moment.point && moment.point.says !== about;
   const [event = [], fields = []] = eventLines(scene, moment, width);
   const parts: Part[] = [
     [above],
     [above.length > 0 ? [''] : [], 'more gaps'],
     [isAboutNew ? [...wrap(styled('quiet', about), width), ''] : [], 'about'],
-    [isOpening ? otherRules(scene, width) : []],
+    [isOpening ? otherRules(scene, width) : [], variant ? 'variant' : undefined],
     [text],
     [Array<string>(Math.max(0, textRows - above.length - text.length)).fill(''), 'padding'],
     [[''], 'gap'],

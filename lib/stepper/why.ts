@@ -8,14 +8,51 @@ import { beside, styled, widthOf, wrap } from '../terminal/text.ts';
 import type { RuleDescription, RuleOutcome } from '../trace/describe.ts';
 import { describeStep, sayReason } from '../trace/describe.ts';
 import { statesOf } from '../trace/trace.ts';
-import { blocks } from '../trace/words.ts';
+import { blocks, sayNumbers } from '../trace/words.ts';
 import { RuleError } from './exercise.ts';
-import { isWithoutRules, namesOf, workOf } from './moment.ts';
+import { headline, isWithoutRules, namesOf, workOf } from './moment.ts';
 import type { Moment, Scene } from './scene.ts';
 import { ourSource } from './sources.ts';
 
-/** Why each rule fired or did not: its code, the values that its conditions read, and what it did. */
+/** Explains the latest step. An author's star sums up several steps, and its title may be about an earlier one, which then comes first. */
 export function whyLines(scene: Scene, moment: Moment, width: number): string[] {
+  const { step } = moment;
+  const point = scene.trace.header.turningPoints?.length ? moment.point : undefined;
+  const explained = scene.moments.filter(
+    (each) => each.kind === 'step' && [step - (point?.stepsAgo ?? 0), step].includes(each.step),
+  );
+  if (explained.length === 0) return stepLines(scene, moment, width);
+  return blocks(
+    point
+      ? [...beside('★ ', styled('accent', point.title), width), ...leadUpLines(scene, step, width)]
+      : [],
+    ...explained.flatMap((each) => [
+      wrap(`${point ? `Step ${each.step}: ` : ''}${headline(scene, each)}`, width),
+      stepLines(scene, each, width),
+    ]),
+  );
+}
+
+/** The rules that fired between the previous star and this one, in the steps that changed a node. */
+function leadUpLines({ moments, trace }: Scene, starStep: number, width: number): string[] {
+  const since = moments.findLast(({ point, step }) => point && step < starStep)?.step ?? 0;
+  const stepsByRule = new Map<string, Set<number>>();
+  for (const { step, changed = {}, fired = [] } of trace.steps.slice(since, starStep - 1)) {
+    if (Object.keys(changed).length === 0) continue;
+    for (const { rule, refused } of fired)
+      if (refused === undefined) stepsByRule.set(rule, new Set(stepsByRule.get(rule)).add(step));
+  }
+  const rules = [...stepsByRule].map(
+    ([rule, steps]) =>
+      `${rule} in ${steps.size === 1 ? 'step' : 'steps'} ${sayNumbers([...steps])}`,
+  );
+  return rules.length > 0
+    ? beside('  ', `On the way here (← goes back): ${rules.join('; ')}.`, width)
+    : [];
+}
+
+/** Why each rule fired or did not: its code, the values that its conditions read, and what it did. */
+function stepLines(scene: Scene, moment: Moment, width: number): string[] {
   if (isWithoutRules(scene))
     return wrap(
       'This run records what your node did, but no named rules, so there is no code to show.',

@@ -157,3 +157,46 @@ test('a trace of another program can have any fields, rules and characters', (t)
   t.ok(text.includes('my-rule did not fire: it requires “of mine”'));
   t.end();
 });
+
+test('the name of a run waits for its last answer, and its title is not above a question', (t) => {
+  const scene = sceneNamed('06-partitions', 'leader-steps-down');
+  const { scenario, title } = scene.trace.header;
+  const asked = scene.moments.findLastIndex(({ kind }) => kind === 'question');
+  const screens = [asked - 1, asked, asked + 1].map((moment) => screenAt(scene, 0, { moment }));
+  const having = (text: string) => screens.map((screen) => screen.includes(text));
+  t.same(having(scenario), [false, false, true]);
+  t.same(having(title), [true, false, true]);
+  t.end();
+});
+
+test('a tally gives no verdict just before a question', (t) => {
+  const scene = sceneNamed('06-partitions', 'figure-8-d');
+  t.doesNotMatch(screenAt(scene, 1), /but an old term/);
+  t.match(screenAt(scene, 2), /but an old term/);
+  t.end();
+});
+
+test('a run with other rules says how they differ', (t) => {
+  const opening = (chapter: string, run: string) => screenAt(sceneNamed(chapter, run), 0);
+  t.match(opening('05-conflict-backoff', 'conflict-repaired'), /commits older entries only along/);
+  t.match(opening('07-prevote', 'stalled'), /All, without step-down\./);
+  t.end();
+});
+
+test('a low terminal has room for five nodes, and still tells what is below', (t) => {
+  const text = screenAt(sceneNamed('03-voting', 'split-vote'), 27, {}, 12);
+  t.match(text, /^Step 27 .* more \(↓\) .* E \*?(follower|candidate)/);
+  t.end();
+});
+
+test('a single step is counted in the singular', (t) => {
+  const { chapter, trace } = sceneNamed('01-roles', 'first-to-time-out');
+  const scene = sceneOf(chapter, { ...trace, steps: trace.steps.slice(0, 1) });
+  t.match(screenAt(scene, 0), /Start of 1 step ·/);
+  t.end();
+});
+
+test('heartbeats that are in flight are not said to have arrived', (t) => {
+  t.match(screenAt(sceneNamed('02-terms', 'late-heartbeat'), 11), /which will reach C\. .* ◁╌/);
+  t.end();
+});

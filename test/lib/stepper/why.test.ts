@@ -7,7 +7,7 @@ import { ruleNamed } from '../../../lib/exercise/rule-source.ts';
 import { textOf } from '../../../lib/root.ts';
 import { forExercise, unsolved } from '../../../lib/stepper/exercise.ts';
 import { ourSource } from '../../../lib/stepper/sources.ts';
-import { sceneNamed } from './scenes.ts';
+import { sceneNamed, screenAt } from './scenes.ts';
 import { whyAt, whyThroughout } from './why.ts';
 
 test('every rule of every chapter and variant is found, with each part on its line', (t) => {
@@ -87,5 +87,29 @@ test('a rule is found in any layout, and a half-typed one is no error', (t) => {
   t.same([...conditions.keys()], ["it's }"]);
   t.same(actions, [{ file: 'a.ts', line: 3, lines: ['then: () => {', '\tgo();', '}'] }]);
   t.equal(find('const a = refine(a, {}); const b = rule({ name'), undefined);
+  t.end();
+});
+
+test('at a star, w begins with the earlier step that its title is about', (t) => {
+  const scene = sceneNamed('02-terms', 'newer-term-wins');
+  const last = scene.trace.steps.length;
+  const order = `^★ A steps down.* Step ${last - 3}: .*✓ adopt-newer-term fired.* Step ${last}: `;
+  t.match(whyAt(scene, last), new RegExp(order));
+  t.end();
+});
+
+test('at a star, w names the steps that have changed a node since the star before', (t) => {
+  const scene = sceneNamed('03-voting', 'one-vote-a-term');
+  t.match(whyAt(scene, 12), /^★ B gives up .* follow-leader in step 9\b.* Step 12: /);
+  t.doesNotMatch(whyAt(scene, 11), /in step 9/);
+  t.end();
+});
+
+test('where a run opens after some steps, w explains the last of them', (t) => {
+  const text = screenAt(sceneNamed('02-terms', 'newer-term-wins'), 0, {
+    moment: undefined,
+    panel: 'why',
+  });
+  t.match(text, /Start after step 9 .* Step 9: .* fired/);
   t.end();
 });
