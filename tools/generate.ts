@@ -6,6 +6,7 @@ import { setImmediate } from 'node:timers/promises';
 import { Argument } from 'commander';
 import { writeWhole } from '../lib/trace/files.ts';
 import { command, main } from '../lib/terminal/flags.ts';
+import { editedRuleFiles } from '../lib/edited-rules.ts';
 import { root } from '../lib/root.ts';
 import type { Files } from '../apps/website/markdown/files.ts';
 import { currentText } from '../apps/website/markdown/files.ts';
@@ -33,6 +34,7 @@ export const generate = command('npm run generate --', 'Writes the generated fil
     ),
   )
   .action(async (asked: readonly string[]) => {
+    await expectTrueStories();
     for (const [kind, make] of Object.entries(kinds)) {
       if (asked.length > 0 && !asked.includes(kind)) continue;
       const files = await make();
@@ -41,6 +43,17 @@ export const generate = command('npm run generate --', 'Writes the generated fil
       console.log(`${kind}: ${changed.length} of ${files.size} files changed`);
     }
   });
+
+/** An edit that breaks a story must not get into the exercises, which are written long before the pages would fail. */
+async function expectTrueStories(): Promise<void> {
+  const edited = editedRuleFiles();
+  if (edited.length === 0) return;
+  const { chapters } = await import('../chapters/chapters.ts');
+  const { recordStory } = await import('../lib/stepper/edits/edited-chapter.ts');
+  const { guardChapter } = await import('../lib/stepper/edits/guarded-node.ts');
+  for (const chapter of chapters.map((each) => guardChapter(each, edited)))
+    for (const scenario of chapter.scenarios) recordStory(chapter, scenario, edited);
+}
 
 /** Writes and deletes all of these files. Ctrl-C has to wait, so that it leaves nothing half done. */
 async function writeAll(files: readonly (readonly [string, string | undefined])[]): Promise<void> {

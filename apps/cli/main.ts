@@ -77,8 +77,12 @@ async function runCommand(
   }
   if (isScript() && process.env.INIT_CWD)
     process.chdir(folderMeant(args, process.env.INIT_CWD, process.cwd()));
-  if (gradingCommands.includes(name))
+  if (gradingCommands.includes(name)) {
     for (const flag of lateOptimizationFlags) setFlagsFromString(flag);
+    const { editedRuleFiles, warnOfEdits } = await import('../../lib/edited-rules.ts');
+    const edited = editedRuleFiles();
+    if (edited.length > 0) console.error(`${warnOfEdits(edited)}\n`);
+  }
   await main((await load()).command, args, onMistake);
 }
 

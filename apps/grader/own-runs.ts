@@ -10,8 +10,11 @@ import { describeStudentShare } from '../../lib/exercise/share.ts';
 import { linkSubmittedSource, withExerciseText } from '../../lib/grader/sandbox/submitted.ts';
 import type { Opening } from '../../lib/stepper/open.ts';
 import type { Chapter, Scenario } from '../../lib/chapter/scenario.ts';
-import { aboutOf, faultsOf, record, recordRun } from '../../lib/chapter/scenario.ts';
-import { describeViolation } from '../../lib/checks/property.ts';
+import { record } from '../../lib/chapter/scenario.ts';
+import { editedRuleFiles } from '../../lib/edited-rules.ts';
+import { guardChapter } from '../../lib/stepper/edits/guarded-node.ts';
+import type { Rerun } from '../../lib/stepper/edits/rerun.ts';
+import { rerun, sayChangedRuns, storedTrace } from '../../lib/stepper/edits/rerun.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { quoted, typed } from '../../lib/terminal/typed.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
@@ -40,38 +43,35 @@ export async function openingOf(
   notes: readonly string[] = [],
 ): Promise<Required<Omit<Opening, 'write'>>> {
   const { sandbox, unwritten, loaded } = await sandboxOf(chapter, submission);
-  const node = explainedOnlyIfSame(sandbox, chapter.node);
-  const recordOwn = (scenario: Scenario): Trace => {
-    const { acts } = record(chapter, scenario).run;
-    // Our story tells what our node does.
-    const { variant: _, story: __, ...about } = aboutOf(chapter, scenario);
-    const { trace, run } = recordRun(
-      about,
-      node,
-      { ...scenario, properties: faultsOf(chapter) },
-      (run) => {
-        for (const act of acts) run.attempt(act);
-      },
-    );
-    const taken = `Your node took ${run.steps} of the ${acts.length} steps of this scenario.`;
-    const says = run.violation
-      ? `${taken} ${describeViolation(run.violation).replace(/\s*\n\s*/g, ' ')}`
-      : taken;
-    const header = {
-      ...trace.header,
-      title: `${about.title}, with your node`,
-      about: [...notes, about.about].join(' '),
-      outcome: { says, nodes: {} },
-      ...(run.violation && { violation: run.violation }),
-    };
-    return { ...trace, header };
+  const edited = editedRuleFiles();
+  const ours = edited.length > 0 ? guardChapter(chapter, edited) : chapter;
+  const node = explainedOnlyIfSame(sandbox, ours.node);
+  const lessonOf = (scenario: Scenario): Trace => {
+    const stored = edited.length > 0 ? storedTrace(chapter, scenario) : undefined;
+    const { header, steps } = stored ?? record(ours, scenario).trace;
+    const { variant, ...usual } = header;
+    // A correct exercise behaves like the chapter's node, not like a variant.
+    if (variant === undefined) return { header, steps };
+    return rerun(chapter, { header: usual, steps }, ours.node).trace;
   };
+  const reruns = new Map<Scenario, Rerun>();
+  const rerunOf = (scenario: Scenario) => {
+    const played = reruns.get(scenario) ?? rerun(chapter, lessonOf(scenario), node);
+    reruns.set(scenario, played);
+    return played;
+  };
+  const recordOwn = (scenario: Scenario): Trace => {
+    const { header, steps } = rerunOf(scenario).trace;
+    const title = `${header.title}, with your node`;
+    return { header: { ...header, title, about: [...notes, header.about].join(' ') }, steps };
+  };
+  const sayChanges = () => sayChangedRuns(chapter.scenarios.map(rerunOf));
   const submitted = submission.exercises.get(chapter)?.submitted;
   const module = submitted && 'files' in submitted ? linkSubmittedSource(submitted) : undefined;
   const printer =
     loaded && 'files' in loaded ? await printerFor(await bundleSubmission(loaded)) : undefined;
   const own = { node, byRule: sandbox.byRule(), printsIn: printer?.inStep };
-  return { record: recordOwn, exercise: { module, hidden: unwritten, own } };
+  return { record: recordOwn, sayChanges, exercise: { module, hidden: unwritten, own } };
 }
 
 /** What to do instead, if the path is a program in Python or Go, or a folder with one. */

@@ -17,17 +17,20 @@ import { momentsIn, withViolation } from '../story/moment/moment.ts';
 import type { Trace, TraceHeader, TraceStep } from '../trace/trace.ts';
 import { ourModule } from './sources.ts';
 
+export interface Printing {
+  /** The lines that a reader's code prints in a step. */
+  readonly printsIn?: ((state: NodeState, event: NodeEvent) => readonly string[]) | undefined;
+}
+
 export interface ExerciseView {
   /** Its text, as far as it is written. */
   readonly module: Module | undefined;
   /** The rules for which we have only the solution to show. */
   readonly hidden: readonly string[];
   /** The student's node, if it is at hand. */
-  readonly own?: {
+  readonly own?: Printing & {
     readonly node: RaftNode;
     readonly byRule: ByRule | undefined;
-    /** The lines that it prints in a step. */
-    readonly printsIn?: ((state: NodeState, event: NodeEvent) => readonly string[]) | undefined;
   };
 }
 
@@ -42,8 +45,8 @@ export function isForStudent(
   const isOurs =
     myth !== undefined ||
     shownInFull.has(scenario) ||
-    // With a student's node, a scenario keeps its name, but not its title.
-    allScenarios(chapter).some((each) => each.title === title) ||
+    // With a student's node, a scenario's title gets a suffix. With our rules edited, it may get a prefix.
+    allScenarios(chapter).some((each) => title.endsWith(each.title)) ||
     // A challenge may have the name of one of the grader's goals.
     chapter.challenges?.some((each) => each.name === scenario && each.about === about) ||
     // `search` adds the seed to the name of a trial that fails.

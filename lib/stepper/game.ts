@@ -82,7 +82,7 @@ export function sayScore({ challenge, played, shows }: Game): string {
 }
 
 /** The checklist after a step, and what matters most at that step. */
-export function goalLines(game: Game, step: number, width: number): string[] {
+export function goalLines({ edits }: Chapter, game: Game, step: number, width: number): string[] {
   const isLost = lossAt(game, step) !== undefined;
   const goals = game.challenge.goals.flatMap(({ says }, index) => {
     const isReached = (game.played.reachedAt[index] ?? Infinity) <= step;
@@ -94,6 +94,7 @@ export function goalLines(game: Game, step: number, width: number): string[] {
   });
   const news = newsAt(game, step);
   const told = news.length > 0 ? news : [flawWords(game)];
+  if (edits) told.push(['Edited', 'Your edit applies here, also to the “real” rules.']);
   return [...labeled('Goal', goals), ...told.flatMap((words) => block(...words, width))];
 }
 

@@ -42,7 +42,9 @@ export function exitsOf(
 ): Exits {
   if (!book || flags.trace !== undefined) return {};
   const { name, scenarios, challenges = [], rulesFrom } = chapter;
-  const farewell = rulesFrom ? undefined : sayExercise(chapter);
+  const farewell = [!rulesFrom && sayExercise(chapter), chapter.edits?.warning]
+    .filter(Boolean)
+    .join('\n\n');
   const open = book.openNextChapter;
   const nextChapter = open && { name: `chapter ${chapterNumber(name) + 1}`, open };
   if (flags.challenge === undefined) {
@@ -57,6 +59,12 @@ export function exitsOf(
 /** Whether the stepper has all the runs of the chapter, and not just one from a file. */
 const isInLesson = ({ chapter: { scenarios }, trace }: Scene, place: number, count: number) =>
   scenarios.length === count && scenarios[place]?.name === trace.header.scenario;
+
+/** The warning takes several lines, so a screen has it only in a chapter's first run. */
+export function editLines({ edits }: Chapter, width: number, place = 0): string[] {
+  const texts = [edits?.changes && styled('strong', edits.changes), place === 0 && edits?.warning];
+  return texts.flatMap((text) => (text ? wrap(text, width) : []));
+}
 
 export function problemLines(scene: Scene, place: number, count: number, width: number): string[] {
   const { problem } = scene.chapter;

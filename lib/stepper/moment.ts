@@ -142,8 +142,9 @@ function actions(scene: Scene, moment: Moment, width: number): string[] {
 const prints = new WeakMap<Moment, readonly string[]>();
 
 /** What a student's node prints in a step. A trace doesn't have that, so the node takes the step again. */
-export function printsAt({ exercise, recorded }: Scene, moment: Moment): readonly string[] {
-  const printsIn = exercise?.own?.printsIn;
+export function printsAt(scene: Scene, moment: Moment): readonly string[] {
+  const { exercise, recorded } = scene;
+  const { printsIn } = (exercise ? exercise.own : scene.node) ?? {};
   if (!printsIn || moment.kind !== 'step') return [];
   const { node = '', event } = recorded.steps[moment.step - 1] ?? {};
   const before = statesOf(recorded)[moment.step - 1]?.[node];

@@ -31,6 +31,9 @@ export function openChallenge(
 ): { stages: Stages; session: Session } {
   const { challenges = [] } = chapter;
   const [first] = challenges;
+  const { edits } = chapter;
+  if (edits && !challenges.some((each) => name === true || each.name === name))
+    throw new UsageError(`That challenge is not available. ${edits.changes}\n${edits.warning}`);
   if (!first) throw new UsageError(`There are no challenges in ${chapterHeading(chapter)}.`);
   const chosen = name === true ? first : named(name, challenges, 'challenge');
   const at = (index: number) => gameStage(chapter, challenges[index] ?? first);
@@ -106,7 +109,7 @@ export function printChallenge(stage: Stage): string {
   const moment = scene.moments.at(-1);
   if (!game || !moment) throw new Error('the stage has no challenge');
   const turn = lastTurn(stage);
-  const goals = goalLines(game, moment.step, textWidth);
+  const goals = goalLines(scene.chapter, game, moment.step, textWidth);
   const soFar = [...game.played.moves.map(({ name }) => name), 'MOVE'].join(', ');
   const real = isWon(game) && flawOf(game.challenge) && realStage(scene.chapter, game).game;
   const rest =

@@ -8,14 +8,16 @@ import { record, allScenarios, nodeOf } from '../chapter/scenario.ts';
 import { runFile } from '../chapter/files.ts';
 import { harmOf } from '../chapter/rubric.ts';
 import type { Chapter, Scenario } from '../chapter/scenario.ts';
+import { editedRuleFiles } from '../edited-rules.ts';
 import type { Trace } from '../trace/trace.ts';
 import { command, main, named, UsageError } from '../terminal/flags.ts';
 import type { ExerciseView } from './exercise.ts';
 import { forExercise, isForStudent, unsolved } from './exercise.ts';
 import type { Book, Exits } from './guide.ts';
-import { exitsOf } from './guide.ts';
+import { editLines, exitsOf } from './guide.ts';
 import { viewOf } from './keys.ts';
-import { printChapter, printMoment, printRun } from './print.ts';
+import { printsAt } from './moment.ts';
+import { printChapter, printMoment, printRun, textOf, textWidth } from './print.ts';
 import type { Scene } from './scene.ts';
 import { momentOfStep, sceneOf } from './scene.ts';
 import type { Session } from './session.ts';
@@ -76,22 +78,29 @@ export interface Opening {
   readonly write?: (text: string) => void;
   /** Records a scenario, if not with the chapter's own node. */
   readonly record?: (scenario: Scenario) => Trace;
+  /** Which of the chapter's runs that node changes. */
+  readonly sayChanges?: () => string;
   /** The exercise whose node records them. */
   readonly exercise?: ExerciseView;
 }
 
 export async function open(
-  chapter: Chapter,
+  original: Chapter,
   flags: StepperFlags,
   opening: Opening & { readonly book?: Book } = {},
   /** The flags that have chosen the node of `opening`, for a command that goes on with it. */
   nodeFlags = '',
 ): Promise<void> {
-  const { write = writeOut, record: traceOf = (scenario) => record(chapter, scenario).trace } =
-    opening;
   if (flags.out !== undefined) expectOut(flags.out, flags);
-  if (flags.list) return write(listOf(chapter));
-  const exits = exitsOf(chapter, flags, opening.book, (other) => open(chapter, other, opening));
+  const { write: writeText = writeOut } = opening;
+  if (flags.list) return writeText(listOf(original));
+  const isWhole = [flags.trace, flags.scenario, flags.step, flags.out].every(
+    (flag) => flag === undefined,
+  );
+  const { chapter, record: traceOf } = await asPlayed(original, opening, isWhole);
+  const preface = textOf([editLines(chapter, textWidth)]);
+  const write = (text: string) => writeText(preface ? `${preface}\n${text}` : text);
+  const exits = exitsOf(chapter, flags, opening.book, (other) => open(original, other, opening));
   if (flags.challenge !== undefined) return play(chapter, flags.challenge, flags, write, exits);
   if (flags.moves !== undefined) throw new UsageError('--moves needs --challenge.');
   const { first, scenes } =
@@ -100,12 +109,21 @@ export async function open(
           forExercise(sceneOf(chapter, traceOf(each)), opening.exercise),
         )
       : { first: 0, scenes: only(await read(chapter, flags.trace, flags.scenario)) };
-  const isWhole = [flags.trace, flags.scenario, flags.step, flags.out].every(
-    (flag) => flag === undefined,
-  );
   if (!isWhole || canDraw(flags)) return show({ first, scenes }, flags, write, exits);
   const all = Array.from({ length: scenes.count }, (_, index) => scenes.at(index));
   return write(printChapter(chapter, all, nodeFlags));
+}
+
+/** The chapter with a reader's edits to our rules, or with their exercise. Without either, nothing is loaded or replayed. */
+async function asPlayed(original: Chapter, opening: Opening, isWhole: boolean) {
+  const files = editedRuleFiles();
+  const { chapter, record: recordOurs } =
+    files.length > 0
+      ? (await import('./edits/edited-chapter.ts')).editedChapter(original, files)
+      : { chapter: original, record: (each: Scenario) => record(original, each).trace };
+  if (!opening.record) return { chapter, record: recordOurs };
+  const changes = isWhole ? opening.sayChanges?.() : undefined;
+  return { chapter: { ...chapter, edits: { ...chapter.edits, changes } }, record: opening.record };
 }
 
 async function play(
@@ -138,16 +156,18 @@ function expectOut(file: string, flags: StepperFlags): void {
   mustBeReplaceable(file, 'story', [flags.trace]);
 }
 
-async function writeOutTo(
-  file: string,
-  { chapter, trace, recorded, node }: Scene,
-  write: typeof writeOut,
-): Promise<void> {
+async function writeOutTo(file: string, scene: Scene, write: typeof writeOut): Promise<void> {
+  const { chapter, trace, recorded, node, moments } = scene;
+  const printed = moments
+    .flatMap((each) =>
+      printsAt(scene, each).map((line) => `Step ${each.step}, printed by ${line}\n`),
+    )
+    .join('');
   const { writePage } = await import('../story/walkthrough/write.ts');
   try {
     if (isTraceFile(file)) {
       (await import('../trace/files.ts')).writeTrace(recorded, file);
-      return write(`Wrote ${quoted(file)}.\n`);
+      return write(`${printed}Wrote ${quoted(file)}.\n`);
     }
     const { length } = writePage(
       trace,
@@ -156,7 +176,7 @@ async function writeOutTo(
       (name) => harmOf(chapter.rubric, name),
       (picture) => mustBeReplaceable(picture, 'picture'),
     );
-    write(`Wrote ${quoted(file)}, and ${length - 1} pictures beside it.\n`);
+    write(`${printed}Wrote ${quoted(file)}, and ${length - 1} pictures beside it.\n`);
   } catch (error) {
     if (!(error instanceof Error && 'code' in error)) throw error;
     throw new UsageError(`Cannot write ${quoted(file)}: ${String(error.code)}.`);

@@ -7,6 +7,7 @@ import { tell } from '../story/narrator/narrator.ts';
 import { saySetup } from '../story/narrator/setup.ts';
 import type { TraceStep } from '../trace/trace.ts';
 import { sayNumbers, sayTime } from '../trace/words.ts';
+import { printsAt } from './moment.ts';
 import type { Scene } from './scene.ts';
 
 /** Whether an author tells the run in turning points. Any other run may be evidence, so it is printed in full. */
@@ -41,7 +42,8 @@ export function foldedSteps(scene: Scene): ReadonlyMap<number, string> {
   return lines;
 }
 
-function foldsOf({ trace, known, moments }: Scene): Fold[] {
+function foldsOf(scene: Scene): Fold[] {
+  const { trace, known, moments } = scene;
   const folds: Fold[] = [];
   const firstSteps = new Map<string, number>();
   for (const moment of moments) {
@@ -54,7 +56,8 @@ function foldsOf({ trace, known, moments }: Scene): Fold[] {
     const routine = canRecur && `${what} ${isMessage(event) ? gistOf(event) : ''}`;
     const like = routine ? firstSteps.get(routine) : undefined;
     if (routine && like === undefined) firstSteps.set(routine, step);
-    const standsAlone = moment.point || question || step === trace.steps.length;
+    const standsAlone =
+      moment.point || question || step === trace.steps.length || printsAt(scene, moment).length > 0;
     if (standsAlone || (!prologue && like === undefined)) continue;
     const kind = prologue ? 'setup' : 'again';
     const last = folds.at(-1);

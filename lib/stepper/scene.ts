@@ -10,7 +10,7 @@ import type { Scene as Picture, Setting } from '../story/picture/scene.ts';
 import type { RuleNode } from '../rules/node.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import { nodeOf } from '../chapter/scenario.ts';
-import type { ExerciseView } from './exercise.ts';
+import type { ExerciseView, Printing } from './exercise.ts';
 import { readable } from '../trace/readable.ts';
 import type {
   Disks,
@@ -37,7 +37,7 @@ export interface Scene {
   readonly chapter: Chapter;
   readonly trace: Trace;
   /** The rules that ran it: those of the chapter or of a variant. */
-  readonly node: RuleNode;
+  readonly node: RuleNode & Printing;
   /** What its drawings show. */
   readonly setting: Setting;
   /** Set if the run is, or may be, that of a student's node. */

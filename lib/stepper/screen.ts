@@ -2,7 +2,7 @@
 
 import { latestRevision } from '../../compat/revisions.ts';
 import { blocks, sayTime } from '../trace/words.ts';
-import { endLines, problemLines } from './guide.ts';
+import { editLines, endLines, problemLines } from './guide.ts';
 import type { View } from './keys.ts';
 import { bindings, placeOf } from './keys.ts';
 import { everything, headline, sceneHeading } from './moment.ts';
@@ -135,8 +135,9 @@ function panelOf(
     return blocks(wrap(headline(scene, moment), width), everything(scene, moment, width));
   if (view.panel === 'end') return endLines(scene, view.scene, scenes, width);
   const isFirst = !played && moment === scene.moments[startOf(scene.moments)];
-  const problem = isFirst ? problemLines(scene, view.scene, scenes, width) : [];
-  return stepPage(scene, moment, [...problem, ...above], width, room);
+  const edits = editLines(scene.chapter, width, view.scene);
+  const opening = edits.length > 0 ? edits : problemLines(scene, view.scene, scenes, width);
+  return stepPage(scene, moment, [...(isFirst ? opening : []), ...above], width, room);
 }
 
 /** What is typed, or why a key did nothing, or as many keys as fit. */

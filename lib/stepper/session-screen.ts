@@ -30,7 +30,7 @@ export function sessionScreen(session: Session, stages: Stages, size: Size): Scr
     played: game
       ? `${sayScore(game)} · challenge ${view.scene + 1} of ${scenes}`
       : before && `${scene.trace.header.scenario} · with your moves`,
-    above: game ? goalLines(game, moment.step, size.columns) : [],
+    above: game ? goalLines(scene.chapter, game, moment.step, size.columns) : [],
     panel: pageOf(session, stages, moment, size.columns),
     footer: typeof page === 'object' ? promptOf(page) : undefined,
   };

@@ -67,7 +67,8 @@ function stepLines(scene: Scene, moment: Moment, width: number): string[] {
     return wrap('No node handled an event at this step, so no rule was checked.', width);
   const before = statesOf(trace)[record.step - 1]?.[record.node ?? ''];
   try {
-    if (isOwn && before) scene.node.explain(before, record.event);
+    if ((isOwn || (scene.chapter.edits && !scene.exercise)) && before)
+      scene.node.explain(before, record.event);
   } catch (error) {
     if (error instanceof RuleError) return errorLines(scene, error, width);
     throw error;

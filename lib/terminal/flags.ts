@@ -45,8 +45,19 @@ export async function run(command: Command, args: readonly string[]): Promise<vo
       isSystemError(error)
     ) {
       throw new UsageError(error.message);
-    } else throw error;
+    } else throw await blameEdits(error);
   }
+}
+
+/** After an experiment with our rules, any command may fail, and its stack would not lead to the edit. */
+async function blameEdits(error: unknown): Promise<unknown> {
+  if (error instanceof UsageError) return error;
+  const { editedRuleFiles, sayErrorIn, warnOfEdits } = await import('../edited-rules.ts');
+  const files = editedRuleFiles();
+  if (files.length === 0) return error;
+  return new UsageError(
+    `This failed, perhaps because of your edit. ${sayErrorIn(files, error)}\n${warnOfEdits(files)}`,
+  );
 }
 
 /** True if a file cannot be read or written. */

@@ -16,6 +16,7 @@ import { whatBreaksPage } from './what-breaks.ts';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import { record } from '../../../lib/chapter/scenario.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { checksumOf, checksumsFile } from '../../../lib/edited-rules.ts';
 import { traceText } from '../../../lib/trace/format.ts';
 import type { Files } from './files.ts';
 import { lessonsOf } from './lessons.ts';
@@ -66,9 +67,19 @@ export function walkthroughFiles(): Files {
     ...etcdFiles(chapters),
     [challengesFile, challengesPage(chapters)],
     ['traces/readme.svg', readmePicture()],
+    [checksumsFile, ruleChecksums()],
   ]);
   for (const file of staleFiles(all)) all.set(file, undefined);
   return all;
+}
+
+/** Of the code that the chapters' nodes run, but not of the files that students and teachers are meant to edit. */
+function ruleChecksums(): string {
+  const files = within('chapters').filter((file) =>
+    /^chapters\/\d\d-[\w-]+\/(?!(exercise|bug|course|run)\.)[\w-]+\.ts$/.test(file),
+  );
+  const checksums = [...files, 'lib/node/log.ts'].map((file) => [file, checksumOf(file)]);
+  return `${JSON.stringify(Object.fromEntries(checksums), null, 2)}\n`;
 }
 
 const chaptersUpTo = (chapter: Chapter): readonly Chapter[] =>

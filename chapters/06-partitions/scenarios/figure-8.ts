@@ -22,7 +22,14 @@ const { nodes, start } = startAfter(partitions, Object.keys(afterTerm3), electA,
 /** A leads term 4. It has copied its entry from term 2 to B and C, but not yet its entry from term 4. */
 const partC = {
   nodes,
-  start: { ...start, A: { ...start.A, matchIndex: { B: 2, C: 2, D: 0, E: 0 } } },
+  // Spreading `start` would run the rules on import, and an edited rule could then keep the chapter from loading.
+  start: Object.defineProperties(
+    {},
+    {
+      ...Object.getOwnPropertyDescriptors(start),
+      A: { enumerable: true, get: () => ({ ...start.A, matchIndex: { B: 2, C: 2, D: 0, E: 0 } }) },
+    },
+  ),
 };
 
 const [noOp4, noOp5] = [4, 5].map((term) => ({ term, command: 'no-op' }));

@@ -2,6 +2,7 @@
 
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { hasPart } from '../../../lib/rules/node.ts';
 import { chapter as partitions } from '../../06-partitions/teaching/chapter.ts';
 import { preVote } from '../prevote.ts';
 import { challenges } from '../scenarios/challenges.ts';
@@ -20,7 +21,12 @@ export const chapter: Chapter = {
   adds: 'Avoid needless elections. Before a server starts one, it asks the others whether it could win.',
   stillBroken: 'A node that restarts has forgotten its vote.',
   node: preVote,
-  variants: { 'without-check-quorum': preVote.without('step-down') },
+  variants: {
+    // A reader may have deleted that rule already, to see what happens.
+    'without-check-quorum': hasPart(preVote, { rule: 'step-down' })
+      ? preVote.without('step-down')
+      : preVote,
+  },
   properties: partitions.properties,
   ...gradedBy(rubric),
   scenarios,

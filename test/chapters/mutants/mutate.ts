@@ -96,6 +96,8 @@ function mutateDeclarations(declarations: Iterable<ts.Statement>): Map<string, s
 
 const statementsOf = (text: string) => parse({ file: 'exercise.ts', text }).statements;
 
+export const mutateFile = (text: string) => mutateDeclarations(statementsOf(text));
+
 /** The text of each mutant, by a name such as `countVote.when: reply.voteGranted → true`. */
 export function mutateAnswer(exercise: string, answer: string): Map<string, string> {
   const given = statementsOf(exercise);

@@ -1,0 +1,131 @@
+// A chapter whose rules a reader has edited. The author's words hold only as long as a run follows its stored trace.
+
+import type { Challenge } from '../../chapter/challenge.ts';
+import { whichNodeIn } from '../../chapter/challenge.ts';
+import { attempt } from '../../chapter/game/attempt.ts';
+import type { Chapter, Scenario } from '../../chapter/scenario.ts';
+import { nodeOf, record } from '../../chapter/scenario.ts';
+import type { Start } from '../../cluster/cluster.ts';
+import { Run } from '../../cluster/run.ts';
+import { warnOfEdits } from '../../edited-rules.ts';
+import { differences, sameContent } from '../../node/canonical.ts';
+import { UsageError } from '../../terminal/flags.ts';
+import type { Trace, TraceStep } from '../../trace/trace.ts';
+import { guardChapter, guardStart } from './guarded-node.ts';
+import type { Rerun } from './rerun.ts';
+import { rerun, sayChangedRuns, storedTrace } from './rerun.ts';
+
+/** Far more than any script takes, unless nodes answer each other without end. */
+const maxScriptSteps = 1000;
+
+const limited = (script: Scenario['script'] | undefined) => (run: Run) => {
+  run.listen(({ error }) => {
+    if (error !== undefined) throw new Error(error);
+    if (run.steps > maxScriptSteps) throw new Error('the nodes send messages without end');
+  });
+  script?.(run);
+};
+
+/** Plays the script itself. Throws UsageError if its story is no longer true. */
+export function recordStory(chapter: Chapter, scenario: Scenario, files: readonly string[]): Trace {
+  let problem = `It should end like this: ${scenario.outcome.says}`;
+  try {
+    guardStart(scenario);
+    const { trace, run } = record(chapter, { ...scenario, script: limited(scenario.script) });
+    const ends = Object.entries(scenario.outcome.nodes);
+    if (ends.every(([id, fields]) => differences(fields, run.stateOf(id)).length === 0))
+      return trace;
+  } catch (error) {
+    problem = `Its script stops: ${error instanceof Error ? error.message : String(error)}.`;
+  }
+  throw new UsageError(
+    `The run ${chapter.name}/${scenario.name} does not go as its story says. ${problem}\n${warnOfEdits(files)}`,
+  );
+}
+
+/** Puts the author's words back on the steps before the departure. */
+function withStory({ trace, departsAt = Infinity }: Rerun, lesson: Trace): Trace {
+  const steps = trace.steps.map((step, at): TraceStep => {
+    if (step.step >= departsAt) return step;
+    const { note, question, prologue, disk } = lesson.steps[at] ?? {};
+    // A note on a prologue tells of all its steps.
+    const isCutShort = lesson.steps.slice(at, departsAt).every((each) => each.prologue);
+    return {
+      ...step,
+      ...(note && !isCutShort && { note }),
+      ...(question && { question }),
+      ...(prologue && { prologue }),
+      ...(disk && { disk }),
+    };
+  });
+  if (departsAt === Infinity)
+    return { header: { ...lesson.header, initial: trace.header.initial }, steps };
+  const { title, turningPoints: authored = [] } = lesson.header;
+  const turningPoints = [
+    ...authored.filter(({ step }) => step < departsAt).map(({ main: _main, ...point }) => point),
+    ...(trace.header.turningPoints ?? []).filter(({ step }) => step >= departsAt),
+  ];
+  return { header: { ...trace.header, title: `Changed: ${title}`, turningPoints }, steps };
+}
+
+const effectTypes = ({ steps }: Trace) =>
+  steps.map(({ effects }) => effects?.map(({ type }) => type));
+
+function reachStart(scenario: Scenario): Start | undefined {
+  try {
+    return guardStart(scenario);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Tries the stored acts before the script, so that an edited scenario is not taken for edited rules. */
+function playEdited(chapter: Chapter, scenario: Scenario, files: readonly string[]): Rerun {
+  const lesson = storedTrace(chapter, scenario);
+  if (lesson) {
+    const start = reachStart(scenario);
+    const played = rerun(chapter, lesson, nodeOf(chapter, lesson.header), start);
+    const { header, steps } = withStory(played, lesson);
+    if (!start) {
+      const about = `${header.about} The nodes start as in the lesson, because your rules fail in the steps that lead up to that.`;
+      return { ...played, trace: { header: { ...header, about }, steps } };
+    }
+    // With its effects in another order, a seeded script would draw other times, and take another course.
+    const isReordered = !sameContent(effectTypes(played.trace), effectTypes(lesson));
+    if (played.departsAt !== undefined || isReordered)
+      return { ...played, trace: { header, steps } };
+  }
+  return { trace: recordStory(chapter, scenario, files), departsAt: undefined };
+}
+
+/** Its hints lead to its solution, so that must still win. It is also set up with the complete rules, to compare with. */
+function isPlayable(chapter: Chapter, challenge: Challenge): boolean {
+  try {
+    guardStart(challenge);
+    for (const node of [nodeOf(chapter, whichNodeIn(challenge)), chapter.node])
+      limited(challenge.setup)(new Run(node, challenge));
+    return attempt(chapter, challenge, challenge.solution).wonAt !== undefined;
+  } catch {
+    return false;
+  }
+}
+
+/** The chapter as it can be played after an edit to these files, and how to record its runs. */
+export function editedChapter(original: Chapter, files: readonly string[]) {
+  const guarded = guardChapter(original, files);
+  const { scenarios, challenges: all = [] } = guarded;
+  const reruns = new Map(scenarios.map((each) => [each, playEdited(guarded, each, files)]));
+  const challenges = all.filter((each) => isPlayable(guarded, each));
+  const lost = all.length - challenges.length;
+  const changes = [
+    sayChangedRuns([...reruns.values()]),
+    lost > 0 &&
+      `They break ${lost === 1 ? 'a challenge, which is' : `${lost} challenges, which are`} left out.`,
+  ];
+  const edits = { changes: changes.filter(Boolean).join(' '), warning: warnOfEdits(files) };
+  return {
+    chapter: { ...guarded, challenges, edits } satisfies Chapter,
+    record: (scenario: Scenario) =>
+      (reruns.get(scenario) ?? playEdited(guarded, scenario, files)).trace,
+  };
+}

@@ -1,0 +1,137 @@
+// Gives the acts of a lesson's run to a reader's rules, edited or from an exercise, and tells what comes of them.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { traceFile } from '../../chapter/files.ts';
+import { clusterOf } from '../../chapter/replay.ts';
+import type { Chapter, Scenario } from '../../chapter/scenario.ts';
+import { faultsOf, recordRun } from '../../chapter/scenario.ts';
+import { createChecker } from '../../checks/checker.ts';
+import type { Violation } from '../../checks/property.ts';
+import { sayViolation } from '../../checks/property.ts';
+import type { Start } from '../../cluster/cluster.ts';
+import { scriptedTiming } from '../../cluster/random.ts';
+import type { Run } from '../../cluster/run.ts';
+import { nodeStepOf } from '../../cluster/run.ts';
+import type { RaftNode } from '../../node/contract.ts';
+import { root, textOf } from '../../root.ts';
+import { momentsOf } from '../../story/moment/moment.ts';
+import { foundPointsOf } from '../../story/narrator/turning-points.ts';
+import { readable } from '../../trace/readable.ts';
+import type { Trace, TraceHeader, TraceStep, TurningPoint } from '../../trace/trace.ts';
+import { list, sayNumbers } from '../../trace/words.ts';
+import { findDeparture } from './departure.ts';
+
+/** Undefined for a scenario that is new, or only for tests. Our own files need no schema, which takes long to load. */
+export function storedTrace(chapter: Chapter, { name }: Scenario): Trace | undefined {
+  const file = traceFile({ chapter: chapter.name, scenario: name });
+  if (!existsSync(join(root, file))) return undefined;
+  const lines = textOf(file).trim().replaceAll('\n', ',');
+  const [header, ...steps] = JSON.parse(`[${lines}]`) as [TraceHeader, ...TraceStep[]];
+  return { header, steps };
+}
+
+/** The lesson's steps set the clock. */
+const timing = () => ({ ...scriptedTiming, latency: () => 0 });
+
+/** Collects the first violation of each check. A run keeps only one, so a second vote would hide the second leader. */
+function checkAll(chapter: Chapter, run: Run, found: Violation[]): void {
+  const report = (violation: Violation) => {
+    if (found.every(({ property }) => property !== violation.property)) found.push(violation);
+  };
+  const check = createChecker(faultsOf(chapter), report);
+  for (const node of run.cluster.nodes) check({ step: 0, node, state: run.stateOf(node) });
+  run.listen((step) => {
+    const now = step.error === undefined && nodeStepOf(run.steps, step, run.cluster);
+    if (now) check(now);
+  });
+}
+
+export interface Rerun {
+  /** Of the lesson's words, it has only the title, and `about` unless it departs. */
+  readonly trace: Trace;
+  /** The first step at which the rules do something else than in the lesson. */
+  readonly departsAt: number | undefined;
+}
+
+/** An act is skipped if it is no longer possible, such as the delivery of a message that was never sent. `start` replaces the lesson's. */
+export function rerun(chapter: Chapter, lesson: Trace, node: RaftNode, start?: Start): Rerun {
+  const { story: _story, violation: _violation, ...about } = lesson.header;
+  const found: Violation[] = [];
+  let thrown: TurningPoint | undefined;
+  const options = { ...clusterOf(about), ...(about.given && start && { start }), timing };
+  const { trace, run } = recordRun(about, node, options, (run) => {
+    checkAll(chapter, run, found);
+    for (const { act, time } of lesson.steps) {
+      run.cluster.advanceTo(time);
+      const { error, node: id } = run.attempt(act) ?? {};
+      if (error === undefined) continue;
+      const says = `${error}. So ${id} does nothing in this step.`;
+      thrown ??= { step: run.steps, title: 'Your code throws', says };
+    }
+  });
+  // After the first failed check, most others are its echoes.
+  const broken = found.filter(
+    ({ property }, at) => at === 0 || chapter.properties.some(({ name }) => name === property),
+  );
+  const [departure, ...more] = byStep([thrown ?? [], findDeparture(trace, lesson) ?? []].flat());
+  const violation = byStep(
+    [run.violation ?? [], broken].flat().map((each) => ({ step: each.later.step, each })),
+  )[0]?.each;
+  const says = [
+    `Your node took ${run.steps} of the ${lesson.steps.length} steps of this scenario.`,
+    departure && `It leaves the lesson's run ${sayWhen(departure)}: ${departure.says}`,
+    thrown && thrown !== departure && `It throws at step ${thrown.step}: ${thrown.says}`,
+    sayBroken(broken, trace, departure !== undefined && !thrown),
+    about.outcome.violates && `With our rules, this run breaks “${about.outcome.violates}”.`,
+  ];
+  const header = {
+    ...trace.header,
+    outcome: { says: says.filter(Boolean).join(' '), nodes: {} },
+    ...(violation && { violation }),
+  };
+  if (!departure) return { trace: { ...trace, header }, departsAt: undefined };
+  const findings = [departure, ...more, ...broken.map(pointOf)];
+  const told = readable({ ...trace, header: { ...trace.header, findings } });
+  const turningPoints = foundPointsOf(told, momentsOf(told));
+  const opening = `Your rules get the events of the lesson's run, and leave it ${sayWhen(departure)}.`;
+  return {
+    trace: { ...trace, header: { ...header, about: opening, turningPoints } },
+    departsAt: departure.step,
+  };
+}
+
+const sayWhen = ({ step }: TurningPoint) =>
+  step > 0 ? `at step ${step}` : 'before its first step';
+
+/** Sorted, with only the first of each step. */
+const byStep = <T extends { readonly step: number }>(all: readonly T[]): T[] =>
+  all
+    .filter((each) => each === all.find(({ step }) => step === each.step))
+    .sort((one, other) => one.step - other.step);
+
+const pointOf = (violation: Violation): TurningPoint => ({
+  step: violation.later.step,
+  title: `This breaks “${violation.property}”`,
+  says: sayViolation(violation),
+});
+
+function sayBroken(broken: readonly Violation[], trace: Trace, departs: boolean): string {
+  const names = broken.map(
+    ({ property, paper, later }) => `“${property}” (${paper}) at step ${later.step}`,
+  );
+  if (names.length > 0) return `It breaks ${list(names)}.`;
+  if (!departs) return '';
+  // An early chapter has no check yet for what it still gets wrong.
+  const wrong = momentsOf(readable(trace)).find(({ contradiction }) => contradiction);
+  return wrong?.contradiction
+    ? `At step ${wrong.step}: ${wrong.contradiction.says}`
+    : "None of the chapter's checks fails in this run, but one may in another.";
+}
+
+/** Most edits leave most runs as they are, so the reader must be told where to look. `reruns` are those of a whole chapter. */
+export function sayChangedRuns(reruns: readonly Rerun[]): string {
+  const runs = reruns.flatMap(({ departsAt }, at) => (departsAt === undefined ? [] : at + 1));
+  if (runs.length === 0) return 'Your rules change no run of this chapter.';
+  return `Your rules change ${runs.length > 1 ? 'runs' : 'run'} ${sayNumbers(runs)}.`;
+}

@@ -1,0 +1,50 @@
+// A student experiments in a checkout, and types the commands that we suggest.
+
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import test from 'tape';
+import { textOf } from '../../lib/root.ts';
+import { outsideNpm } from '../apps/cli/command.ts';
+import { solutionText } from '../apps/cli/solutions.ts';
+import { chapterNamed } from '../support.ts';
+import { copyCheckout } from '../tools/checkout.ts';
+
+const copy = mkdtempSync(join(tmpdir(), 'raft-edits-'));
+test.onFinish(() => rmSync(copy, { recursive: true, force: true }));
+copyCheckout(copy);
+
+const [rules, exercise] = ['voting', 'exercise'].map((name) => `chapters/03-voting/${name}.ts`);
+const vote = 'me.votedFor = request.from;';
+const save = (file, text) => writeFileSync(join(copy, file), text);
+const type = (command) =>
+  spawnSync(command, { cwd: copy, env: outsideNpm, shell: true, encoding: 'utf8' });
+
+test("lesson 3's experiment says which runs change, where, and what breaks", async (t) => {
+  const [command] = textOf('chapters/03-voting/README.md').match(/npx [^`]* --exercise/);
+  const solution = solutionText(chapterNamed('03-voting'));
+  save(exercise, solution);
+  t.match(type(command).stdout, /^Your rules change no run of this chapter\.\n\nChapter 3/);
+  save(exercise, solution.replace(vote, ''));
+  t.match(
+    type(command).stdout.replace(/\s+/g, ' '),
+    /^Your rules change runs 1.*at step 3: C has votedFor none instead of A\. It breaks .{0,200}“Election Safety”/,
+  );
+});
+
+test('after an edit to our rules, commands name the file, and their advice undoes it', async (t) => {
+  type(
+    `git init && git add ${rules} && git -c user.name=a -c user.email=a@example.com commit -m a`,
+  );
+  save(rules, textOf(rules).replace(vote, ''));
+  const generated = type('npm run --silent generate');
+  t.same([generated.status, generated.stdout], [2, ''], 'the generator writes nothing');
+  t.match(generated.stderr, /^The run 03-voting\/\S+ does not go as its story says.*\n.*\n.*\n$/);
+  t.match(type('node bin/raft-notebook.js watch 1 --once').stderr, /all grades.*\n.*voting\.ts/);
+  save(rules, textOf(rules).replace(vote, 'if ('));
+  const { status, stderr } = type('node bin/raft-notebook.js run 5');
+  t.same([status, /voting\.ts:\d+/.test(stderr), /^ +at /m.test(stderr)], [2, true, false]);
+  type(stderr.match(/^git .*/m)[0]);
+  t.equal(readFileSync(join(copy, rules), 'utf8'), textOf(rules));
+});

@@ -1,0 +1,167 @@
+// A reader edits one of our rules, and opens a chapter.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { checksumsFile, editedRuleFiles } from '../../../../lib/edited-rules.ts';
+import { textOf } from '../../../../lib/root.ts';
+import { editedChapter } from '../../../../lib/stepper/edits/edited-chapter.ts';
+import { viewOf } from '../../../../lib/stepper/keys.ts';
+import { openChallenge } from '../../../../lib/stepper/open-challenge.ts';
+import { printRun } from '../../../../lib/stepper/print.ts';
+import { sceneOf } from '../../../../lib/stepper/scene.ts';
+import { sessionOf } from '../../../../lib/stepper/session.ts';
+import { stageOf } from '../../../../lib/stepper/stage.ts';
+import { formatTrace } from '../../../../lib/trace/format.ts';
+import { chapters } from '../../../../chapters/chapters.ts';
+import { emptyFolder } from '../../../apps/database/folders.ts';
+import { mutateFile } from '../../../chapters/mutants/mutate.ts';
+import { chapterNamed, runNamed } from '../../../support.ts';
+import { isNightly } from '../../../tiers.ts';
+import { playerOf } from '../players.ts';
+import { whyThroughout } from '../why.ts';
+import { printed, withEdit } from './edit.ts';
+
+const voting = 'chapters/03-voting/voting.ts';
+const vote = 'me.votedFor = request.from;';
+const firstRun = { print: true, scenario: 'one-vote-a-term' };
+
+function replacing(ours: string | RegExp, own: string, use, file = voting, chapter?: string) {
+  const text = textOf(file).replace(ours, own);
+  if (text === textOf(file)) throw new Error(`${file} has no ${ours}`);
+  return withEdit(file, text, use, chapter);
+}
+
+test('a changed run says where it departs and what breaks, and our story stops there', async (t) => {
+  const ours = await printed(chapterNamed('03-voting'), firstRun);
+  const out = join(emptyFolder(t), 'run.md');
+  await replacing(vote, '', async (chapter) => {
+    const text = await printed(chapter, firstRun);
+    t.match(text, /^Your rules change runs \d.* later chapters and all grades .*undo.*voting\.ts/);
+    await printed(chapter, { out });
+    for (const story of [text, readFileSync(out, 'utf8')]) {
+      t.match(story, /A and B both run in term 1[^]*C has votedFor none instead of A/);
+      t.match(story, /breaks “Election Safety”/);
+      for (const words of ['Only A leads', 'none left to get'])
+        t.same([ours.includes(words), story.includes(words)], [true, false], words);
+    }
+  });
+});
+
+test('a harmless edit keeps every story', async (t) => {
+  const stars = (text) => text.match(/(★|Outcome|What this run teaches) .{20}/g);
+  const ours = stars(await printed(chapterNamed('03-voting')));
+  for (const [from, to] of [
+    [vote, `${vote} me.votesCast = 1;`],
+    ["'the vote was granted'", "'it is a yes'"],
+    [/(act.restartElectionTimer\(\);)(\s+.*)/, '$2 $1'],
+    [/me.votesGranted = \[\.\.\..*/, 'me.votesGranted.push(reply.from);'],
+  ] as const) {
+    const text = await replacing(from, to, printed);
+    t.match(text, /^Your rules change no run of this chapter\. You have edited/, to);
+    t.same(stars(text), ours);
+  }
+});
+
+test('the rules as they are change no run, and break no challenge', async (t) => {
+  for (const original of chapters) {
+    const { chapter, record } = editedChapter(original, [voting]);
+    t.equal(chapter.edits.changes, 'Your rules change no run of this chapter.', chapter.name);
+    const [first] = chapter.scenarios;
+    t.equal(
+      JSON.stringify(record(first)),
+      JSON.stringify(runNamed(chapter.name, first.name).trace),
+    );
+  }
+});
+
+test("Windows' line endings are no edit, and an author's new scenario plays its script", async (t) => {
+  const saved = `\uFEFF${textOf(voting).replaceAll('\n', '\r\n')}`;
+  t.same(await withEdit(voting, saved, editedRuleFiles), []);
+  const original = chapterNamed('03-voting');
+  const outcome = { says: 'B runs.', nodes: {} };
+  const changed = { ...original.scenarios[0], outcome, script: (run) => void run.timeout('B') };
+  const scenarios = [changed, { ...changed, name: 'new' }];
+  const { record } = editedChapter({ ...original, scenarios }, [voting]);
+  t.same(
+    scenarios.map((each) => record(each).steps.length),
+    [1, 1],
+  );
+});
+
+test('an error shows its file, line, and rule, after what its step has printed', async (t) => {
+  const line = textOf(voting).split(vote)[0].split('\n').length;
+  const code = "console.log('asked by', request.from); throw new Error('oops');";
+  await replacing(vote, code, async (original) => {
+    const step = (await printed(original, firstRun)).match(/Step 3, .*? Step 4, /)[0];
+    t.ok(step.includes(`Error: oops (${voting}:${line}), in grant-vote`), step);
+    t.match(step, /Printed C: asked by A/);
+    const out = join(emptyFolder(t), 'run.trace.jsonl');
+    t.match(await printed(original, { out }), /Step 3, printed by C: asked by A/);
+    const { chapter, record } = editedChapter(original, [voting]);
+    t.match(
+      whyThroughout(sceneOf(chapter, record(chapter.scenarios[0]))),
+      /grant-vote stopped with an error: Error: oops/,
+    );
+    t.match(await printed(original, { challenge: true }).catch(String), /They break \d challenges/);
+  });
+});
+
+test('an endless loop is stopped, and so are nodes that answer each other forever', async (t) => {
+  const file = 'chapters/04-replication/committing.ts';
+  const short = (chapter) =>
+    printed({ ...chapter, scenarios: chapter.scenarios.slice(0, 1), challenges: [] });
+  t.match(
+    await replacing(/while \(me.lastApplied.*/, 'while (true);', short, file),
+    /endless loop.*, in apply-committed/,
+  );
+  const echo = "act.reply({ type: 'RequestVote', term: me.currentTerm + 1 });";
+  t.match(await replacing(vote, echo, printed), /C now sends RequestVote \(term 2\) to A/);
+});
+
+test('an edit also counts in the steps that lead up to the start of a run', async (t) => {
+  const later = (chapter) => printed(chapter, { print: true, scenario: 'healed' });
+  const after = (code) => replacing(vote, code, later, voting, '06-partitions');
+  t.match(await after(''), /before its first step: B has votedFor none instead of A/);
+  t.match(await after('me.no.field;'), /The nodes start as in the lesson/);
+});
+
+test('a chapter opens without a rule that one of its variants leaves out', async (t) => {
+  const text = await replacing(
+    /^ {4}(\w+\.)?stepDown,\n/m,
+    '',
+    printed,
+    'chapters/07-prevote/prevote.ts',
+  );
+  t.match(text, /^Your rules change run/);
+});
+
+function playEverything(original, file: string): void {
+  const { chapter, record } = editedChapter(original, [file]);
+  const changed = chapter.scenarios.map(record).filter(({ header }) => !header.story);
+  const scenes = changed.map((trace) => sceneOf(chapter, trace));
+  for (const scene of scenes) void [printRun(scene), formatTrace(scene.recorded, file)];
+  for (const scene of scenes.slice(0, 1)) {
+    const stages = { count: 1, at: () => stageOf(scene) };
+    const { press } = playerOf({ stages, session: sessionOf(stages, viewOf()) });
+    press('w', 'N', 'N', 'f', 'end', 'f', 'm', 'return', 'right', 'N');
+  }
+  for (const { name, solution } of chapter.challenges)
+    playerOf(openChallenge(chapter, name, solution[0])).press('v', 'end');
+}
+
+const ruleFiles = Object.keys(JSON.parse(textOf(checksumsFile)));
+
+for (const { name } of chapters.slice(0, 7))
+  test(`after small edits to ${name}, its runs and challenges still play`, async (t) => {
+    const mutants = ruleFiles
+      .filter((file) => file.includes(name))
+      .flatMap((file) => [...mutateFile(textOf(file))].map((mutant) => [file, ...mutant]))
+      // These edit no rule: an `init` that returns true, and the list of a variant.
+      .filter(([, edit]) => !/^(\w+: \(\{|oneByOne:)/.test(edit));
+    const every = Math.ceil(mutants.length / (isNightly ? 20 : 3));
+    for (const [file, edit, text] of mutants.filter((_, at) => at % every === 0))
+      await withEdit(file, text, (chapter) =>
+        t.doesNotThrow(() => playEverything(chapter, file), edit),
+      );
+  });
