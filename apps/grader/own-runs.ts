@@ -3,7 +3,10 @@
 import { readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { printerFor } from '../../lib/grader/diagnose/printed-output.ts';
-import { bundleSubmission } from '../../lib/grader/sandbox/program.ts';
+import { ThrownError } from '../../lib/grader/sandbox/errors.ts';
+import { Sandbox } from '../../lib/grader/sandbox/sandbox.ts';
+import type { RaftNode } from '../../lib/node/contract.ts';
+import { bundleWithSourceMap } from '../../lib/grader/sandbox/program.ts';
 import { explainedOnlyIfSame } from '../../lib/grader/render/trace.ts';
 import { findTodoLines } from '../../lib/exercise/gaps.ts';
 import { describeStudentShare } from '../../lib/exercise/share.ts';
@@ -45,18 +48,27 @@ export async function openingOf(
   const { sandbox, unwritten, loaded } = await sandboxOf(chapter, submission);
   const edited = editedRuleFiles();
   const ours = edited.length > 0 ? guardChapter(chapter, edited) : chapter;
-  const node = explainedOnlyIfSame(sandbox, ours.node);
-  const lessonOf = (scenario: Scenario): Trace => {
+  const bundle =
+    loaded && 'files' in loaded
+      ? await bundleWithSourceMap(loaded, textIn(submission, chapter))
+      : undefined;
+  const traced =
+    bundle && (await Sandbox.loadTraced(bundle.program, bundle.map).catch(() => undefined));
+  const node = explainedOnlyIfSame(withErrorPlaces(sandbox, traced), ours.node);
+  const play = (scenario: Scenario): Rerun => {
     const stored = edited.length > 0 ? storedTrace(chapter, scenario) : undefined;
-    const { header, steps } = stored ?? record(ours, scenario).trace;
-    const { variant, ...usual } = header;
+    const {
+      header: { variant, ...header },
+      steps,
+    } = stored ?? record(ours, scenario).trace;
+    const lesson = { header, steps };
     // A correct exercise behaves like the chapter's node, not like a variant.
-    if (variant === undefined) return { header, steps };
-    return rerun(chapter, { header: usual, steps }, ours.node).trace;
+    const expected = variant === undefined ? lesson : rerun(chapter, lesson, ours.node).trace;
+    return rerun(chapter, lesson, node, { expected });
   };
   const reruns = new Map<Scenario, Rerun>();
   const rerunOf = (scenario: Scenario) => {
-    const played = reruns.get(scenario) ?? rerun(chapter, lessonOf(scenario), node);
+    const played = reruns.get(scenario) ?? play(scenario);
     reruns.set(scenario, played);
     return played;
   };
@@ -68,11 +80,29 @@ export async function openingOf(
   const sayChanges = () => sayChangedRuns(chapter.scenarios.map(rerunOf));
   const submitted = submission.exercises.get(chapter)?.submitted;
   const module = submitted && 'files' in submitted ? linkSubmittedSource(submitted) : undefined;
-  const printer =
-    loaded && 'files' in loaded ? await printerFor(await bundleSubmission(loaded)) : undefined;
+  const printer = bundle && (await printerFor(bundle.program));
   const own = { node, byRule: sandbox.byRule(), printsIn: printer?.inStep };
   return { record: recordOwn, sayChanges, exercise: { module, hidden: unwritten, own } };
 }
+
+/** Adds the file and the line to an error. Only the slower, `traced` copy of the node knows them. */
+const withErrorPlaces = (node: RaftNode, traced: RaftNode | undefined): RaftNode => ({
+  init: (...given) => node.init(...given),
+  step(state, event) {
+    try {
+      return node.step(state, event);
+    } catch (error) {
+      if (!(error instanceof ThrownError)) throw error;
+      try {
+        traced?.step(state, event);
+      } catch (again) {
+        const [place] = again instanceof ThrownError ? again.places : [];
+        if (place) throw new Error(`${error.message} (${place.file}:${place.line})`);
+      }
+      throw error;
+    }
+  },
+});
 
 /** What to do instead, if the path is a program in Python or Go, or a folder with one. */
 async function adviceOnProgram(path: string, { name }: Chapter): Promise<UsageError | undefined> {

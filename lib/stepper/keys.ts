@@ -95,7 +95,7 @@ export const bindings: readonly Binding[] = [
     hint: ['w', 'why?'],
     press: (view, { moments }) =>
       moments[placeOf(view, moments)]?.kind === 'question'
-        ? { ...view, notice: 'This step has not happened yet. → takes it, and then w explains it.' }
+        ? { ...view, notice: '→ takes the step that answers the question, and then w explains it.' }
         : toggle(view, 'why'),
   },
   {

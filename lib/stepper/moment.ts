@@ -99,11 +99,11 @@ function sayVariant({ node, variants }: Chapter, variant: string): string {
   const { rules } = variants?.[variant] ?? node;
   const rewritten = rules.filter(({ says }) => !node.rules.some((own) => own.says === says));
   if (rewritten.length > 0)
-    return `Changed for this run: ${rewritten.map(({ says }) => says).join(' ')}`;
+    return `Our variant for this run: ${rewritten.map(({ says }) => says).join(' ')}`;
   const missing = node.rules.filter(({ name }) => !rules.some((kept) => kept.name === name));
   return missing.length > 0
     ? sayWithout({ rule: namesOf(missing) })
-    : `Changed for this run: ${variant}.`;
+    : `Our variant for this run: ${variant}.`;
 }
 
 const sayBefore = (steps: number) =>

@@ -1,6 +1,7 @@
 // The keys with which the reader plays, as a pure function. All other keys only move the view.
 
 import { flawOf } from '../chapter/challenge.ts';
+import { diskPowers } from '../cluster/moves.ts';
 import { hintsIn, isWon, realStage, solutionStage } from './game.ts';
 import type { Exit } from './guide.ts';
 import type { KeyWords, Reach, View } from './keys.ts';
@@ -301,6 +302,12 @@ export function afterMove(session: Session, turn: Turn, name: string): Session {
   };
   if (hasWon(moved)) return turnTo(moved, 'lesson');
   if (isLost(moved)) return moved;
+  const { chapter, trace } = stage.scene;
+  if (trace.steps.at(-1)?.act.type === 'restart' && !diskPowers(chapter.node).wipe)
+    return notify(
+      moved,
+      "This chapter's nodes have no disk yet, so a restart erases all that they knew.",
+    );
   const steps = stage.scene.trace.steps.length - turn.step;
   return steps > 1 ? notify(moved, `That took ${steps} steps. ← goes back through them.`) : moved;
 }

@@ -8,6 +8,7 @@ import test from 'tape';
 import { textOf } from '../../lib/root.ts';
 import { outsideNpm } from '../apps/cli/command.ts';
 import { solutionText } from '../apps/cli/solutions.ts';
+import { inShell } from '../pseudo-terminal.ts';
 import { chapterNamed } from '../support.ts';
 import { copyCheckout } from '../tools/checkout.ts';
 
@@ -41,7 +42,12 @@ test('after an edit to our rules, commands name the file, and their advice undoe
   const generated = type('npm run --silent generate');
   t.same([generated.status, generated.stdout], [2, ''], 'the generator writes nothing');
   t.match(generated.stderr, /^The run 03-voting\/\S+ does not go as its story says.*\n.*\n.*\n$/);
-  t.match(type('node bin/raft-notebook.js watch 1 --once').stderr, /all grades.*\n.*voting\.ts/);
+  const { shows, terminal } = inShell(
+    t,
+    `cd '${copy}' && node bin/raft-notebook.js watch 1 2>/dev/null`,
+  );
+  await shows(/all grades[^]*voting\.ts/);
+  terminal.write('q');
   save(rules, textOf(rules).replace(vote, 'if ('));
   const { status, stderr } = type('node bin/raft-notebook.js run 5');
   t.same([status, /voting\.ts:\d+/.test(stderr), /^ +at /m.test(stderr)], [2, true, false]);

@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { editedRuleFiles, warnOfEdits } from '../../../lib/edited-rules.ts';
 import type { ShownHint } from '../../../lib/exercise/hints.ts';
 import type { Problem } from '../../../lib/exercise/problem.ts';
 import { cleanLine } from '../../../lib/grader/report/clean.ts';
@@ -162,7 +163,12 @@ class Session {
   private open(): void {
     const linesFor = (size: Size) => {
       const running = this.answer.afterward && { status: 'checking earlier chapters…' };
-      const { lines, maxScroll } = screenOf({ ...this.answer, ...running }, this.view, size);
+      const edited = editedRuleFiles();
+      const news = [
+        ...(edited.length > 0 ? [warnOfEdits(edited)] : []),
+        ...(this.answer.news ?? []),
+      ];
+      const { lines, maxScroll } = screenOf({ ...this.answer, ...running, news }, this.view, size);
       this.maxScroll = maxScroll;
       return lines;
     };

@@ -71,7 +71,7 @@ export function findDeparture(own: Trace, lesson: Trace): TurningPoint | undefin
         sayOtherEffects(node, is, was),
       ].filter(Boolean);
       if (says.length > 0)
-        return { step, title: "Here your rules leave the lesson's run", says: says.join(' ') };
+        return { step, title: 'Here your rules first differ from ours', says: says.join(' ') };
     }
   }
   return undefined;

@@ -11,6 +11,7 @@ import { warnOfEdits } from '../../edited-rules.ts';
 import { differences, sameContent } from '../../node/canonical.ts';
 import { UsageError } from '../../terminal/flags.ts';
 import type { Trace, TraceStep } from '../../trace/trace.ts';
+import { ourModule } from '../sources.ts';
 import { guardChapter, guardStart } from './guarded-node.ts';
 import type { Rerun } from './rerun.ts';
 import { rerun, sayChangedRuns, storedTrace } from './rerun.ts';
@@ -84,7 +85,7 @@ function playEdited(chapter: Chapter, scenario: Scenario, files: readonly string
   const lesson = storedTrace(chapter, scenario);
   if (lesson) {
     const start = reachStart(scenario);
-    const played = rerun(chapter, lesson, nodeOf(chapter, lesson.header), start);
+    const played = rerun(chapter, lesson, nodeOf(chapter, lesson.header), { start });
     const { header, steps } = withStory(played, lesson);
     if (!start) {
       const about = `${header.about} The nodes start as in the lesson, because your rules fail in the steps that lead up to that.`;
@@ -112,6 +113,8 @@ function isPlayable(chapter: Chapter, challenge: Challenge): boolean {
 
 /** The chapter as it can be played after an edit to these files, and how to record its runs. */
 export function editedChapter(original: Chapter, files: readonly string[]) {
+  // `w` must show the code that runs, even if the reader goes on editing.
+  for (const file of files) ourModule(file);
   const guarded = guardChapter(original, files);
   const { scenarios, challenges: all = [] } = guarded;
   const reruns = new Map(scenarios.map((each) => [each, playEdited(guarded, each, files)]));

@@ -3,12 +3,14 @@
 import { Console } from 'node:console';
 import { url as debuggerUrl } from 'node:inspector';
 import { Writable } from 'node:stream';
+import { inspect } from 'node:util';
 import { createContext, Script } from 'node:vm';
 import type { Chapter } from '../../chapter/scenario.ts';
 import type { ClusterOptions, Start } from '../../cluster/cluster.ts';
 import { sayErrorIn } from '../../edited-rules.ts';
 import { canonical, isRecord } from '../../node/canonical.ts';
 import type { NodeEvent, NodeState } from '../../node/contract.ts';
+import { Log } from '../../node/log.ts';
 import { byRule } from '../../rules/by-rule.ts';
 import type { RuleNode } from '../../rules/node.ts';
 import { listenersTo } from '../../rules/step.ts';
@@ -30,7 +32,14 @@ const output = Object.assign(new Writable(), {
     return true;
   },
 });
-const recorder = new Console({ stdout: output, ignoreErrors: false });
+const recorder = new Console({ stdout: output, ignoreErrors: false, inspectOptions: { depth: 4 } });
+
+// Who prints a log wants its entries, not the chunks in which it keeps them.
+Object.assign(Log.prototype, {
+  [inspect.custom](this: Log) {
+    return this.toJSON();
+  },
+});
 
 /** Leaves the output in `printed`. Rules run again for each replay and explanation, and must not print over the screen. */
 function contain<T>(work: () => T, cpuBefore = process.cpuUsage()): T {

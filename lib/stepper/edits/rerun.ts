@@ -54,8 +54,20 @@ export interface Rerun {
   readonly departsAt: number | undefined;
 }
 
-/** An act is skipped if it is no longer possible, such as the delivery of a message that was never sent. `start` replaces the lesson's. */
-export function rerun(chapter: Chapter, lesson: Trace, node: RaftNode, start?: Start): Rerun {
+interface RerunOptions {
+  /** Replaces the states from which the lesson's run starts. */
+  readonly start?: Start | undefined;
+  /** What to compare with, if not the lesson's run itself. */
+  readonly expected?: Trace;
+}
+
+/** An act is skipped if it is no longer possible, such as the delivery of a message that was never sent. */
+export function rerun(
+  chapter: Chapter,
+  lesson: Trace,
+  node: RaftNode,
+  { start, expected = lesson }: RerunOptions = {},
+): Rerun {
   const { story: _story, violation: _violation, ...about } = lesson.header;
   const found: Violation[] = [];
   let thrown: TurningPoint | undefined;
@@ -74,16 +86,18 @@ export function rerun(chapter: Chapter, lesson: Trace, node: RaftNode, start?: S
   const broken = found.filter(
     ({ property }, at) => at === 0 || chapter.properties.some(({ name }) => name === property),
   );
-  const [departure, ...more] = byStep([thrown ?? [], findDeparture(trace, lesson) ?? []].flat());
+  const [departure, ...more] = byStep([thrown ?? [], findDeparture(trace, expected) ?? []].flat());
   const violation = byStep(
     [run.violation ?? [], broken].flat().map((each) => ({ step: each.later.step, each })),
   )[0]?.each;
   const says = [
     `Your node took ${run.steps} of the ${lesson.steps.length} steps of this scenario.`,
-    departure && `It leaves the lesson's run ${sayWhen(departure)}: ${departure.says}`,
-    thrown && thrown !== departure && `It throws at step ${thrown.step}: ${thrown.says}`,
+    departure &&
+      departure !== thrown &&
+      `It first differs from ours ${sayWhen(departure)}: ${departure.says}`,
+    thrown && `It throws at step ${thrown.step}: ${thrown.says}`,
     sayBroken(broken, trace, departure !== undefined && !thrown),
-    about.outcome.violates && `With our rules, this run breaks “${about.outcome.violates}”.`,
+    about.outcome.violates && `The lesson's own run breaks “${about.outcome.violates}”.`,
   ];
   const header = {
     ...trace.header,
@@ -94,7 +108,7 @@ export function rerun(chapter: Chapter, lesson: Trace, node: RaftNode, start?: S
   const findings = [departure, ...more, ...broken.map(pointOf)];
   const told = readable({ ...trace, header: { ...trace.header, findings } });
   const turningPoints = foundPointsOf(told, momentsOf(told));
-  const opening = `Your rules get the events of the lesson's run, and leave it ${sayWhen(departure)}.`;
+  const opening = `With your rules, this run first differs ${sayWhen(departure)}.${thrown ? ` Your code throws at step ${thrown.step}.` : ''}`;
   return {
     trace: { ...trace, header: { ...header, about: opening, turningPoints } },
     departsAt: departure.step,
@@ -126,7 +140,7 @@ function sayBroken(broken: readonly Violation[], trace: Trace, departs: boolean)
   const wrong = momentsOf(readable(trace)).find(({ contradiction }) => contradiction);
   return wrong?.contradiction
     ? `At step ${wrong.step}: ${wrong.contradiction.says}`
-    : "None of the chapter's checks fails in this run, but one may in another.";
+    : "None of the chapter's checks fails in this run. The difference may be harmless, or do harm in another run.";
 }
 
 /** Most edits leave most runs as they are, so the reader must be told where to look. `reruns` are those of a whole chapter. */

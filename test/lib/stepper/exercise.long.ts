@@ -61,6 +61,28 @@ test('a rule that throws is shown with its error', async (t) => {
   t.match(whyThroughout(scene), /grant-vote stopped with an error: .*me.votes.push\(1\)/);
 });
 
+test("an error names the exercise's file and line", async (t) => {
+  const vote = 'me.votedFor = request.from';
+  const line = solutionText(voting).split(vote)[0].split('\n').length;
+  const [{ trace }] = await votingWith(t, vote, "throw new Error('boom')");
+  t.match(trace.header.outcome.says, new RegExp(`throws at step 3: boom \\(.*mine.ts:${line}\\)`));
+});
+
+test('a correct exercise differs in no run, even where the lesson plays a variant', async (t) => {
+  const chapter = chapterNamed('05-conflict-backoff');
+  const headers = (await scenesOf(t, chapter, unformattedExercise(chapter))).map(
+    ({ trace }) => trace.header,
+  );
+  t.same(
+    headers.map(({ about }) => about),
+    chapter.scenarios.map(({ about }) => about),
+  );
+  t.match(
+    headers.find(({ scenario }) => scenario === 'figure-7-one-by-one').outcome.says,
+    /46 of the 72/,
+  );
+});
+
 test('rules that stand in for todos give nothing away, not even from a file', async (t) => {
   const chapter = chapterNamed('07-prevote');
   const scenes = await scenesOf(t, chapter, unformattedExercise(chapter));

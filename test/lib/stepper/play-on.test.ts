@@ -109,3 +109,9 @@ longTest('nodes that send messages without end are paused', (t) => {
   );
   t.end();
 });
+
+test('a restart says why a node of an early chapter forgets everything', async (t) => {
+  const restarted = (name) => afterMoves(firstRunOf(name), 'crash B', 'restart B').press();
+  t.match(restarted('03-voting'), /no disk yet/);
+  t.doesNotMatch(restarted('08-persistence'), /no disk yet/);
+});

@@ -26,7 +26,7 @@ test('a problem fits its room, and cannot control the terminal', (t) => {
   ]) {
     const shown = layOutProblem('✗', problem, { columns, rows });
     t.ok(shown.length <= rows && shown.every((line) => widthOf(line) <= columns));
-    t.doesNotMatch(shown.join(''), /\p{Cc}(?!\[\d+m)|\[31mhello/u, 'only our own styles');
+    t.doesNotMatch(shown.join(''), /\p{Cc}(?!\[[\d;]+m)|\[31mhello/u, 'only our own styles');
   }
   t.end();
 });

@@ -4,9 +4,12 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../../../lib/root.ts';
 import { open } from '../../../../lib/stepper/open.ts';
+import { ourModule } from '../../../../lib/stepper/sources.ts';
 import { transform } from '../../../../tools/transform.js';
 
 export async function withEdit(file: string, text: string, use, name = file.split('/')[1]) {
+  // Or the stepper would keep the edited text, and show it in other tests.
+  ourModule(file);
   const path = join(root, file);
   const [read, load, cached] = [fs.readFileSync, require.extensions['.ts'], { ...require.cache }];
   const forget = () => {

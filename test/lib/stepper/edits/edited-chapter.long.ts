@@ -123,6 +123,16 @@ test('an edit also counts in the steps that lead up to the start of a run', asyn
   const later = (chapter) => printed(chapter, { print: true, scenario: 'healed' });
   const after = (code) => replacing(vote, code, later, voting, '06-partitions');
   t.match(await after(''), /before its first step: B has votedFor none instead of A/);
+  t.match(
+    await replacing(
+      'me.currentTerm = ',
+      'console.log(me.log); $&',
+      later,
+      'chapters/02-terms/terms.ts',
+      '06-partitions',
+    ),
+    /Printed \w: \[ \{ term: 1, command/,
+  );
   t.match(await after('me.no.field;'), /The nodes start as in the lesson/);
 });
 
