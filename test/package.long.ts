@@ -19,6 +19,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { buildSync } from 'esbuild';
 import test from 'tape';
 import { filesUnder } from '../apps/website/markdown/files.ts';
 import { root, textOf } from '../lib/root.ts';
@@ -271,6 +272,19 @@ test("installed from a tarball, it runs a chapter, grades a student's project, s
   }
   const imported = "import { Run } from 'raft-notebook'; console.log(typeof Run)";
   t.equal(node(folder, '--input-type=module', '--eval', imported).stdout.trim(), 'function');
+  const { outputFiles } = buildSync({
+    stdin: {
+      contents: "console.log(require('raft-notebook').solution(3).init('A', []).role)",
+      resolveDir: folder,
+    },
+    bundle: true,
+    write: false,
+    platform: 'node',
+    external: ['esbuild', 'typescript'],
+    logLevel: 'silent',
+  });
+  writeFileSync(join(folder, 'bundle.cjs'), outputFiles[0].text);
+  t.equal(node(folder, 'bundle.cjs').stdout, 'follower\n', 'the package can be bundled');
   const first = followInit(t, folder, bin);
   const tsx = (...args: string[]) => String(npm(first, 'exec', '--no', '--', 'tsx', ...args));
   t.match(tsx('chapters/05-conflict-backoff/run.ts'), /^Chapter 5/);

@@ -34,6 +34,12 @@ test("lesson 3's experiment says which runs change, where, and what breaks", asy
   );
 });
 
+test("a suite tests today's source", async (t) => {
+  save(rules, textOf(rules).replace(vote, ''));
+  t.match(type('npx tsx suites/03-voting.ts').stdout, /^not ok .*A vote counts for one candidate/m);
+  save(rules, textOf(rules));
+});
+
 test('after an edit to our rules, commands name the file, and their advice undoes it', async (t) => {
   type(
     `git init && git add ${rules} && git -c user.name=a -c user.email=a@example.com commit -m a`,

@@ -4,6 +4,25 @@ import { list } from '../../../lib/trace/words.ts';
 import { isWorkFolder } from '../intake/project.ts';
 import type { StoredRow } from './results-folder.ts';
 
+/** Canvas writes a name in lowercase, without spaces or punctuation. */
+const lettersOf = (name: string) =>
+  name
+    .normalize()
+    .toLowerCase()
+    .replace(/[^\p{L}\d]/gu, '');
+
+/** Work that came by mail has no ID, and two students may have one name, so the rows are not merged. */
+function doubtsOnNamesakes(name: string, rows: readonly StoredRow[]): string[] {
+  const others = rows.filter(
+    ({ student }) => student?.name && lettersOf(student.name) === lettersOf(name),
+  );
+  if (others.length === 0) return [];
+  const names = list(others.map((other) => other.name));
+  return [
+    `It is named like the student of ${names}, but counts as another student. If it replaces that work, enter its points by hand, after any upload.`,
+  ];
+}
+
 /** Notes for "Please check". Rows with the very same ID are attempts, which have a note of their own. */
 export function doubtsOnStudent(
   { name, student }: Pick<StoredRow, 'name' | 'student'>,
@@ -13,7 +32,8 @@ export function doubtsOnStudent(
     return [
       'It is named like a part of a project, so it may be no student. Each download must have a file or folder for each student.',
     ];
-  if (!student?.id) return [];
+  if (!student) return doubtsOnNamesakes(name, rows);
+  if (!student.id) return [];
   // Canvas gives a group the ID of one member, who can change. Gradescope lists all members.
   const isCanvas = student.platform === 'canvas';
   const members = student.id.split('; ').filter(Boolean);

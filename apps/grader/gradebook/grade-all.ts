@@ -194,7 +194,7 @@ async function rowFor(handedIn: HandedIn, batch: Batch, seed: number): Promise<S
     const program = [...submission.exercises.values()][0]?.submitted;
     const toolVersion = !commands && program && 'command' in program && program.version;
     return {
-      ...rowOf(name, seed, result, notesOn(submission, handedIn)),
+      ...rowOf(name, seed, result, notesOn(submission, handedIn, result)),
       ...(toolVersion && { toolVersion }),
     };
   } catch (error) {

@@ -81,12 +81,20 @@ async function whyUngraded(
 }
 
 /** The notes on how the work was found, and on copies. If names alone have put files together, those that played no part are named, too. */
-export function notesOn({ exercises }: Submission, { originals, folder }: HandedIn): string[] {
+export function notesOn(
+  { exercises }: Submission,
+  { originals, folder }: HandedIn,
+  { tests }: Report,
+): string[] {
   const all = [...exercises.values()];
   const copies = [...exercises].flatMap(([assignment, { submitted }]) =>
     'files' in submitted ? sayCopies(chapterOf(assignment), submitted) : [],
   );
-  const notes = [...new Set([...all.flatMap(({ notes }) => notes), ...copies])];
+  const { points, maxPoints } = scoreOf(tests);
+  const found = all.flatMap(({ notes, backupNote }) =>
+    notes.filter((note) => points < maxPoints || note !== backupNote),
+  );
+  const notes = [...new Set([...found, ...copies])];
   if (originals.length === 1 || all.some(({ submitted }) => 'command' in submitted)) return notes;
   const used = all
     .flatMap(({ submitted }) => ('files' in submitted ? [...submitted.files.values()] : []))

@@ -46,6 +46,8 @@ export interface Choice {
   readonly rivals?: readonly Found[];
   /** Those of them that no documented rule puts behind it. */
   readonly tied?: readonly Found[];
+  /** Whether their names show all of them to be backups or copies. */
+  readonly hasOnlyBackups?: boolean;
 }
 
 export interface Candidate {
@@ -114,6 +116,7 @@ export async function choose(
     note,
     rivals: filesOf(rivals),
     tied: filesOf(rivals.filter((each) => byPreference(best, each) === 0)),
+    hasOnlyBackups: rivals.every((each) => isBackup(each) || isCopy(each.found.file.name)),
   };
 }
 

@@ -27,6 +27,8 @@ export interface FoundProgram {
   readonly submitted: Submitted | Program;
   /** What the student and the instructor should know about how it was found. */
   readonly notes: readonly string[];
+  /** The one among them that only names backups. Those can't improve on full marks. */
+  readonly backupNote?: string | undefined;
 }
 
 /** The work of one student. */
@@ -165,7 +167,8 @@ export async function submissionOf(
       ...(choice.note === undefined ? [] : [choice.note]),
       ...contents.problems.slice(0, 3),
     ];
-    exercises.set(assignment, { submitted, notes: [...doubts, ...notes] });
+    const backupNote = choice.hasOnlyBackups ? choice.note : undefined;
+    exercises.set(assignment, { submitted, notes: [...doubts, ...notes], backupNote });
   }
   if (exercises.size === 0) throw new Nothing(noExercise(title, contents, wanted));
   return { title, chapters: wanted, exercises };

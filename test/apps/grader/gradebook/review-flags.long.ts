@@ -62,3 +62,32 @@ test('only the instructor hears of a copy, and an unfinished exercise is not lis
   t.doesNotMatch(toCheck, /bob/);
   t.doesNotMatch(read('ada.txt') + read('ada.html'), /is a copy/);
 });
+
+test('a backup is listed only if points are missing', async (t) => {
+  const solved = solutionText(chapterNamed('01-roles'));
+  const blank = textOf('chapters/01-roles/exercise.ts');
+  const { toCheck } = await gradeClass('1', {
+    'ada/exercise.ts': solved,
+    'ada/exercise-old.ts': blank,
+    'bob/exercise.ts': blank,
+    'bob/exercise-old.ts': `${blank}// old`,
+  });
+  t.same(toCheck.match(/\w+(?=: It is unclear)/g), ['bob']);
+});
+
+test('mailed work that is named like a student is listed, and not merged', async (t) => {
+  const downloads = ['leeada_4012_90013_exercise.ts', 'Lee, Ada.ts'].map((name) =>
+    holding({ [name]: 'const (' }),
+  );
+  const { text } = await graded(
+    ...downloads,
+    '--all',
+    '--chapter',
+    '1',
+    '--skip-types',
+    '--out',
+    holding({}),
+  );
+  t.match(text, /named like the student of leeada_4012/);
+  t.equal(text.match(/ 0 \/ 20 /g).length, 2);
+});
