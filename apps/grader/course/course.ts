@@ -68,7 +68,9 @@ export async function courseAt(
   for (const assignment of counting) {
     const file = suites.get(assignment.name);
     const results =
-      file === undefined ? [] : await triedOnSolution(assignment, file, seed ?? settings.seed ?? 1);
+      file === undefined
+        ? []
+        : await triedOnSolution(assignment, file, seed ?? settings.seed ?? 1, warnings);
     const current = (id: string) => currentId(id, results);
     const hidden = settings.hidden.map(current);
     const solutionFails = settings.solutionFails.map(current);
@@ -169,13 +171,18 @@ async function triedOnSolution(
   assignment: Assignment,
   file: string,
   seed: number,
+  warnings: string[],
 ): Promise<SuiteResult[]> {
+  const onDifference = (says: string) => {
+    const warning = `${file}: ${says}`;
+    if (!warnings.includes(warning)) warnings.push(warning);
+  };
   const [{ runSuite }, { suiteFileAt }] = await Promise.all([
     import('../../../lib/grader/suite.ts'),
     import('./suite-file.ts'),
   ]);
   const results = await suiteFileAt(file)
-    .then((suite) => runSuite(assignment, suite, assignment.node, seed))
+    .then((suite) => runSuite(assignment, suite, assignment.node, seed, { onDifference }))
     .catch((error: unknown) => {
       throw suiteError(file, error);
     });

@@ -18,6 +18,9 @@ interface Compiling {
   _compile(code: string, file: string): void;
 }
 
+/** Node.js drops a file's source map once its module is garbage, even if the module's functions still run. */
+const latestModules = new Map<string, Module>();
+
 /** The exports of the file. Throws ProgramError if it cannot be compiled, and otherwise whatever the file throws. */
 export const loadTrusted = async (path: string): Promise<unknown> =>
   (await compileTrusted(path))({});
@@ -33,6 +36,7 @@ export async function compileTrusted(
   const usual = createRequire(file);
   return (packages) => {
     const module = new Module(file) as Module & Compiling;
+    latestModules.set(file, module);
     module.filename = file;
     module.require = (id): unknown => packages[id] ?? (id === 'tape' ? require(id) : usual(id));
     module._compile(outputFiles[0]?.text ?? '', file);

@@ -1,8 +1,10 @@
 // Runs tape tests inside the grader. They mean what they mean in tape, but a test that throws or never ends only fails itself.
 
-import { EventEmitter } from 'node:events';
-import type { Test, TestCase, TestOptions } from 'tape';
+import type { EventEmitter } from 'node:events';
+import type { Test, TestCase } from 'tape';
 import { createHarness } from 'tape';
+import type { DefineTest, TestArgs } from './tape-module.ts';
+import { mimicTapeModule } from './tape-module.ts';
 
 /** An assertion that failed, as tape reports it. */
 export interface FailedAssertion {
@@ -20,17 +22,15 @@ export interface ExecutedTest {
   failed?: FailedAssertion;
 }
 
-type TapeEvent = FailedAssertion & {
-  readonly type: string;
+type TapeEvent = Omit<FailedAssertion, 'name'> & {
+  readonly name?: unknown;
   readonly ok?: boolean;
   readonly skip?: unknown;
   readonly todo?: unknown;
 };
 
-type Args = readonly (string | TestOptions | TestCase)[];
-
-/** Defines a test, with the same arguments as tape's `test`. */
-export type DefineTest = (...args: Args) => void;
+/** What tape's types leave out of a test. */
+type TapeTest = Test & EventEmitter & { readonly calledEnd?: boolean };
 
 export interface HarnessListeners {
   /** Called when a test starts, and when its first assertion fails. */
@@ -38,91 +38,162 @@ export interface HarnessListeners {
   readonly onFailure: (test: ExecutedTest) => void;
   /** Called after the last test. What it returns runs as one more. */
   readonly closingTest?: () => readonly [name: string, play: TestCase] | undefined;
-  /** Gets the output of tape. */
+  /** Told where tape would do something else, if the tests are worth points. Other suites are refused instead. */
+  readonly onDifference?: ((says: string) => void) | undefined;
+  /** Gets the output of tape. Without it, the tests are worth points. */
   readonly onTap?: ((text: string) => void) | undefined;
 }
 
 /** When an unfinished test counts as hung. Simulations are synchronous, so 5 idle seconds are plenty. */
 const idleLimit = { ticks: 50, tickMs: 100 };
 
-/** Makes `test` a stand-in for the module `tape`, by adding `skip`, `only`, and the hooks. */
-export function mimicTapeModule(test: DefineTest): DefineTest {
-  const only = () => {
-    throw new Error('test.only would leave out the other tests');
-  };
-  const nothing = () => {};
-  return Object.assign(test, { test, only, skip: nothing, onFinish: nothing, onFailure: nothing });
+const isFailure = (row: TapeEvent | string): row is TapeEvent =>
+  typeof row !== 'string' && row.ok === false && !row.skip && !row.todo;
+
+/** tape takes any value as a message. `t.fail(error)`, which it also calls if a teardown throws, counts as throwing that error. */
+const toFailedAssertion = ({ name, ...row }: TapeEvent): FailedAssertion => ({
+  ...row,
+  name: String(name),
+  ...(name instanceof Error && row.operator === 'fail' && { operator: 'error', error: name }),
+});
+
+const sayNeverRan = (name: string) =>
+  `"${name}" never runs, because it is added too late. Add a test while the file loads, and a subtest before its parent ends.`;
+
+/** tape listens until the process exits, but by then we have returned our results. Only the exit code can still take them back. */
+function refuseAtExit(says: string): void {
+  console.error(says);
+  process.once('exit', () => (process.exitCode = 2));
 }
 
-/** Runs the tests that `define` registers with a stand-in for tape. Throws what `define` throws. */
+/** Runs the tests that `define` registers with a stand-in for tape. Throws what `define` or a hook throws, or why tape would disagree. */
 export async function runTests(
   define: (tape: DefineTest) => void,
   listeners: HarnessListeners,
 ): Promise<ExecutedTest[]> {
   const harness = createHarness();
   const all: ExecutedTest[] = [];
-  const open = new Set<Test>();
+  const open = new Set<TapeTest>();
+  const unstarted = new Set<{ readonly name: string }>();
+  const refusals: unknown[] = [];
+  const isScored = !listeners.onTap;
   let current: ExecutedTest | undefined;
   let idleTicks = 0;
   let hasTests = false;
+  let isOver = false;
+
+  const reportDifference = (says: string) => {
+    if (isScored) listeners.onDifference?.(says);
+    else if (isOver) refuseAtExit(says);
+    else refusals.push(says);
+  };
+  const begin = (test: ExecutedTest) => {
+    current = test;
+    all.push(test);
+    listeners.onStart(test);
+  };
 
   const guarded =
-    (add: DefineTest, isTop: boolean): DefineTest =>
+    (add: (...args: TestArgs) => TapeTest | void): DefineTest =>
     (...args) => {
       const play = args.find((arg) => typeof arg === 'function');
-      if (!play) return;
-      hasTests = true;
-      const guard: TestCase = (t) => {
-        if (isTop) {
-          const name = args.find((arg) => typeof arg === 'string') ?? '';
-          current = { name, code: String(play) };
-          all.push(current);
-          listeners.onStart(current);
-        }
+      const name = args.find((arg) => typeof arg === 'string') ?? '';
+      const { skip, todo } = args.find((arg) => typeof arg === 'object') ?? {};
+      const test = { name, code: String(play ?? '') };
+      if (isOver) return skip ? undefined : reportDifference(sayNeverRan(name));
+      // Counting such a test would change the points of existing courses.
+      if (!play && isScored)
+        return skip || todo
+          ? undefined
+          : reportDifference(`"${name}" has no body. tape would fail it, but grading ignores it.`);
+      hasTests ||= !skip;
+      if (play && !skip && !todo) unstarted.add(test);
+      const guard: TestCase = (given) => {
+        const t = given as TapeTest;
+        unstarted.delete(test);
         open.add(t);
-        if (t instanceof EventEmitter) t.once('end', () => open.delete(t));
-        t.test = guarded(t.test as DefineTest, false) as Test['test'];
+        t.once('end', () => open.delete(t));
+        t.on('result', (row: TapeEvent | string) => {
+          if (isOver && isFailure(row))
+            reportDifference(
+              `"${name}" fails after the last test has ended, which is too late to count. Make it wait for its assertions.`,
+            );
+        });
+        t.test = guarded(t.test as DefineTest) as Test['test'];
         try {
-          return play(t) as unknown;
+          return play?.(t) as unknown;
         } catch (error) {
+          if (todo)
+            reportDifference(
+              `"${name}" throws, which would stop tape despite its todo. Make it async.`,
+            );
           // tape knows what to do with an async test that throws.
           return Promise.reject(error);
         }
       };
-      add(...args.map((arg) => (arg === play ? guard : arg)));
+      const added = add(...args.map((arg) => (play && arg === play ? guard : arg)));
+      // tape returns a top-level test, but no subtest.
+      if (added && !skip) added.once('prerun', () => begin(test));
+      return isScored ? undefined : added;
     };
 
   const tap = listeners.onTap && harness.createStream();
   const rows = harness.createStream({ objectMode: true });
   rows.on('data', (row: TapeEvent | string) => {
     idleTicks = 0;
-    if (typeof row === 'string' || row.ok !== false || row.skip || row.todo) return;
-    if (!current || current.failed) return;
-    current.failed = row;
+    if (!isFailure(row) || !current || current.failed) return;
+    current.failed = toFailedAssertion(row);
     listeners.onFailure(current);
   });
   const ended = new Promise((resolve) => rows.on('end', resolve));
   let unfinished = 0;
-  const addCounted: DefineTest = (...args) => {
+  const addTest = harness as unknown as (...args: TestArgs) => TapeTest;
+  const addCounted = (...args: TestArgs) => {
     unfinished++;
-    const test = (harness as (...args: Args) => unknown)(...args) as EventEmitter;
-    test.once('end', () => {
+    return addTest(...args).once('end', () => {
       const closing = --unfinished === 0 && all.length > 0 && listeners.closingTest?.();
-      if (closing) guarded(harness as DefineTest, true)(...closing);
+      if (closing) guarded(addTest)(...closing);
     });
   };
-  define(mimicTapeModule(guarded(addCounted, true)));
+  const guardHook = (hook: () => void) => () => {
+    try {
+      hook();
+    } catch (error) {
+      refusals.push(error);
+    }
+  };
+  // A hook could change the points of an existing course, or print into a report.
+  const turnOff = (name: string) =>
+    [
+      name,
+      () => reportDifference(`test.${name} is ignored where tests are worth points.`),
+    ] as const;
+  const members = isScored
+    ? Object.fromEntries(['onFinish', 'onFailure', 'wait', 'run'].map(turnOff))
+    : {
+        skip: harness.skip,
+        onFinish: (hook: () => void) => harness.onFinish(guardHook(hook)),
+        onFailure: (hook: () => void) => harness.onFailure(guardHook(hook)),
+      };
+  define(mimicTapeModule(guarded(addCounted), members));
   // A suite that throws while it loads, or has no tests, must not print `# ok`.
   tap?.on('data', (text: string) => hasTests && listeners.onTap?.(text));
 
   const watchdog = setInterval(() => {
     const waiting = [...open].at(-1);
     if (!waiting || ++idleTicks < idleLimit.ticks) return;
-    waiting.fail('the test never ends: it needs t.end(), as many assertions as it plans, or async');
+    waiting.fail(
+      waiting.calledEnd
+        ? 'the test never ends: a teardown rejects, or never finishes'
+        : 'the test never ends: it needs t.end(), as many assertions as it plans, or async',
+    );
     waiting.end();
     open.delete(waiting);
   }, idleLimit.tickMs);
   await ended;
   clearInterval(watchdog);
+  for (const { name } of unstarted) reportDifference(sayNeverRan(name));
+  isOver = true;
+  if (refusals.length > 0) throw refusals[0];
   return all;
 }

@@ -11,8 +11,10 @@ import { recordRun } from '../../chapter/scenario.ts';
 import { startingFrom } from '../../chapter/start.ts';
 import { parseTrace } from '../../trace/format.ts';
 import type { Trace } from '../../trace/trace.ts';
-import type { DefineTest, FailedAssertion, ExecutedTest } from './harness.ts';
-import { mimicTapeModule, runTests } from './harness.ts';
+import type { FailedAssertion, ExecutedTest } from './harness.ts';
+import { runTests } from './harness.ts';
+import type { DefineTest } from './tape-module.ts';
+import { mimicTapeModule } from './tape-module.ts';
 import { passingResult } from '../report/results.ts';
 import { endsExplicitly } from './find-end-call.ts';
 import { ViolationError } from './test-run.ts';
@@ -53,6 +55,8 @@ interface Options extends Pick<SuiteSubject, 'waived' | 'unwritten'> {
   readonly nodeForTest?: (isHidden: boolean) => RaftNode;
   /** Receives the TAP output of an unscored suite. Without `onTap`, the tests are worth points. */
   readonly onTap?: ((text: string) => void) | undefined;
+  /** Told where tape would treat a scored suite differently. */
+  readonly onDifference?: (says: string) => void;
   /** What the TAP calls the submission, and the file in which it gives the line of a cause. */
   readonly title?: string | undefined;
   readonly source?: Source | undefined;
@@ -99,6 +103,7 @@ export async function runSuite(
     hidden = [],
     nodeForTest = () => node,
     onTap,
+    onDifference,
     title: submission = 'a submission',
     source,
     rivalsNote,
@@ -160,6 +165,7 @@ export async function runSuite(
               test,
               typeof latest === 'string' ? latest : { ...latest, acts: [...latest.acts] },
             ),
+          onDifference,
           closingTest: () => (isIgnored() ? ignoredSubmissionTest : undefined),
           onTap: onTap && ((text) => onTap(adaptTap(text))),
         },
