@@ -66,6 +66,15 @@ function refuseAtExit(says: string): void {
   process.once('exit', () => (process.exitCode = 2));
 }
 
+/** Without this, the command would take an error in a suite's timer or unawaited promise for its own crash. */
+async function catchUncaughtUntil(ended: Promise<unknown>, onError: (error: Error) => void) {
+  const others = process.listeners('uncaughtException');
+  process.removeAllListeners('uncaughtException').on('uncaughtException', onError);
+  await ended;
+  process.off('uncaughtException', onError);
+  for (const listener of others) process.on('uncaughtException', listener);
+}
+
 /** Runs the tests that `define` registers with a stand-in for tape. Throws what `define` or a hook throws, or why tape would disagree. */
 export async function runTests(
   define: (tape: DefineTest) => void,
@@ -190,7 +199,13 @@ export async function runTests(
     waiting.end();
     open.delete(waiting);
   }, idleLimit.tickMs);
-  await ended;
+  const failOpenTest = (error: Error) => {
+    const waiting = [...open].at(-1);
+    if (!waiting) refusals.push(error);
+    waiting?.error(error, undefined, { todo: false });
+    waiting?.end();
+  };
+  await (isScored ? ended : catchUncaughtUntil(ended, failOpenTest));
   clearInterval(watchdog);
   for (const { name } of unstarted) reportDifference(sayNeverRan(name));
   isOver = true;

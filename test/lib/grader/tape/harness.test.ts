@@ -1,0 +1,156 @@
+// Runs small suites, taken from the API in tape's readme, under tape and under our runner.
+
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import test from 'tape';
+import { courseAt } from '../../../../apps/grader/course/course.ts';
+import { suiteFileAt } from '../../../../apps/grader/course/suite-file.ts';
+import { runSuite } from '../../../../lib/grader/suite.ts';
+import { root } from '../../../../lib/root.ts';
+import { bin, outsideNpm, typedIn } from '../../../apps/cli/command.ts';
+import { holding } from '../../../apps/grader/handed-in.ts';
+import { chapterNamed } from '../../../support.ts';
+import { longTest, nightlyTest } from '../../../tiers.ts';
+
+const roles = chapterNamed('01-roles');
+const suiteOf = (tests) => `const test = require('tape');\n${tests}`;
+const folderWith = (tests) => holding({ 'suite.cjs': suiteOf(tests) });
+const underOurs = (tests) => typedIn(folderWith(tests), ['test', 'suite.cjs', '--chapter', '1']);
+const underTape = (tests) =>
+  spawnSync(process.execPath, ['suite.cjs'], {
+    cwd: folderWith(tests),
+    env: { ...process.env, NODE_PATH: join(root, 'node_modules') },
+    encoding: 'utf8',
+  });
+const inProcess = async (tests, options = {}) =>
+  runSuite(roles, await suiteFileAt(join(folderWith(tests), 'suite.cjs')), roles.node, 1, options);
+
+/** The assertions, the totals, and the suite's own comments, which all start with "my". */
+const outcomeOf = ({ status, stdout }) => ({
+  status,
+  lines: stdout.match(/^(ok |not ok |1\.\.|# (my|SKIP|TODO|tests|pass|fail|skip|todo) ).*/gm),
+});
+
+const hooks = `test.onFinish(() => console.log('# my finish'));
+  test.onFailure(() => console.log('# my failure'));`;
+const passing = `test('my test', async (t) => t.pass());`;
+
+const agreeing = {
+  'everything that passes': `${hooks}
+    test(async (t) => { t.comment('my comment'); t.skip('skipped'); });
+    test.test('my alias', (t) => t.end()).on('end', () => console.log('# my end'));
+    test.skip('skipped', (t) => t.fail());
+    test('option', { skip: true }, (t) => t.fail());
+    test('allowed', { todo: true }, async (t) => t.fail());
+    test('unwritten', { todo: true });
+    test('my plan', (t) => { t.plan(2); t.test('inner', { skip: true }); setTimeout(t.pass); });
+    test('my parent', { implicitEnd: false }, (t) => { t.test('my child', (s) => s.end()); setTimeout(t.end); });
+    test('my spies', async (t) => {
+      const o = { f() {}, x: 1 };
+      const [calls, reads, f] = [t.capture(o, 'f'), t.intercept(o, 'x'), t.captureFn(() => {})];
+      f(o.f(o.x));
+      t.assertion(t.deepEqual, [calls().length, reads().length, f.calls.length], [1, 1, 1]);
+      t.teardown(async () => t.comment('my teardown'));
+    });`,
+  'each assertion': `${hooks}
+    for (const name of ['ok', 'notOk', 'error', 'equal', 'notEqual', 'looseEqual', 'notLooseEqual', 'deepEqual', 'notDeepEqual',
+      'deepLooseEqual', 'notDeepLooseEqual', 'throws', 'doesNotThrow', 'match', 'doesNotMatch'])
+      test('my ' + name, async (t) => t[name](() => {}, /x/));`,
+  'errors and other values as messages': `for (const value of [new Error('why'), 7, null, {}]) {
+      test('my fail', async (t) => t.fail(value));
+      test('my end', (t) => t.end(value));
+      test('my rejection', () => Promise.reject(value));
+    }`,
+  'wrong plans and timeouts': `test('my few', (t) => { t.plan(2); t.pass(); t.end(); });
+    test('my many', (t) => { t.plan(1); t.pass(); t.pass(); });
+    test('my ends', (t) => { t.end(); t.end(); });
+    test('my option', { timeout: 1 }, () => {});
+    test('my method', (t) => t.timeoutAfter(1));`,
+  'a teardown that throws': `test('my test', async (t) => t.teardown(() => { throw new Error('why'); }));`,
+  'a test without a body': `test('my gap'); ${passing}`,
+  'a subtest without a body': `test('my test', async (t) => t.test('my gap'));`,
+};
+
+for (const [name, tests] of Object.entries(agreeing))
+  longTest(`our runner gives tape's results and exit code for ${name}`, async (t) => {
+    const expected = outcomeOf(underTape(tests));
+    t.match(expected.lines.join(), /# tests [1-9]/);
+    t.deepEqual(outcomeOf(underOurs(tests)), expected);
+  });
+
+const bothFail = (bodies) => async (t) => {
+  for (const body of bodies) {
+    const tests = `test('my test', (t) => { ${body} });`;
+    t.deepEqual([underTape(tests).status, underOurs(tests).status], [1, 1], body);
+  }
+};
+
+longTest(
+  'a test or a timer that throws fails the suite, as in tape',
+  bothFail(['null.x', 'setTimeout(() => null.x)']),
+);
+
+nightlyTest(
+  'a test that never ends fails the suite, as in tape',
+  bothFail(['', 't.teardown(async () => null.x); t.end()']),
+);
+
+longTest('what comes after the totals is refused', async (t) => {
+  for (const late of ['t.fail()', passing]) {
+    const { status, stderr } = underOurs(
+      `test('early', async (t) => { test.onFinish(() => setTimeout(() => { ${late} })); });`,
+    );
+    t.equal(status, 2);
+    t.match(stderr, /too late/);
+  }
+});
+
+test('what we cannot run as tape does is refused with the reason', async (t) => {
+  for (const [tests, says] of [
+    ['test.only(() => {})', /leave out the other tests/],
+    ['test.wait()', /test.wait works only in tape/],
+    ['test.createHarness()', /test.createHarness works only in tape/],
+    ['test.createStream()', /test.createStream works only in tape/],
+    [`test.onFinish(() => { throw new Error('my hook'); })`, /my hook/],
+    [`test('allowed', { todo: true }, () => null.x)`, /would stop tape/],
+  ])
+    t.match(await inProcess(passing + tests, { onTap() {} }).then(() => 'ran', String), says);
+});
+
+test('where tests are worth points, hooks stay off, and a difference only warns', async (t) => {
+  const tests = `let isHooked = false;
+    test.onFinish(() => null.x);
+    test.onFailure(() => (isHooked = true));
+    test('gap');
+    test.skip('skipped', () => {});
+    test('one', async (t) => t.fail());
+    test('two', (t) => { t.plan(1); t.test('inner'); t.notOk(isHooked); });`;
+  const folder = holding({
+    '01-roles/course.js': suiteOf(tests),
+    'points.json': '{ "01-roles": { "one": 1, "two": 1 } }',
+    'course.json': '{ "solutionFails": ["01-roles/one"] }',
+  });
+  const { warnings } = await courseAt(folder, [roles]);
+  t.match(
+    warnings.join(),
+    /course\.js: test.onFinish is ignored.*onFailure.*"gap" has no body.*"inner"/,
+  );
+});
+
+test('an error as a message, or from a teardown, fails only its own scored test', async (t) => {
+  const results = await inProcess(`test('caught', async (t) => t.fail(new Error('caught')));
+    ${agreeing['a teardown that throws']} ${passing}`);
+  t.deepEqual(
+    results.map(({ verdict }) => verdict),
+    ['caught', 'why', 'passed'],
+  );
+});
+
+longTest('a failure cites its line after a garbage collection', async (t) => {
+  const cwd = holding({
+    'suite.ts': `import test from 'tape';\ntest('x', async (t) => { gc(); t.fail(); });`,
+  });
+  const args = ['--expose-gc', bin, 'test', 'suite.ts', '--chapter', '1'];
+  const { stdout } = spawnSync(process.execPath, args, { cwd, env: outsideNpm, encoding: 'utf8' });
+  t.match(stdout, /at: .*suite\.ts:2:/);
+});
