@@ -68,6 +68,10 @@ export function record(
   options: Recording,
   drive: (run: WaitingRun) => void,
 ): Trace {
+  if (typeof node?.step !== 'function')
+    throw new TypeError(
+      "Expected a node with init and step. An exercise has no default export, so import its node by name, as in: import { voting } from './exercise.ts'",
+    );
   const { title = 'A recorded run' } = options;
   const chapter = chapterOf(assignmentOf(options.chapter ?? chapterLike(node)?.name ?? 'figure-2'));
   const without = partLeftOut(node, chapter.node);
