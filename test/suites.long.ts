@@ -80,7 +80,7 @@ test('under tape, a suite prints what the guide to grading shows', (t) => {
   const { status, stdout } = ran([tape, voting], { SUBMISSION: 'ada.ts' });
   t.equal(status, 1);
   isShownIn(t, tapSample, stdout);
-  t.match(stdout, /# skip +20\n# fail +2\n+$/, 'faucet needs the failures in the last comment');
+  t.match(stdout, /# skip +19\n# fail +3\n+$/, 'faucet needs the failures in the last comment');
   t.end();
 });
 
@@ -251,10 +251,11 @@ if (process.platform !== 'win32') {
       typedIn(cwd, ['grade', 'ada.ts', '--chapter', '3', '--seed', '1', '--format', 'tap']).stdout,
       ...everyReport.flatMap(([, report]) => (report.tests.length > 0 ? writeTap(report) : [])),
     ]) {
-      const [, { ok, count }] = Parser.parse(tap).find(([type]) => type === 'complete');
+      const [, { ok, count, failures }] = Parser.parse(tap).find(([type]) => type === 'complete');
       const file = join(holding({ 't.tap': tap }), 't.tap');
       const { stdout } = spawnSync('prove', ['-e', 'cat', file], { encoding: 'utf8' });
       t.doesNotMatch(stdout, /Parse errors/);
+      if (!ok) t.match(stdout, new RegExp(`Failed: ${failures.length}\\)`));
       t.match(stdout, new RegExp(`Tests=${count},.*\nResult: ${ok ? 'PASS' : 'FAIL'}`));
     }
     t.end();

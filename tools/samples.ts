@@ -43,7 +43,7 @@ async function rewriteReadme(page: string, folder: string): Promise<string> {
   return fillSamples(page, [
     [`$ ${step}`, await drawStep(step)],
     [screen],
-    [`$ ${suite}`, excerpt(type(suite, 1), /^not ok .*/m, startOfVerdict)],
+    [`$ ${suite}`, excerpt(type(suite, 1), /^not ok .*/m, startOfVerdict, closingComments)],
     [`$ ${tests}`, '…', find(/^✓.*/m, type(tests))[0]],
     [`$ ${replay}`, excerpt(type(replay), /^ok .*/m), `$ ${story}`, type(story)],
   ]);
@@ -62,7 +62,7 @@ function rewriteGuide(page: string, folder: string): string {
     /^not ok [^]*?stack: .*/m,
     startOfVerdict,
     /(?<=^ +\.\.\.\n#.*\n)ok .* # SKIP .*/m,
-    /^#.*\n#.*(?=\n+1\.\.)/m,
+    closingComments,
     /^# pass[^]*/m,
   );
   writeFileSync(join(folder, 'ada.ts'), textOf('chapters/03-voting/voting.ts'));
@@ -78,6 +78,9 @@ function rewriteGuide(page: string, folder: string): string {
 
 /** The first four lines of the first failure in TAP. */
 const startOfVerdict = /(?<=stack: .*\n).*(\n {6}.*){0,3}/;
+
+/** The last four comments above TAP's plan. */
+const closingComments = /^(#.*\n){3}#.*(?=\n+1\.\.)/m;
 
 /** What this command shows in a terminal, without the heading and the keys. */
 async function drawStep(command: string): Promise<string> {

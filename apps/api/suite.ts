@@ -2,6 +2,7 @@
 
 import { dirname, join, relative, resolve } from 'node:path';
 import type tape from 'tape';
+import { Causes } from '../../lib/grader/tape/causes.ts';
 import type { TestSubject } from '../../lib/grader/tape/test-run.ts';
 import { withStackLimit } from '../../lib/grader/tape/test-run.ts';
 import type { UnderTest } from '../../lib/grader/tape/under-test.ts';
@@ -25,9 +26,11 @@ export function underTest(against: Against): UnderTest {
   if (graded) return createSuiteHelpers(assignment, () => graded);
   const { path, seed } = settings();
   let whose = describeTestedNode(assignment, path, seed);
-  let subject: TestSubject | undefined =
-    path === undefined ? { node: assignment.node, seed } : undefined;
   let skipped = 0;
+  const causes = new Causes();
+  const unscored = { seed, explains: true, causes, onSkip: () => skipped++ };
+  let subject: TestSubject | undefined =
+    path === undefined ? { node: assignment.node, ...unscored } : undefined;
   let rivalsNote: string | undefined;
   const test = require(tapePath()) as typeof tape;
   // The sandbox loads asynchronously, and tape runs one test after the other.
@@ -49,10 +52,15 @@ export function underTest(against: Against): UnderTest {
     });
     whose = describeTestedNode(assignment, loaded.title, seed);
     rivalsNote = loaded.rivalsNote;
-    subject = { ...loaded, seed, explains: true, onSkip: () => skipped++ };
+    subject = { ...loaded, ...unscored };
   });
+  test.onFailure(() => causes.onFailure());
   // These come before tape's totals, because faucet paints `# fail 1` green if a comment follows it.
-  test.onFinish(() => process.stdout.write(formatClosingComments(whose, skipped, rivalsNote)));
+  test.onFinish(() =>
+    process.stdout.write(
+      causes.formatComments() + formatClosingComments(whose, skipped, rivalsNote),
+    ),
+  );
   return createSuiteHelpers(assignment, () => {
     if (subject) return subject;
     throw new Error(`${path} is not loaded`);

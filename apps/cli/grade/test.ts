@@ -1,5 +1,6 @@
 // `raft-notebook test 3 ada.ts`: runs a tape suite on a submission, or replays a trace through it, and prints TAP.
 
+import { hash } from 'node:crypto';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -23,6 +24,7 @@ import { root } from '../../../lib/root.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { seedFrom, subcommand, UsageError } from '../../../lib/terminal/flags.ts';
 import { quoted, typed } from '../../../lib/terminal/typed.ts';
+import type { Trace } from '../../../lib/trace/trace.ts';
 import { capstone } from './capstone.ts';
 import { aboutUnsandboxed } from './grade.ts';
 import { gradedChapterFrom, featuresFrom } from '../common/choose-chapter.ts';
@@ -100,6 +102,12 @@ async function replayFile(file: string, path: string | undefined, flags: Flags):
 
 const isTraceName = (name: string): boolean => /\.(trace|jsonl?)(\.gz|\.txt)?$/i.test(name);
 
+/** The next submission overwrites the file in the chapter's folder, so the link goes to a copy that is filed by its content. */
+function writeFailingRun(trace: Trace) {
+  const subfolder = join('tested', hash('sha256', JSON.stringify(trace)).slice(0, 10));
+  return writeRun(trace, { folder: inProject('graded/runs') }, trace.header.steps, subfolder);
+}
+
 async function runTest(suite: string, path: string | undefined, flags: Flags): Promise<void> {
   const { SUBMISSION: ignored } = process.env;
   if (ignored !== undefined && path === undefined && flags.exec === undefined)
@@ -143,7 +151,7 @@ async function runTest(suite: string, path: string | undefined, flags: Flags): P
           source: sourceOf(submission.exercises.get(assignment)?.submitted),
         }),
         onTap: tap.write,
-        write: (trace) => writeRun(trace, { folder: inProject('graded/runs') }, trace.header.steps),
+        write: writeFailingRun,
       }),
     )
     .catch(refuse)

@@ -15,10 +15,14 @@ import { renderAttacks } from '../render/attacks.ts';
 import { renderFullText } from '../render/render.ts';
 import { settleForSafeNode } from '../score/attack-credit.ts';
 import { safetyFailureReason } from '../score/score.ts';
+import type { FailureCause } from './causes.ts';
+import { unwrittenRule } from './causes.ts';
 import type { TestSubject } from './test-run.ts';
 
 interface AttackFailure {
   readonly says: string;
+  /** Absent if the attack's own story is all that we know. */
+  readonly cause?: FailureCause | undefined;
   readonly isOnlySlower?: true | undefined;
   /** The lost run, as the text of a trace. */
   readonly trace?: string | undefined;
@@ -66,12 +70,19 @@ export class AttackTests {
     const { node, source, unwritten } = this.subject;
     const played = this.outcomes.get(attack);
     const outcome = played && this.settle(played);
-    if (outcome?.status === 'unwritten' || unwritten?.includes(attack.rule))
-      return { says: `The rule ${attack.rule} is still to be written.` };
+    if (outcome?.status === 'unwritten' || unwritten?.includes(attack.rule)) {
+      const cause = unwrittenRule(attack.rule);
+      return { says: cause.mistake, cause };
+    }
     if (outcome?.status === 'survived') return undefined;
     if (outcome?.status === 'lost') {
       const said = renderFullText(describeAttack(this.assignment, outcome, node, source));
+      const error = outcome.loss?.steps.at(-1)?.error;
       return {
+        cause:
+          error === undefined
+            ? undefined
+            : { rule: attack.rule, mistake: `A node fails in a step: ${error}` },
         says: `${said.verdict}\n${said.details}`,
         isOnlySlower: outcome.loss?.story.isOnlySlower,
         trace: renderAttacks(this.assignment, [outcome], node, source)[0]?.run?.trace,

@@ -8,6 +8,10 @@ import type { Failure } from '../judge/verdict.ts';
 import { judge } from '../judge/judge.ts';
 import type { Plan } from '../judge/plans.ts';
 import type { Source } from '../describe/source.ts';
+import { locateCause } from '../describe/source.ts';
+import type { Cause } from '../diagnose/evidence.ts';
+import type { FailureCause } from './causes.ts';
+import { unwrittenRule } from './causes.ts';
 import { describe } from '../describe/describe.ts';
 import { renderFullText } from '../render/render.ts';
 
@@ -15,6 +19,9 @@ export interface RunDiagnosis {
   readonly says: string;
   /** The shrunk run, which the step numbers in `says` refer to. */
   readonly shortest?: Failure;
+  readonly cause?: FailureCause | undefined;
+  /** What the cause leads to in this run. Absent if the cause says it all. */
+  readonly symptom?: string | undefined;
 }
 
 /** `check` is undefined if the run misses its goal, or a node throws. Returns undefined if the grader has nothing to add. */
@@ -31,7 +38,10 @@ export function diagnoseRun(
   const { contract: _, ...verdict } = judge({ ...assignment, rubric }, node, plan.seed, {
     plans: [known],
   });
-  if (verdict.gap !== undefined) return { says: `The rule ${verdict.gap} is still to be written.` };
+  if (verdict.gap !== undefined) {
+    const cause = unwrittenRule(verdict.gap);
+    return { says: cause.mistake, cause };
+  }
   const departures = verdict.departures.filter((each) => each.check === check);
   const diagnosis = diagnose(assignment, node, {
     ...verdict,
@@ -39,7 +49,35 @@ export function diagnoseRun(
     ...(check && { missed: new Map() }),
   });
   if (!diagnosis) return undefined;
-  const { shortest } = diagnosis;
-  const said = renderFullText(describe(assignment, diagnosis, source));
-  return { says: `${said.verdict}\n${said.details}`, shortest };
+  const { shortest, cause } = diagnosis;
+  const diagnostic = describe(assignment, diagnosis, source);
+  const said = renderFullText(diagnostic);
+  const mistake = nameMistake(shortest, cause);
+  const blamed = cause?.isInSubmission && { rule: cause.rule, place: formatPlace(cause, source) };
+  const isFailedStep = shortest.kind === 'throw' || shortest.kind === 'limit';
+  return {
+    says: `${said.verdict}\n${said.details}`,
+    shortest,
+    cause: mistake === undefined ? undefined : { ...blamed, mistake },
+    symptom: isFailedStep ? undefined : diagnostic.ending?.summary,
+  };
+}
+
+function nameMistake({ kind, harm, check }: Failure, cause?: Cause): string | undefined {
+  if (kind === 'throw') return harm;
+  // The sandbox lowers its limits for a node that loops, so their numbers would split one cause.
+  if (kind === 'limit') return 'A step is stopped at a limit of time, memory, or size.';
+  const broken = cause ? cause.line?.name : check?.property.name;
+  if (broken !== undefined) return `The node breaks "${broken}".`;
+  if (cause?.foundBy !== 'swapping') return undefined;
+  const { rule, isInSubmission, says, condition, fields } = cause;
+  if (!isInSubmission) return `The node needs what our rule ${rule} does.`;
+  const difference = condition ? `'${condition}'` : fields[0]?.name;
+  return says ?? `The node acts differently from ours${difference ? ` in ${difference}` : ''}.`;
+}
+
+function formatPlace(cause: Cause, source: Source | undefined): string {
+  const at = locateCause(cause, source);
+  const place = at ? `${cause.rule} (${at.file}:${at.line})` : cause.rule;
+  return cause.alternative ? `${place} or ${formatPlace(cause.alternative, source)}` : place;
 }

@@ -13,6 +13,7 @@ import { planRuns } from '../judge/plans.ts';
 import type { RunOutcome } from '../judge/play.ts';
 import { play, selectChecksForNode } from '../judge/play.ts';
 import { cleanLine } from '../report/clean.ts';
+import { JsonNode } from '../sandbox/json-node.ts';
 import type { TestSubject } from './test-run.ts';
 
 /** A run that misses a goal, or in which a check is not kept. */
@@ -30,6 +31,10 @@ interface CheckResults {
   cutShort?: string | undefined;
 }
 
+/** How much of its limits a node has used: 1 once a step was stopped. */
+export const shareUsedBy = (node: RaftNode): number =>
+  node instanceof JsonNode ? node.shareUsed() : 0;
+
 export class RubricRuns {
   private readonly rubric: Rubric;
   private readonly node: RaftNode;
@@ -38,8 +43,12 @@ export class RubricRuns {
   private readonly outcomes = new Map<Plan, RunOutcome>();
   private readonly misses = new Map<Trial, FailingRun | undefined>();
   private checkResults: CheckResults | undefined;
+  private readonly laterBreaches = new Map<Check, FailingRun | undefined>();
+  private readonly onLimit: ((plan: Plan) => void) | undefined;
 
-  constructor(assignment: Assignment, { node, seed }: TestSubject) {
+  /** `onLimit` gets the first run in which a step is stopped, before further runs use up the node. */
+  constructor(assignment: Assignment, { node, seed }: TestSubject, onLimit?: (plan: Plan) => void) {
+    this.onLimit = onLimit;
     this.rubric = assignment.rubric;
     this.node = node;
     this.plans = planRuns(assignment, seed);
@@ -55,10 +64,37 @@ export class RubricRuns {
     return (this.checkResults ??= this.runChecks());
   }
 
+  /**
+   * Replays the unsafe runs with only this guarantee, so that they go past their first violation. Finding nothing proves nothing.
+   * Other checks aren't replayed, because most of them would only echo that violation.
+   */
+  laterBreachOf(property: Check['property']): FailingRun | undefined {
+    const check = this.checks.find(
+      (each) => each.property === property && each.stake === 'guarantee',
+    );
+    if (!check) return undefined;
+    if (!this.laterBreaches.has(check)) this.laterBreaches.set(check, this.playOn(check));
+    return this.laterBreaches.get(check);
+  }
+
+  private playOn(check: Check): FailingRun | undefined {
+    for (const { plan, check: first } of this.breaches.found) {
+      if (!first || !isAboutSafety(first)) continue;
+      const played = play(plan, this.node, this.rubric, { checks: [check], maxThrows: 1 });
+      const violation = played.broken.get(check);
+      if (!violation) continue;
+      const acts = played.acts.slice(0, violation.later.step);
+      return { plan, check, acts, says: describeViolation(violation) };
+    }
+    return undefined;
+  }
+
   private playChecked(plan: Plan): RunOutcome {
     const { node, rubric, checks, outcomes } = this;
+    const wasWithinLimits = shareUsedBy(node) < 1;
     const played = outcomes.get(plan) ?? play(plan, node, rubric, { checks, maxThrows: 1 });
     outcomes.set(plan, played);
+    if (wasWithinLimits && shareUsedBy(node) >= 1) this.onLimit?.(plan);
     return played;
   }
 

@@ -16,6 +16,7 @@ import { runTests } from './harness.ts';
 import type { DefineTest } from './tape-module.ts';
 import { mimicTapeModule } from './tape-module.ts';
 import { passingResult } from '../report/results.ts';
+import { Causes } from './causes.ts';
 import { endsExplicitly } from './find-end-call.ts';
 import { ViolationError } from './test-run.ts';
 import { explainedOnlyIfSame } from '../render/trace.ts';
@@ -114,9 +115,14 @@ export async function runSuite(
 ): Promise<SuiteResult[]> {
   const file = typeof suite === 'function' ? undefined : suite;
   let latest: ShownRun | undefined;
+  let isLatestLinked = true;
   const runs = new Map<ExecutedTest, ShownRun>();
+  const unlinked = new Set<ExecutedTest>();
+  /** The command for each distinct run. */
+  const links = new Map<string, string>();
   let skipped = 0;
   const isScored = onTap === undefined;
+  const causes = isScored ? undefined : new Causes();
   let currentNode = node;
   let isNodeUsed = false;
   const isIgnored = () => !isNodeUsed && isUsedByPath?.() === false;
@@ -133,6 +139,8 @@ export async function runSuite(
     explains: !isScored,
     show: (run) => void (latest = run),
     showTrace: (text) => void (latest = text),
+    omitLink: () => void (isLatestLinked = false),
+    causes,
     onSkip: () => skipped++,
   };
   const whose = describeTestedNode(
@@ -157,17 +165,26 @@ export async function runSuite(
         {
           onStart({ name }) {
             latest = undefined;
+            isLatestLinked = true;
             currentNode = nodeForTest(hidden.includes(`${assignment.name}/${idOf(name)}`));
           },
-          onFailure: (test) =>
-            latest &&
+          onFailure(test) {
+            if (!latest) return;
             runs.set(
               test,
               typeof latest === 'string' ? latest : { ...latest, acts: [...latest.acts] },
-            ),
+            );
+            if (!isLatestLinked) unlinked.add(test);
+          },
           onDifference,
           closingTest: () => (isIgnored() ? ignoredSubmissionTest : undefined),
-          onTap: onTap && ((text) => onTap(adaptTap(text))),
+          onTap:
+            onTap &&
+            ((text) => {
+              // `onFailure` hears only of a test's first failure.
+              if (text.startsWith('not ok')) causes?.onFailure();
+              onTap(adaptTap(text));
+            }),
         },
       ),
   );
@@ -184,9 +201,16 @@ export async function runSuite(
     const run = hidden.includes(result.id) ? undefined : (shortest ?? runs.get(test));
     // The trace format allows only ASCII in a scenario's name.
     const scenario = /^[a-z0-9-]+$/.test(name) ? name : `course-test-${place + 1}`;
+    const store = (trace: Trace) => {
+      const stored = write?.(trace);
+      if (isScored || unlinked.has(test) || stored?.command === undefined) return stored;
+      const steps = JSON.stringify(trace.steps);
+      if (!links.has(steps)) links.set(steps, stored.command);
+      return stored;
+    };
     if (typeof run === 'string') {
       const { header, steps } = parseTrace(run, title);
-      const shown = write?.({ header: { ...header, scenario }, steps });
+      const shown = store({ header: { ...header, scenario }, steps });
       return { ...result, status: 'failed', ...why, ...shown };
     }
     const isShown = write && run && run.acts.length > 0 && run.acts.length <= maxStepsInTrace;
@@ -199,12 +223,11 @@ export async function runSuite(
         { nodes: run.nodes, seed: run.seed, ...(run.start && { start: {} }) },
         (again) => run.acts.forEach((act) => again.attempt(act)),
       ).trace;
-    return { ...result, status: 'failed', ...why, ...(trace && write(trace)) };
+    return { ...result, status: 'failed', ...why, ...(trace && store(trace)) };
   });
-  for (const { command } of results)
-    if (command !== undefined) onTap?.(`# See this run: ${command}\n`);
+  for (const command of links.values()) onTap?.(`# See this run: ${command}\n`);
   if (results.length > 0 && !isIgnored())
-    onTap?.(formatClosingComments(whose, skipped, rivalsNote));
+    onTap?.((causes?.formatComments() ?? '') + formatClosingComments(whose, skipped, rivalsNote));
   return results;
 }
 

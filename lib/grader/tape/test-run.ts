@@ -10,6 +10,8 @@ import { safetyOf } from '../../chapter/rubric.ts';
 import { root } from '../../root.ts';
 import type { Schedule } from '../../search/shorten.ts';
 import { tooManyStepsMessage } from '../../trials/trial.ts';
+import type { Causes } from './causes.ts';
+import { formatCause } from './causes.ts';
 import type { RunDiagnosis } from './diagnose-run.ts';
 import { diagnoseRun } from './diagnose-run.ts';
 import { planReplay } from '../judge/plans.ts';
@@ -32,6 +34,8 @@ export interface TestSubject {
   readonly show?: (run: Schedule & { readonly seed: number }) => void;
   /** Called whenever an undecided check, or an attack that the node doesn't face, is skipped. */
   readonly onSkip?: () => void;
+  /** Absent where tests are worth points, because the one full explanation might go to a hidden test. */
+  readonly causes?: Causes | undefined;
 }
 
 /** The step limit of a test's run. Five of our nodes take about 200 steps per simulated second. */
@@ -51,6 +55,7 @@ export class TestRun extends WaitingRun {
         violation,
         explains,
         () => check && diagnoseRun(assignment, subject, plan, check),
+        subject.causes,
       );
     };
     this.listen(() => {
@@ -69,13 +74,16 @@ export class ViolationError extends Error {
     violation: Violation,
     explainsNow: boolean,
     diagnose: () => RunDiagnosis | undefined,
+    causes?: Causes,
   ) {
     super(describeViolation(violation), { cause: violation });
     this.#diagnose = diagnose;
-    const diagnosis = explainsNow && this.diagnosis();
-    const says = diagnosis
-      ? `The steps below are those of a shortened run.\n${diagnosis.says}`
-      : this.message;
+    const diagnosis = explainsNow ? this.diagnosis() : undefined;
+    const cause = diagnosis?.cause;
+    let says = this.message;
+    if (cause && causes?.has(cause)) says = `${diagnosis.symptom ?? says}\n${formatCause(cause)}`;
+    else if (diagnosis) says = `The steps below are those of a shortened run.\n${diagnosis.says}`;
+    causes?.addIfUncaught(cause ?? { mistake: violation.later.says });
     this.stack = [cleanLines(says), ...framesOfTest()].join('\n');
   }
 

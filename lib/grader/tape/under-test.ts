@@ -9,13 +9,15 @@ import type { Attack } from '../../chapter/attack.ts';
 import { named } from '../../terminal/flags.ts';
 import type { Trial } from '../../trials/trial.ts';
 import { AttackTests } from './attack-tests.ts';
+import type { FailureCause } from './causes.ts';
+import { formatCause } from './causes.ts';
 import type { RunDiagnosis } from './diagnose-run.ts';
 import { diagnoseRun } from './diagnose-run.ts';
 import { cleanLine } from '../report/clean.ts';
 import { formatYamlCause } from '../report/tap.ts';
 import type { TestSubject } from './test-run.ts';
 import type { FailingRun } from './rubric-runs.ts';
-import { RubricRuns } from './rubric-runs.ts';
+import { RubricRuns, shareUsedBy } from './rubric-runs.ts';
 import { TestRun, withStackLimit } from './test-run.ts';
 
 export interface UnderTest {
@@ -38,6 +40,8 @@ export interface SuiteSubject extends TestSubject {
   readonly isScored?: boolean;
   /** Like `show`, for a lost attack. That is recorded already, because it mixes the node's rules with ours. */
   readonly showTrace?: (text: string | undefined) => void;
+  /** Called if the run that was shown last would tell the reader nothing new. */
+  readonly omitLink?: () => void;
 }
 
 /** Names the tested node, its assignment, and the seed, for the TAP comments `# Testing` and `# Tested`. */
@@ -84,14 +88,57 @@ export function createSuiteHelpers(assignment: Assignment, subject: () => SuiteS
       return value;
     };
   };
-  const rubricRuns = oncePerNode((copy) => new RubricRuns(assignment, copy));
+  let firstLimit: RunDiagnosis | undefined;
+  const rubricRuns = oncePerNode(
+    (copy) =>
+      new RubricRuns(assignment, copy, (plan) => {
+        if (!copy.explains) return;
+        // A node that loops will soon answer no more, so this is the last chance to find the rule.
+        attackTests();
+        firstLimit = diagnoseRun(assignment, copy, plan, undefined);
+      }),
+  );
   const attackTests = oncePerNode((copy) => new AttackTests(assignment, copy));
 
   const missOf = (goal: Trial) => rubricRuns().missOf(goal);
   const allBreaches = () => rubricRuns().breaches;
   // An exception has no `check`, and counts against every check.
   const breachOf = (wanted: Check['property']) =>
-    allBreaches().found.find(({ check }) => !check || check.property === wanted);
+    allBreaches().found.find(({ check }) => !check || check.property === wanted) ??
+    laterBreachOf(wanted);
+
+  /** Comes before diagnoses and replays, which can use up the node's limits. */
+  const judgeAll = oncePerNode(() => {
+    rubric.goals.forEach(missOf);
+    allBreaches();
+    for (const attack of assignment.attacks ?? [])
+      if (attackTests().faces(attack)) attackTests().failureOf(attack);
+    return true;
+  });
+
+  function laterBreachOf(property: Check['property']): FailingRun | undefined {
+    if (subject().isScored || allBreaches().cutShort === undefined) return undefined;
+    judgeAll();
+    return rubricRuns().laterBreachOf(property);
+  }
+
+  function diagnose({ plan, check }: FailingRun): RunDiagnosis | undefined {
+    judgeAll();
+    const diagnosis = diagnoseRun(assignment, subject(), plan, check);
+    const { shortest, cause } = diagnosis ?? {};
+    // A node that has used up its limits can't be diagnosed, or even started. Its first stopped step tells more.
+    const isStopped = !check && (shortest?.kind === 'limit' || shortest?.acts.length === 0);
+    return isStopped && !cause?.rule ? (firstLimit ?? diagnosis) : diagnosis;
+  }
+
+  /** The full explanation for the first failure with this cause, and a line or two for a later one. */
+  function explainOnce(cause: FailureCause, inFull: string, symptom?: string): string {
+    const { causes, omitLink } = subject();
+    const isKnown = causes?.has(cause);
+    causes?.add(cause);
+    if (cause.isUnwritten || (isKnown && !symptom)) omitLink?.();
+    return isKnown ? [symptom, formatCause(cause)].filter(Boolean).join('\n') : inFull;
+  }
 
   function explainUndecided({ name }: Check['property']): string | undefined {
     const { cutShort } = allBreaches();
@@ -100,23 +147,22 @@ export function createSuiteHelpers(assignment: Assignment, subject: () => SuiteS
   }
 
   function showRun(found: FailingRun, diagnosis?: RunDiagnosis): string {
-    const { script, seed, start } = found.plan;
-    const { acts } = diagnosis?.shortest ?? found;
+    const { acts, plan } = diagnosis?.shortest ?? found;
+    const { script, seed, start } = plan;
     subject().show?.({ nodes: script.nodes(seed), acts, seed, ...(start && { start }) });
     return (diagnosis ?? found).says;
   }
 
   function assert(t: Test, claim: string, found: FailingRun | undefined): void {
     if (!found) return t.pass(claim);
-    if (subject().explains && !diagnoses.has(found)) {
-      // Judge all goals, checks, and attacks before diagnosing, which can use up the node's limits.
-      rubric.goals.forEach(missOf);
-      allBreaches();
-      for (const attack of assignment.attacks ?? [])
-        if (attackTests().faces(attack)) attackTests().failureOf(attack);
-      diagnoses.set(found, diagnoseRun(assignment, subject(), found.plan, found.check));
-    }
-    fail(t, claim, showRun(found, diagnoses.get(found)));
+    if (subject().explains && !diagnoses.has(found)) diagnoses.set(found, diagnose(found));
+    const diagnosis = diagnoses.get(found);
+    const cause = diagnosis?.cause ?? { mistake: diagnosis?.symptom ?? found.says };
+    fail(
+      t,
+      claim,
+      explainOnce(cause, showRun(found, diagnosis), diagnosis?.cause && diagnosis.symptom),
+    );
   }
 
   return {
@@ -157,14 +203,19 @@ export function createSuiteHelpers(assignment: Assignment, subject: () => SuiteS
       const claim = `survives the attack "${attack.name}"`;
       const { isScored, onSkip, showTrace } = subject();
       if (!isScored && !attackTests().faces(attack)) {
-        t.skip(claim, { skip: `the node is not an exercise with the rule ${attack.rule}` });
+        const orStopped = shareUsedBy(subject().node) >= 1 ? ', or has used up its limits' : '';
+        t.skip(claim, {
+          skip: `the node is not an exercise with the rule ${attack.rule}${orStopped}`,
+        });
         onSkip?.();
         return;
       }
       const failure = attackTests().failureOf(attack);
       if (!failure) return t.pass(claim);
       showTrace?.(failure.trace);
-      fail(t, claim, failure.says, failure.isOnlySlower && !isScored ? 'only slower' : undefined);
+      if (failure.isOnlySlower && !isScored) return fail(t, claim, failure.says, 'only slower');
+      const lost = { rule: attack.rule, mistake: `The node loses the attack "${attack.name}".` };
+      fail(t, claim, explainOnce(failure.cause ?? lost, failure.says));
     },
   };
 }

@@ -1,0 +1,67 @@
+// Collects why the tests of an unscored suite fail, so that each cause is explained once, and listed above the totals.
+
+import { cleanLine } from '../report/clean.ts';
+
+/** Two failures have the same cause if they agree in `rule` and `mistake`. One rule can have two bugs. */
+export interface FailureCause {
+  readonly rule?: string | undefined;
+  /** The rule with its line, and any other rule that may be at fault instead. */
+  readonly place?: string | undefined;
+  /** A sentence that holds for every run with this cause, so it has no step numbers. */
+  readonly mistake: string;
+  readonly isUnwritten?: true;
+}
+
+export const unwrittenRule = (rule: string): FailureCause => ({
+  rule,
+  mistake: `The rule ${rule} is still to be written.`,
+  isUnwritten: true,
+});
+
+/** A cause in one line. It cites no other test, because a JUnit report shows each failure alone. */
+export const formatCause = ({ rule, place = rule, mistake, isUnwritten }: FailureCause): string =>
+  cleanLine(place === undefined || isUnwritten ? mistake : `The cause is in ${place}. ${mistake}`);
+
+const maxMistakesPerRule = 3;
+
+export class Causes {
+  private readonly causes: FailureCause[] = [];
+  private thrown: FailureCause | undefined;
+
+  has({ rule, mistake }: FailureCause): boolean {
+    return this.causes.some((each) => each.rule === rule && each.mistake === mistake);
+  }
+
+  add(cause: FailureCause): void {
+    if (!this.has(cause)) this.causes.push(cause);
+  }
+
+  /** A test may expect an error, so its cause counts only if tape reports a failure right after it. */
+  addIfUncaught(cause: FailureCause): void {
+    this.thrown = cause;
+    setImmediate(() => {
+      if (this.thrown === cause) this.thrown = undefined;
+    });
+  }
+
+  onFailure(): void {
+    if (this.thrown) this.add(this.thrown);
+  }
+
+  formatComments(): string {
+    const unwritten = this.causes.filter((each) => each.isUnwritten).map(({ rule }) => rule);
+    const bugs = this.causes.filter((each) => !each.isUnwritten);
+    const lines = [...new Set(bugs.map(({ rule }) => rule))].flatMap((rule) => {
+      const ofRule = bugs.filter((each) => each.rule === rule);
+      const more = ofRule.splice(maxMistakesPerRule).length;
+      return [
+        ...ofRule.map(({ place = rule, mistake }) =>
+          place === undefined ? `Problem: ${mistake}` : `Problem in ${place}: ${mistake}`,
+        ),
+        ...(more > 0 ? [`… and ${more} more${rule === undefined ? '' : ` in ${rule}`}`] : []),
+      ];
+    });
+    if (unwritten.length > 0) lines.push(`Rules still to be written: ${unwritten.join(', ')}`);
+    return lines.map((line) => `# ${cleanLine(line)}\n`).join('');
+  }
+}

@@ -1,0 +1,93 @@
+// A failing suite explains each cause once, lists the causes above its totals, and links the submission's own runs.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import test from 'tape';
+import { underTest } from '../../../../apps/api/suite.ts';
+import { runSuite } from '../../../../lib/grader/suite.ts';
+import { textOf } from '../../../../lib/root.ts';
+import { typedIn } from '../../../apps/cli/command.ts';
+import { holding } from '../../../apps/grader/handed-in.ts';
+import { chapterNamed } from '../../../support.ts';
+
+const votingWith = (code: string) =>
+  textOf('chapters/03-voting/voting.ts').replace('me.votedFor = request.from;', code);
+const home = holding({});
+
+function tapOf(exercise: string): string {
+  writeFileSync(join(home, 'exercise.ts'), exercise);
+  return typedIn(home, ['test', '3', 'exercise.ts']).stdout;
+}
+
+test("one bug gets one explanation, and one link, which outlasts the next student's test", (t) => {
+  const [ada] = ['Ada', 'Bob'].map((name) => tapOf(votingWith(`throw new Error('by ${name}');`)));
+  t.equal(ada.match(/▶/g).length, 1);
+  t.equal(ada.match(/The cause is in grant-vote/g).length, ada.match(/^not ok/gm).length);
+  t.match(ada, /--step \d+\n# Problem in grant-vote \(exercise\.ts:\d+\): .*by Ada\n# Tested/);
+  const [link, ...others] = ada.match(/graded\S+jsonl/g);
+  t.deepEqual(others, []);
+  t.match(readFileSync(join(home, link), 'utf8'), /by Ada/);
+  t.match(readFileSync(join(home, 'graded/runs/03-voting', basename(link)), 'utf8'), /by Bob/);
+  t.end();
+});
+
+test('two bugs in one rule are both listed', (t) => {
+  const tap = tapOf(votingWith("throw new Error(me.peers.length > 3 ? 'large' : 'small');"));
+  for (const bug of ['large', 'small']) t.match(tap, new RegExp(`^# Problem in .*${bug}$`, 'm'));
+  t.end();
+});
+
+test('unwritten rules share a comment, and get no links', (t) => {
+  const tap = tapOf(textOf('chapters/03-voting/exercise.ts'));
+  t.match(tap, /\.\.\.\n# Rules still to be written: ([\w-]+, ){3}[\w-]+\n# Tested/);
+  t.end();
+});
+
+test('an endless loop is traced to its rule, and the other rules still face their attacks', (t) => {
+  const tap = tapOf(votingWith('while (true) {}'));
+  t.match(tap, /^# Problem in grant-vote \(exercise\.ts:\d+\): A step is stopped/m);
+  t.equal(tap.match(/^ok \d+ survives .*"$/gm).length, 6);
+  t.end();
+});
+
+const voting = chapterNamed('03-voting');
+const generous = voting.node.without('grant-vote', 'has not voted for another candidate this term');
+
+async function bothWays(suite) {
+  let tap = '';
+  await runSuite(voting, suite, generous, 1, { onTap: (text) => (tap += text) });
+  const scored = await runSuite(voting, suite, generous, 1, { hidden: ['03-voting/secret'] });
+  return { tap, scored };
+}
+
+test('a guarantee fails if playing on breaks it, but stays undecided where it is worth points', async (t) => {
+  const { tap, scored } = await bothWays((add) =>
+    add('Safe', (t) => underTest(3).keeps(t, 'Election Safety')),
+  );
+  t.match(tap, /^not ok 1 shows no violation of "Election Safety"/m);
+  t.match(scored[0].verdict, /is undecided/);
+});
+
+function twoCandidates(start) {
+  const run = start();
+  for (const id of ['A', 'B']) run.timeout(id);
+  run.settle();
+}
+
+test("a course's tests share an explanation, unless they are worth points", async (t) => {
+  const { tap, scored } = await bothWays((add, start) => {
+    for (const name of ['Secret', 'Open']) add(name, () => twoCandidates(start));
+  });
+  for (const once of [/▶/g, /^# Problem in grant-vote/gm, /shortened run/g])
+    t.equal(tap.match(once)?.length, 1);
+  t.match(scored[1].details, /▶/);
+  t.doesNotMatch(JSON.stringify(scored[1]), /secret/i);
+});
+
+test('a violation that a test expects is not listed', async (t) => {
+  const { tap } = await bothWays((add, start) => {
+    add('Expected', (t) => t.throws(() => twoCandidates(start)));
+    add('Unrelated', (t) => t.fail());
+  });
+  t.doesNotMatch(tap, /^# Problem/m);
+});
