@@ -54,7 +54,6 @@ export function underTest(against: Against): UnderTest {
     rivalsNote = loaded.rivalsNote;
     subject = { ...loaded, ...unscored };
   });
-  test.onFailure(() => causes.onFailure());
   // These come before tape's totals, because faucet paints `# fail 1` green if a comment follows it.
   test.onFinish(() =>
     process.stdout.write(

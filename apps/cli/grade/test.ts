@@ -138,7 +138,19 @@ async function runTest(suite: string, path: string | undefined, flags: Flags): P
   const folders = isFile ? [dirname(file), join(dirname(file), '..')] : ['.'];
   const seed = flags.seed ?? courseSeedIn(folders) ?? 1;
   const { submission, node } = await loaded(path, assignment, flags);
-  const tap = withTotalsLast((text) => void process.stdout.write(text));
+  let hasResults = false;
+  const tap = withTotalsLast((text) => {
+    hasResults ||= /^(not )?ok /m.test(text);
+    process.stdout.write(text);
+  });
+  /** The usual refusal would begin the TAP again. Some reporters ignore a bail-out, so there is a failure, too. */
+  const bailOut = (error: unknown): undefined => {
+    const refusal = suiteError(file, error);
+    if (!hasResults || !(refusal instanceof UsageError)) throw refusal;
+    console.log('not ok - the suite is refused\nBail out!');
+    console.error(refusal.message);
+    process.exitCode = 2;
+  };
   const results = await compiled
     .then(async (tests) =>
       runSuite(assignment, tests, node || assignment.node, seed, {
@@ -154,11 +166,12 @@ async function runTest(suite: string, path: string | undefined, flags: Flags): P
         write: writeFailingRun,
       }),
     )
-    .catch(refuse)
+    .catch(bailOut)
     .finally(async () => {
       if (node) node.stop();
       if (submission) await submission.close?.();
     });
+  if (!results) return;
   if (results.length === 0) throw new UsageError(`${file} has no tests.`);
   tap.end();
   process.exitCode = results.every(isPassed) ? 0 : 1;

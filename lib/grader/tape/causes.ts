@@ -26,7 +26,6 @@ const maxMistakesPerRule = 3;
 
 export class Causes {
   private readonly causes: FailureCause[] = [];
-  private thrown: FailureCause | undefined;
 
   has({ rule, mistake }: FailureCause): boolean {
     return this.causes.some((each) => each.rule === rule && each.mistake === mistake);
@@ -34,18 +33,6 @@ export class Causes {
 
   add(cause: FailureCause): void {
     if (!this.has(cause)) this.causes.push(cause);
-  }
-
-  /** A test may expect an error, so its cause counts only if tape reports a failure right after it. */
-  addIfUncaught(cause: FailureCause): void {
-    this.thrown = cause;
-    setImmediate(() => {
-      if (this.thrown === cause) this.thrown = undefined;
-    });
-  }
-
-  onFailure(): void {
-    if (this.thrown) this.add(this.thrown);
   }
 
   formatComments(): string {

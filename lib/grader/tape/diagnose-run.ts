@@ -68,7 +68,8 @@ function nameMistake({ kind, harm, check }: Failure, cause?: Cause): string | un
   // The sandbox lowers its limits for a node that loops, so their numbers would split one cause.
   if (kind === 'limit') return 'A step is stopped at a limit of time, memory, or size.';
   const broken = cause ? cause.line?.name : check?.property.name;
-  if (broken !== undefined) return `The node breaks "${broken}".`;
+  const hint = cause?.condition ? ` See the condition '${cause.condition}' of our rule.` : '';
+  if (broken !== undefined) return `The node breaks "${broken}".${hint}`;
   if (cause?.foundBy !== 'swapping') return undefined;
   const { rule, isInSubmission, says, condition, fields } = cause;
   if (!isInSubmission) return `The node needs what our rule ${rule} does.`;

@@ -178,13 +178,7 @@ export async function runSuite(
           },
           onDifference,
           closingTest: () => (isIgnored() ? ignoredSubmissionTest : undefined),
-          onTap:
-            onTap &&
-            ((text) => {
-              // `onFailure` hears only of a test's first failure.
-              if (text.startsWith('not ok')) causes?.onFailure();
-              onTap(adaptTap(text));
-            }),
+          onTap: onTap && ((text) => onTap(adaptTap(text))),
         },
       ),
   );

@@ -80,11 +80,22 @@ export class ViolationError extends Error {
     this.#diagnose = diagnose;
     const diagnosis = explainsNow ? this.diagnosis() : undefined;
     const cause = diagnosis?.cause;
-    let says = this.message;
-    if (cause && causes?.has(cause)) says = `${diagnosis.symptom ?? says}\n${formatCause(cause)}`;
-    else if (diagnosis) says = `The steps below are those of a shortened run.\n${diagnosis.says}`;
-    causes?.addIfUncaught(cause ?? { mistake: violation.later.says });
-    this.stack = [cleanLines(says), ...framesOfTest()].join('\n');
+    const frames = framesOfTest();
+    const explain = () => {
+      let says = this.message;
+      if (cause && causes?.has(cause)) says = `${diagnosis.symptom ?? says}\n${formatCause(cause)}`;
+      else if (diagnosis) says = `The steps below are those of a shortened run.\n${diagnosis.says}`;
+      causes?.add(cause ?? { mistake: violation.later.says });
+      return [cleanLines(says), ...frames].join('\n');
+    };
+    let stack: string | undefined;
+    // A test may expect this error, or catch it. Its cause counts as explained only once somebody reads the explanation.
+    Object.defineProperty(this, 'stack', {
+      get: () => (stack ??= explain()),
+      set(text: string) {
+        stack = text;
+      },
+    });
   }
 
   diagnosis(): RunDiagnosis | undefined {

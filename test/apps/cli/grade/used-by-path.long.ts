@@ -11,6 +11,7 @@ test("a suite may test a submission's helper, but not somebody else's", async (t
   const home = holding({
     'ada/exercise.ts': exercise,
     'ada/helper.ts': helper,
+    'ada/eve.ts': exercise,
     'bob/exercise.ts': exercise,
     'bob/helper.ts': helper,
     'suite.ts': `import test from 'tape';
@@ -18,5 +19,5 @@ test("a suite may test a submission's helper, but not somebody else's", async (t
       test('role', async (t) => t.equal(role, 'follower'));`,
   });
   const statusOf = (path) => typedIn(home, ['test', 'suite.ts', path, '--chapter', '1']).status;
-  t.same(['ada', 'ada/exercise.ts', 'bob'].map(statusOf), [0, 0, 1]);
+  t.same(['ada', 'ada/exercise.ts', 'bob', 'ada/eve.ts'].map(statusOf), [0, 0, 1, 1]);
 });

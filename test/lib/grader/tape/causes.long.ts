@@ -84,6 +84,35 @@ test("a course's tests share an explanation, unless they are worth points", asyn
   t.doesNotMatch(JSON.stringify(scored[1]), /secret/i);
 });
 
+test('a violation that one test has caught is still explained in the next', async (t) => {
+  const { tap } = await bothWays((add, start) => {
+    add('Caught', (t) => [t.throws(() => twoCandidates(start)), t.fail()]);
+    add('Uncaught', () => twoCandidates(start));
+  });
+  t.equal(tap.match(/shortened run/g)?.length, 1);
+});
+
+test('two missing conditions of one rule are two causes', async (t) => {
+  const conditions = ['the reply is from the current term', 'the voter has not been counted yet'];
+  const node = conditions.reduce((each, name) => each.without('count-vote', name), voting.node);
+  const suite = (add, start) => {
+    const voted = (run) => (run.timeout('A'), run.deliver('RequestVote', 'A', 'B'), run);
+    add('Late', () => {
+      const run = voted(start());
+      run.timeout('A');
+      run.deliver('RequestVoteReply', 'B', 'A');
+    });
+    add('Twice', () => {
+      const run = voted(start('A', 'B', 'C', 'D', 'E'));
+      run.duplicate('RequestVoteReply', 'B', 'A');
+      run.settle('A', 'B');
+    });
+  };
+  let tap = '';
+  await runSuite(voting, suite, node, 1, { onTap: (text) => (tap += text) });
+  for (const name of conditions) t.match(tap, new RegExp(`^# Problem in count-vote.*${name}`, 'm'));
+});
+
 test('a violation that a test expects is not listed', async (t) => {
   const { tap } = await bothWays((add, start) => {
     add('Expected', (t) => t.throws(() => twoCandidates(start)));
