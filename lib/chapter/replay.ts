@@ -63,7 +63,7 @@ function repeat(run: Run): void {
 }
 
 /**
- * Gives a node the acts of a trace, and finds the first state or effect that is not as recorded. Times, notes, and the names of
+ * Gives a node the acts of a trace, and finds the first node, message, state, or effect that is not as recorded. Times, notes, and the names of
  * rules are not compared, because they are not what a node does.
  */
 export function firstMismatch(trace: Trace, node: RaftNode): Mismatch | undefined {
@@ -79,10 +79,14 @@ export function firstMismatch(trace: Trace, node: RaftNode): Mismatch | undefine
     for (const recorded of steps) {
       const before = states[step++]?.[recorded.node ?? ''];
       const { error } = run.act(recorded.act);
-      const did = ({ event, changed, effects }: Partial<TraceStep> = {}) => ({
-        event,
-        state: { ...before, ...changed },
-        effects,
+      const did = (taken: Partial<TraceStep> = {}) => ({
+        node: taken.node,
+        event: taken.event,
+        state: { ...before, ...taken.changed },
+        effects: taken.effects,
+        message: taken.message,
+        copy: taken.copy,
+        others: taken.others,
       });
       const mismatch = mismatchIn(step, did(recorded), did(replay.steps.at(-1)));
       if (error !== undefined && (mismatch || !mayThrow)) throw new Error(error);

@@ -5,9 +5,9 @@ import type { VotingState } from '../../../chapters/03-voting/voting.ts';
 import { voting } from '../../../chapters/03-voting/voting.ts';
 import type { Effect, NodeEvent, RaftNode } from '../../../lib/node/contract.ts';
 import { compareEffects } from '../../../lib/chapter/effects.ts';
-import { differsAt, replayBehavior } from '../../../lib/chapter/replay.ts';
+import { differsAt, firstMismatch, replayBehavior } from '../../../lib/chapter/replay.ts';
 import { record, scenarioOf } from '../../../lib/chapter/scenario.ts';
-import { chapterNamed } from '../../support.ts';
+import { chapterNamed, traceOf } from '../../support.ts';
 
 const chapter = chapterNamed('03-voting');
 const { properties } = chapter;
@@ -68,4 +68,22 @@ test('a correct variant that differs from the record can still behave well', (t)
     'an act that finds no message is skipped',
   );
   t.end();
+});
+
+test('a trace that names another node, message, copy, or state does not replay', async (t) => {
+  const { header, steps } = traceOf('03-voting', (run) => {
+    run.timeout('A');
+    run.duplicate('RequestVote', 'A', 'B');
+    run.deliver('RequestVote', 'A', 'B');
+  });
+  const mismatchAfter = (at, change) =>
+    firstMismatch(
+      { header, steps: steps.with(at, { ...steps[at], ...change }) },
+      chapterNamed('03-voting').node,
+    )?.field;
+  t.equal(mismatchAfter(2, { time: 999 }), undefined);
+  t.equal(mismatchAfter(2, { node: 'C' }), 'node');
+  t.equal(mismatchAfter(2, { message: 2 }), 'message');
+  t.equal(mismatchAfter(1, { copy: 9 }), 'copy');
+  t.equal(mismatchAfter(2, { others: { C: { role: 'leader' } } }), 'others');
 });
