@@ -55,6 +55,33 @@ function partLeftOut(node: RaftNode, ours: RuleNode) {
   return part && namesOf(lacking(ours, part)) === namesOf(node) ? part : undefined;
 }
 
+/** Keeps the words for which a trace has no place: a note after the last step, and a second turning point at one step. */
+class AnnotatedRun extends WaitingRun {
+  /** The notes without a condition, each with the number of steps before it. */
+  private readonly written: { readonly step: number; readonly note: string }[] = [];
+
+  override note(...[note, once]: Parameters<WaitingRun['note']>): void {
+    if (!once) this.written.push({ step: this.steps, note });
+    super.note(note, once);
+  }
+
+  override turningPoint(...[title, says, subject]: Parameters<WaitingRun['turningPoint']>): void {
+    const last = this.turningPoints.at(-1);
+    if (last?.step === this.steps) last.says = `${last.says} ${title}: ${says}`.trim();
+    else super.turningPoint(title, says, subject);
+  }
+
+  withClosingNotes({ header, steps }: Trace): Trace {
+    const closing = this.written.flatMap(({ step, note }) => (step === this.steps ? note : []));
+    if (closing.length === 0) return { header, steps };
+    const last = steps.at(-1);
+    const note = [last?.note ?? [], closing].flat().join(' ');
+    return last
+      ? { header, steps: steps.with(-1, { ...last, note }) }
+      : { header: { ...header, about: note }, steps };
+  }
+}
+
 /** Starts a run, lets `drive` act on it, and returns everything that happened. */
 export function record<State extends NodeState = NodeState>(
   node: NodeWith<State>,
@@ -88,8 +115,8 @@ export function record(
       nodes: {},
     },
   };
-  const run = new WaitingRun(explainedOnlyIfSame(node, nodeOf(chapter, about)), options);
-  const trace = recordFresh(about, run, options, () => drive(run));
+  const run = new AnnotatedRun(explainedOnlyIfSame(node, nodeOf(chapter, about)), options);
+  const trace = run.withClosingNotes(recordFresh(about, run, options, () => drive(run)));
   const { violation } = run;
   if (!violation) return trace;
   const says = describeViolation(violation).replace(/\s*\n\s*/g, ' ');
@@ -123,8 +150,8 @@ export function render(trace: Trace, format: 'text' | 'svg' | 'jsonl'): string {
 }
 
 /**
- * Writes a trace as an illustrated story in Markdown, with its pictures beside that file. Returns the paths of all files. The story
- * names the rules of the trace's chapter, or those of `node`.
+ * Writes a trace as an illustrated story in Markdown, with its pictures beside that file. Replaces existing files, and returns
+ * their paths. The story names the rules of the trace's chapter, or those of `node`.
  */
 export function writeWalkthrough(trace: Trace, file: string, node?: RuleNode): string[] {
   if (!/\.md$/i.test(file))

@@ -5,7 +5,7 @@ import { isMessage } from '../node/contract.ts';
 import { gistOf } from '../story/narrator/messages.ts';
 import { tell } from '../story/narrator/narrator.ts';
 import { refusalIn } from '../story/narrator/refusals.ts';
-import { findingsIn } from '../story/narrator/turning-points.ts';
+import { findingsIn, isFromApi } from '../story/narrator/turning-points.ts';
 import { beside, packed, widthOf, wrap } from '../terminal/text.ts';
 import { sayReason } from '../trace/describe.ts';
 import type { TraceStep, TurningPoint } from '../trace/trace.ts';
@@ -22,13 +22,14 @@ export function printStep(scene: Scene, moment: Moment, width: number): string[]
     return point && !about.includes(point.says) ? pointLines(point, width) : [];
   const { question, note = '' } = moment.record;
   const next = pointFrom(authored, step);
-  // An author's turning point takes the place of the narrator's outcome and the note.
+  // An author's turning point takes the place of the narrator's outcome.
   const isAuthored = point !== undefined && next?.step === step;
-  const why = point && (isAuthored ? point.says : sayFinding(scene, point));
+  const why = point && (isAuthored ? next.says : sayFinding(scene, point));
   const unlessTold = (text: string) => ((why || next?.says)?.includes(text) ? '' : text);
   const answer = unlessTold(answerOf(moment.record, authored));
   // As in a walkthrough, the notes are left out if the turning points tell the same story.
-  const isNoted = !question && !isAuthored && !(next && isTold(scene));
+  const isNoted =
+    !question && (isFromApi(scene.trace) || (!isAuthored && !(next && isTold(scene))));
   // An answer says what has come of its step, so neither the narrator nor a title says it again.
   const says = sayStep(scene, moment.record, isAuthored || answer !== '', width);
   const headline = isAuthored && answer ? `Answer: ${answer}` : point && titleOf(scene, point);

@@ -16,6 +16,8 @@ import { phrasesIn } from './outcome.ts';
 
 /** More would not be a story. A change of the network only leads up to something, so it gets a point only in a run with few. */
 const mostPoints = { all: 5, withNetwork: 2 };
+/** A run with up to this many faults is about them, so each gets an extra point. */
+const mostFaults = 6;
 /** More sentences would not be read. */
 const mostPassed = 6;
 
@@ -28,7 +30,21 @@ export function turningPointsOf(trace: Trace, moments: readonly Moment[]): Turni
   const named = turningPoints.filter(
     ({ step }, place) => step < moments.length && step > (turningPoints[place - 1]?.step ?? -1),
   );
-  return named.length > 0 ? named : foundPointsOf(trace, moments);
+  if (named.length === 0) return foundPointsOf(trace, moments);
+  return isFromApi(trace) ? withNotes(named, trace) : named;
+}
+
+/** The turning points of our own scripts retell their notes. Those of a user's script may not. */
+export const isFromApi = ({ header }: Trace): boolean => header.scenario === 'recorded';
+
+/** Each point begins with the notes since the one before it. Notes after the last point get one at the end of the run. */
+function withNotes(points: readonly TurningPoint[], { steps }: Trace): TurningPoint[] {
+  const end = { step: steps.length, title: endTitle, says: '' };
+  return [...points, end].flatMap((point, place) => {
+    const since = steps.slice(points[place - 1]?.step ?? 0, point.step);
+    const says = [...new Set([...since.flatMap(({ note }) => note ?? []), point.says])];
+    return point === end && says.length === 1 ? [] : { ...point, says: says.join(' ').trim() };
+  });
 }
 
 const notesOn = ({ note, question }: TraceStep) => [note ?? [], question?.answer ?? []].flat();
@@ -55,7 +71,10 @@ export function foundPointsOf(
     findings.map(({ step }) => step),
   );
   const hasNote = (step: number) => steps.slice(step - 1, step).flatMap(notesOn).length > 0;
-  const chosen = chosenFrom(turns, findings.length, hasNote).map((turn, place, all) => {
+  const faults = turns.filter(({ kind }) => kind === 'fault' || kind === 'network');
+  // A test's run is about its findings, and nobody has planned the faults in a log.
+  const planned = header.findings || header.log || faults.length > mostFaults ? [] : faults;
+  const chosen = chosenFrom(turns, findings.length, hasNote, planned).map((turn, place, all) => {
     const { kind, moment } = turn;
     const since = steps.slice(all[place - 1]?.moment.step ?? start, moment.step);
     const folded = since.slice(since.findLastIndex(({ prologue }) => !prologue) + 1);
@@ -70,9 +89,10 @@ export function foundPointsOf(
   const later = [...findings, ...chosen]
     .filter(({ step }) => step > 0)
     .sort((one, other) => one.step - other.step);
-  const end = moments[steps.length];
-  if (end && end.step > (later.at(-1)?.step ?? start))
-    later.push({ step: end.step, title: endTitle, says: '' });
+  const rest = moments.slice((later.at(-1)?.step ?? start) + 1, steps.length + 1);
+  const isNews = (moment: Moment) =>
+    planned.length === 0 || hasNote(moment.step) || !isUneventful(moment);
+  if (rest.some(isNews)) later.push({ step: steps.length, title: endTitle, says: '' });
   return [
     {
       step: start,
@@ -89,6 +109,15 @@ export function foundPointsOf(
       return { ...point, says: says.filter(Boolean).join(' ') };
     }),
   ];
+}
+
+/** Routine, or a timeout after which a leader still leads, as when it checks its quorum. */
+function isUneventful(moment: Moment): boolean {
+  const { act, node = '' } = moment.happened ?? {};
+  const leads = [moment.before, moment.world].every(
+    ({ states }) => states[node]?.role === 'leader',
+  );
+  return (act?.type === 'timeout' && leads) || tell(moment).isRoutine;
 }
 
 /** The title of a violation names no node, so an A at its start is an article. */
@@ -146,6 +175,7 @@ function chosenFrom(
   turns: readonly Turn[],
   taken: number,
   hasNote: (step: number) => boolean,
+  planned: readonly Turn[] = [],
 ): Turn[] {
   const rank = ({ kind }: Event) => eventKinds.indexOf(kind);
   const kept = new Set<Turn>();
@@ -154,7 +184,7 @@ function chosenFrom(
       break;
     if (hasNote(turn.moment.step) || sayWhy(turn) !== '') kept.add(turn);
   }
-  return turns.filter((turn) => kept.has(turn));
+  return turns.filter((turn) => kept.has(turn) || planned.includes(turn));
 }
 
 export function pointOf(turn: Turn): TurningPoint {
@@ -217,14 +247,15 @@ function sayPassed(steps: readonly TraceStep[], turns: readonly Turn[]): string 
     else told.push(titles.has(title) ? `Once more, ${inSentence(turn)}.` : `${title}.`);
     titles.add(title);
   }
-  if (told.length <= mostPassed) return [...new Set(told)].join(' ');
+  const allNotes = steps.flatMap(notesOn);
+  if (told.length <= Math.max(mostPassed, allNotes.length)) return [...new Set(told)].join(' ');
   const kinds = steps.flatMap(({ step }) => turnAt.get(step)?.kind ?? []);
   const counts = eventKinds.flatMap((kind) => {
     const { length } = kinds.filter((each) => each === kind);
     return length === 0 ? [] : `${length} ${counted[kind][length === 1 ? 0 : 1]}`;
   });
   const count = `${steps.length} steps lead up to this${counts.length > 0 ? `, with ${list(counts)}` : ''}.`;
-  return [count, ...new Set(steps.flatMap(notesOn).slice(-mostPassed / 2))].join(' ');
+  return [count, ...new Set(allNotes)].join(' ');
 }
 
 /** The turning points that follow from what happens after a step. */

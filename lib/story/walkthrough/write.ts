@@ -30,8 +30,10 @@ export function writePage(
   const breach =
     violation &&
     `Step ${violation.later.step} breaks “${violation.property}” (${violation.paper}).`;
+  // The lesson of a saved challenge begins with its outcome.
+  const result = reasons?.teaches.startsWith(outcome.says) ? '' : outcome.says;
   // A turning point has told what a test has found.
-  const ending = [hasFailed ? breach : outcome.says, reasons?.teaches].filter(Boolean).join(' ');
+  const ending = [hasFailed ? breach : result, reasons?.teaches].filter(Boolean).join(' ');
   const lines = blocks(
     [`# ${markdown(title)}`],
     reasons && trace.header.myth === undefined ? [] : stakeLines(harm),

@@ -1,10 +1,12 @@
 // What the stepper saves can be read again, and replays.
 
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import test from 'tape';
-import { readTrace, replay } from '../../../apps/api/index.ts';
+import { readTrace, replay, writeWalkthrough } from '../../../apps/api/index.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import { viewOf } from '../../../lib/stepper/keys.ts';
-import { openChallenge } from '../../../lib/stepper/open-challenge.ts';
+import { openChallenge, toldScene } from '../../../lib/stepper/open-challenge.ts';
 import { saveRun } from '../../../lib/stepper/save.ts';
 import { sceneOf } from '../../../lib/stepper/scene.ts';
 import { pressIn, sessionOf } from '../../../lib/stepper/session.ts';
@@ -35,4 +37,15 @@ test('x saves a run with the moves of its reader, and never replaces a file', as
       );
       t.equal(replay(readTrace(said.split(' ').at(-1))).mismatch, undefined, name);
     }
+});
+
+test('the story of a saved challenge tells its outcome once', async (t) => {
+  const chapter = chapters.find(({ challenges }) => challenges?.length);
+  const [{ name, solution }] = chapter.challenges;
+  const file = join(emptyFolder(t), 'story.md');
+  for (const moves of [solution.slice(0, 1), solution]) {
+    const { stage } = openChallenge(chapter, name, moves.join(', ')).session;
+    writeWalkthrough(toldScene(stage).recorded, file);
+    t.equal(readFileSync(file, 'utf8').match(/The challenge is/g).length, 1);
+  }
 });

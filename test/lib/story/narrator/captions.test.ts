@@ -187,7 +187,7 @@ test('a caption does not repeat its title', (t) => {
   t.end();
 });
 
-test('a crash during a partition is told after the split, and blames both', (t) => {
+test('a crash during a partition blames both', (t) => {
   const script = (run: Run) => {
     run.timeout('A');
     run.settle();
@@ -196,7 +196,7 @@ test('a crash during a partition is told after the split, and blames both', (t) 
   };
   t.match(
     lastCaption('03-voting', script),
-    /^A crashes\. First, C is cut off from A and B\. Then A goes down\. A was the leader\. With A down and the network split, a node can get at most one of three votes\./,
+    /^A crashes\. A was the leader\. With A down and the network split, a node can get at most one of three votes\./,
   );
   t.end();
 });
