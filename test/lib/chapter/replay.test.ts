@@ -7,7 +7,7 @@ import type { Effect, NodeEvent, RaftNode } from '../../../lib/node/contract.ts'
 import { compareEffects } from '../../../lib/chapter/effects.ts';
 import { differsAt, firstMismatch, replayBehavior } from '../../../lib/chapter/replay.ts';
 import { record, scenarioOf } from '../../../lib/chapter/scenario.ts';
-import { chapterNamed, traceOf } from '../../support.ts';
+import { chapterNamed, traceOf as traceOfScript } from '../../support.ts';
 
 const chapter = chapterNamed('03-voting');
 const { properties } = chapter;
@@ -71,16 +71,13 @@ test('a correct variant that differs from the record can still behave well', (t)
 });
 
 test('a trace that names another node, message, copy, or state does not replay', async (t) => {
-  const { header, steps } = traceOf('03-voting', (run) => {
+  const { header, steps } = traceOfScript('03-voting', (run) => {
     run.timeout('A');
     run.duplicate('RequestVote', 'A', 'B');
     run.deliver('RequestVote', 'A', 'B');
   });
   const mismatchAfter = (at, change) =>
-    firstMismatch(
-      { header, steps: steps.with(at, { ...steps[at], ...change }) },
-      chapterNamed('03-voting').node,
-    )?.field;
+    firstMismatch({ header, steps: steps.with(at, { ...steps[at], ...change }) }, voting)?.field;
   t.equal(mismatchAfter(2, { time: 999 }), undefined);
   t.equal(mismatchAfter(2, { node: 'C' }), 'node');
   t.equal(mismatchAfter(2, { message: 2 }), 'message');
