@@ -1,6 +1,20 @@
 // The experiments and switches that the figures of chapter 4 invite a reader to try.
 
-import type { Invitations, Switches } from '../../../lib/chapter/invitation.ts';
+import type {
+  Invitation,
+  Invitations,
+  RuleSwitch,
+  Switches,
+} from '../../../lib/chapter/invitation.ts';
+
+export const voteForB: Invitation = {
+  moves: ['expire B'],
+  asks: 'Does C vote for it?',
+  outcome: {
+    says: 'C votes for B, whose log is more up to date. So the new leader has x=1.',
+    nodes: { B: { role: 'leader', log: [{ term: 1, command: 'x=1' }] }, C: { votedFor: 'B' } },
+  },
+};
 
 export const invitations: Invitations = {
   'one-entry': {
@@ -23,13 +37,20 @@ export const invitations: Invitations = {
       nodes: { A: { commitIndex: 3 }, B: { log: [] } },
     },
   },
-  'lost-after-commit': {
-    moves: ['expire B'],
-    asks: 'Does C vote for it?',
-    outcome: {
-      says: 'C votes for B, whose log is more up to date. So the new leader has x=1.',
-      nodes: { B: { role: 'leader', log: [{ term: 1, command: 'x=1' }] }, C: { votedFor: 'B' } },
+  'lost-after-commit': voteForB,
+};
+
+export const compareLogs: RuleSwitch = {
+  label: 'Compare logs before voting',
+  without: [{ rule: 'grant-vote', condition: "the candidate's log is at least as up to date" }],
+  outcome: {
+    says: 'B votes for C, so C leads without the committed x=1.',
+    nodes: {
+      A: { commitIndex: 1, log: [{ term: 1, command: 'x=1' }] },
+      B: { votedFor: 'C' },
+      C: { role: 'leader', log: [] },
     },
+    violates: 'Leader Completeness',
   },
 };
 
@@ -47,17 +68,5 @@ export const switches: Switches = {
       violates: 'State Machine Safety',
     },
   },
-  'lost-after-commit': {
-    label: 'Compare logs before voting',
-    without: [{ rule: 'grant-vote', condition: "the candidate's log is at least as up to date" }],
-    outcome: {
-      says: 'B votes for C, so C leads without the committed x=1.',
-      nodes: {
-        A: { commitIndex: 1, log: [{ term: 1, command: 'x=1' }] },
-        B: { votedFor: 'C' },
-        C: { role: 'leader', log: [] },
-      },
-      violates: 'Leader Completeness',
-    },
-  },
+  'lost-after-commit': compareLogs,
 };

@@ -5,6 +5,7 @@ import { cutOffLeader } from './cut-off.ts';
 import { figure7, figure7OneByOne } from './figure-7.ts';
 import { figure8 } from './figure-8.ts';
 import { conflictRepaired, lateRefusal, missingRepaired, onlyConflicts } from './repairs.ts';
+import { writeSurvives } from './write-survives.ts';
 
 /** A repair copies entries from earlier terms, which the chapter's own node would commit too soon. */
 const asInRealRaft = (repair: Scenario): Scenario => ({ ...repair, variant: 'own-term-commits' });
@@ -18,6 +19,7 @@ export const scenarios: readonly Scenario[] = [
   figure8,
   cutOffLeader,
   asInRealRaft(missingRepaired),
+  asInRealRaft(writeSurvives),
 ];
 
 export { replications, testScenarios } from './for-tests.ts';

@@ -1,8 +1,10 @@
 // The experiments and switches that the figures of chapter 5 invite a reader to try.
 
 import type { Invitations, Switches } from '../../../lib/chapter/invitation.ts';
+import { compareLogs, voteForB } from '../../04-replication/teaching/invitations.ts';
 
 export const invitations: Invitations = {
+  'write-survives': voteForB,
   'cut-off-leader': {
     moves: ['cut A'],
     asks: 'What becomes of x=1?',
@@ -14,6 +16,7 @@ export const invitations: Invitations = {
 };
 
 export const switches: Switches = {
+  'write-survives': compareLogs,
   'conflict-repaired': {
     label: 'Resolve conflicts',
     without: [{ rule: 'truncate-conflict' }],

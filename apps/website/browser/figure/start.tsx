@@ -64,6 +64,9 @@ export async function startFigures(address: string): Promise<void> {
   const among = meant.length > 0 ? meant : figures;
   // A fresh cluster has no picture, so it opens in place of the first one.
   const linked = among.find(({ scenario }) => scenario.name === run) ?? among[0];
+  // An old link may name a chapter from which the page no longer borrows.
+  const lender = meant.length === 0 && chapters.find(({ name }) => name === fields.get('from'));
+  const formerChapter = lender ? await withRuns(lender, run) : undefined;
   for (const figure of figures) {
     if (isEmbedded() && figure !== linked) continue;
     const { chapter, scenario, place, marker, invitation } = figure;
@@ -74,7 +77,7 @@ export async function startFigures(address: string): Promise<void> {
     render(
       <Live
         original={{ live, step: Number(step) }}
-        {...(figure === linked && linkedIn(address, chapter))}
+        {...(figure === linked && linkedIn(address, formerChapter ?? chapter))}
         {...{ marker, invitation }}
         isBorrowed={lesson !== undefined && lesson !== chapter.name}
       />,

@@ -32,7 +32,7 @@ export const figuresOf = (lesson: string) =>
   );
 
 export const allFigures = async () =>
-  (await Promise.all(chapters.map(({ name }) => figuresOf(name)))).flat();
+  (await Promise.all([...chapters.map(({ name }) => name), 'overview'].map(figuresOf))).flat();
 
 /** A reader gives up on an experiment or a switch that takes more moves and presses of Next. */
 export const mostPresses = 6;
