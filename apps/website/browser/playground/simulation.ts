@@ -82,6 +82,7 @@ export class Simulation {
   /** The latest thing that is worth telling. */
   news = '';
   writes = 0;
+  private readerWrites = 0;
   private nextWriteAt = 0;
   private readonly flights = new Map<number, { readonly from: number; readonly to: number }>();
 
@@ -144,21 +145,28 @@ export class Simulation {
 
   /** What the reader can do now. */
   get moves(): readonly LinkMove[] {
-    return this.movesWith({ expire: true });
+    // The reader has a key of their own, so that their entry never looks like one of the client's.
+    return this.movesWith({ expire: true, command: `y=${(this.readerWrites % 9) + 1}` });
   }
 
-  /** Links may also name `timeout`, which is not on offer. */
+  /** Links may also name `timeout`, or a write to x, which are not on offer. */
   private moveNamed(name: string): LinkMove | undefined {
-    return this.movesWith({ expire: !name.startsWith('timeout ') }).find(
-      (each) => each.name === name,
-    );
+    const isNamed = (move: LinkMove) => move.name === name;
+    const former = { expire: false, command: `x=${(this.writes % 9) + 1}` };
+    return this.moves.find(isNamed) ?? this.movesWith(former).find(isNamed);
   }
 
-  private movesWith({ expire }: { expire: boolean }): readonly LinkMove[] {
+  private movesWith({
+    expire,
+    command,
+  }: {
+    expire: boolean;
+    command: string;
+  }): readonly LinkMove[] {
     if (this.isFull) return [];
     const world = worldOf(this.run.cluster);
     const { node, rules, losesDisks } = this.setup;
-    const powers = allPowers(rules, (this.writes % 9) + 1);
+    const powers = { ...allPowers(rules), requests: this.hasClient ? [{ command }] : [] };
     const moves = movesIn(world, { ...powers, expire, ...(losesDisks && diskPowers(node)) });
     if (this.setup.isSimple) return withLoneCuts(world, moves);
     return this.setup.cutsLinks ? withLinkMoves(world, moves) : moves;
@@ -243,6 +251,7 @@ export class Simulation {
     const move = this.moveNamed(name);
     if (move) leadUpTo(this.run, move.act);
     if (!move || !this.count(move.act)) return false;
+    if (move.act.type === 'request') this.readerWrites++;
     const { news } = this;
     for (const act of move.cutsAgain ?? []) this.run.act(act);
     this.news = move.says ?? news;

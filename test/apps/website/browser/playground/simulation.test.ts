@@ -139,3 +139,26 @@ test('a link from the first version of the format opens what it showed then', (t
   );
   t.end();
 });
+
+const commandsIn = ({ run }) => run.acts.flatMap(({ command }) => command ?? []);
+
+test("a reader's writes differ from the client's, and from each other", (t) => {
+  const simulation = start();
+  while (simulation.writes === 0) simulation.step();
+  const write = () =>
+    simulation.make(simulation.moves.find(({ act }) => act.type === 'request').name);
+  write();
+  write();
+  t.deepEqual(commandsIn(simulation), ['x=2', 'y=1', 'y=2']);
+  t.deepEqual(
+    commandsIn(open(addressOf(usual, simulation)).shared.simulation),
+    commandsIn(simulation),
+  );
+  t.end();
+});
+
+test('a link from 0.11.0, in which the reader writes to x, plays as it did', (t) => {
+  const link = 'chapter=08-persistence&nodes=5&moves=25.257.ask+A+x%3D2&step=68&time=407&rules=7';
+  t.deepEqual(commandsIn(open(link).shared.simulation), ['x=2', 'x=2', 'x=3']);
+  t.end();
+});
