@@ -50,7 +50,7 @@ const firstToTimeOut: Scenario = {
     run.timeout('A');
     run.turningPoint(
       'A stays leader',
-      "A's next heartbeats reached B and C before either could time out. Now A's own election timer has run out. A ignores that, because a leader has nobody to replace.",
+      "A's next heartbeats reached B and C before either could time out. Only their election timers matter now. A's own has just run out, and nothing came of it, because a leader has nobody to replace.",
       { arrived: ['A>B', 'A>C'] },
     );
   },

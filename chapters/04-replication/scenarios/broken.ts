@@ -34,7 +34,7 @@ export const neverCatchesUp: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.turningPoint(
       'B rejects the heartbeat',
-      "A follower accepts a message only if it has the entry that comes just before nextIndex. B doesn't have x=1.",
+      "The heartbeat names the entry that A expects B to have, by its index and term. That is x=1, and B doesn't have it.",
     );
     run.note('B has no entry at index 1, so it rejected the message.');
     run.deliver('AppendEntriesReply', 'B', 'A');

@@ -206,13 +206,13 @@ export const pastNine: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.ask(
       'A has 10 entries, B has acknowledged 9, and C has not replied yet. How many has a majority stored?',
-      'A majority has stored nine. Sorted from the highest down, the indexes are 10, 9, and 0, and the one in the middle counts. JavaScript sorts strings by default: 9, 10, 0. Then A would commit an entry that only A has.',
+      'A majority has stored nine. Sorted from the highest down, the indexes are 10, 9, and 0, and the one in the middle counts. JavaScript sorts numbers as strings by default: 9, 10, 0. Then A would commit an entry that only A has.',
       ['9', '10', '8'],
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       'A commits entry 9, but not entry 10',
-      'As far as A knows, the nodes are at 10, 9, and 0, and a majority has reached the middle one. Sorted as text, 10 would be in the middle, and A would commit an entry that only it has.',
+      'A has 10 entries, and B has confirmed 9. C has 8, but has confirmed none, so A counts it as 0. Of 10, 9, and 0, a majority has reached the middle one. Sorted as text, 10 would be in the middle, and A would commit an entry that only it has.',
     );
     run.note('Now the message with both entries arrives. B appends the tenth.');
     run.deliver('AppendEntries', 'A', 'B');

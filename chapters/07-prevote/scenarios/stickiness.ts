@@ -167,7 +167,7 @@ export const stalled: Scenario = {
     run.deliver('PreVote', 'C', 'B');
     run.mainPoint(
       'B refuses C again, and the cluster is stuck',
-      "C's log is as good as B's. But A's heartbeats keep B from backing C, and from starting an election itself. A can't commit. B and C are a working quorum, but they will never elect a leader.",
+      "C's log is as good as B's. But A keeps resending x=1, which counts as a heartbeat, so B neither backs C nor starts an election itself. A can't commit. B and C are a working quorum, but they will never elect a leader.",
       { arrived: ['C>B', 'A>B'] },
     );
     run.deliver('PreVoteReply', 'B', 'C');
@@ -290,7 +290,7 @@ export const forgottenVote: Scenario = {
     run.deliver('RequestVoteReply', 'B', 'C');
     run.mainPoint(
       'B votes again, and C wins the same term',
-      "B kept its term and its vote only in memory, so it restarted without them. To B, C's request looked like the first of term 1. Now both leaders have counted B's vote.",
+      "B forgot its term and its vote for A when it restarted. Then C's request brought it back to term 1, and it voted again. Now both leaders have counted B's vote.",
       { arrived: ['C>B', 'B>C'] },
     );
   },

@@ -51,7 +51,7 @@ export const noPromises: Scenario = {
     run.deliver('AcceptReply', 'B', 'C');
     run.mainPoint(
       'Two different values are chosen',
-      'A and B chose x=1, and B and C chose x=2. Each pair is a majority, so A and C both believe that the matter is settled, and they disagree.',
+      'A and B chose x=1. Then B replaced it with x=2, so B and C chose that. Each pair is a majority, so A and C both believe that the matter is settled, and they disagree.',
     );
   },
   whyNot: [

@@ -127,7 +127,7 @@ const valueAdopted: Scenario = {
     run.deliver('PrepareReply', 'B', 'C');
     run.mainPoint(
       'C proposes x=1, not its own value',
-      "C can't tell whether a quorum has accepted x=1. If one has, x=1 is chosen and must never change. So the only safe proposal is x=1 again.",
+      "C wanted x=2, but B's promise reports x=1. C can't tell whether a quorum has accepted that. If one has, x=1 is chosen and must never change. So the only safe proposal is x=1 again.",
     );
     run.note('B accepts x=1 again, this time in term 3.');
     run.roundTrip('Accept', 'C', 'B');
