@@ -44,6 +44,7 @@ const synonyms = [
   'slow slower slowest',
   'large larger largest big bigger biggest',
   'small smaller smallest minimum',
+  'limit maximum max',
   'higher highest greater',
   'older old previous prior earlier',
   'configuration config',

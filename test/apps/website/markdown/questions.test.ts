@@ -62,6 +62,12 @@ test('a question in other words finds the same answer first', (t) => {
       'master fails right after commit, is the write lost',
     ],
     'Do commands get applied again after a restart?': ['commands get applied again after restart'],
+    'How many nodes do I need? Must the number be odd, and is there a limit?': [
+      'limit of raft nodes',
+      'maximum number of servers',
+    ],
+    "What if a node's IP address changes?": ['server gets a new ip address'],
+    'Can I use the elections without the log?': ['leader election without a log'],
     'Can Raft run over UDP, or does it need TCP?': ['raft over udp'],
     'Can the term number overflow?': [
       'can a term overflow',
