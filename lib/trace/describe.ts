@@ -248,7 +248,11 @@ export function sayChange({ field, before, after }: Change): string {
 type AnyEffect = Effect | EffectRecord;
 
 /** The effects in short: what goes to several nodes, or happens to several entries, is said once. */
-function sayEffects(effects: readonly AnyEffect[], node?: string, withValues = false): string[] {
+export function sayEffects(
+  effects: readonly AnyEffect[],
+  node?: string,
+  withValues = false,
+): string[] {
   const said: { readonly says: string; readonly to: string[] }[] = [];
   for (const effect of effects) {
     if (effect.type === 'persist') {

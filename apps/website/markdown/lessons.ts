@@ -101,7 +101,7 @@ function fillersOf(
       const source = sourceOf(declared(posix.join(posix.dirname(file), path), names));
       return ['```ts', ...source.split('\n'), '```'];
     },
-    picture: (argument = '') => [mainPicture(file, runNamed(figureMarker(argument).run))],
+    picture: (argument = '') => mainPicture(file, runNamed(figureMarker(argument).run)),
     terminal: (_, text) => [text],
     instants: () => shown([instantsPicture(file)]),
     logs: (argument = '') => {

@@ -22,21 +22,34 @@ import {
   ruleLink,
 } from './links.ts';
 import { inReadingOrder, runLink } from './run-index.ts';
+import { scriptFile } from './source.ts';
 
 export type PageFiles = [file: string, text: string][];
 
-/** A page, with its links to the glossary, and its pictures, by their paths. */
+/** A page, with its links to the glossary and to its sources, and its pictures, by their paths. */
 export function withPictures(
   page: string,
   lines: readonly string[],
   { pictures }: Walkthrough,
+  script?: string,
 ): PageFiles {
   const folder = page.replace(/[^/]+$/, '');
+  const linked = withGlossary(lines, pathBetween(page, glossaryFile));
   return [
-    [page, `${withGlossary(lines, pathBetween(page, glossaryFile)).join('\n')}\n`],
+    [page, `${blocks(linked, sourceLines(page, script)).join('\n')}\n`],
     ...[...pictures].map(([name, svg]): PageFiles[number] => [folder + name, svg]),
   ];
 }
+
+/** The website leaves these links out, because it would need a copy of each file. */
+function sourceLines(page: string, script: string | undefined): readonly string[] {
+  const trace = pathBetween(page, page.replace(/\.md$/, '.trace.jsonl'));
+  const origin = script ? `, recorded by [this script](${pathBetween(page, script)})` : '';
+  return onlyInMarkdown([`*This page is made from [a trace](${trace})${origin}.*`]);
+}
+
+const onlyInMarkdown = (lines: readonly string[]) =>
+  blocks(['<!-- terminal -->'], lines, ['<!-- /terminal -->']);
 
 /** `chapters` are all, because the run may break a property of a later one. */
 export function tellingIn(chapter: Chapter, trace: Trace, chapters: readonly Chapter[]): Telling {
@@ -90,7 +103,10 @@ export function runFiles(
     ['## Where to go next'],
     onwardLines(chapter, scenario, chapters),
   );
-  return [...withPictures(page, lines, told), ...contradictionFiles(trace)];
+  return [
+    ...withPictures(page, lines, told, scriptFile(chapter, scenario)),
+    ...contradictionFiles(trace),
+  ];
 }
 
 /** For the top of a page. */
@@ -98,7 +114,7 @@ export const shortcuts = '[The messages](#the-messages) · [Step through it](#st
 
 /** The website leaves these out. */
 export const terminalLines = (command: string, says: readonly string[] = []) =>
-  blocks(['<!-- terminal -->'], says, ['```sh', command, '```'], ['<!-- /terminal -->']);
+  onlyInMarkdown(blocks(says, ['```sh', command, '```']));
 
 export const tryHeading = ['## Step through it'];
 

@@ -8,11 +8,12 @@ import { logsWidth } from '../../../lib/story/picture/logs.ts';
 import { sceneAt, settingOf } from '../../../lib/story/picture/recorded.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 import { prologueOf } from '../../../lib/trace/trace.ts';
+import { blocks } from '../../../lib/trace/words.ts';
 import { chapterNumber, lessonFile, pathOf } from '../../../lib/chapter/files.ts';
 import { stepAnchor } from '../../../lib/story/walkthrough/steps.ts';
 import { pictureName } from '../../../lib/story/walkthrough/pictures.ts';
 import { logsFile, pageFile, pathBetween } from './links.ts';
-import { markdown } from '../../../lib/story/walkthrough/markdown.ts';
+import { details, markdown } from '../../../lib/story/walkthrough/markdown.ts';
 
 export interface Picture {
   readonly file: string;
@@ -21,8 +22,8 @@ export interface Picture {
   readonly line: string;
 }
 
-/** The main point of a run, from its walkthrough. On the website, the live figure takes its place. */
-export function mainPicture(lesson: string, trace: Trace): string {
+/** The main point of a run, from its walkthrough. The caption is folded, because it may answer a question. On the website, the live figure takes its place. */
+export function mainPicture(lesson: string, trace: Trace): string[] {
   const { header } = trace;
   const {
     step = 0,
@@ -30,7 +31,10 @@ export function mainPicture(lesson: string, trace: Trace): string {
     says = '',
   } = mainPointOf(turningPointsOf(trace, momentsOf(trace))) ?? {};
   const image = `![${markdown(`${title}. ${says}`)}](${pathBetween(lesson, pictureName(pathOf(header), step))})`;
-  return `[${image}](${pathBetween(lesson, pageFile(header))})${whoseRules(lesson, trace)}`;
+  return blocks(
+    [`[${image}](${pathBetween(lesson, pageFile(header))})${whoseRules(lesson, trace)}`],
+    details('What the picture shows', [`**${markdown(title)}.** ${markdown(says)}`]),
+  );
 }
 
 /** A lesson may borrow a run from another chapter, whose nodes behave differently. */

@@ -5,6 +5,8 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type ts from 'typescript';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
+import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
+import { within } from './files.ts';
 import type { Declaration } from './source-files.ts';
 import { declarationIn } from './source-files.ts';
 import { root } from '../../../lib/root.ts';
@@ -24,6 +26,23 @@ export const stateFiles = (chapters: readonly { readonly name: string }[]): stri
     .flatMap(({ name }) => [topicFile(name), stateFile(name)])
     .filter((file) => existsSync(join(root, file))),
 ];
+
+/** The file with the script of a scenario. One that no other file exports is written in the chapter's list of them. */
+export function scriptFile(chapter: Chapter, scenario: Scenario): string {
+  const folder = `chapters/${chapter.name}/scenarios`;
+  const index = `${folder}/index.ts`;
+  const sources = within(folder).filter((file) => file.endsWith('.ts') && file !== index);
+  // The list may hold an altered copy of the scenario, so the name identifies it.
+  const isScenario = (value: unknown) =>
+    value instanceof Object && 'script' in value && 'name' in value && value.name === scenario.name;
+  const exportsOf = (file: string): unknown[] => Object.values(load(file) ?? {});
+  // An exported list counts only second, because it may borrow from other files.
+  return (
+    sources.find((file) => exportsOf(file).some(isScenario)) ??
+    sources.find((file) => exportsOf(file).flat().some(isScenario)) ??
+    index
+  );
+}
 
 /** Finds the declaration of any rule that one of these files exports. The function throws when none does. */
 export function ruleDeclarations(files: readonly string[]): (rule: RuleInfo) => Declaration {

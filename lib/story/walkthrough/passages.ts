@@ -1,4 +1,4 @@
-// Decides how much a page says of each step: the setup is a sentence, and what happens again is told only the first time.
+// Decides how much a page says of each step: the setup is told without its rules, and so is what happens again.
 
 import { isNo } from '../../meaning/messages.ts';
 import { momentsOf } from '../moment/moment.ts';

@@ -1,4 +1,4 @@
-// Tells the steps of a run in folds: the messages that matter, which rules fired, and what each of them changed.
+// Tells the steps of a run in folds: the messages, which rules fired, and what each of them changed.
 // An author's notes are left out, because the scenes tell the same story.
 
 import { isNo } from '../../meaning/messages.ts';
@@ -8,10 +8,18 @@ import { saySetup } from '../narrator/setup.ts';
 import type { RuleNode } from '../../rules/node.ts';
 import type { RuleInfo } from '../../rules/rule.ts';
 import type { Change, StepDescription, Work } from '../../trace/describe.ts';
-import { describeStep, sayReason } from '../../trace/describe.ts';
+import { describeStep, sayEffects, sayReason } from '../../trace/describe.ts';
 import type { Trace, TraceStep } from '../../trace/trace.ts';
 import { crashesIn, crashesWithin, hasDisks, statesOf } from '../../trace/trace.ts';
-import { blocks, contentOf, sayFields, sayId, sayNumbers, sayTime } from '../../trace/words.ts';
+import {
+  blocks,
+  contentOf,
+  isEntry,
+  sayFields,
+  sayId,
+  sayNumbers,
+  sayTime,
+} from '../../trace/words.ts';
 import { code, details, markdown } from './markdown.ts';
 import type { Passage } from './passages.ts';
 
@@ -54,29 +62,43 @@ export function stepFolds(
     named.add(rule);
     return linkTo(rule) + paper;
   };
+  const timeAndMessage = (step: TraceStep) =>
+    `*${[sayTime(trace.header, step.time), ...messageWords(step)].join(' · ')}*`;
+  /** A step on one line, without its rules. The steps in `like` show those. */
+  const lineOf = (step: TraceStep, like: readonly number[] = []): string => {
+    const moment = moments[step.step];
+    if (!moment) return '';
+    const { what, outcome, isRoutine } = tell(moment);
+    const sends = sayEffects(step.effects?.filter(({ type }) => type === 'send') ?? []);
+    const hasSameRules = like.length > 0 && step.fired?.some(({ refused }) => !refused);
+    const says = [
+      !isRoutine && outcome,
+      sends.length > 0 && `${step.node} ${sends.join('; ')}.`,
+      hasSameRules && `The same rules fire as in step ${sayNumbers(like)}.`,
+    ];
+    const rest = markdown(says.filter(Boolean).join(' '));
+    return `**${step.step}.** ${markdown(what)} ${timeAndMessage(step)}${rest && `. ${rest}`}`;
+  };
   const linesOf = ({ kind, steps, like }: Passage): string[] => {
-    const own = steps.flatMap(({ step }) => moments[step] ?? []);
-    const [step, moment] = [steps[0], own[0]];
+    const [step] = steps;
+    const moment = step && moments[step.step];
     if (!step || !moment) return [];
     const numbers = sayNumbers(steps.map((each) => each.step));
-    const { what } = tell(moment);
-    const outcomes = own.map(tell).flatMap(({ outcome, isRoutine }) => (isRoutine ? [] : outcome));
-    const outcome = markdown([...new Set(outcomes)].join(' '));
-    if (kind === 'setup') {
-      const says = steps.length > 1 ? saySetup(steps, moments) : what;
-      return [`**${numbers}.** ${markdown(says)}`];
+    if (steps.length > 1) {
+      const summary =
+        kind === 'setup'
+          ? `**${numbers}.** ${markdown(saySetup(steps, moments))}`
+          : `**${numbers}. More steps like ${sayNumbers(like)}.**`;
+      return [summary, '', ...steps.map((each) => `- ${lineOf(each)}`)];
     }
-    if (steps.length > 1)
-      return [`**${numbers}. More steps like ${sayNumbers(like)}.** ${outcome}`.trim()];
-    const heading = `**${numbers}. ${markdown(what)}**`;
-    if (like.length > 0) return [`${heading} Like step ${sayNumbers(like)}. ${outcome}`.trim()];
+    if (kind === 'setup' || like.length > 0) return [lineOf(step, like)];
+    const { what, outcome, isRoutine } = tell(moment);
     const { node: id = '' } = step;
     const disk = writes && crashesIn(step) && !step.disk ? moment.world.disks?.[id] : undefined;
-    const facts = [sayTime(trace.header, step.time), ...messageWords(step)].join(' · ');
     const description = describeStep(step, states[step.step - 1]?.[id], node);
     return blocks(
-      [`${heading} *${facts}*`],
-      outcome === '' ? [] : [outcome],
+      [`**${numbers}. ${markdown(what)}** ${timeAndMessage(step)}`],
+      isRoutine || outcome === '' ? [] : [markdown(outcome)],
       workLines(step, description, link, kind === 'point'),
       disk ? [`On ${markdown(id)}'s disk: ${markdown(sayFields(disk, true))}.`] : [],
     );
@@ -87,11 +109,22 @@ export function stepFolds(
     return details(
       `${to - from > 1 ? 'Steps' : 'Step'} ${sayNumbers(stepsAfter(from, to))}`,
       blocks(
+        from === 0 ? notationLines(states) : [],
         after > from ? [`*These are the last ${to - after} of them. The stepper shows all.*`] : [],
         ...passagesIn(after, to).map(linesOf),
       ),
     );
   };
+}
+
+/** The key to the abbreviations in the steps. */
+function notationLines(states: ReturnType<typeof statesOf>): string[] {
+  const records = states.flatMap((nodes) => Object.values(nodes));
+  const hasEntries = records.some(
+    (each) => each && ('log' in each || Object.values(each).some(isEntry)),
+  );
+  const entries = hasEntries ? ' Before a command, t2 means that it is from term 2.' : '';
+  return [`*Messages are numbered as they are sent, so ${sayId(1)} is the first.${entries}*`];
 }
 
 /** Which message a step is about, and what the message says. */

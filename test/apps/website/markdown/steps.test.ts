@@ -1,8 +1,68 @@
 // The steps on the page of a run.
 
+import { posix } from 'node:path';
 import test from 'tape';
-import { pageFiles } from '../../../../apps/website/markdown/files.ts';
+import { pageFiles, within } from '../../../../apps/website/markdown/files.ts';
 import { textOf } from '../../../../lib/root.ts';
+
+const runs = within('traces')
+  .filter((file) => file.endsWith('.trace.jsonl'))
+  .map((file) => {
+    const [header, ...steps] = textOf(file)
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+    return { file, header, steps, page: textOf(file.replace('.trace.jsonl', '.md')) };
+  });
+
+test('every step of a trace is on its page, with the message that arrived and those that were sent', (t) => {
+  const missing = runs.flatMap(({ file, steps, page }) => {
+    const passages = page.split(/^(?:- )?\*\*(?=\d)|^<\/details>/m);
+    return steps.flatMap(({ step, message, event, effects = [] }) => {
+      const told = passages.find((each) => each.startsWith(`${step}.`)) ?? '';
+      const fields = Object.entries(event?.from ? event : {})
+        .filter(([field, value]) => value > 0 && !field.startsWith('conflict'))
+        .map(([field, value]) => (typeof value === 'object' ? field : `${field} ${value}`));
+      const sent = effects.flatMap((each) =>
+        each.type === 'send' ? [each.message.type, `${each.message.to} (m${each.id})`] : [],
+      );
+      return [`${step}.`, ...(message ? [`· m${message}`] : []), ...fields, ...sent]
+        .filter((words) => !told.includes(words))
+        .map((words) => `${file}, step ${step}: ${words}`);
+    });
+  });
+  t.ok(runs.length > 150);
+  t.deepEqual(missing, []);
+  t.end();
+});
+
+test('a page explains its notation once, before it uses it', (t) => {
+  const explains = (page: string, use: RegExp, key: string) =>
+    !use.test(page) || page.search(use) === page.lastIndexOf(key);
+  const faulty = runs.filter(
+    ({ page }) =>
+      !explains(page, /\bm\d+\b/, 'm1 is the first') || !explains(page, /\bt\d+ /, 't2 means'),
+  );
+  t.deepEqual(
+    faulty.map(({ file }) => file),
+    [],
+  );
+  t.end();
+});
+
+test("a page links its trace, and a chapter's run also links the script that has its name", (t) => {
+  const faulty = runs.filter(({ file, header, page }) => {
+    if (!page.includes(`](${posix.basename(file)})`)) return true;
+    if (!/^traces\/\d/.test(file)) return false;
+    const [, script] = /\[this script\]\(\.\.\/\.\.\/(.*?)\)/.exec(page) ?? [];
+    return !script || !textOf(script).includes(`'${header.scenario}'`);
+  });
+  t.deepEqual(
+    faulty.map(({ file }) => file),
+    [],
+  );
+  t.end();
+});
 
 test('a page cites the paper where a step first names a rule', (t) => {
   const pages = pageFiles().filter((file) => file.startsWith('traces/'));

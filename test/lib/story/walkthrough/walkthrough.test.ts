@@ -238,7 +238,7 @@ test('a setup without events says what the nodes have done, and not which messag
   t.end();
 });
 
-test('the setup is a sentence, and a round that is repeated is told once', (t) => {
+test('the setup has a summary, and a round that is repeated names its rules once', (t) => {
   const trace = record(solution(3), { nodes: ['A', 'B', 'C'], chapter: 3 }, (run) => {
     run.prologue(() => {
       run.timeout('A');
@@ -255,7 +255,9 @@ test('the setup is a sentence, and a round that is repeated is told once', (t) =
     trace.steps.map(({ step }) => step),
   );
   t.match(text, /^\*\*1 to \d+\.\*\* A leads term 1\.$/m);
-  t.equal(text.match(/A's heartbeat timer runs out/g).length, 1);
+  t.equal(text.match(/A's heartbeat timer runs out/g).length, 3);
+  t.equal(text.match(/`send-heartbeats`/g).length, 1);
+  t.match(text, /C receives AppendEntries .* The same rules fire as in step \d+\.$/m);
   t.match(text, /^\*\*\d+ to \d+\. More steps like \d+ to \d+\.\*\*$/m);
   t.end();
 });
