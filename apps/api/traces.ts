@@ -71,6 +71,11 @@ class AnnotatedRun extends WaitingRun {
     else super.turningPoint(title, says, subject);
   }
 
+  override mainPoint(...point: Parameters<WaitingRun['mainPoint']>): void {
+    this.turningPoint(...point);
+    Object.assign(this.turningPoints.at(-1) ?? {}, { main: true });
+  }
+
   withClosingNotes({ header, steps }: Trace): Trace {
     const closing = this.written.flatMap(({ step, note }) => (step === this.steps ? note : []));
     if (closing.length === 0) return { header, steps };

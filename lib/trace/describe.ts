@@ -271,11 +271,14 @@ export function sayEffects(
   return said.map(({ says, to }) => (to.length === 0 ? says : `${says} to ${listWithCounts(to)}`));
 }
 
+export const isLongMessage = (message: { readonly type: string }): boolean =>
+  sayMessage(message).length > 50;
+
 /** Its receiver learns what a long message contains. */
 function saySending(effect: AnyEffect & { readonly type: 'send' }): string {
   const says = sayMessage(effect.message);
   const isLost = 'lost' in effect && effect.lost;
-  return `sends ${says.length > 50 ? effect.message.type : says}${isLost ? ' over a cut link' : ''}`;
+  return `sends ${isLongMessage(effect.message) ? effect.message.type : says}${isLost ? ' over a cut link' : ''}`;
 }
 
 /** What was written stands among the changes, and what was applied in the log. */

@@ -6,8 +6,8 @@ import { textOf } from './markdown.ts';
 /** The fold at the end of a `picture` region. */
 export const foldedCaptions = /^<details>\n.*\n\n.*\n\n<\/details>\n\n(?=<!-- \/picture -->$)/gm;
 
-/** A question that at most one sentence follows, as in "What may A commit? Here is the run:" */
-const openQuestion = /\?[^.]*\.?$/;
+/** A paragraph that asks something, or sets a task, leaves the answer to the run below it. */
+const openQuestion = /\?|\bTry\b/;
 
 /** Repeats the alt text of each still below it, unless the lesson has just asked the reader a question. */
 export function addPrintedCaptions(

@@ -38,9 +38,9 @@ export function mainPicture(lesson: string, trace: Trace): string[] {
 }
 
 /** A lesson may borrow a run from another chapter, whose nodes behave differently. */
-const whoseRules = (lesson: string, { header: { chapter } }: Trace): string =>
+const whoseRules = (lesson: string, { header: { chapter, variant } }: Trace): string =>
   lesson.startsWith('chapters/') && lesson !== lessonFile(chapter)
-    ? `<br>*These nodes follow the rules of chapter ${chapterNumber(chapter)}.*`
+    ? `<br>*These nodes follow ${variant ? 'a variant of ' : ''}the rules of chapter ${chapterNumber(chapter)}.*`
     : '';
 
 /** This word after the steps adds the marks for nextIndex. */

@@ -17,7 +17,7 @@ import { phrasesIn } from './outcome.ts';
 /** More would not be a story. A change of the network only leads up to something, so it gets a point only in a run with few. */
 const mostPoints = { all: 5, withNetwork: 2 };
 /** A run with up to this many faults is about them, so each gets an extra point. */
-const mostFaults = 6;
+const mostFaults = 10;
 /** More sentences would not be read. */
 const mostPassed = 6;
 
@@ -30,9 +30,16 @@ export function turningPointsOf(trace: Trace, moments: readonly Moment[]): Turni
   const named = turningPoints.filter(
     ({ step }, place) => step < moments.length && step > (turningPoints[place - 1]?.step ?? -1),
   );
-  if (named.length === 0) return foundPointsOf(trace, moments);
-  return isFromApi(trace) ? withNotes(named, trace) : named;
+  if (!isFromApi(trace)) return named.length > 0 ? named : foundPointsOf(trace, moments);
+  const numbered = { ...trace, steps: trace.steps.map(withNumberedNote) };
+  return named.length > 0 ? withNotes(named, numbered) : foundPointsOf(numbered, moments);
 }
+
+/** A note is told in the next scene, where it may no longer be true. So it names its step. */
+const withNumberedNote = (step: TraceStep): TraceStep =>
+  step.note
+    ? { ...step, note: `Step ${step.step}: ${step.note.replace(/[\p{L}\d]$/u, '$&.')}` }
+    : step;
 
 /** The turning points of our own scripts retell their notes. Those of a user's script may not. */
 export const isFromApi = ({ header }: Trace): boolean => header.scenario === 'recorded';

@@ -8,7 +8,7 @@ import { saySetup } from '../narrator/setup.ts';
 import type { RuleNode } from '../../rules/node.ts';
 import type { RuleInfo } from '../../rules/rule.ts';
 import type { Change, StepDescription, Work } from '../../trace/describe.ts';
-import { describeStep, sayEffects, sayReason } from '../../trace/describe.ts';
+import { describeStep, isLongMessage, sayEffects, sayReason } from '../../trace/describe.ts';
 import type { Trace, TraceStep } from '../../trace/trace.ts';
 import { crashesIn, crashesWithin, hasDisks, statesOf } from '../../trace/trace.ts';
 import {
@@ -17,6 +17,7 @@ import {
   isEntry,
   sayFields,
   sayId,
+  sayMessage,
   sayNumbers,
   sayTime,
 } from '../../trace/words.ts';
@@ -112,9 +113,23 @@ export function stepFolds(
         from === 0 ? notationLines(states) : [],
         after > from ? [`*These are the last ${to - after} of them. The stepper shows all.*`] : [],
         ...passagesIn(after, to).map(linesOf),
+        undeliveredLines(trace, after, to),
       ),
     );
   };
+}
+
+/** A long message shows its fields when it arrives. This shows those that some steps send, and that never do. */
+function undeliveredLines({ steps }: Trace, after: number, to: number): string[] {
+  const delivered = new Set(steps.map(({ event, message }) => event && message));
+  const idsByContent = new Map<string, string[]>();
+  for (const each of steps.slice(after, to).flatMap(({ effects = [] }) => effects)) {
+    if (each.type !== 'send' || delivered.has(each.id) || !isLongMessage(each.message)) continue;
+    const content = sayMessage(each.message);
+    idsByContent.set(content, [...(idsByContent.get(content) ?? []), sayId(each.id)]);
+  }
+  const lines = [...idsByContent].map(([says, ids]) => `- ${ids.join(', ')}: ${markdown(says)}`);
+  return lines.length > 0 ? ['Sent here, but not delivered in this run:', '', ...lines] : [];
 }
 
 /** The key to the abbreviations in the steps. */

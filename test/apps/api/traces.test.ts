@@ -46,7 +46,9 @@ longTest('a story and a printed run have every note once, and in order', async (
         for (let round = 0; round < rounds; round++) {
           run.note(next());
           run.timeout('A', round === 0 ? 'election' : 'heartbeat');
-          if (round === 3) for (let at = 0; at < points; at++) run.turningPoint('Look', next());
+          if (round === 3)
+            for (let at = 0; at < points; at++)
+              run[at ? 'mainPoint' : 'turningPoint']('Look', next());
           run.settle();
         }
         run.note(next());
@@ -54,6 +56,16 @@ longTest('a story and a printed run have every note once, and in order', async (
       for (const text of [openStory(t, trace), render(trace, 'text')])
         t.deepEqual(text.match(/Remark\d+\./g), written, `${rounds} rounds, ${points} points`);
     }
+});
+
+longTest('a note names its step, so the same words can be said twice', async (t) => {
+  const trace = record(solution(3), options, (run) => {
+    for (const node of ['A', 'B']) {
+      run.note('It runs');
+      run.timeout(node);
+    }
+  });
+  t.match(openStory(t, trace), /Step 1: It runs\. Step 2: It runs\./);
 });
 
 longTest('a partition and its healing get scenes, and the last heartbeat gets none', async (t) => {

@@ -48,7 +48,8 @@ visit(
     const still = (run: string) => page.locator(`p:has(img[src*="/${run}.step-"])`).first();
     const caption = await still('one-entry').locator('img').getAttribute('alt');
     t.equal((await still('one-entry').innerText()).trim(), caption);
-    t.equal((await still('lost-after-commit').innerText()).trim(), '');
+    for (const run of ['lost-after-commit', 'counting-copies', 'older-log'])
+      t.equal((await still(run).innerText()).trim(), '', run);
     t.equal(await page.locator('details', { hasText: caption }).count(), 0, 'no fold repeats it');
     await page.emulateMedia({ media: null });
   },

@@ -36,6 +36,13 @@ test('every step of a trace is on its page, with the message that arrived and th
   t.end();
 });
 
+test('a message that is never delivered shows its fields, too', async (t) => {
+  t.match(
+    textOf('traces/07-prevote/outvoted.md'),
+    /^- m1, m2: PreVote \(nextTerm 2, lastLogIndex 0/m,
+  );
+});
+
 test('a page explains its notation once, before it uses it', (t) => {
   const explains = (page: string, use: RegExp, key: string) =>
     !use.test(page) || page.search(use) === page.lastIndexOf(key);
