@@ -25,11 +25,14 @@ export const deafLeader: Trial = {
   says: 'A leader still reaches its followers, but hears back from too few voters. It steps down, and the others elect a new leader.',
   runs: 2,
   nodes: () => nodesNamed(5),
-  play(run, seed, { changes }) {
+  play(run, seed, { changes, clients }) {
+    const withReads = clients === true && seed % 2 === 1;
     const withNewNodes = changes === true && seed % 2 === 1;
     if (withNewNodes) changeVotersTo(run, nodesNamed(3));
     const oldLeader = expect(run, symptoms.leaderBlocks, (run) => {
       const { id } = waitForLeader(run);
+      // A leader serves a read without the log only once it has committed an entry of its term (§8).
+      if (withReads) waitFor(run, requestEveryMs, () => (run.stateOf(id).commitIndex ?? 0) > 0);
       const voters = run.stateOf(id).configuration?.flat() ?? run.cluster.nodes;
       const heardNodes = withNewNodes
         ? addStuckLearner(run, id, voters)
@@ -41,6 +44,7 @@ export const deafLeader: Trial = {
       for (let waitedMs = 0; waitedMs < leaderWithinMs; waitedMs += requestEveryMs) {
         // In odd seeds, clients keep asking, which must not put off the leader's check.
         if (seed % 2 === 1 && leads(run, id)) run.request(id, `y=${waitedMs}`);
+        if (withReads && leads(run, id)) askToRead(run, id, waitedMs / requestEveryMs + 1);
         if (waitFor(run, requestEveryMs, isReplaced)) return id;
       }
       // The leader has stepped down. Without PreVote, it may ask for votes so often that those who grant them never time out.
@@ -59,6 +63,11 @@ export const deafLeader: Trial = {
     expectReplicated(run, 'x=1', others(run, oldLeader));
   },
 };
+
+function askToRead(run: Run, leader: NodeId, sequence: number): void {
+  run.request(leader, { client: 'Ann', sequence, command: 'z?', read: 'lease' });
+  run.request(leader, { client: 'Ben', sequence, command: 'z?', read: 'index' });
+}
 
 /** Asks the leader to add two nodes. One stays down, so the other remains a learner. Returns that learner. */
 function addStuckLearner(run: Run, leader: NodeId, voters: readonly NodeId[]): NodeId[] {

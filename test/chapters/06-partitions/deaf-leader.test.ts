@@ -3,10 +3,12 @@
 import test from 'tape';
 import { appendCommand } from '../../../chapters/04-replication/replication.ts';
 import { mustHold } from '../../../lib/chapter/scenario.ts';
+import { rulesFor } from '../../../lib/rules/rule.ts';
 import { deafLeader } from '../../../lib/trials/liveness/partitions.ts';
 import { playTrial } from '../../../lib/trials/trial.ts';
 import { inChapter6 } from '../../bugs/in-chapter.ts';
 import { chapterNamed } from '../../support.ts';
+import { longTest } from '../../tiers.ts';
 
 test('a deaf leader is replaced, whichever nodes clients ask', (t) => {
   const chapter = chapterNamed('06-partitions');
@@ -24,4 +26,18 @@ test('a deaf leader whose commands restart its election timer misses the goal', 
   for (const seed of [1, 3, 5])
     t.match(playTrial(deafLeader, node, seed, [], {}).problem ?? '', /nobody has replaced it/);
   t.end();
+});
+
+longTest('a deaf leader whose reads restart its election timer misses the goal', async (t) => {
+  for (const { node, rubric } of ['09-clients', '11-membership'].map(chapterNamed)) {
+    const faulty = node.edited('read-by-index', (rule) =>
+      rulesFor().refine(rule, { also: (me, request, act) => act.restartElectionTimer() }),
+    );
+    const problemOf = (each, seed) =>
+      playTrial(deafLeader, each, seed, [], rubric.abilities).problem;
+    for (const seed of [1, 3, 5]) {
+      t.equal(problemOf(node, seed), undefined);
+      t.match(problemOf(faulty, seed) ?? '', /nobody has replaced it/);
+    }
+  }
 });
