@@ -53,6 +53,8 @@ function compile() {
     `${sourceChangedAt} ${compilerChangedAt} ${changedAt(compiledOf(file))}`;
   const changed = sources.filter((file) => stamps[file] !== stampOf(file, changedAt(file)));
   try {
+    // Otherwise, a read-only copy would compile everything at each command, and fail only at the stamps.
+    if (changedAt('dist') !== 0) fs.accessSync(join(root, 'dist'), fs.constants.W_OK);
     for (const file of changed) {
       const sourceChangedAt = changedAt(file);
       update(compiledOf(file), compiled(file));
@@ -61,7 +63,7 @@ function compile() {
     if (changed.length > 0) write(stampsFile, JSON.stringify(stamps));
   } catch (error) {
     // A copy of a checkout may be read-only, and have other times than the original.
-    const isReadOnly = ['EROFS', 'EACCES'].includes(error.code);
+    const isReadOnly = ['EROFS', 'EACCES', 'EPERM'].includes(error.code);
     if (!isReadOnly || changedAt('dist/apps/cli/main.js') === 0) throw error;
   }
 }

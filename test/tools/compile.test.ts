@@ -1,12 +1,12 @@
 // A checkout runs the sources that it has now.
 
-import { mkdirSync, readFileSync, renameSync, utimesSync } from 'node:fs';
+import fs, { mkdirSync, readFileSync, renameSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { root, textOf } from '../../lib/root.ts';
 import { holding } from '../apps/grader/handed-in.ts';
 
-test('a backup that is moved back is compiled, although it is older', (t) => {
+function compiledCheckout() {
   const home = holding({
     'tools/compile.js': textOf('tools/compile.js'),
     'tools/transform.js': `module.exports = require(${JSON.stringify(join(root, 'tools/transform.js'))});`,
@@ -17,9 +17,30 @@ test('a backup that is moved back is compiled, although it is older', (t) => {
     mkdirSync(join(home, folder));
   const { compile } = require(join(home, 'tools/compile.js'));
   compile();
+  return { home, compile };
+}
+
+test('a backup that is moved back is compiled, although it is older', (t) => {
+  const { home, compile } = compiledCheckout();
   utimesSync(join(home, 'backup'), 1, 1);
   renameSync(join(home, 'backup'), join(home, 'lib/rule.ts'));
   compile();
   t.match(readFileSync(join(home, 'dist/lib/rule.js'), 'utf8'), /right/);
   t.end();
+});
+
+test('a read-only copy with other times compiles nothing', async (t) => {
+  const { home, compile } = compiledCheckout();
+  fs.cpSync(join(home, 'backup'), join(home, 'dist/apps/cli/main.js'));
+  utimesSync(join(home, 'lib/rule.ts'), 1, 1);
+  // Modes don't stop root, so the refusal is simulated.
+  t.capture(fs, 'accessSync', () => {
+    throw Object.assign(new Error(), { code: 'EROFS' });
+  });
+  const reads = t.capture(fs, 'readFileSync', fs.readFileSync);
+  compile();
+  t.same(
+    reads().map(({ args }) => args[0]),
+    [join(home, 'dist/stamps.json')],
+  );
 });
