@@ -27,6 +27,7 @@ import { choiceOf } from './grade-choice.ts';
 import { inProject, ownWork } from '../common/project.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { capstone, capstoneFolder, sayReached } from './capstone.ts';
+import { showingFirstCrash } from './first-crash.ts';
 import { featuresFrom } from '../common/choose-chapter.ts';
 import { gradeHandedIn, gradeStages } from '../../grader/capstone.ts';
 import { NotRun } from '../../grader/submission/process-limits.ts';
@@ -120,6 +121,7 @@ async function gradeAt(choice: Choice, flags: Flags, workers: Workers): Promise<
     seed: course.seed ?? randomInt(1_000_000),
     skipTypes,
     runs: { folder: runsFolder, program, asksFirst },
+    ...(isReadHere(flags) && showingFirstCrash()),
     hasSpareThread:
       (asked.isCapstone === true || submission.exercises.size === 1) && threadCount() > 1,
   }).finally(() => rmSync(scratch, { recursive: true, force: true }));
@@ -148,6 +150,7 @@ async function gradeCapstone(
     seed: course.seed ?? randomInt(1_000_000),
     skipTypes,
     runs: { folder: runs },
+    ...(isReadHere(flags) && showingFirstCrash()),
     hasSpareThread: threadCount() > 1,
   });
   return delivered(report, flags, runs, (color) => sayReached(stages, report, color));

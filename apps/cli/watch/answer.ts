@@ -46,7 +46,10 @@ export interface Answer {
 }
 
 /** Hears what is known before a check ends. */
-export interface Listener extends Pick<Grading, 'signal' | 'onSmokeTest' | 'onTypeError'> {
+export interface Listener extends Pick<
+  Grading,
+  'signal' | 'onSmokeTest' | 'onCrash' | 'onTypeError'
+> {
   /** Hears the answer that the attacks alone give. */
   readonly onEarlyAnswer?: (answer: Answer) => void;
   /** Hears that the tests have passed, and that the rules are now tried inside this chapter. */

@@ -9,6 +9,7 @@ import { cleanLine } from '../../../lib/grader/report/clean.ts';
 import { isSystemError, UsageError } from '../../../lib/terminal/flags.ts';
 import type { FullScreen, Size } from '../../../lib/terminal/full-screen.ts';
 import { fullScreen, hasTerminal } from '../../../lib/terminal/full-screen.ts';
+import { showingFirstCrash } from '../grade/first-crash.ts';
 import { inputFolders, packageFolders } from './inputs.ts';
 import { checkEachSave } from './saves.ts';
 import type { Answer, AnswerBody, Listener, Watched } from './answer.ts';
@@ -20,7 +21,7 @@ const textOf = (answer: AnswerBody) =>
   answerText({ progress: '', ...answer }, process.stdout.isTTY && process.stdout.hasColors());
 
 export async function watchOnce(watched: Watched): Promise<void> {
-  const answer = await watched.check({});
+  const answer = await watched.check(showingFirstCrash());
   process.stdout.write(textOf(answer));
   process.exitCode = answer.passes ? 0 : 1;
   const more = await answer.afterward?.();
@@ -45,7 +46,9 @@ export function earlyAnswers(name: string, show: Show): Required<Omit<Listener, 
   };
   let hasTypeError = false;
   let ofAttacks: Answer['kind'] = 'waiting';
+  let showsFailure = false;
   const tell = (kind: Answer['kind'], problem?: Problem) => {
+    showsFailure = kind === 'wrong';
     if (!hasTypeError) show({ ...head, kind, ...(problem && { problem }) });
   };
   tell('waiting');
@@ -56,9 +59,14 @@ export function earlyAnswers(name: string, show: Show): Required<Omit<Listener, 
       ofAttacks = kind;
       if (!hasTypeError) show({ ...answer, ...head });
     },
+    onCrash(crash) {
+      if (showsFailure) return;
+      head = { ...head, status: 'still running the tests…' };
+      tell('wrong', crash);
+    },
     onSmokeTest({ failure }) {
       if (failure && ofAttacks !== 'wrong') tell('wrong', failure);
-      else if (ofAttacks === 'waiting')
+      else if (ofAttacks === 'waiting' && !showsFailure)
         tell('waiting', saying('Nothing wrong so far, in the shortest runs.'));
     },
     onTypeError(problem) {
@@ -98,7 +106,11 @@ const answerEachSave = (
     (signal) => {
       const showIfLatest: Show = (answer) =>
         signal.aborted || show({ ...answer, isBugHunt: watched.isBugHunt });
-      const listener = { ...earlyAnswers(watched.name, showIfLatest), signal };
+      const listener = {
+        ...earlyAnswers(watched.name, showIfLatest),
+        ...(!process.stdout.isTTY && { onCrash: undefined }),
+        signal,
+      };
       const showAll = async (answer: Answer) => {
         showIfLatest(answer);
         const more = signal.aborted ? undefined : await answer.afterward?.();

@@ -41,7 +41,7 @@ export class RememberingWorkers extends Workers {
       tell(following);
     };
     const result = await super.run(job, {
-      signal,
+      ...following,
       onAttacks: onAttacks && ((attacks) => relay((to) => to.onAttacks?.(attacks))),
       onSmokeTest: onSmokeTest && ((found) => relay((to) => to.onSmokeTest?.(found))),
     });

@@ -1,6 +1,7 @@
 // What a thread is asked to do with a submission, and what it answers.
 
 import type { AttackResult } from '../../../lib/exercise/attack-progress.ts';
+import type { Problem } from '../../../lib/exercise/problem.ts';
 import type { SmokeTestResult } from '../../../lib/grader/report/smoke-test-result.ts';
 import type { UnscoredResult } from '../../../lib/grader/report/manifest.ts';
 import type { PassedRuns } from '../../../lib/grader/judge/lookahead.ts';
@@ -34,6 +35,8 @@ export interface Job {
   readonly tellsSmokeTest?: boolean;
   /** Whether somebody is told of the attacks. A bug hunt isn't, so it needs the smoke test even if one is lost. */
   readonly tellsAttacks?: boolean;
+  /** Whether somebody is told of the first crash. */
+  readonly tellsCrash?: boolean;
   /** The memory of a Pulse, if it runs on a thread. */
   readonly pulse?: SharedArrayBuffer;
   /** The tests for which the course gives no points. */
@@ -50,6 +53,7 @@ export interface Job {
 export type Interim =
   | { readonly attacks: readonly AttackResult[] }
   | { readonly smokeTest: SmokeTestResult }
+  | { readonly crash: Problem }
   /** Once the points are known, and before it explains a failure. These results stand if the thread is stopped. */
   | { readonly interim: readonly UnscoredResult[] };
 

@@ -25,6 +25,7 @@ import { judgeInFull, runSmokeTest, playAttacks } from './judge-node.ts';
 import { BuildError, nodeOf } from '../submission/load.ts';
 import { sayOtherChapter } from '../submission/wrong-chapter.ts';
 import { doubtAbout } from '../submission/outdated-toolchain.ts';
+import { tellFirstCrash } from './first-crash.ts';
 import { placeOfUse } from './forbidden-global.ts';
 import { Cancelled, Pulse } from './job-signals.ts';
 import { processRunner, scriptRunner } from './runner.ts';
@@ -173,8 +174,14 @@ async function gradeScript(
   return { results: unfinished(second.results) };
 }
 
-async function inStages(judging: Judging, tell: Tell) {
-  const { job, attacked } = judging;
+async function inStages(given: Judging, tell: Tell) {
+  const { job, attacked, runner, source } = given;
+  // A script's smoke test is about as fast, and tracing the script would delay every save.
+  const tellsCrash = job.tellsCrash && ('command' in job.submitted || !job.tellsSmokeTest);
+  const onThrow = tellsCrash
+    ? tellFirstCrash(await runner.traced(), source, (crash) => tell({ crash }))
+    : undefined;
+  const judging = { ...given, onThrow };
   const hasStory = firstLost(attacked?.shown ?? [])?.problem !== undefined;
   const inSmokeTest =
     job.tellsSmokeTest && !hasStory

@@ -7,6 +7,7 @@ import type { Diagnosis } from '../../../lib/grader/diagnose/diagnose.ts';
 import { findSuspects } from '../../../lib/grader/diagnose/recorded-steps.ts';
 import type { AttackOutcome } from '../../../lib/grader/judge/attacks.ts';
 import { hasAttacks, judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
+import type { JudgeOptions } from '../../../lib/grader/judge/judge.ts';
 import { reportAttacks } from '../../../lib/grader/report/attack-results.ts';
 import { worstFailure } from '../../../lib/grader/judge/verdict.ts';
 import type { SmokeTestResult } from '../../../lib/grader/report/smoke-test-result.ts';
@@ -28,7 +29,7 @@ import type { Runner } from './runner.ts';
 import { shareRuns } from './shared-runs.ts';
 import { Requests, writeSteps } from '../debug/write-steps.ts';
 
-export interface Judging {
+export interface Judging extends Pick<JudgeOptions, 'onThrow'> {
   readonly assignment: Assignment;
   readonly job: Job;
   readonly pulse: Pulse;
@@ -103,13 +104,18 @@ function runOf(assignment: Assignment, node: RaftNode, { diagnosis, results }: D
 
 /** `tell` hears what it finds, if anything, and then again with the prints, which take longer. Returns the runs that passed. */
 export async function runSmokeTest(
-  { assignment, job, pulse, runner, source }: Judging,
+  { assignment, job, pulse, runner, source, onThrow }: Judging,
   tell: (smokeTest: SmokeTestResult) => void,
 ): Promise<readonly PassedByProgram[]> {
   // A skipped run prints nothing, and the student may be waiting for just those lines.
   const later = (await runner.printer()) ? [] : [job.chapter, ...(job.later ?? [])];
   const found = await runner.use(async (node) => {
-    const options = { ...smokeTestOptions(assignment), source, beforeRun: pulse.throwIfCancelled };
+    const options = {
+      ...smokeTestOptions(assignment),
+      source,
+      onThrow,
+      beforeRun: pulse.throwIfCancelled,
+    };
     const { passedForLater, ...sharing } = shareRuns(
       { ...job, later, shared: undefined },
       runner,
@@ -164,6 +170,7 @@ export const judgeInFull = (
       ...(await attackWriter(judging)),
       precheck,
       lookahead,
+      onThrow: judging.onThrow,
       beforeRun: throwIfPointless,
     });
     throwIfPointless();

@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { AttackResult } from '../../../lib/exercise/attack-progress.ts';
+import type { Problem } from '../../../lib/exercise/problem.ts';
 import type { SmokeTestResult } from '../../../lib/grader/report/smoke-test-result.ts';
 import { totalCpuMs, threadUsage } from '../../../lib/grader/sandbox/stopwatch.ts';
 import type { Interim, Job, JobResult } from './job.ts';
@@ -26,6 +27,8 @@ export interface Following {
   readonly signal?: AbortSignal | undefined;
   readonly onAttacks?: ((attacks: readonly AttackResult[]) => void) | undefined;
   readonly onSmokeTest?: ((smokeTest: SmokeTestResult) => void) | undefined;
+  /** Hears of the first step in our own runs in which the node throws or crashes. */
+  readonly onCrash?: ((crash: Problem) => void) | undefined;
 }
 
 interface Waiting extends Following {
@@ -80,9 +83,14 @@ export class Workers {
   }
 
   run(job: Job, following: Following = {}): Promise<JobResult> {
+    const { onCrash } = following;
     // Without a thread, only the sandbox can end an endless loop.
     if (this.size === 0)
-      return import('./worker.ts').then(({ work }) => work({ ...job, skipsSandbox: false }));
+      return import('./worker.ts').then(({ work }) =>
+        work({ ...job, skipsSandbox: false, tellsCrash: onCrash !== undefined }, (told) => {
+          if ('crash' in told) onCrash?.(told.crash);
+        }),
+      );
     return new Promise((resolve) => {
       this.waiting.push({ ...following, job, resolve });
       this.next();
@@ -119,7 +127,7 @@ export class Workers {
   }
 
   private give(worker: Worker, waiting: Waiting): void {
-    const { job, resolve, signal, onAttacks, onSmokeTest } = waiting;
+    const { job, resolve, signal, onAttacks, onSmokeTest, onCrash } = waiting;
     const pulse = new Pulse();
     let cancelling: NodeJS.Timeout | undefined;
     const cancel = () => {
@@ -161,6 +169,7 @@ export class Workers {
       if ('interim' in message) judged = { results: message.interim };
       else if ('attacks' in message) onAttacks?.(message.attacks);
       else if ('smokeTest' in message) onSmokeTest?.(message.smokeTest);
+      else if ('crash' in message) onCrash?.(message.crash);
       else done(message, false);
     };
     const fail = ({ message, code }: NodeJS.ErrnoException) =>
@@ -176,6 +185,7 @@ export class Workers {
       ...job,
       pulse: pulse.memory,
       tellsSmokeTest: onSmokeTest !== undefined,
+      tellsCrash: onCrash !== undefined,
       tellsAttacks: onAttacks !== undefined,
     });
   }

@@ -1,9 +1,10 @@
 // Judges a node by what clusters of it do: which goals of its rubric they reach, and which checks they break on the way.
 
-import type { RaftNode } from '../../node/contract.ts';
+import type { NodeEvent, NodeState, RaftNode } from '../../node/contract.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { checkLiveness } from './liveness.ts';
 import { ValidatingNode } from '../contract/contract.ts';
+import { ThrownError } from '../sandbox/errors.ts';
 import { JsonNode } from '../sandbox/json-node.ts';
 import { Lookahead } from './lookahead.ts';
 import { VerdictBuilder, scheduleOf } from './verdict-builder.ts';
@@ -23,6 +24,21 @@ export interface JudgeOptions {
   readonly stopsAtFailure?: boolean;
   /** Called before each run. It may throw to cancel the judging. */
   readonly beforeRun?: () => void;
+  /** Hears at once of each step of a run in which the node's code throws or crashes, even if that costs no points. */
+  readonly onThrow?: ((error: ThrownError, state: NodeState, event: NodeEvent) => void) | undefined;
+}
+
+class ObservedNode extends ValidatingNode {
+  onThrow: JudgeOptions['onThrow'];
+
+  override step(state: NodeState, event: NodeEvent) {
+    try {
+      return super.step(state, event);
+    } catch (error) {
+      if (error instanceof ThrownError) this.onThrow?.(error, state, event);
+      throw error;
+    }
+  }
 }
 
 /** Judges a node. The same seed gives the same verdict. */
@@ -36,8 +52,10 @@ export function judge(
   const { lookahead = new Lookahead([], seed) } = options;
   const { rubric } = assignment;
   const plans = chosen ?? planRuns(assignment, seed);
-  const node = new ValidatingNode(submitted, assignment);
+  const node = new ObservedNode(submitted, assignment);
   const allChecks = selectChecksForNode(node, rubric);
+  // Only from here on, because the steps with which checks probe a node belong to no run.
+  node.onThrow = options.onThrow;
   const outcomes = new VerdictBuilder();
   let breach: Verdict['breach'];
   const keepsContract = () => node.broken === undefined && node.gap === undefined;
