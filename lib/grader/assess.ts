@@ -13,6 +13,7 @@ import { judge } from './judge/judge.ts';
 import { worstFailure } from './judge/verdict.ts';
 import type { AttackContext } from './report/attack-results.ts';
 import { withAttacks } from './report/attack-results.ts';
+import { withFindingsBeforeTimeout } from './report/before-timeout.ts';
 import type { UnscoredResult } from './report/manifest.ts';
 import type { ResultContext } from './report/results.ts';
 import { buildTestResults } from './report/results.ts';
@@ -46,21 +47,26 @@ export function assess(
   const { plans, source } = options;
   const attacks = options.attacks ?? (plans ? [] : judgeAttacks(assignment, node, source?.text));
   const verdict = judge(assignment, node, seed, options);
+  // For a process, being too slow is a breach of the contract.
+  const hasTimedOut = node instanceof JsonNode && node.wasTooSlow && verdict.contract !== undefined;
   const causeOfContract = diagnoseContractBreach(assignment, node, verdict);
 
   /** Scores the verdict, and describes and renders the failure of each test. */
   function report(context: ResultContext): DiagnosedResults {
     const notes = node instanceof JsonNode && node.mutates ? [mutationNote] : [];
     const all = { ...options, ...context, notes, causeOfContract };
-    const ofRubric = buildTestResults(assignment, verdict, all);
+    const built = buildTestResults(assignment, verdict, all);
+    const ofRubric = hasTimedOut
+      ? withFindingsBeforeTimeout(assignment, built, verdict, node.crash)
+      : built;
     const results = withAttacks(assignment, node, ofRubric, attacks, options);
     return { diagnosis: context.diagnosis, results };
   }
 
   /** Shrinks and diagnoses the worst failure, and then reports. */
   function explain({ traced: given, show }: ExplainOptions = {}) {
-    // Tracing a step that has timed out would take seconds again.
-    const traced = node instanceof JsonNode && node.wasTooSlow ? undefined : given;
+    // Tracing a step that has timed out would take seconds again. A process is not asked again, and its crashes are remembered.
+    const traced = node instanceof JsonNode && node.wasTooSlow && !node.crash ? undefined : given;
     // A node that loops has often used up its limits by now, but its traced copy has fresh ones.
     const needsCopy = worstFailure(verdict)?.kind === 'limit' && traced instanceof JsonNode;
     const diagnosis = diagnose(assignment, needsCopy ? traced : node, verdict);

@@ -106,7 +106,9 @@ export async function submissionAt(path: string, asked: Asked): Promise<Submissi
       `${title} is ${language}. If it is the capstone, add --chapter capstone. For a chapter, start it with --exec.`,
     );
   if (item.kind !== 'file' || !isSource(item.name))
-    throw new Refused(`${title} is neither TypeScript, nor JavaScript, nor a zip file.`);
+    throw new Refused(
+      `${title} is neither TypeScript, nor JavaScript, nor a zip file. For a program in another language, grade its folder, and start it with --exec.`,
+    );
   const [chapter, ...more]: readonly Assignment[] =
     asked.chapters.length > 0 || !named ? asked.chapters : [named];
   if (!chapter || more.length > 0) {

@@ -17,6 +17,12 @@ export class ThrownError extends Error {
   }
 }
 
+/** A program has ended instead of answering. */
+export interface Crash extends Pick<ThrownError, 'places'> {
+  readonly during: 'start' | 'step';
+  readonly says: string;
+}
+
 /** The submission cannot be loaded. The message is for its author. */
 export class ProgramError extends Error {
   readonly place: SourceLocation | undefined;

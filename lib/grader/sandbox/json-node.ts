@@ -15,7 +15,7 @@ import type { PlainLog } from '../../node/log.ts';
 import { Log } from '../../node/log.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import { byRule } from '../../rules/by-rule.ts';
-import type { SourceLocation } from './errors.ts';
+import type { Crash, SourceLocation } from './errors.ts';
 import { ContractError, LimitError, formatOverLimit, ThrownError } from './errors.ts';
 import type { StepMode } from './inside.ts';
 
@@ -66,6 +66,8 @@ export abstract class JsonNode implements RaftNode {
   mutates = false;
   /** Where its program crashes when it starts, if it does. */
   brokenAt: SourceLocation | undefined;
+  /** Its first crash, if it runs as a process. */
+  crash: Crash | undefined;
   /** The first thing that it has used and must not, such as `Date`. */
   refused: string | undefined;
   /** Whether the clock has stopped one of its steps. */

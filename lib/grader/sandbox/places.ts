@@ -60,13 +60,44 @@ const framesIn = (text: string, frame: RegExp): SourceLocation[] =>
 export const framesOfJavaScript = (stack: string): SourceLocation[] =>
   framesIn(stack, /^\s+at (?:.*? \()?(?:file:\/\/)?(.+?):(\d+):\d+\)?$/gm);
 
-/** Why a program has crashed, from its standard error, and the frames of its stack, the innermost first. */
-export function parseCrash(errors: string): {
+interface CrashReport {
   readonly says: string;
   readonly frames: SourceLocation[];
   /** Where the report of the crash begins. */
   readonly start: number;
-} {
+}
+
+/** The place stays in the sentence, because its path starts where the compiler ran, which may not be the graded folder. */
+function parseRustPanic(errors: string): CrashReport | undefined {
+  // Since Rust 1.73, the message is on the line after the place. Before, it came first, in quotes.
+  const panic = [...errors.matchAll(/^thread '.*?' (?:\(\d+\) )?(panicked at (?:.*:\n)?.*)/gm)].at(
+    -1,
+  );
+  if (!panic) return undefined;
+  const says = (panic[1] ?? '').replace('\n', ' ');
+  return { says, start: panic.index, frames: framesIn(says, / (\S+\.rs):(\d+)/g) };
+}
+
+/** A frame of Java names only a package and a file, so the caller has to see which of these folders has them. */
+const javaSourceFolders = ['', 'src/', 'src/main/java/'];
+
+/** Of exceptions that wrap each other, the innermost one tells what went wrong. */
+function parseJavaException(errors: string): CrashReport | undefined {
+  const start = errors.lastIndexOf('Exception in thread "');
+  if (start < 0) return undefined;
+  const causes = errors.slice(start).split(/^(?:Exception in thread ".*?"|Caused by:) /m);
+  const trace = causes.reverse().join('\n');
+  const frames = [...trace.matchAll(/^\tat (\S+)\((\S+):(\d+)\)/gm)].flatMap(
+    ([, method = '', name, line]) => {
+      const path = [...method.split('.').slice(0, -2), name].join('/');
+      return javaSourceFolders.map((folder) => ({ file: folder + path, line: Number(line) }));
+    },
+  );
+  return { says: trace.split('\n', 1).join(), start, frames };
+}
+
+/** Why a program has crashed, from its standard error, and the frames of its stack, the innermost first. */
+export function parseCrash(errors: string): CrashReport {
   const last = errors.trimEnd().split('\n').at(-1) ?? '';
   const start = errors.trimEnd().length - last.length;
   const python = errors.lastIndexOf('Traceback (most recent call last):');
@@ -77,6 +108,8 @@ export function parseCrash(errors: string): {
       start: go.index,
       frames: framesIn(errors.slice(go.index), /^\t(.+\.go):(\d+)/gm),
     };
+  const other = parseRustPanic(errors) ?? parseJavaException(errors);
+  if (other && python < other.start) return other;
   // A syntax error of Python has a frame, but no heading.
   const frames = framesIn(errors.slice(Math.max(0, python)), /^ {2}File "(.+)", line (\d+)/gm);
   if (frames.length > 0)

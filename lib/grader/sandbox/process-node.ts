@@ -37,15 +37,16 @@ export interface Program extends LaunchOptions {
   readonly file?: string;
 }
 
-/** A busy machine may need seconds for an answer. */
-export const usualLimits = { secondsPerAnswer: 10, secondsInAll: 120 };
+/**
+ * A busy machine may need seconds for an answer. An answer to `init` includes the start of a process, such as a JVM, so those count
+ * toward `secondsInAll` only once they have used up `secondsForStarts`.
+ */
+export const usualLimits = { secondsPerAnswer: 10, secondsInAll: 120, secondsForStarts: 300 };
 
 /** A node with `$private` gets this many times as long in all, because it reads, writes, and often replays its history. */
 const forReplays = 5;
 
 export class ProcessNode extends JsonNode {
-  /** The first time that its program ended instead of answering. */
-  crash: { readonly during: 'start' | 'step'; readonly says: string } | undefined;
   private readonly program: Program;
   private readonly limits: typeof usualLimits;
   private readonly connect: typeof spawnWithPipes;
@@ -55,14 +56,20 @@ export class ProcessNode extends JsonNode {
   private readonly spares: Process[];
   private requests = 0;
   private waitedMs = 0;
+  /** The part of `waitedMs` that ended with an answer to `init`. */
+  private startsMs = 0;
   private stepsOutOfMemory = 0;
   private broken: ContractError | undefined;
 
-  constructor(program: Program, limits = usualLimits, connect = spawnWithPipes) {
+  constructor(
+    program: Program,
+    limits: Partial<typeof usualLimits> = {},
+    connect = spawnWithPipes,
+  ) {
     super();
     this.connect = connect;
     this.program = program;
-    this.limits = limits;
+    this.limits = { ...usualLimits, ...limits };
     this.spares = Array.from({ length: 4 }, () => this.start());
   }
 
@@ -95,12 +102,16 @@ export class ProcessNode extends JsonNode {
     const request = encodeRequest(question);
     try {
       if (isInit) this.end(id);
-      const answer = this.answerOf(id, request);
-      if (isAskedAgain(this.requests++)) this.mustAgree(answer, request);
+      const answer = this.answerOf(id, request, isInit);
+      if (isAskedAgain(this.requests++)) this.mustAgree(answer, request, isInit);
       return { ...answer, effects: answer.effects ?? [] };
     } catch (error) {
       if (error instanceof ProgramEnded)
-        this.crash ??= { during: isInit ? 'start' : 'step', says: error.message };
+        this.crash ??= {
+          during: isInit ? 'start' : 'step',
+          says: error.message,
+          places: error.places,
+        };
       if (error instanceof ProgramEnded && !isInit) {
         if (isOutOfMemory(error.message)) this.stepsOutOfMemory += 1;
         throw error;
@@ -112,18 +123,22 @@ export class ProcessNode extends JsonNode {
     }
   }
 
-  private answerOf(name: string, request: string): NodeAnswer {
+  private answerOf(name: string, request: string, isInit: boolean): NodeAnswer {
     const process = this.processes.get(name) ?? this.next();
     this.processes.set(name, process);
-    const { secondsPerAnswer } = this.limits;
+    const { secondsPerAnswer, secondsForStarts } = this.limits;
     const secondsInAll = this.limits.secondsInAll * (this.privateCharacters > 0 ? forReplays : 1);
-    if (this.waitedMs > 1000 * secondsInAll)
+    if (this.waitedMs - Math.min(this.startsMs, 1000 * secondsForStarts) > 1000 * secondsInAll)
       throw new TooSlow(`its answers take more than ${secondsInAll} s together`);
     const start = performance.now();
     try {
-      return this.read(process.ask(request, secondsPerAnswer));
+      const answer = this.read(process.ask(request, secondsPerAnswer));
+      if (isInit) this.startsMs += performance.now() - start;
+      return answer;
     } catch (error) {
       if (error instanceof ProgramEnded && !process.startOver()) this.end(name);
+      if (error instanceof TooSlow && this.requests === 0)
+        throw new TooSlow(error.message + describeSilentStart(this.program, process.takeErrors()));
       throw error;
     } finally {
       this.waitedMs += performance.now() - start;
@@ -143,10 +158,10 @@ export class ProcessNode extends JsonNode {
   }
 
   /** Throws unless the process that answers again gives the same answer. */
-  private mustAgree(answer: NodeAnswer, request: string): void {
+  private mustAgree(answer: NodeAnswer, request: string, isInit: boolean): void {
     let difference: string | undefined;
     try {
-      const second = this.answerOf(again, request);
+      const second = this.answerOf(again, request, isInit);
       difference = differenceOf(answer, second);
       if (difference !== undefined && unordered(answer) === unordered(second))
         throw new ProtocolViolation(
@@ -180,6 +195,15 @@ export class ProcessNode extends JsonNode {
     this.processes.get(name)?.stop();
     this.processes.delete(name);
   }
+}
+
+/** More sentences about a program that has never answered. A command such as `cargo run` may still be compiling. */
+function describeSilentStart({ build, file }: Program, errors: string): string {
+  // A file that was handed in is started by our own command.
+  const advice =
+    (build ?? file) === undefined ? ' If it compiles first, do that with --build.' : '';
+  const last = errors.trim().split('\n').at(-1);
+  return last ? `${advice} Its standard error ends with: ${truncateOutput(last)}` : advice;
 }
 
 /** Not the name of a node. */

@@ -116,7 +116,11 @@ test("a program's answers have a limit of time together, and so has its build", 
     command: `while read -r line; do echo '{"state":{}}'; done`,
     folder: holding({}),
   };
-  const node = new ProcessNode(program, { secondsPerAnswer: 600, secondsInAll: 0 });
+  const node = new ProcessNode(program, {
+    secondsPerAnswer: 600,
+    secondsInAll: 0,
+    secondsForStarts: 0,
+  });
   t.teardown(() => node.stop());
   t.throws(() => [...'AB'].map((id) => node.init(id, [])), /more than 0 s together/);
   t.ok(node.wasTooSlow);

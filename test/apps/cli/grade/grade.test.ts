@@ -21,7 +21,10 @@ const asked = ['--chapter', '3', '--format', 'gradescope', '--out', out];
 test('a submission without an exercise gets a result that says what was expected', async (t) => {
   const cases: [path: string, problem: RegExp][] = [
     [wrong, /holds no exercise; expected exercise\.ts, .* found my-voting\.md, my-voting\.py\.$/],
-    [join(wrong, 'my-voting.md'), /is neither TypeScript, nor JavaScript, nor a zip file\.$/],
+    [
+      join(wrong, 'my-voting.md'),
+      /is neither TypeScript, nor JavaScript, nor a zip file\. .* --exec\.$/,
+    ],
     [join(wrong, 'exercise.ts'), /There is no file or folder .*exercise\.ts\.$/],
   ];
   for (const [path, problem] of cases) {

@@ -6,6 +6,7 @@ import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { ContractError } from '../../../../lib/grader/sandbox/errors.ts';
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
+import { spawnWithPipes } from '../../../../lib/grader/sandbox/process.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
 
 const folder = holding({});
@@ -74,6 +75,21 @@ test('a program that does not keep the protocol gets one message', (t) => {
     t.match(String(error), message, what);
     t.ok(error instanceof ContractError, 'nothing else is judged');
   }
+  t.end();
+});
+
+test('a command that is still compiling gets its standard error, and advice to use --build', (t) => {
+  const command = 'echo "   Compiling raft" >&2; sleep 600';
+  const node = new ProcessNode({ command, folder }, impatient, (launch) => {
+    const pipes = spawnWithPipes(launch);
+    while (pipes.errors() === '') pipes.wait(5);
+    return pipes;
+  });
+  t.teardown(() => node.stop());
+  t.throws(
+    () => node.init('A', []),
+    /with --build\. Its standard error ends with: Compiling raft$/,
+  );
   t.end();
 });
 
