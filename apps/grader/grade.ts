@@ -2,7 +2,7 @@
 
 import type { Problem } from '../../lib/exercise/problem.ts';
 import { failAll } from '../../lib/grader/report/results.ts';
-import { paperTest, testsOf } from '../../lib/grader/score/score.ts';
+import { paperTest } from '../../lib/grader/score/score.ts';
 import { newPrecheckMemory, Precheck } from '../../lib/grader/judge/precheck.ts';
 import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import { assignPoints } from '../../lib/grader/report/manifest.ts';
@@ -128,16 +128,9 @@ async function gradeChapter(
     if (precheck && !precheck.isOver) notePassed(await workers.run({ ...job, kind: 'precheck' }));
     return types;
   };
-  // Our tests share their runs, so an early failure could be that of a hidden one. A course's own tests tell nothing early.
-  const hasHidden = testsOf(assignment).some(({ name }) =>
-    course.hidden.includes(`${chapter}/${name}`),
-  );
   const [first, types] = await Promise.all([
     workers
-      .run(
-        { ...job, kind: 'runs' },
-        { signal, onAttacks, ...(!hasHidden && { onSmokeTest, onCrash }) },
-      )
+      .run({ ...job, kind: 'runs' }, { signal, onAttacks, onSmokeTest, onCrash })
       .finally(() => precheck?.end()),
     beside(),
   ]);

@@ -25,6 +25,17 @@ test('a type error replaces an early failure, and no failure replaces it', (t) =
   t.end();
 });
 
+test('a crash stays until a failure explains more', (t) => {
+  const said = [];
+  const early = earlyAnswers('raft.py', ({ problem }) => said.push(problem?.says));
+  early.onCrash(saying('KeyError'));
+  early.onSmokeTest({ failure: undefined });
+  early.onSmokeTest({ failure: saying('Two leaders.') });
+  early.onCrash(saying('KeyError'));
+  t.deepEqual(said, [undefined, 'KeyError', 'Two leaders.']);
+  t.end();
+});
+
 test('a lost attack stays while the tests run, and the screen says that they do', (t) => {
   const said = [];
   const early = earlyAnswers('raft.ts', (answer) => said.push(answerText(answer, false)));

@@ -24,10 +24,13 @@ test('open', async () => { start('X', 'Y', 'Z').timeout('X'); start('X', 'Y', 'N
 
 async function judged(submitted: Job['submitted'], hidden = ['01-roles/secret']) {
   const suite = join(holding({ 'course.ts': course }), 'course.ts');
-  const job = { kind: 'runs', chapter: roles.name, seed: 1, waived: [] };
-  const { results } = await briefly(() => judgeJob({ ...job, submitted, suite, hidden }));
+  const job = { kind: 'runs', chapter: roles.name, seed: 1, waived: [], tellsCrash: true };
+  const early = [];
+  const { results } = await briefly(() =>
+    judgeJob({ ...job, submitted, suite, hidden }, (told) => early.push(told)),
+  );
   const [secret] = results.splice(-2, 1);
-  return { secret, open: results.at(-1), shown: JSON.stringify(results) };
+  return { secret, open: results.at(-1), shown: JSON.stringify(results), early };
 }
 
 const needsPython = { skip: !isInstalled('python3') };
@@ -48,6 +51,13 @@ test('what a program prints in a hidden test is in no other verdict', needsPytho
   const { open, shown } = await judged(starterWith(code, '    return effects'));
   t.equal(open.status, 'failed');
   t.doesNotMatch(shown, /SECRET/);
+});
+
+test('a crash in a hidden test is not told early', needsPython, async (t) => {
+  const code = 'assert "SECRET" not in state["peers"]';
+  const { secret, early } = await judged(starterWith(code, '    return effects'));
+  t.equal(secret.status, 'failed');
+  t.notOk(early.some((told) => 'crash' in told));
 });
 
 test('a hidden test uses up none of the limits of a visible one', async (t) => {
