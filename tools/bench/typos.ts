@@ -8,9 +8,12 @@ import { root, textOf } from '../../lib/root.ts';
 import { withEdits } from '../../test/bugs/edited.ts';
 import { inScratchFolder, median } from './support.ts';
 
+/** What students import, and Python is slow to load. */
+const imports = 'import logging\nfrom dataclasses import dataclass\nfrom typing import Optional\n';
+
 const typos = [
-  { tool: 'python3', ending: 'py', edit: ['supporters.append(', 'supporters.add('] },
-  { tool: 'go', ending: 'go', edit: ['m.Votes[e.From] =', 'm.Votes[*m.Lead] ='] },
+  { tool: 'python3', ending: 'py', head: imports, edit: ['supporters.append(', 'supporters.add('] },
+  { tool: 'go', ending: 'go', head: '', edit: ['m.Votes[e.From] =', 'm.Votes[*m.Lead] ='] },
 ] as const;
 
 /** The nodes end as orphans, whose time counts only for a process that adopts them (PR_SET_CHILD_SUBREAPER). Node.js can't do that. */
@@ -45,12 +48,12 @@ const cpuSecondsFor = (ending: string, text: string, exitCode: number) =>
 export async function benchTypos(rounds: number): Promise<void> {
   console.log('\nThe CPU time of grading Elect, without and with a typo:');
   execFileSync(process.execPath, [join(root, 'bin/refresh.js')]);
-  for (const { tool, ending, edit } of typos) {
+  for (const { tool, ending, head, edit } of typos) {
     if (process.platform !== 'linux' || !isInstalled('python3') || !isInstalled(tool)) {
       console.log(`  raft.${ending}: not measured; that takes Linux, Python, and its language`);
       continue;
     }
-    const text = textOf(`test/cases/capstone/correct.${ending}`);
+    const text = head + textOf(`test/cases/capstone/correct.${ending}`);
     const correct: number[] = [];
     const faulty: number[] = [];
     while (correct.length < rounds) {

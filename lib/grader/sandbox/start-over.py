@@ -3,6 +3,7 @@
 start-over.ts explains the mark. Each run is a fork of a parent that never runs the node's code, so nothing carries over.
 """
 
+import _ast  # Unlike ast, it is built in, and imports nothing.
 import atexit
 import gc
 import io
@@ -14,15 +15,51 @@ MARK = b"\x1e"
 # This exit code of a run ends the parent, too. The grader then kills the whole process group.
 HAS_CHILDREN = 113
 
+# Standard modules that are slow to load, and act in a fork as they do after a plain start.
+PRELOADED = {"copy", "dataclasses", "datetime", "logging", "pathlib", "random", "traceback", "typing"}
 
-def preload_json(folder):
-    """Every node needs json, which is slow to load. But the node's own modules come first."""
+
+def parse(path):
+    with open(path, "rb") as file:
+        return compile(file.read(), path, "exec", _ast.PyCF_ONLY_AST)
+
+
+def leading_imports(tree):
+    """The modules that a file imports before it does anything else, such as adding a folder with its own token.py to sys.path."""
+    for statement in tree.body:
+        if isinstance(statement, _ast.Import):
+            yield from (each.name for each in statement.names)
+        elif isinstance(statement, _ast.ImportFrom) and statement.level == 0:
+            yield statement.module
+        elif not (isinstance(statement, _ast.Expr) and isinstance(statement.value, _ast.Constant)):
+            return
+
+
+def preload(module):
+    """Loads a standard module, unless the node has its own version of anything that this takes. Returns whether it did."""
     before = set(sys.modules)
-    __import__("json")
+    __import__(module)
     loaded = sys.modules.keys() - before
-    if loaded & {name.split(".")[0] for name in os.listdir(folder)}:
-        for name in loaded:
-            del sys.modules[name]
+    if loaded.isdisjoint(own_names):
+        return True
+    for name in loaded:
+        del sys.modules[name]
+    return False
+
+
+def preload_imports(tree, visited=()):
+    """Follows the imports of a plain start, up to where the node's own code would run."""
+    for module in leading_imports(tree):
+        name = module.split(".")[0]
+        if name in own_names:
+            try:
+                if name not in visited:
+                    preload_imports(parse(os.path.join(own_folder, name + ".py")), (*visited, name))
+            except (OSError, SyntaxError, ValueError):
+                pass  # It is a package, or the run will report the error.
+            return
+        if name in PRELOADED and not preload(name):
+            return
 
 
 def fork_for_each_run():
@@ -62,17 +99,21 @@ def end_run():
 
 sys.argv.pop(0)
 program = os.path.abspath(sys.argv[0])
-with open(program, "rb") as file:
-    code = compile(file.read(), program, "exec")
+program_tree = parse(program)
+code = compile(program_tree, program, "exec")
 own_folder = os.path.dirname(os.path.realpath(program))
-preload_json(own_folder)
+own_names = {name.split(".")[0] for name in os.listdir(own_folder)}
+# Exit handlers run in reverse order, and that of logging must still write its buffers.
+atexit.register(end_run)
+# Every node needs json. With PYTHONPATH, we don't know which modules are the node's own.
+if preload("json") and not os.environ.get("PYTHONPATH"):
+    preload_imports(program_tree)
 if not getattr(sys.flags, "safe_path", False):
     sys.path[0] = own_folder
 # Otherwise, a child's garbage collector would touch, and so copy, the parent's memory.
 gc.freeze()
 fork_for_each_run()
 
-atexit.register(end_run)
 main = sys.modules["__main__"] = type(sys)("__main__")
 main.__file__ = program
 main.__builtins__ = __builtins__

@@ -127,6 +127,48 @@ test("a program's own module still comes before a library of that name", needsFo
   t.end();
 });
 
+const evaluating = (head: string) =>
+  `${head}\nimport sys\nfor line in sys.stdin: print(eval(line), flush=True)`;
+
+test('the standard modules that a program imports are loaded only once', needsFork, (t) => {
+  const files = {
+    'raft.py': evaluating('"""Raft."""\nimport sys, logging\nimport own'),
+    'own.py': 'from dataclasses import dataclass',
+  };
+  const ask = evaluator(t, files, true);
+  // What the parent has loaded is frozen, and so unknown to the garbage collector.
+  const isInherited = (name: string) =>
+    ask(`all(each is not sys.modules["${name}"] for each in __import__("gc").get_objects())`);
+  t.deepEqual(['logging', 'dataclasses', 'own'].map(isInherited), ['True', 'True', 'False']);
+  t.equal(ask('"datetime" in sys.modules'), 'False');
+  t.end();
+});
+
+test('with those modules, a program still acts as after a plain start', needsFork, (t) => {
+  const token = 'whose = "mine"; __all__ = []; EXACT_TOKEN_TYPES = {}';
+  const buffer = 'logging.handlers.MemoryHandler(9, target=logging.StreamHandler())';
+  for (const [head, files, line] of [
+    [
+      `import logging.handlers\nlogging.root.addHandler(${buffer})`,
+      {},
+      'logging.warning("buffered"), sys.exit()',
+    ],
+    ['import logging, token', { 'token.py': token }, 'token.whose'],
+    [
+      'import sys\nsys.path[0] = "lib"\nimport token, logging',
+      { 'lib/token.py': token },
+      'token.whose',
+    ],
+    ['import own, logging', { 'own.py': 'def (' }, '1'],
+  ] as const) {
+    const all = { ...files, 'raft.py': evaluating(head) };
+    t.deepEqual(evaluator(t, all, true)(line), evaluator(t, all, false)(line), head);
+  }
+  const ask = evaluator(t, { 'raft.py': evaluating('import random') }, true);
+  t.notDeepEqual(ask('sys.exit(random.random())'), ask('sys.exit(random.random())'));
+  t.end();
+});
+
 test('neither a crash nor a hang leaves a process behind', needsFork, async (t) => {
   const ask = evaluator(t, {}, true);
   const ends = async (pid: unknown) => {
