@@ -78,3 +78,21 @@ export function partsOf<Source extends GoSource>(
   const parts = new Set(taken.slice(1).map(({ source }) => source));
   return folder.filter((each) => parts.has(each));
 }
+
+/** Whether a program needs something that only this other file declares. Both are given as their text. */
+export function dependsOn(program: string, part: string): boolean {
+  const own = declarationsIn(program);
+  const used = new Set(['main']);
+  parser.parse(program).iterate({
+    enter({ name, from, to }) {
+      if (/^(Variable|Type|Field)Name$/.test(name)) used.add(program.slice(from, to));
+    },
+  });
+  const declared = [...declarationsIn(part)];
+  const added = declared.filter((each) => !own.has(each));
+  return added.some((each) => {
+    const [, method] = /\)\s*(\S+)$/.exec(each) ?? [];
+    // An interface may need a method that the program never names, unless it is in a file that repeats the program.
+    return used.has(method ?? each) || (method !== undefined && added.length === declared.length);
+  });
+}

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { savedText } from '../../../lib/saved-text.ts';
-import { partsOf } from '../intake/go-parts.ts';
+import { dependsOn, partsOf } from '../intake/go-parts.ts';
 
 /** With these variables, a build downloads nothing, and starts no C compiler. */
 export const offlineGo = { GOPROXY: 'off', GOTOOLCHAIN: 'local', CGO_ENABLED: '0' };
@@ -27,16 +27,42 @@ export function partsBeside(file: string): string[] {
   return partsOf(read(basename(file)), names.map(read)).map(({ name }) => join(folder, name));
 }
 
-/** A file that builds alone is the whole program, so that no draft beside it can cost points. */
-export function filesToBuild(file: string, variables: NodeJS.ProcessEnv = {}): string[] {
-  const parts = partsBeside(file);
-  if (parts.length === 0) return [file];
-  const nowhere = process.platform === 'win32' ? 'NUL' : '/dev/null';
-  const { status } = spawnSync('go', ['build', '-o', nowhere, `./${basename(file)}`], {
+const goBeside = (file: string, args: readonly string[], variables: NodeJS.ProcessEnv) =>
+  spawnSync('go', args, {
     cwd: dirname(file),
     env: { ...process.env, ...variables },
-    stdio: 'ignore',
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'ignore'],
     timeout: 120_000,
   });
-  return status === 0 ? [file] : [file, ...parts];
+
+/** The names that `go build .` would skip. Go applies no build constraint to a file that its command names. */
+function excludedBeside(file: string): string[] {
+  const args = ['list', '-e', '-f', '{{join .IgnoredGoFiles "/"}}', '.'];
+  const { status, stdout } = goBeside(file, args, { ...offlineGo, GO111MODULE: 'off' });
+  return status === 0 ? stdout.trim().split('/') : [];
+}
+
+/**
+ * Lists of paths, of which the first that builds is the program. The file alone comes first, so that no draft beside it can cost
+ * points. If none builds, the student is shown the errors of the last.
+ */
+export function buildsToTry(file: string, parts: readonly string[]): string[][] {
+  if (parts.length === 0) return [[file]];
+  const excluded = excludedBeside(file);
+  const included = parts.filter((part) => !excluded.includes(basename(part)));
+  const builds = [[file], [file, ...parts]];
+  if (included.length < parts.length) builds.push([file, ...included]);
+  if (!included.some((part) => dependsOn(textAt(file), textAt(part)))) builds.push([file]);
+  return builds;
+}
+
+export function filesToBuild(file: string, variables: NodeJS.ProcessEnv = {}): string[] {
+  const nowhere = process.platform === 'win32' ? 'NUL' : '/dev/null';
+  const compiles = (files: readonly string[]) => {
+    const names = files.map((each) => `./${basename(each)}`);
+    return goBeside(file, ['build', '-o', nowhere, ...names], variables).status === 0;
+  };
+  const builds = buildsToTry(file, partsBeside(file));
+  return builds.find((files) => files === builds.at(-1) || compiles(files)) ?? [file];
 }

@@ -6,12 +6,12 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { savedText, unfenced } from '../../../lib/saved-text.ts';
 import type { Program } from '../../../lib/grader/sandbox/process-node.ts';
 import { loopInPython, loopInShell } from '../../../lib/grader/sandbox/start-over.ts';
 import { quoted } from '../../../lib/terminal/typed.ts';
-import { offlineGo } from './go-files.ts';
+import { buildsToTry, offlineGo } from './go-files.ts';
 import { go, python, pythonNames, versionIn } from './toolchains.ts';
 import { attachmentsOfOneStudent } from '../intake/canvas.ts';
 import { maxCandidates } from '../intake/choose.ts';
@@ -85,15 +85,17 @@ export async function confined(found: Found, shown: string): Promise<Confined> {
   // The grader's own variables may hold secrets.
   const { PATH = '', LD_LIBRARY_PATH = '' } = process.env;
   const usual = { PATH, LD_LIBRARY_PATH, HOME: home, TMPDIR: home, [mark]: home };
-  const file = asWord(found.file);
-  const allFiles = [found.file, ...parts].map(asWord).join(' ');
+  const pathOf = (each: File) => join(folder, nameOf(each));
+  const file = asWord(pathOf(found.file));
   const about = { folder, file: shown, version: versionIn(tool) };
   const offline = { GOROOT: goRoot, GOCACHE: cache, ...offlineGo };
-  // As in `filesToBuild`, a file that builds alone is the whole program.
-  const building = (command: (files: string) => string) =>
-    parts.length === 0
-      ? command(file)
-      : `(${command(file)}) 2>${isWindows ? 'NUL' : '/dev/null'} || (${command(allFiles)})`;
+  const building = (command: (files: string) => string) => {
+    const builds = buildsToTry(pathOf(found.file), parts.map(pathOf));
+    return builds
+      .map((files) => command(files.map(asWord).join(' ')))
+      .map((line) => (builds.length > 1 ? `(${line})` : line))
+      .join(` 2>${isWindows ? 'NUL' : '/dev/null'} || `);
+  };
   if (isWindows) {
     const env = { PATH, USERPROFILE: home, TEMP: home, TMP: home, ...(isGo && offline) };
     const commands = isGo
@@ -156,7 +158,7 @@ function limited(limits: typeof nodeLimits, env: Record<string, string>, command
 const nameOf = (file: File) =>
   file.name.replace(/\.(py|go)(\.txt)?$/i, (_, ending: string) => `.${ending.toLowerCase()}`);
 
-const asWord = (file: File) => quoted(`./${nameOf(file)}`);
+const asWord = (path: string) => quoted(`./${basename(path)}`);
 
 async function goPartsOf(found: Found): Promise<File[]> {
   const beside = (found.around.at(-1)?.items() ?? [])

@@ -1,7 +1,7 @@
 // Which files beside a Go program belong to it.
 
 import test from 'tape';
-import { partsOf } from '../../../../apps/grader/intake/go-parts.ts';
+import { dependsOn, partsOf } from '../../../../apps/grader/intake/go-parts.ts';
 
 const source = ([name, code]: string[]) => ({ name, text: `package main\n${code}` });
 const [main, vote, log] = ['func main() {}', 'func vote() {}', 'type Log []int'];
@@ -43,3 +43,16 @@ for (const [says, own, files, expected] of [
     );
     t.end();
   });
+
+test('a program depends on a file that declares what it lacks, but not on a draft', (t) => {
+  const program = `package main\n${log}\nfunc main() { vote() }`;
+  const method = 'func (l Log) Len() int { return 0 }';
+  const isNeeded = (code: string) => dependsOn(program, `package main\n${code}`);
+  t.deepEqual([vote, method, 'func old() {}', `${log}\n${method}`].map(isNeeded), [
+    true,
+    true,
+    false,
+    false,
+  ]);
+  t.end();
+});

@@ -19,6 +19,12 @@ const [rest, step] = [whole.replace(stepFunction, ''), `package main\n${stepFunc
 const typo = `${step}\nvar x = missing`;
 const split = { 'raft.go': rest, 'step.go': step, 'old.go': whole, 'step_test.go': typo };
 const besideDraft = { 'raft.go': whole, 'old.go': whole, 'draft.go': typo };
+const debugIf = (tag: string) => `//go:build ${tag}\n\npackage main\nconst debug = "${tag}"`;
+const withTags = {
+  'raft.go': `${whole}\nvar _ = debug`,
+  'on.go': debugIf('debug'),
+  'off.go': debugIf('!debug'),
+};
 
 const projectWith = (files: object) =>
   holding(
@@ -29,7 +35,7 @@ test(
   'grade builds the files that a program needs, and the database can load it',
   { skip },
   async (t) => {
-    for (const files of [split, besideDraft]) {
+    for (const files of [split, besideDraft, withTags]) {
       const home = projectWith(files);
       t.match(typedIn(home, ['grade', 'capstone', 'elect']).stdout, /raft.go passes Elect/);
       const { rules, stop } = await chosenNode({ exec: quoted(join(home, 'capstone/raft')) });
@@ -60,6 +66,8 @@ test('a class is graded by the latest upload of each file', { skip }, async (t) 
     'class/cy_13_105_raft.zip': await zipped({
       'raft.go': step,
       'main.go': rest,
+      'on.go': withTags['on.go'],
+      'off.go': withTags['off.go'],
       'go.mod': 'module raft\ngo 1.18\n',
     }),
   });
