@@ -40,7 +40,8 @@ export const isEntry = (value: unknown): value is Entry =>
 
 /** `A B C`, or in joint consensus `(old A B C, new C D E)`. */
 export function sayVoters(configuration: Configuration): string {
-  const groups = configuration.map((group) => group.join(' '));
+  if (configuration.length === 0) return '(none)';
+  const groups = configuration.map((group) => group.join(' ') || '(none)');
   return groups.length === 2 ? `(old ${groups[0]}, new ${groups[1]})` : groups.join(' and ');
 }
 

@@ -83,6 +83,10 @@ export class ValidatingNode implements RaftNode {
     const [id, peers, saved] = args;
     for (const name of [id, ...peers]) this.nodeIds.add(name);
     const state = this.recordErrors(() => this.node.init(...args));
+    if (isRecord(state) && state.id !== id)
+      this.fail(
+        `init(id, peers, saved) must return a state whose id is ${previewValue(id)}, not ${previewValue(state.id)}`,
+      );
     this.checkState(state, id);
     const misshapen = this.shapes.ofState(state);
     const miscounted = saved ? undefined : this.firstIndex.adviceOnStart(state);
@@ -166,7 +170,9 @@ export class ValidatingNode implements RaftNode {
       const others = Object.keys(publicPart(state)).filter((name) => !(name in this.expected));
       const similar = similarTo(field, others);
       if (similar !== undefined) this.fail(`rename the field ${similar} of the state to ${field}`);
-      if (requiredFields.includes(field)) this.fail(`the state needs the field ${field}`);
+      // Some JSON libraries, such as Gson, leave out a field that is null.
+      const even = field === 'votedFor' ? ', even if it is null' : '';
+      if (requiredFields.includes(field)) this.fail(`the state needs the field ${field}${even}`);
     }
     const { role, peers } = state;
     if (state.id !== id)

@@ -13,6 +13,7 @@ import type { Diagnostic, Note, RunEnding } from './diagnostic.ts';
 import { note, spoiler } from './diagnostic.ts';
 import { describeDifferences, describeEvent } from './differences.ts';
 import { harmRunCommand } from './harm-runs.ts';
+import { describeOmission } from './omissions.ts';
 import {
   asSentence,
   describeHarm,
@@ -27,6 +28,7 @@ import { describeSpelling } from './spellings.ts';
 import { sayFate } from './step-words.ts';
 import { tellRun } from './story.ts';
 import { summarizeCause } from './summary.ts';
+import { describeNextIndex, describeSavedLog } from './throw-inputs.ts';
 import { describeSharedVariable } from './variables.ts';
 
 type Diagnosed = Pick<Diagnosis, 'shortest' | 'cause' | 'steps' | 'error'>;
@@ -74,9 +76,10 @@ export function describe(
   const command = harmRunCommand(assignment, failure.check);
   const shared = describeSharedVariable(source);
   const spelling = describeSpelling(failure, subject.steps);
+  const omission = describeOmission(subject);
   const notes = [
-    ...note('summary', 'none', shared, spelling),
-    ...note('remark', 'required', spelling),
+    ...note('summary', 'none', shared, spelling, omission),
+    ...note('remark', 'required', spelling, omission),
     ...summary.notes,
     ...describeMistake(failure, cause?.line),
     ...wording.notes,
@@ -144,19 +147,20 @@ function describeByCase(
 
 /** The error comes first, because it says more than any requirement of the paper. */
 function describeThrow(
-  { shortest: failure, cause }: Diagnosed,
+  { shortest: failure, cause, steps }: Diagnosed,
   stack: readonly SourceLocation[],
   source?: Source,
 ): Wording {
   const says = describeSymptom(failure);
   const { violation } = failure;
   const violated = cause?.line ? [formatFacts(cause.line.facts), formatViolated(cause.line)] : [];
+  const input = describeSavedLog(failure, stack, source) ?? describeNextIndex(steps?.at(-1));
   const notes = [
     ...note('symptom', 'required', violation ? { step: violation.later.step, says } : says),
-    ...note('remark', 'required', describeThrowSite(failure, stack)),
+    ...note('remark', 'required', describeThrowSite(failure, stack), input),
     ...spoiler('requirement', 'required', ...violated),
     ...(cause ? describeCause(cause, source) : []),
-    ...(blamesRule(cause) ? [] : note('summary', 'none', says)),
+    ...(blamesRule(cause) ? [] : note('summary', 'none', says, input)),
   ];
   return { headline: failure.harm, notes };
 }

@@ -3,7 +3,7 @@
 import { startingFrom } from '../../chapter/start.ts';
 import { Run } from '../../cluster/run.ts';
 import type { Step } from '../../cluster/step.ts';
-import type { RaftNode } from '../../node/contract.ts';
+import type { Effect, RaftNode } from '../../node/contract.ts';
 import type { Schedule } from '../../search/shorten.ts';
 import type { Failure } from '../judge/verdict.ts';
 import type { Cause } from './evidence.ts';
@@ -13,15 +13,29 @@ export interface RecordedStep extends Step {
   readonly number: number;
   /** The step that sent the message which this one delivers, drops, or duplicates. */
   readonly sentIn: number | undefined;
+  /** The effects as the node spelled them. */
+  readonly returned?: readonly Effect[] | null | undefined;
 }
 
 /** Replays a run up to its end, or its first exception. */
 export function recordSteps(node: RaftNode, { nodes, start, acts }: Schedule): RecordedStep[] {
-  const run = new Run(startingFrom(start, node), { nodes });
+  let returned: RecordedStep['returned'];
+  const recording: RaftNode = {
+    init: (...given) => node.init(...given),
+    step(state, event) {
+      const result = node.step(state, event);
+      // A program's null is already a list here, because users of the API rely on that.
+      returned = 'hadNullEffects' in result ? null : result.effects;
+      return result;
+    },
+  };
+  const run = new Run(startingFrom(start, recording), { nodes });
   const steps: RecordedStep[] = [];
   const senders = new Map<object | undefined, number>();
   run.listen((step) => {
-    steps.push({ ...step, number: run.steps, sentIn: senders.get(step.envelope?.message) });
+    const sentIn = senders.get(step.envelope?.message);
+    steps.push({ ...step, number: run.steps, sentIn, returned });
+    returned = undefined;
     for (const { message } of step.sent ?? []) senders.set(message, run.steps);
   });
   for (const act of acts) if (steps.at(-1)?.error === undefined) run.attempt(act);

@@ -1,7 +1,7 @@
 // The words that every page and screen shares.
 
 import test from 'tape';
-import { midSentence } from '../../../lib/trace/words.ts';
+import { midSentence, sayVoters } from '../../../lib/trace/words.ts';
 
 test('a sentence that continues another starts in lowercase, unless it starts with a name', (t) => {
   for (const [sentence, continued] of [
@@ -12,5 +12,10 @@ test('a sentence that continues another starts in lowercase, unless it starts wi
     ['RequestVote from A to B is lost', 'RequestVote from A to B is lost'],
   ])
     t.equal(midSentence(sentence, ['A', 'B']), continued);
+  t.end();
+});
+
+test('a configuration without voters leaves no gap in a sentence', (t) => {
+  t.deepEqual([[], [[]]].map(sayVoters), ['(none)', '(none)']);
   t.end();
 });
