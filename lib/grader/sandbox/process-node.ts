@@ -104,7 +104,8 @@ export class ProcessNode extends JsonNode {
       if (isInit) this.end(id);
       const answer = this.answerOf(id, request, isInit);
       if (isAskedAgain(this.requests++)) this.mustAgree(answer, request, isInit);
-      return { ...answer, effects: answer.effects ?? [] };
+      const spelling = answer.effects === null && { hadNullEffects: true };
+      return { ...answer, ...spelling, effects: answer.effects ?? [] };
     } catch (error) {
       if (error instanceof ProgramEnded)
         this.crash ??= {

@@ -48,6 +48,8 @@ const slips: Record<keyof typeof correct, Slip[]> = {
     ['null for the effects', 'effects: out }', "effects: event.type === 'RequestVote' ? null : out }", '"effects": null'],
   ],
   py: [
+    ['a bare return', '    effects += commit', '    if event["type"] == "RequestVote": return\n$&', '"effects": null'],
+    ['no return', 'return changes(me', 'changes(me', '"effects": null'],
     ['a mistyped key', 'me["currentTerm"] + 1', 'me["curentTerm"] + 1', 'KeyError.*curentTerm.*raft.py:LINE'],
     ['a missing colon', 'def maybe_lead(me):', 'def maybe_lead(me)', 'SyntaxError'],
     ['a set in the state', '"voters": []', '"voters": set()', 'set is not JSON serializable'],
