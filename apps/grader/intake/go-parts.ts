@@ -88,7 +88,9 @@ export function dependsOn(program: string, part: string): boolean {
       if (/^(Variable|Type|Field)Name$/.test(name)) used.add(program.slice(from, to));
     },
   });
-  const declared = [...declarationsIn(part)];
+  // After a missing brace or a mistyped keyword, the parser misses declarations. They still begin a line.
+  const unparsed = part.match(/(?<=^(?!package|import)\w+ )\w+/gm) ?? [];
+  const declared = [...declarationsIn(part), ...unparsed];
   const added = declared.filter((each) => !own.has(each));
   return added.some((each) => {
     const [, method] = /\)\s*(\S+)$/.exec(each) ?? [];

@@ -56,3 +56,13 @@ test('a program depends on a file that declares what it lacks, but not on a draf
   ]);
   t.end();
 });
+
+test('a syntax error does not make a draft of a file that the program needs', async (t) => {
+  const isNeeded = (code: string) =>
+    dependsOn('package main\nfunc main() { vote() }', `package main\n${code}`);
+  t.deepEqual([`func open() {\n${vote}`, 'fun vote() {}', 'fun old() {}'].map(isNeeded), [
+    true,
+    true,
+    false,
+  ]);
+});
