@@ -6,6 +6,7 @@ import { parser } from '../apps/website/html/markdown.ts';
 import { within } from '../apps/website/markdown/files.ts';
 import { textOf } from '../lib/root.ts';
 import { filesOf } from './released/files.ts';
+import { longTest } from './tiers.ts';
 
 function missingIn(file, anchors, text = textOf(file)) {
   const html = parser().render(text);
@@ -27,7 +28,7 @@ test('each page and heading that a message names exists', (t) => {
   t.end();
 });
 
-test('a link to any scene of a released walkthrough still lands', (t) => {
+longTest('a link to any scene of a released walkthrough still lands', (t) => {
   const pages = Object.entries(filesOf('957ba086').storedJson('walkthrough-anchors.json.gz'));
   t.ok(pages.length > 150);
   // Parsing the steps in the folds would take seconds.

@@ -5,6 +5,7 @@ import { copyFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import test from 'tape';
+import { isLitter } from '../apps/grader/intake/items.ts';
 import { root, textOf } from '../lib/root.ts';
 import { momentsOf } from '../lib/story/moment/moment.ts';
 import { emptyFolder } from './apps/database/folders.ts';
@@ -39,7 +40,7 @@ test('the documentation says what each folder of lib is for', (t) => {
   t.deepEqual(
     named.sort(),
     readdirSync(join(root, 'lib'))
-      .filter((name) => !name.endsWith('.ts'))
+      .filter((name) => !name.endsWith('.ts') && !isLitter({ name }))
       .map((name) => `lib/${name}`)
       .sort(),
   );
@@ -64,7 +65,9 @@ test('CONTRIBUTING gives the reason for each package that is installed', (t) => 
 });
 
 test('the README lists every page of the manual', (t) => {
-  const pages = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
+  const pages = readdirSync(join(root, 'docs')).filter(
+    (name) => name.endsWith('.md') && !isLitter({ name }),
+  );
   const [manual] = /## The manual.*?\n## /s.exec(text);
   t.deepEqual(
     pages.filter((name) => !manual.includes(`](docs/${name})`)),

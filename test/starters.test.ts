@@ -85,7 +85,7 @@ test('each starter says what the rules of chapter 2 do', (t) => {
   t.end();
 });
 
-test('the example in the documentation fits the schema', (t) => {
+longTest('the example in the documentation fits the schema', (t) => {
   const ajv = schemas();
   t.equal(example.length, 2);
   for (const line of example.flatMap(([, ...lines]) => lines)) {

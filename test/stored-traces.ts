@@ -3,6 +3,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Test } from 'tape';
+import { isLitter } from '../apps/grader/intake/items.ts';
 import { firstMismatch } from '../lib/chapter/replay.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
 import { root } from '../lib/root.ts';
@@ -42,7 +43,7 @@ export function replayFolder(
 ): number {
   const expected = new Map(runs.map((run) => [`${run.name}.trace.jsonl`, run]));
   const path = resolve(root, folder);
-  const stored = existsSync(path) ? readdirSync(path) : [];
+  const stored = existsSync(path) ? readdirSync(path).filter((name) => !isLitter({ name })) : [];
   for (const name of stored.filter((each) => each.endsWith('.jsonl') && !expected.has(each)))
     t.fail(
       `${folder}/${name}\nNo run of the book records this file. Move it elsewhere, or delete it.`,

@@ -34,6 +34,8 @@ const compiledOf = (file) => `dist/${file.replace(/\.ts$/, '.js')}`;
 
 const within = (folder) =>
   fs.readdirSync(`${root}/${folder}`, { withFileTypes: true }).flatMap((entry) => {
+    // On some disks, macOS keeps the attributes of x.ts in ._x.ts.
+    if (entry.name.startsWith('.')) return [];
     const path = `${folder}/${entry.name}`;
     return entry.isDirectory() ? within(path) : path;
   });

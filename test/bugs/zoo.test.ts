@@ -7,6 +7,7 @@ import { resultOf } from '../../tools/zoo.ts';
 import { bugs } from './bugs.ts';
 import { quickMistakes, recordOf } from './results.ts';
 import { variants } from './variants/variants.ts';
+import { longTest } from '../tiers.ts';
 
 test('each mistake damages rules that it or its chapter has', (t) => {
   for (const { name, chapter, damages, node } of bugs) {
@@ -33,7 +34,7 @@ test('the results list every entry: each mistake costs points, and no variant do
   t.end();
 });
 
-test('the first mistakes get the points and the blame that the results say', (t) => {
+longTest('the first mistakes get the points and the blame that the results say', (t) => {
   for (const bug of quickMistakes) t.deepEqual(resultOf(bug), recordOf(bug), bug.name);
   t.end();
 });

@@ -72,15 +72,18 @@ const preventions = {
   ],
 };
 
-test('in each challenge with a flaw, the real rules say where and how they prevent the win', (t) => {
-  for (const { challenge } of games.filter((each) => flawOf(each.challenge))) {
-    const { step, says, because } = endingOf(challenge.name).prevention;
-    const condition = /has the condition “(.*)”/.exec(because)?.slice(1) ?? [];
-    t.same([step, says, ...condition], preventions[challenge.name], challenge.name);
-    t.ok(because.startsWith(`The rule ${flawOf(challenge).rule} `));
-  }
-  t.end();
-});
+longTest(
+  'in each challenge with a flaw, the real rules say where and how they prevent the win',
+  (t) => {
+    for (const { challenge } of games.filter((each) => flawOf(each.challenge))) {
+      const { step, says, because } = endingOf(challenge.name).prevention;
+      const condition = /has the condition “(.*)”/.exec(because)?.slice(1) ?? [];
+      t.same([step, says, ...condition], preventions[challenge.name], challenge.name);
+      t.ok(because.startsWith(`The rule ${flawOf(challenge).rule} `));
+    }
+    t.end();
+  },
+);
 
 test('a difference that has no part in the win is not where Raft saves you', (t) => {
   // The real B refuses its pre-vote first, but that reply never arrives.

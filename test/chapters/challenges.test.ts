@@ -5,8 +5,9 @@ import { chapters } from '../../chapters/chapters.ts';
 import { attempt } from '../../lib/chapter/game/attempt.ts';
 import { flawOf } from '../../lib/chapter/challenge.ts';
 import { games } from './challenges-search.ts';
+import { longTest } from '../tiers.ts';
 
-test('the solution of each challenge wins with its last move, and needs every move', (t) => {
+longTest('the solution of each challenge wins with its last move, and needs every move', (t) => {
   for (const { chapter, challenge } of games) {
     const { name, solution } = challenge;
     const { moves, wonAt } = attempt(chapter, challenge, solution);
@@ -21,7 +22,7 @@ test('the solution of each challenge wins with its last move, and needs every mo
   t.end();
 });
 
-test('where the nodes lack something, the same moves fail against the real rules', (t) => {
+longTest('where the nodes lack something, the same moves fail against the real rules', (t) => {
   for (const { chapter, challenge } of games.filter(({ challenge }) => flawOf(challenge))) {
     const { wonAt } = attempt(chapter, challenge, challenge.solution, true);
     t.equal(wonAt, undefined, challenge.name);

@@ -7,6 +7,7 @@ import { chapters } from '../../chapters/chapters.ts';
 import { Run } from '../../lib/cluster/run.ts';
 import { textOf } from '../../lib/root.ts';
 import { chapterNamed } from '../support.ts';
+import { longTest } from '../tiers.ts';
 
 function readDrawing(name) {
   const drawing = { description: '', arrows: [] };
@@ -66,7 +67,7 @@ for (const [name, chapter, earlier] of [
 ]) {
   const { arrows, description } = readDrawing(name);
 
-  test(`${name}.svg has exactly the changes of role that the rules of ${chapter} make`, (t) => {
+  longTest(`${name}.svg has exactly the changes of role that the rules of ${chapter} make`, (t) => {
     const drawn = arrows.flatMap(({ from, to, rules }) =>
       rules.split(' ').map((rule) => `${from} ${to} ${rule}`),
     );

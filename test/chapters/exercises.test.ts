@@ -19,6 +19,7 @@ import {
 } from '../../apps/grader/exercises/exercises.ts';
 import { root } from '../../lib/root.ts';
 import { chapterNamed } from '../support.ts';
+import { longTest } from '../tiers.ts';
 
 const textOf = (chapter: Chapter) => readFileSync(join(root, exerciseFile(chapter)), 'utf8');
 
@@ -119,7 +120,7 @@ test('whatever is left to write says so when it is reached', async (t) => {
   t.end();
 });
 
-test('an exercise without any rules is filled in with all of the solution', (t) => {
+longTest('an exercise without any rules is filled in with all of the solution', (t) => {
   const partsOf = (text: string) => text.trim().split('\n\n');
   for (const chapter of chapters) {
     const { text, unwritten } = filledInExercise(chapter, textOf(chapter));
@@ -201,15 +202,18 @@ test('an exercise ends with its reference', (t) => {
   t.end();
 });
 
-test('an untouched exercise may be replaced, but not one of an earlier release, even with more todos than today’s', (t) => {
-  for (const chapter of chapters) {
-    t.notOk(isBegun(chapter, textOf(chapter)), chapter.name);
-    const earlier = join(root, 'test/released/5a701095/blank', `${exerciseFile(chapter)}.gz`);
-    if (chapter.tasks)
-      t.ok(isBegun(chapter, String(gunzipSync(readFileSync(earlier)))), chapter.name);
-  }
-  t.end();
-});
+longTest(
+  'an untouched exercise may be replaced, but not one of an earlier release, even with more todos than today’s',
+  (t) => {
+    for (const chapter of chapters) {
+      t.notOk(isBegun(chapter, textOf(chapter)), chapter.name);
+      const earlier = join(root, 'test/released/5a701095/blank', `${exerciseFile(chapter)}.gz`);
+      if (chapter.tasks)
+        t.ok(isBegun(chapter, String(gunzipSync(readFileSync(earlier)))), chapter.name);
+    }
+    t.end();
+  },
+);
 
 test('an earlier exercise is kept if its student has written just the lines that are now given', (t) => {
   const chapter = chapterNamed('01-roles');

@@ -24,15 +24,18 @@ test('the same timeouts give the same downtimes', (t) => {
   t.end();
 });
 
-test('a downtime is a timeout, a vote, and a heartbeat, less the time from the last heartbeat to the crash', (t) => {
-  // Messages are so fast that no two candidates meet.
-  const found = first(200, range(100, 101), { network: range(0), disk: range(20) });
-  const shortest = Math.min(...found);
-  t.ok(shortest >= 70 && shortest < 73, `${shortest} ms after a crash just before a heartbeat`);
-  const slower = first(200, range(100, 400), { network: range(30), disk: range(20) });
-  t.ok(Math.min(...slower) >= 70 + 4 * 30, 'four messages follow each other');
-  t.end();
-});
+longTest(
+  'a downtime is a timeout, a vote, and a heartbeat, less the time from the last heartbeat to the crash',
+  (t) => {
+    // Messages are so fast that no two candidates meet.
+    const found = first(200, range(100, 101), { network: range(0), disk: range(20) });
+    const shortest = Math.min(...found);
+    t.ok(shortest >= 70 && shortest < 73, `${shortest} ms after a crash just before a heartbeat`);
+    const slower = first(200, range(100, 400), { network: range(30), disk: range(20) });
+    t.ok(Math.min(...slower) >= 70 + 4 * 30, 'four messages follow each other');
+    t.end();
+  },
+);
 
 longTest('no randomness is far worse than a little, and more makes split votes rarer', (t) => {
   t.equal(summaryOf([...downtimes(range(150))]).median, Infinity);
@@ -49,14 +52,14 @@ test('with a fixed timeout, only differences between messages ever break the tie
   t.end();
 });
 
-test('shorter timeouts shorten the downtime, until they are shorter than a vote', (t) => {
+longTest('shorter timeouts shorten the downtime, until they are shorter than a vote', (t) => {
   const [short, long] = [range(12, 24), range(150, 300)].map((each) => summaryOf(first(100, each)));
   t.ok(2 * short.median < long.median, `${short.median} and ${long.median} ms`);
   t.deepEqual(first(1, range(10, 12)), [Infinity]);
   t.end();
 });
 
-test('split votes are much more common if the broadcast time is all on the network', (t) => {
+longTest('split votes are much more common if the broadcast time is all on the network', (t) => {
   const onNetwork = { network: range(7.25, 7.75), disk: range(0) };
   const [assumed, other] = [undefined, onNetwork].map((delays) =>
     splitVotesIn(first(100, range(150, 175), delays)),

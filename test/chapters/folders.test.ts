@@ -3,6 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
+import { isLitter } from '../../apps/grader/intake/items.ts';
 import { chapters } from '../../chapters/chapters.ts';
 import { lessonFile } from '../../lib/chapter/files.ts';
 import { root, textOf } from '../../lib/root.ts';
@@ -10,6 +11,7 @@ import { root, textOf } from '../../lib/root.ts';
 /** The files at the top of a chapter's folder that are not a student's or a teacher's to run or edit. */
 const sourcesOf = ({ name }) =>
   readdirSync(join(root, 'chapters', name))
+    .filter((file) => !isLitter({ name: file }))
     .filter((file) => file.endsWith('.ts') && !/^(run|exercise|bug|course)\.ts$/.test(file))
     .sort();
 

@@ -76,7 +76,7 @@ longTest('a write every 10 ms costs about ten messages', (t) => {
   t.end();
 });
 
-test('a follower gets back to entries while clients keep writing', (t) => {
+longTest('a follower gets back to entries while clients keep writing', (t) => {
   const snapshotsInstalled = (node) => {
     const run = ledByA(node, 3);
     run.crash('C');

@@ -140,7 +140,7 @@ longTest(
   },
 );
 
-test('while the reader waits, time passes, and a leader sends heartbeats', (t) => {
+longTest('while the reader waits, time passes, and a leader sends heartbeats', (t) => {
   for (const { name, place } of tasks.filter((each) => each.name !== 'why')) {
     const visit = visitAt(name, place);
     rest(visit, 3);
@@ -185,7 +185,7 @@ test('the challenge says that a new leader needs a write, until it has one', (t)
   t.end();
 });
 
-test('while a choice plays out, there is always a caption', (t) => {
+longTest('while a choice plays out, there is always a caption', (t) => {
   const starts = [
     ...tasks.map(
       ({ name, place }) =>
@@ -274,7 +274,7 @@ longTest(
   },
 );
 
-test('until terms have their name, nothing has the color of a later one', (t) => {
+longTest('until terms have their name, nothing has the color of a later one', (t) => {
   for (const [name, place] of [
     ['cut-off', 1],
     ['heal', 0],

@@ -17,6 +17,7 @@ import { mythTrace } from '../../apps/website/markdown/myth-traces.ts';
 import { ownTermOnly } from '../../myths/commit-rules.ts';
 import { costs } from '../../myths/costs.ts';
 import { replayFolder, sayShare } from '../stored-traces.ts';
+import { longTest } from '../tiers.ts';
 
 /** The property that a node breaks under a schedule; acts that cannot happen are left out. */
 const brokenBy = (node: RaftNode, nodes: readonly string[], acts: readonly Act[]) =>
@@ -133,7 +134,7 @@ const both = (name: string) => {
   return { claimed: measure(myth, myth.node), real: measure(myth, realNode(myth)) };
 };
 
-test('if only followers send heartbeats, leaders are replaced again and again', (t) => {
+longTest('if only followers send heartbeats, leaders are replaced again and again', (t) => {
   const { claimed, real } = both('followers-send-heartbeats');
   t.ok(real.every(({ terms }) => terms < 5));
   t.ok(claimed.every(({ terms }) => terms > 10));

@@ -28,25 +28,31 @@ function runWith(t, edits = []) {
   });
 }
 
-test('a history is in the trace, but not in the stepper, the diagram, or the walkthrough', (t) => {
-  const trace = parseTrace(render(runWith(t), 'jsonl'), 'run');
-  t.match(statesOf(trace).at(-1).A.$private, /"ElectionTimeout"[^]*"x=1"/);
-  const files = writeWalkthrough(trace, join(emptyFolder(t), 'run.md'));
-  const pages = files.map((file) => readFileSync(file, 'utf8'));
-  t.match(render(trace, 'text'), /x=1/);
-  for (const shown of [render(trace, 'text'), render(trace, 'svg'), ...pages])
-    t.doesNotMatch(shown, /private|ElectionTimeout"/);
-  t.end();
-});
+longTest(
+  'a history is in the trace, but not in the stepper, the diagram, or the walkthrough',
+  (t) => {
+    const trace = parseTrace(render(runWith(t), 'jsonl'), 'run');
+    t.match(statesOf(trace).at(-1).A.$private, /"ElectionTimeout"[^]*"x=1"/);
+    const files = writeWalkthrough(trace, join(emptyFolder(t), 'run.md'));
+    const pages = files.map((file) => readFileSync(file, 'utf8'));
+    t.match(render(trace, 'text'), /x=1/);
+    for (const shown of [render(trace, 'text'), render(trace, 'svg'), ...pages])
+      t.doesNotMatch(shown, /private|ElectionTimeout"/);
+    t.end();
+  },
+);
 
-test('a run that is too long for a page only because of $private is put there without it', (t) => {
-  const padded = 'history = json.dumps(request["init"]) + " " * 280_000';
-  const trace = runWith(t, [['history = json.dumps(request["init"])', padded]]);
-  const written = writeRun(trace, { folder: emptyFolder(t) });
-  t.equal(parseTrace(written.trace, 'run').steps.length, trace.steps.length);
-  t.doesNotMatch(written.trace, /private/);
-  t.end();
-});
+longTest(
+  'a run that is too long for a page only because of $private is put there without it',
+  (t) => {
+    const padded = 'history = json.dumps(request["init"]) + " " * 280_000';
+    const trace = runWith(t, [['history = json.dumps(request["init"])', padded]]);
+    const written = writeRun(trace, { folder: emptyFolder(t) });
+    t.equal(parseTrace(written.trace, 'run').steps.length, trace.steps.length);
+    t.doesNotMatch(written.trace, /private/);
+    t.end();
+  },
+);
 
 test('two processes that differ only in $private are refused, without its content', (t) => {
   const random = 'history = json.dumps(request["init"]) + " " * (__import__("os").getpid() % 9973)';

@@ -1,9 +1,10 @@
 // Reads the files that a release has written. They are in the folder that is named after its commit.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { Test } from 'tape';
+import { filesUnder } from '../../apps/website/markdown/files.ts';
 import { sameContent } from '../../lib/node/canonical.ts';
 import { root } from '../../lib/root.ts';
 import { traceText } from '../../lib/trace/format.ts';
@@ -23,7 +24,7 @@ export function filesOf(release: string) {
     storedJson: (name: string) => JSON.parse(stored(name)),
     /** The chapters that had an exercise. */
     chapterNames: () =>
-      readdirSync(pathOf('steps'))
+      filesUnder(pathOf('steps'))
         .map((file) => basename(file, '.json.gz'))
         .sort(),
     hasStepsOf(t: Test, trace: Trace, file: string): void {

@@ -11,6 +11,7 @@ function compiledCheckout() {
     'tools/compile.js': textOf('tools/compile.js'),
     'tools/transform.js': `module.exports = require(${JSON.stringify(join(root, 'tools/transform.js'))});`,
     'lib/rule.ts': "export const rule = 'wrong';",
+    'lib/._rule.ts': '\0\x05\x16\x07',
     backup: "export const rule = 'right';",
   });
   for (const folder of ['apps', 'chapters', 'compat', 'myths', 'traces'])
@@ -26,6 +27,11 @@ test('a backup that is moved back is compiled, although it is older', (t) => {
   renameSync(join(home, 'backup'), join(home, 'lib/rule.ts'));
   compile();
   t.match(readFileSync(join(home, 'dist/lib/rule.js'), 'utf8'), /right/);
+  t.end();
+});
+
+test('what macOS leaves beside a source is not compiled', (t) => {
+  t.same(fs.readdirSync(join(compiledCheckout().home, 'dist/lib')), ['rule.js']);
   t.end();
 });
 

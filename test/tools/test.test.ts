@@ -5,7 +5,6 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import test from 'tape';
 import { sayArea, sayFailures } from '../../tools/test-report.ts';
 import { longTest } from '../tiers.ts';
 import { runFiles } from '../../tools/test-processes.ts';
@@ -30,32 +29,35 @@ async function resultsOf(t, texts, testLimitSeconds = 300) {
   return results;
 }
 
-test('a file that exits, throws, or never ends has failed, and the other files still run', async (t) => {
-  const results = await resultsOf(t, [
-    'process.exit(0);',
-    "throw new Error('it does not load');",
-    "test('hangs', () => {});",
-    "test('adds', async (t) => { t.pass(); t.equal(1 + 1, 3, 'the sum'); t.fail('too'); });",
-    "test('passes', async (t) => t.pass()); test('needs Go', { skip: true }, () => {});",
-  ]);
-  t.deepEqual(
-    results.map(({ failures }) => failures.length > 0),
-    [true, true, true, true, false],
-  );
-  const said = results.map((each) =>
-    stripVTControlCharacters(sayFailures(each, 'npm test -- it', 1)),
-  );
-  t.match(said[1], /it does not load/);
-  t.match(said[2], /^✗ hangs/);
-  t.match(
-    said[3],
-    /^✗ adds\n +the sum\n +expected: 3\n +actual: +2\n.*\n  Run it again, and see 1 more: npm test -- it$/,
-  );
-  t.equal(
-    stripVTControlCharacters(sayArea('test/lib/x/', results.slice(3))),
-    '✗ lib/x: 2 passed, 2 failed, 1 skipped',
-  );
-});
+longTest(
+  'a file that exits, throws, or never ends has failed, and the other files still run',
+  async (t) => {
+    const results = await resultsOf(t, [
+      'process.exit(0);',
+      "throw new Error('it does not load');",
+      "test('hangs', () => {});",
+      "test('adds', async (t) => { t.pass(); t.equal(1 + 1, 3, 'the sum'); t.fail('too'); });",
+      "test('passes', async (t) => t.pass()); test('needs Go', { skip: true }, () => {});",
+    ]);
+    t.deepEqual(
+      results.map(({ failures }) => failures.length > 0),
+      [true, true, true, true, false],
+    );
+    const said = results.map((each) =>
+      stripVTControlCharacters(sayFailures(each, 'npm test -- it', 1)),
+    );
+    t.match(said[1], /it does not load/);
+    t.match(said[2], /^✗ hangs/);
+    t.match(
+      said[3],
+      /^✗ adds\n +the sum\n +expected: 3\n +actual: +2\n.*\n  Run it again, and see 1 more: npm test -- it$/,
+    );
+    t.equal(
+      stripVTControlCharacters(sayArea('test/lib/x/', results.slice(3))),
+      '✗ lib/x: 2 passed, 2 failed, 1 skipped',
+    );
+  },
+);
 
 longTest('a file has failed if its process fails after the last test', async (t) => {
   for (const [late, failures] of [

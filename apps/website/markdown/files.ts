@@ -1,8 +1,9 @@
 // The files of the project as generators see them: which are pages, and what they contain now.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { root } from '../../../lib/root.ts';
+import { isLitter } from '../../grader/intake/items.ts';
 import { safetyPage } from './links.ts';
 
 /** The README, the lessons, the starters, the docs and the generated pages. */
@@ -21,10 +22,11 @@ export function pageFiles(): string[] {
 export const within = (folder: string): string[] =>
   filesUnder(join(root, folder)).map((file) => `${folder}/${file}`);
 
-/** Every file under a folder, by its path from there, in order. */
+/** Every file under a folder, by its path from there, in order, without what macOS and Windows leave there. */
 export const filesUnder = (folder: string): string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll('\\', '/'))
+    .filter((file) => !isLitter({ name: basename(file) }))
     .sort();
 
 /** The text of each file by its path from the root of the project. A file without a text is deleted. */

@@ -121,7 +121,7 @@ const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
   [watch, '3 no-such.ts', 'There is no file no-such.ts.'],
 ];
 
-test('a mistake on a command line is answered with what is right', async (t) => {
+longTest('a mistake on a command line is answered with what is right', async (t) => {
   for (const [command, args, says] of mistakes) {
     const words = Array.from(args.matchAll(/"(.+)"|\S+/g), ([word, quoted = word]) => quoted);
     const error: unknown = await run(command, words).catch((error: unknown) => error);

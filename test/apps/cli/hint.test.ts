@@ -81,7 +81,7 @@ longTest('a rule that is written is no gap', (t) => {
   t.end();
 });
 
-test('the name of a function in an exercise leads to the rule that has its hints', (t) => {
+longTest('the name of a function in an exercise leads to the rule that has its hints', (t) => {
   t.throws(() => hintOf(voting, 'majority', '1'), /Did you mean become-leader\?/);
   for (const chapter of gradedChapters)
     for (const declaration of textOf(exerciseFile(chapter)).split(

@@ -16,6 +16,7 @@ import { allPassed, brokenSubmission, empty, honest } from '../../lib/grader/rep
 import { chapterNamed } from '../../support.ts';
 import { emptyFolder } from '../database/folders.ts';
 import { graded } from './short-gradings.ts';
+import { longTest } from '../../tiers.ts';
 
 const story = (file: string) =>
   run(
@@ -23,7 +24,7 @@ const story = (file: string) =>
     ['--out', file],
   );
 
-test('a file of the user is refused before anything is written', async (t) => {
+longTest('a file of the user is refused before anything is written', async (t) => {
   const work = join(emptyFolder(t), 'ada.ts');
   writeFileSync(work, '');
   const grade = (...args: string[]) => graded(...args, '--chapter', '1', '--skip-types');
@@ -56,35 +57,42 @@ test('a file of the user is refused before anything is written', async (t) => {
   }
 });
 
-test('an earlier result, an empty file, and the stand-in of an autograder are replaced', async (t) => {
-  const file = join(emptyFolder(t), 'earlier.md');
-  const check = (text: string, kind: 'result' | 'page') => () => {
-    writeFileSync(file, text);
-    mustBeReplaceable(file, kind);
-  };
-  const reports = [
-    honest,
-    allPassed,
-    brokenSubmission,
-    empty,
-    { ...empty, isUngraded: true as const },
-  ];
-  for (const [name, { write }] of Object.entries(formats))
-    for (const report of reports) t.doesNotThrow(check(write(report), 'result'), name);
-  for (const text of ['', '\n', '{}', '{ "score": 0, "output": "Timed out" }'])
-    t.doesNotThrow(check(text, 'result'), text);
-  t.doesNotThrow(check(logPage('etcd.log', []), 'page'));
-  t.doesNotThrow(() =>
-    mustBeReplaceable(join(__dirname, '../../released/search.trace.jsonl'), 'trace'),
-  );
-  const quoting = `# My report\n\n${formats.text.write(honest)}\nI could not fix it.\n`;
-  for (const text of [quoting, '{ "version": "1.0.0" }', '<!doctype html>\n<title>Raft</title>\n'])
-    t.throws(check(text, 'result'), UsageError);
-  writeFileSync(file, '');
-  await story(file);
-  await story(file);
-  t.match(readFileSync(file, 'utf8'), /^# /);
-});
+longTest(
+  'an earlier result, an empty file, and the stand-in of an autograder are replaced',
+  async (t) => {
+    const file = join(emptyFolder(t), 'earlier.md');
+    const check = (text: string, kind: 'result' | 'page') => () => {
+      writeFileSync(file, text);
+      mustBeReplaceable(file, kind);
+    };
+    const reports = [
+      honest,
+      allPassed,
+      brokenSubmission,
+      empty,
+      { ...empty, isUngraded: true as const },
+    ];
+    for (const [name, { write }] of Object.entries(formats))
+      for (const report of reports) t.doesNotThrow(check(write(report), 'result'), name);
+    for (const text of ['', '\n', '{}', '{ "score": 0, "output": "Timed out" }'])
+      t.doesNotThrow(check(text, 'result'), text);
+    t.doesNotThrow(check(logPage('etcd.log', []), 'page'));
+    t.doesNotThrow(() =>
+      mustBeReplaceable(join(__dirname, '../../released/search.trace.jsonl'), 'trace'),
+    );
+    const quoting = `# My report\n\n${formats.text.write(honest)}\nI could not fix it.\n`;
+    for (const text of [
+      quoting,
+      '{ "version": "1.0.0" }',
+      '<!doctype html>\n<title>Raft</title>\n',
+    ])
+      t.throws(check(text, 'result'), UsageError);
+    writeFileSync(file, '');
+    await story(file);
+    await story(file);
+    t.match(readFileSync(file, 'utf8'), /^# /);
+  },
+);
 
 test(
   'a stream is written to, also if it leads to a file',

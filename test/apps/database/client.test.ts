@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import test from 'tape';
 import { Client, OutcomeUnknown } from '../../../apps/database/client.ts';
+import { longTest } from '../../tiers.ts';
 
 /** A client of a server that gives these replies in turn, and the requests that it got. */
 async function clientOf(t, replies) {
@@ -18,24 +19,27 @@ async function clientOf(t, replies) {
   return { asked, client: new Client([`http://127.0.0.1:${server.address().port}/`]) };
 }
 
-test('if its session is gone, the client says that the outcome is unknown, and does not send the write again', async (t) => {
-  const { client, asked } = await clientOf(t, [
-    [200, 'one\n'],
-    [504],
-    [410],
-    [200, 'two\n'],
-    [200],
-  ]);
-  t.ok((await client.set('x', '1').catch((error) => error)) instanceof OutcomeUnknown);
-  await client.set('x', '2');
-  t.deepEqual(asked, [
-    'POST /?session',
-    'PUT /?client=one&sequence=1',
-    'PUT /?client=one&sequence=1',
-    'POST /?session',
-    'PUT /?client=two&sequence=2',
-  ]);
-});
+longTest(
+  'if its session is gone, the client says that the outcome is unknown, and does not send the write again',
+  async (t) => {
+    const { client, asked } = await clientOf(t, [
+      [200, 'one\n'],
+      [504],
+      [410],
+      [200, 'two\n'],
+      [200],
+    ]);
+    t.ok((await client.set('x', '1').catch((error) => error)) instanceof OutcomeUnknown);
+    await client.set('x', '2');
+    t.deepEqual(asked, [
+      'POST /?session',
+      'PUT /?client=one&sequence=1',
+      'PUT /?client=one&sequence=1',
+      'POST /?session',
+      'PUT /?client=two&sequence=2',
+    ]);
+  },
+);
 
 test('the client names itself if it cannot register, and gives up on a full store', async (t) => {
   const { client, asked } = await clientOf(t, [[400], [507, 'Full.\n']]);

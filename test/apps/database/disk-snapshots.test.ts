@@ -10,6 +10,7 @@ import { SessionTable } from '../../../apps/database/session-table.ts';
 import type { Snapshot } from '../../../lib/node/contract.ts';
 import { tableOf, withValue } from '../../../lib/node/table.ts';
 import { emptyFolder } from './folders.ts';
+import { longTest } from '../../tiers.ts';
 
 const owner = { node: 'A', cluster: 'c' };
 const read = (path: string) => readDisk(fs.readFileSync(path), path);
@@ -83,7 +84,7 @@ test('a line that is too long for a string is parsed in parts', (t) => {
   t.end();
 });
 
-test('a large file is compacted over many writes, and keeps those, too', (t) => {
+longTest('a large file is compacted over many writes, and keeps those, too', (t) => {
   const path = join(emptyFolder(t), 'disk.log');
   const disk = new DiskFile(path, owner);
   let snapshot = snapshotOf(2000);

@@ -9,6 +9,7 @@ import { randomFrom } from '../../../lib/cluster/random.ts';
 import { canonical } from '../../../lib/node/canonical.ts';
 import type { Saved, Write } from '../../../lib/node/contract.ts';
 import { emptyFolder } from './folders.ts';
+import { longTest } from '../../tiers.ts';
 
 const owner = { node: 'A', cluster: 'ours' };
 
@@ -74,7 +75,7 @@ test('a last write whose beginning never reached the disk is as if it had never 
   t.end();
 });
 
-test('a bit that flips anywhere is noticed, or does not matter', (t) => {
+longTest('a bit that flips anywhere is noticed, or does not matter', (t) => {
   const path = usedDisk(t);
   const bytes = written(path);
   const expected = canonical(readDisk(bytes, path).saved);

@@ -125,7 +125,7 @@ test('a write that a crash has torn, or that a lying disk has lost, is no reason
   t.end();
 });
 
-test('a compacted disk keeps its owner and its numbers', (t) => {
+longTest('a compacted disk keeps its owner and its numbers', (t) => {
   const data = usedFolder(t);
   const disk = openFolder(data, a);
   disk.write([{ log: { from: 1, entries: [{ term: 4, command: 'x'.repeat(8_000_000) }] } }]);

@@ -51,7 +51,7 @@ for (const [writes, type] of [
   [30, 'AppendEntries'],
   [110, 'InstallSnapshot'],
 ] as const) {
-  test(`a follower catches up by ${type} of limited size, with little sent twice`, (t) => {
+  longTest(`a follower catches up by ${type} of limited size, with little sent twice`, (t) => {
     const { stateOf, away, sent, write, beat, sizesTo } = cluster();
     away.add('C');
     for (let key = 0; key < writes; key++) write(`k${key}=${value}`);
@@ -90,24 +90,27 @@ test('a heartbeat repeats only the beginning of a large chunk', (t) => {
   t.end();
 });
 
-test('for entries from before the limits, all nodes forget the clients whose latest commands are the oldest', (t) => {
-  const { stateOf, away, write, beat } = cluster();
-  away.add('C');
-  for (let number = 0; number < earlierMaxSessions + 5; number++) {
-    write('x=1', { client: `c${number}`, sequence: 1 });
-    if (number === 500) write('x=2', { client: 'c0', sequence: 2 });
-  }
-  away.clear();
-  beat(2);
-  const { sessions } = stateOf('A');
-  t.equal(Object.keys(sessions).length, earlierMaxSessions);
-  t.deepEqual(
-    ['c0', 'c5', 'c6'].map((client) => client in sessions),
-    [true, false, true],
-  );
-  t.equal(JSON.stringify(stateOf('C').sessions), JSON.stringify(sessions));
-  t.end();
-});
+longTest(
+  'for entries from before the limits, all nodes forget the clients whose latest commands are the oldest',
+  (t) => {
+    const { stateOf, away, write, beat } = cluster();
+    away.add('C');
+    for (let number = 0; number < earlierMaxSessions + 5; number++) {
+      write('x=1', { client: `c${number}`, sequence: 1 });
+      if (number === 500) write('x=2', { client: 'c0', sequence: 2 });
+    }
+    away.clear();
+    beat(2);
+    const { sessions } = stateOf('A');
+    t.equal(Object.keys(sessions).length, earlierMaxSessions);
+    t.deepEqual(
+      ['c0', 'c5', 'c6'].map((client) => client in sessions),
+      [true, false, true],
+    );
+    t.equal(JSON.stringify(stateOf('C').sessions), JSON.stringify(sessions));
+    t.end();
+  },
+);
 
 test('a write does not copy the store', (t) => {
   const { stateOf, write } = cluster();

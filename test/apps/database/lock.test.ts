@@ -9,6 +9,7 @@ import { lockFolder } from '../../../apps/database/folder.ts';
 import { tryLock } from '../../../apps/database/lock.ts';
 import { root } from '../../../lib/root.ts';
 import { emptyFolder } from './folders.ts';
+import { longTest } from '../../tiers.ts';
 
 test('of several that ask at once, by any path, exactly one gets the folder', async (t) => {
   const data = emptyFolder(t);
@@ -24,7 +25,7 @@ test('of several that ask at once, by any path, exactly one gets the folder', as
   for (const unlock of [...locks, other]) unlock?.();
 });
 
-test('a paused process keeps its lock, and a killed one leaves nothing behind', async (t) => {
+longTest('a paused process keeps its lock, and a killed one leaves nothing behind', async (t) => {
   const folder = emptyFolder(t);
   const script = `require('./apps/database/lock.ts').tryLock(process.argv[1]).then(console.log); process.stdin.resume()`;
   const child = spawn(process.execPath, ['--require', 'tsx/cjs', '-e', script, folder], {

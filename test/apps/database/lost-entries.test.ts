@@ -8,6 +8,7 @@ import { LostEntries } from '../../../apps/database/lost-entries.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { isMessage } from '../../../lib/node/contract.ts';
+import { longTest } from '../../tiers.ts';
 
 /** A leads, and all nodes look at messages as a host does. The forgetful one restarts without its disk. */
 function watched(seed: number, forgetful?: string) {
@@ -103,7 +104,7 @@ test('a rejection proves a loss only if its round began after the acknowledgment
   t.end();
 });
 
-test('lost, late, and repeated messages and crashes raise no alarm', (t) => {
+longTest('lost, late, and repeated messages and crashes raise no alarm', (t) => {
   let lateRejections = 0;
   for (let seed = 1; seed <= 10; seed++) {
     const { run, said, counts } = watched(seed);

@@ -125,22 +125,25 @@ test('deleted keys do not pile up, and a restart does not change when they go', 
   t.end();
 });
 
-test('every table of sessions stays what a copied map would be, whichever is continued', (t) => {
-  let seed = 1;
-  const below = (limit) => (seed = (seed * 48_271) % 2_147_483_647) % limit;
-  const versions = [[SessionTable.of({}), new Map()]];
-  for (let sequence = 1; sequence < 3000; sequence++) {
-    const [table, before] = versions.at(below(400) === 0 ? below(versions.length) : -1);
-    const [client, session] = [`c${below(12)}`, { sequence, result: null }];
-    const others = [...before].filter(([name]) => name !== client);
-    versions.push([
-      table.with(client, session).latest(8),
-      new Map([...others, [client, session]].slice(-8)),
-    ]);
-  }
-  const isRight = ([table, map]) =>
-    table.size === map.size &&
-    JSON.stringify(table.asRecord()) === JSON.stringify(Object.fromEntries(map));
-  t.ok(versions.every(isRight));
-  t.end();
-});
+longTest(
+  'every table of sessions stays what a copied map would be, whichever is continued',
+  (t) => {
+    let seed = 1;
+    const below = (limit) => (seed = (seed * 48_271) % 2_147_483_647) % limit;
+    const versions = [[SessionTable.of({}), new Map()]];
+    for (let sequence = 1; sequence < 3000; sequence++) {
+      const [table, before] = versions.at(below(400) === 0 ? below(versions.length) : -1);
+      const [client, session] = [`c${below(12)}`, { sequence, result: null }];
+      const others = [...before].filter(([name]) => name !== client);
+      versions.push([
+        table.with(client, session).latest(8),
+        new Map([...others, [client, session]].slice(-8)),
+      ]);
+    }
+    const isRight = ([table, map]) =>
+      table.size === map.size &&
+      JSON.stringify(table.asRecord()) === JSON.stringify(Object.fromEntries(map));
+    t.ok(versions.every(isRight));
+    t.end();
+  },
+);

@@ -12,6 +12,7 @@ import { limitedDatabase } from '../../../apps/database/limits.ts';
 import { keepsAllSessions } from '../../../compat/unlimited-sessions.ts';
 import { applyVersion } from '../../../apps/database/versions.ts';
 import { root } from '../../../lib/root.ts';
+import { longTest } from '../../tiers.ts';
 
 /** What each version makes of the logs below. Add a line for a new version, and never change one. */
 const outcomes = { 1: '23c90f6368978f61' };
@@ -54,7 +55,7 @@ function outcomeOf(commands) {
   return [state.lastApplied, pairs.sort(), state.sessions];
 }
 
-test('a version always makes the same of the same entries', (t) => {
+longTest('a version always makes the same of the same entries', (t) => {
   const log = [...longLog()];
   const marked = [{ command: 'no-op', client: keepsAllSessions }, ...log.slice(0, 3000)];
   const outcome = hashOf(JSON.stringify([log, log.slice(0, 3000), marked].map(outcomeOf)));
@@ -84,7 +85,7 @@ test('somebody has decided whether the code of the store needs a new version', (
   t.end();
 });
 
-test('no client is sent to a leader that is refused, and the status says why', async (t) => {
+longTest('no client is sent to a leader that is refused, and the status says why', async (t) => {
   const peers = { life: 1, version: { applyVersion }, refusals: new Map() };
   const host = {
     state: limitedDatabase.init('B', ['A', 'C']),

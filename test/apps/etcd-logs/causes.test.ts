@@ -170,7 +170,7 @@ longTest('files that were joined are merged too', async (t) => {
   t.doesNotMatch(text, /Broken/);
 });
 
-test('without times, merged files are still checked, and causes are unknown', async (t) => {
+longTest('without times, merged files are still checked, and causes are unknown', async (t) => {
   for (const name of ['killed', 'split']) {
     const text = await told(byNode(name, false));
     t.match(text, /Why: unknown, because no times/, name);

@@ -4,6 +4,7 @@ import test from 'tape';
 import type { Report } from '../../../apps/etcd-logs/check-trace.ts';
 import { summaryOf } from '../../../apps/etcd-logs/summary.ts';
 import { judged, linesIn } from './logs.ts';
+import { longTest } from '../../tiers.ts';
 
 const broken = ({ violations }: Report): readonly string[] =>
   [...violations.values()].map(
@@ -51,7 +52,7 @@ test('a leader whose votes were refused is found', async (t) => {
   t.ok((await judged(lines)).violations.has('A leader has a majority'));
 });
 
-test('damaged and missing lines hide nothing else, and accuse nobody', async (t) => {
+longTest('damaged and missing lines hide nothing else, and accuse nobody', async (t) => {
   const lines = linesIn('split');
   const damaged = lines.flatMap((line, index) =>
     index % 50 === 7 ? [line.slice(0, 60)] : index % 50 === 20 ? [] : [line],

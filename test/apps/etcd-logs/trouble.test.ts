@@ -1,9 +1,10 @@
 // What ordinary logs show about trouble: warnings, elections in vain, and lines that only look like trouble.
 // `recorded/` has runs of etcd 3.4.23 with `--logger zap --pre-vote`, without the lines about other things. `cases/` is made up.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
+import { filesUnder } from '../../../apps/website/markdown/files.ts';
 import { kindOf } from '../../../apps/etcd-logs/kinds.ts';
 import { sourceOf, toldOf } from './logs.ts';
 
@@ -15,7 +16,7 @@ const linesOf = (...path: string[]) =>
 const caseOf = (name: string) => linesOf('cases', `${name}.txt`);
 
 const recorded = (run: string) =>
-  readdirSync(join(__dirname, 'recorded', run)).map((file) => linesOf('recorded', run, file));
+  filesUnder(join(__dirname, 'recorded', run)).map((file) => linesOf('recorded', run, file));
 
 const at = (second: number, msg: string, fields = {}) =>
   JSON.stringify({

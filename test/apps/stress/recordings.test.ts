@@ -1,10 +1,11 @@
 // Recordings of our own nodes with planted bugs are judged again. They stand for what users have stored, so don't regenerate them.
 
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import GithubSlugger from 'github-slugger';
 import test from 'tape';
+import { filesUnder } from '../../../apps/website/markdown/files.ts';
 import { placeOf } from '../../../apps/stress/report/lessons.ts';
 import { sourceOf } from '../../../apps/cli/common/log-files.ts';
 import { judgeRecording } from '../../../apps/stress/judge/groups.ts';
@@ -23,13 +24,13 @@ async function judged(file: string) {
   return judgeRecording(source, (await headerOf(source))!);
 }
 
-test('in the recording of each bug, the first rule named describes it', async (t) => {
+longTest('in the recording of each bug, the first rule named describes it', async (t) => {
   for (const [bug, fitting] of Object.entries({ ...describedBy, ...labOnly })) {
     const { finding } = await judged(fileOf(bug));
     t.ok(finding && fitting.includes(finding.rule), `${bug}: ${finding?.says}`);
   }
   t.equal(
-    readdirSync(folder).length,
+    filesUnder(folder).length,
     Object.keys({ ...describedBy, ...labOnly }).length + 1,
     'and one with odd names',
   );

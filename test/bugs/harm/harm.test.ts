@@ -13,6 +13,7 @@ import { readTrace } from '../../../lib/trace/files.ts';
 import { harmTraceOf } from '../../../tools/harm.ts';
 import { guaranteesOf, violationsIn } from './harm.ts';
 import { harms } from './harms.ts';
+import { longTest } from '../../tiers.ts';
 
 const played = harms.map((harm) => {
   const { property, chapter, node, script } = harm;
@@ -86,7 +87,7 @@ test('no stale read by lease comes from a leader whose clock is slow', (t) => {
   t.end();
 });
 
-test('the stepper explains a step by rules only if those rules do the same', (t) => {
+longTest('the stepper explains a step by rules only if those rules do the same', (t) => {
   for (const { name, property, chapter, node, steps } of played) {
     const trace = readTrace(harmTraceOf(property));
     const rules = nodeOf(chapter, trace.header);

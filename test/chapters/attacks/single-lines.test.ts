@@ -8,6 +8,7 @@ import { textOf } from '../../../lib/root.ts';
 import { loadExercise, withEdits } from '../../bugs/edited.ts';
 import { chapterNamed } from '../../support.ts';
 import { storyOf } from './check-attacks.ts';
+import { longTest } from '../../tiers.ts';
 
 const timer = 'act.restartElectionTimer();';
 const broadcast = "act.broadcast({ type: 'Prepare'";
@@ -100,7 +101,7 @@ const mistakes = [
 ] as const;
 
 for (const [name, rule, edit, cost, story] of mistakes)
-  test(`a wrong line in ${rule} of ${name} loses as ${cost}: ${story.source}`, async (t) => {
+  longTest(`a wrong line in ${rule} of ${name} loses as ${cost}: ${story.source}`, async (t) => {
     const chapter = chapterNamed(name);
     const node = await loadExercise(chapter, withEdits(solutionText(chapter), [edit]));
     const outcome = chapter.attacks

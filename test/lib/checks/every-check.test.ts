@@ -8,6 +8,7 @@ import { play } from '../../../lib/grader/judge/play.ts';
 import { harms } from '../../bugs/harm/harms.ts';
 import { stored } from '../../bugs/results.ts';
 import { failingNodes } from './failing-nodes.ts';
+import { longTest } from '../../tiers.ts';
 
 const checks = chapters.flatMap(({ rubric }) => rubric.checks);
 const hasHarmRun = (name: string) => harms.some(({ property }) => property.name === name);
@@ -23,7 +24,7 @@ test('every check of every rubric has a node that fails it', (t) => {
   t.end();
 });
 
-test('each listed node fails its check in a run of the grader, and our node does not', (t) => {
+longTest('each listed node fails its check in a run of the grader, and our node does not', (t) => {
   for (const [name, [run, { chapter, node }]] of Object.entries(failingNodes)) {
     const assignment = assignmentNamed(chapter)!;
     const { rubric } = assignment;

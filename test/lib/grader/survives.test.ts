@@ -44,13 +44,13 @@ test('the run of a lost attack is stored, unless its test is hidden', async (t) 
   t.deepEqual(titles, [`Attack 4: ${twice}`]);
 });
 
-test('a node without rules skips an attack, but has to earn its points', async (t) => {
+longTest('a node without rules skips an attack, but has to earn its points', async (t) => {
   t.match(await tapOf(withoutRules(countsTwice)), /^ok 1 .* # SKIP .*\n\n1\.\.1$/m);
   t.match((await resultOf(withoutRules(countsTwice))).verdict, /yes twice/);
   t.equal((await resultOf(withoutRules(voting.node))).status, 'passed');
 });
 
-test('a rule that leaves its guard to another survives only in a safe node', async (t) => {
+longTest('a rule that leaves its guard to another survives only in a safe node', async (t) => {
   const moved = countsTwice.edited('become-leader', (rule) => ({
     ...rule,
     conditions: rule.conditions.map((each) => ({

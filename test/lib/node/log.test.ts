@@ -5,6 +5,7 @@ import type { Random } from '../../../lib/cluster/random.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import type { Entry } from '../../../lib/node/log.ts';
 import { Log } from '../../../lib/node/log.ts';
+import { longTest } from '../../tiers.ts';
 
 /** Entries with terms that grow slowly: 1 1 1 1 1 1 1 2 2 … */
 const entries = (count: number, from = 1): Entry[] =>
@@ -72,7 +73,7 @@ function answersOf({ log, list }: Pair, other: Pair, random: Random) {
   };
 }
 
-test('a log answers like a list, and never changes', (t) => {
+longTest('a log answers like a list, and never changes', (t) => {
   let longest = 0;
   for (let seed = 0; seed < 30; seed++) {
     const random = randomFrom(seed);

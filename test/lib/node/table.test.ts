@@ -5,8 +5,9 @@ import { randomFrom } from '../../../lib/cluster/random.ts';
 import type { KeyValues } from '../../../lib/node/key-value.ts';
 import { applyCommand } from '../../../lib/node/key-value.ts';
 import { changesSince, tableOf, withValue } from '../../../lib/node/table.ts';
+import { longTest } from '../../tiers.ts';
 
-test('tables and plain records agree, also if an earlier one is changed again', (t) => {
+longTest('tables and plain records agree, also if an earlier one is changed again', (t) => {
   const random = randomFrom(1);
   const pairs: (readonly [KeyValues, KeyValues])[] = [[{}, tableOf({})]];
   for (let count = 0; count < 1000; count++) {

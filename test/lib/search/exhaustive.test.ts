@@ -178,18 +178,21 @@ for (const [{ name, node: whole, properties }, bounds] of [
   [{ ...terms, properties: voting.properties }, { depth: 4 }],
   [membership, { log: 2, changes: 1, depth: 2 }],
 ] as const) {
-  test(`${name}: without each rule, a search finds the same with symmetry and without it`, (t) => {
-    for (const { name: rule } of whole.rules) {
-      const problem = { node: whole.without(rule), nodes, properties, bounds: boundsOf(bounds) };
-      const [found, expected] = [true, false].map((symmetry) => {
-        const result = explore({ ...problem, symmetry });
-        t.equal(result.symmetry, symmetry);
-        return { outcome: result.outcome, depth: result.counterexample?.depth };
-      });
-      t.deepEqual(found, expected, `without ${rule}`);
-    }
-    t.end();
-  });
+  longTest(
+    `${name}: without each rule, a search finds the same with symmetry and without it`,
+    (t) => {
+      for (const { name: rule } of whole.rules) {
+        const problem = { node: whole.without(rule), nodes, properties, bounds: boundsOf(bounds) };
+        const [found, expected] = [true, false].map((symmetry) => {
+          const result = explore({ ...problem, symmetry });
+          t.equal(result.symmetry, symmetry);
+          return { outcome: result.outcome, depth: result.counterexample?.depth };
+        });
+        t.deepEqual(found, expected, `without ${rule}`);
+      }
+      t.end();
+    },
+  );
 }
 
 test('a node that treats one name differently is searched without symmetry', (t) => {

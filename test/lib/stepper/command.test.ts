@@ -5,6 +5,7 @@ import { nearestTo, run } from '../../../lib/terminal/flags.ts';
 import { stepper } from '../../../lib/stepper/open.ts';
 import { traceFile } from '../../../lib/chapter/files.ts';
 import { chapterNamed } from '../../support.ts';
+import { longTest } from '../../tiers.ts';
 
 const chapter = chapterNamed('03-voting');
 
@@ -17,7 +18,7 @@ async function printed(...args: string[]): Promise<string> {
   return texts.join('');
 }
 
-test('a chapter prints its runs, a list of them, one step, or a recorded trace', async (t) => {
+longTest('a chapter prints its runs, a list of them, one step, or a recorded trace', async (t) => {
   const [whole, list] = [await printed(), await printed('--list')];
   for (const { title } of chapter.scenarios) {
     t.ok(whole.includes(title) && list.includes(title), title);

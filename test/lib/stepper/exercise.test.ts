@@ -15,6 +15,7 @@ import { stageOf } from '../../../lib/stepper/stage.ts';
 import { stepPage } from '../../../lib/stepper/step-page.ts';
 import { emptyFolder } from '../../apps/database/folders.ts';
 import { chapterNamed } from '../../support.ts';
+import { longTest } from '../../tiers.ts';
 
 const voting = chapterNamed('03-voting');
 const rivals = () =>
@@ -36,13 +37,16 @@ test("the story of a teacher's recording hides no condition", async (t) => {
   t.notOk((await storyOf(t, rivals())).includes('yours to find'));
 });
 
-test('a run with moves from the stepper hides a condition only if the stepper did', async (t) => {
-  for (const exercise of [undefined, unsolved(voting)]) {
-    const scene = forExercise(sceneOf(voting, rivals()), exercise);
-    const { recorded } = stageOf(scene).turnAt(3).make('expire C').scene;
-    t.equal((await storyOf(t, recorded)).includes('yours to find'), exercise !== undefined);
-  }
-});
+longTest(
+  'a run with moves from the stepper hides a condition only if the stepper did',
+  async (t) => {
+    for (const exercise of [undefined, unsolved(voting)]) {
+      const scene = forExercise(sceneOf(voting, rivals()), exercise);
+      const { recorded } = stageOf(scene).turnAt(3).make('expire C').scene;
+      t.equal((await storyOf(t, recorded)).includes('yours to find'), exercise !== undefined);
+    }
+  },
+);
 
 test("a step's pages hide the condition, even if the node has a rule that we lack", (t) => {
   for (const added of [[], [{ rule: 'my-rule' }]]) {

@@ -6,6 +6,7 @@ import { Run } from '../../../lib/cluster/run.ts';
 import { islandsOf, worldOf } from '../../../lib/cluster/world.ts';
 import { choicesOf, matching } from '../../../lib/stepper/menu.ts';
 import { chapterNamed } from '../../support.ts';
+import { longTest } from '../../tiers.ts';
 
 /** Five nodes. B leads, and its heartbeats are in flight. */
 function readerOf(chapter = '09-clients', limits = undefined) {
@@ -78,7 +79,7 @@ test('before a noun, a is no node', (t) => {
   t.end();
 });
 
-test('the name of a listed move finds that move first', (t) => {
+longTest('the name of a listed move finds that move first', (t) => {
   const { find, turn } = readerOf('11-membership');
   const names = choicesOf(turn()).map(({ name }) => name);
   t.deepEqual(

@@ -8,6 +8,7 @@ import { chapterOf, variantMyths } from '../../../myths/myths.ts';
 import { scriptedTrace } from '../../../myths/runs.ts';
 import { chapterNamed, shownRuns, traceOf } from '../../support.ts';
 import { sceneNamed } from './scenes.ts';
+import { longTest } from '../../tiers.ts';
 
 const flat = (text: string) => text.replace(/\s+/g, ' ').trim();
 const countIn = (text: string, part: string) => flat(text).split(flat(part)).length - 1;
@@ -18,45 +19,48 @@ const stepsIn = (text: string) =>
       Array.from({ length: last - first + 1 }, (_, place) => Number(first) + place),
   );
 
-test('a printed run opens with a drawing, then accounts for every step and answers every question, and ends with the outcome and the lesson, in 80 columns', (t) => {
-  for (const { chapter, trace } of ['01-roles', '03-voting', '07-prevote'].flatMap((name) =>
-    shownRuns(chapterNamed(name)),
-  )) {
-    const { about, outcome, turningPoints, scenario, story } = trace.header;
-    const text = printRun(sceneOf(chapter, trace));
-    const [opening] = text.split(/^Steps? 1\b/m);
-    t.ok(countIn(opening, about) === 1 && /^ {4}A +\w/m.test(opening), scenario);
-    t.same(
-      text.split('\n').filter((line) => widthOf(line) > 80 || line !== plainText(line)),
-      [],
-    );
-    t.same(
-      stepsIn(text),
-      trace.steps.map(({ step }) => step),
-    );
-    t.same(
-      text.match(/^\? |Answer: /gm) ?? [],
-      trace.steps.flatMap(({ question }) => (question ? ['? ', 'Answer: '] : [])),
-    );
-    t.same(
-      turningPoints.filter(({ says }) => countIn(text, says) !== 1),
-      [],
-    );
-    const [ending, lesson] = text.split('\n\n').slice(-2).map(flat);
-    t.ok(ending.startsWith(`Outcome ${outcome.says}`), scenario);
-    t.equal(lesson, `What this run teaches ${story.teaches}`);
-  }
-  t.end();
-});
+longTest(
+  'a printed run opens with a drawing, then accounts for every step and answers every question, and ends with the outcome and the lesson, in 80 columns',
+  (t) => {
+    for (const { chapter, trace } of ['01-roles', '03-voting', '07-prevote'].flatMap((name) =>
+      shownRuns(chapterNamed(name)),
+    )) {
+      const { about, outcome, turningPoints, scenario, story } = trace.header;
+      const text = printRun(sceneOf(chapter, trace));
+      const [opening] = text.split(/^Steps? 1\b/m);
+      t.ok(countIn(opening, about) === 1 && /^ {4}A +\w/m.test(opening), scenario);
+      t.same(
+        text.split('\n').filter((line) => widthOf(line) > 80 || line !== plainText(line)),
+        [],
+      );
+      t.same(
+        stepsIn(text),
+        trace.steps.map(({ step }) => step),
+      );
+      t.same(
+        text.match(/^\? |Answer: /gm) ?? [],
+        trace.steps.flatMap(({ question }) => (question ? ['? ', 'Answer: '] : [])),
+      );
+      t.same(
+        turningPoints.filter(({ says }) => countIn(text, says) !== 1),
+        [],
+      );
+      const [ending, lesson] = text.split('\n\n').slice(-2).map(flat);
+      t.ok(ending.startsWith(`Outcome ${outcome.says}`), scenario);
+      t.equal(lesson, `What this run teaches ${story.teaches}`);
+    }
+    t.end();
+  },
+);
 
-test('the printed run of a myth ends with what is true', (t) => {
+longTest('the printed run of a myth ends with what is true', (t) => {
   const myth = variantMyths.find((each) => 'script' in each);
   const text = printRun(sceneOf(chapterOf(myth), scriptedTrace(myth)));
   t.ok(flat(text).endsWith(`${myth.truth} (${myth.paper})`));
   t.end();
 });
 
-test('a routine step has one line, and its fields and rules are printed with --step', (t) => {
+longTest('a routine step has one line, and its fields and rules are printed with --step', (t) => {
   const scene = sceneNamed('07-prevote', 'returns-in-peace');
   const text = printRun(scene);
   t.match(text, /^Step 23,.*“would not”\.\nStep 24,.*\nStep 25,/m);

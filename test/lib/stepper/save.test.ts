@@ -13,8 +13,9 @@ import { pressIn, sessionOf } from '../../../lib/stepper/session.ts';
 import { stageOf } from '../../../lib/stepper/stage.ts';
 import { emptyFolder } from '../../apps/database/folders.ts';
 import { runNamed } from '../../support.ts';
+import { longTest } from '../../tiers.ts';
 
-test('x saves a run with the moves of its reader, and never replaces a file', async (t) => {
+longTest('x saves a run with the moves of its reader, and never replaces a file', async (t) => {
   const home = process.cwd();
   t.teardown(() => process.chdir(home));
   process.chdir(emptyFolder(t));

@@ -122,7 +122,7 @@ longTest('every scenario can be taken over at its end', (t) => {
   t.end();
 });
 
-test('a challenge starts after its setup, and shows its goals, flaw, par, and hints', (t) => {
+longTest('a challenge starts after its setup, and shows its goals, flaw, par, and hints', (t) => {
   const { press, move } = playerOf(openChallenge(chapter, true));
   t.match(press(), /Start after step 1 .* 0 moves · par 3 .* \[ \] A leads .* “has not voted/);
   t.notOk(press('h').includes('B votes for both'));
@@ -136,21 +136,27 @@ test('a challenge starts after its setup, and shows its goals, flaw, par, and hi
   t.end();
 });
 
-test('a win shows the lesson and the rule, then the real rules, then the next challenge', (t) => {
-  const { press, move } = playerOf(openChallenge(chapter, true));
-  const won = move(...twice.solution);
-  t.match(won, /You won! 3 moves · par 3 A node has one vote .* grant-vote \(§5.2.* Do it again/);
-  t.match(press('m'), /You have won/);
-  t.match(won, /Result A and C both became leader in term 1/);
-  t.match(press('r'), /Saved B refuses to give C its vote.* grant-vote has the condition “has not/);
-  t.match(press('end'), /\[ \] Another node .* keep the same moves from reaching the goal/);
-  t.equal(press('r'), won);
-  t.match(press('u'), /2 moves · par 3/);
-  move('talk B C');
-  t.match(press('s'), /Do it again .* 0 moves · par 3 · challenge 2 of 2/);
-  t.match(move(...twice.solution), /last challenge of the chapter/);
-  t.end();
-});
+longTest(
+  'a win shows the lesson and the rule, then the real rules, then the next challenge',
+  (t) => {
+    const { press, move } = playerOf(openChallenge(chapter, true));
+    const won = move(...twice.solution);
+    t.match(won, /You won! 3 moves · par 3 A node has one vote .* grant-vote \(§5.2.* Do it again/);
+    t.match(press('m'), /You have won/);
+    t.match(won, /Result A and C both became leader in term 1/);
+    t.match(
+      press('r'),
+      /Saved B refuses to give C its vote.* grant-vote has the condition “has not/,
+    );
+    t.match(press('end'), /\[ \] Another node .* keep the same moves from reaching the goal/);
+    t.equal(press('r'), won);
+    t.match(press('u'), /2 moves · par 3/);
+    move('talk B C');
+    t.match(press('s'), /Do it again .* 0 moves · par 3 · challenge 2 of 2/);
+    t.match(move(...twice.solution), /last challenge of the chapter/);
+    t.end();
+  },
+);
 
 test('v shows a solution move by move, which is no win and keeps the moves of the reader', (t) => {
   const { press, move } = playerOf(openChallenge(chapter, true));

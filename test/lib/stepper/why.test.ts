@@ -9,8 +9,9 @@ import { forExercise, unsolved } from '../../../lib/stepper/exercise.ts';
 import { ourSource } from '../../../lib/stepper/sources.ts';
 import { sceneNamed, screenAt } from './scenes.ts';
 import { whyAt, whyThroughout } from './why.ts';
+import { longTest } from '../../tiers.ts';
 
-test('every rule of every chapter and variant is found, with each part on its line', (t) => {
+longTest('every rule of every chapter and variant is found, with each part on its line', (t) => {
   const nodes = chapters.flatMap(({ node, variants = {} }) => [node, ...Object.values(variants)]);
   const wrong = [...new Set(nodes.flatMap(({ rules }) => rules))].filter((rule) => {
     const source = ourSource(rule);
@@ -58,7 +59,7 @@ test('where no rule was checked, w says so', (t) => {
   t.end();
 });
 
-test("a student's trace shows neither the solution nor the name of a guard", (t) => {
+longTest("a student's trace shows neither the solution nor the name of a guard", (t) => {
   const scene = sceneNamed('07-prevote', 'outvoted');
   const hidden = whyThroughout(forExercise(scene, unsolved(scene.chapter)));
   const whole = whyThroughout(scene);

@@ -9,6 +9,7 @@ import { readTrace, writeTrace } from '../../../lib/trace/files.ts';
 import { formatTrace, parseTrace } from '../../../lib/trace/format.ts';
 import { downOf, inFlightOf, statesOf } from '../../../lib/trace/trace.ts';
 import { scratchFolder } from '../../apps/stress/command.ts';
+import { longTest } from '../../tiers.ts';
 
 const file = 'traces/03-voting/old-leader.trace.jsonl';
 const text = readFileSync(file, 'utf8');
@@ -84,7 +85,7 @@ test('the states, the crashed nodes and the messages in flight follow from the s
   t.end();
 });
 
-test('a trace may be gzipped and have blank lines, which count in a message', (t) => {
+longTest('a trace may be gzipped and have blank lines, which count in a message', (t) => {
   const [saved, spaced] = [join(scratchFolder(t), 'run.jsonl.gz'), `\n${lines.join('\n \n')}`];
   writeFileSync(saved, gzipSync(spaced));
   t.deepEqual(readTrace(saved), readTrace(file));

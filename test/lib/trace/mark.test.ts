@@ -11,6 +11,7 @@ import { mustBeReplaceable } from '../../../lib/terminal/output.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
 import { emptyFolder } from '../../apps/database/folders.ts';
 import { honest } from '../grader/report/reports.ts';
+import { longTest } from '../../tiers.ts';
 
 const replacing = (t, kind, text: string) => () => {
   const file = join(emptyFolder(t), 'earlier');
@@ -18,7 +19,7 @@ const replacing = (t, kind, text: string) => () => {
   mustBeReplaceable(file, kind);
 };
 
-test('the last line is enough to recognize a file, and its kind', (t) => {
+longTest('the last line is enough to recognize a file, and its kind', (t) => {
   const trace = readTrace(join(__dirname, '../../released/search.trace.jsonl'));
   const [story] = writeWalkthrough(trace, join(emptyFolder(t), 'run.md'));
   const written = {

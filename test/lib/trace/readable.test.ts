@@ -8,6 +8,7 @@ import { readable } from '../../../lib/trace/readable.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
 import { statesOf } from '../../../lib/trace/trace.ts';
 import { pythonWith } from '../../plain/python.ts';
+import { longTest } from '../../tiers.ts';
 
 /** A leads, and commits a command. Then B restarts. */
 function runWith(t, edits) {
@@ -23,30 +24,34 @@ function runWith(t, edits) {
   });
 }
 
-test('a run with a no-op without a command, false and null fields, and more fields is shown', (t) => {
-  const noOp = 'self.log.append({"term": self.currentTerm}); self.save_log_from(self.last_index())';
-  const trace = runWith(t, [
-    ['"fields": fields}', '"fields": fields, "lazily": False, "timer": None}'],
-    ['self.on_heartbeat(None)', `${noOp}; self.on_heartbeat(None)`],
-    ['entry["command"]})', 'entry.get("command", "no-op")})'],
-    ['and entry["term"] == self.currentTerm:', 'and "command" in entry:'],
-    ['"term": self.currentTerm, **fields', '"term": self.currentTerm, "success": None, **fields'],
-    ['"commitIndex": 0,', '"commitIndex": 0, "snapshot": {"data": ""},'],
-  ]);
-  const opened = parseTrace(render(trace, 'jsonl'), 'run');
-  t.match(render(opened, 'text'), /1:no-op/);
-  t.match(render(opened, 'svg'), />no-op</);
-  const { log, snapshot } = statesOf(opened).at(-1).B;
-  t.deepEqual(
-    [log, snapshot],
-    [[{ term: 1 }, { term: 1, command: 'x=1' }], { data: '' }],
-    'states are as the node saw them',
-  );
-  t.equal(opened.steps[1].event.success, null, 'and so are events');
-  t.end();
-});
+longTest(
+  'a run with a no-op without a command, false and null fields, and more fields is shown',
+  (t) => {
+    const noOp =
+      'self.log.append({"term": self.currentTerm}); self.save_log_from(self.last_index())';
+    const trace = runWith(t, [
+      ['"fields": fields}', '"fields": fields, "lazily": False, "timer": None}'],
+      ['self.on_heartbeat(None)', `${noOp}; self.on_heartbeat(None)`],
+      ['entry["command"]})', 'entry.get("command", "no-op")})'],
+      ['and entry["term"] == self.currentTerm:', 'and "command" in entry:'],
+      ['"term": self.currentTerm, **fields', '"term": self.currentTerm, "success": None, **fields'],
+      ['"commitIndex": 0,', '"commitIndex": 0, "snapshot": {"data": ""},'],
+    ]);
+    const opened = parseTrace(render(trace, 'jsonl'), 'run');
+    t.match(render(opened, 'text'), /1:no-op/);
+    t.match(render(opened, 'svg'), />no-op</);
+    const { log, snapshot } = statesOf(opened).at(-1).B;
+    t.deepEqual(
+      [log, snapshot],
+      [[{ term: 1 }, { term: 1, command: 'x=1' }], { data: '' }],
+      'states are as the node saw them',
+    );
+    t.equal(opened.steps[1].event.success, null, 'and so are events');
+    t.end();
+  },
+);
 
-test('null for a part of a log write deletes nothing', (t) => {
+longTest('null for a part of a log write deletes nothing', (t) => {
   const trace = runWith(t, [
     ['"upTo": index - 1,', '"upTo": None, "lastIncludedIndex": None,'],
     [

@@ -30,7 +30,7 @@ const unbatched = {
   node: assignmentNamed('11-membership').node,
 };
 
-/** test/lib/search/missing-part.test.ts plays these. */
+/** test/lib/search/missing-part.long.ts plays these. */
 const failedWithoutPart = chapters.flatMap(knownFindings).flatMap(({ trial }) => trial ?? []);
 
 const failedBy = {

@@ -38,7 +38,7 @@ const withGaps = (...rules: [name: string, rule: string][]) =>
     `import { todo } from '../../lib/exercise/todo.ts';\n${solutionText(voting)}`,
   );
 
-test('an unfinished exercise earns by the attacks on its written rules', async (t) => {
+longTest('an unfinished exercise earns by the attacks on its written rules', async (t) => {
   const text = withGaps(['countVote', 'count-vote'], ['grantVote', 'grant-vote']);
   const result = await gradedText(text);
   t.equal(result.points, 5.61, '3/8 of each test but safety');
@@ -46,7 +46,7 @@ test('an unfinished exercise earns by the attacks on its written rules', async (
   t.notOk(result.ok);
 });
 
-test('an untouched exercise earns nothing, and neither does deleting its gaps', async (t) => {
+longTest('an untouched exercise earns nothing, and neither does deleting its gaps', async (t) => {
   const emptied = `import { todo } from '../../lib/exercise/todo.ts';
 export default { init: () => todo('grant-vote'), step: () => todo('grant-vote') };`;
   for (const text of [exercise, emptied]) {

@@ -26,7 +26,7 @@ const suiteOf = (tests, chapter = 1) =>
 const resultsOf = async (text, chapter = roles, node = chapter.node) =>
   runSuite(chapter, await suiteFileAt(join(holding({ 'course.ts': text }), 'course.ts')), node, 1);
 
-test('async tests, plans, ends, and subtests mean what they mean in tape', async (t) => {
+longTest('async tests, plans, ends, and subtests mean what they mean in tape', async (t) => {
   const tests = `test('async', async (t) => { await null; t.equal(start().leaders().length, 99); });
     test('end', (t) => { t.pass(); t.end(); });
     test('late', (t) => { t.plan(1); setTimeout(() => t.fail('late'), 5); });
@@ -235,7 +235,7 @@ longTest(
   },
 );
 
-test('a broken installation has its own exit code, and writes no score', (t) => {
+longTest('a broken installation has its own exit code, and writes no score', (t) => {
   const home = holding({ '01-roles.ts': solutionText(roles) });
   for (const part of ['bin', 'dist/apps/cli'])
     cpSync(join(root, part), join(home, part), { recursive: true });

@@ -9,21 +9,25 @@ import { record, scenarioOf } from '../../../../lib/chapter/scenario.ts';
 import { emptyFolder } from '../../database/folders.ts';
 import { pythonWith } from '../../../plain/python.ts';
 import { chapterNamed } from '../../../support.ts';
+import { longTest } from '../../../tiers.ts';
 
-test('the diagram explains the step that went wrong, even if it seems to change nothing', (t) => {
-  const chapter = chapterNamed('03-voting');
-  const { trace } = record(chapter, scenarioOf(chapter, 'split-vote'));
-  const runs = { folder: emptyFolder(t) };
-  // A candidate refuses another's request, and is not the first to do so.
-  const refusal = 7;
-  const shows = (step?: number) =>
-    writeRun(trace, runs, step)
-      .picture.split(`data-step="${refusal}"`)[1]
-      .split('</g>')[0]
-      .includes('refuses');
-  t.deepEqual([shows(), shows(refusal)], [false, true]);
-  t.end();
-});
+longTest(
+  'the diagram explains the step that went wrong, even if it seems to change nothing',
+  (t) => {
+    const chapter = chapterNamed('03-voting');
+    const { trace } = record(chapter, scenarioOf(chapter, 'split-vote'));
+    const runs = { folder: emptyFolder(t) };
+    // A candidate refuses another's request, and is not the first to do so.
+    const refusal = 7;
+    const shows = (step?: number) =>
+      writeRun(trace, runs, step)
+        .picture.split(`data-step="${refusal}"`)[1]
+        .split('</g>')[0]
+        .includes('refuses');
+    t.deepEqual([shows(), shows(refusal)], [false, true]);
+    t.end();
+  },
+);
 
 test('the diagram of a node that votes twice has both votes, each with its label', (t) => {
   const assignment = assignmentNamed('capstone-elect');

@@ -7,6 +7,7 @@ import { exercisePlans } from '../../../../chapters/teaching/exercises/exercise-
 import { isAction } from '../../../../lib/exercise/blanks.ts';
 import { gapsOf } from '../../../../lib/exercise/gaps.ts';
 import { chapterNamed } from '../../../support.ts';
+import { longTest } from '../../../tiers.ts';
 
 test('a task shows what all earlier chapters do, and nothing of its solution', (t) => {
   const { lines, task } = inheritedIn(chapterNamed('02-terms'))['start-election'];
@@ -16,7 +17,7 @@ test('a task shows what all earlier chapters do, and nothing of its solution', (
   t.end();
 });
 
-test('each task shows the conditions that it keeps, and each `also` says what it adds', (t) => {
+longTest('each task shows the conditions that it keeps, and each `also` says what it adds', (t) => {
   for (const chapter of gradedChapters) {
     const inherited = inheritedIn(chapter);
     const rules = gapsOf(chapter).flatMap(({ rule }) => (rule.refines ? rule : []));

@@ -7,6 +7,7 @@ import { submissionAt } from '../../../../apps/grader/submission/submissions.ts'
 import { textOf } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { holding } from '../handed-in.ts';
+import { longTest } from '../../../tiers.ts';
 
 const chapter = chapterNamed('02-terms');
 const ours = textOf('chapters/02-terms/terms.ts');
@@ -29,7 +30,7 @@ test('a copy is found however it was saved', async (t) => {
     t.match(await copiesIn(saved), /exercise\.ts is a copy .* chapters\/02-terms\/terms\.ts/, how);
 });
 
-test('so is a copy of Raft in one file, also from a later chapter', async (t) => {
+longTest('so is a copy of Raft in one file, also from a later chapter', async (t) => {
   t.match(await copiesIn(textOf('traces/08-persistence/raft.ts')), /08-persistence\/raft\.ts/);
 });
 

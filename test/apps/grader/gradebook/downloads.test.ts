@@ -9,6 +9,7 @@ import { classAt } from '../../../../apps/grader/intake/class.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { outcomeOf } from '../../cli/solutions.ts';
 import { holding, zipped } from '../handed-in.ts';
+import { longTest } from '../../../tiers.ts';
 
 /** Stands in for the judge, which is not the subject here. */
 const workers = Object.assign(new Workers(0), { run: async () => ({ results: [] }) });
@@ -27,29 +28,35 @@ const node = 'export const init = () => ({}); export const step = (state) => ({ 
 const nodes = (...names) => Object.fromEntries(names.map((name) => [name, node]));
 const saved = (zip) => join(holding({ 'late.zip': zip }), 'late.zip');
 
-test('projects are refused as downloads, and the command in the refusal grades each student', async (t) => {
-  for (const file of ['chapters/01-roles/exercise.ts', 'src/exercise.ts', 'exercise.ts']) {
-    const zip = await zipped({ [file]: node, 'util.ts': '', 'package.json': '{}' });
-    const repos = holding({ ...nodes(`ada/${file}`), 'bob.zip': zip });
-    const refusal = await grade(readdirSync(repos).map((name) => join(repos, name)));
-    const [, path = ''] = /grade (?:-- )?['"]?(.*?)['"]? --all$/.exec(refusal) ?? [];
-    t.deepEqual(path && (await studentsIn(path)), ['ada', 'bob'], file);
-    t.match(await grade([join(repos, 'bob.zip')]), /Put it into a folder/);
-    const late = holding({});
-    renameSync(join(repos, 'bob.zip'), join(late, 'bob.zip'));
-    t.deepEqual(await studentsIn(late), ['bob']);
-  }
-});
+longTest(
+  'projects are refused as downloads, and the command in the refusal grades each student',
+  async (t) => {
+    for (const file of ['chapters/01-roles/exercise.ts', 'src/exercise.ts', 'exercise.ts']) {
+      const zip = await zipped({ [file]: node, 'util.ts': '', 'package.json': '{}' });
+      const repos = holding({ ...nodes(`ada/${file}`), 'bob.zip': zip });
+      const refusal = await grade(readdirSync(repos).map((name) => join(repos, name)));
+      const [, path = ''] = /grade (?:-- )?['"]?(.*?)['"]? --all$/.exec(refusal) ?? [];
+      t.deepEqual(path && (await studentsIn(path)), ['ada', 'bob'], file);
+      t.match(await grade([join(repos, 'bob.zip')]), /Put it into a folder/);
+      const late = holding({});
+      renameSync(join(repos, 'bob.zip'), join(late, 'bob.zip'));
+      t.deepEqual(await studentsIn(late), ['bob']);
+    }
+  },
+);
 
-test("one student's named folder is a download, and so is a class with a project's names", async (t) => {
-  for (const file of ['bob/src/exercise.ts', 'late/bob/raft.ts', 'hw/capstone/bob.ts'])
-    t.deepEqual(await studentsIn(saved(await zipped(nodes(file)))), ['bob'], file);
-  const downloads = [nodes('ada.ts', 'exercise.ts'), nodes('exercise.ts')].map(holding);
-  t.deepEqual(await studentsIn(...downloads), ['ada', 'exercise']);
-  const withoutNodes = holding({ 'ada.ts': '', 'exercise.ts': '' });
-  t.deepEqual(await studentsIn(withoutNodes), ['ada', 'exercise']);
-  t.match(await grade([holding(nodes('ada.ts', 'src/exercise.ts'))]), /may be no student/);
-});
+longTest(
+  "one student's named folder is a download, and so is a class with a project's names",
+  async (t) => {
+    for (const file of ['bob/src/exercise.ts', 'late/bob/raft.ts', 'hw/capstone/bob.ts'])
+      t.deepEqual(await studentsIn(saved(await zipped(nodes(file)))), ['bob'], file);
+    const downloads = [nodes('ada.ts', 'exercise.ts'), nodes('exercise.ts')].map(holding);
+    t.deepEqual(await studentsIn(...downloads), ['ada', 'exercise']);
+    const withoutNodes = holding({ 'ada.ts': '', 'exercise.ts': '' });
+    t.deepEqual(await studentsIn(withoutNodes), ['ada', 'exercise']);
+    t.match(await grade([holding(nodes('ada.ts', 'src/exercise.ts'))]), /may be no student/);
+  },
+);
 
 test("a class in a language that we can't read is not taken for one project", async (t) => {
   const scripts = { 'ada.rb': '', 'bob.rb': '' };
@@ -77,7 +84,7 @@ test('a download named capstone is graded, or the teacher is told how to name it
   t.end();
 });
 
-test('rows that share a student or a group are flagged', async (t) => {
+longTest('rows that share a student or a group are flagged', async (t) => {
   const exported = (folder, ...ids) =>
     holding({
       [`${folder}/exercise.ts`]: node,
@@ -128,7 +135,7 @@ test("a teacher's files stay although they look like results, also in a folder w
   t.deepEqual(kept, Object.values(own));
 });
 
-test('what a build writes does not make old work look new, but an edit does', async (t) => {
+longTest('what a build writes does not make old work look new, but an edit does', async (t) => {
   const [old, late] = ['old', 'late'].map((text) => holding({ 'ada/node.c': text }));
   const [out, judge] = [holding({}), new Workers(0)];
   t.teardown(() => judge.stop());

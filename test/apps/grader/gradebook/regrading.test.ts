@@ -14,6 +14,7 @@ import fs, {
 import { basename, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import test from 'tape';
+import { isLitter } from '../../../../apps/grader/intake/items.ts';
 import { changesBetween, sayChanges } from '../../../../apps/grader/gradebook/grade-changes.ts';
 import { classAt } from '../../../../apps/grader/intake/class.ts';
 import { findLatestWork } from '../../../../apps/grader/gradebook/latest-work.ts';
@@ -21,7 +22,7 @@ import { ResultsFolder } from '../../../../apps/grader/gradebook/results-folder.
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
 import { root } from '../../../../lib/root.ts';
-import { isLong } from '../../../tiers.ts';
+import { longTest } from '../../../tiers.ts';
 import { outcomeOf } from '../../cli/solutions.ts';
 import { releasedFolder } from '../../database/folders.ts';
 import { holding, zipped } from '../handed-in.ts';
@@ -72,7 +73,8 @@ const filesIn = (out) =>
       .map((name) => [name, readFileSync(join(out, name), 'utf8')]),
   );
 
-const pagesIn = (out) => readdirSync(out).filter((name) => name.endsWith('.html'));
+const pagesIn = (out) =>
+  readdirSync(out).filter((name) => name.endsWith('.html') && !isLitter({ name }));
 
 /** Each student's points and the maximum, as Canvas gets them. */
 function gradesIn(files) {
@@ -119,161 +121,169 @@ async function isKilledAfter(changes, grading) {
   return changes < 0;
 }
 
-test('after any edits, late arrivals, notes, old downloads, changes of the course, and interruptions, continuing equals grading afresh, and says what changed', async (t) => {
-  const outcomes = new Set();
-  for (let seed = 1; seed <= (isLong ? 8 : 1); seed++) {
-    const random = randomFrom(seed);
-    const [course, everybody, out] = [newCourse(), holding({}), holding({})];
-    const flags = { '--course': course, '--chapter': '1', '--seed': '1', '--format': 'text' };
-    const gradeNow = (download, into, ...more) =>
-      grade(download, into, ...Object.entries(flags).flat(), ...more);
-    const fileNames = new Map();
-    let version = 0;
-    /** Canvas renames a resubmission, but an assistant repairs a file in place. Returns a download with only this file. */
-    const handIn = (student) => {
-      const old = fileNames.get(student);
-      const name = old && random.chance(0.5) ? old : `${student}_${90_000 + ++version}_exercise.ts`;
-      if (old) rmSync(join(everybody, old));
-      fileNames.set(student, name);
-      // Under a new name, it may be what the student had before.
-      const text = code(name === old ? ++version + 2 : random.between(0, 2));
-      writeFileSync(join(everybody, name), text);
-      return holding({ [name]: text });
-    };
-    const students = ['ada_4001', 'bob_4002', 'cy_4003', 'di_4004'];
-    for (const student of students.slice(1, 3)) handIn(student);
-    const downloads = [copyOf(everybody)];
-    await gradeNow(downloads[0], out);
-    /** Returns a download that must change nothing. */
-    const again = (kind) => {
-      const index = random.between(0, downloads.length - 1);
-      if (kind === 'repeated') return downloads[index];
-      if (kind === 'copied') return copyOf(downloads[index]);
-      if (kind === 'merged') return copyOf(...downloads);
-      if (kind === 'note') {
-        const student = random
-          .pick([...fileNames.keys()])
-          .replace('_', random.pick(['_', '_LATE_']));
-        return holding({ [`${student}_${90_000 + ++version}_note.txt`]: 'Sorry.' });
-      }
-      const renamed = join(holding({}), 'renamed');
-      renameSync(downloads[index], renamed);
-      return (downloads[index] = renamed);
-    };
-    for (let round = 1; round <= 10; round++) {
-      const label = `seed ${seed}, round ${round}`;
-      if (random.chance(0.5))
-        random.pick([
-          () => writeFileSync(join(course, 'helper.ts'), code(random.between(0, 1))),
-          () => writeFileSync(join(course, 'points.json'), pointsWith(random.between(1, 2))),
-          () => (flags['--seed'] = random.pick(['1', '2'])),
-          () => (flags['--chapter'] = random.pick(['1', '2'])),
-          () => (flags['--format'] = random.pick(['text', 'junit'])),
-        ])();
-      const late = handIn(random.pick(students));
-      const whole = copyOf(everybody);
-      downloads.push(late);
-      const fresh = holding({});
-      await gradeNow(whole, fresh);
-      const [before, expected] = [filesIn(out), filesIn(fresh)];
-      const keptBefore = previousIn(out);
-      let download = random.pick([late, late, whole]);
-      let text = '';
-      const finish = async () => {
-        text = await gradeNow(download, out, '--continue').catch((error) => {
-          if (!/out of date/.test(error.message)) throw error;
-          outcomes.add('refused');
-          t.deepEqual(filesIn(out), before, `${label}: a refusal changes nothing`);
-          download = downloads;
-          return gradeNow(download, out, '--continue');
-        });
+longTest(
+  'after any edits, late arrivals, notes, old downloads, changes of the course, and interruptions, continuing equals grading afresh, and says what changed',
+  async (t) => {
+    const outcomes = new Set();
+    for (let seed = 1; seed <= 8; seed++) {
+      const random = randomFrom(seed);
+      const [course, everybody, out] = [newCourse(), holding({}), holding({})];
+      const flags = { '--course': course, '--chapter': '1', '--seed': '1', '--format': 'text' };
+      const gradeNow = (download, into, ...more) =>
+        grade(download, into, ...Object.entries(flags).flat(), ...more);
+      const fileNames = new Map();
+      let version = 0;
+      /** Canvas renames a resubmission, but an assistant repairs a file in place. Returns a download with only this file. */
+      const handIn = (student) => {
+        const old = fileNames.get(student);
+        const name =
+          old && random.chance(0.5) ? old : `${student}_${90_000 + ++version}_exercise.ts`;
+        if (old) rmSync(join(everybody, old));
+        fileNames.set(student, name);
+        // Under a new name, it may be what the student had before.
+        const text = code(name === old ? ++version + 2 : random.between(0, 2));
+        writeFileSync(join(everybody, name), text);
+        return holding({ [name]: text });
       };
-      const isKilled = await isKilledAfter(random.between(0, 30), finish);
-      outcomes.add(isKilled ? 'killed' : 'finished');
-      const after = filesIn(out);
-      const gradebooks = Object.keys(after).filter((name) => name.endsWith('.csv'));
-      const hasPage = (files, student) =>
-        Object.keys(files).some((name) => name.startsWith(student));
-      if (isKilled)
+      const students = ['ada_4001', 'bob_4002', 'cy_4003', 'di_4004'];
+      for (const student of students.slice(1, 3)) handIn(student);
+      const downloads = [copyOf(everybody)];
+      await gradeNow(downloads[0], out);
+      /** Returns a download that must change nothing. */
+      const again = (kind) => {
+        const index = random.between(0, downloads.length - 1);
+        if (kind === 'repeated') return downloads[index];
+        if (kind === 'copied') return copyOf(downloads[index]);
+        if (kind === 'merged') return copyOf(...downloads);
+        if (kind === 'note') {
+          const student = random
+            .pick([...fileNames.keys()])
+            .replace('_', random.pick(['_', '_LATE_']));
+          return holding({ [`${student}_${90_000 + ++version}_note.txt`]: 'Sorry.' });
+        }
+        const renamed = join(holding({}), 'renamed');
+        renameSync(downloads[index], renamed);
+        return (downloads[index] = renamed);
+      };
+      for (let round = 1; round <= 10; round++) {
+        const label = `seed ${seed}, round ${round}`;
+        if (random.chance(0.5))
+          random.pick([
+            () => writeFileSync(join(course, 'helper.ts'), code(random.between(0, 1))),
+            () => writeFileSync(join(course, 'points.json'), pointsWith(random.between(1, 2))),
+            () => (flags['--seed'] = random.pick(['1', '2'])),
+            () => (flags['--chapter'] = random.pick(['1', '2'])),
+            () => (flags['--format'] = random.pick(['text', 'junit'])),
+          ])();
+        const late = handIn(random.pick(students));
+        const whole = copyOf(everybody);
+        downloads.push(late);
+        const fresh = holding({});
+        await gradeNow(whole, fresh);
+        const [before, expected] = [filesIn(out), filesIn(fresh)];
+        const keptBefore = previousIn(out);
+        let download = random.pick([late, late, whole]);
+        let text = '';
+        const finish = async () => {
+          text = await gradeNow(download, out, '--continue').catch((error) => {
+            if (!/out of date/.test(error.message)) throw error;
+            outcomes.add('refused');
+            t.deepEqual(filesIn(out), before, `${label}: a refusal changes nothing`);
+            download = downloads;
+            return gradeNow(download, out, '--continue');
+          });
+        };
+        const isKilled = await isKilledAfter(random.between(0, 30), finish);
+        outcomes.add(isKilled ? 'killed' : 'finished');
+        const after = filesIn(out);
+        const gradebooks = Object.keys(after).filter((name) => name.endsWith('.csv'));
+        const hasPage = (files, student) =>
+          Object.keys(files).some((name) => name.startsWith(student));
+        if (isKilled)
+          t.ok(
+            [before, expected].some((one) =>
+              gradebooks.every((name) => after[name] === one[name]),
+            ) && students.every((student) => hasPage(after, student) || !hasPage(before, student)),
+            `${label}: the gradebooks are of one grading, and no result is lost`,
+          );
+        if (isKilled) await finish();
+        t.deepEqual(filesIn(out), expected, label);
+        const [old, now] = [gradesIn(before), gradesIn(expected)];
+        const changed = [...now.keys()].filter((name) => old.get(name) !== now.get(name));
+        const listed = [...text.matchAll(/^ {2}(\w+): .* → /gm)].map(([, name]) => name);
+        t.deepEqual(listed.sort(), changed.sort(), `${label}: the changes are listed`);
+        const kept = previousIn(out);
         t.ok(
-          [before, expected].some((one) => gradebooks.every((name) => after[name] === one[name])) &&
-            students.every((student) => hasPage(after, student) || !hasPage(before, student)),
-          `${label}: the gradebooks are of one grading, and no result is lost`,
+          changed.length > 0
+            ? kept.includes(before['summary.csv'])
+            : kept.length === keptBefore.length,
+          `${label}: the previous summary is kept if a grade changed`,
         );
-      if (isKilled) await finish();
-      t.deepEqual(filesIn(out), expected, label);
-      const [old, now] = [gradesIn(before), gradesIn(expected)];
-      const changed = [...now.keys()].filter((name) => old.get(name) !== now.get(name));
-      const listed = [...text.matchAll(/^ {2}(\w+): .* → /gm)].map(([, name]) => name);
-      t.deepEqual(listed.sort(), changed.sort(), `${label}: the changes are listed`);
-      const kept = previousIn(out);
-      t.ok(
-        changed.length > 0
-          ? kept.includes(before['summary.csv'])
-          : kept.length === keptBefore.length,
-        `${label}: the previous summary is kept if a grade changed`,
-      );
-      const kinds = ['repeated', 'copied', 'renamed', 'merged', 'note'];
-      const kind = kinds[(seed + round) % kinds.length];
-      t.match(await gradeNow(again(kind), out, '--continue'), /0 graded.*\nNo grade changed/);
-      t.deepEqual([filesIn(out), previousIn(out)], [expected, kept], `${label}: ${kind}`);
-    }
-  }
-  t.deepEqual([...outcomes].sort(), ['finished', 'killed', 'refused']);
-});
-
-test('whatever was graded before, the last download with work counts, as in an empty folder', async (t) => {
-  const namings = [
-    (name, id, number, file) => `${name}_${id}_${90_000 + 10 * number + (id % 10)}_${file}`,
-    (name, id, _, file) => `${name}_${id}_assignsubmission_file/${file}`,
-    (name, _, number, file) => `HW_x_${name}_attempt_2026-10-0${number}-12-00-00_${file}`,
-    (name, _id, _number, file) => `${name}/${file}`,
-  ];
-  const countedIn = (out) =>
-    new ResultsFolder(out, 'text').earlierRows
-      .filter(({ points }) => points !== null)
-      .map(({ originals, points, problem }) => JSON.stringify([originals, points, problem]));
-  for (let seed = 0; seed < (isLong ? 12 : 2); seed++) {
-    const [random, out, downloads] = [randomFrom(seed), holding({}), []];
-    for (let number = 1; number <= 4; number++) {
-      const [files, work] = [{}, {}];
-      for (const [index, name] of ['ada', 'bob', 'cy'].entries()) {
-        if (index !== number % 3 && random.chance(0.4)) continue;
-        const isNote = index !== number % 3 && random.chance(0.4);
-        const file = namings[seed % 4](
-          name,
-          4001 + index,
-          number,
-          isNote ? 'note.txt' : 'exercise.ts',
-        );
-        files[file] = code(random.between(0, 2));
-        if (!isNote) work[name] = [file, files[file]];
+        const kinds = ['repeated', 'copied', 'renamed', 'merged', 'note'];
+        const kind = kinds[(seed + round) % kinds.length];
+        t.match(await gradeNow(again(kind), out, '--continue'), /0 graded.*\nNo grade changed/);
+        t.deepEqual([filesIn(out), previousIn(out)], [expected, kept], `${label}: ${kind}`);
       }
-      downloads.push({ path: number === 2 ? await zipOf(files) : holding(files), work });
     }
-    await grade(
-      downloads.map(({ path }) => path),
-      out,
-      '--seed',
-      '1',
-    );
-    for (let round = 1; round <= 4; round++) {
-      await grade(random.pick(downloads).path, out, '--continue');
-      const named = Array.from({ length: random.between(2, 4) }, () => random.pick(downloads));
-      const paths = named.map(({ path }) => path);
-      const latest = Object.values(Object.assign({}, ...named.map(({ work }) => work)));
-      const [alone, fresh, label] = [holding({}), holding({}), `seed ${seed}, round ${round}`];
-      await grade(holding(Object.fromEntries(latest)), alone, '--seed', '1');
-      await grade(paths, fresh, '--seed', '1');
-      t.deepEqual(countedIn(fresh), countedIn(alone), label);
-      await isKilledAfter(random.between(0, 15), () => grade(paths, out, '--continue'));
-      await grade(paths, out, '--continue');
-      const lacking = countedIn(fresh).filter((row) => !countedIn(out).includes(row));
-      t.deepEqual([lacking, countedIn(out).length], [[], 3], `${label}: continued`);
-      t.match(await grade(paths, out, '--continue'), /3 kept, 0 graded.*\nNo grade changed/);
+    t.deepEqual([...outcomes].sort(), ['finished', 'killed', 'refused']);
+  },
+);
+
+longTest(
+  'whatever was graded before, the last download with work counts, as in an empty folder',
+  async (t) => {
+    const namings = [
+      (name, id, number, file) => `${name}_${id}_${90_000 + 10 * number + (id % 10)}_${file}`,
+      (name, id, _, file) => `${name}_${id}_assignsubmission_file/${file}`,
+      (name, _, number, file) => `HW_x_${name}_attempt_2026-10-0${number}-12-00-00_${file}`,
+      (name, _id, _number, file) => `${name}/${file}`,
+    ];
+    const countedIn = (out) =>
+      new ResultsFolder(out, 'text').earlierRows
+        .filter(({ points }) => points !== null)
+        .map(({ originals, points, problem }) => JSON.stringify([originals, points, problem]));
+    for (let seed = 0; seed < 12; seed++) {
+      const [random, out, downloads] = [randomFrom(seed), holding({}), []];
+      for (let number = 1; number <= 4; number++) {
+        const [files, work] = [{}, {}];
+        for (const [index, name] of ['ada', 'bob', 'cy'].entries()) {
+          if (index !== number % 3 && random.chance(0.4)) continue;
+          const isNote = index !== number % 3 && random.chance(0.4);
+          const file = namings[seed % 4](
+            name,
+            4001 + index,
+            number,
+            isNote ? 'note.txt' : 'exercise.ts',
+          );
+          files[file] = code(random.between(0, 2));
+          if (!isNote) work[name] = [file, files[file]];
+        }
+        downloads.push({ path: number === 2 ? await zipOf(files) : holding(files), work });
+      }
+      await grade(
+        downloads.map(({ path }) => path),
+        out,
+        '--seed',
+        '1',
+      );
+      for (let round = 1; round <= 4; round++) {
+        await grade(random.pick(downloads).path, out, '--continue');
+        const named = Array.from({ length: random.between(2, 4) }, () => random.pick(downloads));
+        const paths = named.map(({ path }) => path);
+        const latest = Object.values(Object.assign({}, ...named.map(({ work }) => work)));
+        const [alone, fresh, label] = [holding({}), holding({}), `seed ${seed}, round ${round}`];
+        await grade(holding(Object.fromEntries(latest)), alone, '--seed', '1');
+        await grade(paths, fresh, '--seed', '1');
+        t.deepEqual(countedIn(fresh), countedIn(alone), label);
+        await isKilledAfter(random.between(0, 15), () => grade(paths, out, '--continue'));
+        await grade(paths, out, '--continue');
+        const lacking = countedIn(fresh).filter((row) => !countedIn(out).includes(row));
+        t.deepEqual([lacking, countedIn(out).length], [[], 3], `${label}: continued`);
+        t.match(await grade(paths, out, '--continue'), /3 kept, 0 graded.*\nNo grade changed/);
+      }
     }
-  }
-});
+  },
+);
 
 test('downloads in a doubtful order get a warning, and one inside another is refused', async (t) => {
   const [old, late] = [
@@ -312,21 +322,27 @@ test("a teacher's edits are kept under another name, and their own files stay", 
   for (const name in own) t.equal(readFileSync(join(out, name), 'utf8'), own[name], name);
 });
 
-test('the results of 0.9.0 open: a doubtful gradebook is kept once, and the column keeps its name for that chapter', async (t) => {
-  const out = releasedFolder(t, 'c46c0178/class');
-  const before = filesIn(out);
-  const downloads = [classOf('ada_4001_90001_exercise.ts'), classOf('bob_4002_90009_exercise.ts')];
-  t.match(await grade(downloads, out, '--continue'), /You may have edited/);
-  t.equal(filesIn(out)['canvas-previous-1.csv'], before['canvas.csv']);
-  t.ok(previousIn(out).includes(before['summary.csv']));
-  t.deepEqual([pagesIn(out).length, readdirSync(join(out, 'runs'))], [2, []]);
-  t.doesNotMatch(await grade(downloads, out, '--continue'), / is now /);
-  t.match(filesIn(out)['canvas.csv'], /"Raft notebook"/);
-  await grade(downloads, out, '--chapter', '2');
-  t.match(filesIn(out)['canvas.csv'], /"Raft notebook: 02-terms"/);
-});
+longTest(
+  'the results of 0.9.0 open: a doubtful gradebook is kept once, and the column keeps its name for that chapter',
+  async (t) => {
+    const out = releasedFolder(t, 'c46c0178/class');
+    const before = filesIn(out);
+    const downloads = [
+      classOf('ada_4001_90001_exercise.ts'),
+      classOf('bob_4002_90009_exercise.ts'),
+    ];
+    t.match(await grade(downloads, out, '--continue'), /You may have edited/);
+    t.equal(filesIn(out)['canvas-previous-1.csv'], before['canvas.csv']);
+    t.ok(previousIn(out).includes(before['summary.csv']));
+    t.deepEqual([pagesIn(out).length, readdirSync(join(out, 'runs'))], [2, []]);
+    t.doesNotMatch(await grade(downloads, out, '--continue'), / is now /);
+    t.match(filesIn(out)['canvas.csv'], /"Raft notebook"/);
+    await grade(downloads, out, '--chapter', '2');
+    t.match(filesIn(out)['canvas.csv'], /"Raft notebook: 02-terms"/);
+  },
+);
 
-test('only what has changed is graded again, with the seed that the class has', async (t) => {
+longTest('only what has changed is graded again, with the seed that the class has', async (t) => {
   const [download, out, course] = [
     classOf('ada.ts', 'bob/exercise.ts', 'eve.pdf'),
     holding({}),
@@ -373,37 +389,43 @@ test('a late submission replaces that of its own student, and nobody else', asyn
   }
 });
 
-test('replaced work does not come back, zipped or not, until it has a new file name', async (t) => {
-  const [download, out] = [classOf('ada.ts', 'bob/exercise.ts'), holding({})];
-  mkdirSync(join(download, 'bob/empty'));
-  await grade(download, out);
-  const late = holding({ 'bob/exercise.ts': code(1) });
-  await grade(late, out, '--continue');
-  const repaired = filesIn(out);
-  const zip = await zipOf({ 'ada.ts': code(0), 'bob/exercise.ts': code(0) });
-  for (const each of [download, zip]) {
-    t.match(await grade(each, out, '--continue'), /Left out:\n {2}bob: it was graded before/);
-    t.deepEqual(filesIn(out), repaired);
-  }
-  t.match(
-    await grade([late, download], copyOf(out), '--continue'),
-    /Now graded: bob\n/,
-    'named last',
-  );
-  t.match(await grade(classOf('bob/exercise-1.ts'), out, '--continue'), /Now graded: bob\n/);
-});
-
-test('old and new work in one folder are told apart, also if Canvas would take them for one submission', async (t) => {
-  for (const name of ['bob_4002_90004_exercise-1.ts', 'bob_LATE_4002_90004_exercise-1.ts']) {
-    const download = classOf('ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts');
-    const [late, out, fresh] = [holding({ [name]: code(1) }), holding({}), holding({})];
-    await grade(download, out, '--seed', '1');
+longTest(
+  'replaced work does not come back, zipped or not, until it has a new file name',
+  async (t) => {
+    const [download, out] = [classOf('ada.ts', 'bob/exercise.ts'), holding({})];
+    mkdirSync(join(download, 'bob/empty'));
+    await grade(download, out);
+    const late = holding({ 'bob/exercise.ts': code(1) });
     await grade(late, out, '--continue');
-    await grade(copyOf(download, late), out, '--continue', '--seed', '2');
-    await grade(copyOf(classOf('ada_4001_90001_exercise.ts'), late), fresh, '--seed', '2');
-    t.deepEqual(filesIn(out), filesIn(fresh), name);
-  }
-});
+    const repaired = filesIn(out);
+    const zip = await zipOf({ 'ada.ts': code(0), 'bob/exercise.ts': code(0) });
+    for (const each of [download, zip]) {
+      t.match(await grade(each, out, '--continue'), /Left out:\n {2}bob: it was graded before/);
+      t.deepEqual(filesIn(out), repaired);
+    }
+    t.match(
+      await grade([late, download], copyOf(out), '--continue'),
+      /Now graded: bob\n/,
+      'named last',
+    );
+    t.match(await grade(classOf('bob/exercise-1.ts'), out, '--continue'), /Now graded: bob\n/);
+  },
+);
+
+longTest(
+  'old and new work in one folder are told apart, also if Canvas would take them for one submission',
+  async (t) => {
+    for (const name of ['bob_4002_90004_exercise-1.ts', 'bob_LATE_4002_90004_exercise-1.ts']) {
+      const download = classOf('ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts');
+      const [late, out, fresh] = [holding({ [name]: code(1) }), holding({}), holding({})];
+      await grade(download, out, '--seed', '1');
+      await grade(late, out, '--continue');
+      await grade(copyOf(download, late), out, '--continue', '--seed', '2');
+      await grade(copyOf(classOf('ada_4001_90001_exercise.ts'), late), fresh, '--seed', '2');
+      t.deepEqual(filesIn(out), filesIn(fresh), name);
+    }
+  },
+);
 
 test('a note replaces no work, in either order or in one folder, and also with --exec', async (t) => {
   const work = classOf('ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts');

@@ -8,6 +8,7 @@ import { randomFrom } from '../../../../lib/cluster/random.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { outcomeOf } from '../../cli/solutions.ts';
 import { holding } from '../handed-in.ts';
+import { longTest } from '../../../tiers.ts';
 
 const tests = ['leader-crashes', 'recovery', 'paper', 'safety'];
 const points = { '01-roles': Object.fromEntries(tests.map((name) => [name, 1])) };
@@ -34,44 +35,47 @@ async function grade(downloads, { out = holding({}), flags = ['--chapter', '1'] 
   return { text, gradings, out };
 }
 
-test('with any resubmissions, backups, and order of downloads, a student has their best points, or is flagged with them', async (t) => {
-  const random = randomFrom(1);
-  const backups = ['chapters/01-roles/exercise-old.ts', 'notes/exercise.ts', 'mine.ts'];
-  const downloads = [{}, {}, {}];
-  const students = Array.from({ length: 12 }, (_, index) => {
-    const name = `student${index}`;
-    // With four versions, three are set aside, which is the bound.
-    const versions = Array.from({ length: 4 }, () => random.between(0, 4));
-    let best = 0;
-    for (const files of downloads.filter((_, day) => day === index % 3 || random.chance(0.7)))
-      for (const path of [
-        'chapters/01-roles/exercise.ts',
-        ...backups.filter(() => random.chance(0.2)),
-      ]) {
-        const draft = random.between(0, 3);
-        files[`${name}/${path}`] = node(versions[draft], draft);
-        best = Math.max(best, versions[draft]);
-      }
-    return { name, best };
-  });
-  const folders = downloads.map(holding);
-  const out = holding({});
-  const outcomes = new Set();
-  for (const order of ['012', '210', '102', '021', '120', '201']) {
-    const { text } = await grade(
-      Array.from(order, (day) => folders[day]),
-      { out },
-    );
-    const wrong = students.filter(({ name, best }) => {
-      const has = Number(new RegExp(`^${name} +(\\d) /`, 'm').exec(text)[1]);
-      const flag = new RegExp(`${name}: Other work .*`).exec(text)?.[0];
-      outcomes.add(has === best);
-      return has === best ? flag : !flag?.endsWith(`earns ${best}.`);
+longTest(
+  'with any resubmissions, backups, and order of downloads, a student has their best points, or is flagged with them',
+  async (t) => {
+    const random = randomFrom(1);
+    const backups = ['chapters/01-roles/exercise-old.ts', 'notes/exercise.ts', 'mine.ts'];
+    const downloads = [{}, {}, {}];
+    const students = Array.from({ length: 12 }, (_, index) => {
+      const name = `student${index}`;
+      // With four versions, three are set aside, which is the bound.
+      const versions = Array.from({ length: 4 }, () => random.between(0, 4));
+      let best = 0;
+      for (const files of downloads.filter((_, day) => day === index % 3 || random.chance(0.7)))
+        for (const path of [
+          'chapters/01-roles/exercise.ts',
+          ...backups.filter(() => random.chance(0.2)),
+        ]) {
+          const draft = random.between(0, 3);
+          files[`${name}/${path}`] = node(versions[draft], draft);
+          best = Math.max(best, versions[draft]);
+        }
+      return { name, best };
     });
-    t.deepEqual(wrong, [], order);
-  }
-  t.equal(outcomes.size, 2);
-});
+    const folders = downloads.map(holding);
+    const out = holding({});
+    const outcomes = new Set();
+    for (const order of ['012', '210', '102', '021', '120', '201']) {
+      const { text } = await grade(
+        Array.from(order, (day) => folders[day]),
+        { out },
+      );
+      const wrong = students.filter(({ name, best }) => {
+        const has = Number(new RegExp(`^${name} +(\\d) /`, 'm').exec(text)[1]);
+        const flag = new RegExp(`${name}: Other work .*`).exec(text)?.[0];
+        outcomes.add(has === best);
+        return has === best ? flag : !flag?.endsWith(`earns ${best}.`);
+      });
+      t.deepEqual(wrong, [], order);
+    }
+    t.equal(outcomes.size, 2);
+  },
+);
 
 test('better work comes first and last in the output, is in no file, and counts once the teacher follows the advice', async (t) => {
   const [ada, bob] = ['Ada_101', 'Bob_102'].map((name) => `${name}_assignsubmission_file`);

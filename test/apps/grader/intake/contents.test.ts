@@ -10,6 +10,7 @@ import { itemAt } from '../../../../apps/grader/intake/items.ts';
 import { untar } from '../../../../apps/grader/intake/tar.ts';
 import { root } from '../../../../lib/root.ts';
 import { holding } from '../handed-in.ts';
+import { longTest } from '../../../tiers.ts';
 
 async function found(files) {
   const contents = await contentsOf(itemAt(holding(files)));
@@ -69,7 +70,7 @@ test('a file of a tar file that was not kept is read in another pass', async (t)
   t.equal(String(await modules.items()[0].read()), 'late');
 });
 
-test('Deflate64 is read, and stopped if it is longer than it claims', async (t) => {
+longTest('Deflate64 is read, and stopped if it is longer than it claims', async (t) => {
   const zip = readFileSync(join(root, 'test/cases/archives/deflate64.zip'));
   t.match((await found({ 'a.zip': zip })).join(), /^a\.zip\/exercise\.ts: .*nodeFromRules/s);
   zip.writeUInt32LE(10, zip.indexOf('PK\x01\x02') + 24);

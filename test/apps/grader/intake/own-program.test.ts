@@ -9,6 +9,7 @@ import { blankFiles, isBlank } from '../../../../apps/grader/intake/own-program.
 import { submissionAt } from '../../../../apps/grader/submission/submissions.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { holding, zipped } from '../handed-in.ts';
+import { longTest } from '../../../tiers.ts';
 
 const ts = textOf('test/plain/figure-2.ts');
 const py = textOf('test/cases/capstone/correct.py');
@@ -47,7 +48,7 @@ test('a starter is blank, also from an earlier release, reformatted, or with a c
   t.end();
 });
 
-test('the program that is begun is found, for the capstone and by features', async (t) => {
+longTest('the program that is begun is found, for the capstone and by features', async (t) => {
   for (const asked of [capstone, figure2]) {
     for (const [files, expected] of [
       [{ ...project, 'capstone/raft.ts': ts }, /^ada.zip\/capstone\/raft.ts$/],

@@ -8,21 +8,27 @@ import { submittedText } from '../../../../apps/grader/intake/imports.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
 import { submissionAt } from '../../../../apps/grader/submission/submissions.ts';
 import { root } from '../../../../lib/root.ts';
+import { longTest } from '../../../tiers.ts';
 
-test('a job tells the results before it explains them, and explaining changes none', async (t) => {
-  const chapter = assignmentNamed('01-roles');
-  const file = join(root, 'starters/capstone/raft.ts');
-  const { submitted } = (await submissionAt(file, { chapters: [chapter] })).exercises.get(chapter);
-  const told = [];
-  const job = { kind: 'runs', chapter: chapter.name, submitted, seed: 1, waived: [] };
-  const { results } = await judgeJob(job, ({ interim }) => told.push(interim));
-  const statuses = (each) => each.map(({ id, status }) => [id, status]);
-  t.deepEqual(told.map(statuses), [statuses(results)]);
-  t.deepEqual(
-    [told[0], results].map((each) => each.some(({ isMain }) => isMain)),
-    [false, true],
-  );
-});
+longTest(
+  'a job tells the results before it explains them, and explaining changes none',
+  async (t) => {
+    const chapter = assignmentNamed('01-roles');
+    const file = join(root, 'starters/capstone/raft.ts');
+    const { submitted } = (await submissionAt(file, { chapters: [chapter] })).exercises.get(
+      chapter,
+    );
+    const told = [];
+    const job = { kind: 'runs', chapter: chapter.name, submitted, seed: 1, waived: [] };
+    const { results } = await judgeJob(job, ({ interim }) => told.push(interim));
+    const statuses = (each) => each.map(({ id, status }) => [id, status]);
+    t.deepEqual(told.map(statuses), [statuses(results)]);
+    t.deepEqual(
+      [told[0], results].map((each) => each.some(({ isMain }) => isMain)),
+      [false, true],
+    );
+  },
+);
 
 test('a missing brace comes with the code of the block that lacks it', async (t) => {
   const chapter = assignmentNamed('03-voting');

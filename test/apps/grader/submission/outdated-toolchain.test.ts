@@ -10,6 +10,7 @@ import { commandsFrom } from '../../../../apps/grader/submission/programs.ts';
 import { rowOf } from '../../../../apps/grader/gradebook/summary.ts';
 import { quoted } from '../../../../lib/terminal/typed.ts';
 import { holding } from '../handed-in.ts';
+import { longTest } from '../../../tiers.ts';
 
 const skip = process.platform === 'win32';
 const chapter = assignmentNamed('01-roles');
@@ -51,7 +52,7 @@ test('a build that fails in a line of code may be the fault of any Go', { skip }
   );
 });
 
-test('a program that does not start may be the fault of any Python', { skip }, async (t) => {
+longTest('a program that does not start may be the fault of any Python', { skip }, async (t) => {
   const python = (version, error) => notesWith('python3', `Python ${version}`, error);
   t.match(await python('3.8.20', 'SyntaxError: invalid syntax'), /Python 3\.8\.20/);
   t.match(await python('3.99.0', 'SyntaxError: invalid syntax'), /Python 3\.99\.0/);

@@ -7,6 +7,7 @@ import { testedAt } from '../../../../apps/grader/submission/tested.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { chapterNamed } from '../../../support.ts';
 import { holding, zipped } from '../handed-in.ts';
+import { longTest } from '../../../tiers.ts';
 
 const voting = { chapters: [chapterNamed('03-voting')] };
 const capstone = { chapters: [milestones[0]], isCapstone: true };
@@ -35,7 +36,7 @@ async function expectTested(t, files, expected, asked = voting) {
     );
 }
 
-test('no student hides behind one with fewer todos or a plainer name', async (t) => {
+longTest('no student hides behind one with fewer todos or a plainer name', async (t) => {
   for (const [first, second] of [
     ['ada.ts', 'bob-1.ts'],
     ['03-voting/ada.ts', '03-voting/bob.ts'],
@@ -62,7 +63,7 @@ test('each of two files that tie has to be tested', async (t) => {
   await expectTested(t, { 'raft-1.ts': ada, 'raft-2.ts': bob }, [ada, bob], capstone);
 });
 
-test('a project has one exercise, whatever lies beside it', async (t) => {
+longTest('a project has one exercise, whatever lies beside it', async (t) => {
   for (const more of [
     { 'exercise (1).ts': bob, 'exercise.js': cat },
     { 'old/exercise.ts': unfinished, 'helpers.ts': '', 'notes.pdf': '' },

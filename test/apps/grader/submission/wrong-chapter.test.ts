@@ -6,11 +6,12 @@ import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { textOf } from '../../../../lib/root.ts';
+import { longTest } from '../../../tiers.ts';
 
 const found = (graded, text) => findOtherChapter(assignmentNamed(graded), text)?.name;
 const terms = textOf('chapters/02-terms/exercise.ts');
 
-test('each exercise is recognized in every chapter but its own', (t) => {
+longTest('each exercise is recognized in every chapter but its own', (t) => {
   for (const chapter of gradedChapters) {
     const text = textOf(exerciseFile(chapter));
     t.deepEqual(

@@ -7,6 +7,7 @@ import { sayApplied } from '../../../../apps/stress/report/applied.ts';
 import { momentPage } from '../../../../apps/stress/report/page.ts';
 import { markedUp, Tape } from '../report/moments.ts';
 import { Script } from './script.ts';
+import { longTest } from '../../../tiers.ts';
 
 class Lab extends Script {
   readonly isStrict: boolean;
@@ -155,7 +156,7 @@ test('a skipped first entry is only put down to a restart if there was one', (t)
   t.end();
 });
 
-test('in a long log, an entry is never compared with one at another index', (t) => {
+longTest('in a long log, an entry is never compared with one at another index', (t) => {
   const log = 'abc'.repeat(20_000);
   const lab = new Lab().apply('n1', 1, log).apply('n2', 1, log.slice(0, -1));
   t.equal(lab.broken, fine);

@@ -5,6 +5,7 @@ import type { Body } from '../../../../apps/stress/judge/recording.ts';
 import { summaryOf, verdictOf } from '../../../../apps/stress/report/summary.ts';
 import type { Mail } from './script.ts';
 import { begun, Script } from './script.ts';
+import { longTest } from '../../../tiers.ts';
 
 const ask = (run: Script, client: string, body: Body) =>
   run.deliver(run.call(client, 'n1', { key: 7, ...body }));
@@ -79,7 +80,7 @@ test('an answer after the client has given up leaves the outcome unknown', (t) =
   t.end();
 });
 
-test('with too many operations at once, the answer is undecided', (t) => {
+longTest('with too many operations at once, the answer is undecided', (t) => {
   const run = new Script();
   const writes = Array.from({ length: 30 }, (_, at) => ask(run, `c${at + 2}`, write(at + 1)));
   for (const request of writes) tell(run, request, {});

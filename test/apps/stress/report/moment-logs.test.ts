@@ -79,7 +79,7 @@ test('a leader that changes its log is shown before and after', async (t) => {
   t.deepEqual(rows.slice(-2), ['n5 1 1 1 1 1 - - -', 'n5 ? 1 2 ? ? ? ? ?']);
 });
 
-test('two commands that were applied at one index are shown in the logs', async (t) => {
+longTest('two commands that were applied at one index are shown in the logs', async (t) => {
   const moment = await recorded('followercommit');
   const [n1, , , n4] = rowsOf(moment);
   t.deepEqual([moment.logs.marked, n1, n4], [[31], 'n1 6 6 6 6 8 8 8 8 8', 'n4 6 6 6 6 6 6 6 6 6']);

@@ -65,18 +65,21 @@ test('a moment knows of a node only what its own messages have shown since it st
   t.deepEqual(seenAt('n2 restarts.'), { n1: { term: 1, role: 'leader' } });
 });
 
-test('a run that could not be judged shows the last message to each node, and its last words', async (t) => {
-  const tape = new Tape().elect('n1', 1, 'n2');
-  for (let beat = 0; beat < 1000; beat++) tape.beat('n1', 'n2', 1);
-  tape.deliver(tape.call('c1', 'n2', { type: 'read', key: 1 }));
-  tape.see({ type: 'stderr', node: 'n2', text: '\u001b[31mpanic\u001b[0m' });
-  tape.see({ type: 'end', reason: 'trouble', says: 'n2 has crashed.' });
-  const { rows, summary } = await tape.moment();
-  t.equal(summary[0].heading, 'Could not judge');
-  t.equal(rows.at(-2).says, 'n2 gets read from c1.');
-  t.equal(rows.at(-2).stderr[0].lines[0].text, 'panic');
-  t.ok(rows.length < 12);
-});
+longTest(
+  'a run that could not be judged shows the last message to each node, and its last words',
+  async (t) => {
+    const tape = new Tape().elect('n1', 1, 'n2');
+    for (let beat = 0; beat < 1000; beat++) tape.beat('n1', 'n2', 1);
+    tape.deliver(tape.call('c1', 'n2', { type: 'read', key: 1 }));
+    tape.see({ type: 'stderr', node: 'n2', text: '\u001b[31mpanic\u001b[0m' });
+    tape.see({ type: 'end', reason: 'trouble', says: 'n2 has crashed.' });
+    const { rows, summary } = await tape.moment();
+    t.equal(summary[0].heading, 'Could not judge');
+    t.equal(rows.at(-2).says, 'n2 gets read from c1.');
+    t.equal(rows.at(-2).stderr[0].lines[0].text, 'panic');
+    t.ok(rows.length < 12);
+  },
+);
 
 test('a recording without events, or with damage after its proof, has a moment', async (t) => {
   t.equal((await new Tape().moment()).rows.at(-1).says, 'The recording stops.');

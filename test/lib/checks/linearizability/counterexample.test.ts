@@ -10,6 +10,7 @@ import { randomHistory } from './random-history.ts';
 import { findLinearization } from '../../../../lib/checks/linearizability/search.ts';
 import { explains, isOrderOf } from './brute-force.ts';
 import { contradictionIn, historyOf } from './histories.ts';
+import { longTest } from '../../../tiers.ts';
 
 function contradictionOf(...lines: readonly string[]): MinimalCounterexample {
   const found = contradictionIn(historyOf(...lines));
@@ -98,24 +99,34 @@ test('a contradiction counts from the first answer that cannot be explained', (t
   t.end();
 });
 
-test('without any one of its operations a part no longer contradicts, whatever the history', (t) => {
-  const wrong: number[] = [];
-  const sizes = new Set<number>();
-  let parts = 0;
-  for (let seed = 1; seed <= 300; seed++) {
-    const settings = { clients: 3, keys: 2, operations: 12, values: 2, unknown: 0.1, broken: 0.2 };
-    const history = randomHistory(randomFrom(seed), settings);
-    const found = contradictionIn(history);
-    if (!found) continue;
-    parts += 1;
-    sizes.add(found.part.length);
-    if (!isMinimal(history, found)) wrong.push(seed);
-  }
-  t.deepEqual(wrong, [], 'no seed with a part that is too large, or that does not contradict');
-  t.ok(parts > 100, `${parts} parts`);
-  t.ok(sizes.size > 2, `of ${[...sizes].sort().join(', ')} operations`);
-  t.end();
-});
+longTest(
+  'without any one of its operations a part no longer contradicts, whatever the history',
+  (t) => {
+    const wrong: number[] = [];
+    const sizes = new Set<number>();
+    let parts = 0;
+    for (let seed = 1; seed <= 300; seed++) {
+      const settings = {
+        clients: 3,
+        keys: 2,
+        operations: 12,
+        values: 2,
+        unknown: 0.1,
+        broken: 0.2,
+      };
+      const history = randomHistory(randomFrom(seed), settings);
+      const found = contradictionIn(history);
+      if (!found) continue;
+      parts += 1;
+      sizes.add(found.part.length);
+      if (!isMinimal(history, found)) wrong.push(seed);
+    }
+    t.deepEqual(wrong, [], 'no seed with a part that is too large, or that does not contradict');
+    t.ok(parts > 100, `${parts} parts`);
+    t.ok(sizes.size > 2, `of ${[...sizes].sort().join(', ')} operations`);
+    t.end();
+  },
+);
 
 /** Whether a part contradicts, and each of it is needed, as an order that anybody can follow shows. */
 function isMinimal(

@@ -6,6 +6,7 @@ import { randomFrom } from '../../../../lib/cluster/random.ts';
 import { explains, isLinearizable, isOrderOf } from './brute-force.ts';
 import { byKey, contradictionIn, historyOf } from './histories.ts';
 import { randomHistory } from './random-history.ts';
+import { longTest } from '../../../tiers.ts';
 
 /** How many random histories are checked. */
 const seeds = 500;
@@ -24,7 +25,7 @@ test('keys are judged apart', (t) => {
   t.end();
 });
 
-test('the checker and brute force agree on random small histories', (t) => {
+longTest('the checker and brute force agree on random small histories', (t) => {
   const counts = { linearizable: 0, contradicting: 0, unknown: 0 };
   const disagreed: number[] = [];
   const unexplained: number[] = [];

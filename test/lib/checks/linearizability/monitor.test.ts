@@ -7,30 +7,41 @@ import { randomHistory } from './random-history.ts';
 import { LinearizabilityMonitor } from '../../../../lib/checks/linearizability/monitor.ts';
 import { byKey, contradictionIn } from './histories.ts';
 import { findLinearization } from '../../../../lib/checks/linearizability/search.ts';
+import { longTest } from '../../../tiers.ts';
 
-test('a watch finds each contradiction at the answer at which the checker first sees one', (t) => {
-  const wrong: number[] = [];
-  let contradictions = 0;
-  for (let seed = 1; seed <= 300; seed++) {
-    const settings = { clients: 4, keys: 2, operations: 15, values: 2, unknown: 0.1, broken: 0.1 };
-    const history = randomHistory(randomFrom(seed), settings);
-    const at = contradictionIn(history)?.at;
-    const until = (position: number) =>
-      history
-        .filter(({ invoked }) => invoked <= position)
-        .map((operation) =>
-          (operation.answered ?? 0) <= position ? operation : asPending(operation),
-        );
-    const holds = (position: number) =>
-      byKey(until(position)).every((operations) => findLinearization(operations) !== undefined);
-    if (at !== undefined) contradictions += 1;
-    const isRight = at === undefined ? holds(Infinity) : !holds(at) && holds(at - 1);
-    if (!isRight) wrong.push(seed);
-  }
-  t.deepEqual(wrong, []);
-  t.ok(contradictions > 60 && contradictions < 240, `${contradictions} of 300 contradict`);
-  t.end();
-});
+longTest(
+  'a watch finds each contradiction at the answer at which the checker first sees one',
+  (t) => {
+    const wrong: number[] = [];
+    let contradictions = 0;
+    for (let seed = 1; seed <= 300; seed++) {
+      const settings = {
+        clients: 4,
+        keys: 2,
+        operations: 15,
+        values: 2,
+        unknown: 0.1,
+        broken: 0.1,
+      };
+      const history = randomHistory(randomFrom(seed), settings);
+      const at = contradictionIn(history)?.at;
+      const until = (position: number) =>
+        history
+          .filter(({ invoked }) => invoked <= position)
+          .map((operation) =>
+            (operation.answered ?? 0) <= position ? operation : asPending(operation),
+          );
+      const holds = (position: number) =>
+        byKey(until(position)).every((operations) => findLinearization(operations) !== undefined);
+      if (at !== undefined) contradictions += 1;
+      const isRight = at === undefined ? holds(Infinity) : !holds(at) && holds(at - 1);
+      if (!isRight) wrong.push(seed);
+    }
+    t.deepEqual(wrong, []);
+    t.ok(contradictions > 60 && contradictions < 240, `${contradictions} of 300 contradict`);
+    t.end();
+  },
+);
 
 test('only the first answer to an operation counts', (t) => {
   const about = { client: 'K1', sequence: 1, command: 'x?' };

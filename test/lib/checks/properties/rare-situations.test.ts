@@ -9,6 +9,7 @@ import { runActs } from '../../../../lib/search/shorten.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { figure2With } from '../../../bugs/plain.ts';
 import { variants } from '../../../bugs/variants/variants.ts';
+import { longTest } from '../../../tiers.ts';
 
 interface Subject {
   readonly chapter: string;
@@ -43,7 +44,7 @@ test('a second vote is one that the node has sent', (t) => {
   t.end();
 });
 
-test('an old snapshot really arrives again', (t) => {
+longTest('an old snapshot really arrives again', (t) => {
   const says = said(zoo('installed-again'), 'snapshot-again', 'An old snapshot changes nothing');
   t.match(says, /C goes back to the state of a snapshot/);
   t.end();
@@ -78,7 +79,7 @@ test('a leader really steps down when a heartbeat of its earlier term is rejecte
 
 const acknowledged = 'node.nextIndex = { ...node.nextIndex, [from]: match + 1 };';
 
-test('forever is a round trip that changes nothing, or many that achieve nothing', (t) => {
+longTest('forever is a round trip that changes nothing, or many that achieve nothing', (t) => {
   const forever = (subject: Subject) =>
     said(subject, 'late-rejections', 'A leader does not repeat itself forever');
   const after = (code: string) => edited([acknowledged, `${acknowledged} ${code}`]);

@@ -32,6 +32,7 @@ import { replayBehavior } from '../../../../lib/chapter/replay.ts';
 import { propertyNamed } from '../../../../lib/chapter/scenario.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { chapterNamed, ownRuns } from '../../../support.ts';
+import { longTest } from '../../../tiers.ts';
 
 /** The first violation of a property in each run of a chapter, when a mistake is made in it. */
 function found(name: string, mistake: string): string {
@@ -156,7 +157,7 @@ test('a leader that commits is not accused for a reply that it has counted and f
   t.end();
 });
 
-test('each property notices the mistake that it is for', (t) => {
+longTest('each property notices the mistake that it is for', (t) => {
   for (const line of notices.trim().split('\n')) {
     const [property = '', mistake = '', says = ''] = line.trim().split(' | ');
     const violation = found(property, mistake);

@@ -9,7 +9,7 @@ import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
 import { chapterNamed } from '../../../support.ts';
 import { fileWith, places } from './lines.ts';
-import { isLong, longTest } from '../../../tiers.ts';
+import { longTest } from '../../../tiers.ts';
 
 const lastChapter = chapterNamed('12-paxos');
 const inChapter4 = places.find(({ on }) => on[0] === 'AppendEntriesReply');
@@ -27,39 +27,44 @@ function messagesFor(place, lines, imports = []) {
 const innerTypes =
   /TS\d|Readonly|readonly|BodyOf|Actions|Record<|\w+State\b|Definition|\w<\w|: (string|number);/;
 
-for (const place of isLong ? places : [inChapter4]) {
-  test(`on ${place.on[0]} in ${place.protocol[0]}, a line works, or gets one message with a line that does`, (t) => {
-    const messages = messagesFor(
-      place,
-      place.lines.map(([written]) => written),
-    );
-    const imports = new Set(messages.flat().flatMap((each) => each.match(/import \{.*?;/g) ?? []));
-    for (const [at, [written, instead]] of place.lines.entries()) {
-      const offered = messages[at].map((each) => /Write: `(.*?)`/.exec(each)?.[1] ?? each);
-      t.deepEqual(offered, instead ? [instead] : [], written);
-    }
-    t.doesNotMatch(messages.join('\n'), innerTypes);
-    const fixed = place.lines.flatMap(([, instead]) =>
-      instead?.includes('…') ? [] : (instead ?? []),
-    );
-    t.deepEqual(messagesFor(place, fixed, [...imports]).flat(), [], 'the new lines are right');
-    if (imports.size > 0) {
-      const again = messagesFor(
+for (const place of places) {
+  longTest(
+    `on ${place.on[0]} in ${place.protocol[0]}, a line works, or gets one message with a line that does`,
+    (t) => {
+      const messages = messagesFor(
         place,
         place.lines.map(([written]) => written),
-        [...imports],
       );
-      t.deepEqual(
-        again.map((those) => those.map((each) => /Write: `(.*?)`/.exec(each)?.[1])),
-        place.lines.map(([, instead]) => (instead ? [instead] : [])),
-        'it is the same once the functions are imported',
+      const imports = new Set(
+        messages.flat().flatMap((each) => each.match(/import \{.*?;/g) ?? []),
       );
-    }
-    t.end();
-  });
+      for (const [at, [written, instead]] of place.lines.entries()) {
+        const offered = messages[at].map((each) => /Write: `(.*?)`/.exec(each)?.[1] ?? each);
+        t.deepEqual(offered, instead ? [instead] : [], written);
+      }
+      t.doesNotMatch(messages.join('\n'), innerTypes);
+      const fixed = place.lines.flatMap(([, instead]) =>
+        instead?.includes('…') ? [] : (instead ?? []),
+      );
+      t.deepEqual(messagesFor(place, fixed, [...imports]).flat(), [], 'the new lines are right');
+      if (imports.size > 0) {
+        const again = messagesFor(
+          place,
+          place.lines.map(([written]) => written),
+          [...imports],
+        );
+        t.deepEqual(
+          again.map((those) => those.map((each) => /Write: `(.*?)`/.exec(each)?.[1])),
+          place.lines.map(([, instead]) => (instead ? [instead] : [])),
+          'it is the same once the functions are imported',
+        );
+      }
+      t.end();
+    },
+  );
 }
 
-test('a missing import comes from the latest chapter, in the style of the file', (t) => {
+longTest('a missing import comes from the latest chapter, in the style of the file', (t) => {
   const line = 'sendEntries(me, peer, act);';
   const said = (chapter, text) =>
     typeMistakes(submittedText(chapterNamed(chapter), text)).map(({ message }) => message);
@@ -87,7 +92,7 @@ test('a missing import comes from the latest chapter, in the style of the file',
   t.end();
 });
 
-test('a mistake without an obvious fix gets one message without our types', (t) => {
+longTest('a mistake without an obvious fix gets one message without our types', (t) => {
   const lines = {
     'me.commitIndex = me;': 'This is the state of a node, but it must be a number.',
     'me.commitIndex = act;': 'This is `act`, but it must be a number.',
@@ -166,24 +171,27 @@ longTest('our exercises and solutions get no message', (t) => {
   t.end();
 });
 
-test('the messages are the same if the exercise declares the state itself, as in chapter 3', (t) => {
-  const voting = chapterNamed('03-voting');
-  const { lines } = places.find(({ on }) => on[0] === 'RequestVoteReply');
-  const text = solutionText(voting).replace(
-    /me\.votesGranted = .*reply\.from.*/,
-    [...lines.map(([written]) => written), 'me.currentTerm = me;'].join('\n'),
-  );
-  t.deepEqual(
-    typeMistakes(submittedText(voting, text)).map(
-      ({ message }) => /Write: `(.*?)`/.exec(message)?.[1] ?? message,
-    ),
-    [
-      ...lines.flatMap(([, instead]) => instead ?? []),
-      'This is the state of a node, but it must be a number.',
-    ],
-  );
-  t.end();
-});
+longTest(
+  'the messages are the same if the exercise declares the state itself, as in chapter 3',
+  (t) => {
+    const voting = chapterNamed('03-voting');
+    const { lines } = places.find(({ on }) => on[0] === 'RequestVoteReply');
+    const text = solutionText(voting).replace(
+      /me\.votesGranted = .*reply\.from.*/,
+      [...lines.map(([written]) => written), 'me.currentTerm = me;'].join('\n'),
+    );
+    t.deepEqual(
+      typeMistakes(submittedText(voting, text)).map(
+        ({ message }) => /Write: `(.*?)`/.exec(message)?.[1] ?? message,
+      ),
+      [
+        ...lines.flatMap(([, instead]) => instead ?? []),
+        'This is the state of a node, but it must be a number.',
+      ],
+    );
+    t.end();
+  },
+);
 
 const backoff = chapterNamed('05-conflict-backoff');
 const inBackoff = (text) => typeMistakes(submittedText(backoff, text));

@@ -42,7 +42,7 @@ function bugNamed(name: string) {
   return verdicts.get(name);
 }
 
-test("a wrong condition is shown with the student's own value, and its line", (t) => {
+longTest("a wrong condition is shown with the student's own value, and its line", (t) => {
   const { main, source } = bugNamed('half-elects');
   t.match(
     main.verdict,
@@ -84,7 +84,7 @@ longTest(
   },
 );
 
-test('a missed deadline is shortened, and its run ends with what did not happen', (t) => {
+longTest('a missed deadline is shortened, and its run ends with what did not happen', (t) => {
   const { diagnosis, trace } = bugNamed('own-vote-not-counted');
   t.ok((trace?.steps.length ?? Infinity) < (diagnosis?.of.acts.length ?? 0) / 2);
   t.match(trace?.header.outcome.says ?? '', /The nodes never agree on a leader\. After 3000 ms/);
@@ -112,12 +112,15 @@ longTest(
   },
 );
 
-test('a run in which the mistake really happens is preferred to one in which it only would', (t) => {
-  const { main, diagnosis } = bugNamed('vote-not-stored');
-  t.match(main.details, /votes for \w in term/);
-  t.equal(diagnosis.shortest.violation.property, 'A vote counts for one candidate');
-  t.end();
-});
+longTest(
+  'a run in which the mistake really happens is preferred to one in which it only would',
+  (t) => {
+    const { main, diagnosis } = bugNamed('vote-not-stored');
+    t.match(main.details, /votes for \w in term/);
+    t.equal(diagnosis.shortest.violation.property, 'A vote counts for one candidate');
+    t.end();
+  },
+);
 
 longTest('a voter that refuses a good candidate is told where both logs end', (t) => {
   const { node } = chapterNamed('04-replication');
@@ -145,13 +148,16 @@ longTest('a verdict of chapter 1 does not talk about terms', (t) => {
   t.end();
 });
 
-test("a step in which the student's node differs from ours is not explained by our conditions", (t) => {
-  const { trace, diagnosis } = bugNamed('half-elects');
-  const wrong = trace?.steps[(diagnosis?.cause?.step ?? 0) - 1];
-  t.ok(trace?.steps[0]?.fired);
-  t.deepEqual([wrong?.changed?.role, wrong?.fired], ['leader', undefined]);
-  t.end();
-});
+longTest(
+  "a step in which the student's node differs from ours is not explained by our conditions",
+  (t) => {
+    const { trace, diagnosis } = bugNamed('half-elects');
+    const wrong = trace?.steps[(diagnosis?.cause?.step ?? 0) - 1];
+    t.ok(trace?.steps[0]?.fired);
+    t.deepEqual([wrong?.changed?.role, wrong?.fired], ['leader', undefined]);
+    t.end();
+  },
+);
 
 test('in a terminal, a long command is broken between words, and a shell reads it as one', (t) => {
   const path = "'my own raft/graded/runs/capstone/replicate/recovery.trace.jsonl'";

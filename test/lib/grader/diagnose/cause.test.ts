@@ -62,7 +62,7 @@ test('a rule that differs from ours without harm is not blamed', (t) => {
   t.end();
 });
 
-test('a rule that throws is named; if the rules cannot be seen, none is', (t) => {
+longTest('a rule that throws is named; if the rules cannot be seen, none is', (t) => {
   const throwing = chapterNamed('04-replication').node.edited('advance-commit-index', (rule) => ({
     ...rule,
     then() {
@@ -78,7 +78,7 @@ test('a rule that throws is named; if the rules cannot be seen, none is', (t) =>
   t.end();
 });
 
-test('a candidate that forgets its own vote is shown the majority that it has', (t) => {
+longTest('a candidate that forgets its own vote is shown the majority that it has', (t) => {
   const modest: RaftNode<PlainState> = {
     init: plainVoting.init,
     step(state, event) {
@@ -156,7 +156,7 @@ longTest('swapping names the cause of a flood, and of a wait that is too long to
   t.end();
 });
 
-test('the rule for newer terms is blamed only if the term changes', (t) => {
+longTest('the rule for newer terms is blamed only if the term changes', (t) => {
   const blamedFor = (mistake: string) => {
     const { chapter, node } = bugs.find(({ name }) => name === mistake);
     return causeIn(chapter, hidden(node))?.rule;

@@ -27,23 +27,26 @@ longTest('a wait of thousands of steps is not replayed rule by rule', (t) => {
   t.end();
 });
 
-test('a node that reaches its limit while its failure is explained is shown a run that really fails', (t) => {
-  const assignment = assignmentNamed('03-voting');
-  const faulty = assignment.node.without('count-vote', 'the vote was granted');
-  const verdict = judge(assignment, faulty, 1);
-  for (const limit of [0, 30, 100]) {
-    let steps = 0;
-    const step = (state, event) => {
-      if (steps++ >= limit) throw new LimitError('its steps take too long', { isFinal: true });
-      return faulty.step(state, event);
-    };
-    const { shortest, cause, error } = diagnose(assignment, { init: faulty.init, step }, verdict);
-    const { nodes, acts, check, violation } = shortest;
-    const again = runActs({ node: faulty, nodes, properties: [check.property] }, acts);
-    t.deepEqual([again.violation, cause, error], [violation, undefined, undefined], `${limit}`);
-  }
-  t.end();
-});
+longTest(
+  'a node that reaches its limit while its failure is explained is shown a run that really fails',
+  (t) => {
+    const assignment = assignmentNamed('03-voting');
+    const faulty = assignment.node.without('count-vote', 'the vote was granted');
+    const verdict = judge(assignment, faulty, 1);
+    for (const limit of [0, 30, 100]) {
+      let steps = 0;
+      const step = (state, event) => {
+        if (steps++ >= limit) throw new LimitError('its steps take too long', { isFinal: true });
+        return faulty.step(state, event);
+      };
+      const { shortest, cause, error } = diagnose(assignment, { init: faulty.init, step }, verdict);
+      const { nodes, acts, check, violation } = shortest;
+      const again = runActs({ node: faulty, nodes, properties: [check.property] }, acts);
+      t.deepEqual([again.violation, cause, error], [violation, undefined, undefined], `${limit}`);
+    }
+    t.end();
+  },
+);
 
 test('a run stays as short as it has become when the budget runs out', (t) => {
   const assignment = assignmentNamed('03-voting');

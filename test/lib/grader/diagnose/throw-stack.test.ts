@@ -58,7 +58,7 @@ longTest(
   },
 );
 
-test('a file that throws while it is loaded has the line, too', async (t) => {
+longTest('a file that throws while it is loaded has the line, too', async (t) => {
   const text = `${solutionText(roles)}\nthrow new Error('too early');\n`;
   const [{ verdict, line }] = await resultsFor(text, false);
   t.deepEqual([verdict, line], ['it cannot be loaded: too early', lineOf(text, 'too early')]);

@@ -52,7 +52,7 @@ longTest('a leader may keep what it knows of its followers in a table', (t) => {
   t.end();
 });
 
-test('a node that throws on a message that it should ignore still reaches its goals', (t) => {
+longTest('a node that throws on a message that it should ignore still reaches its goals', (t) => {
   const touchy: RaftNode = {
     init: voting.node.init,
     step(state, event) {
@@ -70,23 +70,26 @@ test('a node that throws on a message that it should ignore still reaches its go
   t.end();
 });
 
-test('runs that another thread has found clean are skipped, and the verdict stays the same', (t) => {
-  const { step, init } = voting.node.without('count-vote', 'the reply is from the current term');
-  let steps = 0;
-  const node: RaftNode = { init, step: (state, event) => ((steps += 1), step(state, event)) };
-  const judged = (precheck?: Precheck) => {
-    steps = 0;
-    const { unsafe, missed } = judge(voting, node, 1, { precheck });
-    return { steps, found: [unsafe?.violation, [...missed.keys()]] };
-  };
-  const precheck = new Precheck({});
-  precheck.screen(voting, node, 1, new Lookahead([], 1));
-  const [alone, helped] = [judged(), judged(precheck)];
-  t.ok(alone.found[0]);
-  t.deepEqual(helped.found, alone.found);
-  t.ok(helped.steps < alone.steps);
-  t.end();
-});
+longTest(
+  'runs that another thread has found clean are skipped, and the verdict stays the same',
+  (t) => {
+    const { step, init } = voting.node.without('count-vote', 'the reply is from the current term');
+    let steps = 0;
+    const node: RaftNode = { init, step: (state, event) => ((steps += 1), step(state, event)) };
+    const judged = (precheck?: Precheck) => {
+      steps = 0;
+      const { unsafe, missed } = judge(voting, node, 1, { precheck });
+      return { steps, found: [unsafe?.violation, [...missed.keys()]] };
+    };
+    const precheck = new Precheck({});
+    precheck.screen(voting, node, 1, new Lookahead([], 1));
+    const [alone, helped] = [judged(), judged(precheck)];
+    t.ok(alone.found[0]);
+    t.deepEqual(helped.found, alone.found);
+    t.ok(helped.steps < alone.steps);
+    t.end();
+  },
+);
 
 longTest(
   'a node may have null for nextIndex and matchIndex while it does not lead, as in Go',
@@ -108,7 +111,7 @@ longTest(
   },
 );
 
-test('a check that cannot read a node neither accuses it nor clears it', (t) => {
+longTest('a check that cannot read a node neither accuses it nor clears it', (t) => {
   const property = everyStep({
     name: 'Odd',
     paper: '',

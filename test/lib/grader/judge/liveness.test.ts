@@ -21,7 +21,7 @@ longTest(
   },
 );
 
-test('a node that throws in every election after the first fails paper and safety', (t) => {
+longTest('a node that throws in every election after the first fails paper and safety', (t) => {
   const throwing = rulesFor().refine(startElection, {
     also(me) {
       if (me.currentTerm > 1) throw new Error('oops');
@@ -45,20 +45,25 @@ test('an ordinary mistake that slows a cluster down is not taken for stopping', 
   t.end();
 });
 
-test('a first election saves the goals only of a node that also appends a drawn command', (t) => {
-  const assignment = assignmentNamed('04-replication');
-  const { init, step } = assignment.node;
-  const isTotalIfItIgnores = (type) => {
-    const stopping = (state, event) => {
-      const result = step(state, event);
-      return event.type === type || result.state.currentTerm > 1 ? { state, effects: [] } : result;
+longTest(
+  'a first election saves the goals only of a node that also appends a drawn command',
+  (t) => {
+    const assignment = assignmentNamed('04-replication');
+    const { init, step } = assignment.node;
+    const isTotalIfItIgnores = (type) => {
+      const stopping = (state, event) => {
+        const result = step(state, event);
+        return event.type === type || result.state.currentTerm > 1
+          ? { state, effects: [] }
+          : result;
+      };
+      return checkLiveness({ init, step: stopping }, assignment, 1, 1).isTotal;
     };
-    return checkLiveness({ init, step: stopping }, assignment, 1, 1).isTotal;
-  };
-  t.equal(isTotalIfItIgnores('ClientRequest'), true);
-  t.equal(isTotalIfItIgnores('nothing'), false);
-  t.end();
-});
+    t.equal(isTotalIfItIgnores('ClientRequest'), true);
+    t.equal(isTotalIfItIgnores('nothing'), false);
+    t.end();
+  },
+);
 
 longTest('no fixed run lists its nodes in the order that the runs for progress have', (t) => {
   for (const chapter of gradedChapters) {

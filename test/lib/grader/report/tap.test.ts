@@ -6,6 +6,7 @@ import test from 'tape';
 import { writeTap } from '../../../../lib/grader/report/tap.ts';
 import { allPassed, brokenSubmission, empty, honest } from './reports.ts';
 import { misread } from './same-verdict.ts';
+import { longTest } from '../../../tiers.ts';
 
 interface Tap {
   readonly ok: boolean;
@@ -37,7 +38,7 @@ function readTap(text: string): Tap {
   return { ok: final.ok, bailedOut: final.bailout !== false, chapters, extra };
 }
 
-test('a reader of the TAP sees every verdict and every point of every report', (t) => {
+longTest('a reader of the TAP sees every verdict and every point of every report', (t) => {
   const wrong = misread((report) => {
     const { ok, chapters, extra, bailedOut } = readTap(writeTap(report));
     if (extra.length > 0) throw new Error(`not TAP: ${extra.join('')}`);

@@ -6,6 +6,7 @@ import { splitChaptersByRan } from '../../../../lib/grader/report/report.ts';
 import { writeText } from '../../../../lib/grader/report/text.ts';
 import { allPassed, brokenSubmission, empty, failed, honest } from './reports.ts';
 import { misread } from './same-verdict.ts';
+import { longTest } from '../../../tiers.ts';
 
 test('people see every test that ran in a line, the first failure in full, and the score', (t) => {
   t.equal(
@@ -79,7 +80,7 @@ test('color changes no word, and there is none unless it is asked for', (t) => {
   t.end();
 });
 
-test('nothing that a submission says looks like a verdict or a score', (t) => {
+longTest('nothing that a submission says looks like a verdict or a score', (t) => {
   const wrong = misread((report) => {
     const lines = writeText(report).trimEnd().split('\n');
     const marked = (mark: RegExp) => lines.filter((each) => mark.test(each)).length;

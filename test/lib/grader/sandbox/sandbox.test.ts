@@ -23,7 +23,7 @@ const stepping = (code: string, before = '') =>
 
 const timeout = { type: 'ElectionTimeout' } as const;
 
-test('a cluster of nodes in the sandbox runs like one of nodes outside', async (t) => {
+longTest('a cluster of nodes in the sandbox runs like one of nodes outside', async (t) => {
   const sandboxed = await load(textOf('chapters/03-voting/voting.ts'));
   const runs = [voting, sandboxed].map((node) => {
     const run = new Run(node, { nodes: ['A', 'B', 'C'], seed: 7 });

@@ -23,7 +23,7 @@ async function mistakesIn(files: Readonly<Record<string, string>>) {
   return (await typeCheck(submitted)).map(({ line, message }) => `${line}: ${message}`);
 }
 
-test('a type mistake is found with its line, also in a file beside the exercise', async (t) => {
+longTest('a type mistake is found with its line, also in a file beside the exercise', async (t) => {
   const wrong = solution.replace('me.votedFor = me.id', 'me.votedFor = 7');
   const line = wrong.slice(0, wrong.indexOf('me.votedFor = 7')).split('\n').length;
   t.deepEqual(await mistakesIn({ 'exercise.ts': wrong }), [

@@ -14,14 +14,16 @@ import { gistOf } from '../../../../lib/story/narrator/messages.ts';
 import { termColor } from '../../../../lib/story/picture/colors.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { parseTrace } from '../../../../lib/trace/format.ts';
-import { statesOf } from '../../../../lib/trace/trace.ts';
+import { onceForEach, statesOf } from '../../../../lib/trace/trace.ts';
 import { runNamed, shownRuns, traceOf } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
 /** GitHub shrinks wider pictures, in pixels. */
 const githubWidth = 830;
 
-const recorded = chapters.flatMap(shownRuns).map(({ trace }) => ({ trace, ...partsOf(trace) }));
+const traces = chapters.flatMap(shownRuns).map(({ trace }) => trace);
+const laidOut = onceForEach((trace) => ({ trace, ...partsOf(trace) }));
+const allDiagrams = () => traces.map(laidOut);
 
 function runOf(drive: (run: Run) => void) {
   const trace = traceOf('05-conflict-backoff', drive);
@@ -57,7 +59,7 @@ function rowsIn(chapter, scenario) {
 }
 
 longTest('a row names the time of its first step and that of its last', (t) => {
-  const wrong = recorded.flatMap(({ trace, layout }) => {
+  const wrong = allDiagrams().flatMap(({ trace, layout }) => {
     const drawn = diagramOf(trace);
     return layout.rows.flatMap(({ steps }) => {
       const row = drawn.split(`<g data-step="${steps[0].step}">`)[1].split('</g>')[0];
@@ -94,17 +96,20 @@ test('an acknowledgment is told as its sender wrote it, even if that is wrong', 
   t.end();
 });
 
-test('an acknowledgment is told only beside its arrow, and not in place of keeping a log', (t) => {
-  const told = recorded.flatMap(({ layout, arrows }) =>
-    layout.rows.map(({ says, steps }) => ({
-      says,
-      hasArrow: arrows.some(({ sent }) => sent.sentAt === steps.at(-1).step),
-    })),
-  );
-  t.notOk(told.some(({ says, hasArrow }) => says.includes('replies that') && !hasArrow));
-  t.ok(told.some(({ says, hasArrow }) => says.includes('keeps its log') && hasArrow));
-  t.end();
-});
+longTest(
+  'an acknowledgment is told only beside its arrow, and not in place of keeping a log',
+  (t) => {
+    const told = allDiagrams().flatMap(({ layout, arrows }) =>
+      layout.rows.map(({ says, steps }) => ({
+        says,
+        hasArrow: arrows.some(({ sent }) => sent.sentAt === steps.at(-1).step),
+      })),
+    );
+    t.notOk(told.some(({ says, hasArrow }) => says.includes('replies that') && !hasArrow));
+    t.ok(told.some(({ says, hasArrow }) => says.includes('keeps its log') && hasArrow));
+    t.end();
+  },
+);
 
 test('a refusal at a turning point is drawn, although it changes nothing where it arrives', (t) => {
   const { arrows } = rowsIn('07-prevote', 'outvoted');
@@ -145,49 +150,55 @@ test('a message that never arrives is faint, and the key tells a lost one from a
   t.end();
 });
 
-test('each turning point has its title, in order, and the words of a row do not depend on it', (t) => {
-  for (const { trace, layout } of recorded) {
-    const { scenario, turningPoints = [] } = trace.header;
-    if (turningPoints.length === 0) continue;
-    const inSetup = turningPoints.filter(({ step }) => step <= layout.start).length;
-    t.same(
-      [layout.setup, ...layout.rows].flatMap(({ titleLines }) => titleLines.join(' ') || []),
-      turningPoints.slice(Math.max(0, inSetup - 1)).map(({ title }) => title),
-      scenario,
-    );
-    t.ok(
-      layout.rows.every(({ kind, says, title }) => kind === 'quiet' || says || title),
-      scenario,
-    );
-  }
-  const { header, steps } = runNamed('10-snapshots', 'mixed-chunks').trace;
-  const turningPoints = header.turningPoints.map((point) => ({ ...point, title: '' }));
-  const blank = diagramOf({ header: { ...header, turningPoints }, steps });
-  t.match(blank, /C does not use this chunk/);
-  t.match(diagramOf({ header, steps }), /class="point"/);
-  t.doesNotMatch(blank, /class="point"/);
-  t.end();
-});
+longTest(
+  'each turning point has its title, in order, and the words of a row do not depend on it',
+  (t) => {
+    for (const { trace, layout } of allDiagrams()) {
+      const { scenario, turningPoints = [] } = trace.header;
+      if (turningPoints.length === 0) continue;
+      const inSetup = turningPoints.filter(({ step }) => step <= layout.start).length;
+      t.same(
+        [layout.setup, ...layout.rows].flatMap(({ titleLines }) => titleLines.join(' ') || []),
+        turningPoints.slice(Math.max(0, inSetup - 1)).map(({ title }) => title),
+        scenario,
+      );
+      t.ok(
+        layout.rows.every(({ kind, says, title }) => kind === 'quiet' || says || title),
+        scenario,
+      );
+    }
+    const { header, steps } = runNamed('10-snapshots', 'mixed-chunks').trace;
+    const turningPoints = header.turningPoints.map((point) => ({ ...point, title: '' }));
+    const blank = diagramOf({ header: { ...header, turningPoints }, steps });
+    t.match(blank, /C does not use this chunk/);
+    t.match(diagramOf({ header, steps }), /class="point"/);
+    t.doesNotMatch(blank, /class="point"/);
+    t.end();
+  },
+);
 
-test('every message after the setup is drawn, or lies within the folds of a run of over 50 steps', (t) => {
-  const missing = recorded.flatMap(({ trace, layout, arrows }) => {
-    const mayFold = trace.steps.length - layout.start > 50;
-    const isHidden = (step = 0) =>
-      step <= layout.start || (mayFold && layout.rowOf(step).kind === 'fold');
-    // A broadcast that is lost at one wall has one cross.
-    const standsFor = (one, other) =>
-      one.id === other.id || (one.isLost && other.isLost && one.sentAt === other.sentAt);
-    return [...messagesOf(trace).values()]
-      .filter(({ sentAt, endsAt }) => !isHidden(sentAt) || !isHidden(endsAt))
-      .filter((each) => !arrows.some(({ sent }) => standsFor(sent, each)))
-      .map(({ id }) => `${trace.header.scenario} ${id}`);
-  });
-  t.same(missing, []);
-  t.end();
-});
+longTest(
+  'every message after the setup is drawn, or lies within the folds of a run of over 50 steps',
+  (t) => {
+    const missing = allDiagrams().flatMap(({ trace, layout, arrows }) => {
+      const mayFold = trace.steps.length - layout.start > 50;
+      const isHidden = (step = 0) =>
+        step <= layout.start || (mayFold && layout.rowOf(step).kind === 'fold');
+      // A broadcast that is lost at one wall has one cross.
+      const standsFor = (one, other) =>
+        one.id === other.id || (one.isLost && other.isLost && one.sentAt === other.sentAt);
+      return [...messagesOf(trace).values()]
+        .filter(({ sentAt, endsAt }) => !isHidden(sentAt) || !isHidden(endsAt))
+        .filter((each) => !arrows.some(({ sent }) => standsFor(sent, each)))
+        .map(({ id }) => `${trace.header.scenario} ${id}`);
+    });
+    t.same(missing, []);
+    t.end();
+  },
+);
 
-test('a reply that counts toward a quorum is never quiet', (t) => {
-  const counted = recorded.flatMap(({ trace, arrows }) =>
+longTest('a reply that counts toward a quorum is never quiet', (t) => {
+  const counted = allDiagrams().flatMap(({ trace, arrows }) =>
     arrows.filter(({ sent: { endsAt, isLost, message } }) => {
       if (!endsAt || isLost || !message.type.endsWith('Reply')) return false;
       const [was, is] = [endsAt - 1, endsAt].map((step) => statesOf(trace)[step][message.to]);
@@ -208,14 +219,14 @@ test('a reply that counts toward a quorum is never quiet', (t) => {
   t.end();
 });
 
-test('a title is on the row of its event, and no caption repeats it', (t) => {
+longTest('a title is on the row of its event, and no caption repeats it', (t) => {
   const titled = (name) =>
     diagramNamed(name).layout.rows.flatMap(({ title, steps }) => (title ? steps.at(-1).step : []));
   t.same(titled('newer-term-wins'), [10, 14, 15]);
   t.same(titled('clean-election'), [1, 2, 3, 7]);
   t.same(titled('split-vote'), [1, 17, 34, 40]);
   t.same(titled('figure-7'), [23, 25, 28, 40]);
-  const rows = recorded.flatMap(({ layout }) => layout.rows.filter(({ title }) => title));
+  const rows = allDiagrams().flatMap(({ layout }) => layout.rows.filter(({ title }) => title));
   const echoes = rows.filter(({ title, says }) =>
     ['.', ':', ' and '].some((end) => `. ${says}`.includes(`. ${title}${end}`)),
   );
@@ -226,29 +237,32 @@ test('a title is on the row of its event, and no caption repeats it', (t) => {
   t.end();
 });
 
-test('on a phone, all of up to seven lifelines are in view', (t) => {
+longTest('on a phone, all of up to seven lifelines are in view', (t) => {
   for (const name of ['clean-election', 'split-vote', 'figure-7'])
     t.ok(partsOf(diagramNamed(name).trace, [], 360).layout.right <= 340, name);
   t.end();
 });
 
-test('the last message that a node had from its leader is drawn before it refuses a pre-vote out of loyalty', (t) => {
-  const found = recorded.flatMap(({ trace, layout, arrows }) =>
-    layout.rows.flatMap(({ steps, title }) => {
-      const { step, node, fired = [] } = steps.at(-1);
-      if (!title || fired.every(({ refused }) => refused !== 'does not hear from a leader'))
-        return [];
-      const heard = trace.steps
-        .slice(layout.start, step)
-        .findLast((each) => each.node === node && each.event?.type === 'AppendEntries');
-      return heard ? arrows.some(({ sent }) => sent.id === heard.message) : [];
-    }),
-  );
-  t.same([...new Set(found)], [true]);
-  t.end();
-});
+longTest(
+  'the last message that a node had from its leader is drawn before it refuses a pre-vote out of loyalty',
+  (t) => {
+    const found = allDiagrams().flatMap(({ trace, layout, arrows }) =>
+      layout.rows.flatMap(({ steps, title }) => {
+        const { step, node, fired = [] } = steps.at(-1);
+        if (!title || fired.every(({ refused }) => refused !== 'does not hear from a leader'))
+          return [];
+        const heard = trace.steps
+          .slice(layout.start, step)
+          .findLast((each) => each.node === node && each.event?.type === 'AppendEntries');
+        return heard ? arrows.some(({ sent }) => sent.id === heard.message) : [];
+      }),
+    );
+    t.same([...new Set(found)], [true]);
+    t.end();
+  },
+);
 
-test('a long run folds whole stretches, marks them, and keeps its turning points', (t) => {
+longTest('a long run folds whole stretches, marks them, and keeps its turning points', (t) => {
   const { trace } = runOf((run) => {
     run.timeout('A');
     run.settle();
@@ -284,8 +298,8 @@ test('the setup is told above the lifelines, with the direction of each cut', (t
   t.end();
 });
 
-test('no cross touches another arrow', (t) => {
-  const touching = recorded.flatMap(({ trace, arrows }) =>
+longTest('no cross touches another arrow', (t) => {
+  const touching = allDiagrams().flatMap(({ trace, arrows }) =>
     arrows
       .filter(({ sent }) => sent.isLost)
       .filter((lost) =>
@@ -313,7 +327,7 @@ test('a run without steps has a diagram, and a command stays text of a size that
   t.end();
 });
 
-test('a character that XML forbids is shown as text', (t) => {
+longTest('a character that XML forbids is shown as text', (t) => {
   const { trace } = runOf((run) => {
     run.timeout('A');
     run.settle();
@@ -328,7 +342,7 @@ test('a character that XML forbids is shown as text', (t) => {
   t.end();
 });
 
-test('no SVG file needs a browser, and each but the icon has dark colors', (t) => {
+longTest('no SVG file needs a browser, and each but the icon has dark colors', (t) => {
   const svg = diagramOf(runOf(() => {}).trace);
   t.match(svg, /^\.panel\{fill:#ffffff;[^]*scheme:dark\)\{.*\.panel\{fill:#0f141b;/m);
   const files = ['apps', 'chapters', 'docs', 'lib', 'starters', 'traces']
@@ -348,34 +362,42 @@ test('no SVG file needs a browser, and each but the icon has dark colors', (t) =
   t.end();
 });
 
-test('every change of a role, a term, or a log has a row, and no message goes back in time', (t) => {
-  for (const { trace, layout, arrows } of recorded) {
-    const shown = layout.rows.flatMap(({ steps }) => steps);
-    const missing = trace.steps
-      .slice(layout.start)
-      .filter(({ changed = {} }) => ['role', 'currentTerm', 'log'].some((each) => each in changed))
-      .filter((step) => !shown.includes(step));
-    const backward = arrows.filter(({ curve }) => curve.to.y <= curve.from.y);
-    t.same([...missing, ...backward], [], trace.header.scenario);
-  }
-  t.end();
-});
+longTest(
+  'every change of a role, a term, or a log has a row, and no message goes back in time',
+  (t) => {
+    for (const { trace, layout, arrows } of allDiagrams()) {
+      const shown = layout.rows.flatMap(({ steps }) => steps);
+      const missing = trace.steps
+        .slice(layout.start)
+        .filter(({ changed = {} }) =>
+          ['role', 'currentTerm', 'log'].some((each) => each in changed),
+        )
+        .filter((step) => !shown.includes(step));
+      const backward = arrows.filter(({ curve }) => curve.to.y <= curve.from.y);
+      t.same([...missing, ...backward], [], trace.header.scenario);
+    }
+    t.end();
+  },
+);
 
-test('no label in the diagram of any recorded run hides another or a mark, or is too small', (t) => {
-  for (const { trace, layout, marks, clientArrows, labels: ofNodes } of recorded) {
-    const labels = [...ofNodes, ...clientArrows.map(({ label }) => label)];
-    const { chapter, scenario, nodes } = trace.header;
-    if (nodes.length <= 5) t.ok(layout.width <= githubWidth, 'it keeps its size');
-    const hiding = labels.filter((label, place) =>
-      [...marks, ...labels.slice(0, place)].some((other) => overlap(label, other)),
-    );
-    t.same(hiding, [], `${chapter}/${scenario}`);
-  }
-  t.end();
-});
+longTest(
+  'no label in the diagram of any recorded run hides another or a mark, or is too small',
+  (t) => {
+    for (const { trace, layout, marks, clientArrows, labels: ofNodes } of allDiagrams()) {
+      const labels = [...ofNodes, ...clientArrows.map(({ label }) => label)];
+      const { chapter, scenario, nodes } = trace.header;
+      if (nodes.length <= 5) t.ok(layout.width <= githubWidth, 'it keeps its size');
+      const hiding = labels.filter((label, place) =>
+        [...marks, ...labels.slice(0, place)].some((other) => overlap(label, other)),
+      );
+      t.same(hiding, [], `${chapter}/${scenario}`);
+    }
+    t.end();
+  },
+);
 
 test('a row in which several nodes refuse gives a reason', (t) => {
-  const { layout } = recorded.find(({ trace }) => trace.header.title.startsWith('Figure 8 (e)'));
+  const { layout } = laidOut(traces.find(({ header }) => header.title.startsWith('Figure 8 (e)')));
   t.match(
     layout.rows.flatMap(({ lines }) => lines).join(' '),
     /B refuses to vote for E\. C refuses to vote for E: .* ends at entry 3 of term 4\./,
@@ -383,7 +405,7 @@ test('a row in which several nodes refuse gives a reason', (t) => {
   t.end();
 });
 
-const diagramNamed = (name) => recorded.find(({ trace }) => trace.header.scenario === name);
+const diagramNamed = (name) => laidOut(traces.find(({ header }) => header.scenario === name));
 
 test('a diagram says whose clock is wrong', (t) => {
   const { lines } = diagramNamed('slow-clock').layout.setup;
@@ -445,18 +467,21 @@ test('the reply to a chunk from a former leader is labeled as a rejection', (t) 
   t.end();
 });
 
-test('fewer than one label in 100 covers a role bar, a wall, or an arrow that says something else', (t) => {
-  const covers = recorded.flatMap(({ labels, bars, arrows }) => {
-    const lines = arrows.map(({ says, curve }) => ({ says, points: pointsAlong(curve) }));
-    return labels.map((label) =>
-      [bars, ...lines.filter(({ says }) => says !== label.says).map(({ points }) => points)].some(
-        (all) => all.some((each) => overlap(label, each)),
-      ),
-    );
-  });
-  t.ok(covers.filter(Boolean).length < covers.length / 100);
-  t.end();
-});
+longTest(
+  'fewer than one label in 100 covers a role bar, a wall, or an arrow that says something else',
+  (t) => {
+    const covers = allDiagrams().flatMap(({ labels, bars, arrows }) => {
+      const lines = arrows.map(({ says, curve }) => ({ says, points: pointsAlong(curve) }));
+      return labels.map((label) =>
+        [bars, ...lines.filter(({ says }) => says !== label.says).map(({ points }) => points)].some(
+          (all) => all.some((each) => overlap(label, each)),
+        ),
+      );
+    });
+    t.ok(covers.filter(Boolean).length < covers.length / 100);
+    t.end();
+  },
+);
 
 test('a stub ends clear of other arrows, and a cross is on the row of its loss', (t) => {
   const { arrows, layout } = diagramNamed('too-slow');
@@ -468,17 +493,26 @@ test('a stub ends clear of other arrows, and a cross is on the row of its loss',
   t.end();
 });
 
-test('captions tell why an election fails, a mistake of omission, a new round, and folded rejections', (t) => {
-  const harm = (name) =>
-    partsOf(parseTrace(textOf(`traces/harm/${name}.trace.jsonl`), name)).layout;
-  const layout = harm('a-leader-commits-by-an-entry-of-its-own-term');
-  for (const step of [9, 17, 29]) t.match(layout.rowOf(step).says, /B refuses to vote/);
-  t.match(harm('the-latest-configuration-is-in-force').rowOf(39).says, /A still thinks/);
-  t.match(harm('a-snapshot-has-the-term-of-its-last-entry').rowOf(59).says, /is from term 1/);
-  t.match(diagramNamed('too-slow').layout.rowOf(24).says, /another catch-up round, up to entry 3/);
-  t.match(diagramNamed('figure-7-one-by-one').layout.rowOf(2).says, /folded, with \d+ rejections/);
-  t.end();
-});
+longTest(
+  'captions tell why an election fails, a mistake of omission, a new round, and folded rejections',
+  (t) => {
+    const harm = (name) =>
+      partsOf(parseTrace(textOf(`traces/harm/${name}.trace.jsonl`), name)).layout;
+    const layout = harm('a-leader-commits-by-an-entry-of-its-own-term');
+    for (const step of [9, 17, 29]) t.match(layout.rowOf(step).says, /B refuses to vote/);
+    t.match(harm('the-latest-configuration-is-in-force').rowOf(39).says, /A still thinks/);
+    t.match(harm('a-snapshot-has-the-term-of-its-last-entry').rowOf(59).says, /is from term 1/);
+    t.match(
+      diagramNamed('too-slow').layout.rowOf(24).says,
+      /another catch-up round, up to entry 3/,
+    );
+    t.match(
+      diagramNamed('figure-7-one-by-one').layout.rowOf(2).says,
+      /folded, with \d+ rejections/,
+    );
+    t.end();
+  },
+);
 
 const clientArrowsIn = ({ clientArrows }) =>
   clientArrows.map(
@@ -501,8 +535,8 @@ test('a client has a lifeline with its requests, retries, and answers, if the ru
   t.end();
 });
 
-test('an arrow of a client joins its lifeline and the node, and every request has one', (t) => {
-  const wrong = recorded
+longTest('an arrow of a client joins its lifeline and the node, and every request has one', (t) => {
+  const wrong = allDiagrams()
     .filter(({ layout }) => layout.clients.length > 0)
     .filter(({ trace, layout, clientArrows }) => {
       const requests = trace.steps
@@ -556,24 +590,30 @@ test('a long silence takes more room than a hop, and says how long it is', (t) =
   t.end();
 });
 
-test('fewer than one label in 100 is nearer to an arrow that says something else than to its own', (t) => {
-  const strayIn = ({ labels, arrows }) => {
-    const lines = arrows.map((arrow) => ({ arrow, points: pointsAlong(arrow.curve) }));
-    const gap = (label, counts) =>
-      gapTo(
-        label,
-        lines.flatMap(({ arrow, points }) => (counts(arrow) ? points : [])),
+longTest(
+  'fewer than one label in 100 is nearer to an arrow that says something else than to its own',
+  (t) => {
+    const strayIn = ({ labels, arrows }) => {
+      const lines = arrows.map((arrow) => ({ arrow, points: pointsAlong(arrow.curve) }));
+      const gap = (label, counts) =>
+        gapTo(
+          label,
+          lines.flatMap(({ arrow, points }) => (counts(arrow) ? points : [])),
+        );
+      return labels.filter(
+        (label) =>
+          gap(label, ({ says }) => says !== label.says) <
+          gap(label, (each) => label.group.includes(each)),
       );
-    return labels.filter(
-      (label) =>
-        gap(label, ({ says }) => says !== label.says) <
-        gap(label, (each) => label.group.includes(each)),
+    };
+    t.same(strayIn(diagramNamed('duplicate-vote')), []);
+    t.ok(
+      allDiagrams().flatMap(strayIn).length <
+        allDiagrams().flatMap(({ labels }) => labels).length / 100,
     );
-  };
-  t.same(strayIn(diagramNamed('duplicate-vote')), []);
-  t.ok(recorded.flatMap(strayIn).length < recorded.flatMap(({ labels }) => labels).length / 100);
-  t.end();
-});
+    t.end();
+  },
+);
 
 test('a history has the write that a read contradicts, even if its client has no name', (t) => {
   const [[, svg]] = contradictionFiles(diagramNamed('force-new-cluster').trace);

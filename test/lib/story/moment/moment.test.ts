@@ -80,7 +80,7 @@ longTest(
   },
 );
 
-test('only the runs that break a guarantee show a contradiction', (t) => {
+longTest('only the runs that break a guarantee show a contradiction', (t) => {
   const alarms = chapters.flatMap((chapter) =>
     runsOf(chapter).flatMap(({ scenario: { name, outcome }, trace }) =>
       outcome.violates === undefined && momentsOf(trace).some((each) => each.contradiction)

@@ -1,8 +1,8 @@
 // The timers that are drawn explain who times out, and they are the ones that run when a reader takes over.
 
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
+import { filesUnder } from '../../../../apps/website/markdown/files.ts';
 import { addressOf, placeIn } from '../../../../apps/website/browser/run/address.ts';
 import { asRecorded, play } from '../../../../apps/website/browser/run/live-run.ts';
 import { afterMove } from '../../../../apps/website/browser/run/moves.ts';
@@ -18,6 +18,7 @@ import { momentsOf } from '../../../../lib/story/moment/moment.ts';
 import { worldsOf } from '../../../../lib/story/moment/worlds.ts';
 import { readTrace } from '../../../../lib/trace/files.ts';
 import { chapterNamed } from '../../../support.ts';
+import { longTest } from '../../../tiers.ts';
 
 const roles = chapterNamed('01-roles');
 const voting = chapterNamed('03-voting');
@@ -47,19 +48,20 @@ function faultsIn(trace) {
   });
 }
 
-test('in every stored run, timers differ, and a node times out exactly when its timer reaches zero', (t) => {
-  const folder = join(root, 'traces');
-  const files = readdirSync(folder, { recursive: true }).filter((file) =>
-    file.endsWith('.trace.jsonl'),
-  );
-  const faults = files.flatMap((file) => {
-    const trace = readTrace(join(folder, file));
-    return trace.header.log ? [] : faultsIn(trace).map((fault) => `${file}, ${fault}`);
-  });
-  t.ok(files.length > 190);
-  t.deepEqual(faults, []);
-  t.end();
-});
+longTest(
+  'in every stored run, timers differ, and a node times out exactly when its timer reaches zero',
+  (t) => {
+    const folder = join(root, 'traces');
+    const files = filesUnder(folder).filter((file) => file.endsWith('.trace.jsonl'));
+    const faults = files.flatMap((file) => {
+      const trace = readTrace(join(folder, file));
+      return trace.header.log ? [] : faultsIn(trace).map((fault) => `${file}, ${fault}`);
+    });
+    t.ok(files.length > 190);
+    t.deepEqual(faults, []);
+    t.end();
+  },
+);
 
 test('at the turning points of chapters 1 and 2, the follower that times out next has the least time left', (t) => {
   for (const chapter of [roles, chapterNamed('02-terms')]) {
@@ -142,28 +144,31 @@ test('the terminal says so if the moves of a reader hold back a timeout', (t) =>
   t.end();
 });
 
-test('no timer of the tour is at zero while time passes, however long the reader waits', (t) => {
-  for (const stop of stops) {
-    const visit = new Visit(stop);
-    const overdue = new Set();
-    for (;;) {
-      for (let count = 0; count < 10; count++) visit.play.rest();
-      for (const {
-        moment: { world },
-        untilMs,
-        paused,
-      } of visit.play.takeFrames()) {
-        for (const node of visit.shown.timers ? world.nodes : []) {
-          const endMs = paused.includes(node) ? world.time + 1 : untilMs;
-          if (world.states[node].role !== 'leader' && world.due[node].election < endMs)
-            overdue.add(node);
+longTest(
+  'no timer of the tour is at zero while time passes, however long the reader waits',
+  (t) => {
+    for (const stop of stops) {
+      const visit = new Visit(stop);
+      const overdue = new Set();
+      for (;;) {
+        for (let count = 0; count < 10; count++) visit.play.rest();
+        for (const {
+          moment: { world },
+          untilMs,
+          paused,
+        } of visit.play.takeFrames()) {
+          for (const node of visit.shown.timers ? world.nodes : []) {
+            const endMs = paused.includes(node) ? world.time + 1 : untilMs;
+            if (world.states[node].role !== 'leader' && world.due[node].election < endMs)
+              overdue.add(node);
+          }
         }
+        if (visit.state === 'choosing') visit.showMe();
+        else if (visit.isLast) break;
+        else visit.goOn();
       }
-      if (visit.state === 'choosing') visit.showMe();
-      else if (visit.isLast) break;
-      else visit.goOn();
+      t.deepEqual([...overdue], [], stop.name);
     }
-    t.deepEqual([...overdue], [], stop.name);
-  }
-  t.end();
-});
+    t.end();
+  },
+);

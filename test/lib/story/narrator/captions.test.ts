@@ -15,16 +15,19 @@ import { saySetup } from '../../../../lib/story/narrator/setup.ts';
 import { momentsOf } from '../../../../lib/story/moment/moment.ts';
 import { foundPointsOf } from '../../../../lib/story/narrator/turning-points.ts';
 import { traceOf } from '../../../support.ts';
+import { longTest } from '../../../tiers.ts';
 
-const told = chapters.flatMap((chapter) =>
-  chapter.scenarios.flatMap((scenario) => {
-    const played = play(asRecorded(chapter, scenario));
-    return played.trace.steps.map((record, place) => {
-      const moment = played.moments[place + 1];
-      return { scenario, record, moment, says: tell(moment).outcome };
-    });
-  }),
-);
+let captions;
+const told = () =>
+  (captions ??= chapters.flatMap((chapter) =>
+    chapter.scenarios.flatMap((scenario) => {
+      const played = play(asRecorded(chapter, scenario));
+      return played.trace.steps.map((record, place) => {
+        const moment = played.moments[place + 1];
+        return { scenario, record, moment, says: tell(moment).outcome };
+      });
+    }),
+  ));
 
 function fiveWithLeader() {
   const simulation = new Simulation({ node: persistence, rules: persistence.rules, size: 5 });
@@ -43,8 +46,8 @@ test('a field that belongs to another type of message rejects nothing', (t) => {
   t.end();
 });
 
-test('every rejection in a figure is called one, with its reason', (t) => {
-  const rejections = told.filter(({ record: { effects = [] } }) =>
+longTest('every rejection in a figure is called one, with its reason', (t) => {
+  const rejections = told().filter(({ record: { effects = [] } }) =>
     effects.some((each) => each.type === 'send' && isNo(each.message)),
   );
   t.ok(rejections.length > 0);
@@ -55,11 +58,11 @@ test('every rejection in a figure is called one, with its reason', (t) => {
       .slice(0, 5),
     [],
   );
-  t.notOk(told.some(({ says }) => /undefined|null|NaN/.test(says)));
+  t.notOk(told().some(({ says }) => /undefined|null|NaN/.test(says)));
   t.end();
 });
 
-test('the figures tell of elections, commits, replaced entries, and old leaders', (t) => {
+longTest('the figures tell of elections, commits, replaced entries, and old leaders', (t) => {
   for (const sentence of [
     /. becomes leader in term \d\. It has 3 of 5 votes, a majority\./,
     /commits x=1 and answers the client “x=1 is done”\. Now x=1 is on 2 of 3 nodes, a majority\./,
@@ -70,14 +73,14 @@ test('the figures tell of elections, commits, replaced entries, and old leaders'
     /refuses to vote for .: it has already voted for . in term \d\./,
   ])
     t.ok(
-      told.some(({ says }) => sentence.test(says)),
+      told().some(({ says }) => sentence.test(says)),
       String(sentence),
     );
   t.end();
 });
 
-test("chapter 5's repairs leave it to Figure 8 whether an old entry is committed", (t) => {
-  const repairs = told.filter(({ scenario }) => scenario.variant?.endsWith('own-term-commits'));
+longTest("chapter 5's repairs leave it to Figure 8 whether an old entry is committed", (t) => {
+  const repairs = told().filter(({ scenario }) => scenario.variant?.endsWith('own-term-commits'));
   t.deepEqual(
     repairs.map(({ says }) => says).filter((says) => /earlier term|f=10 is on/.test(says)),
     [],
@@ -87,8 +90,10 @@ test("chapter 5's repairs leave it to Figure 8 whether an old entry is committed
   t.end();
 });
 
-test('a step is told truly, and without saying anything twice', (t) => {
-  const all = told.map(({ says }) => says).join('\n');
+longTest('a step is told truly, and without saying anything twice', (t) => {
+  const all = told()
+    .map(({ says }) => says)
+    .join('\n');
   const right = {
     'a joint configuration is committed by both of its groups, before the next one is appended':
       /commits the joint configuration and appends the new configuration\. Now the joint configuration is on \d of 3 old and \d of 3 new/,

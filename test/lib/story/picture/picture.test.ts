@@ -206,7 +206,7 @@ test('a read shows the round that it waits for, and a late reply its older one',
   t.end();
 });
 
-test('a change shows whether the majorities of two configurations must overlap', (t) => {
+longTest('a change shows whether the majorities of two configurations must overlap', (t) => {
   const at = (name, step?) => drawn('11-membership', name, step);
   has(
     t,
@@ -239,7 +239,7 @@ test('a new leader holds its lease before it may use it', (t) => {
   t.end();
 });
 
-test('an arrow without words has a key', (t) => {
+longTest('an arrow without words has a key', (t) => {
   const { chapter, trace } = runNamed('05-conflict-backoff', 'figure-8');
   for (const width of [340, 736]) {
     const wrong = trace.steps.filter(({ step }) => {

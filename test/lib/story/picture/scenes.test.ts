@@ -1,8 +1,8 @@
 // In the scenes of all stored runs, the picture agrees with the run, and shows something new.
 
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
+import { filesUnder } from '../../../../apps/website/markdown/files.ts';
 import { asRecorded, play } from '../../../../apps/website/browser/run/live-run.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { root } from '../../../../lib/root.ts';
@@ -22,7 +22,7 @@ import { longTest } from '../../../tiers.ts';
 const folder = join(root, 'traces');
 const stored = (name) => readable(readTrace(join(folder, `${name}.trace.jsonl`)));
 const names = () =>
-  readdirSync(folder, { recursive: true })
+  filesUnder(folder)
     .filter((file) => /^(\d|myths|harm).*\.trace\.jsonl$/.test(file))
     .map((file) => file.replace('.trace.jsonl', ''));
 
@@ -337,24 +337,27 @@ test('a reply that answers one read is not called too old because others still w
   t.end();
 });
 
-test('three nodes keep their places around their only partition, also if the reader takes over', (t) => {
-  const chapter = chapterNamed('06-partitions');
-  const live = asRecorded(
-    chapter,
-    chapter.scenarios.find(({ name }) => name === 'minority-returns'),
-  );
-  const whole = play(live);
-  const takenOver = play({ ...live, upTo: 0 });
-  for (const width of [358, 736]) {
-    const places = [whole, takenOver].flatMap(({ setting: { sides }, moments }) =>
-      moments.map((moment) =>
-        pictureOf({ ...whole.setting, sides, moment }, width, 400).nodes.map(({ at }) => at),
-      ),
+longTest(
+  'three nodes keep their places around their only partition, also if the reader takes over',
+  (t) => {
+    const chapter = chapterNamed('06-partitions');
+    const live = asRecorded(
+      chapter,
+      chapter.scenarios.find(({ name }) => name === 'minority-returns'),
     );
-    t.equal(new Set(places.map((each) => JSON.stringify(each))).size, 1, `${width} px`);
-  }
-  t.end();
-});
+    const whole = play(live);
+    const takenOver = play({ ...live, upTo: 0 });
+    for (const width of [358, 736]) {
+      const places = [whole, takenOver].flatMap(({ setting: { sides }, moments }) =>
+        moments.map((moment) =>
+          pictureOf({ ...whole.setting, sides, moment }, width, 400).nodes.map(({ at }) => at),
+        ),
+      );
+      t.equal(new Set(places.map((each) => JSON.stringify(each))).size, 1, `${width} px`);
+    }
+    t.end();
+  },
+);
 
 test('five nodes, or three with several partitions, stand in a ring while the network is whole', (t) => {
   const twice = traceOf('01-roles', (run) => {

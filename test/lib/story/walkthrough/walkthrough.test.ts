@@ -39,27 +39,30 @@ const stepsToldIn = (text: string) =>
     Array.from({ length: last - first + 1 }, (_, place) => Number(first) + place),
   );
 
-test('every page accounts for each step once in a fold, has its anchor outside, and folds no picture', (t) => {
-  const traces = within('traces').filter((file) => file.endsWith('.trace.jsonl'));
-  const faulty = traces.filter((file) => {
-    const text = textOf(file.replace('.trace.jsonl', '.md'));
-    const { steps } = JSON.parse(textOf(file).split('\n', 1)[0]);
-    const all = Array.from({ length: steps }, (_, place) => place + 1).join();
-    const numbers = (some, pattern) => [...some.matchAll(pattern)].map(([, step]) => step).join();
-    const shown = unfolded(text);
-    return (
-      stepsToldIn(text).join() !== all ||
-      numbers(shown, /<a id="step-(\d+)">/g) !== all ||
-      stepsToldIn(shown).length > 0 ||
-      !/^## The messages\n\n!\[Space-time/m.test(shown) ||
-      numbers(shown, /\.step-(\d+)\.svg/g) !== numbers(text, /\.step-(\d+)\.svg/g) ||
-      !/\.step-\d+\.svg/.test(shown)
-    );
-  });
-  t.ok(traces.length > 150);
-  t.deepEqual(faulty, []);
-  t.end();
-});
+longTest(
+  'every page accounts for each step once in a fold, has its anchor outside, and folds no picture',
+  (t) => {
+    const traces = within('traces').filter((file) => file.endsWith('.trace.jsonl'));
+    const faulty = traces.filter((file) => {
+      const text = textOf(file.replace('.trace.jsonl', '.md'));
+      const { steps } = JSON.parse(textOf(file).split('\n', 1)[0]);
+      const all = Array.from({ length: steps }, (_, place) => place + 1).join();
+      const numbers = (some, pattern) => [...some.matchAll(pattern)].map(([, step]) => step).join();
+      const shown = unfolded(text);
+      return (
+        stepsToldIn(text).join() !== all ||
+        numbers(shown, /<a id="step-(\d+)">/g) !== all ||
+        stepsToldIn(shown).length > 0 ||
+        !/^## The messages\n\n!\[Space-time/m.test(shown) ||
+        numbers(shown, /\.step-(\d+)\.svg/g) !== numbers(text, /\.step-(\d+)\.svg/g) ||
+        !/\.step-\d+\.svg/.test(shown)
+      );
+    });
+    t.ok(traces.length > 150);
+    t.deepEqual(faulty, []);
+    t.end();
+  },
+);
 
 test('each question is in plain view with its answer in a fold, and no scene or picture follows it', (t) => {
   const traces = within('traces').filter((file) => file.endsWith('.trace.jsonl'));
@@ -366,7 +369,7 @@ longTest('a run of thousands of steps gets a short page', (t) => {
   t.end();
 });
 
-test('the order of the nodes in the header does not change the story', (t) => {
+longTest('the order of the nodes in the header does not change the story', (t) => {
   const { header, steps } = votesTwice();
   const initial = Object.fromEntries(Object.entries(header.initial).reverse());
   const story = (trace) => sectionsIn(pageOf(t, trace));

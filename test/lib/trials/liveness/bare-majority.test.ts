@@ -27,7 +27,7 @@ for (const [name, says] of Object.entries({
   'quorum-checked-at-each-heartbeat': /one AppendEntries from A to B is lost; A stops leading/,
   'commits-only-the-whole-log': /A gets a write every 15 ms; .* commitIndex does not get past/,
 })) {
-  test(`the verdict on ${name} names the lost message or the load`, (t) => {
+  longTest(`the verdict on ${name} names the lost message or the load`, (t) => {
     const bug = stalls.find((each) => each.name === name);
     const failures = failuresOf(bug);
     t.deepEqual(
@@ -41,7 +41,7 @@ for (const [name, says] of Object.entries({
   });
 }
 
-test('a leader may send only one entry per heartbeat', (t) => {
+longTest('a leader may send only one entry per heartbeat', (t) => {
   const slow = { entriesPerMessage: 1, sendsAtOnce: false, catchUp: 'nextHeartbeat' };
   const node = nodeWith({ ...designOf(0), ...slow });
   t.deepEqual(failuresOf({ chapter: 'capstone-commit-safely', node }), []);

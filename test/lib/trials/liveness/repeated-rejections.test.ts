@@ -33,7 +33,7 @@ const problemsOf = (node) =>
     .flatMap(({ script, seed }) => playTrial(script, node, seed, [], {}).problem ?? []);
 
 for (const entriesPerMessage of [1, 8, 64, 100]) {
-  (entriesPerMessage > 8 ? longTest : test)(
+  (entriesPerMessage === 8 ? test : longTest)(
     `with batches of ${entriesPerMessage}, nextIndex may recover slowly, but must not stay low`,
     (t) => {
       const node = nodeWith({ ...design, entriesPerMessage });

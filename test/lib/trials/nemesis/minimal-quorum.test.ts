@@ -77,7 +77,7 @@ test('nodes that their own change makes too few are not blamed, and get help', (
   t.end();
 });
 
-test('each mistake that needs too many nodes misses a goal', (t) => {
+longTest('each mistake that needs too many nodes misses a goal', (t) => {
   for (const { name, node } of tooMany) {
     const misses = (goal, seed) =>
       playTrial(goal, node, seed, [], membership.rubric.abilities).problem;
@@ -89,14 +89,17 @@ test('each mistake that needs too many nodes misses a goal', (t) => {
   t.end();
 });
 
-test('without PreVote, new nodes whose terms are ahead do not keep a change from ending', (t) => {
-  const { abilities } = withFeatures(['membership']).rubric;
-  const node = textbookNode(['membership'], { changes: 'single' });
-  // In these rare storms, the change never ends unless the administrator crashes a new node that has deposed the leader.
-  for (const seed of [214, 449])
-    t.equal(playTrial(stormsWithChanges, node, seed, [], abilities).problem, undefined);
-  t.end();
-});
+longTest(
+  'without PreVote, new nodes whose terms are ahead do not keep a change from ending',
+  (t) => {
+    const { abilities } = withFeatures(['membership']).rubric;
+    const node = textbookNode(['membership'], { changes: 'single' });
+    // In these rare storms, the change never ends unless the administrator crashes a new node that has deposed the leader.
+    for (const seed of [214, 449])
+      t.equal(playTrial(stormsWithChanges, node, seed, [], abilities).problem, undefined);
+    t.end();
+  },
+);
 
 longTest(
   'a node that waits for a majority of all voters together is told who was up',

@@ -13,6 +13,7 @@ import { staleMatchIndex } from '../../../../lib/trials/safety/stale-match-index
 import { hosts } from '../../../plain/family/hosts.ts';
 import { assignmentFor, catchOf } from '../../../plain/family/marks.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
+import { longTest } from '../../../tiers.ts';
 
 const mistakes = [
   'acknowledges-its-whole-log',
@@ -54,13 +55,13 @@ const designs = {
 };
 
 for (const [trait, design] of Object.entries(designs)) {
-  test(`a node that ${trait} is unsafe only with a mistake`, (t) => {
+  longTest(`a node that ${trait} is unsafe only with a mistake`, (t) => {
     tellsApart(t, design, [...mistakes, 'commits-entries-of-old-terms']);
     t.end();
   });
 }
 
-test('chapters and milestones catch these mistakes as soon as logs are repaired', (t) => {
+longTest('chapters and milestones catch these mistakes as soon as logs are repaired', (t) => {
   for (const name of ['05-conflict-backoff', 'capstone-repair', 'capstone-restart'])
     tellsApart(t, base, mistakes, assignmentNamed(name));
   t.end();

@@ -8,6 +8,7 @@ import { delayedVoteRequests } from '../../../../lib/trials/safety/delayed-vote-
 import { emptyRunOf } from '../../../../lib/trials/trial.ts';
 import { preVote } from '../../../bugs/pre-vote.ts';
 import figure2 from '../../../plain/figure-2.ts';
+import { longTest } from '../../../tiers.ts';
 
 const chapter = assignmentNamed('07-prevote');
 
@@ -51,12 +52,15 @@ test('requests for two terms arrive after each step, with and without PreVote', 
   t.end();
 });
 
-test('a follower that grants a pre-vote while its log is being repaired departs from the dissertation', (t) => {
-  const plans = planRuns(chapter, 1).filter(({ script }) => script === delayedVoteRequests);
-  const listDepartures = (node) =>
-    judge(chapter, node, 1, { plans }).departures.map(({ check }) => check.property.name);
-  const { node } = preVote.find(({ name }) => name === 'conflict-is-no-contact');
-  t.deepEqual(listDepartures(node), ['A pre-vote says what a vote would be']);
-  t.deepEqual(listDepartures(chapter.node), []);
-  t.end();
-});
+longTest(
+  'a follower that grants a pre-vote while its log is being repaired departs from the dissertation',
+  (t) => {
+    const plans = planRuns(chapter, 1).filter(({ script }) => script === delayedVoteRequests);
+    const listDepartures = (node) =>
+      judge(chapter, node, 1, { plans }).departures.map(({ check }) => check.property.name);
+    const { node } = preVote.find(({ name }) => name === 'conflict-is-no-contact');
+    t.deepEqual(listDepartures(node), ['A pre-vote says what a vote would be']);
+    t.deepEqual(listDepartures(chapter.node), []);
+    t.end();
+  },
+);

@@ -12,6 +12,7 @@ import { emptyRunOf } from '../../../../lib/trials/trial.ts';
 import { figure2With } from '../../../bugs/plain.ts';
 import figure2 from '../../../plain/figure-2.ts';
 import { commitsWhatItKeeps, guardsCommitted } from './commit-index-slips.ts';
+import { longTest } from '../../../tiers.ts';
 
 function inSmallCases(name, node) {
   const assignment = assignmentNamed(name);
@@ -78,13 +79,13 @@ for (const [{ name, chapter, node }, property] of [
   [guardsCommitted, /matchIndex/],
   [commitsWhatItKeeps, /commits only what its leader has committed/],
 ]) {
-  test(`${name} is unsafe in a small case`, (t) => {
+  longTest(`${name} is unsafe in a small case`, (t) => {
     t.match(inSmallCases(chapter, node).verdict.unsafe?.check.property.name ?? 'safe', property);
     t.end();
   });
 }
 
-test('a follower that keeps the entry that conflicts is shown with logs of one entry', (t) => {
+longTest('a follower that keeps the entry that conflicts is shown with logs of one entry', (t) => {
   const chapter = assignmentNamed('05-conflict-backoff');
   const node = chapter.node.edited('truncate-conflict', (rule) => ({
     ...rule,
@@ -100,7 +101,7 @@ test('a follower that keeps the entry that conflicts is shown with logs of one e
   t.end();
 });
 
-test('a pass counts only the cases that a node could be steered into', (t) => {
+longTest('a pass counts only the cases that a node could be steered into', (t) => {
   const covered = (node) => inSmallCases('capstone-repair', node).unexplained().at(-1).details;
   t.match(
     covered(figure2),

@@ -53,7 +53,7 @@ test('a leader is stuck only after many refusals and much time', (t) => {
   t.end();
 });
 
-test('a leader whose goroutines are stalled gets more time than a stall takes', (t) => {
+longTest('a leader whose goroutines are stalled gets more time than a stall takes', (t) => {
   const retried = (run: TimedScript, rounds: number) => {
     times(rounds, () => run.refuse(run.wait(1).probe(100)));
     return run;

@@ -80,7 +80,7 @@ longTest(
   },
 );
 
-test('a figure does not tell an outcome whose facts its run lacks', async (t) => {
+longTest('a figure does not tell an outcome whose facts its run lacks', async (t) => {
   const [figure] = await switches();
   const { marker } = figure;
   const leader = { role: 'leader' };

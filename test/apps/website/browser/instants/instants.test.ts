@@ -13,6 +13,7 @@ import { precedes } from '../../../../../lib/checks/operation.ts';
 import { findLinearization } from '../../../../../lib/checks/linearizability/search.ts';
 import { root } from '../../../../../lib/root.ts';
 import { readTrace } from '../../../../../lib/trace/files.ts';
+import { longTest } from '../../../../tiers.ts';
 
 /** Every way in which a reader can place the instants. */
 function placementsOf([first, ...rest]) {
@@ -34,7 +35,7 @@ function ordersOf(operations) {
 
 const isLinearizable = (operations) => findLinearization(operations) !== undefined;
 
-test('the figure and the checker agree about every order, and about each history', (t) => {
+longTest('the figure and the checker agree about every order, and about each history', (t) => {
   const found = histories.map(({ operations }) => {
     const orders = ordersOf(operations);
     for (const placed of orders) {

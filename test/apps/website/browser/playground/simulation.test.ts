@@ -32,7 +32,7 @@ function played(options, seed, moves = 12) {
   return simulation;
 }
 
-test('what happens in the playground does not depend on the frame rate', (t) => {
+longTest('what happens in the playground does not depend on the frame rate', (t) => {
   const [smooth, jerky] = [start(), start()];
   for (let frame = 0; frame < 4000; frame++) smooth.advance(0.25);
   jerky.advance(1000);

@@ -78,7 +78,7 @@ test('the same schedule without a condition shows every property that breaks', (
   t.end();
 });
 
-test('the address of a moment leads back to the same run', (t) => {
+longTest('the address of a moment leads back to the same run', (t) => {
   const without = [{ rule: 'count-vote', condition: 'the voter has not been counted yet' }];
   const place = { live: { ...withoutLeader, without }, step: 12 };
   const found = placeIn(addressOf(place), chapter);

@@ -8,7 +8,9 @@ import { searchIn } from '../../../../../apps/website/browser/site-search/find-s
 import { longTest } from '../../../../tiers.ts';
 import { detailedQuestions, heldOutQuestions, laterQuestions, questions } from './questions.ts';
 
-const search = searchIn(searchEntries());
+// Indexing the whole website is slow, and the quick tests don't need it.
+let searchSite;
+const search = (query) => (searchSite ??= searchIn(searchEntries()))(query);
 const foundAmong = (query, ...texts) =>
   searchIn(texts.map((text) => ({ address: '', page: '', title: '', text })))(query).map(
     ({ text }) => text,
@@ -36,55 +38,63 @@ test('a paragraph, an item, and a row are one passage each, and a line of links 
   t.end();
 });
 
-test('an excerpt says something, even if only a citation has the words of the question', (t) => {
-  const excerptOf = (text) =>
-    searchIn([{ address: '#a', page: '', title: 'A', text }])('persistent state')[0].excerpt;
-  for (const sentence of [
-    'Save the vote (Fig. 2, "Persistent state").',
-    'Save the vote. (§5.2, Fig. 2 Persistent state)',
-    'Save the vote. (Fig. 2 Persistent state)',
-  ])
-    t.equal(excerptOf(`Grant it. ${sentence}`), sentence);
-  t.equal(
-    excerptOf('grant-vote on RequestVote · §5.2, Fig. 2 Persistent state\nSave the vote.\nGo on.'),
-    'grant-vote on RequestVote: Save the vote.',
-  );
-  t.match(excerptOf('Save the vote.\nPersistent state · Chapter 8'), /^Save the vote/);
-  const excerpts = ['grant-vote', 'persistent state', 'thesis', 'Leaders 3']
-    .flatMap(search)
-    .map(({ excerpt }) => excerpt);
-  t.ok(excerpts.some((excerpt) => /^grant-vote on RequestVote.*: \w/.test(excerpt)));
-  t.deepEqual(
-    excerpts.filter((excerpt) => /(^\(?| · )(§|Fig\.|thesis)/.test(excerpt)),
-    [],
-  );
-  t.end();
-});
+longTest(
+  'an excerpt says something, even if only a citation has the words of the question',
+  (t) => {
+    const excerptOf = (text) =>
+      searchIn([{ address: '#a', page: '', title: 'A', text }])('persistent state')[0].excerpt;
+    for (const sentence of [
+      'Save the vote (Fig. 2, "Persistent state").',
+      'Save the vote. (§5.2, Fig. 2 Persistent state)',
+      'Save the vote. (Fig. 2 Persistent state)',
+    ])
+      t.equal(excerptOf(`Grant it. ${sentence}`), sentence);
+    t.equal(
+      excerptOf(
+        'grant-vote on RequestVote · §5.2, Fig. 2 Persistent state\nSave the vote.\nGo on.',
+      ),
+      'grant-vote on RequestVote: Save the vote.',
+    );
+    t.match(excerptOf('Save the vote.\nPersistent state · Chapter 8'), /^Save the vote/);
+    const excerpts = ['grant-vote', 'persistent state', 'thesis', 'Leaders 3']
+      .flatMap(search)
+      .map(({ excerpt }) => excerpt);
+    t.ok(excerpts.some((excerpt) => /^grant-vote on RequestVote.*: \w/.test(excerpt)));
+    t.deepEqual(
+      excerpts.filter((excerpt) => /(^\(?| · )(§|Fig\.|thesis)/.test(excerpt)),
+      [],
+    );
+    t.end();
+  },
+);
 
-test('a myth with a page of its own is found, and the result says that it is a myth', (t) => {
+longTest('a myth with a page of its own is found, and the result says that it is a myth', (t) => {
   const [{ address, page }] = search('Why not vote by commit index?');
   t.equal(address, 'traces/myths/highest-commit-index-wins.html');
   t.match(page, /^Myth/);
   t.end();
 });
 
-test('the search finds other forms of a word, and words that are half typed or mistyped', (t) => {
-  const pairs = [
-    ['crashes', 'crash'],
-    ['expiration', 'expire'],
-    ['entries', 'entry'],
-    ['partitioned', 'partitions'],
-    ['committed', 'commits'],
-    ['linearizable', 'linearizability'],
-    ['commitIndex', 'commit index'],
-    ['prevote', 'pre-vote'],
-  ];
-  const both = pairs.flatMap((pair) => [pair, pair.toReversed()]);
-  for (const [query, text] of [...both, ['lineariza', 'linearizable'], ['quorom', 'quorum']])
-    t.deepEqual(foundAmong(query, text, 'something else'), [text], query);
-  t.deepEqual(['', ' ?( ', 'xyzzy'].flatMap(search), []);
-  t.end();
-});
+longTest(
+  'the search finds other forms of a word, and words that are half typed or mistyped',
+  (t) => {
+    const pairs = [
+      ['crashes', 'crash'],
+      ['expiration', 'expire'],
+      ['entries', 'entry'],
+      ['partitioned', 'partitions'],
+      ['committed', 'commits'],
+      ['linearizable', 'linearizability'],
+      ['commitIndex', 'commit index'],
+      ['prevote', 'pre-vote'],
+    ];
+    const both = pairs.flatMap((pair) => [pair, pair.toReversed()]);
+    for (const [query, text] of [...both, ['lineariza', 'linearizable'], ['quorom', 'quorum']])
+      t.deepEqual(foundAmong(query, text, 'something else'), [text], query);
+    t.deepEqual(['', ' ?( ', 'xyzzy'].flatMap(search), []);
+    t.end();
+  },
+);
 
 test('the search knows the synonyms of the field, in any form', (t) => {
   const pairs = [
@@ -104,7 +114,7 @@ test('the search knows the synonyms of the field, in any form', (t) => {
   t.end();
 });
 
-test("a lesson's list of all rules is not searched", (t) => {
+longTest("a lesson's list of all rules is not searched", (t) => {
   const lists = searchEntries().filter(
     ({ address, text }) => address.startsWith('chapters/') && /All \d+ rules/.test(text),
   );
@@ -124,7 +134,7 @@ test('the title of a fold is searched, unless other folds of the page have it, t
   t.end();
 });
 
-test("the zoo's page is found by its introduction, and not by its tables", (t) => {
+longTest("the zoo's page is found by its introduction, and not by its tables", (t) => {
   const fromZoo = (query) => search(query).filter(({ address }) => address.startsWith('docs/zoo'));
   t.equal(fromZoo('zoo').length, 1);
   t.deepEqual(fromZoo('struck through'), []);
@@ -132,17 +142,20 @@ test("the zoo's page is found by its introduction, and not by its tables", (t) =
   t.end();
 });
 
-test('a chapter is found by the usual name of its subject, and a question finds its answer', (t) => {
-  t.equal(search('leader election')[0].address, 'chapters/03-voting/index.html');
-  for (const query of [
-    'why is commitIndex volatile',
-    'uncommitted entry leader crashes',
-    'session expiration',
-  ])
-    t.match(search(query)[0].address, questions[query]);
-  t.match(search('session expiration')[0].excerpt, /a session expires/);
-  t.end();
-});
+longTest(
+  'a chapter is found by the usual name of its subject, and a question finds its answer',
+  (t) => {
+    t.equal(search('leader election')[0].address, 'chapters/03-voting/index.html');
+    for (const query of [
+      'why is commitIndex volatile',
+      'uncommitted entry leader crashes',
+      'session expiration',
+    ])
+      t.match(search(query)[0].address, questions[query]);
+    t.match(search('session expiration')[0].excerpt, /a session expires/);
+    t.end();
+  },
+);
 
 longTest("most learners' questions have an answer among the first three results", (t) => {
   const all = Object.entries({ ...questions, ...laterQuestions });

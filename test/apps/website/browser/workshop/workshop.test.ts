@@ -135,7 +135,7 @@ test('while an attack is lost, a rule passes only if it survives all of its own'
   t.end();
 });
 
-test('an exercise from 0.2.0 says why it has more rules than the lesson', (t) => {
+longTest('an exercise from 0.2.0 says why it has more rules than the lesson', (t) => {
   const replication = chapterNamed('04-replication');
   t.match(explainExtraGaps(replication, blankOf020(replication)), /has 17 rules.*lesson says 6/);
   for (const chapter of gradedChapters)

@@ -6,7 +6,6 @@ import { buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { graded } from '../../../../tools/zoo.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { recordOf } from '../../../bugs/results.ts';
-import { longTest } from '../../../tiers.ts';
 
 const hidden = () => undefined;
 
@@ -25,7 +24,7 @@ test('a stalled election is told by the candidate that should have won', (t) => 
   t.end();
 });
 
-longTest('a commit that ends a joint configuration is counted by both of its groups', (t) => {
+test('a commit that ends a joint configuration is counted by both of its groups', (t) => {
   t.match(
     verdictOn('joint-as-one-group', hidden),
     /in the joint configuration, of the voters A B C D E/,
@@ -33,7 +32,7 @@ longTest('a commit that ends a joint configuration is counted by both of its gro
   t.end();
 });
 
-longTest('a command that is applied too late is not said to be applied twice', (t) => {
+test('a command that is applied too late is not said to be applied twice', (t) => {
   t.match(
     verdictOn('only-the-same-number-is-known', hidden),
     /should give k0=Ben1 \(entry \d+ is Ben #5 after #6\), but the machine of . holds k0=Ben5\.\n/,
@@ -41,7 +40,7 @@ longTest('a command that is applied too late is not said to be applied twice', (
   t.end();
 });
 
-longTest('a difference is one at the end of the step, whichever rule does the work', (t) => {
+test('a difference is one at the end of the step, whichever rule does the work', (t) => {
   t.match(
     verdictOn('always-cut-after-prev'),
     /from index 2 on[^]*you deleted entry 2; ours keeps entry 2/,
@@ -54,7 +53,7 @@ longTest('a difference is one at the end of the step, whichever rule does the wo
   t.end();
 });
 
-longTest('a crash between two writes is told, and a short log is not called a wrong entry', (t) => {
+test('a crash between two writes is told, and a short log is not called a wrong entry', (t) => {
   const said = verdictOn('snapshot-first-without-recovery');
   t.match(
     said,

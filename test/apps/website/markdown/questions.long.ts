@@ -7,7 +7,6 @@ import { parser } from '../../../../apps/website/html/markdown.ts';
 import { searchEntries } from '../../../../apps/website/html/site.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { searchIn } from '../../../../apps/website/browser/site-search/find-sections.ts';
-import { longTest } from '../../../tiers.ts';
 
 const entries = searchEntries();
 const search = searchIn(entries);
@@ -36,7 +35,7 @@ test('every answer links to a run or to a section of a lesson, and the links lan
   t.end();
 });
 
-longTest('each question finds its own answer first, and shows how that begins', (t) => {
+test('each question finds its own answer first, and shows how that begins', (t) => {
   t.ok(answers.length >= 30);
   for (const { address, title, text } of answers) {
     const [first] = search(title);

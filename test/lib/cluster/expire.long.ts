@@ -13,7 +13,6 @@ import { Run } from '../../../lib/cluster/run.ts';
 import { textOf } from '../../../lib/root.ts';
 import { holdsLease } from '../../../lib/story/moment/leases.ts';
 import { formatTrace } from '../../../lib/trace/format.ts';
-import { longTest } from '../../tiers.ts';
 
 const powers = { expire: true };
 const nodes = ['A', 'B', 'C'];
@@ -43,7 +42,7 @@ function* figures() {
   }
 }
 
-longTest('in every figure, no other node times out for as long as an election takes', (t) => {
+test('in every figure, no other node times out for as long as an election takes', (t) => {
   for (const figure of figures()) {
     const { moments, points } = play(figure);
     const upTo = points[0].step;
@@ -117,7 +116,7 @@ test('a lease is over before the node that it rests on times out, also after a r
   t.end();
 });
 
-longTest('a run with the move opens from its link, and from its trace', (t) => {
+test('a run with the move opens from its link, and from its trace', (t) => {
   const did = (live) => play(live).trace.steps.map(({ act, changed }) => [act, changed]);
   for (const name of ['01-roles', '09-clients']) {
     const chapter = chapterNamed(name);
@@ -133,7 +132,7 @@ longTest('a run with the move opens from its link, and from its trace', (t) => {
   t.end();
 });
 
-longTest('the playground offers only expire, and its links replay both moves', (t) => {
+test('the playground offers only expire, and its links replay both moves', (t) => {
   const options = { chapter: chapterNamed('09-clients'), size: 5, without: [] };
   const simulation = new Simulation(playground.setupOf(options));
   for (const name of ['expire B', 'expire C', 'timeout D']) {

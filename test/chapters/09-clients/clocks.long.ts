@@ -7,7 +7,6 @@ import { leaseRounds } from '../../../chapters/09-clients/clients.ts';
 import { linearizability, readsAreFresh } from '../../../lib/checks/properties/client.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { electionTimeout, heartbeatInterval } from '../../../lib/cluster/random.ts';
-import { longTest } from '../../tiers.ts';
 
 const nodes = ['A', 'B', 'C'];
 
@@ -38,7 +37,7 @@ function isBroken(seed: number, rate: number, read: 'index' | 'lease'): boolean 
 const broken = (rate: number, read: 'index' | 'lease') =>
   Array.from({ length: 20 }, (_, seed) => isBroken(seed, rate, read)).filter(Boolean).length;
 
-longTest('a leader whose clock is too slow breaks its lease, but not its reads by index', (t) => {
+test('a leader whose clock is too slow breaks its lease, but not its reads by index', (t) => {
   const count = broken(0.3, 'lease');
   t.ok(count > 10, `${count} of 20 runs go wrong`);
   t.equal(broken(0.3, 'index'), 0, 'none with reads by index');

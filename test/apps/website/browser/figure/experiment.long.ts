@@ -16,7 +16,6 @@ import { hasFieldsOf } from '../../../../../lib/chapter/invitation.ts';
 import { lessonFile } from '../../../../../lib/chapter/files.ts';
 import { textOf } from '../../../../../lib/root.ts';
 import { allFigures, clickIn, commitsOldEntry, figuresOf, mostPresses } from './figures.ts';
-import { longTest } from '../../../../tiers.ts';
 
 const experiments = async () => (await allFigures()).filter(({ invitation }) => invitation);
 
@@ -42,7 +41,7 @@ function obey(figure, start = figure.original) {
 const kindAt = (figure, position) => promptAt(figure, position, 'invited').kind;
 const alarmAt = ({ live, step }) => play(live).moments[step].contradiction?.title;
 
-longTest('every invitation comes true, and stays true for five more presses of Next', async (t) => {
+test('every invitation comes true, and stays true for five more presses of Next', async (t) => {
   for (const figure of await experiments()) {
     const { name, original, invitation } = figure;
     t.notOk(
@@ -80,32 +79,26 @@ test('a figure only says to press Next until its story is over, and then invites
   t.end();
 });
 
-longTest(
-  'after an experiment, or any other move, the story goes on from where the reader left it',
-  async (t) => {
-    for (const figure of await experiments()) {
-      const { name, original } = figure;
-      const second = afterNext(figure, original);
-      const crashed = afterMove(
-        second,
-        movesAt(second).find(({ act }) => act.type === 'crash').act,
-      );
-      const returns = [...obey(figure).slice(1), afterNext(figure, crashed)].map(({ live }) =>
-        placeInStory(figure, live),
-      );
-      t.ok(
-        returns.every(({ live }) => live === original.live),
-        name,
-      );
-      t.equal(returns.pop().step, second.step);
-      t.ok(returns.every(({ step }) => step === original.step));
-      t.equal(placeInStory(figure, original.live), undefined);
-    }
-    t.end();
-  },
-);
+test('after an experiment, or any other move, the story goes on from where the reader left it', async (t) => {
+  for (const figure of await experiments()) {
+    const { name, original } = figure;
+    const second = afterNext(figure, original);
+    const crashed = afterMove(second, movesAt(second).find(({ act }) => act.type === 'crash').act);
+    const returns = [...obey(figure).slice(1), afterNext(figure, crashed)].map(({ live }) =>
+      placeInStory(figure, live),
+    );
+    t.ok(
+      returns.every(({ live }) => live === original.live),
+      name,
+    );
+    t.equal(returns.pop().step, second.step);
+    t.ok(returns.every(({ step }) => step === original.step));
+    t.equal(placeInStory(figure, original.live), undefined);
+  }
+  t.end();
+});
 
-longTest('there is no conclusion after another move, or if the run does not show it', async (t) => {
+test('there is no conclusion after another move, or if the run does not show it', async (t) => {
   const figure = (await experiments()).find(({ name }) => name === '04-replication/one-entry');
   const other = obey(figure, choose(figure.original, { node: 'C', label: 'Crash' })).at(-1);
   t.equal(play(other.live).moments.at(-1).world.states.A.commitIndex, 1, 'A commits, but with B');
@@ -115,7 +108,7 @@ longTest('there is no conclusion after another move, or if the run does not show
   t.end();
 });
 
-longTest('a reader may press Next between the moves of an experiment', async (t) => {
+test('a reader may press Next between the moves of an experiment', async (t) => {
   for (const figure of (await experiments()).filter(
     ({ invitation }) => invitation.moves.length > 1,
   ))
@@ -127,27 +120,24 @@ longTest('a reader may press Next between the moves of an experiment', async (t)
   t.end();
 });
 
-longTest(
-  'only an experiment asks for a click: no marker, lesson, or turning point does',
-  async (t) => {
-    const asksForClick = /\b(click|tap|drag)\b(?! of)|\bchoose [“"*]/i;
-    const [figure] = await experiments();
-    const prompts = obey(figure).map((position) => promptAt(figure, position, 'invited').says);
-    t.match(prompts.join('\n'), asksForClick);
-    const texts = [
-      ...chapters.flatMap(({ name }) => textOf(lessonFile(name)).split('\n')),
-      ...(await allFigures()).flatMap(({ original }) =>
-        play(original.live).points.map(({ says }) => says),
-      ),
-    ];
-    t.deepEqual(
-      texts.filter((text) => asksForClick.test(text)),
-      [],
-      'write these in teaching/invitations.ts',
-    );
-    t.end();
-  },
-);
+test('only an experiment asks for a click: no marker, lesson, or turning point does', async (t) => {
+  const asksForClick = /\b(click|tap|drag)\b(?! of)|\bchoose [“"*]/i;
+  const [figure] = await experiments();
+  const prompts = obey(figure).map((position) => promptAt(figure, position, 'invited').says);
+  t.match(prompts.join('\n'), asksForClick);
+  const texts = [
+    ...chapters.flatMap(({ name }) => textOf(lessonFile(name)).split('\n')),
+    ...(await allFigures()).flatMap(({ original }) =>
+      play(original.live).points.map(({ says }) => says),
+    ),
+  ];
+  t.deepEqual(
+    texts.filter((text) => asksForClick.test(text)),
+    [],
+    'write these in teaching/invitations.ts',
+  );
+  t.end();
+});
 
 test('every experiment and switch belongs to a figure of some lesson, and its outcome has facts', async (t) => {
   const shown = new Set((await allFigures()).map(({ name }) => name));

@@ -7,7 +7,6 @@ import { nodesFor, propertiesFor } from '../../../lib/search/missing-part.ts';
 import { runActs } from '../../../lib/search/shorten.ts';
 import { playTrial } from '../../../lib/trials/trial.ts';
 import { knownFindings } from '../../../apps/website/markdown/known-findings.ts';
-import { longTest } from '../../tiers.ts';
 
 test('without a part, each run violates its property at the last step; with it, never', (t) => {
   for (const chapter of chapters) {
@@ -29,7 +28,7 @@ test('without a part, each run violates its property at the last step; with it, 
 });
 
 // test/lib/trials/every-trial.long.ts has a node for each of the other trials, and checks that none is left out.
-longTest('each trial that a page names for a missing part fails without that part', (t) => {
+test('each trial that a page names for a missing part fails without that part', (t) => {
   const findings = chapters.flatMap((chapter) =>
     knownFindings(chapter).flatMap((finding) =>
       'trial' in finding ? [{ ...finding, chapter }] : [],
