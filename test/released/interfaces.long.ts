@@ -31,9 +31,12 @@ test('every public import path exports all that it did', (t) => {
     Object.entries(filesOf(release).storedJson('exports.json')),
   );
   const paths = exported.map(([path]) => path);
+  const { exports } = JSON.parse(textOf('package.json'));
+  const compiledOf = (path: string) =>
+    path === 'raft-notebook' ? join(root, exports['.'].types) : require.resolve(path);
   // A checkout has no declarations in dist/, so the types come from the source.
   const sourceOf = (path: string) =>
-    join(root, relative(join(root, 'dist'), require.resolve(path)).replace(/js$/, 'ts'));
+    join(root, relative(join(root, 'dist'), compiledOf(path)).replace(/(js|d\.ts)$/, 'ts'));
   const program = ts.createProgram(paths.map(sourceOf), { module: ts.ModuleKind.NodeNext });
   const checker = program.getTypeChecker();
   for (const [path, { values, types }] of exported) {
