@@ -2,7 +2,7 @@
 
 import { logOf } from '../node/log.ts';
 import type { Moment } from '../story/moment/moment.ts';
-import { tell } from '../story/narrator/narrator.ts';
+import { isUneventful } from '../story/narrator/turning-points.ts';
 import { leaderIn } from '../trace/trace.ts';
 import type { Scene } from './scene.ts';
 import type { Continuation, Stage } from './stage.ts';
@@ -53,12 +53,7 @@ function findNews({ moments, known }: Scene, movedAt: number, last: number): num
     ?.step;
 }
 
-/** The narrator also tells of every quorum check that a leader passes, which changes nothing. */
-function isNotable(moment: Moment): boolean {
-  const { act, node = '' } = moment.happened ?? {};
-  const staysLeader = act?.type === 'timeout' && moment.world.states[node]?.role === 'leader';
-  return !staysLeader && !tell(moment).isRoutine;
-}
+const isNotable = (moment: Moment) => !isUneventful(moment);
 
 /** Equal for steps that repeat each other. It leaves out the term, because a node that is cut off may run for one term after another. */
 function repetitionKey({ happened, world }: Moment): string {

@@ -9,7 +9,7 @@ import type { Test } from '../score/score.ts';
 import { paperTest, safetyTest } from '../score/score.ts';
 import type { UnscoredResult } from './manifest.ts';
 
-/** A failure goes only to its own test, which a course may hide. The program answers no more, so no run is shrunk or diagnosed. */
+/** A failure goes only to its own test. The program answers no more, so no run is shrunk or diagnosed. */
 export function withFindingsBeforeTimeout(
   assignment: Assignment,
   results: readonly UnscoredResult[],

@@ -4,6 +4,7 @@ start-over.ts explains the mark. Each run is a fork of a parent that never runs 
 """
 
 import _ast  # Unlike ast, it is built in, and imports nothing.
+import _warnings
 import atexit
 import gc
 import io
@@ -19,14 +20,21 @@ HAS_CHILDREN = 113
 PRELOADED = {"copy", "dataclasses", "datetime", "logging", "pathlib", "random", "traceback", "typing"}
 
 
-def parse(path):
-    with open(path, "rb") as file:
-        return compile(file.read(), path, "exec", _ast.PyCF_ONLY_AST)
+def statements_in(path):
+    """Is silent about mistakes, because the run reports them. A package has no such file, and gives no statements."""
+    _warnings.filters.insert(0, ("ignore", None, Warning, None, 0))
+    try:
+        with open(path, "rb") as file:
+            return compile(file.read(), path, "exec", _ast.PyCF_ONLY_AST).body
+    except (OSError, SyntaxError, ValueError, RecursionError):
+        return []
+    finally:
+        del _warnings.filters[0]
 
 
-def leading_imports(tree):
+def leading_imports(path):
     """The modules that a file imports before it does anything else, such as adding a folder with its own token.py to sys.path."""
-    for statement in tree.body:
+    for statement in statements_in(path):
         if isinstance(statement, _ast.Import):
             yield from (each.name for each in statement.names)
         elif isinstance(statement, _ast.ImportFrom) and statement.level == 0:
@@ -47,16 +55,13 @@ def preload(module):
     return False
 
 
-def preload_imports(tree, visited=()):
+def preload_imports(path, visited=()):
     """Follows the imports of a plain start, up to where the node's own code would run."""
-    for module in leading_imports(tree):
+    for module in leading_imports(path):
         name = module.split(".")[0]
         if name in own_names:
-            try:
-                if name not in visited:
-                    preload_imports(parse(os.path.join(own_folder, name + ".py")), (*visited, name))
-            except (OSError, SyntaxError, ValueError):
-                pass  # It is a package, or the run will report the error.
+            if name not in visited:
+                preload_imports(os.path.join(own_folder, name + ".py"), (*visited, name))
             return
         if name in PRELOADED and not preload(name):
             return
@@ -99,15 +104,15 @@ def end_run():
 
 sys.argv.pop(0)
 program = os.path.abspath(sys.argv[0])
-program_tree = parse(program)
-code = compile(program_tree, program, "exec")
+with open(program, "rb") as file:
+    code = compile(file.read(), program, "exec")
 own_folder = os.path.dirname(os.path.realpath(program))
 own_names = {name.split(".")[0] for name in os.listdir(own_folder)}
 # Exit handlers run in reverse order, and that of logging must still write its buffers.
 atexit.register(end_run)
 # Every node needs json. With PYTHONPATH, we don't know which modules are the node's own.
 if preload("json") and not os.environ.get("PYTHONPATH"):
-    preload_imports(program_tree)
+    preload_imports(program)
 if not getattr(sys.flags, "safe_path", False):
     sys.path[0] = own_folder
 # Otherwise, a child's garbage collector would touch, and so copy, the parent's memory.

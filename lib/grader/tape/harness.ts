@@ -156,7 +156,8 @@ export async function runTests(
   });
   const ended = new Promise((resolve) => rows.on('end', resolve));
   let unfinished = 0;
-  const addTest = harness as unknown as (...args: TestArgs) => TapeTest;
+  // tape returns the new test, although its types say void.
+  const addTest = harness as typeof harness & ((...args: TestArgs) => TapeTest);
   const addCounted = (...args: TestArgs) => {
     unfinished++;
     return addTest(...args).once('end', () => {

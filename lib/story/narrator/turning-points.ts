@@ -119,7 +119,7 @@ export function foundPointsOf(
 }
 
 /** Routine, or a timeout after which a leader still leads, as when it checks its quorum. */
-function isUneventful(moment: Moment): boolean {
+export function isUneventful(moment: Moment): boolean {
   const { act, node = '' } = moment.happened ?? {};
   const leads = [moment.before, moment.world].every(
     ({ states }) => states[node]?.role === 'leader',

@@ -1,5 +1,6 @@
 // A program that crashes again and again needs no new process each time, and acts as if it had one.
 
+import { spawnSync } from 'node:child_process';
 import { execSync } from 'node:child_process';
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
@@ -160,6 +161,7 @@ test('with those modules, a program still acts as after a plain start', needsFor
       'token.whose',
     ],
     ['import own, logging', { 'own.py': 'def (' }, '1'],
+    [`total = 0${' + 1'.repeat(1100)}`, {}, 'total'],
   ] as const) {
     const all = { ...files, 'raft.py': evaluating(head) };
     t.deepEqual(evaluator(t, all, true)(line), evaluator(t, all, false)(line), head);
@@ -186,4 +188,23 @@ test('neither a crash nor a hang leaves a process behind', needsFork, async (t) 
   const fork = ask('os.getpid()');
   t.match(ask('__import__("time").sleep(99)', 0.1).message, /expected a line within/);
   t.ok(await ends(fork), 'the fork that hangs');
+});
+
+test("looking for a program's imports repeats none of its warnings", needsFork, async (t) => {
+  const code = 'pattern = "\\d"';
+  const cwd = holding({
+    'raft.py': `import own\n${code}\nimport os\nos._exit(113)`,
+    'own.py': code,
+  });
+  const warningsOf = (...script: string[]) =>
+    spawnSync('python3', ['-B', '-W', 'always', ...script, 'raft.py'], {
+      cwd,
+      encoding: 'utf8',
+      timeout: 60_000,
+    }).stderr.match(/\w+\.py(?=:\d+: \w+Warning)/g);
+  t.deepEqual(warningsOf(), ['raft.py', 'own.py']);
+  t.deepEqual(
+    warningsOf(require.resolve('../../../../lib/grader/sandbox/start-over.py')),
+    warningsOf(),
+  );
 });

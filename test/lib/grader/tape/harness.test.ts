@@ -105,6 +105,12 @@ longTest('what comes after the totals is refused', async (t) => {
   }
 });
 
+longTest('a refusal after some results ends their TAP with a failure', async (t) => {
+  const { status, stdout } = underOurs(`${passing} test('later', { todo: true }, () => null.x);`);
+  t.equal(status, 2);
+  t.match(stdout, /\nok 1 [^]*\nnot ok - the suite is refused\nBail out!\n$/);
+});
+
 test('what we cannot run as tape does is refused with the reason', async (t) => {
   for (const [tests, says] of [
     ['test.only(() => {})', /leave out the other tests/],
