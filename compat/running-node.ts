@@ -13,6 +13,11 @@ let running: Rules;
 /** True if the calling rule belongs to a node that has none of these rules. 0.3.0 exported it, and no rule of ours calls it. */
 export const nodeLacks = (...names: readonly string[]): boolean => lacks(running, names);
 
+/** For whoever stops a step with a timeout of `node:vm`, which skips every `finally` inside the step. */
+export function forgetRunningNode(): void {
+  running = undefined;
+}
+
 /** Runs or explains a part of the node that has these rules. */
 export function asPartOf<Part, State, Result>(
   rules: Rules,

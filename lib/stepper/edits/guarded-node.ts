@@ -5,6 +5,7 @@ import { url as debuggerUrl } from 'node:inspector';
 import { Writable } from 'node:stream';
 import { inspect } from 'node:util';
 import { createContext, Script } from 'node:vm';
+import { forgetRunningNode } from '../../../compat/running-node.ts';
 import type { Chapter } from '../../chapter/scenario.ts';
 import type { ClusterOptions, Start } from '../../cluster/cluster.ts';
 import { sayErrorIn } from '../../edited-rules.ts';
@@ -53,6 +54,7 @@ function contain<T>(work: () => T, cpuBefore = process.cpuUsage()): T {
     return call.runInContext(context, { timeout: stepLimitMs, displayErrors: false }) as T;
   } catch (error) {
     if (!isRecord(error) || error.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+    forgetRunningNode();
     const { user, system } = process.cpuUsage(cpuBefore);
     // The machine was busy or asleep, and the step had no chance to finish.
     if ((user + system) / 1000 < stepLimitMs / 2) return contain(work, cpuBefore);

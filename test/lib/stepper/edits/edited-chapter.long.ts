@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
+import { nodeLacks } from '../../../../lib/rules/step.ts';
 import { checksumsFile, editedRuleFiles } from '../../../../lib/edited-rules.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { editedChapter } from '../../../../lib/stepper/edits/edited-chapter.ts';
@@ -115,6 +116,7 @@ test('an endless loop is stopped, and so are nodes that answer each other foreve
     await replacing(/while \(me.lastApplied.*/, 'while (true);', short, file),
     /endless loop.*, in apply-committed/,
   );
+  t.notOk(nodeLacks('other'), 'the stopped node no longer counts as running');
   const echo = "act.reply({ type: 'RequestVote', term: me.currentTerm + 1 });";
   t.match(await replacing(vote, echo, printed), /C now sends RequestVote \(term 2\) to A/);
 });
