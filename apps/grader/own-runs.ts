@@ -22,7 +22,7 @@ import { UsageError } from '../../lib/terminal/flags.ts';
 import { quoted, typed } from '../../lib/terminal/typed.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
 import { withEarlierWork } from './submission/earlier-exercises.ts';
-import { Refused } from './intake/items.ts';
+import { isLitter, Refused } from './intake/items.ts';
 import { namedNode } from './submission/load.ts';
 import type { Submission } from './submission/submissions.ts';
 import { submissionAt, textIn } from './submission/submissions.ts';
@@ -107,7 +107,11 @@ const withErrorPlaces = (node: RaftNode, traced: RaftNode | undefined): RaftNode
 /** What to do instead, if the path is a program in Python or Go, or a folder with one. */
 async function adviceOnProgram(path: string, { name }: Chapter): Promise<UsageError | undefined> {
   const found = statSync(path, { throwIfNoEntry: false });
-  const files = found?.isDirectory() ? readdirSync(path).map((each) => join(path, each)) : [path];
+  const files = found?.isDirectory()
+    ? readdirSync(path)
+        .filter((name) => !isLitter({ name }))
+        .map((each) => join(path, each))
+    : [path];
   const file = found && files.find((each) => /(\.py|(?<!_test)\.go)$/.test(each));
   if (file === undefined) return undefined;
   const { build, exec = '' } = (await import('./capstone.ts')).usualFlags(file);

@@ -68,6 +68,14 @@ test("a chapter without an exercise names none, and one with a student's node go
   t.end();
 });
 
+test('a folder with a Python node is sent to `grade`, also if macOS has copied it', (t) => {
+  const folder = holding({ 'mine/._node.py': '\0\u0005', 'mine/node.py': 'print()' });
+  const { status, stderr } = typedIn(folder, ['run', '3', '--exercise', 'mine']);
+  t.equal(status, 2);
+  t.match(stderr, /Grade\s+mine\/node\.py\s+instead/);
+  t.end();
+});
+
 test('an older project gets the files, and is told what they need', (t) => {
   const manifest = '{ "dependencies": { "raft-notebook": "0.7.0" } }';
   const older = holding({
