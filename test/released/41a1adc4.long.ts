@@ -68,7 +68,7 @@ test("a link to a figure with a reader's own moves leads to the same run", (t) =
   t.end();
 });
 
-/** Unfinished exercises earn by their attacks, as docs/upgrade.md says: here 3/7 and 5/8 of the points beside those for safety. */
+/** Unfinished exercises earn by their attacks, as compat/README.md says: here 3/7 and 5/8 of the points beside those for safety. */
 const unfinished = { '05-conflict-backoff': '8.53 of 40', '10-snapshots': '37.49 of 120' };
 
 for (const [kind, points] of Object.entries({ ...storedJson('points.json'), unfinished })) {

@@ -1,4 +1,4 @@
-// The solutions of each release take the steps that they took there, apart from what docs/upgrade.md lists.
+// The solutions of each release take the steps that they took there, apart from what docs/upgrade.md and compat/README.md list.
 // Those commits have written the solved exercises and the steps in the folders of their names.
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
