@@ -19,7 +19,11 @@ export async function withErrorsAsTap(
   const fail = (why: string) => console.log(formatStartupFailure(why));
   let why = 'The command ended before it had a result.';
   const onCrash = (error: unknown) => (why = `raft-notebook itself has failed: ${String(error)}`);
-  const onExit = () => fail(why);
+  const onExit = () => {
+    fail(why);
+    // A suite may call `process.exit(0)` after a failure.
+    process.exitCode ||= 1;
+  };
   process.on('uncaughtExceptionMonitor', onCrash).on('exit', onExit);
   await run(fail);
   process.off('uncaughtExceptionMonitor', onCrash).off('exit', onExit);

@@ -66,6 +66,22 @@ function refuseAtExit(says: string): void {
   process.once('exit', () => (process.exitCode = 2));
 }
 
+let isExitHeld = false;
+
+/** Hooks often call `process.exit`, but they run before the command has its result. So for now, such a call only leaves its code. */
+function holdExit(): void {
+  if (isExitHeld) return;
+  const exit = process.exit.bind(process);
+  const codes: (number | undefined)[] = [];
+  Object.assign(process, { exit: (code?: number) => codes.push(code) });
+  isExitHeld = true;
+  setImmediate(() => {
+    process.exit = exit;
+    isExitHeld = false;
+    if (codes[0]) process.once('exit', () => (process.exitCode = codes[0]));
+  });
+}
+
 /** Without this, the command would take an error in a suite's timer or unawaited promise for its own crash. */
 async function catchUncaughtUntil(ended: Promise<unknown>, onError: (error: Error) => void) {
   const others = process.listeners('uncaughtException');
@@ -85,6 +101,7 @@ export async function runTests(
   const open = new Set<TapeTest>();
   const unstarted = new Set<{ readonly name: string }>();
   const refusals: unknown[] = [];
+  const countedFailures = new Set<ExecutedTest | undefined>();
   const isScored = !listeners.onTap;
   let current: ExecutedTest | undefined;
   let idleTicks = 0;
@@ -122,8 +139,9 @@ export async function runTests(
         unstarted.delete(test);
         open.add(t);
         t.once('end', () => open.delete(t));
+        const topLevel = current;
         t.on('result', (row: TapeEvent | string) => {
-          if (isOver && isFailure(row))
+          if (isOver && isFailure(row) && !countedFailures.has(topLevel))
             reportDifference(
               `"${name}" fails after the last test has ended, which is too late to count. Make it wait for its assertions.`,
             );
@@ -152,6 +170,7 @@ export async function runTests(
     idleTicks = 0;
     if (!isFailure(row) || !current || current.failed) return;
     current.failed = toFailedAssertion(row);
+    if (!isOver) countedFailures.add(current);
     listeners.onFailure(current);
   });
   const ended = new Promise((resolve) => rows.on('end', resolve));
@@ -166,6 +185,7 @@ export async function runTests(
     });
   };
   const guardHook = (hook: () => void) => () => {
+    holdExit();
     try {
       hook();
     } catch (error) {

@@ -67,6 +67,8 @@ const agreeing = {
     test('my option', { timeout: 1 }, () => {});
     test('my method', (t) => t.timeoutAfter(1));`,
   'a teardown that throws': `test('my test', async (t) => t.teardown(() => { throw new Error('why'); }));`,
+  'a hook that exits after a failure': `test.onFinish(() => process.exit()); test('my test', async (t) => t.fail());`,
+  'a hook that exits later': `test.onFinish(async () => { await 0; process.exit(0); process.exit(5); }); ${passing}`,
   'a test without a body': `test('my gap'); ${passing}`,
   'a subtest without a body': `test('my test', async (t) => t.test('my gap'));`,
 };
@@ -90,10 +92,23 @@ longTest(
   bothFail(['null.x', 'setTimeout(() => null.x)']),
 );
 
+longTest(
+  'a test that fails, and then exits or fails again too late, fails the suite, as in tape',
+  bothFail([
+    't.fail(); process.exit(0)',
+    't.timeoutAfter(1); test.onFinish(() => setTimeout(t.fail))',
+  ]),
+);
+
 nightlyTest(
   'a test that never ends fails the suite, as in tape',
   bothFail(['', 't.teardown(async () => null.x); t.end()']),
 );
+
+longTest('a hook can choose the exit code, as in tape', async (t) => {
+  const tests = `test.onFinish(() => process.exit(5)); ${passing}`;
+  t.deepEqual([underTape(tests).status, underOurs(tests).status], [5, 5]);
+});
 
 longTest('what comes after the totals is refused', async (t) => {
   for (const late of ['t.fail()', passing]) {
