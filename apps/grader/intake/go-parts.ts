@@ -79,6 +79,17 @@ export function partsOf<Source extends GoSource>(
   return folder.filter((each) => parts.has(each));
 }
 
+/** After a missing brace or a mistyped keyword, the parser misses declarations. They still begin a line, so each is parsed alone. */
+const recoverDeclarations = (text: string): string[] =>
+  text
+    .split(/^(?=\w)/m)
+    .flatMap((code) =>
+      /^(package|import|func|type|var|const)\b/.test(code)
+        ? code
+        : ['func', 'var'].map((keyword) => code.replace(/^\w+/, keyword)),
+    )
+    .flatMap((code) => [...declarationsIn(code)]);
+
 /** Whether a program needs something that only this other file declares. Both are given as their text. */
 export function dependsOn(program: string, part: string): boolean {
   const own = declarationsIn(program);
@@ -88,9 +99,7 @@ export function dependsOn(program: string, part: string): boolean {
       if (/^(Variable|Type|Field)Name$/.test(name)) used.add(program.slice(from, to));
     },
   });
-  // After a missing brace or a mistyped keyword, the parser misses declarations. They still begin a line.
-  const unparsed = part.match(/(?<=^(?!package|import)\w+ )\w+/gm) ?? [];
-  const declared = [...declarationsIn(part), ...unparsed];
+  const declared = [...declarationsIn(part), ...recoverDeclarations(part)];
   const added = declared.filter((each) => !own.has(each));
   return added.some((each) => {
     const [, method] = /\)\s*(\S+)$/.exec(each) ?? [];

@@ -65,4 +65,8 @@ test('a syntax error does not make a draft of a file that the program needs', as
     true,
     false,
   ]);
+  for (const code of ['func (s *State) vote() {}', 'var (\n\tvote = old\n)']) {
+    t.ok(isNeeded(`func open() {\n${code}`), `${code} after a missing brace`);
+    t.ok(isNeeded(code.slice(1)), `${code} with a mistyped keyword`);
+  }
 });
