@@ -86,23 +86,34 @@ export async function openingOf(
 }
 
 /** Adds the file and the line to an error. Only the slower, `traced` copy of the node knows them. */
-const withErrorPlaces = (node: RaftNode, traced: RaftNode | undefined): RaftNode => ({
-  init: (...given) => node.init(...given),
-  step(state, event) {
+function withErrorPlaces(node: RaftNode, traced: RaftNode | undefined): RaftNode {
+  const placed = <T>(call: (each: RaftNode) => T, toError: (says: string) => Error): T => {
     try {
-      return node.step(state, event);
+      return call(node);
     } catch (error) {
       if (!(error instanceof ThrownError)) throw error;
       try {
-        traced?.step(state, event);
+        if (traced) call(traced);
       } catch (again) {
         const [place] = again instanceof ThrownError ? again.places : [];
-        if (place) throw new Error(`${error.message} (${place.file}:${place.line})`);
+        if (place) throw toError(`${error.message} (${place.file}:${place.line})`);
       }
-      throw error;
+      throw toError(error.message);
     }
-  },
-});
+  };
+  return {
+    init: (...given) =>
+      placed(
+        (each) => each.init(...given),
+        (says) => new UsageError(`Your init throws ${says}.`),
+      ),
+    step: (...given) =>
+      placed(
+        (each) => each.step(...given),
+        (says) => new Error(says),
+      ),
+  };
+}
 
 /** What to do instead, if the path is a program in Python or Go, or a folder with one. */
 async function adviceOnProgram(path: string, { name }: Chapter): Promise<UsageError | undefined> {

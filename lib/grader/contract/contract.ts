@@ -83,11 +83,7 @@ export class ValidatingNode implements RaftNode {
     const [id, peers, saved] = args;
     for (const name of [id, ...peers]) this.nodeIds.add(name);
     const state = this.recordErrors(() => this.node.init(...args));
-    if (isRecord(state) && state.id !== id)
-      this.fail(
-        `init(id, peers, saved) must return a state whose id is ${previewValue(id)}, not ${previewValue(state.id)}`,
-      );
-    this.checkState(state, id);
+    this.checkState(state, id, 'init');
     const misshapen = this.shapes.ofState(state);
     const miscounted = saved ? undefined : this.firstIndex.adviceOnStart(state);
     // In chapters without a log, it doesn't matter whether a node counts entries from 0 or 1.
@@ -101,7 +97,7 @@ export class ValidatingNode implements RaftNode {
     const { state } = result;
     const effects = effectsOf(result);
     if (state !== before) {
-      this.checkState(state, before.id);
+      this.checkState(state, before.id, 'step');
       this.failIfAdvised(this.shapes.ofState(state, before));
     }
     if (!isList(effects)) this.fail('step must return { state, effects }');
@@ -163,7 +159,7 @@ export class ValidatingNode implements RaftNode {
     if (advice !== undefined) this.fail(advice);
   }
 
-  private checkState(state: NodeState, id: NodeId): void {
+  private checkState(state: NodeState, id: NodeId, from: 'init' | 'step'): void {
     if (!isRecord(state)) this.fail(`a state must be an object, not ${previewValue(state)}`);
     for (const field of contractFields) {
       if (field in state || !(field in this.expected) || leaderOnlyFields.includes(field)) continue;
@@ -176,7 +172,11 @@ export class ValidatingNode implements RaftNode {
     }
     const { role, peers } = state;
     if (state.id !== id)
-      this.fail(`the state of ${id} must keep its id, not change it to ${previewValue(state.id)}`);
+      this.fail(
+        from === 'init'
+          ? `init(id, peers, saved) must return a state whose id is ${previewValue(id)}, not ${previewValue(state.id)}`
+          : `the state of ${id} must keep its id, not change it to ${previewValue(state.id)}`,
+      );
     if (!roles.includes(role))
       this.fail(`role must be one of ${roles.join(', ')}, not ${previewValue(role)}`);
     if (!isStringArray(peers))

@@ -77,12 +77,8 @@ export class AttackTests {
     if (outcome?.status === 'survived') return undefined;
     if (outcome?.status === 'lost') {
       const said = renderFullText(describeAttack(this.assignment, outcome, node, source));
-      const error = outcome.loss?.steps.at(-1)?.error;
       return {
-        cause:
-          error === undefined
-            ? undefined
-            : { rule: attack.rule, mistake: `A node fails in a step: ${error}` },
+        cause: errorCauseOf(attack, outcome),
         says: `${said.verdict}\n${said.details}`,
         isOnlySlower: outcome.loss?.story.isOnlySlower,
         trace: renderAttacks(this.assignment, [outcome], node, source)[0]?.run?.trace,
@@ -111,4 +107,11 @@ export class AttackTests {
       safetyFailureReason(this.assignment, verdict, waived)
     );
   }
+}
+
+/** Undefined unless an error has ended the attack. Before the first step, no rule can be at fault. */
+function errorCauseOf({ rule }: Attack, { loss }: AttackOutcome): FailureCause | undefined {
+  if (loss?.kind === 'error' && loss.steps.length === 0) return { mistake: loss.story.node };
+  const error = loss?.steps.at(-1)?.error;
+  return error === undefined ? undefined : { rule, mistake: `A node fails in a step: ${error}` };
 }

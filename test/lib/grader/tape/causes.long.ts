@@ -37,6 +37,15 @@ test('two bugs in one rule are both listed', (t) => {
   t.end();
 });
 
+test('a typo in init is blamed on no rule, and the stepper names its line', async (t) => {
+  const tap = tapOf(votingWith('$&').replace('votedFor: null', 'votedFor: nil'));
+  t.match(tap, /^# Problem: .*nil/m);
+  t.doesNotMatch(tap, /^# Problem in/m);
+  const { status, stderr } = typedIn(home, ['run', '3', '--exercise', 'exercise.ts']);
+  t.equal(status, 2);
+  t.match(stderr, /init .*nil.*exercise\.ts:\d+/);
+});
+
 test('unwritten rules share a comment, and get no links', (t) => {
   const tap = tapOf(textOf('chapters/03-voting/exercise.ts'));
   t.match(tap, /\.\.\.\n# Rules still to be written: ([\w-]+, ){3}[\w-]+\n# Tested/);
