@@ -67,7 +67,8 @@ class AnnotatedRun extends WaitingRun {
 
   override turningPoint(...[title, says, subject]: Parameters<WaitingRun['turningPoint']>): void {
     const last = this.turningPoints.at(-1);
-    if (last?.step === this.steps) last.says = `${last.says} ${title}: ${says}`.trim();
+    if (last?.step === this.steps)
+      last.says = [last.says, says ? `${title}: ${says}` : title].join(' ').trim();
     else super.turningPoint(title, says, subject);
   }
 

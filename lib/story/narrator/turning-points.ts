@@ -31,15 +31,20 @@ export function turningPointsOf(trace: Trace, moments: readonly Moment[]): Turni
     ({ step }, place) => step < moments.length && step > (turningPoints[place - 1]?.step ?? -1),
   );
   if (!isFromApi(trace)) return named.length > 0 ? named : foundPointsOf(trace, moments);
-  const numbered = { ...trace, steps: trace.steps.map(withNumberedNote) };
+  const numbered = { ...trace, steps: withNumberedNotes(trace.steps) };
   return named.length > 0 ? withNotes(named, numbered) : foundPointsOf(numbered, moments);
 }
 
-/** A note is told in the next scene, where it may no longer be true. So it names its step. */
-const withNumberedNote = (step: TraceStep): TraceStep =>
-  step.note
-    ? { ...step, note: `Step ${step.step}: ${step.note.replace(/[\p{L}\d]$/u, '$&.')}` }
-    : step;
+/** A note is told in the next scene, where it may no longer be true. So it names its step, unless a loop repeats it: then a scene tells it once. */
+function withNumberedNotes(steps: readonly TraceStep[]): TraceStep[] {
+  const counts = new Map<string | undefined, number>();
+  for (const { note } of steps) counts.set(note, (counts.get(note) ?? 0) + 1);
+  return steps.map((step) => {
+    if (!step.note) return step;
+    const label = (counts.get(step.note) ?? 0) > mostPassed ? '' : `Step ${step.step}: `;
+    return { ...step, note: label + step.note.replace(/[\p{L}\d]$/u, '$&.') };
+  });
+}
 
 /** The turning points of our own scripts retell their notes. Those of a user's script may not. */
 export const isFromApi = ({ header }: Trace): boolean => header.scenario === 'recorded';

@@ -87,3 +87,17 @@ longTest('a partition and its healing get scenes, and the last heartbeat gets no
   );
   t.match(render(trace, 'svg'), />[^<]*A and B are cut off[^]*>[^<]*The network heals/);
 });
+
+longTest('a note in a loop does not flood a story, and a point needs no reason', async (t) => {
+  const trace = record(solution(3), options, (run) => {
+    for (let round = 0; round < 20; round++) {
+      run.note('Once more.');
+      run.timeout('A');
+    }
+    run.turningPoint('Look');
+    run.turningPoint('Look again');
+  });
+  const story = openStory(t, trace);
+  t.equal(story.match(/Once more/g).length, 1);
+  t.match(story, /Once more\. Look again\s/);
+});
