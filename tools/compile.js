@@ -32,18 +32,23 @@ function readStamps() {
 
 const compiledOf = (file) => `dist/${file.replace(/\.ts$/, '.js')}`;
 
+/** A sparse checkout may lack a folder. */
+const entriesOf = (folder) =>
+  fs.existsSync(`${root}/${folder}`)
+    ? fs.readdirSync(`${root}/${folder}`, { withFileTypes: true })
+    : [];
+
 const within = (folder) =>
-  fs.readdirSync(`${root}/${folder}`, { withFileTypes: true }).flatMap((entry) => {
+  entriesOf(folder).flatMap((entry) => {
     // On some disks, macOS keeps the attributes of x.ts in ._x.ts.
     if (entry.name.startsWith('.')) return [];
     const path = `${folder}/${entry.name}`;
+    if (entry.isSymbolicLink() && changedAt(path) === 0) return [];
     return entry.isDirectory() ? within(path) : path;
   });
 
 function compile() {
-  const data = fs
-    .readdirSync(join(root, 'traces'))
-    .map((folder) => join('traces', folder, 'what-breaks.json'));
+  const data = entriesOf('traces').map(({ name }) => join('traces', name, 'what-breaks.json'));
   const sources = [
     ...folders.flatMap(within).filter(isCompiled),
     ...data.filter((file) => fs.existsSync(join(root, file))),

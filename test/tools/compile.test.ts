@@ -1,6 +1,6 @@
 // A checkout runs the sources that it has now.
 
-import fs, { mkdirSync, readFileSync, renameSync, utimesSync } from 'node:fs';
+import fs, { readFileSync, renameSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { root, textOf } from '../../lib/root.ts';
@@ -14,8 +14,6 @@ function compiledCheckout() {
     'lib/._rule.ts': '\0\x05\x16\x07',
     backup: "export const rule = 'right';",
   });
-  for (const folder of ['apps', 'chapters', 'compat', 'myths', 'traces'])
-    mkdirSync(join(home, folder));
   const { compile } = require(join(home, 'tools/compile.js'));
   compile();
   return { home, compile };
@@ -49,4 +47,10 @@ test('a read-only copy with other times compiles nothing', async (t) => {
     reads().map(({ args }) => args[0]),
     [join(home, 'dist/stamps.json')],
   );
+});
+
+test('a link to a missing source is skipped', { skip: process.platform === 'win32' }, async (t) => {
+  const { home, compile } = compiledCheckout();
+  fs.symlinkSync('gone.ts', join(home, 'lib/link.ts'));
+  t.doesNotThrow(compile);
 });
