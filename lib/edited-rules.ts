@@ -32,12 +32,27 @@ export function warnOfEdits(files: readonly string[]): string {
   return `You have edited our rules, which later chapters and all grades use, too. ${undo}`;
 }
 
-/** An error, with the innermost place in those files, if any. The lines of dist/ are not those of the source, so they are left out. */
-export function sayErrorIn(files: readonly string[], error: unknown): string {
-  const stack = (error instanceof Error && error.stack?.replaceAll('\\', '/')) || '';
-  for (const [, path, line = ''] of stack.matchAll(/^ +at (.*)\.(?:ts(:\d+)|js:)/gm)) {
-    const file = files.find((each) => `${path}.ts`.endsWith(each));
-    if (file) return `${String(error)} (${file}${line})`;
-  }
-  return String(error);
+/** The frames of a stack that are in our package, innermost first. The lines of dist/ are not those of the source, so they are left out. */
+function framesOf(error: unknown) {
+  const stack = (error instanceof Error && error.stack) || '';
+  return [...stack.matchAll(/^ +at (.*)\.(?:ts(:\d+)|js:)/gm)].flatMap(
+    ([, path = '', line = '']) => {
+      if (!path.includes(root)) return [];
+      const inside = path.slice(path.indexOf(root) + root.length + 1).replaceAll('\\', '/');
+      return { file: `${inside.replace(/^dist\//, '')}.ts`, line };
+    },
+  );
+}
+
+/** An error, with its innermost place in those files, or else in those folders, if any. */
+export function sayErrorIn(
+  files: readonly string[],
+  error: unknown,
+  folders: readonly string[] = [],
+): string {
+  const frames = framesOf(error);
+  const frame =
+    frames.find(({ file }) => files.includes(file)) ??
+    frames.find(({ file }) => folders.some((folder) => file.startsWith(folder)));
+  return frame ? `${String(error)} (${frame.file}${frame.line})` : String(error);
 }

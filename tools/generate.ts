@@ -49,10 +49,10 @@ async function expectTrueStories(): Promise<void> {
   const edited = editedRuleFiles();
   if (edited.length === 0) return;
   const { chapters } = await import('../chapters/chapters.ts');
-  const { recordStory } = await import('../lib/stepper/edits/edited-chapter.ts');
+  const { expectTrueStory } = await import('../lib/stepper/edits/edited-chapter.ts');
   const { guardChapter } = await import('../lib/stepper/edits/guarded-node.ts');
   for (const chapter of chapters.map((each) => guardChapter(each, edited)))
-    for (const scenario of chapter.scenarios) recordStory(chapter, scenario, edited);
+    for (const scenario of chapter.scenarios) expectTrueStory(chapter, scenario, edited);
 }
 
 /** Writes and deletes all of these files. Ctrl-C has to wait, so that it leaves nothing half done. */

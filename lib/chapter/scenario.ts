@@ -96,7 +96,11 @@ export interface Chapter {
   /** The rules that its exercise imports from `finished.ts`, and does not ask for. */
   readonly finished?: readonly RuleInfo[];
   /** Set by the stepper if it plays a reader's rules: which runs they change, and a warning if they are ours, edited. */
-  readonly edits?: { readonly changes: string | undefined; readonly warning?: string };
+  readonly edits?: {
+    readonly changes: string | undefined;
+    readonly warning?: string;
+    readonly brokenChallenges?: readonly string[];
+  };
 }
 
 /** Everything that must hold at every step of a chapter: its safety properties first. */

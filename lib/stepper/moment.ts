@@ -125,7 +125,8 @@ export function describe({ node, states }: Scene, moment: Moment): StepDescripti
 /** What the node did at a step, each part with the rule that made it do so. */
 function actions(scene: Scene, moment: Moment, width: number): string[] {
   const step = describe(scene, moment);
-  if (!step || moment.kind !== 'step') return [];
+  const printed = block('Printed', printsAt(scene, moment).join('\n'), width);
+  if (!step || moment.kind !== 'step') return printed;
   const { event, message: id } = moment.record;
   const content = event && id !== undefined && sayFields(contentOf(event));
   return [
@@ -134,7 +135,7 @@ function actions(scene: Scene, moment: Moment, width: number): string[] {
     ...block('Changes', step.other.changes.map(sayChange).join(', '), width),
     ...block('Effects', step.other.effects.join('; '), width),
     ...block('Prevented', step.prevented.join('; '), width),
-    ...block('Printed', printsAt(scene, moment).join('\n'), width),
+    ...printed,
   ];
 }
 
@@ -145,6 +146,9 @@ const prints = new WeakMap<Moment, readonly string[]>();
 export function printsAt(scene: Scene, moment: Moment): readonly string[] {
   const { exercise, recorded } = scene;
   const { printsIn } = (exercise ? exercise.own : scene.node) ?? {};
+  const { printsInInit } = scene.node;
+  if (printsInInit && !exercise && moment.step === 0)
+    return Object.values(statesOf(recorded)[0] ?? {}).flatMap((state) => printsInInit(state));
   if (!printsIn || moment.kind !== 'step') return [];
   const { node = '', event } = recorded.steps[moment.step - 1] ?? {};
   const before = statesOf(recorded)[moment.step - 1]?.[node];

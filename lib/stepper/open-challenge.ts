@@ -32,7 +32,7 @@ export function openChallenge(
   const { challenges = [] } = chapter;
   const [first] = challenges;
   const { edits } = chapter;
-  if (edits && !challenges.some((each) => name === true || each.name === name))
+  if (edits?.brokenChallenges?.some((each) => !first || each === name))
     throw new UsageError(`That challenge is not available. ${edits.changes}\n${edits.warning}`);
   if (!first) throw new UsageError(`There are no challenges in ${chapterHeading(chapter)}.`);
   const chosen = name === true ? first : named(name, challenges, 'challenge');

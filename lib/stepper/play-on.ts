@@ -12,7 +12,7 @@ const maxStepsAfterMove = 500;
 /** A leader of five nodes takes 9 steps for each heartbeat, so this covers several election timeouts. */
 const stepsToLookAhead = 200;
 
-export interface PlayedOn {
+interface PlayedOn {
   /** Undefined if the run stays as it is. The notice then says why. */
   readonly stage?: Stage;
   readonly notice?: string | undefined;

@@ -18,8 +18,9 @@ import type { Moment, Scene } from './scene.ts';
 export function printStep(scene: Scene, moment: Moment, width: number): string[] {
   const { point, step } = moment;
   const { about, turningPoints: authored = [] } = scene.trace.header;
+  const printed = block('Printed', printsAt(scene, moment).join('\n'), width);
   if (moment.kind !== 'step')
-    return point && !about.includes(point.says) ? pointLines(point, width) : [];
+    return [...(point && !about.includes(point.says) ? pointLines(point, width) : []), ...printed];
   const { question, note = '' } = moment.record;
   const next = pointFrom(authored, step);
   // An author's turning point takes the place of the narrator's outcome.
@@ -43,7 +44,7 @@ export function printStep(scene: Scene, moment: Moment, width: number): string[]
     ...indented(why),
     ...(point || lacksReason(scene, step) ? ruleLines(scene, moment, width) : []),
     ...block('Prevented', prevented?.join('; '), width),
-    ...block('Printed', printsAt(scene, moment).join('\n'), width),
+    ...printed,
   ];
 }
 

@@ -55,8 +55,9 @@ async function blameEdits(error: unknown): Promise<unknown> {
   const { editedRuleFiles, sayErrorIn, warnOfEdits } = await import('../edited-rules.ts');
   const files = editedRuleFiles();
   if (files.length === 0) return error;
+  const sources = ['apps/', 'chapters/', 'compat/', 'lib/', 'myths/', 'tools/'];
   return new UsageError(
-    `This failed, perhaps because of your edit. ${sayErrorIn(files, error)}\n${warnOfEdits(files)}`,
+    `This failed, perhaps because of your edit. ${sayErrorIn(files, error, sources)}\n${warnOfEdits(files)}`,
   );
 }
 

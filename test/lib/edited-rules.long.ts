@@ -60,3 +60,9 @@ test('after an edit to our rules, commands name the file, and their advice undoe
   type(stderr.match(/^git .*/m)[0]);
   t.equal(readFileSync(join(copy, rules), 'utf8'), textOf(rules));
 });
+
+test('beside a harmless edit, an error in another file keeps its place', async (t) => {
+  save(rules, `${textOf(rules)}// My note\n`);
+  save('tools/suites.ts', `null.x;${textOf('tools/suites.ts')}`);
+  t.match(type('npm run --silent generate -- suites').stderr, /\(tools\/suites\.ts:1\)/);
+});

@@ -7,7 +7,7 @@ import type { Chapter, Scenario } from '../../chapter/scenario.ts';
 import { nodeOf, record } from '../../chapter/scenario.ts';
 import type { Start } from '../../cluster/cluster.ts';
 import { Run } from '../../cluster/run.ts';
-import { warnOfEdits } from '../../edited-rules.ts';
+import { sayErrorIn, warnOfEdits } from '../../edited-rules.ts';
 import { differences, sameContent } from '../../node/canonical.ts';
 import { UsageError } from '../../terminal/flags.ts';
 import type { Trace, TraceStep } from '../../trace/trace.ts';
@@ -27,21 +27,30 @@ const limited = (script: Scenario['script'] | undefined) => (run: Run) => {
   script?.(run);
 };
 
-/** Plays the script itself. Throws UsageError if its story is no longer true. */
-export function recordStory(chapter: Chapter, scenario: Scenario, files: readonly string[]): Trace {
-  let problem = `It should end like this: ${scenario.outcome.says}`;
+const storyError = (chapter: Chapter, { name }: Scenario, files: readonly string[], why: string) =>
+  new UsageError(
+    `The run ${chapter.name}/${name} does not go as its story says. ${why}\n${warnOfEdits(files)}`,
+  );
+
+/** Plays the script itself. Throws UsageError if that stops. */
+function playScript(chapter: Chapter, scenario: Scenario, files: readonly string[]) {
   try {
     guardStart(scenario);
     const { trace, run } = record(chapter, { ...scenario, script: limited(scenario.script) });
-    const ends = Object.entries(scenario.outcome.nodes);
-    if (ends.every(([id, fields]) => differences(fields, run.stateOf(id)).length === 0))
-      return trace;
+    const endsAsTold = Object.entries(scenario.outcome.nodes).every(
+      ([id, fields]) => differences(fields, run.stateOf(id)).length === 0,
+    );
+    return { trace, endsAsTold };
   } catch (error) {
-    problem = `Its script stops: ${error instanceof Error ? error.message : String(error)}.`;
+    const why = `Its script stops with ${sayErrorIn(files, error, ['chapters/'])}.`;
+    throw storyError(chapter, scenario, files, why);
   }
-  throw new UsageError(
-    `The run ${chapter.name}/${scenario.name} does not go as its story says. ${problem}\n${warnOfEdits(files)}`,
-  );
+}
+
+/** Throws UsageError if the scenario's story is no longer true. */
+export function expectTrueStory(chapter: Chapter, scenario: Scenario, files: readonly string[]) {
+  if (!playScript(chapter, scenario, files).endsAsTold)
+    throw storyError(chapter, scenario, files, `It should end like this: ${scenario.outcome.says}`);
 }
 
 /** Puts the author's words back on the steps before the departure. */
@@ -66,7 +75,8 @@ function withStory({ trace, departsAt = Infinity }: Rerun, lesson: Trace): Trace
     ...authored.filter(({ step }) => step < departsAt).map(({ main: _main, ...point }) => point),
     ...(trace.header.turningPoints ?? []).filter(({ step }) => step >= departsAt),
   ];
-  return { header: { ...trace.header, title: `Changed: ${title}`, turningPoints }, steps };
+  const about = `${trace.header.about} Its events come from the stored trace, not from the script.`;
+  return { header: { ...trace.header, title: `Changed: ${title}`, about, turningPoints }, steps };
 }
 
 const effectTypes = ({ steps }: Trace) =>
@@ -96,7 +106,10 @@ function playEdited(chapter: Chapter, scenario: Scenario, files: readonly string
     if (played.departsAt !== undefined || isReordered)
       return { ...played, trace: { header, steps } };
   }
-  return { trace: recordStory(chapter, scenario, files), departsAt: undefined };
+  const { trace, endsAsTold } = playScript(chapter, scenario, files);
+  const outcome = { says: 'This run no longer ends as its story says.', nodes: {} };
+  const header = endsAsTold ? trace.header : { ...trace.header, outcome };
+  return { trace: { ...trace, header }, departsAt: undefined };
 }
 
 /** Its hints lead to its solution, so that must still win. It is also set up with the complete rules, to compare with. */
@@ -119,13 +132,18 @@ export function editedChapter(original: Chapter, files: readonly string[]) {
   const { scenarios, challenges: all = [] } = guarded;
   const reruns = new Map(scenarios.map((each) => [each, playEdited(guarded, each, files)]));
   const challenges = all.filter((each) => isPlayable(guarded, each));
-  const lost = all.length - challenges.length;
+  const brokenChallenges = all.filter((each) => !challenges.includes(each)).map(({ name }) => name);
+  const lost = brokenChallenges.length;
   const changes = [
     sayChangedRuns([...reruns.values()]),
     lost > 0 &&
       `They break ${lost === 1 ? 'a challenge, which is' : `${lost} challenges, which are`} left out.`,
   ];
-  const edits = { changes: changes.filter(Boolean).join(' '), warning: warnOfEdits(files) };
+  const edits = {
+    changes: changes.filter(Boolean).join(' '),
+    warning: warnOfEdits(files),
+    brokenChallenges,
+  };
   return {
     chapter: { ...guarded, challenges, edits } satisfies Chapter,
     record: (scenario: Scenario) =>

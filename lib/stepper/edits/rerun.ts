@@ -1,7 +1,5 @@
 // Gives the acts of a lesson's run to a reader's rules, edited or from an exercise, and tells what comes of them.
 
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { traceFile } from '../../chapter/files.ts';
 import { clusterOf } from '../../chapter/replay.ts';
 import type { Chapter, Scenario } from '../../chapter/scenario.ts';
@@ -14,7 +12,7 @@ import { scriptedTiming } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import { nodeStepOf } from '../../cluster/run.ts';
 import type { RaftNode } from '../../node/contract.ts';
-import { root, textOf } from '../../root.ts';
+import { textOf } from '../../root.ts';
 import { momentsOf } from '../../story/moment/moment.ts';
 import { foundPointsOf } from '../../story/narrator/turning-points.ts';
 import { readable } from '../../trace/readable.ts';
@@ -22,13 +20,16 @@ import type { Trace, TraceHeader, TraceStep, TurningPoint } from '../../trace/tr
 import { list, sayNumbers } from '../../trace/words.ts';
 import { findDeparture } from './departure.ts';
 
-/** Undefined for a scenario that is new, or only for tests. Our own files need no schema, which takes long to load. */
+/** Undefined if it is damaged, or the scenario is new or only for tests. Our own files need no schema, which takes long to load. */
 export function storedTrace(chapter: Chapter, { name }: Scenario): Trace | undefined {
   const file = traceFile({ chapter: chapter.name, scenario: name });
-  if (!existsSync(join(root, file))) return undefined;
-  const lines = textOf(file).trim().replaceAll('\n', ',');
-  const [header, ...steps] = JSON.parse(`[${lines}]`) as [TraceHeader, ...TraceStep[]];
-  return { header, steps };
+  try {
+    const lines = textOf(file).trim().replaceAll('\n', ',');
+    const [header, ...steps] = JSON.parse(`[${lines}]`) as [TraceHeader, ...TraceStep[]];
+    return { header, steps };
+  } catch {
+    return undefined;
+  }
 }
 
 /** The lesson's steps set the clock. */

@@ -43,6 +43,7 @@ test('a changed run says where it departs and what breaks, and our story stops t
     for (const story of [text, readFileSync(out, 'utf8')]) {
       t.match(story, /A and B both run in term 1[^]*C has votedFor none instead of A/);
       t.match(story, /breaks “Election Safety”/);
+      t.match(story, /not from the script/);
       for (const words of ['Only A leads', 'none left to get'])
         t.same([ours.includes(words), story.includes(words)], [true, false], words);
     }
@@ -88,6 +89,35 @@ test("Windows' line endings are no edit, and an author's new scenario plays its 
     scenarios.map((each) => record(each).steps.length),
     [1, 1],
   );
+});
+
+test('a script that is edited along with a rule plays, or names its own line', async (t) => {
+  const file = 'chapters/03-voting/scenarios/elections.ts';
+  const first = "run.timeout('A');";
+  const original = chapterNamed('03-voting');
+  const scenario = { ...original.scenarios[0], script: (run) => void run.timeout('B') };
+  const { record } = editedChapter({ ...original, scenarios: [scenario] }, [voting]);
+  t.match(record(scenario).header.outcome.says, /no longer ends as its story says/);
+  const line = textOf(file).split(first)[0].split('\n').length;
+  const play = (chapter) => editedChapter(chapter, [voting]);
+  t.match(
+    await replacing(first, 'run.timeot();', play, file).catch(String),
+    new RegExp(`not a function \\(${file}:${line}\\)`),
+  );
+});
+
+test('a mistyped challenge, or a damaged trace, is not blamed on an edit', async (t) => {
+  const original = chapterNamed('03-voting');
+  const trace = `traces/03-voting/${original.scenarios[0].name}.trace.jsonl`;
+  const damaged = `<<<<<<< HEAD\n${textOf(trace)}`;
+  const { chapter } = await withEdit(trace, damaged, () => editedChapter(original, [voting]));
+  t.throws(() => openChallenge(chapter, 'tye'), /Did you mean tie/);
+});
+
+test('what init prints shows at the start of a run', async (t) => {
+  const start = (chapter) => printed(chapter, { print: true, step: '0' });
+  const text = await replacing('votedFor: null', "votedFor: console.log('hi') ?? null", start);
+  t.match(text, /Printed A: hi B: hi/);
 });
 
 test('an error shows its file, line, and rule, after what its step has printed', async (t) => {
