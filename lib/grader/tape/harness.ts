@@ -66,20 +66,15 @@ function refuseAtExit(says: string): void {
   process.once('exit', () => (process.exitCode = 2));
 }
 
-let isExitHeld = false;
-
-/** Hooks often call `process.exit`, but they run before the command has its result. So for now, such a call only leaves its code. */
-function holdExit(): void {
-  if (isExitHeld) return;
+/** Hooks often call `process.exit`, but they run before the command has its result. Such a call waits for the returned function. */
+function holdExit(): () => void {
   const exit = process.exit.bind(process);
   const codes: (number | undefined)[] = [];
   Object.assign(process, { exit: (code?: number) => codes.push(code) });
-  isExitHeld = true;
-  setImmediate(() => {
+  return () => {
     process.exit = exit;
-    isExitHeld = false;
-    if (codes[0]) process.once('exit', () => (process.exitCode = codes[0]));
-  });
+    if (codes.length > 0) process.stdout.write('', () => exit(codes[0] || process.exitCode));
+  };
 }
 
 /** Without this, the command would take an error in a suite's timer or unawaited promise for its own crash. */
@@ -107,6 +102,7 @@ export async function runTests(
   let idleTicks = 0;
   let hasTests = false;
   let isOver = false;
+  let releaseExit: (() => void) | undefined;
 
   const reportDifference = (says: string) => {
     if (isScored) listeners.onDifference?.(says);
@@ -185,7 +181,7 @@ export async function runTests(
     });
   };
   const guardHook = (hook: () => void) => () => {
-    holdExit();
+    releaseExit ??= holdExit();
     try {
       hook();
     } catch (error) {
@@ -230,6 +226,7 @@ export async function runTests(
   clearInterval(watchdog);
   for (const { name } of unstarted) reportDifference(sayNeverRan(name));
   isOver = true;
+  setImmediate(() => releaseExit?.());
   if (refusals.length > 0) throw refusals[0];
   return all;
 }

@@ -105,8 +105,8 @@ nightlyTest(
   bothFail(['', 't.teardown(async () => null.x); t.end()']),
 );
 
-longTest('a hook can choose the exit code, as in tape', async (t) => {
-  const tests = `test.onFinish(() => process.exit(5)); ${passing}`;
+longTest('a hook can exit with its own code despite a running timer, as in tape', async (t) => {
+  const tests = `setInterval(() => {}, 1000); test.onFinish(() => process.exit(5)); ${passing}`;
   t.deepEqual([underTape(tests).status, underOurs(tests).status], [5, 5]);
 });
 
