@@ -20,8 +20,8 @@ import { ourModule } from './sources.ts';
 export interface Printing {
   /** The lines that a reader's code prints in a step. */
   readonly printsIn?: ((state: NodeState, event: NodeEvent) => readonly string[]) | undefined;
-  /** The same for the `init` of the node that has this state. */
-  readonly printsInInit?: (state: NodeState) => readonly string[];
+  /** The same for a node's first `init`. */
+  readonly printsInInit?: (id: string, peers: readonly string[]) => readonly string[];
 }
 
 export interface ExerciseView {

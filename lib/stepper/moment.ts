@@ -148,7 +148,7 @@ export function printsAt(scene: Scene, moment: Moment): readonly string[] {
   const { printsIn } = (exercise ? exercise.own : scene.node) ?? {};
   const { printsInInit } = scene.node;
   if (printsInInit && !exercise && moment.step === 0)
-    return Object.values(statesOf(recorded)[0] ?? {}).flatMap((state) => printsInInit(state));
+    return recorded.header.nodes.flatMap((id, at, all) => printsInInit(id, all.toSpliced(at, 1)));
   if (!printsIn || moment.kind !== 'step') return [];
   const { node = '', event } = recorded.steps[moment.step - 1] ?? {};
   const before = statesOf(recorded)[moment.step - 1]?.[node];

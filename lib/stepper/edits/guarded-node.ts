@@ -116,9 +116,9 @@ function guardNode(node: RuleNode, files: readonly string[]): Scene['node'] {
       return contain(() => node.explain(copyOf(state), copyOf(event)));
     },
     printsIn: (state, event) => take(state, event).lines.map((line) => `${state.id}: ${line}`),
-    printsInInit({ id, peers }) {
+    printsInInit(id, peers) {
       contain(() => node.init(id, peers));
-      return printed.map((line) => `${id}: ${line}`);
+      return printed.map((line) => `${id}, at its first start: ${line}`);
     },
     without: (...part) => guardNode(node.without(...part), files),
     edited: (name, edit) => guardNode(node.edited(name, edit), files),

@@ -117,7 +117,7 @@ test('a mistyped challenge, or a damaged trace, is not blamed on an edit', async
 test('what init prints shows at the start of a run', async (t) => {
   const start = (chapter) => printed(chapter, { print: true, step: '0' });
   const text = await replacing('votedFor: null', "votedFor: console.log('hi') ?? null", start);
-  t.match(text, /Printed A: hi B: hi/);
+  t.match(text, /Printed A, at its first start: hi B,/);
 });
 
 test('an error shows its file, line, and rule, after what its step has printed', async (t) => {
