@@ -25,8 +25,8 @@ export function storedTrace(chapter: Chapter, { name }: Scenario): Trace | undef
   const file = traceFile({ chapter: chapter.name, scenario: name });
   try {
     const lines = textOf(file).trim().replaceAll('\n', ',');
-    const [header, ...steps] = JSON.parse(`[${lines}]`) as [TraceHeader, ...TraceStep[]];
-    return { header, steps };
+    const [header, ...steps] = JSON.parse(`[${lines}]`) as [TraceHeader?, ...TraceStep[]];
+    return header?.nodes ? { header, steps } : undefined;
   } catch {
     return undefined;
   }

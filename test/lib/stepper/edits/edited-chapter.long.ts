@@ -109,9 +109,11 @@ test('a script that is edited along with a rule plays, or names its own line', a
 test('a mistyped challenge, or a damaged trace, is not blamed on an edit', async (t) => {
   const original = chapterNamed('03-voting');
   const trace = `traces/03-voting/${original.scenarios[0].name}.trace.jsonl`;
-  const damaged = `<<<<<<< HEAD\n${textOf(trace)}`;
-  const { chapter } = await withEdit(trace, damaged, () => editedChapter(original, [voting]));
-  t.throws(() => openChallenge(chapter, 'tye'), /Did you mean tie/);
+  const text = textOf(trace);
+  for (const damaged of [`<<<<<<< HEAD\n${text}`, '', text.slice(text.indexOf('\n'))]) {
+    const { chapter } = await withEdit(trace, damaged, () => editedChapter(original, [voting]));
+    t.throws(() => openChallenge(chapter, 'tye'), /Did you mean tie/);
+  }
 });
 
 test('what init prints shows at the start of a run', async (t) => {
