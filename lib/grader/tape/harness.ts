@@ -3,6 +3,7 @@
 import type { EventEmitter } from 'node:events';
 import type { Test, TestCase } from 'tape';
 import { createHarness } from 'tape';
+import { createHookRunner } from './hooks.ts';
 import type { DefineTest, TestArgs } from './tape-module.ts';
 import { mimicTapeModule } from './tape-module.ts';
 
@@ -66,17 +67,6 @@ function refuseAtExit(says: string): void {
   process.once('exit', () => (process.exitCode = 2));
 }
 
-/** Hooks often call `process.exit`, but they run before the command has its result. Such a call waits for the returned function. */
-function holdExit(): () => void {
-  const exit = process.exit.bind(process);
-  const codes: (number | undefined)[] = [];
-  Object.assign(process, { exit: (code?: number) => codes.push(code) });
-  return () => {
-    process.exit = exit;
-    if (codes.length > 0) process.stdout.write('', () => exit(codes[0] || process.exitCode));
-  };
-}
-
 /** Without this, the command would take an error in a suite's timer or unawaited promise for its own crash. */
 async function catchUncaughtUntil(ended: Promise<unknown>, onError: (error: Error) => void) {
   const others = process.listeners('uncaughtException');
@@ -102,7 +92,6 @@ export async function runTests(
   let idleTicks = 0;
   let hasTests = false;
   let isOver = false;
-  let releaseExit: (() => void) | undefined;
 
   const reportDifference = (says: string) => {
     if (isScored) listeners.onDifference?.(says);
@@ -180,14 +169,9 @@ export async function runTests(
       if (closing) guarded(addTest)(...closing);
     });
   };
-  const guardHook = (hook: () => void) => () => {
-    releaseExit ??= holdExit();
-    try {
-      hook();
-    } catch (error) {
-      refusals.push(error);
-    }
-  };
+  const hooks = createHookRunner((error) =>
+    isOver ? refuseAtExit(`A hook fails with ${String(error)}`) : refusals.push(error),
+  );
   // A hook could change the points of an existing course, or print into a report.
   const turnOff = (name: string) =>
     [
@@ -198,8 +182,8 @@ export async function runTests(
     ? Object.fromEntries(['onFinish', 'onFailure', 'wait', 'run'].map(turnOff))
     : {
         skip: harness.skip,
-        onFinish: (hook: () => void) => harness.onFinish(guardHook(hook)),
-        onFailure: (hook: () => void) => harness.onFailure(guardHook(hook)),
+        onFinish: (hook: () => void) => harness.onFinish(hooks.guard(hook)),
+        onFailure: (hook: () => void) => harness.onFailure(hooks.guard(hook)),
       };
   define(mimicTapeModule(guarded(addCounted), members));
   // A suite that throws while it loads, or has no tests, must not print `# ok`.
@@ -226,7 +210,7 @@ export async function runTests(
   clearInterval(watchdog);
   for (const { name } of unstarted) reportDifference(sayNeverRan(name));
   isOver = true;
-  setImmediate(() => releaseExit?.());
+  setImmediate(hooks.releaseExit);
   if (refusals.length > 0) throw refusals[0];
   return all;
 }

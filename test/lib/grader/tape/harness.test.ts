@@ -69,6 +69,10 @@ const agreeing = {
   'a teardown that throws': `test('my test', async (t) => t.teardown(() => { throw new Error('why'); }));`,
   'a hook that exits after a failure': `test.onFinish(() => process.exit()); test('my test', async (t) => t.fail());`,
   'a hook that exits later': `test.onFinish(async () => { await 0; process.exit(0); process.exit(5); }); ${passing}`,
+  'hooks with code after their exit': `test.onFinish(() => { process.exit(0); console.log('ok 9 my hook goes on'); null.x; });
+    test.onFinish(() => console.log('ok 9 my next hook runs')); ${passing}`,
+  'an async hook with code after its exit': `test.onFinish(async () => { process.exit(0); console.log('ok 9 my hook goes on'); }); ${passing}`,
+  'a hook that throws after a later exit': `test.onFinish(async () => { await 0; process.exit(0); null.x; }); ${passing}`,
   'a test without a body': `test('my gap'); ${passing}`,
   'a subtest without a body': `test('my test', async (t) => t.test('my gap'));`,
 };
@@ -108,6 +112,16 @@ nightlyTest(
 longTest('a hook can exit with its own code despite a running timer, as in tape', async (t) => {
   const tests = `setInterval(() => {}, 1000); test.onFinish(() => process.exit(5)); ${passing}`;
   t.deepEqual([underTape(tests).status, underOurs(tests).status], [5, 5]);
+});
+
+longTest('an async hook that throws is refused with its error, however late', async (t) => {
+  for (const wait of ['0', 'new Promise((resolve) => setTimeout(resolve))']) {
+    const { status, stderr } = underOurs(
+      `test.onFinish(async () => { await ${wait}; throw new Error('my reason'); }); ${passing}`,
+    );
+    t.equal(status, 2);
+    t.match(stderr, /my reason/);
+  }
 });
 
 longTest('what comes after the totals is refused', async (t) => {

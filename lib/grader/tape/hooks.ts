@@ -1,0 +1,45 @@
+// Runs a suite's `onFinish` and `onFailure` hooks. They often call `process.exit`, but they run before the command has its result.
+
+export interface HookRunner {
+  /** In the returned hook, `process.exit` skips the remaining code and the later hooks, but the process goes on. */
+  readonly guard: (hook: () => unknown) => () => void;
+  /** Restores `process.exit`, and exits if a hook has asked for that. */
+  readonly releaseExit: () => void;
+}
+
+/** `onError` gets what a hook throws, unless it has exited before. */
+export function createHookRunner(onError: (error: unknown) => void): HookRunner {
+  const exit = process.exit.bind(process);
+  let requested: { readonly code: number | undefined } | undefined;
+  let isHeld = false;
+  let isInHook = false;
+
+  function heldExit(code?: number): void {
+    requested ??= { code };
+    // Nothing would catch this in a callback, so there the call returns.
+    if (isInHook) throw new Error('process.exit');
+  }
+
+  function report(error: unknown): void {
+    if (!requested) onError(error);
+  }
+
+  const guard = (hook: () => unknown) => () => {
+    if (requested) return;
+    if (!isHeld) Object.assign(process, { exit: heldExit });
+    isHeld = isInHook = true;
+    try {
+      Promise.resolve(hook()).catch(report);
+    } catch (error) {
+      report(error);
+    }
+    isInHook = false;
+  };
+
+  function releaseExit(): void {
+    if (isHeld) process.exit = exit;
+    if (requested) process.stdout.write('', () => exit(requested?.code || process.exitCode));
+  }
+
+  return { guard, releaseExit };
+}
