@@ -26,7 +26,8 @@ export function storedTrace(chapter: Chapter, { name }: Scenario): Trace | undef
   try {
     const lines = textOf(file).trim().replaceAll('\n', ',');
     const [header, ...steps] = JSON.parse(`[${lines}]`) as [TraceHeader?, ...TraceStep[]];
-    return header?.nodes ? { header, steps } : undefined;
+    const isWhole = header?.nodes && steps.every(({ step }, at) => step === at + 1);
+    return isWhole ? { header, steps } : undefined;
   } catch {
     return undefined;
   }

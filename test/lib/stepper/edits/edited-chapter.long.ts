@@ -110,8 +110,10 @@ test('a mistyped challenge, or a damaged trace, is not blamed on an edit', async
   const original = chapterNamed('03-voting');
   const trace = `traces/03-voting/${original.scenarios[0].name}.trace.jsonl`;
   const text = textOf(trace);
-  for (const damaged of [`<<<<<<< HEAD\n${text}`, '', text.slice(text.indexOf('\n'))]) {
+  const without = (line) => text.split('\n').toSpliced(line, 1).join('\n');
+  for (const damaged of [`<<<<<<< HEAD\n${text}`, '', `${text}{}`, without(0), without(2)]) {
     const { chapter } = await withEdit(trace, damaged, () => editedChapter(original, [voting]));
+    t.equal(chapter.edits.changes, 'Your rules change no run of this chapter.');
     t.throws(() => openChallenge(chapter, 'tye'), /Did you mean tie/);
   }
 });
