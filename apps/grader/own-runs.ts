@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { printerFor } from '../../lib/grader/diagnose/printed-output.ts';
 import { ThrownError } from '../../lib/grader/sandbox/errors.ts';
 import { Sandbox } from '../../lib/grader/sandbox/sandbox.ts';
+import { isRecord } from '../../lib/node/canonical.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import { bundleWithSourceMap } from '../../lib/grader/sandbox/program.ts';
 import { explainedOnlyIfSame } from '../../lib/grader/render/trace.ts';
@@ -85,7 +86,7 @@ export async function openingOf(
   return { record: recordOwn, sayChanges, exercise: { module, hidden: unwritten, own } };
 }
 
-/** Adds the file and the line to an error. Only the slower, `traced` copy of the node knows them. */
+/** Refuses a faulty `init`, and adds the file and the line to an error. Only the slower, `traced` copy of the node knows them. */
 function withErrorPlaces(node: RaftNode, traced: RaftNode | undefined): RaftNode {
   const placed = <T>(call: (each: RaftNode) => T, toError: (says: string) => Error): T => {
     try {
@@ -102,11 +103,15 @@ function withErrorPlaces(node: RaftNode, traced: RaftNode | undefined): RaftNode
     }
   };
   return {
-    init: (...given) =>
-      placed(
-        (each) => each.init(...given),
-        (says) => new UsageError(`Your init throws ${says}.`),
-      ),
+    init(id, ...more) {
+      const state = placed(
+        (each) => each.init(id, ...more),
+        (says) => new UsageError(`Your init throws an error: ${says}.`),
+      );
+      // Any other faulty state can be shown, but without these we can't tell whose it is, or count a majority.
+      if (isRecord(state) && state.id === id && Array.isArray(state.peers)) return state;
+      throw new UsageError('Your init must return a state with its id and peers.');
+    },
     step: (...given) =>
       placed(
         (each) => each.step(...given),

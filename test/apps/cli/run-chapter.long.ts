@@ -98,3 +98,25 @@ test('the grader does not take a run.ts for an exercise', (t) => {
   }
   t.end();
 });
+
+test('a node with a faulty init is told so in one line, instead of being played', (t) => {
+  const solution = readFileSync(join(root, 'chapters/01-roles/roles.ts'), 'utf8');
+  for (const [fields, says] of [
+    ['peers', /Your init must return a state with its id and peers\./],
+    ['id', /Your init must return a state with its id and peers\./],
+    ['id: id.name.first, peers', /Your init throws an error: .*first.*\(exercise\.ts:\d+\)/],
+  ] as const) {
+    const folder = holding({ 'exercise.ts': solution.replace('({ id, peers', `({ ${fields}`) });
+    const { status, stderr } = typedIn(folder, [
+      'run',
+      '1',
+      '--exercise',
+      'exercise.ts',
+      '--print',
+    ]);
+    t.equal(status, 2);
+    t.match(stderr, says);
+    t.equal(stderr.trim().split('\n').length, 1, stderr);
+  }
+  t.end();
+});
