@@ -7,6 +7,16 @@ export interface HookRunner {
   readonly releaseExit: () => void;
 }
 
+class HookExit extends Error {}
+
+/** Throws. In an async function that the hook doesn't wait for, that becomes a rejection, which is no error of the suite's. */
+function stopHook(): never {
+  process.on('unhandledRejection', (reason) => {
+    if (!(reason instanceof HookExit)) throw reason;
+  });
+  throw new HookExit('process.exit');
+}
+
 /** `onError` gets what a hook throws, unless it has exited before. */
 export function createHookRunner(onError: (error: unknown) => void): HookRunner {
   const exit = process.exit.bind(process);
@@ -17,7 +27,7 @@ export function createHookRunner(onError: (error: unknown) => void): HookRunner 
   function heldExit(code?: number): void {
     requested ??= { code };
     // Nothing would catch this in a callback, so there the call returns.
-    if (isInHook) throw new Error('process.exit');
+    if (isInHook) stopHook();
   }
 
   function report(error: unknown): void {

@@ -114,6 +114,15 @@ longTest('a hook can exit with its own code despite a running timer, as in tape'
   t.deepEqual([underTape(tests).status, underOurs(tests).status], [5, 5]);
 });
 
+longTest('a hook can exit in an async function that nobody waits for', async (t) => {
+  const { status, stdout, stderr } = underOurs(
+    `const bail = async () => process.exit(7); test.onFailure(() => { bail(); });
+    test('fails', async (t) => t.fail()); test('waits', (t) => setTimeout(t.end, 10));`,
+  );
+  t.deepEqual([status, stderr], [7, '']);
+  t.match(stdout, /^# fail +1$/m);
+});
+
 longTest('an async hook that throws is refused with its error, however late', async (t) => {
   for (const wait of ['0', 'new Promise((resolve) => setTimeout(resolve))']) {
     const { status, stderr } = underOurs(
