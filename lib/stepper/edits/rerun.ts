@@ -80,7 +80,7 @@ export function rerun(
       run.cluster.advanceTo(time);
       const { error, node: id } = run.attempt(act) ?? {};
       if (error === undefined) continue;
-      const says = `${error}. So ${id} does nothing in this step.`;
+      const says = `${error.replace(/\.$/, '')}. So ${id} does nothing in this step.`;
       thrown ??= { step: run.steps, title: 'Your code throws', says };
     }
   });

@@ -120,3 +120,14 @@ test('a node with a faulty init is told so in one line, instead of being played'
   }
   t.end();
 });
+
+test('an init that is faulty only at a restart is explained at that step', (t) => {
+  const exercise = `export default {
+    init: (id, peers, saved) => (saved ? {} : { id, peers, role: 'follower' }),
+    step: (state) => ({ state, effects: [{ type: 'persist', currentTerm: 1 }] }),
+  };`;
+  const folder = holding({ 'node.ts': exercise });
+  const { stdout } = typedIn(folder, ['run', '8', '--exercise', 'node.ts', '--print']);
+  t.match(stdout.replace(/\s+/g, ' '), /with its id and peers\. So [A-E] does nothing/);
+  t.end();
+});
