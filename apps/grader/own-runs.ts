@@ -86,7 +86,7 @@ export async function openingOf(
   return { record: recordOwn, sayChanges, exercise: { module, hidden: unwritten, own } };
 }
 
-/** Refuses a faulty `init`, and adds the file and the line to an error. Only the slower, `traced` copy of the node knows them. */
+/** Adds the file and the line to an error, which only the slower, `traced` copy of the node knows. Also refuses a faulty `init`. */
 function withErrorPlaces(node: RaftNode, traced: RaftNode | undefined): RaftNode {
   const placed = <T>(call: (each: RaftNode) => T, toError: (says: string) => Error): T => {
     try {
@@ -108,7 +108,7 @@ function withErrorPlaces(node: RaftNode, traced: RaftNode | undefined): RaftNode
         (each) => each.init(id, ...more),
         (says) => new UsageError(`Your init throws an error: ${says}.`),
       );
-      // Any other faulty state can be shown, but without these we can't tell whose it is, or count a majority.
+      // Any other faulty state can be shown, but the story needs `id` to name the node, and `peers` to count a majority.
       if (isRecord(state) && state.id === id && Array.isArray(state.peers)) return state;
       throw new UsageError('Your init must return a state with its id and peers.');
     },

@@ -9,8 +9,9 @@ export interface HookRunner {
 
 class HookExit extends Error {}
 
-/** Throws. In an async function that the hook doesn't wait for, that becomes a rejection, which is no error of the suite's. */
+/** Skips the code after a hook's `process.exit`, by throwing. */
 function stopHook(): never {
+  // If the call is in an async function that the hook doesn't await, our error becomes an unhandled rejection.
   process.on('unhandledRejection', (reason) => {
     if (!(reason instanceof HookExit)) throw reason;
   });
@@ -26,7 +27,7 @@ export function createHookRunner(onError: (error: unknown) => void): HookRunner 
 
   function heldExit(code?: number): void {
     requested ??= { code };
-    // Nothing would catch this in a callback, so there the call returns.
+    // After the hook has returned, as in a timer's callback, nothing of ours would catch the error.
     if (isInHook) stopHook();
   }
 

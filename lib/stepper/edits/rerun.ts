@@ -26,8 +26,8 @@ export function storedTrace(chapter: Chapter, { name }: Scenario): Trace | undef
   try {
     const lines = textOf(file).trim().replaceAll('\n', ',');
     const [header, ...steps] = JSON.parse(`[${lines}]`) as [TraceHeader?, ...TraceStep[]];
-    const isWhole = header?.nodes && steps.every(({ step }, at) => step === at + 1);
-    return isWhole ? { header, steps } : undefined;
+    const isConsecutive = steps.every(({ step }, at) => step === at + 1);
+    return header?.nodes && isConsecutive ? { header, steps } : undefined;
   } catch {
     return undefined;
   }
