@@ -40,7 +40,14 @@ const oldReplies = ['jump-back', 'catch-up', 'send-more'].map((rule) => ({
   condition: 'the reply is from the current term',
 }));
 
-const ignoresOldReplies = new Set(['710965f8', '37762a6f', 'c46c0178', '7a7560fe', 'b404fce8']);
+const ignoresOldReplies = new Set([
+  '710965f8',
+  '37762a6f',
+  'c46c0178',
+  '7a7560fe',
+  'b404fce8',
+  'c97c0d0e',
+]);
 
 function takesSameSteps(t: test.Test, release: string, chapter: string, corrected): void {
   const node = ignoresOldReplies.has(release) ? corrected : without(corrected, ...oldReplies);
@@ -71,6 +78,7 @@ const duringTransfer = [
 ].map((rule) => ({ rule, condition: 'leadership is not being transferred' }));
 
 for (const [release, corrections] of [
+  ['c97c0d0e', []],
   ['b404fce8', []],
   ['7a7560fe', []],
   ['c46c0178', []],
