@@ -34,6 +34,19 @@ longTest('a cluster of nodes in the sandbox runs like one of nodes outside', asy
   t.end();
 });
 
+test('a function that a submission exports can be called with a state', async (t) => {
+  const node = await stepping(
+    '',
+    `export const half = (me) => me.peers.length / 2, nothing = () => {}, broken = (me) => me / 2, three = 3;
+     export const throws = (me) => me.missing.length;`,
+  );
+  const call = (name) => node.callExport(name, node.init('A', ['B', 'C', 'D']));
+  t.deepEqual(['half', 'nothing', 'broken'].map(call), ['1.5', 'undefined', 'NaN']);
+  t.deepEqual(['three', 'absent'].map(call), [undefined, undefined], 'these are no functions');
+  t.throws(() => call('throws'), /length/);
+  t.end();
+});
+
 test('a host that asks for it gets the first lines that a step writes to the console', async (t) => {
   const text = `export default {
     init: (id, peers) => ({ id, peers, role: 'follower' }),
