@@ -1,4 +1,4 @@
-// Generates the exercise and the bug hunt of each chapter.
+// Generates the exercise, the finished rules, and the bug hunt of each chapter.
 
 import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
@@ -7,9 +7,10 @@ import type { Files } from '../apps/website/markdown/files.ts';
 import { gradedChapters as chapters } from '../chapters/chapters.ts';
 import { unformattedBugHunt } from '../apps/grader/exercises/bug-hunts.ts';
 import { isBegun, unformattedExercise } from '../apps/grader/exercises/exercises.ts';
+import { unformattedFinishedRules } from '../apps/grader/exercises/finished-rules.ts';
 import { needsIn } from '../apps/grader/exercises/rule-needs.ts';
 import { root, textOf } from '../lib/root.ts';
-import { bugFile, exerciseFile } from '../lib/chapter/files.ts';
+import { bugFile, exerciseFile, finishedFile } from '../lib/chapter/files.ts';
 
 const formatted = async (file: string, text: string): Promise<string> =>
   (await format(file, text, { singleQuote: true, printWidth: 100 })).code;
@@ -27,6 +28,9 @@ export async function exerciseFiles(): Promise<Files> {
     } else {
       files.set(file, text);
     }
+    const finished = finishedFile(chapter);
+    if (chapter.finished?.length)
+      files.set(finished, await formatted(finished, unformattedFinishedRules(chapter)));
     const bug = bugFile(chapter);
     const planted = await formatted(bug, unformattedBugHunt(chapter));
     if (existsSync(posix.join(root, bug)) && textOf(bug) !== planted) {

@@ -14,7 +14,7 @@ import { nodeFromRules } from '../../lib/rules/node.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
 
 export interface Roles {
-  state: NodeState;
+  state: Pick<NodeState, 'id' | 'peers' | 'role'>;
   messages: {
     /** In this chapter, only a heartbeat: "I am the leader." */
     AppendEntries: object;

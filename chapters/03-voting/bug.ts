@@ -38,7 +38,7 @@ export interface Voting {
 const { rule, refine } = rulesFor<Voting>();
 
 /** The size of a quorum: the fewest nodes that are a majority of the cluster. */
-export const majority = ({ peers }: NodeState): number => Math.floor(peers.length / 2) + 1;
+export const majority = (me: NodeState): number => Math.floor(me.peers.length / 2) + 1;
 
 export const countVote = rule({
   name: 'count-vote',

@@ -32,12 +32,12 @@ const { rule, refine } = rulesFor<ConflictBackoff>();
 
 /** The hint with which a follower rejects entries. */
 export function hintFor(
-  { log }: Readonly<ReplicationState>,
-  { prevLogIndex }: MessageOf<ConflictBackoff, 'AppendEntries'>,
+  me: Readonly<ReplicationState>,
+  append: MessageOf<ConflictBackoff, 'AppendEntries'>,
 ): Hint {
-  const conflictTerm = log.termAt(prevLogIndex) ?? 0;
-  if (conflictTerm === 0) return { conflictTerm, conflictIndex: log.lastIndex + 1 };
-  return { conflictTerm, conflictIndex: log.firstIndexOf(conflictTerm) };
+  const conflictTerm = me.log.termAt(append.prevLogIndex) ?? 0;
+  if (conflictTerm === 0) return { conflictTerm, conflictIndex: me.log.lastIndex + 1 };
+  return { conflictTerm, conflictIndex: me.log.firstIndexOf(conflictTerm) };
 }
 
 export const checkConsistency = refine(chapter4.checkConsistency, {

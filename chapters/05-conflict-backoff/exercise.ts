@@ -53,8 +53,8 @@ export const truncateConflict = rule({
 
 /** The hint with which a follower rejects entries. */
 export function hintFor(
-  { log }: Readonly<ReplicationState>,
-  { prevLogIndex }: MessageOf<ConflictBackoff, 'AppendEntries'>,
+  me: Readonly<ReplicationState>,
+  append: MessageOf<ConflictBackoff, 'AppendEntries'>,
 ): Hint {
   todo('check-consistency');
 }

@@ -63,11 +63,16 @@ export const grantPreVote = rule({
       request.nextTerm > me.currentTerm,
     'it may go ahead': (me, request) => todo('grant-pre-vote'),
   },
-  then(me, { nextTerm }, act) {
+  then(me, request, act) {
     todo('grant-pre-vote');
   },
-  otherwise(me, { nextTerm }, act) {
-    act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm, voteGranted: false });
+  otherwise(me, request, act) {
+    act.reply({
+      type: 'PreVoteReply',
+      term: me.currentTerm,
+      nextTerm: request.nextTerm,
+      voteGranted: false,
+    });
   },
 });
 

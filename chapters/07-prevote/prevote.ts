@@ -81,12 +81,22 @@ export const grantPreVote = rule({
     'does not hear from a leader': (me) => me.role !== 'leader' && !me.hearsLeader,
     "the candidate's log is at least as up to date": (me, request) => isUpToDate(request, me.log),
   },
-  then(me, { nextTerm }, act) {
+  then(me, request, act) {
     // A pre-vote promises nothing and changes no state, so a node may grant several. Election Safety rests on the real votes.
-    act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm, voteGranted: true });
+    act.reply({
+      type: 'PreVoteReply',
+      term: me.currentTerm,
+      nextTerm: request.nextTerm,
+      voteGranted: true,
+    });
   },
-  otherwise(me, { nextTerm }, act) {
-    act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm, voteGranted: false });
+  otherwise(me, request, act) {
+    act.reply({
+      type: 'PreVoteReply',
+      term: me.currentTerm,
+      nextTerm: request.nextTerm,
+      voteGranted: false,
+    });
   },
 });
 

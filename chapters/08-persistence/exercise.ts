@@ -92,7 +92,7 @@ export const adoptNewerTerm = refine(chapter7.adoptNewerTerm, {
 // `also` runs after that, so write only what is new, if anything.
 export const appendEntries = refine(chapter4.appendEntries, {
   says: "A follower appends the leader's entries.",
-  also(me, { prevLogIndex, entries }, act) {
+  also(me, append, act) {
     todo('append-entries');
   },
 });
@@ -183,6 +183,10 @@ export * from './finished.ts';
 //       A new log with these entries at its end, each of them a { term, command }.
 //   sendEntries(me, peer: NodeId, act)
 //       Sends a peer the entries from its nextIndex on.
+//   append.entries: readonly Entry[]
+//       The entries to store, if any.
+//   append.prevLogIndex: number
+//       The index just before the entries.
 //   me.currentTerm: number
 //       The latest term that this node has seen.
 //   me.log.lastIndex: number
@@ -194,10 +198,6 @@ export * from './finished.ts';
 //       order.
 //   me.votedFor: NodeId | null
 //       The candidate that has this node's vote, or null if none (Fig. 2).
-//   message.entries: readonly Entry[]
-//       The entries to store, if any.
-//   message.prevLogIndex: number
-//       The index just before the entries.
 //   request.command: string
 //       What the state machine is to do, such as `x=1`.
 //   request.from: NodeId

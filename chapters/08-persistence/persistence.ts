@@ -103,9 +103,9 @@ export const truncateConflict = refine(chapter5.truncateConflict, {
 export const appendEntries = refine(chapter4.appendEntries, {
   paper: '§5.3, Fig. 2 AppendEntries 4, Persistent state',
   says: 'Append the entries that are not in the log yet, and write them to disk. Delete nothing.',
-  also(me, { prevLogIndex, entries }, act) {
+  also(me, append, act) {
     // The acknowledgment comes from a later rule, so the entries are durable before the leader counts them.
-    act.persist({ log: { from: prevLogIndex + 1, entries } });
+    act.persist({ log: { from: append.prevLogIndex + 1, entries: append.entries } });
   },
 });
 

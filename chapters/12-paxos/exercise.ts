@@ -117,7 +117,7 @@ export const accept = rule({
   when: {
     'no newer term was promised': (me, request) => todo('accept'),
   },
-  then(me, { term, value }, act) {
+  then(me, request, act) {
     todo('accept');
   },
   otherwise(me, request, act) {
@@ -162,7 +162,7 @@ export const learn = rule({
   paper: 'Paxos Made Simple §2.3',
   says: 'A node that hears which value is chosen stops trying to propose one.',
   on: 'Chosen',
-  then(me, { value }) {
+  then(me, message) {
     // Given: this saves messages if the node is in the middle of an attempt of its own.
     me.role = 'follower';
     todo('learn');

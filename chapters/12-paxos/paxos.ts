@@ -112,11 +112,11 @@ export const accept = rule({
   when: {
     'no newer term was promised': (me, request) => request.term >= me.currentTerm,
   },
-  then(me, { term, value }, act) {
-    me.accepted = { term, command: value };
+  then(me, request, act) {
+    me.accepted = { term: request.term, command: request.value };
     act.persist({ accepted: me.accepted });
     act.restartElectionTimer();
-    act.reply({ type: 'AcceptReply', term, success: true });
+    act.reply({ type: 'AcceptReply', term: request.term, success: true });
   },
   otherwise(me, request, act) {
     act.reply({ type: 'AcceptReply', term: me.currentTerm, success: false });
@@ -159,9 +159,9 @@ export const learn = rule({
   paper: 'Paxos Made Simple §2.3',
   says: 'A node that hears which value is chosen stops trying to propose one.',
   on: 'Chosen',
-  then(me, { value }) {
+  then(me, message) {
     me.role = 'follower';
-    me.chosen = value;
+    me.chosen = message.value;
   },
 });
 

@@ -26,7 +26,7 @@ function exerciseWith(name: string, ...edits: Edit[]) {
 }
 
 export const grantedPreVoteResetsTimer = () =>
-  exerciseWith('07-prevote', ['nextTerm, voteGranted: true });', '$& act.restartElectionTimer();']);
+  exerciseWith('07-prevote', ['voteGranted: true,\n    });', '$& act.restartElectionTimer();']);
 
 /** A read has a message of its own, from which a follower takes the commit index without comparing logs. */
 export const readProbeCommits = () =>

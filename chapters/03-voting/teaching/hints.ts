@@ -36,6 +36,6 @@ export const hints: Hints = {
   'become-leader': [
     'How many votes does a candidate need so that no other candidate can get as many in the same term? See §5.2.',
     'It needs more than half of the whole cluster, which has one node more than `peers`.',
-    '`majority` returns `Math.floor((peers.length + 1) / 2) + 1`. The condition is `me.votesGranted.length >= majority(me)`.',
+    '`majority` returns `Math.floor((me.peers.length + 1) / 2) + 1`. The condition is `me.votesGranted.length >= majority(me)`.',
   ],
 };

@@ -10,8 +10,8 @@ export const hints: Hints = {
   ],
   'check-consistency': [
     "The logs don't match at prevLogIndex. There are two possible reasons: this log is too short, or it has another term there. What would help the leader in each case? See thesis §4.2.1, and the end of §5.3.",
-    'me.log.termAt(prevLogIndex) tells you which case it is. If the log is too short, you need me.log.lastIndex. If it has another term, you need me.log.firstIndexOf.',
-    'In `hintFor`: `const conflictTerm = log.termAt(prevLogIndex) ?? 0; return { conflictTerm, conflictIndex: conflictTerm === 0 ? log.lastIndex + 1 : log.firstIndexOf(conflictTerm) };`. The reply is `{ ...replyTo(me, append, false), ...hintFor(me, append) }`.',
+    'me.log.termAt(append.prevLogIndex) tells you which case it is. If the log is too short, you need me.log.lastIndex. If it has another term, you need me.log.firstIndexOf.',
+    'In `hintFor`: `const conflictTerm = me.log.termAt(append.prevLogIndex) ?? 0; return { conflictTerm, conflictIndex: conflictTerm === 0 ? me.log.lastIndex + 1 : me.log.firstIndexOf(conflictTerm) };`. The reply is `{ ...replyTo(me, append, false), ...hintFor(me, append) }`.',
   ],
   'jump-back': [
     "A rejection names a term, and where the follower's entries of that term begin. Could the leader's log have some of those entries, too? See the end of §5.3.",

@@ -11,7 +11,7 @@ export const hints: Hints = {
   'grant-pre-vote': [
     'A yes lets the other node start a new term, and everybody has to follow. When is that worth it?',
     'Say yes if the candidate could get your real vote in its next term, and you neither lead nor hear from a leader (thesis §9.6, §4.2.3). A pre-vote promises nothing, so neither answer changes any field or timer.',
-    "The rule fires if `request.nextTerm > me.currentTerm`, `me.role !== 'leader' && !me.hearsLeader`, and `isUpToDate(request, me.log)`. The action is `act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm, voteGranted: true });`, and a refusal is the same with false.",
+    "The rule fires if `request.nextTerm > me.currentTerm`, `me.role !== 'leader' && !me.hearsLeader`, and `isUpToDate(request, me.log)`. The action is `act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm: request.nextTerm, voteGranted: true });`, and a refusal is the same with false.",
   ],
   'follow-leader': [
     'A node has just heard from a leader. For how long should it say no to pre-votes? And is it still a pre-candidate?',

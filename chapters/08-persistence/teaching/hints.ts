@@ -21,7 +21,7 @@ export const hints: Hints = {
   'append-entries': [
     'The next rule replies to the leader. What does the leader conclude from that reply?',
     'The leader counts the reply as a copy of the entries, so they must be on disk by then (Fig. 2). The first of them belongs at the index after prevLogIndex.',
-    'The action is `act.persist({ log: { from: prevLogIndex + 1, entries } });`.',
+    'The action is `act.persist({ log: { from: append.prevLogIndex + 1, entries: append.entries } });`.',
   ],
   'truncate-conflict': [
     'Which log is on disk if this follower crashes between two writes, yours and that of the new entries? And after both?',

@@ -21,8 +21,8 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   },
   '03-voting': {
     rules: ['countVote', 'becomeLeader'],
-    right: 'Math.floor((peers.length + 1) / 2) + 1',
-    wrong: 'Math.floor(peers.length / 2) + 1',
+    right: 'Math.floor((me.peers.length + 1) / 2) + 1',
+    wrong: 'Math.floor(me.peers.length / 2) + 1',
   },
   '04-replication': {
     rules: ['advanceCommitIndex', 'learnCommitIndex'],

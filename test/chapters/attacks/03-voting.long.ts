@@ -8,7 +8,7 @@ import { student, wrongForSeven } from './students/03-voting.ts';
 checkAttacks(chapter, student, [
   [{ 'count-vote': ['reply.term > me.currentTerm'] }, 'a voter that says no', /too strict/],
   [{ 'count-vote': ['reply.voteGranted'] }, 'a vote that arrives twice', /twice.*has two leaders/],
-  [{ 'become-leader': ['peers.length + 1'] }, 'a cluster that splits in half', /too strict/],
+  [{ 'become-leader': ['me.peers.length + 1'] }, 'a cluster that splits in half', /too strict/],
 ]);
 
 test('seven nodes tell a majority that is too small from one that is too large', async (t) => {

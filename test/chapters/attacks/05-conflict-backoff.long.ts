@@ -59,19 +59,19 @@ checkAttacks(chapter, student, [
     /sends entries 1 to 4/,
   ],
   [
-    { 'check-consistency': ['return { conflictTerm: 0, conflictIndex: log.lastIndex }'] },
+    { 'check-consistency': ['return { conflictTerm: 0, conflictIndex: me.log.lastIndex }'] },
     missed,
     /sends entry 4/,
   ],
   [
-    { 'check-consistency': ['return { conflictTerm: 0, conflictIndex: log.lastIndex + 1 }'] },
+    { 'check-consistency': ['return { conflictTerm: 0, conflictIndex: me.log.lastIndex + 1 }'] },
     'an old leader with many uncommitted entries',
     /5 round trips/,
   ],
   [
     {
       'check-consistency': [
-        'return { conflictTerm: log.lastTerm, conflictIndex: log.lastIndex + 1 }',
+        'return { conflictTerm: me.log.lastTerm, conflictIndex: me.log.lastIndex + 1 }',
       ],
     },
     missed,

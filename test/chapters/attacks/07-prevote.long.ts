@@ -8,7 +8,7 @@ const [returning, outdated, refused, earlier, late] = chapter.attacks.map(({ nam
 const grant = (condition, term = 'me.currentTerm') => ({
   'grant-pre-vote': [
     condition,
-    `act.reply({ type: 'PreVoteReply', term: ${term}, nextTerm, voteGranted: true })`,
+    `act.reply({ type: 'PreVoteReply', term: ${term}, nextTerm: request.nextTerm, voteGranted: true })`,
   ],
 });
 const count = (condition) => ({
@@ -24,7 +24,7 @@ checkAttacks(chapter, student, [
   [grant("me.role !== 'leader'"), returning, /Your B says yes.*step down/],
   [grant("me.role === 'follower' && !me.hearsLeader"), returning, /crashes.*too strict/],
   [grant('me.votedFor === null'), returning, /crashes.*too strict/],
-  [grant('true', 'nextTerm'), returning, /cannot count/],
+  [grant('true', 'request.nextTerm'), returning, /cannot count/],
   [
     grant('me.leaderId === null && request.lastLogIndex === me.log.lastIndex'),
     outdated,

@@ -22,19 +22,27 @@ checkAttacks(chapter, student, [
   [
     {
       'append-entries': [
-        'act.persist({ log: { from: prevLogIndex + 1, entries: entries.slice(0, 1) } })',
+        'act.persist({ log: { from: append.prevLogIndex + 1, entries: append.entries.slice(0, 1) } })',
       ],
     },
     follower,
     /crashes.*w=1\]\. That is not the copy/,
   ],
   [
-    { 'append-entries': ['act.persist({ log: { from: prevLogIndex, entries } })'] },
+    {
+      'append-entries': [
+        'act.persist({ log: { from: append.prevLogIndex, entries: append.entries } })',
+      ],
+    },
     follower,
     /restarts with the log \[no-op, w=1, x=1\]/,
     /at which index/,
   ],
-  [{ 'append-entries': ['me.log = me.log.append(entries)'] }, follower, /even without a crash/],
+  [
+    { 'append-entries': ['me.log = me.log.append(append.entries)'] },
+    follower,
+    /even without a crash/,
+  ],
   [
     { 'truncate-conflict': ['act.persist({ log: { from: 1, entries: me.log.entriesFrom(1) } })'] },
     deleted,

@@ -31,7 +31,7 @@ const keepsConflict = {
 test('the faulty code stays on the screen with every hint', async (t) => {
   for (const hint of [1, 2, 3]) {
     t.match(await screenAt(backoff, 1, keepsConflict, hint), /upTo\(kept\).*Hint/);
-    t.match(await screenAt(backoff, 2, {}, hint), /│ \? prevLogIndex.*│ return .*Hint/);
+    t.match(await screenAt(backoff, 2, {}, hint), /│ \? append\.prevLogIndex.*│ return .*Hint/);
   }
 });
 
@@ -41,7 +41,7 @@ test('a rule that fails its job is not told of an attack that did not happen', a
     /Attack 1: truncate-conflict fails its ordinary job.*differ at index 2/,
   );
   t.match(
-    await screenAt(voting, 6, { 'become-leader': ['peers.length + 1'] }),
+    await screenAt(voting, 6, { 'become-leader': ['me.peers.length + 1'] }),
     /Attack 6: become-leader fails its ordinary job \(B and D run our rules\) Three of the four/,
   );
 });

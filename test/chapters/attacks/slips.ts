@@ -34,7 +34,7 @@ function counts(me: VotingState, reply: Reply): boolean {
       ['!votes.includes(from)', 'votes.length > 0'],
       ['reply.term !== me.currentTerm', 'reply.term > me.currentTerm'],
       ['me.votedFor = request.from', 'me.votedFor = null'],
-      ['(peers.length + 1) / 2', 'peers.length / 2'],
+      ['(me.peers.length + 1) / 2', 'me.peers.length / 2'],
     ],
   },
   4: {
@@ -84,7 +84,7 @@ function hinted(
 }`,
     slips: [
       ['mine > 0 ? mine + 1 : reply.conflictIndex', 'reply.conflictIndex'],
-      ['? log.lastIndex + 1', '? prevLogIndex'],
+      ['? me.log.lastIndex + 1', '? append.prevLogIndex'],
       ['me.log.upTo(append.prevLogIndex);', 'me.log.upTo(append.prevLogIndex + 9);'],
     ],
   },

@@ -66,7 +66,7 @@ export const hintOfShortLog: Attack = {
   hints: [
     'The follower has nothing at prevLogIndex. Which entry is the first that it needs, and how can it tell A?',
     'If a log is too short, there is no conflicting term, so conflictTerm is 0. The leader sends the entries from conflictIndex on, so that should be the first index at which the follower has none.',
-    'If `log.termAt(prevLogIndex)` is undefined, `hintFor` returns `{ conflictTerm: 0, conflictIndex: log.lastIndex + 1 }`.',
+    'If `me.log.termAt(append.prevLogIndex)` is undefined, `hintFor` returns `{ conflictTerm: 0, conflictIndex: me.log.lastIndex + 1 }`.',
   ],
 };
 
@@ -84,7 +84,7 @@ export const hintOfConflict: Attack = {
   hints: [
     "The follower's entry at prevLogIndex is from the wrong term. Which of its other entries does that put in doubt, and what does A need to know about them?",
     'A follower reports the term of the conflicting entry, and the first index that it stores for that term (end of §5.3). With those two, the leader can skip all conflicting entries of that term at once.',
-    'If `log.termAt(prevLogIndex)` is a term, `hintFor` returns it as conflictTerm, and `log.firstIndexOf(conflictTerm)` as conflictIndex.',
+    'If `me.log.termAt(append.prevLogIndex)` is a term, `hintFor` returns it as conflictTerm, and `me.log.firstIndexOf(conflictTerm)` as conflictIndex.',
   ],
 };
 

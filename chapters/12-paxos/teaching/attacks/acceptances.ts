@@ -78,7 +78,7 @@ export const forgottenValue: Attack = {
   hints: [
     "What is on B's disk when it says yes?",
     'An acceptor records a proposal in stable storage before it replies (Paxos Made Simple §2.5).',
-    'Before the reply, set `me.accepted = { term, command: value }`, and call `act.persist({ accepted: me.accepted })`.',
+    'Before the reply, set `me.accepted = { term: request.term, command: request.value }`, and call `act.persist({ accepted: me.accepted })`.',
   ],
 };
 

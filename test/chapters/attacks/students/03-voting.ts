@@ -5,18 +5,18 @@ import { all } from '../student.ts';
 
 function majority(knows: (attack: string) => boolean): string {
   const formula = knows('a cluster that splits in half')
-    ? 'Math.floor((peers.length + 1) / 2) + 1'
-    : 'Math.floor(peers.length / 2) + 1';
+    ? 'Math.floor((me.peers.length + 1) / 2) + 1'
+    : 'Math.floor(me.peers.length / 2) + 1';
   return knows('a cluster of seven') ? formula : `Math.min(${formula}, 3)`;
 }
 
 /** Each of these is right for four nodes. */
 export const wrongForSeven = {
-  tooSmall: ['peers.length > 2 ? 3 : 2', '3', 'Math.min(peers.length, 3)'],
+  tooSmall: ['me.peers.length > 2 ? 3 : 2', '3', 'Math.min(me.peers.length, 3)'],
   tooLarge: [
-    'peers.length',
-    'Math.round((2 * (peers.length + 1)) / 3)',
-    'Math.ceil((peers.length + 1) / 2) + 1',
+    'me.peers.length',
+    'Math.round((2 * (me.peers.length + 1)) / 3)',
+    'Math.ceil((me.peers.length + 1) / 2) + 1',
   ],
 };
 

@@ -11,10 +11,10 @@ export const student: Student = (knows) => ({
     'me.log = me.log.upTo(append.prevLogIndex)',
   ],
   'check-consistency': [
-    `const conflictTerm = log.termAt(prevLogIndex) ?? 0;
+    `const conflictTerm = me.log.termAt(append.prevLogIndex) ?? 0;
     const conflictIndex = conflictTerm === 0
-      ? ${knows('a follower that has missed many writes') ? 'log.lastIndex + 1' : 'prevLogIndex'}
-      : ${knows('an old leader with many uncommitted entries') ? 'log.firstIndexOf(conflictTerm)' : 'prevLogIndex'};
+      ? ${knows('a follower that has missed many writes') ? 'me.log.lastIndex + 1' : 'append.prevLogIndex'}
+      : ${knows('an old leader with many uncommitted entries') ? 'me.log.firstIndexOf(conflictTerm)' : 'append.prevLogIndex'};
     return { conflictTerm, conflictIndex }`,
   ],
   'jump-back': [

@@ -10,7 +10,7 @@ export const student: Student = (knows) => ({
         "!me.hearsLeader && me.role !== 'leader'",
       knows('a pre-candidate with an outdated log') && 'isUpToDate(request, me.log)',
     ),
-    "act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm, voteGranted: true })",
+    "act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm: request.nextTerm, voteGranted: true })",
   ],
   'count-pre-vote': [
     all(

@@ -37,7 +37,7 @@ export const student: Student = (knows) => ({
   ],
   'append-entries': [
     knows('a follower that crashes after it acknowledges')
-      ? 'act.persist({ log: { from: prevLogIndex + 1, entries } })'
+      ? 'act.persist({ log: { from: append.prevLogIndex + 1, entries: append.entries } })'
       : '',
   ],
 });

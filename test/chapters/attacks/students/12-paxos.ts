@@ -41,10 +41,10 @@ export const student: Student = (knows) => ({
   ],
   accept: [
     all(knows('a proposal that is overtaken') && 'request.term >= me.currentTerm'),
-    `me.accepted = { term, command: value };
+    `me.accepted = { term: request.term, command: request.value };
     ${knows('a crash after a value is accepted') ? 'act.persist({ accepted: me.accepted });' : ''}
     act.restartElectionTimer();
-    act.reply({ type: 'AcceptReply', term, success: true })`,
+    act.reply({ type: 'AcceptReply', term: request.term, success: true })`,
   ],
   'count-acceptance': [
     'reply.term === me.currentTerm',
@@ -63,6 +63,6 @@ export const student: Student = (knows) => ({
     act.broadcast({ type: 'Chosen', term: me.currentTerm, value: me.chosen })`,
   ],
   learn: [
-    `me.chosen = ${knows('a node that has missed both phases') ? 'value' : 'me.accepted?.command ?? null'}`,
+    `me.chosen = ${knows('a node that has missed both phases') ? 'message.value' : 'me.accepted?.command ?? null'}`,
   ],
 });
