@@ -10,12 +10,13 @@ import { solutionOf } from './exercises.ts';
 /** The text of a chapter's finished.ts, before it is formatted. */
 export function unformattedFinishedRules(chapter: Chapter): string {
   const topic = posix.basename(topicFile(chapter.name));
+  // The compiler would declare an inferred type through apps/api, which brings Node's types into a student's project.
   const constants = [...solutionOf(chapter).rules]
     .filter(([, rule]) => chapter.finished?.includes(rule))
     .sort(([one], [other]) => (one < other ? -1 : 1))
     .map(
       ([name, { says, paper }]) =>
-        `/**\n${comment(`${says} (${paper})`, ' *')}\n */\nexport const ${name} = solution.${name};`,
+        `/**\n${comment(`${says} (${paper})`, ' *')}\n */\nexport const ${name}: typeof solution.${name} = solution.${name};`,
     );
   const about = `The rules of chapter ${chapterNumber(chapter.name)} that its exercise imports, finished. Their code is beside the answers to the exercise, so following \`solution\` gives those away. \`npm run generate\` writes the comments in this file.`;
   return [comment(about), `import * as solution from './${topic}';`, ...constants].join('\n\n');
