@@ -6,6 +6,7 @@ const formerNames = new Map([
   ['A node follows the leader of its term', 'A node follows the leader'],
   ['Every group of voters elects', 'A leader has a majority'],
   ['Nothing is sent before it is written', 'Nothing is promised before it is written'],
+  ['a commit beyond what the message covers', 'a leaderCommit beyond the end of the log'],
   ['followers that wait for heartbeats', 'a heartbeat timer that runs out'],
 ]);
 

@@ -391,8 +391,8 @@ test("Attack: a follower that falls behind", async (t) => {
 });
 
 // It tests the rule learn-commit-index. Its script is listed in chapters/04-replication/teaching/attacks.ts.
-test("Attack: a commit beyond what the message covers", async (t) => {
-  survives(t, "a commit beyond what the message covers");
+test("Attack: a leaderCommit beyond the end of the log", async (t) => {
+  survives(t, "a leaderCommit beyond the end of the log");
 });
 
 // It tests the rule grant-vote. Its script is listed in chapters/04-replication/teaching/attacks.ts.

@@ -7,7 +7,7 @@ import { student } from './students/04-replication.ts';
 const oldEntry = "an old leader's entry just before the new ones";
 const twice = 'entries that arrive twice';
 const behind = 'a follower that falls behind';
-const commit = 'a commit beyond what the message covers';
+const commit = 'a leaderCommit beyond the end of the log';
 const missed = 'a candidate that has missed a write';
 const older = 'a candidate whose log ends in an older term';
 const store = 'me.log = me.log.upTo(append.prevLogIndex).append(append.entries)';

@@ -4,7 +4,7 @@ import type { Student } from '../student.ts';
 import { all } from '../student.ts';
 
 export const student: Student = (knows) => {
-  const committed = knows('a commit beyond what the message covers')
+  const committed = knows('a leaderCommit beyond the end of the log')
     ? 'Math.min(append.leaderCommit, lastIndexOf(append))'
     : 'append.leaderCommit';
   const own = knows('a follower that falls behind') ? 'me.log.lastIndex' : '';
