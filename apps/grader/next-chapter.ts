@@ -3,6 +3,7 @@
 import type { NextChapterCheck } from '../../chapters/teaching/exercises/next-chapter.ts';
 import {
   describeNextChapterFailure,
+  hiddenRulesOf,
   isCarriedWhole,
 } from '../../chapters/teaching/exercises/next-chapter.ts';
 import { topicFile } from '../../lib/chapter/files.ts';
@@ -10,11 +11,23 @@ import type { Problem } from '../../lib/exercise/problem.ts';
 import { mainFailureOf } from '../../lib/grader/report/report.ts';
 import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
 import { fileAt, linkSubmittedSource } from '../../lib/grader/sandbox/submitted.ts';
+import type { ExerciseView } from '../../lib/stepper/exercise.ts';
 import { courseAt } from './course/course.ts';
 import type { Grading } from './grade.ts';
 import { grade } from './grade.ts';
 import { submittedText } from './intake/imports.ts';
 import type { Submission } from './submission/submissions.ts';
+
+export interface NextChapterFailure extends Problem {
+  readonly run?: {
+    /** The text of a trace. Its header has the full verdict, which may give the next exercise away. */
+    readonly trace: string;
+    /** The step at fault. */
+    readonly step: number | undefined;
+    /** Loads the student's rules for the stepper, with those of the next exercise hidden. */
+    readonly exercise: () => Promise<ExerciseView>;
+  };
+}
 
 /** Undefined if the exercise can't be carried there. */
 export function carryIntoNextChapter(
@@ -39,27 +52,36 @@ export async function tryInNextChapter(
   check: NextChapterCheck,
   { title, exercises }: Submission,
   { workers, signal }: Pick<Grading, 'workers' | 'signal'>,
-): Promise<Problem | undefined> {
+): Promise<NextChapterFailure | undefined> {
   const { chapter, next } = check;
   const own = exercises.get(chapter)?.submitted;
   if (!own || 'command' in own) return undefined;
   const submitted = carryIntoNextChapter(check, own);
   if (!submitted) return undefined;
-  const { tests } = await grade(
-    { title, chapters: [next], exercises: new Map([[next, { submitted, notes: [] }]]) },
-    {
-      course: await courseAt(undefined, [next]),
-      workers,
-      signal,
-      // With one seed, `watch`, `progress`, and the workshop agree.
-      seed: 1,
-      // The stepper would show the next exercise's rules at work.
-      runs: undefined,
-      skipTypes: true,
-      skipsSandbox: true,
-    },
-  );
-  const { problem, failsToLoad } = mainFailureOf(tests) ?? {};
+  const carried = {
+    title,
+    chapters: [next],
+    exercises: new Map([[next, { submitted, notes: [] }]]),
+  };
+  const { tests } = await grade(carried, {
+    course: await courseAt(undefined, [next]),
+    workers,
+    signal,
+    // With one seed, `watch`, `progress`, and the workshop agree.
+    seed: 1,
+    // A file would have the full verdict, which may give the next exercise away.
+    runs: undefined,
+    keepsRun: true,
+    skipTypes: true,
+    skipsSandbox: true,
+  });
+  const { problem, failsToLoad, trace, finding } = mainFailureOf(tests) ?? {};
   if (!problem || failsToLoad) return undefined;
-  return describeNextChapterFailure(check, fileAt(own, own.place).name, problem);
+  const told = describeNextChapterFailure(check, fileAt(own, own.place).name, problem);
+  if (!told || trace === undefined) return told;
+  const exercise = async () => {
+    const { openingOf } = await import('./own-runs.ts');
+    return { ...(await openingOf(next, carried)).exercise, hidden: hiddenRulesOf(check) };
+  };
+  return { ...told, run: { trace, step: finding?.step, exercise } };
 }

@@ -15,4 +15,16 @@ export interface Task {
   readonly given?: readonly string[];
   /** What no run could teach, such as the shape of an answer. */
   readonly note?: string;
+  /** A function that later chapters rely on. A rule can work with a result that is a little off, so no attack would notice. */
+  readonly exactResults?: ExactResults;
+}
+
+/** What a function of a node's state has to return. A wrong result costs no points, but the exercise is not solved. */
+export interface ExactResults {
+  /** The name under which the exercise exports it. */
+  readonly function: string;
+  /** What its result is, as a noun phrase: `the size of a quorum`. */
+  readonly meaning: string;
+  /** Its results in clusters of one node, two nodes, and so on. */
+  readonly bySize: readonly number[];
 }

@@ -19,7 +19,8 @@ export async function openFailure(
   step = Infinity,
   own?: ExerciseView,
 ): Promise<void> {
-  await openTrace(tellingOnly(problem, parseTrace(text, 'the failing run'), step), step, own);
+  const trace = parseTrace(text, 'the failing run');
+  await openTrace(problem.answer ? withFinding(problem, trace, step) : trace, step, own);
 }
 
 export async function openTrace(trace: Trace, step: number, own?: ExerciseView): Promise<void> {
@@ -31,8 +32,7 @@ export async function openTrace(trace: Trace, step: number, own?: ExerciseView):
 }
 
 /** A trace has the full verdict. This puts in its place what the screen of `watch` has said. */
-export function tellingOnly({ says, facts, answer }: Problem, trace: Trace, step: number): Trace {
-  if (!answer) return trace;
+export function withFinding({ says, facts }: Problem, trace: Trace, step: number): Trace {
   const { story, steps } = trace.header;
   const told = [says, ...facts.map((fact) => asSentence(fact.replace(/\.$/, '')))].join(' ');
   const findings = [

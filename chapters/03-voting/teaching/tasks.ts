@@ -27,5 +27,10 @@ export const tasks: Readonly<Record<string, Task>> = {
     purpose: 'A candidate that has won the election becomes leader.',
     writes: ['majority'],
     note: 'A cluster has one to seven nodes, and `majority` must be right for each size.',
+    exactResults: {
+      function: 'majority',
+      meaning: 'the size of a quorum',
+      bySize: [1, 2, 2, 3, 3, 4, 4],
+    },
   },
 };

@@ -68,17 +68,21 @@ function losesOnlyOurCode(rule: RuleSource, ours: Module, later: Module): boolea
   return replaced.every((action) => supplied.includes(codeOf(action)));
 }
 
+/** The rules that the next exercise asks for. Their code and their conditions must not show in a run. */
+export const hiddenRulesOf = ({ next }: NextChapterCheck): string[] =>
+  gapsOf(next).map(({ rule }) => rule.name);
+
 /** What may be told of a failure. Undefined unless it leads to the student's code in `file`, because they could do nothing about it. */
 export function describeNextChapterFailure(
-  { next }: NextChapterCheck,
+  check: NextChapterCheck,
   file: string,
   { says, facts, rules = [], code, printed }: Problem,
 ): Problem | undefined {
   const own = code.filter((each) => each.file === file);
   if (own.length === 0) return undefined;
-  const told = rules.filter((name) => !gapsOf(next).some(({ rule }) => rule.name === name));
+  const told = rules.filter((name) => !hiddenRulesOf(check).includes(name));
   return {
-    says: `Not solved yet: your rules fail inside our chapter ${chapterNumber(next.name)}. ${says}`,
+    says: `Not solved yet: your rules fail inside our chapter ${chapterNumber(check.next.name)}. ${says}`,
     // What a rule of the next exercise reads and changes would give it away.
     facts: told.length === rules.length ? facts : [],
     rules: told,

@@ -41,6 +41,8 @@ export interface TestResult {
   readonly problem?: Problem;
   /** On `safety`: the attacks that an exercise has faced. If `safety` passes, none is left disputed. */
   readonly attacks?: readonly AttackResult[];
+  /** On `safety` of a safe and finished exercise: a function that it was asked for, and that returns a wrong result. */
+  readonly wrongFunction?: Problem;
   /** Whether nothing could run, as after a syntax error. */
   readonly failsToLoad?: true;
   /** Whether the test fails only because a rule is still to be written. */

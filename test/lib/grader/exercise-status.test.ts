@@ -28,6 +28,16 @@ test('of any two problems, the more basic one is shown, and each keeps an exerci
   t.end();
 });
 
+test('a wrong function keeps a finished exercise unsolved, and comes after any failing run', (t) => {
+  const kindOf = (more) => statusOf(factsWith({ wrongFunction: about('half'), ...more })).kind;
+  t.deepEqual([{}, { hasTodos: true }, { testFailure: about('a run') }].map(kindOf), [
+    'wrongFunction',
+    'todo',
+    'testFailure',
+  ]);
+  t.end();
+});
+
 test('an exercise is solved once the tests and the next chapter have ended, before it is tried on earlier ones', (t) => {
   for (const [remaining, stage, kind] of [
     [['ownRules', 'nextChapter', 'tests'], 'tests', 'checking'],

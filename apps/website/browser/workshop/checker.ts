@@ -2,7 +2,6 @@
 
 import type { NextChapterCheck } from '../../../../chapters/teaching/exercises/next-chapter.ts';
 import {
-  describeNextChapterFailure,
   isCarriedWhole,
   nextChapterCheckFor,
 } from '../../../../chapters/teaching/exercises/next-chapter.ts';
@@ -37,12 +36,14 @@ import { stored } from '../platform/storage.ts';
 import { Asked } from './ask.ts';
 import type { Completion } from './completions.ts';
 import type { EarlierWork } from './earlier-work.ts';
-import { chaptersBefore, openFile, sourceOn } from './earlier-work.ts';
+import { chaptersBefore, sourceOn } from './earlier-work.ts';
 import type { ExerciseData } from './exercise-data.ts';
 import { Graders } from './graders.ts';
-import type { GradingRequest, Judged } from './grading-worker.ts';
+import type { Failed, GradingRequest, Judged } from './grading-worker.ts';
 import type { Linked } from './link.ts';
 import { replayFirstLost } from './lost-attack.ts';
+import type { NextChapterFailure } from './next-chapter.ts';
+import { showNextChapterFailure } from './next-chapter.ts';
 import { withShorterRun } from './shorter-run.ts';
 import type { Tried } from './tried.ts';
 import { factsOf } from './tried.ts';
@@ -188,7 +189,7 @@ export class Checker {
     const check = nextChapterCheckFor(assignment);
     const grading = new AbortController();
     const untilEnd = AbortSignal.any([signal, grading.signal]);
-    let nextChapter: Promise<Problem | undefined> | undefined;
+    let nextChapter: Promise<NextChapterFailure | undefined> | undefined;
     const inNextChapter = async () =>
       (nextChapter ??= check && this.tryInNextChapter(check, text, untilEnd));
     const from = async (stage: Assignment, later: readonly Assignment[]): Promise<Judgment> => {
@@ -243,26 +244,23 @@ export class Checker {
     check: NextChapterCheck,
     written: string,
     signal: AbortSignal,
-  ): Promise<Problem | undefined> {
+  ): Promise<NextChapterFailure | undefined> {
     const { chapter, next, text } = check;
     const name = exerciseFile(chapter);
     const exercise = { chapter: chapter.name, name, written, text: written };
     const files = { ...(await this.data).files, ...(await dataOf(exerciseFile(next))).files };
     const earlier = { carried: [exercise], files };
     if (!isCarriedWhole(check, exercise, sourceOn(earlier, next, text))) return undefined;
-    const found = await this.problemOn(earlier, next, text, signal);
-    const problem = found && describeNextChapterFailure(check, name, found);
-    return (
-      problem && { ...problem, code: problem.code.map((each) => ({ ...each, file: openFile })) }
-    );
+    const failed = await this.failureOn(earlier, next, text, signal);
+    return failed && showNextChapterFailure(check, failed, await Sandbox.load(failed.program));
   }
 
-  private async problemOn(
+  private async failureOn(
     earlier: EarlierWork,
     chapter: Chapter,
     text: string,
     signal: AbortSignal,
-  ): Promise<Problem | undefined> {
+  ): Promise<(Failed & Pick<Linked, 'program'>) | undefined> {
     const linked = await this.types.ask<Linked>({
       link: text,
       earlier,
@@ -271,7 +269,8 @@ export class Checker {
     // An exercise that doesn't load in another chapter is not held back.
     if (!(await loads(linked.program))) return undefined;
     const exercise = { ...linked, chapter: chapter.name, text, earlier, seed: 1 };
-    return (await this.graders.judge({ ...exercise, plays: 'all' }, signal)).failed?.problem;
+    const { failed } = await this.graders.judge({ ...exercise, plays: 'all' }, signal);
+    return failed && { ...failed, program: linked.program };
   }
 
   private async ownRaft(chapter: Chapter, text: string, signal: AbortSignal): Promise<OwnRaft> {
@@ -298,7 +297,9 @@ export class Checker {
       return { kind: 'judged', share, isCarried: false, problem: undefined };
     // On our chapters, it has just passed.
     const problemWith = async (some: readonly CarriedExercise[]) =>
-      some.length > 0 ? this.problemOn({ carried: some, files }, chapter, text, signal) : undefined;
+      some.length > 0
+        ? (await this.failureOn({ carried: some, files }, chapter, text, signal))?.problem
+        : undefined;
     const withAll = await problemWith(carried);
     const fault = withAll && (await findFaultyExercise(carried, withAll, problemWith));
     const problem = fault?.exercise && blameExercise(fault.exercise, fault.problem, source);

@@ -76,6 +76,7 @@ export interface Judged {
   /** Empty if they were not played. */
   readonly attacks: readonly AttackResult[];
   readonly failed: Failed | undefined;
+  readonly wrongFunction?: Problem | undefined;
   /** Whether the next milestone is judged, too. A smoke test can't tell. */
   readonly isReached: boolean;
   readonly notes: readonly string[];
@@ -153,6 +154,7 @@ async function judged(exercise: GradingRequest): Promise<Judged | undefined> {
           : undefined,
       run,
     },
+    wrongFunction: results.find(({ wrongFunction }) => wrongFunction)?.wrongFunction,
     isReached: !isSmokeTest && isReached(chapter, results),
     notes: isSmokeTest ? [] : results.flatMap(({ notes = [], attacks }) => (attacks ? [] : notes)),
     printed: await printsOf(program, diagnosis, sample.lines, 'run'),

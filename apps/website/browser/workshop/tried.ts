@@ -5,12 +5,12 @@ import type { compareSaves } from '../../../../lib/exercise/attack-progress.ts';
 import { findTodoLines } from '../../../../lib/exercise/gaps.ts';
 import type { Facts } from '../../../../lib/grader/exercise-status.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
-import type { Judged } from './grading-worker.ts';
+import type { FailingRun, Judged } from './grading-worker.ts';
 import type { LostAttack } from './lost-attack.ts';
+import type { NextChapterFailure } from './next-chapter.ts';
 
 /** A student's rules, ready to run, and what the grader says about them. */
-export interface Tried
-  extends Judged, Pick<Facts, 'remaining' | 'hasCompilerError' | 'nextChapterFailure'> {
+export interface Tried extends Judged, Pick<Facts, 'remaining' | 'hasCompilerError'> {
   readonly text: string;
   readonly node: RaftNode;
   /** It is told in place of any other failure. */
@@ -22,6 +22,7 @@ export interface Tried
   readonly worst?: string;
   /** The number of our next chapter, if the rules are to be tried inside it. */
   readonly nextChapter: number | undefined;
+  readonly nextChapterFailure?: NextChapterFailure | undefined;
 }
 
 export const factsOf = (tried: Tried): Facts => ({
@@ -29,3 +30,7 @@ export const factsOf = (tried: Tried): Facts => ({
   hasTodos: findTodoLines(tried.text).size > 0,
   testFailure: tried.failed?.problem,
 });
+
+/** The run of a failure that no attack has found. */
+export const failingRunOf = ({ failed, nextChapterFailure }: Tried): FailingRun | undefined =>
+  failed?.run ?? nextChapterFailure?.shown?.run;

@@ -1,12 +1,21 @@
 // Chapters 4 and 6 are tried inside our next chapter before they are called solved.
 
+import { stripVTControlCharacters } from 'node:util';
 import test from 'tape';
+import { withFinding } from '../../../../apps/cli/watch/stepper.ts';
 import { submittedText } from '../../../../apps/grader/intake/imports.ts';
 import { carryIntoNextChapter, tryInNextChapter } from '../../../../apps/grader/next-chapter.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { nextChapterCheckFor } from '../../../../chapters/teaching/exercises/next-chapter.ts';
-import { exerciseFile } from '../../../../lib/chapter/files.ts';
+import { exerciseFile, topicFile } from '../../../../lib/chapter/files.ts';
 import { gapsOf } from '../../../../lib/exercise/gaps.ts';
+import { conditionsAndActionsOf, ruleNamed } from '../../../../lib/exercise/rule-source.ts';
+import { forExercise } from '../../../../lib/stepper/exercise.ts';
+import { printStep } from '../../../../lib/stepper/print-step.ts';
+import { sceneOf } from '../../../../lib/stepper/scene.ts';
+import { ourModule } from '../../../../lib/stepper/sources.ts';
+import { whyLines } from '../../../../lib/stepper/why.ts';
+import { parseTrace } from '../../../../lib/trace/format.ts';
 import { chapterNamed } from '../../../support.ts';
 import { holding } from '../../grader/handed-in.ts';
 import { typedIn as typedWithAllRuns } from '../command.ts';
@@ -43,6 +52,7 @@ test('watch shows a mistake that chapter 5 exposes, at no cost, and spoils nothi
   const { status, stdout } = typedIn(home, ['watch', '4', '--once']);
   t.equal(status, 0);
   t.match(stdout, /(\d+) of \1 points\s+✗ Not solved yet.*exercise.ts:\d+ in learn-commit-index/s);
+  t.match(stdout, /after step \d+ +term.*▶ \w +follower/s, 'the cluster is drawn');
   t.deepEqual(spoilersIn(stdout, four, commitsToLogEnd), []);
   t.end();
 });
@@ -59,14 +69,41 @@ test('watch also shows that mistake if the condition is right, and only the acti
 });
 
 // `watch` draws its seed, and with some, chapter 6 finds this mistake by itself.
-test('chapter 7 exposes a step-down that only sets the role', async (t) => {
-  const workers = new Workers(1);
-  t.teardown(() => workers.stop());
-  const exercises = new Map([[six, { submitted: submittedText(six, onlySetsRole) }]]);
-  const problem = await tryInNextChapter(nextChapterCheckFor(six), { exercises }, { workers });
-  t.deepEqual([problem.rules, problem.code[0].file], [['step-down'], 'exercise.ts']);
-  t.deepEqual(spoilersIn(JSON.stringify(problem), six, onlySetsRole), []);
-});
+for (const [chapter, text, rule] of [
+  [four, commitsToLogEnd, 'learn-commit-index'],
+  [six, onlySetsRole, 'step-down'],
+])
+  test(`the run that exposes ${rule} shows its code, and none of the next exercise`, async (t) => {
+    const workers = new Workers(1);
+    t.teardown(() => workers.stop());
+    const check = nextChapterCheckFor(chapter);
+    const exercises = new Map([[chapter, { submitted: submittedText(chapter, text) }]]);
+    const { run, ...problem } = await tryInNextChapter(check, { exercises }, { workers });
+    t.deepEqual([problem.rules, problem.code[0].file], [[rule], 'exercise.ts']);
+    t.deepEqual(spoilersIn(JSON.stringify(problem), chapter, text), []);
+
+    const trace = withFinding(problem, parseTrace(run.trace, 'the run'), run.step);
+    const everyPage = (scene) =>
+      scene.moments
+        .flatMap((each) => [...printStep(scene, each, 1000), ...whyLines(scene, each, 1000)])
+        .join('\n');
+    const scene = sceneOf(check.next, trace);
+    const shown = stripVTControlCharacters(everyPage(forExercise(scene, await run.exercise())));
+    t.match(shown, /^ +exercise\.ts:\d+/m, "the student's code is shown");
+    const ours = ourModule(topicFile(check.next.name));
+    const secrets = gapsOf(check.next)
+      .flatMap((gap) => conditionsAndActionsOf(ruleNamed(gap.rule.name, ours)))
+      .filter(({ file }) => file.includes(check.next.name))
+      .flatMap(({ lines }) => lines.map((line) => line.trim()))
+      .concat(gapsOf(check.next).flatMap((gap) => gap.rule.conditions.map(({ name }) => name)))
+      .filter((each) => each.length > 20 && !text.includes(each));
+    const finished = check.next.finished.map(({ name }) => ruleNamed(name, ours));
+    const isFree = (line) =>
+      JSON.stringify(finished.flatMap(conditionsAndActionsOf)).includes(line);
+    const leaksIn = (said) => secrets.filter((each) => said.includes(each) && !isFree(each));
+    t.deepEqual(leaksIn(shown), []);
+    if (chapter === four) t.notDeepEqual(leaksIn(everyPage(scene)), [], 'a reader would see them');
+  });
 
 test('progress holds back such an exercise, an empty one, and one with a type error, but not a correct one', (t) => {
   const home = holding({

@@ -5,7 +5,7 @@ import { saying } from '../../../../apps/cli/watch/answer.ts';
 import { answerTo } from '../../../../apps/cli/watch/exercise.ts';
 import { answerText, screenOf } from '../../../../apps/cli/watch/screen.ts';
 import { earlyAnswers } from '../../../../apps/cli/watch/session.ts';
-import { tellingOnly } from '../../../../apps/cli/watch/stepper.ts';
+import { withFinding } from '../../../../apps/cli/watch/stepper.ts';
 import { plainText } from '../../../../lib/terminal/text.ts';
 import { resultOf } from '../../../lib/grader/made-up.ts';
 
@@ -127,7 +127,7 @@ test('in a bug hunt, the rule, the line, and the answer are hints, but an error 
 test('the stepper tells of a failing run what the screen does', (t) => {
   const story = { stake: 'Two leaders.', teaches: 'Vote once.' };
   const trace = { header: { steps: 5, story, findings: [{ step: 3, says: 'Ours asks more.' }] } };
-  const { header } = tellingOnly(failing.problem, trace, 3);
+  const { header } = withFinding(failing.problem, trace, 3);
   t.deepEqual(
     header.findings.map(({ step, says }) => [step, says]),
     [[3, 'Two leaders. The cause is in vote.']],

@@ -6,7 +6,17 @@ import { textOf } from '../../../../../lib/root.ts';
 import { chapterNamed } from '../../../../support.ts';
 import { commitsToLogEnd } from '../../../cli/exposed-later.ts';
 import { solutionText, withRules } from '../../../cli/solutions.ts';
-import { barriersIn, editorBeside, says, stay, visit, write } from '../in-browser.ts';
+import {
+  barriersIn,
+  editorBeside,
+  openDetails,
+  says,
+  sliderOf,
+  stay,
+  stepOf,
+  visit,
+  write,
+} from '../in-browser.ts';
 
 const replication = chapterNamed('04-replication');
 const solved = (name: string) => solutionText(chapterNamed(name));
@@ -46,6 +56,30 @@ stay('a mistake that the next chapter exposes keeps this one unsolved', async (t
   const code = page.locator('.excerpt').first();
   t.match(await code.innerText(), /^exercise.ts:\d+ in learn-commit-index.*me.log.lastIndex/s);
   t.equal(await page.getByRole('link', { name: /On to chapter/ }).count(), 0);
+});
+
+stay('its run is shown, without a condition of either exercise', async (t, _, page) => {
+  const cluster = page.getByRole('region', { name: 'Cluster', exact: true });
+  await cluster.getByText('Your rules inside our chapter 5').waitFor();
+  await cluster.getByText('This is where learn-commit-index goes wrong.').first().waitFor();
+  await openDetails(cluster);
+  const secrets = [replication, chapterNamed('05-conflict-backoff')]
+    .flatMap(({ tasks }) => Object.values(tasks))
+    .flatMap(({ when = {} }) => Object.values(when).flat());
+  let said = '';
+  for (let step = await stepOf(cluster); step > 0; step--) {
+    await sliderOf(cluster).fill(String(step));
+    said += await cluster.textContent();
+  }
+  t.match(said, /the message has a newer term/, 'other conditions are shown');
+  const given = replication.finished.flatMap(({ conditions }) =>
+    conditions.map(({ name }) => name),
+  );
+  t.deepEqual(
+    secrets.filter((each) => said.includes(each) && !given.includes(each)),
+    [],
+  );
+  if (process.env.SHOT) await page.screenshot({ path: process.env.SHOT });
 });
 
 stay('if the check in the next chapter breaks down, this one is not solved', async (t, _, page) => {

@@ -306,6 +306,18 @@ stay('the verdict comes in two stages, and a change cancels the old work', async
   );
 });
 
+stay('a majority that is no whole number keeps the exercise unsolved', async (t, _, page) => {
+  await write(
+    page,
+    solution.replace(/(?<=const majority =)[^;]*/, '(me: NodeState) => me.peers.length / 2 + 1'),
+  );
+  await says(page, /Not solved yet.*returns 1\.5/);
+  await paneOf(page, 'Cluster').getByText('Your rules, running').waitFor();
+  t.equal(await page.getByRole('link', { name: /On to chapter/ }).count(), 0);
+  await write(page, solution);
+  await says(page, 'Solved');
+});
+
 stay('a solved exercise is remembered, and leads on to the next chapter', async (t, _, page) => {
   t.equal(await page.locator('.dots .passes').count(), 7);
   await paneOf(page, 'Cluster').getByText('Your rules, running').waitFor();
