@@ -27,10 +27,12 @@ test("lesson 3's experiment says which runs change, where, and what breaks", asy
   const solution = solutionText(chapterNamed('03-voting'));
   save(exercise, solution);
   t.match(type(command).stdout, /^Your rules change no run of this chapter\.\n\nChapter 3/);
+  save(exercise, solution.replace('me.votesGranted = [];', ''));
+  t.match(type(command).stdout, /^Your rules change runs .*\d, but break no check there\.\n/);
   save(exercise, solution.replace(vote, ''));
   t.match(
     type(command).stdout.replace(/\s+/g, ' '),
-    /^Your rules change runs 1.*at step 3: C has votedFor none instead of A\. It breaks .{0,200}“Election Safety”/,
+    /^Your rules change runs 1[\d, and]*\. .*at step 3: C has votedFor none instead of A\. It breaks .{0,200}“Election Safety”/,
   );
 });
 

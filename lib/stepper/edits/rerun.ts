@@ -54,6 +54,8 @@ export interface Rerun {
   readonly trace: Trace;
   /** The first step at which the rules do something else than in the lesson. */
   readonly departsAt: number | undefined;
+  /** Only for a run that departs: whether nothing throws in it, no check fails, and no nodes contradict each other. */
+  readonly passesChecks?: boolean;
 }
 
 interface RerunOptions {
@@ -109,11 +111,13 @@ export function rerun(
   if (!departure) return { trace: { ...trace, header }, departsAt: undefined };
   const findings = [departure, ...more, ...broken.map(pointOf)];
   const told = readable({ ...trace, header: { ...trace.header, findings } });
-  const turningPoints = foundPointsOf(told, momentsOf(told));
+  const moments = momentsOf(told);
+  const turningPoints = foundPointsOf(told, moments);
   const opening = `With your rules, this run first differs ${sayWhen(departure)}.${thrown ? ` Your code throws at step ${thrown.step}.` : ''}`;
   return {
     trace: { ...trace, header: { ...header, about: opening, turningPoints } },
     departsAt: departure.step,
+    passesChecks: !thrown && !violation && !moments.some(({ contradiction }) => contradiction),
   };
 }
 
@@ -149,5 +153,9 @@ function sayBroken(broken: readonly Violation[], trace: Trace, departs: boolean)
 export function sayChangedRuns(reruns: readonly Rerun[]): string {
   const runs = reruns.flatMap(({ departsAt }, at) => (departsAt === undefined ? [] : at + 1));
   if (runs.length === 0) return 'Your rules change no run of this chapter.';
-  return `Your rules change ${runs.length > 1 ? 'runs' : 'run'} ${sayNumbers(runs)}.`;
+  const changes = `Your rules change ${runs.length > 1 ? 'runs' : 'run'} ${sayNumbers(runs)}`;
+  const passes = reruns.every(
+    ({ departsAt, passesChecks }) => departsAt === undefined || passesChecks,
+  );
+  return passes ? `${changes}, but break no check there.` : `${changes}.`;
 }
