@@ -1,5 +1,7 @@
 // `raft-notebook test run.trace.jsonl`: replays a recorded run as a test, and words the result as TAP.
 
+import { existsSync } from 'node:fs';
+import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { firstMismatch } from '../../../lib/chapter/replay.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { nodeOf } from '../../../lib/chapter/scenario.ts';
@@ -7,12 +9,14 @@ import { cleanLine } from '../../../lib/grader/report/clean.ts';
 import { formatYamlCause, yamlBlock } from '../../../lib/grader/report/tap.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { partName } from '../../../lib/rules/node.ts';
+import { isForStudent } from '../../../lib/stepper/exercise.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { quoted, typed } from '../../../lib/terminal/typed.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
 import { sayMismatch } from '../../../lib/trace/mismatch.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 import { chapterIn } from '../../../myths/myths.ts';
+import { inProject } from '../common/project.ts';
 
 /** A node that replays a trace, and what to call it. */
 export interface Replayer {
@@ -49,8 +53,18 @@ export function storedRunAt(file: string): StoredRun {
   }
 }
 
+/** A trace doesn't name the file that has recorded it, so the command is only an offer. */
+function offerOtherNode({ file, trace, chapter }: StoredRun): string {
+  const command = `${typed('test')} ${quoted(file)}`;
+  const exercise = inProject(exerciseFile(chapter));
+  return isForStudent(chapter, trace.header) && existsSync(exercise)
+    ? `If your exercise recorded this run, replay it with that: ${command} ${quoted(exercise)}`
+    : `If another node recorded this run, replay it with that node's file: ${command} FILE`;
+}
+
 /** Prints TAP, and returns whether the run repeats. */
-export function testTrace({ file, trace, rules }: StoredRun, { node, title } = rules): boolean {
+export function testTrace(stored: StoredRun, { node, title } = stored.rules): boolean {
+  const { file, trace, rules } = stored;
   const mismatch = firstMismatch(trace, node);
   const { steps, violation, outcome } = trace.header;
   const broken = violation?.property ?? outcome.violates;
@@ -60,7 +74,7 @@ export function testTrace({ file, trace, rules }: StoredRun, { node, title } = r
         `See the recorded step: ${typed('run')} ${quoted(file)} --step ${mismatch.step}`,
         'A correct node of another design may differ, too.',
         node === rules.node
-          ? 'If another node recorded this run, name its file after the trace.'
+          ? offerOtherNode(stored)
           : `To find out whether a node is correct, use ${typed('grade')}.`,
       ]
     : [

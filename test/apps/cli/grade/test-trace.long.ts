@@ -1,6 +1,6 @@
 // Users record a run in each way that the manual offers, replay it as a test, and make a page of it.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Parser } from 'tap-parser';
 import test from 'tape';
@@ -24,6 +24,8 @@ function terminal(t) {
   };
   return { folder, type, write: (name, text) => writeFileSync(join(folder, name), text) };
 }
+
+const offeredIn = (tap) => /recorded this run.*: npx raft-notebook (.*)/.exec(tap)[1];
 
 test('the example in the manual goes from a run to a test and a page', async (t) => {
   const { folder, type } = terminal(t);
@@ -49,9 +51,17 @@ test('a trace replays through a submission, and a difference has its step and bo
   t.match(type('test ours.trace.jsonl throws.ts', 1), /Step 2 [^]*oops/);
   type('run 3 --exercise bad.ts --out own.trace.jsonl');
   type('test own.trace.jsonl bad.ts');
-  t.match(type('test own.trace.jsonl', 1), /name its file after the trace/);
+  type(offeredIn(type('test own.trace.jsonl', 1)).replace('FILE', 'bad.ts'));
   type('grade bad.ts --chapter 3 --skip-types --runs runs', 1);
   t.match(type('test runs/03-voting/safety.trace.jsonl bad.ts'), /this run breaks/);
+});
+
+test('the run of a faulty exercise fails with our rules, and repeats with the command that is offered', async (t) => {
+  const { folder, type, write } = terminal(t);
+  mkdirSync(join(folder, 'chapters/03-voting'), { recursive: true });
+  write('chapters/03-voting/exercise.ts', solved.replace('me.votedFor = request.from;', ''));
+  type('run 3 --exercise --out my-run.trace.jsonl');
+  t.match(type(offeredIn(type('test my-run.trace.jsonl', 1))), /^ok 1 .*exercise\.ts$/m);
 });
 
 test('a myth replays through its own rules, and what cannot be replayed is refused', async (t) => {
