@@ -54,7 +54,7 @@ export function assess(
   /** Scores the verdict, and describes and renders the failure of each test. */
   function report(context: ResultContext): DiagnosedResults {
     const notes = node instanceof JsonNode && node.mutates ? [mutationNote] : [];
-    const all = { ...options, ...context, notes, causeOfContract };
+    const all = { ...options, ...context, node, notes, causeOfContract };
     const built = buildTestResults(assignment, verdict, all);
     const ofRubric = hasTimedOut
       ? withFindingsBeforeTimeout(assignment, built, verdict, node.crash)

@@ -3,11 +3,13 @@
 import type { Assignment } from '../../chapter/assignment.ts';
 import { factsOf } from '../../checks/property.ts';
 import { sameContent } from '../../node/canonical.ts';
+import type { RaftNode } from '../../node/contract.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
 import { findSuspects } from '../diagnose/recorded-steps.ts';
 import type { Failure } from '../judge/verdict.ts';
 import type { SourceLocation } from '../sandbox/errors.ts';
+import { describeFunctions } from './asked-functions.ts';
 import { blamesRule, describeCause, describeBlamedRule } from './cause.ts';
 import type { Diagnostic, Note, RunEnding } from './diagnostic.ts';
 import { note, spoiler } from './diagnostic.ts';
@@ -27,7 +29,7 @@ import type { Source } from './source.ts';
 import { describeSpelling } from './spellings.ts';
 import { sayFate } from './step-words.ts';
 import { tellRun } from './story.ts';
-import { summarizeCause } from './summary.ts';
+import { isStackEnough, summarizeCause } from './summary.ts';
 import { describeNextIndex, describeSavedLog } from './throw-inputs.ts';
 import { describeSharedVariable } from './variables.ts';
 
@@ -41,12 +43,13 @@ type Subject =
 
 type Wording = Pick<Diagnostic, 'headline' | 'liveHeadline' | 'notes'>;
 
-/** `stack` has the places in the submission at which the node throws, the innermost first. */
+/** `stack` has the places in the submission at which the node throws, the innermost first. `node` is asked what its functions return. */
 export function describe(
   assignment: Assignment,
   subject: Subject,
   source?: Source,
   stack: readonly SourceLocation[] = [],
+  node?: RaftNode,
 ): Diagnostic {
   if ('undiagnosed' in subject) {
     const bare = { shortest: subject.undiagnosed };
@@ -54,10 +57,12 @@ export function describe(
     return { ...(failed ? describeViolation(bare, failed) : describeThrow(bare, stack)), code: [] };
   }
   if ('breach' in subject) {
-    const summary = summarizeCause(assignment, subject, source, stack);
+    const functions = describeFunctions(assignment, subject.cause, source, node);
+    const summary = summarizeCause(assignment, subject, source, stack, functions);
     const notes = [
       ...summary.notes,
       ...spoiler('rule', 'required', describeBlamedRule(subject.cause, source)),
+      ...functions,
     ];
     return {
       ...summary,
@@ -68,7 +73,9 @@ export function describe(
   }
   const { shortest: failure, cause, error } = subject;
   const diagnosis = withFate(subject);
-  const summary = summarizeCause(assignment, diagnosis, source, stack);
+  const functions =
+    cause && !isStackEnough(stack, cause) ? describeFunctions(assignment, cause, source, node) : [];
+  const summary = summarizeCause(assignment, diagnosis, source, stack, functions);
   const wording = describeByCase(diagnosis, source, stack);
   // A blamed rule's own values go on from its step.
   const end = cause && blamesRule(cause) ? cause.step : Infinity;
@@ -82,7 +89,7 @@ export function describe(
     ...note('remark', 'required', spelling, omission),
     ...summary.notes,
     ...describeMistake(failure, cause?.line),
-    ...wording.notes,
+    ...wording.notes.flatMap((each) => (each.kind === 'rule' ? [each, ...functions] : each)),
     ...describeMark(diagnosis),
     ...note('remark', 'required', shared),
     ...note(

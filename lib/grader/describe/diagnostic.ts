@@ -40,6 +40,7 @@ export type NoteKind =
   | 'no cause' // that the marked step only shows the mistake
   | 'doubt' // that another node's step may be at fault
   | 'rule' // the blamed rule
+  | 'function' // the functions that it uses, which may be at fault instead
   | 'event' // what the node handles in the blamed step
   | 'value' // a condition in that step, or a difference from our node
   | 'alternative' // a second rule that may be at fault

@@ -50,6 +50,8 @@ export interface ResultContext {
     | Pick<UnscoredResult, 'picture' | 'command' | 'trace' | 'notes' | 'debug'>
     | undefined;
   readonly source?: Source | undefined;
+  /** The node that was judged. A verdict asks it what its functions return. */
+  readonly node?: RaftNode;
   /** The node, with errors that say where they were thrown. */
   readonly traced?: RaftNode | undefined;
   /** The goals for which a course gives no points. A node can earn the points for safety without them. */
@@ -153,13 +155,13 @@ const describeLeftOut = ({ title }: Test) =>
 function reportFailure(
   assignment: Assignment,
   failure: Failure | string,
-  { diagnosis, shown, source, traced }: ResultContext,
+  { diagnosis, shown, source, node, traced }: ResultContext,
 ): Partial<UnscoredResult> {
   if (typeof failure === 'string') return { verdict: failure };
   const isMain = diagnosis?.of === failure;
   const thrownAt = traced ? findThrowStack(traced, isMain ? diagnosis.shortest : failure) : [];
   const subject = isMain ? diagnosis : { undiagnosed: failure };
-  const diagnostic = describe(assignment, subject, source, thrownAt);
+  const diagnostic = describe(assignment, subject, source, thrownAt, node);
   if (!isMain) return { ...renderFullText(diagnostic), ...thrownAt[0] };
   const { cause } = diagnosis;
   return {

@@ -58,6 +58,24 @@ test('a guard that a later chapter has replaced is pointed out', (t) => {
   t.end();
 });
 
+test('a majority that works only in its own rule is shown when majorityIndex calls it', (t) => {
+  const text = voting
+    .replace('>= majority(me)', '> majority(me)')
+    .replace(
+      /(const majority =).*/,
+      '$1 (me: NodeState) => Math.floor((me.peers.length + 1) / 2);',
+    );
+  const line = lineWith('const majority', text);
+  const { said } = watched({ [three]: text }, '--own');
+  t.match(said, /It fails with your chapter 3\./);
+  t.match(
+    said,
+    RegExp(`uses majorityIndex .line \\d+. and majority from your chapter 3 .${three}:${line}.`),
+  );
+  t.match(said, RegExp(`:${line} in majority, from chapter 3.* in majorityIndex`));
+  t.end();
+});
+
 test('a faulty helper is shown, also if only a later chapter calls it', (t) => {
   const text = voting
     .replace('>= majority(me)', '> (me.peers.length + 1) / 2')
