@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { nextChapterCheckFor } from '../../chapters/teaching/exercises/next-chapter.ts';
 import { countWrittenRules, todoCount } from '../../lib/exercise/gaps.ts';
-import { nextStage, statusOf } from '../../lib/grader/exercise-status.ts';
+import { formatTypeNotes } from '../../lib/grader/compiler-errors/notes.ts';
+import { nextStage, statusOf, triageTypeErrors } from '../../lib/grader/exercise-status.ts';
 import { cleanLine } from '../../lib/grader/report/clean.ts';
 import { isPassed } from '../../lib/grader/report/report.ts';
 import { chapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
@@ -15,7 +16,7 @@ import { capstone, capstoneProgress } from './grade/capstone.ts';
 import { inProject, ownWork } from './common/project.ts';
 import { withCompilerError } from './watch/answer.ts';
 import { attacksIn } from './watch/attacks.ts';
-import { factsOf } from './watch/exercise.ts';
+import { blockingErrorOf, factsOf } from './watch/exercise.ts';
 import { countSurvived } from '../../lib/exercise/attack-progress.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
 import { grade } from '../grader/grade.ts';
@@ -48,11 +49,12 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
   for (const chapter of present) {
     const submission = await submissionAt(fileOf(chapter), { chapters: [chapter] });
     const text = textIn(submission, chapter);
+    const { written, all } = countWrittenRules(chapter, text);
     const options = {
       course,
       workers,
       seed: 1,
-      skipTypes: todoCount(text) > 0,
+      skipTypes: written === 0 && todoCount(text) > 0,
       runs: { folder: inProject('graded/runs') },
       skipsSandbox: true,
     };
@@ -65,12 +67,10 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
     const tested = { ...checked, text, attacks };
     const ahead = nextStage(factsOf(tested, 'nextChapter')) && nextChapterCheckFor(chapter);
     const nextChapterFailure = ahead && (await tryInNextChapter(ahead, submission, { workers }));
-    const { kind, problem = checked.error?.problem } = statusOf(
-      factsOf({ ...tested, nextChapterFailure }),
-    );
+    const known = { ...tested, nextChapterFailure };
+    const { kind, problem = blockingErrorOf(known)?.problem } = statusOf(factsOf(known));
     const isSolved = kind === 'solved';
     if (!isSolved) unsolved ??= chapter;
-    const { written, all } = countWrittenRules(chapter, text);
     // A node can work without our names for its rules, as with a handwritten `step`. Then there is nothing to count.
     const hasOwnDesign = written < all && todoCount(text) === 0 && passed > 0;
     const cells = [
@@ -83,6 +83,9 @@ async function showProgress(folder = ownWork('chapters')): Promise<void> {
     ];
     process.stdout.write(`${cells.join(' ').trimEnd()}\n`);
     if (problem) process.stdout.write(`   ✗ ${cleanLine(problem.says, 400)}\n`);
+    else
+      for (const note of formatTypeNotes(triageTypeErrors(checked.typeErrors).notes, 1))
+        process.stdout.write(`   Note: ${cleanLine(note, 400)}\n`);
   }
   const own = await capstoneProgress(join(inner, '..', capstone), workers).finally(() =>
     workers.stop(),

@@ -32,11 +32,13 @@ import {
 import type { Answer, AnswerBody, Checked, Watched } from './answer.ts';
 import {
   aboutFailure,
+  compilerErrorIn,
   problemOf,
   progressBar,
   saying,
   withCompilerError,
   withSample,
+  withTypeNotes,
 } from './answer.ts';
 import { followCourse } from './inputs.ts';
 import { withSources } from './source.ts';
@@ -60,8 +62,10 @@ function findingIn(stages: readonly Assignment[], checked: Checked): AnswerBody 
 }
 
 function answerTo(stages: readonly Assignment[], checked: Checked): Answer {
-  const { report, error } = checked;
+  const { report } = checked;
   const next = nextOf(stages, report.tests);
+  const finding = findingIn(stages, checked);
+  const error = compilerErrorIn(checked, next && finding.problem);
   const reached = stages.filter((stage) => isReached(stage, report.tests));
   const bar = `${progressBar(reached.length, stages.length)} reached`;
   const score = next && formatScore(testsIn(next, report));
@@ -78,7 +82,7 @@ function answerTo(stages: readonly Assignment[], checked: Checked): Answer {
     .map((stage) => `${stage.title} (${formatScore(testsIn(stage, report))})`);
   return {
     ...(!error && losses.length > 0 && { note: `A test still fails in ${list(losses)}.` }),
-    ...(error ?? findingIn(stages, checked)),
+    ...(error ?? withTypeNotes(finding, checked)),
     progress: [styled('strong', 'Capstone'), ...(error ? [] : progress)].join(' · '),
     tests:
       reached.map((stage) => sayStage(stage, report)).join('') +
@@ -113,7 +117,9 @@ export async function watchedCapstone(
         told.onMilestone?.(title),
       ).then((graded) => withSources(graded, folder)),
     );
-    const { report, error } = checked;
+    const { report } = checked;
+    // The stage that this save has passed has no failing run.
+    const error = compilerErrorIn(checked, undefined);
     const next = nextOf(stages, report.tests);
     const count = next
       ? stages.findIndex((stage) => !isFlawless(stage, report.tests))
@@ -125,7 +131,7 @@ export async function watchedCapstone(
     best = Math.max(best ?? 0, count);
     if (!passed || !next) return answer;
     // For the save that passes a stage, it is no news that the next one fails.
-    return {
+    const news: Answer = {
       progress: `${styled('strong', 'Capstone')} · ${progressBar(count, stages.length)} reached`,
       ...withSample(
         {
@@ -140,6 +146,7 @@ export async function watchedCapstone(
       commands: ['Save again to see what is still missing.'],
       nextMilestone: answer,
     };
+    return withTypeNotes(news, checked);
   };
   const scripts = [folder === path ? resolve(path, 'raft.ts') : resolve(path)];
   return { name: path, folder, scripts, check };

@@ -2,6 +2,7 @@
 
 import type { ShownHint } from '../../../lib/exercise/hints.ts';
 import { layOutProblem } from '../../../lib/grader/render/screen.ts';
+import { cleanLine } from '../../../lib/grader/report/clean.ts';
 import type { Size } from '../../../lib/terminal/full-screen.ts';
 import {
   beside,
@@ -23,6 +24,9 @@ export interface View {
   readonly scroll?: number | undefined;
 }
 
+/** A note quotes the student's line, which may be of any length. */
+const maxNoteCharacters = 400;
+
 const marks = {
   waiting: '·',
   wrong: styled('bad', '✗'),
@@ -32,6 +36,11 @@ const marks = {
 
 const problemLines = ({ problem, kind, draw }: Answer, size: Size): string[] =>
   problem ? layOutProblem(marks[kind], problem, size, draw?.(size.columns - 2)) : [];
+
+const noteLines = ({ typeNotes = [] }: Answer, columns: number): string[] =>
+  typeNotes.length > 0
+    ? wrap(`Note: ${cleanLine(typeNotes.join(' '), maxNoteCharacters)}`, columns)
+    : [];
 
 const headLines = ({ progress, status, news = [], note }: Answer, columns: number) => [
   [progress, status].filter(Boolean).join('   '),
@@ -78,10 +87,13 @@ export function screenOf(answer: Answer, view: View, { columns, rows }: Size) {
     .flatMap((line) => (widthOf(line) > columns ? wrap(line, columns) : line));
   const maxScroll = Math.max(0, list.length - room);
   const asked = hints[view.hint - 1];
-  const hint = asked ? ['', ...wrap(formatHint(asked), columns)] : [];
+  // A note gives way to a hint. In a bug hunt, it would tell where the failing code is.
+  const note = hidesBlame && answer.kind === 'wrong' ? [] : noteLines(answer, columns);
+  const added = asked ? wrap(formatHint(asked), columns) : note;
+  const below = added.length > 0 ? ['', ...added] : [];
   const body =
     view.scroll === undefined
-      ? [...problemLines(shown, { columns, rows: Math.max(0, room - hint.length) }), ...hint]
+      ? [...problemLines(shown, { columns, rows: Math.max(0, room - below.length) }), ...below]
       : list.slice(Math.min(view.scroll, maxScroll));
   if (news.length > 0 && body.length < room) body.unshift('');
   const filled = Array.from({ length: room }, (_, row) => body[row] ?? '');
@@ -104,6 +116,7 @@ export function answerText(answer: Answer, hasColors: boolean): string {
     head,
     problemLines(answer, roomOfText),
     heldBack,
+    noteLines(answer, roomOfText.columns),
     commands,
   ]
     .filter((lines) => lines.length > 0)

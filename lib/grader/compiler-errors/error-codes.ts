@@ -1,4 +1,4 @@
-// The numbers of the TypeScript errors that we put into other words.
+// The numbers of the TypeScript errors that we treat specially.
 
 export const errorCode = {
   identifierExpected: 1003,
@@ -11,8 +11,10 @@ export const errorCode = {
   notCallable: 2349,
   excessProperty: 2353,
   noOverlap: 2367,
+  usedBeforeAssigned: 2454,
   objectPossiblyNull: 2531,
   objectPossiblyUndefined: 2532,
+  objectPossiblyNullOrUndefined: 2533,
   readOnlyProperty: 2540,
   readOnlyIndex: 2542,
   misspelledProperty: 2551,
@@ -20,6 +22,14 @@ export const errorCode = {
   wrongArgumentCount: 2554,
   misspelledExcessProperty: 2561,
   misspelledValue: 2820,
+  untypedVariableUsed: 7005,
+  untypedParameter: 7006,
+  untypedRestParameter: 7019,
+  untypedRecursion: 7023,
+  untypedBinding: 7031,
+  untypedVariable: 7034,
+  untypedElement: 7053,
   namePossiblyNull: 18047,
   namePossiblyUndefined: 18048,
+  namePossiblyNullOrUndefined: 18049,
 };

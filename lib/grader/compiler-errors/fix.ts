@@ -12,6 +12,8 @@ export interface Fix {
   readonly write: (show: PrintFixed) => string;
   /** An import that the new code needs. */
   readonly needs?: string;
+  /** What the mistake is, whatever the compiler says about its line. */
+  readonly kind?: 'misspelling' | 'slip';
 }
 
 export type Fixer = (node: ts.Node, code: CheckedFile) => Fix | undefined;

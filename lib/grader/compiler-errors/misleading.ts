@@ -8,6 +8,11 @@ import { isEquality, isNumber, isStatement, matchMethodCall, unionMembers } from
 import { entryAt, isLog } from './log.ts';
 import type { suspiciousLinePatterns } from './suspects.ts';
 
+/** Whoever compares a value with both `null` and `undefined` has written a needless test, and no wrong one. */
+const hasComparison = (node: ts.Node, left: string, right: string): boolean =>
+  (isEquality(node) && node.left.getText() === left && node.right.getText() === right) ||
+  node.getChildren().some((each) => hasComparison(each, left, right));
+
 /** The fixers for code that compiles but misleads. Each sees only the lines that match its pattern in suspects.ts. */
 export const misleadingCodeFixers: Readonly<Record<keyof typeof suspiciousLinePatterns, Fixer>> = {
   unused(node, code) {
@@ -93,6 +98,8 @@ export const misleadingCodeFixers: Readonly<Record<keyof typeof suspiciousLinePa
     const [meant] = nothings;
     if (!meant || !/^(null|undefined)$/.test(written) || nothings.some((each) => each === written))
       return undefined;
+    const around = ts.findAncestor(node, ts.isFunctionLike) ?? node.getSourceFile();
+    if (hasComparison(around, parent.left.getText(), meant)) return undefined;
     return {
       why: `\`${parent.left.getText()}\` can be \`${meant}\`, but never \`${written}\`.`,
       write: () => meant,

@@ -119,14 +119,14 @@ const fields: Fixer = (node, code) => {
   const name = `${meant.owner.getText()}.${meant.path}`;
   const why = `Here, \`${whole.getText()}\` is \`${name}\`.`;
   if (ts.isPropertyAccessExpression(whole) && whole.expression === meant.owner)
-    return node === whole ? undefined : { why, write: () => meant.path };
+    return node === whole ? undefined : { why, write: () => meant.path, kind: 'misspelling' };
   const key = ts.isShorthandPropertyAssignment(parent) ? `${node.getText()}: ` : '';
   if (node !== whole) return undefined;
   const written = ts.isPropertyAccessExpression(node) ? node.name : node;
   const meanings = ts.isMemberName(written) ? listMeanings(written, code) : [];
   return meanings.length > 1
     ? { why: `\`${node.getText()}\` could be ${meanings.join(' or ')}.`, write: () => `${key}…` }
-    : { why, write: () => key + name };
+    : { why, write: () => key + name, kind: 'misspelling' };
 };
 
 /** The type that the place of a value asks for. */
@@ -148,7 +148,11 @@ const constants: Fixer = (node, code) => {
     .filter((each) => each.isStringLiteral())
     .find(({ value }) => letters(value) === letters(written));
   if (!meant || (ts.isStringLiteral(node) && meant.value === written)) return undefined;
-  return { why: `This is the string \`'${meant.value}'\`.`, write: () => `'${meant.value}'` };
+  return {
+    why: `This is the string \`'${meant.value}'\`.`,
+    write: () => `'${meant.value}'`,
+    kind: 'misspelling',
+  };
 };
 
 /** A value that is one step away from what its place asks for. */

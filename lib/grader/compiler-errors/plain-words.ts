@@ -85,14 +85,8 @@ export function inPlainWords(diagnostic: ts.Diagnostic, code: CheckedFile): stri
         (_, wanted: string, got: string) =>
           `This function takes ${wanted} argument${wanted === '1' ? '' : 's'}, not ${got}`,
       );
-    case errorCode.namePossiblyNull:
-    case errorCode.namePossiblyUndefined:
-      return `\`${first}\` may be \`${second}\`. Check for that first.`;
     case errorCode.notCallable:
       return 'This is no function, so it cannot be called.';
-    case errorCode.objectPossiblyNull:
-    case errorCode.objectPossiblyUndefined:
-      return `This may be \`${first}\`. Check for that first.`;
     default:
       // The lines after the first one follow the mistake into our types.
       return (raw.split('\n')[0] ?? '')
@@ -105,7 +99,7 @@ export function inPlainWords(diagnostic: ts.Diagnostic, code: CheckedFile): stri
   }
 }
 
-function nodeAt(node: ts.Node, at: number): ts.Node {
+export function nodeAt(node: ts.Node, at: number): ts.Node {
   const inner = ts.forEachChild(node, (each) =>
     each.pos <= at && at < each.end ? each : undefined,
   );

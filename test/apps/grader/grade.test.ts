@@ -106,9 +106,12 @@ test('only a type error marks a result as having one, and it costs nothing', asy
     t.ok(tests.every(isPassed));
     return tests.filter(({ hasTypeError }) => hasTypeError).map(({ id, notes }) => [id, notes[1]]);
   };
-  t.deepEqual(await marked({ mistakes: [{ file: 'raft.ts', line: 2, message: 'no' }] }), [
-    ['01-roles/paper', 'Type error in raft.ts:2: no'],
-  ]);
+  t.deepEqual(
+    await marked({
+      mistakes: [{ kind: 'slip', file: 'raft.ts', line: 2, expression: 'x', message: 'no' }],
+    }),
+    [['01-roles/paper', 'Type error in raft.ts:2, at `x`: no']],
+  );
   t.deepEqual(await marked({ mistakes: [] }), []);
   t.deepEqual(await marked(byClock), []);
 });

@@ -1,7 +1,12 @@
 // What is checked next in an exercise, which problem is shown, and when it is solved.
 
 import test from 'tape';
-import { failingTestIn, nextStage, statusOf } from '../../../lib/grader/exercise-status.ts';
+import {
+  failingTestIn,
+  nextStage,
+  statusOf,
+  triageTypeErrors,
+} from '../../../lib/grader/exercise-status.ts';
 
 const about = (says: string) => ({ says, facts: [], code: [] });
 const factsWith = (given) => ({ remaining: [], attacks: [], ...given });
@@ -9,7 +14,8 @@ const attack = (status: string, more = {}) => ({ name: 'a rival', rule: 'vote', 
 
 /** Each comes before all that follow it. */
 const obstacles = [
-  ['compilerError', { hasCompilerError: true }],
+  ['compilerError', { failsToLoad: true }],
+  ['compilerError', { typeErrors: [{ kind: 'misspelling' }] }],
   ['earlierFailure', { earlierFailure: about('earlierFailure') }],
   ['lostAttack', { attacks: [attack('lost', { problem: about('lostAttack') })] }],
   ['testFailure', { testFailure: about('testFailure') }],
@@ -60,6 +66,29 @@ test('after any problem the tests still run, but no later stage does', (t) => {
       kind,
     );
   }
+  t.end();
+});
+
+test('a slip comes before any failing run, a doubt before none, and neither holds back anything else', (t) => {
+  for (const [kind, given] of [...obstacles, ['solved', {}]]) {
+    const statusWith = (error: string) =>
+      statusOf(factsWith({ typeErrors: [{ kind: error }], ...given })).kind;
+    const fails = !['todo', 'typeCheckerCrash', 'solved'].includes(kind);
+    t.deepEqual([statusWith('slip'), statusWith('doubt')], [fails ? 'compilerError' : kind, kind]);
+  }
+  const typeErrors = [{ kind: 'slip' }, { kind: 'doubt' }];
+  t.equal(nextStage(factsWith({ typeErrors, remaining: ['nextChapter'] })), 'nextChapter');
+  t.end();
+});
+
+test('beside a failure, a doubt is noted only if it stands in the failing code', (t) => {
+  const doubts = [4, 5, 6, 7].map((line) => ({ kind: 'doubt', file: 'a.ts', line }));
+  const notedIn = (file: string) =>
+    triageTypeErrors(doubts, { code: [{ file, line: 5, lines: ['', ''] }] }).notes.map(
+      ({ line }) => line,
+    );
+  t.deepEqual([notedIn('a.ts'), notedIn('b.ts')], [[5, 6], []]);
+  t.deepEqual(triageTypeErrors(doubts).notes, doubts);
   t.end();
 });
 

@@ -27,7 +27,12 @@ import {
 } from '../../../../lib/exercise/attack-progress.ts';
 import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import type { Stage } from '../../../../lib/grader/exercise-status.ts';
-import { nextStage, runFailureOf, statusOf } from '../../../../lib/grader/exercise-status.ts';
+import {
+  nextStage,
+  runFailureOf,
+  statusOf,
+  triageTypeErrors,
+} from '../../../../lib/grader/exercise-status.ts';
 import { LimitError, ProgramError } from '../../../../lib/grader/sandbox/errors.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
@@ -47,6 +52,7 @@ import { showNextChapterFailure } from './next-chapter.ts';
 import { withShorterRun } from './shorter-run.ts';
 import type { Tried } from './tried.ts';
 import { factsOf } from './tried.ts';
+import { inOpenFile } from './type-errors.ts';
 import type { Checked, TypeQuestion } from './types.ts';
 import { storageKey } from './work.ts';
 
@@ -171,7 +177,8 @@ export class Checker {
       return { kind: 'untouched', mistakes };
     }
     // Attacks answer so soon that the verdict would only flicker.
-    if (!assignment.attacks || mistakes.length > 0) tell({ kind: 'checking', mistakes });
+    if (!assignment.attacks || triageTypeErrors(inOpenFile(mistakes)).blocking.length > 0)
+      tell({ kind: 'checking', mistakes });
     const isBegun = (stage: Assignment) =>
       stage === assignment || ahead.indexOf(stage) <= ahead.indexOf(begun ?? assignment);
     const reached: Tried[] = [];
@@ -329,7 +336,7 @@ export class Checker {
     const nextChapter = check && chapterNumber(check.next.name);
     const afterTests: Stage[] = check ? ['nextChapter'] : [];
     if (chaptersBefore(assignment).length > 0) afterTests.push('ownRules');
-    const known = { assignment, text, node, nextChapter, hasCompilerError: mistakes.length > 0 };
+    const known = { assignment, text, node, nextChapter, typeErrors: inOpenFile(mistakes) };
     const toTried = (judged: Judged, ...running: Stage[]): Tried => {
       signal.throwIfAborted();
       this.attacksSeen = judged.attacks;

@@ -4,11 +4,12 @@ import { useState } from 'preact/hooks';
 import { chooseHints } from '../../../../lib/exercise/hints.ts';
 import type { Verdict } from './checker.ts';
 import { problemOf } from './standing.ts';
+import { typeErrorsOf } from './type-errors.ts';
 import { withCode } from './with-code.tsx';
 
 export function Hints({ verdict }: { readonly verdict: Verdict }) {
   const [asked, setAsked] = useState({ topic: '', count: 0 });
-  if (verdict.kind !== 'judged' || verdict.mistakes.length > 0) return null;
+  if (verdict.kind !== 'judged' || typeErrorsOf(verdict).blocking.length > 0) return null;
   const { tried, own } = verdict;
   const onOwn = own?.kind === 'judged' ? own : undefined;
   const problem = onOwn?.problem ?? problemOf(tried);

@@ -16,7 +16,7 @@ export interface Standing {
   readonly next?: string | undefined;
 }
 
-/** Beside a type error, it is shown only on request. */
+/** Beside a type error that blocks, it is shown only on request. */
 export const problemOf = (tried: Tried): Problem | undefined =>
   runFailureOf(factsOf(tried))?.problem;
 
@@ -29,7 +29,7 @@ export function standingOf(chapter: Chapter, tried: Tried, rule: string | undefi
   const { kind } = statusOf(factsOf(tried));
   if (kind === 'solved') return { mood: 'passes', says: 'Solved. Every check passes.' };
   if (kind === 'compilerError')
-    return { mood: 'fails', says: 'Not solved yet: the code has a type error.' };
+    return { mood: 'fails', says: 'Not solved yet: a name is misspelled.' };
   if (kind === 'checking')
     return {
       mood: 'open',

@@ -10,7 +10,7 @@ import type { LostAttack } from './lost-attack.ts';
 import type { NextChapterFailure } from './next-chapter.ts';
 
 /** A student's rules, ready to run, and what the grader says about them. */
-export interface Tried extends Judged, Pick<Facts, 'remaining' | 'hasCompilerError'> {
+export interface Tried extends Judged, Pick<Facts, 'remaining' | 'typeErrors'> {
   readonly text: string;
   readonly node: RaftNode;
   /** It is told in place of any other failure. */

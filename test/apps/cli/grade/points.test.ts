@@ -62,7 +62,7 @@ longTest('a type error is a note, and the program is judged by what it does', as
   t.equal(points, 30);
   t.match(text, anyNote);
   t.match(text, typeError);
-  t.match(text, /Note: Type error in handed-in\.ts:\d+: This is a /);
+  t.match(text, /Note: Type error in handed-in\.ts:\d+, at `unused`: This is a /);
 });
 
 longTest('a node whose state lacks a field is told about the contract', async (t) => {

@@ -51,3 +51,18 @@ test('a crash of the type checker takes back "solved", but not the exit code', a
   t.deepEqual([checked.kind, checked.passes], ['solved', true]);
   t.deepEqual([crashed.kind, crashed.passes], ['wrong', true]);
 });
+
+test('a type error blocks the capstone as it does a chapter', async (t) => {
+  const problem = { says: 'A type error.', facts: [], code: [] };
+  for (const [kind, status, blocks] of [
+    ['misspelling', 'passed', true],
+    ['slip', 'passed', false],
+    ['slip', 'failed', true],
+    ['doubt', 'failed', false],
+  ]) {
+    const answer = await answerIf({ mistakes: [{ kind, message: '', problem }] }, { status });
+    t.equal(answer.problem === problem, blocks, `${kind}, ${status}`);
+    if (status === 'passed' && !blocks)
+      t.deepEqual([answer.kind, answer.typeNotes.length], ['solved', 1]);
+  }
+});

@@ -105,16 +105,16 @@ for (const [chapter, text, rule] of [
     if (chapter === four) t.notDeepEqual(leaksIn(everyPage(scene)), [], 'a reader would see them');
   });
 
-test('progress holds back such an exercise, an empty one, and one with a type error, but not a correct one', (t) => {
+test('progress holds back such an exercise, an empty one, and one with a misspelled name, but not one with a harmless type error', (t) => {
   const home = holding({
-    'chapters/01-roles/exercise.ts': `${answerTo('01-roles')}\nexport const count: number = 'three';`,
+    'chapters/01-roles/exercise.ts': `${answerTo('01-roles')}\nexport const count = () => Math.flor(1);`,
     'chapters/03-voting/exercise.ts': '',
-    [exerciseFile(four)]: commitsToLogEnd,
-    [exerciseFile(six)]: answerTo(six.name),
+    [exerciseFile(four)]: `${commitsToLogEnd}\nexport const same = (value) => value;`,
+    [exerciseFile(six)]: `${answerTo(six.name)}\nexport const count: number = 'three';`,
   });
   t.match(
     typedIn(home, ['progress']).stdout,
-    /\d\n +✗ Type error.*\n 3 Voting +0 of .*\n +✗ .*\n 4 \D+(\d+) of \1 .*\d\n +✗ Not solved yet.*\n 6 .*✓ solved\n+Next: .*watch 1/,
+    /\d\n +✗ Type error.*\n 3 Voting +0 of .*\n +✗ .*\n 4 \D+(\d+) of \1 .*\d\n +✗ Not solved yet.*\n 6 .*✓ solved\n +Note: Type error.*`count`.*\n+Next: .*watch 1/,
   );
   t.end();
 });

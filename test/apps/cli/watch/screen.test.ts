@@ -9,12 +9,47 @@ import { withFinding } from '../../../../apps/cli/watch/stepper.ts';
 import { plainText } from '../../../../lib/terminal/text.ts';
 import { resultOf } from '../../../lib/grader/made-up.ts';
 
-test('a type error replaces an early failure, and no failure replaces it', (t) => {
+const mistake = (kind: string) => ({
+  kind,
+  file: 'raft.ts',
+  line: 1,
+  expression: 'x',
+  message: 'Odd.',
+  problem: saying('No such field.'),
+});
+
+test('a type error is a note until it is known to block', (t) => {
+  const saidAbout = (kind: string) => {
+    const said = [];
+    const early = earlyAnswers('raft.ts', ({ problem, typeNotes }) =>
+      said.push(typeNotes ? `note, ${problem?.says}` : problem?.says),
+    );
+    early.onTypeErrors([mistake(kind)]);
+    early.onSmokeTest({ failure: saying('Two leaders.') });
+    return said.slice(1);
+  };
+  t.deepEqual(saidAbout('misspelling'), ['No such field.']);
+  t.deepEqual(saidAbout('slip'), ['note, undefined', 'No such field.']);
+  t.deepEqual(saidAbout('doubt'), ['note, undefined', 'Two leaders.']);
+  t.end();
+});
+
+test('a note stays on a full screen, but does not give a planted bug away', (t) => {
+  const problem = saying('Two leaders.', ...Array(40).fill('A fact.'));
+  const answer = { progress: '', kind: 'wrong', problem, typeNotes: ['Odd.'] };
+  const shown = (isBugHunt: boolean) =>
+    screenOf({ ...answer, isBugHunt }, { hint: 0 }, { columns: 80, rows: 24 }).lines.join('\n');
+  t.match(shown(false), /Note: Odd/);
+  t.doesNotMatch(shown(true), /Note: Odd/);
+  t.end();
+});
+
+test('a slip replaces an early failure, and no failure replaces it', (t) => {
   const said = [];
   const early = earlyAnswers('raft.ts', (answer) => said.push(answerText(answer, false)));
   const failure = saying('Two leaders.', 'Why.');
   early.onSmokeTest({ failure });
-  early.onTypeError(saying('No such field.'));
+  early.onTypeErrors([mistake('slip')]);
   early.onSmokeTest({ failure });
   early.onSmokeTest({ failure: undefined });
   t.deepEqual(said, [

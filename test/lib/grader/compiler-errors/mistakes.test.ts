@@ -140,6 +140,39 @@ longTest('what is optional is named, and a wrong optional argument is not droppe
   t.end();
 });
 
+longTest('each error is a misspelling, a slip, or a doubt, and marks its expression', (t) => {
+  const term = 'const term = me.log.termAt(index);';
+  const cases = [
+    ['me.votedForX = null;', 'misspelling', 'votedForX'],
+    ['index = me.term;', 'misspelling', 'term'],
+    ["if (me.role === 'Leader') return;", 'misspelling', "'Leader'"],
+    [`${term} index = term + Math.flor(1);`, 'misspelling', 'flor'],
+    ['console.log(me.log[index]);', 'slip', 'me.log[index]'],
+    ['me.commitIndex = undefined;', 'slip', 'me.commitIndex'],
+    ['const test: () => boolean = () => { if (index) return true; };', 'slip', 'test'],
+    ['const all = [index]; all.sort();', 'slip', 'all.sort()'],
+    [`${term} if (term === null) return;`, 'slip', 'null'],
+    [`${term} if (term > 1) me.log.append([entry]);`, 'slip', 'me.log.append([entry])'],
+    [`${term} if (term > 1) return;`, 'doubt', 'term'],
+    [`${term} me.currentTerm = term;`, 'doubt', 'term'],
+    [`${term} me.log.firstIndexOf(term);`, 'doubt', 'term'],
+    [`${term} entry = { ...entry, term };`, 'doubt', 'term'],
+    [`${term} const get = (): number => { return term; };`, 'doubt', 'term'],
+    ['act.send(me.leaderId, reply);', 'doubt', 'me.leaderId'],
+    ['index = me.log.entryAt(index).term;', 'doubt', 'me.log.entryAt(index).term'],
+    ['const same = (value) => value;', 'doubt', 'value'],
+    ['const counts = {}; counts[peer] = 1;', 'doubt', 'counts[peer]'],
+  ];
+  const text = fileWith(
+    inChapter4,
+    cases.map(([line]) => line),
+  );
+  const found = typeMistakes(submittedText(lastChapter, text));
+  for (const [at, [line, kind, expression]] of cases.entries())
+    t.deepEqual([found[at].kind, found[at].expression], [kind, expression], line);
+  t.end();
+});
+
 test('a line that compiles and does nothing is found', (t) => {
   const text = fileWith(inChapter4, ['me.log.append([entry]);']);
   t.deepEqual(
@@ -155,6 +188,7 @@ test('lines that only look like a mistake get no message', (t) => {
   const lines = [
     'for (const i in me.peers) console.log(me.peers[i]);',
     'if (peer in me.nextIndex) return;',
+    'if (me.log.termAt(index) === null || me.log.termAt(index) === undefined) return;',
     'for (const i of me.peers) me.nextIndex[i] = 1;',
     'entry = me.log.entriesFrom(1)[index - 1];',
     'console.log(Object.keys(me.matchIndex).sort());',

@@ -108,12 +108,18 @@ stay('the run of a missed goal shows what fails to happen', async (t, live, page
 });
 
 stay(
-  'rules that pass every check are not called solved while a line is wrong',
+  'rules that pass every check are solved despite a type error, unless a name is misspelled',
   async (t, _, page) => {
-    await write(page, `${solutionText(roles)}\nexport const count: number = 'three';\n`);
+    await write(page, `${solutionText(roles)}\nexport const count = () => Math.flor(1);\n`);
     await says(page, 'No run has failed. Fix the code above first.');
     await page.getByText('Not solved yet').waitFor({ state: 'attached' });
     t.equal(await page.evaluate(`localStorage.getItem('solved')`), null);
+    t.equal(await page.locator('.cm-lintRange-error').count(), 1);
+    await write(page, `${solutionText(roles)}\nexport const next = (term?: number) => term + 1;\n`);
+    await says(page, 'Solved');
+    t.match(await textOf(page.locator('.type-note')), /term may be undefined/);
+    t.deepEqual(await page.locator('.cm-lintRange-warning').allTextContents(), ['term']);
+    t.equal(await page.locator('.mistake, .cm-lintRange-error').count(), 0);
   },
 );
 
