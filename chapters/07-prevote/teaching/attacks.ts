@@ -59,7 +59,7 @@ function electFirstLeader(run: Run): void {
       hints: [
         'There is no leader, and both logs are empty. Does your condition hold, and does `then` tell A?',
         'A node says yes if the cluster needs an election, and it could vote for this candidate (thesis §9.6).',
-        "The condition must hold for a new node. In `then`, call `act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm, voteGranted: true })`.",
+        "The condition must hold for a new node. In `then`, call `act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm: request.nextTerm, voteGranted: true })`.",
       ],
     });
   run.deliver('PreVoteReply', 'B', 'A');
@@ -71,7 +71,7 @@ function electFirstLeader(run: Run): void {
       hints: [
         "Which two terms does B's reply carry, and what does A make of each?",
         "A pre-vote starts no new term (thesis §9.6). Our reply has the voter's own term, and repeats the one that it was asked about.",
-        "All that `then` does is `act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm, voteGranted: true })`.",
+        "All that `then` does is `act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm: request.nextTerm, voteGranted: true })`.",
       ],
     });
   if (countInFlight(run, 'PreVoteReply', 'B', 'C') > 0) deliverStrayReply(run);

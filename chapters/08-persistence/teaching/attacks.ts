@@ -176,7 +176,7 @@ const forgottenEntries: Attack = {
           hints: [
             'B did write to its disk. Which entries did it write, and at which index?',
             'All entries of a message must be on disk before the reply (Fig. 2). The first belongs right after prevLogIndex.',
-            'Call `act.persist({ log: { from: prevLogIndex + 1, entries } });`.',
+            'Call `act.persist({ log: { from: append.prevLogIndex + 1, entries: append.entries } });`.',
           ],
         }),
       });
@@ -184,12 +184,12 @@ const forgottenEntries: Attack = {
   hints: [
     "What does the leader conclude from this follower's reply? Is that still true after the follower restarts?",
     'The log is persistent state, and must be on disk before the node responds (Fig. 2). The leader counts each acknowledgment as a copy, so a follower that forgets an entry can undo a commit.',
-    'Call `act.persist({ log: { from: prevLogIndex + 1, entries } });`. A later rule sends the reply.',
+    'Call `act.persist({ log: { from: append.prevLogIndex + 1, entries: append.entries } });`. A later rule sends the reply.',
   ],
   jobHints: [
     'The earlier code has already appended the entries. Does yours change me.log again?',
     'A follower appends each entry once (§5.3). This chapter changes only what is on disk.',
-    'All that `also` does is `act.persist({ log: { from: prevLogIndex + 1, entries } })`.',
+    'All that `also` does is `act.persist({ log: { from: append.prevLogIndex + 1, entries: append.entries } })`.',
   ],
 };
 
