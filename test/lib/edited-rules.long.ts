@@ -32,7 +32,7 @@ test("lesson 3's experiment says which runs change, where, and what breaks", asy
   save(exercise, solution.replace(vote, ''));
   t.match(
     type(command).stdout.replace(/\s+/g, ' '),
-    /^Your rules change runs 1[\d, and]*\. .*at step 3: C has votedFor none instead of A\. It breaks .{0,200}“Election Safety”/,
+    /^Your rules change runs 1 to \d\. .*at step 3: C has votedFor none instead of A\. It breaks .{0,200}“Election Safety”/,
   );
 });
 
