@@ -51,7 +51,7 @@ test('the drawing has the values of the story, and explains its marks', async (t
   t.match(await screenAt(backoff, 5), /A has entries of that term, too.*B rejects/);
   for (const attack of [5, 7]) t.match(await screenAt(replication, attack), /A’s matchIndex \d/);
   t.match(await screenAt(replication, 1), /!contradiction/);
-  t.match(await screenAt(replication, 8), /what the message covers.*\[known committed\]/);
+  t.match(await screenAt(replication, 8), /beyond the end of the log.*\[known committed\]/);
 });
 
 test('each survived attack has its own row if there is room', (t) => {
