@@ -8,6 +8,8 @@ import { begunIn, gradeStages, stagesWith } from '../../grader/capstone.ts';
 import type { Course } from '../../grader/course/course.ts';
 import { courseAt } from '../../grader/course/course.ts';
 import type { Workers } from '../../grader/jobs/workers.ts';
+import { triageTypeErrors } from '../../../lib/grader/exercise-status.ts';
+import type { TypeMistake } from '../../../lib/grader/sandbox/type-check.ts';
 import { testsOf } from '../../../lib/grader/score/score.ts';
 import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
 import {
@@ -153,11 +155,19 @@ export async function capstoneProgress(path: string, workers: Workers): Promise<
   const argument = relative(path, inProject(capstone)) === '' ? '' : ` ${quoted(path)}`;
   const watch = `${typed('watch')} ${capstone}${argument}`;
   if (begunIn(path) === undefined) return `Capstone: not begun. After chapter 8: ${watch}\n`;
-  const grading = { ...(await ownGrading(milestones, workers)), seed: 1, skipTypes: true };
-  const { tests } = await gradeStages({ path }, milestones, grading);
+  let typeErrors: readonly TypeMistake[] = [];
+  const { tests } = await gradeStages({ path }, milestones, {
+    ...(await ownGrading(milestones, workers)),
+    seed: 1,
+    skipTypes: false,
+    onTypeErrors: (found) => (typeErrors = found),
+  });
   const reached = milestones.filter((stage) => isReached(stage, tests));
   const next = nextOf(milestones, tests);
   const count = `Capstone: ${reached.length} of ${milestones.length} milestones`;
+  const [misspelling] = triageTypeErrors(typeErrors).blocking;
+  if (!next && misspelling)
+    return `${count}, but ${misspelling.file}:${misspelling.line} has a type error: ${watch}\n`;
   if (!next) return `${count} ✓ solved\n`;
   return reached.includes(next)
     ? `Capstone: a test of "${next.title}" fails, with ${reached.length} of ${milestones.length} milestones reached: ${watch}\n`

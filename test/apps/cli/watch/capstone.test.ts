@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import test from 'tape';
+import { capstoneProgress } from '../../../../apps/cli/grade/capstone.ts';
 import { watchedCapstone } from '../../../../apps/cli/watch/capstone.ts';
 import { screenOf } from '../../../../apps/cli/watch/screen.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
@@ -10,8 +11,8 @@ import { testsOf } from '../../../../lib/grader/score/score.ts';
 import { textOf } from '../../../../lib/root.ts';
 import { holding } from '../../grader/handed-in.ts';
 
-/** The answer, if the type checker returns `types`, and the results that `isChanged` picks have `changes`. */
-async function answerIf(types, changes = {}, isChanged = (_id: string) => true) {
+/** Workers whose type checker returns `types`, and in whose results those that `isChanged` picks have `changes`. */
+function workersWith(types, changes = {}, isChanged = (_id: string) => true) {
   const run = async ({ kind, chapter }) => {
     if (kind === 'types') return types;
     const stage = milestones.find(({ name }) => name === chapter);
@@ -21,9 +22,13 @@ async function answerIf(types, changes = {}, isChanged = (_id: string) => true) 
         .map((each) => ({ ...each, ...(isChanged(each.id) && changes) })),
     };
   };
-  const file = join(holding({ 'raft.ts': textOf('test/plain/figure-2.ts') }), 'raft.ts');
-  return (await watchedCapstone(file, {}, { run })).check({});
+  return { run };
 }
+
+const begunCapstone = () => holding({ 'raft.ts': textOf('test/plain/figure-2.ts') });
+
+const answerIf = async (...given) =>
+  (await watchedCapstone(join(begunCapstone(), 'raft.ts'), {}, workersWith(...given))).check({});
 
 test('the first hint is about the failure, and does not repeat the task', async (t) => {
   const problem = { says: 'Two leaders.', facts: [], code: [], answer: ['Vote once.'] };
@@ -65,4 +70,14 @@ test('a type error blocks the capstone as it does a chapter', async (t) => {
     if (status === 'passed' && !blocks)
       t.deepEqual([answer.kind, answer.typeNotes.length], ['solved', 1]);
   }
+});
+
+test('progress calls a capstone solved when watch does', async (t) => {
+  const lineIf = (kind) =>
+    capstoneProgress(
+      begunCapstone(),
+      workersWith({ mistakes: [{ kind, file: 'raft.ts', line: 7, message: '' }] }),
+    );
+  t.match(await lineIf('misspelling'), /milestones, but raft\.ts:7 has a type error/);
+  t.match(await lineIf('slip'), /✓ solved/);
 });

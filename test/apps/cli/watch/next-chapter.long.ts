@@ -91,16 +91,21 @@ for (const [chapter, text, rule] of [
     const shown = stripVTControlCharacters(everyPage(forExercise(scene, await run.exercise())));
     t.match(shown, /^ +exercise\.ts:\d+/m, "the student's code is shown");
     const ours = ourModule(topicFile(check.next.name));
-    const secrets = gapsOf(check.next)
-      .flatMap((gap) => conditionsAndActionsOf(ruleNamed(gap.rule.name, ours)))
-      .filter(({ file }) => file.includes(check.next.name))
-      .flatMap(({ lines }) => lines.map((line) => line.trim()))
-      .concat(gapsOf(check.next).flatMap((gap) => gap.rule.conditions.map(({ name }) => name)))
-      .filter((each) => each.length > 20 && !text.includes(each));
-    const finished = check.next.finished.map(({ name }) => ruleNamed(name, ours));
-    const isFree = (line) =>
-      JSON.stringify(finished.flatMap(conditionsAndActionsOf)).includes(line);
-    const leaksIn = (said) => secrets.filter((each) => said.includes(each) && !isFree(each));
+    const wordsOf = ({ name, conditions }) => [
+      ...conditions.map((each) => each.name),
+      ...conditionsAndActionsOf(ruleNamed(name, ours)).flatMap(({ lines }) => lines),
+    ];
+    const asked = gapsOf(check.next).map((gap) => gap.rule);
+    // Other rules have some of the same lines and conditions.
+    const known = [
+      text,
+      ...check.next.node.rules.filter((each) => !asked.includes(each)).flatMap(wordsOf),
+    ].join('\n');
+    const secrets = asked
+      .flatMap(wordsOf)
+      .map((line) => line.trim())
+      .filter((each) => !known.includes(each));
+    const leaksIn = (said) => secrets.filter((each) => said.includes(each));
     t.deepEqual(leaksIn(shown), []);
     if (chapter === four) t.notDeepEqual(leaksIn(everyPage(scene)), [], 'a reader would see them');
   });
