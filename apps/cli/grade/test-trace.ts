@@ -1,10 +1,11 @@
 // `raft-notebook test run.trace.jsonl`: replays a recorded run as a test, and words the result as TAP.
 
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { firstMismatch } from '../../../lib/chapter/replay.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { nodeOf } from '../../../lib/chapter/scenario.ts';
+import { isBlank } from '../../../lib/exercise/carry.ts';
 import { cleanLine } from '../../../lib/grader/report/clean.ts';
 import { formatYamlCause, yamlBlock } from '../../../lib/grader/report/tap.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
@@ -57,7 +58,8 @@ export function storedRunAt(file: string): StoredRun {
 function offerOtherNode({ file, trace, chapter }: StoredRun): string {
   const command = `${typed('test')} ${quoted(file)}`;
   const exercise = inProject(exerciseFile(chapter));
-  return isForStudent(chapter, trace.header) && existsSync(exercise)
+  const isBegun = existsSync(exercise) && !isBlank(chapter, readFileSync(exercise, 'utf8'));
+  return isBegun && isForStudent(chapter, trace.header)
     ? `If your exercise recorded this run, replay it with that: ${command} ${quoted(exercise)}`
     : `If another node recorded this run, replay it with that node's file: ${command} FILE`;
 }

@@ -43,7 +43,7 @@ function sayWrongResult({ function: name, meaning, bySize }: ExactResults, node:
     says: `In ${cluster}, ${name}(me) ${first.outcome}, but ${meaning} is ${first.expected}.`,
     facts: [
       ...(others.length > 0 ? [`It is also wrong for ${list(others)} nodes.`] : []),
-      `Later chapters call ${name}, too, and need the exact number.`,
+      `Later chapters call it with the node's state, as ${name}(me), and need the exact number.`,
     ],
   };
 }

@@ -62,6 +62,12 @@ test('the run of a faulty exercise fails with our rules, and repeats with the co
   write('chapters/03-voting/exercise.ts', solved.replace('me.votedFor = request.from;', ''));
   type('run 3 --exercise --out my-run.trace.jsonl');
   t.match(type(offeredIn(type('test my-run.trace.jsonl', 1))), /^ok 1 .*exercise\.ts$/m);
+  write('chapters/03-voting/exercise.ts', textOf('chapters/03-voting/exercise.ts'));
+  t.match(
+    offeredIn(type('test my-run.trace.jsonl', 1)),
+    / FILE$/,
+    'a blank exercise is not offered',
+  );
 });
 
 test('a myth replays through its own rules, and what cannot be replayed is refused', async (t) => {

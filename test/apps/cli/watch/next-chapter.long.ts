@@ -107,6 +107,7 @@ for (const [chapter, text, rule] of [
       .filter((each) => !known.includes(each));
     const leaksIn = (said) => secrets.filter((each) => said.includes(each));
     t.deepEqual(leaksIn(shown), []);
+    t.doesNotMatch(shown, /check-consistency did not apply.*yours to find/, 'that one is theirs');
     if (chapter === four) t.notDeepEqual(leaksIn(everyPage(scene)), [], 'a reader would see them');
   });
 
