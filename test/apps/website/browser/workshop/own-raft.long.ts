@@ -63,23 +63,23 @@ stay('its run is shown, without a condition of either exercise', async (t, _, pa
   await cluster.getByText('Your rules inside our chapter 5').waitFor();
   await cluster.getByText('This is where learn-commit-index goes wrong.').first().waitFor();
   await openDetails(cluster);
-  const secrets = [replication, chapterNamed('05-conflict-backoff')]
-    .flatMap(({ tasks }) => Object.values(tasks))
-    .flatMap(({ when = {} }) => Object.values(when).flat());
+  const next = chapterNamed('05-conflict-backoff');
+  const tasks = { ...replication.tasks, ...next.tasks };
+  const conditionsOf = (rules) =>
+    rules.flatMap(({ conditions }) => conditions.map(({ name }) => name));
+  // Other rules have some of the same conditions.
+  const given = conditionsOf(next.node.rules.filter(({ name }) => !tasks[name]));
+  const secrets = conditionsOf(next.node.rules).filter((name) => !given.includes(name));
   let said = '';
   for (let step = await stepOf(cluster); step > 0; step--) {
     await sliderOf(cluster).fill(String(step));
     said += await cluster.textContent();
   }
   t.match(said, /the message has a newer term/, 'other conditions are shown');
-  const given = replication.finished.flatMap(({ conditions }) =>
-    conditions.map(({ name }) => name),
-  );
   t.deepEqual(
-    secrets.filter((each) => said.includes(each) && !given.includes(each)),
+    secrets.filter((each) => said.includes(each)),
     [],
   );
-  if (process.env.SHOT) await page.screenshot({ path: process.env.SHOT });
 });
 
 stay('if the check in the next chapter breaks down, this one is not solved', async (t, _, page) => {
