@@ -1,7 +1,11 @@
 // Opens the run that `watch` complains about in the stepper.
 
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import type { Lineup } from '../../../lib/exercise/attack-progress.ts';
 import type { Problem } from '../../../lib/exercise/problem.ts';
 import { asSentence } from '../../../lib/grader/describe/sentences.ts';
+import { lineUp } from '../../../lib/grader/judge/lineup.ts';
+import { explainedOnlyIfSame } from '../../../lib/grader/render/trace.ts';
 import type { ExerciseView } from '../../../lib/stepper/exercise.ts';
 import { forExercise, unsolved } from '../../../lib/stepper/exercise.ts';
 import { viewOf } from '../../../lib/stepper/keys.ts';
@@ -29,6 +33,20 @@ export async function openTrace(trace: Trace, step: number, own?: ExerciseView):
   const view = viewOf(0, momentOfStep(scene.moments, Math.min(step, trace.header.steps)));
   const at = () => stageOf(scene);
   await stepThrough({ count: 1, at }, { stage: at(), view, hints: 0 });
+}
+
+/** A move after an attack has to go on with the attack's mix of rules. The student's whole node would take other steps. */
+export function inAttack(
+  view: ExerciseView,
+  chapter: Chapter,
+  name: string,
+  lineup: Lineup,
+): ExerciseView {
+  const { own } = view;
+  const attack = chapter.attacks?.find((each) => each.name === name);
+  if (!own?.byRule || !attack) return view;
+  const { node } = lineUp(chapter, attack, lineup, { node: own.node, rules: own.byRule });
+  return { ...view, own: { ...own, node: explainedOnlyIfSame(node, chapter.node) } };
 }
 
 /** A trace has the full verdict. This puts in its place what the screen of `watch` has said. */

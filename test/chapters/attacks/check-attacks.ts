@@ -3,7 +3,7 @@
 import test from 'tape';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { gapsOf } from '../../../lib/exercise/gaps.ts';
-import { judgeAttack } from '../../../lib/grader/judge/attacks.ts';
+import { judgeAttack, withEnding } from '../../../lib/grader/judge/attacks.ts';
 import { byRule } from '../../../lib/rules/by-rule.ts';
 import { loadExercise } from '../../bugs/edited.ts';
 import { variants } from '../../bugs/variants/variants.ts';
@@ -20,7 +20,7 @@ export const slipsOf =
   });
 
 const outcomesOf = (chapter, node, rules = byRule(node)) =>
-  chapter.attacks.map((attack) => judgeAttack(chapter, attack, node, rules));
+  chapter.attacks.map((attack) => withEnding(judgeAttack(chapter, attack, node, rules)));
 
 export function storyOf({ attack, status, loss }) {
   const text = loss ? `${loss.story.network} ${loss.story.node} ${loss.story.risk}` : '';

@@ -5,7 +5,7 @@ import { earlyAnswerTo } from '../../../apps/cli/watch/exercise.ts';
 import { screenOf } from '../../../apps/cli/watch/screen.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { AttackOutcome } from '../../../lib/grader/judge/attacks.ts';
-import { judgeAttack } from '../../../lib/grader/judge/attacks.ts';
+import { judgeAttack, withEnding } from '../../../lib/grader/judge/attacks.ts';
 import { renderAttacks } from '../../../lib/grader/render/attacks.ts';
 import { plainText } from '../../../lib/terminal/text.ts';
 import { loadExercise } from '../../bugs/edited.ts';
@@ -35,7 +35,7 @@ export async function screenAfter(
   // Only the attack on the screen is played. check-attacks.ts tests that the student meets them in order.
   const outcomes = (chapter.attacks ?? []).map((attack, place): AttackOutcome =>
     place === repairs
-      ? judgeAttack(chapter, attack, node, rules)
+      ? withEnding(judgeAttack(chapter, attack, node, rules))
       : { attack, status: known.includes(attack.name) ? 'survived' : 'lost' },
   );
   const attacks = renderAttacks(chapter, outcomes, node, source);

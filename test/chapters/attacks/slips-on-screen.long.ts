@@ -6,7 +6,7 @@ import { answerText } from '../../../apps/cli/watch/screen.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { chapterNumber } from '../../../lib/chapter/files.ts';
 import { lineAt } from '../../../lib/exercise/tree.ts';
-import { judgeAttack } from '../../../lib/grader/judge/attacks.ts';
+import { judgeAttack, withEnding } from '../../../lib/grader/judge/attacks.ts';
 import { renderAttacks } from '../../../lib/grader/render/attacks.ts';
 import { loadExercise } from '../../bugs/edited.ts';
 import { drawScreen } from './screens.ts';
@@ -22,7 +22,7 @@ async function answerAfterAttacks(chapter, text: string) {
   const node = await loadExercise(chapter, text);
   const outcomes = [];
   for (const attack of chapter.attacks) {
-    outcomes.push(judgeAttack(chapter, attack, node, node.byRule()));
+    outcomes.push(withEnding(judgeAttack(chapter, attack, node, node.byRule())));
     if (outcomes.at(-1).status === 'lost') break;
   }
   const attacks = renderAttacks(chapter, outcomes, node, source);

@@ -103,9 +103,10 @@ async function judged(exercise: GradingRequest): Promise<Judged | undefined> {
   // Only all runs of a finished exercise can change how its attacks stand.
   const needsAttacks = plays === 'attacks' || (plays === 'all' && asWritten === program);
   const outcomes = needsAttacks ? judgeAttacks(chapter, attacked, text) : [];
+  // An ending may be stopped by the clock, too, but that changes no result.
+  const { wasTooSlow } = attacked;
   if (plays === 'attacks') {
     const attacks = reportAttacks(chapter, outcomes, attacked, source);
-    const { wasTooSlow } = attacked;
     return { attacks, failed: undefined, isReached: false, notes: [], printed: [], wasTooSlow };
   }
   const sample = new Printout();
@@ -159,7 +160,7 @@ async function judged(exercise: GradingRequest): Promise<Judged | undefined> {
     notes: isSmokeTest ? [] : results.flatMap(({ notes = [], attacks }) => (attacks ? [] : notes)),
     printed: await printsOf(program, diagnosis, sample.lines, 'run'),
     passed,
-    wasTooSlow: node.wasTooSlow || attacked.wasTooSlow,
+    wasTooSlow: node.wasTooSlow || wasTooSlow,
   };
 }
 

@@ -6,7 +6,7 @@ import type { AttackResult } from '../../../../lib/exercise/attack-progress.ts';
 import { firstLost } from '../../../../lib/exercise/attack-progress.ts';
 import { Printout } from '../../../../lib/grader/diagnose/printed-output.ts';
 import type { AttackLoss } from '../../../../lib/grader/judge/attacks.ts';
-import { judgeAttack } from '../../../../lib/grader/judge/attacks.ts';
+import { judgeAttack, withEnding } from '../../../../lib/grader/judge/attacks.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 
 export interface LostAttack {
@@ -28,7 +28,7 @@ export async function replayFirstLost(
   let printout = new Printout();
   const node = await Sandbox.load(program, (...given) => printout.print(...given));
   const rules = node.byRule();
-  const loss = rules && judgeAttack(chapter, attack, node, rules).loss;
+  const loss = rules && withEnding(judgeAttack(chapter, attack, node, rules)).loss;
   if (!loss) return undefined;
   // Judging also plays other runs, so each step is taken again for its own lines.
   const printed = loss.steps.flatMap(({ before, event }, place) => {
