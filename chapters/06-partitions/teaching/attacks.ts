@@ -19,6 +19,7 @@ import { resetsElectionTimer } from '../../../lib/checks/effects.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import { logOf } from '../../../lib/node/log.ts';
+import { loseWrite } from '../../04-replication/teaching/attacks/lost-write.ts';
 
 /** A rule may take a few heartbeats to commit all that it can. */
 function commitsUpTo(run: Run, leader: NodeId, index: number): boolean {
@@ -35,6 +36,12 @@ function expectNoCommitBeyondB(run: Run): void {
       network: `No follower has received anything from A beyond index ${lastIndexOf(run, 'B')}.`,
       node: `Your A commits up to index ${commitIndexOf(run, 'A')}.`,
       risk: 'If A fails now, the next leader lacks what A has committed.',
+      harm() {
+        run.crash('A');
+        run.heal();
+        const lost = loseWrite(run, 'A', 'B', 'C');
+        return lost && `A crashes. ${lost}`;
+      },
       hints: [
         'How many nodes store the entry at the new commitIndex?',
         'A leader commits only as far as a majority stores its log (§5.3). Its own log may be longer.',
@@ -187,6 +194,16 @@ const silentClients: Attack = {
           ? 'Your B leads, but never schedules a heartbeat.'
           : 'Your B does not take the lead.',
         risk: 'So the cluster will need yet another election.',
+        harm() {
+          run.settle();
+          if (!leads(run, 'B') || run.cluster.timerDue('B', 'heartbeat') !== undefined)
+            return false;
+          campaign(run, 'C', 'B');
+          return (
+            !leads(run, 'B') &&
+            'So C times out, and its election deposes B, which was running fine.'
+          );
+        },
       });
     if (commitsUpTo(run, 'B', inherited)) return winAtLastMoment(run);
     const network =
@@ -234,6 +251,16 @@ function keepsLeading(run: Run): boolean {
   return true;
 }
 
+/** The harm of a leader without a majority. */
+function strandWrite(run: Run): string | false {
+  run.request('A', 'x=1');
+  run.settle();
+  return (
+    commitIndexOf(run, 'A') < lastIndexOf(run, 'A') &&
+    'It accepts x=1, which it cannot commit, so that client waits instead of trying another node.'
+  );
+}
+
 /** A is elected, and its first check for a quorum finds the whole cluster. */
 function leadHealthyCluster(run: Run): void {
   electA(run);
@@ -269,20 +296,14 @@ const minority: Attack = {
           network: 'The network cuts A off from C, D, and E, and then from B, too.',
           node: 'Your A hears from nobody for several election timeouts, and still leads.',
           risk: 'Its clients wait for writes that it cannot commit.',
+          harm: () => strandWrite(run),
         });
     }
     beaten({
       network: 'The network cuts A and B off from C, D, and E for several election timeouts.',
       node: 'Your A goes on leading.',
       risk: 'Its clients wait for writes that it cannot commit.',
-      harm() {
-        run.request('A', 'x=1');
-        run.settle();
-        return (
-          commitIndexOf(run, 'A') < lastIndexOf(run, 'A') &&
-          'It accepts x=1, which it cannot commit, so that client waits instead of trying another node.'
-        );
-      },
+      harm: () => strandWrite(run),
     });
   },
   hints: [
@@ -317,6 +338,7 @@ const bareMajority: Attack = {
         network: 'D crashes, and then so does C. Only B still replies to A.',
         node: 'Your A goes on leading half of the cluster.',
         risk: 'Its clients wait for writes that it cannot commit.',
+        harm: () => strandWrite(run),
       });
   },
   hints: [

@@ -27,9 +27,13 @@ checkAttacks(chapter, student, [
       ],
     },
     oldEntry,
-    /never seen/,
+    /only one entry.*A applies x=1 where B has applied x=2/,
   ],
-  [{ 'append-entries': ['append.prevLogIndex === me.log.lastIndex', store] }, twice, /too strict/],
+  [
+    { 'append-entries': ['append.prevLogIndex === me.log.lastIndex', store] },
+    twice,
+    /does not store x=2.*elected without x=2/,
+  ],
   [
     {
       'append-entries': [

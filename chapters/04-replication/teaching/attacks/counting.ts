@@ -114,7 +114,7 @@ export const staleReply: Attack = {
         network:
           'B acknowledges x=1, but the network holds that reply until A has lost the lead and won it back.',
         node: 'Your A counts it.',
-        risk: 'B still has x=1. But with five nodes, from chapter 5 on, a leader in between could have replaced it.',
+        risk: 'That does no harm here, because B still has x=1. From chapter 5 on, in a larger cluster, another leader may have overwritten it by then. A would count a copy that is gone.',
       });
     run.request('A', 'x=2');
     expectCounted(run);

@@ -14,7 +14,7 @@ import type { Hint } from '../../../../lib/chapter/task.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import { logOf } from '../../../../lib/node/log.ts';
-import { loseWrite } from './lost-write.ts';
+import { loseUnstoredWrite, loseWrite } from './lost-write.ts';
 
 /** The ordinary job of check-consistency. */
 function expectAccepted(run: Run, leader: NodeId, follower: NodeId, network: string): void {
@@ -24,6 +24,21 @@ function expectAccepted(run: Run, leader: NodeId, follower: NodeId, network: str
       node: `Your ${follower} does not accept it.`,
       risk: 'The rule is too strict, and with such followers, the write is not committed.',
     });
+}
+
+/** The leader counts A's acknowledgment, and tells A what is committed. */
+function applyOldEntry(run: Run, leader: NodeId): string | false {
+  deliverNewest(run, 'AppendEntriesReply', 'A', leader);
+  run.timeout(leader, 'heartbeat');
+  deliverNewest(run, 'AppendEntries', leader, 'A');
+  const hasApplied = (id: NodeId, command: string) =>
+    (run.stateOf(id).lastApplied ?? 0) > 0 &&
+    logOf(run.stateOf(id)).entryAt(1)?.command === command;
+  return (
+    hasApplied('A', 'x=1') &&
+    hasApplied(leader, 'x=2') &&
+    `Then A applies x=1 where ${leader} has applied x=2.`
+  );
 }
 
 export const oldLeadersEntry: Attack = {
@@ -54,14 +69,7 @@ export const oldLeadersEntry: Attack = {
           'A still has x=1 from when it led. The new leader, C, has x=2 there, and sends the entry after it.',
         node: `Your A accepts it, and has ${logText(run, 'A')}.`,
         risk: 'C will believe that their logs are the same.',
-        harm() {
-          run.deliver('AppendEntriesReply', 'A', 'C');
-          run.timeout('C', 'heartbeat');
-          deliverNewest(run, 'AppendEntries', 'C', 'A');
-          return (
-            run.stateOf('A').lastApplied === 2 && 'Then A applies x=1 where C has applied x=2.'
-          );
-        },
+        harm: () => applyOldEntry(run, 'C'),
       });
     campaign(run, 'B', 'C');
     run.request('B', 'x=4');
@@ -70,6 +78,7 @@ export const oldLeadersEntry: Attack = {
         network: 'A has only one entry when a new leader, B, sends it x=4 for index 3.',
         node: `Your A accepts it, and has ${logText(run, 'A')}.`,
         risk: 'B will count on entries that A has never seen.',
+        harm: () => applyOldEntry(run, 'B'),
         hints: [
           'What does A have at prevLogIndex, and what does your condition make of that?',
           'A log has no holes, so a follower also rejects entries if it has nothing at prevLogIndex (Fig. 2 AppendEntries 2). There, `termAt` returns undefined.',
@@ -97,6 +106,7 @@ function expectStored(run: Run, network: string): void {
       network,
       node: `Your B ends up with ${logText(run, 'B')}, but A has ${logText(run, 'A')}.`,
       risk: 'B acknowledges the message, so A will count on a copy that does not exist.',
+      harm: () => loseUnstoredWrite(run),
       hints: [
         'Everything in this message is new to B. Does your condition hold, and which log does `then` assign to `me.log`?',
         'A follower keeps its log up to and including prevLogIndex, and all new entries go right after that (Fig. 2 AppendEntries 4). `append` and `upTo` return a new log.',
@@ -124,10 +134,7 @@ function resendCommitted(run: Run): void {
         'B knows that x=3 is committed, but its acknowledgment is slow. So A sends x=3 again, along with x=4.',
       node: `Your B acknowledges both, and has ${logText(run, 'B')}.`,
       risk: 'A will count on a copy that does not exist.',
-      harm() {
-        deliverNewest(run, 'AppendEntriesReply', 'B', 'A');
-        return loseWrite(run, 'A', 'B', 'C');
-      },
+      harm: () => loseUnstoredWrite(run),
       hints: overlapHints,
     });
 }
@@ -149,6 +156,7 @@ export const repeatedEntries: Attack = {
         network,
         node: 'Your B acknowledges both, but does not store x=2.',
         risk: 'The rule is too strict, and A will commit a write that only A has.',
+        harm: () => loseUnstoredWrite(run),
         hints: overlapHints,
       });
     if (logText(run, 'B') !== '[x=1, x=2]')

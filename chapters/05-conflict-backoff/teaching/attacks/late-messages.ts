@@ -10,7 +10,10 @@ import {
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
-import { loseWrite } from '../../../04-replication/teaching/attacks/lost-write.ts';
+import {
+  loseUnstoredWrite,
+  loseWrite,
+} from '../../../04-replication/teaching/attacks/lost-write.ts';
 import { goingBackHints } from './long-logs.ts';
 import { nextIndexOf, repair, withLogs } from './repair.ts';
 
@@ -62,6 +65,7 @@ function expectSameLog(run: Run, network: string): void {
       network,
       node: `Your B ends up with ${logText(run, 'B')}, but A has ${logText(run, 'A')}.`,
       risk: 'B acknowledges the message, so A will take its log for repaired.',
+      harm: () => loseUnstoredWrite(run),
     });
   if (commitIndexOf(run, 'B') > commitIndexOf(run, 'A'))
     beaten({
