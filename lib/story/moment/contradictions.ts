@@ -6,7 +6,7 @@ import type { NodeId } from '../../node/contract.ts';
 import { isRead, keyOf, noOp } from '../../node/key-value.ts';
 import type { Entry } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
-import { list, sayResult } from '../../trace/words.ts';
+import { list, midSentence, sayResult } from '../../trace/words.ts';
 import type { Exchange } from './clients.ts';
 import { fieldOf } from './happened.ts';
 import type { Applied, Past } from './past.ts';
@@ -27,6 +27,25 @@ export interface Contradiction {
   readonly marks: readonly Mark[];
   /** What clients were told that no longer holds, by the step in which they asked. */
   readonly answers?: readonly number[];
+  /** The term whose leaders the title speaks of. */
+  readonly term?: number | undefined;
+  /** True once the cluster no longer shows it. The guarantee stays broken. */
+  readonly isPast?: boolean;
+}
+
+export const asPast = (contradiction: Contradiction): Contradiction => ({
+  ...contradiction,
+  title: `Earlier: ${midSentence(contradiction.title, [])}`,
+  isPast: true,
+});
+
+/** A contradiction about the leaders of a term is past once a later term has begun, and nobody leads the old one. */
+export function asSeenIn(world: World, contradiction: Contradiction): Contradiction {
+  const { term, isPast } = contradiction;
+  if (term === undefined || isPast) return contradiction;
+  const isLed = leadersIn(world).some(({ currentTerm }) => currentTerm === term);
+  const isOver = Object.values(world.states).some(({ currentTerm = 0 }) => currentTerm > term);
+  return isOver && !isLed ? asPast(contradiction) : contradiction;
 }
 
 interface Evidence extends Past {
@@ -62,6 +81,7 @@ const leadersOfOneTerm: Finder = ({ leaders }) => {
     title: `${nodes.length > 2 ? nodes.length : 'Two'} leaders in term ${term}`,
     says: `${allOf(nodes)} became leader in term ${term}. In Raft, a term has at most one leader.`,
     marks: nodes.map((node) => ({ node })),
+    term,
   };
 };
 
@@ -103,6 +123,7 @@ const leaderWithoutEntry: Finder = ({ applied, world, exchanges }) => {
     says: `${node} ${asLeader ? 'committed' : 'applied'} ${sayEntry(entry)} at index ${index}, but ${leader.id} leads term ${leader.currentTerm} without that entry.`,
     marks: [markOf(entry), { node: leader.id, index }],
     answers: promisesOf(entry, exchanges),
+    term: leader.currentTerm,
   };
 };
 

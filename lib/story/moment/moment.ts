@@ -12,7 +12,7 @@ import { brokenLogIn } from './broken-logs.ts';
 import type { Exchange } from './clients.ts';
 import { exchangesAfter } from './clients.ts';
 import type { Contradiction } from './contradictions.ts';
-import { contradictionIn } from './contradictions.ts';
+import { asPast, asSeenIn, contradictionIn } from './contradictions.ts';
 import type { DiskFaults } from './disks.ts';
 import { diskFaultsAfter } from './disks.ts';
 import type { Happened } from './happened.ts';
@@ -61,12 +61,13 @@ export function nextMoment(last: Moment, happened: Happened, world: World): Mome
   const found = isKnown ? undefined : contradictionIn({ ...past, world, exchanges });
   // Leaders without terms contradict each other only as long as they lead.
   const earlier = past.leaders.length + past.applied.length > 0 ? last.contradiction : undefined;
+  const contradiction = found ?? earlier;
   return {
     ...{ step, world, happened, before, exchanges, past, shows },
     lost: lostIn(happened, before, world),
     diskFaults: diskFaultsAfter(last.diskFaults, happened, before, world),
     demotions: demotionsAfter(last, happened, world),
-    contradiction: found ?? earlier,
+    contradiction: contradiction && asSeenIn(world, contradiction),
   };
 }
 
@@ -131,14 +132,17 @@ export function withViolation(
   const answered = exchanges.filter(({ changedAt }) => changedAt === later.step);
   // Only an answer can break that one. It is wrong even if the moment already shows another contradiction.
   const wrong = property === 'Linearizability' ? answered.map(({ askedAt }) => askedAt) : [];
-  const found: Contradiction = (world && brokenLogIn(world)) ?? {
+  const inLogs = world && brokenLogIn(world);
+  const found: Contradiction = inLogs ?? {
     title: `Broken: ${property}`,
     says: sayViolation(violation),
     marks: [...new Set(nodes)].map((node) => ({ node })),
   };
   return moments.map((moment) => {
     if (moment.step < later.step) return moment;
-    const { answers = [], ...shown } = moment.contradiction ?? found;
+    const isRepaired = () => inLogs !== undefined && !brokenLogIn(moment.world);
+    const { answers = [], ...shown } =
+      moment.contradiction ?? (isRepaired() ? asPast(found) : found);
     return { ...moment, contradiction: { ...shown, answers: [...answers, ...wrong] } };
   });
 }

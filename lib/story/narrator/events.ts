@@ -28,7 +28,7 @@ export function eventBetween(last: Moment, moment: Moment): Event | undefined {
   const { happened, before, world, contradiction } = moment;
   if (!happened) return undefined;
   const { act, node = '' } = happened;
-  if (contradiction && contradiction.title !== last.contradiction?.title)
+  if (contradiction && !contradiction.isPast && contradiction.title !== last.contradiction?.title)
     return { kind: 'violation', title: contradiction.title };
   if (crashesIn(happened)) return { kind: 'fault', title: `${node} crashes` };
   if (act.type === 'restart') return { kind: 'fault', title: sayAct({ act, node }) };

@@ -39,7 +39,11 @@ function obey(figure, start = figure.original) {
 }
 
 const kindAt = (figure, position) => promptAt(figure, position, 'invited').kind;
-const alarmAt = ({ live, step }) => play(live).moments[step].contradiction?.title;
+/** An alarm may become past, but it stays the same alarm. */
+const alarmAt = ({ live, step }) =>
+  play(live)
+    .moments[step].contradiction?.title.toLowerCase()
+    .replace(/^earlier: /, '');
 
 test('every invitation comes true, and stays true for five more presses of Next', async (t) => {
   for (const figure of await experiments()) {
