@@ -61,11 +61,15 @@ export function framed(
 ): string {
   const here = addressOf(file);
   const root = pathBetween(here, 'x').slice(0, -1);
+  const hasExercise =
+    chapters.some(({ name }) => file === lessonFile(name)) && content.includes(exerciseHref);
+  const body = hasExercise ? withExerciseLink(content) : content;
   const link = (target: string, label: string, chapter?: string) => {
     const isCurrent = target === file;
     const current = isCurrent ? ' aria-current="page"' : '';
     const below = isCurrent && sections.length > 1 ? contentsOf(sections) : '';
-    return `<li><a href="${root}${addressOf(target)}"${current}${chapter ? ` data-chapter="${chapter}"` : ''}>${markup(label)}</a>${below}</li>`;
+    const way = isCurrent && hasExercise ? exerciseLink : '';
+    return `<li><a href="${root}${addressOf(target)}"${current}${chapter ? ` data-chapter="${chapter}"` : ''}>${markup(label)}</a>${way}${below}</li>`;
   };
   const links = [
     link(tourPage, 'Raft in ten minutes'),
@@ -125,11 +129,22 @@ ${links.join('\n')}
 <div id="offline"></div>
 </nav>
 <main id="content">
-${repository ? withCode(content, repository) : content}</main>
+${repository ? withCode(body, repository) : body}</main>
 ${isNotebook ? notebookFrom(root) : ''}</body>
 </html>
 `;
 }
+
+/** A lesson is in the folder of its exercise. */
+const exerciseHref = 'href="exercise.ts.html"';
+const exerciseLink = `<a class="to-exercise" ${exerciseHref}>Open the exercise</a>`;
+
+/** A lesson's text comes to its exercise only far down, so the page also offers it below the title. */
+const withExerciseLink = (content: string): string =>
+  content.replace(
+    '</h1>',
+    `</h1>\n<p class="has-exercise screen-only">${exerciseLink} <span>After the lesson, write its rules in your browser.</span></p>`,
+  );
 
 const contentsOf = (sections: readonly Section[]) =>
   `<ul>${sections.map(({ id, title }) => `<li><a href="#${id}">${markup(title)}</a></li>`).join('')}</ul>`;

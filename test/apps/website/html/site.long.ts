@@ -46,6 +46,13 @@ test('every link leads to a file that a browser shows, and to an anchor in it', 
   const lessons = [...shown].filter(([file]) => /^chapters\/[^/]+\/index/.test(file));
   const forTerminals = lessons.filter(([, text]) => /raft-notebook (watch|hint) \d/.test(text));
   t.deepEqual(forTerminals, [], 'no lesson sends its reader to a terminal for the exercise');
+  t.deepEqual(
+    lessons
+      .filter(([, text]) => /<\/h1>\n<p[^>]*><a class="to-exercise"/.test(text))
+      .map(([file]) => file),
+    lessons.map(([file]) => file).filter((file) => files.has(file.replace('index', 'exercise.ts'))),
+    'a lesson with an exercise offers it below its title',
+  );
   const unexplained = [...shown]
     .filter(([, text]) => />np[mx] /.test(text) && !text.includes(`git clone ${repository}`))
     .map(([file]) => file);
