@@ -2,8 +2,8 @@
 
 import { logOf } from '../node/log.ts';
 import type { Moment } from '../story/moment/moment.ts';
+import { nextChangeOfStanding, sayStandingFor, standingTitle } from '../story/narrator/standing.ts';
 import { isUneventful } from '../story/narrator/turning-points.ts';
-import { leaderIn } from '../trace/trace.ts';
 import type { Scene } from './scene.ts';
 import type { Continuation, Stage } from './stage.ts';
 
@@ -32,9 +32,20 @@ export function playOn(
   const ahead = play(until === 'news' ? Math.min(left, stepsToLookAhead) : 1);
   const { scene } = ahead.stage;
   const end = scene.trace.steps.length;
-  if (end === last) return { notice: 'No message or timer is due. m makes a move.' };
-  const stop = until === 'news' ? findNews(scene, movedAt, last) : end;
-  if (stop === undefined && !ahead.thrown) return { notice: sayNoNews(scene, end - last) };
+  if (end === last)
+    return {
+      stage: withStanding(ahead.stage, 0),
+      notice: 'No message or timer is due. m makes a move.',
+    };
+  const stop =
+    until === 'news'
+      ? (findNews(scene, movedAt, last) ?? nextChangeOfStanding(scene.known, last))
+      : end;
+  if (stop === undefined && !ahead.thrown)
+    return {
+      stage: withStanding(play(0).stage, end - last),
+      notice: 'Nothing new happens. m makes a move.',
+    };
   const { stage, thrown } = stop === undefined || stop === end ? ahead : play(stop - last);
   return { stage, notice: thrown ?? sayStallEnds(stage.scene, last) };
 }
@@ -69,10 +80,15 @@ function repetitionKey({ happened, world }: Moment): string {
   ].join();
 }
 
-function sayNoNews({ known }: Scene, steps: number): string {
-  const world = known.at(-1)?.world;
-  const leaderless = world && !leaderIn(world.states, world.down) ? ', and nobody leads' : '';
-  return `Nothing new happens in the next ${steps === 1 ? 'step' : `${steps} steps`}${leaderless}. m makes a move.`;
+/** A notice has only one line, so the last step becomes a turning point that says where the cluster stands. */
+function withStanding(stage: Stage, stepsAhead: number): Stage {
+  const { moments, known } = stage.scene;
+  const [moment, now] = [moments.at(-1), known.at(-1)];
+  if (!moment || !now) return stage;
+  const { step, point = { step, title: standingTitle, says: '' } } = moment;
+  const says = `${point.says} ${sayStandingFor(now.world, stepsAhead)}`.trim();
+  const told = moments.with(-1, { ...moment, point: { ...point, says } });
+  return { ...stage, scene: { ...stage.scene, moments: told } };
 }
 
 /** Only a script holds back a node whose disk stalls, so the write finishes once the cluster runs by itself. */

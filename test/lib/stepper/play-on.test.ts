@@ -44,14 +44,14 @@ test('nothing happens by itself in a challenge, or when every node is down', (t)
   const game = playerOf(openChallenge(chapter, true, 'timeout C'));
   t.match(game.press('right', 'N'), /Step 2 of 2/);
   const { press } = afterMoves(election, 'crash A', 'crash B', 'crash C');
-  t.match(press(...Array(6).fill('right')), /No message or timer is due/);
+  t.match(press(...Array(6).fill('right')), /Every node is down\..* No message or timer is due/);
   t.end();
 });
 
 longTest('N does not stop at every candidacy of a lone node, and says that nobody leads', (t) => {
   const stops = stopsOf(afterMoves(firstRunOf('03-voting'), 'crash A', 'crash B'));
   t.ok(stops.length <= 3);
-  t.match(stops.at(-1), /Nothing new happens .*, and nobody leads/);
+  t.match(stops.at(-1), /Nobody leads\. A and B are down\..* Nothing new happens/);
   t.end();
 });
 
@@ -62,6 +62,18 @@ longTest('in every chapter, N comes to rest after a node is cut off, and the run
     t.match(stopsOf(reader).at(-1), /Nothing new/, name);
     t.equal(firstMismatch(runOf(reader), scene.node), undefined);
   }
+  t.end();
+});
+
+longTest('N ends by saying whose log is behind, and says it only once', (t) => {
+  const reader = readerOf(sceneNamed('04-replication', 'one-entry'));
+  reader.press('end');
+  reader.move('cut C', 'write A', 'expire B');
+  stopsOf(reader);
+  reader.move('heal');
+  const last = stopsOf(reader).at(-1);
+  t.match(last, /A leads term 4\. B's and C's logs are still behind A's\. That doesn't change/);
+  t.equal(reader.press('N'), last);
   t.end();
 });
 

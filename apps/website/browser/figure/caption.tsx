@@ -1,6 +1,7 @@
 // What a figure says below its picture: the question that is open, or what has just happened.
 
 import { reasonAgainst } from '../../../../lib/cluster/questions.ts';
+import { standingTitle } from '../../../../lib/story/narrator/standing.ts';
 import { endTitle } from '../../../../lib/story/narrator/turning-points.ts';
 import { Question, verdicts } from '../panels/question.tsx';
 import { Story } from '../panels/story.tsx';
@@ -14,7 +15,7 @@ interface Props {
 }
 
 export function Caption({ player, correction, answer }: Props) {
-  const { live, played, step, point, asking, choices, go } = player;
+  const { live, played, step, point, asking, choices, standing, go } = player;
   const { steps, header } = played.trace;
   const { question, note } = steps[step] ?? {};
   const moment = played.moments[step];
@@ -40,6 +41,11 @@ export function Caption({ player, correction, answer }: Props) {
     <div class="caption" data-longest={longest}>
       <div class="story" aria-live="polite">
         {correction && <p class="note">{correction}</p>}
+        {player.position.hasLeftMoves && (
+          <p class="note">
+            The switch goes back to the story, without your moves. Undo brings them back.
+          </p>
+        )}
         {asking === 'asked' ? (
           question && (
             <Question asks={question.asks} nodes={header.nodes} {...{ note, choices, answer }} />
@@ -58,6 +64,11 @@ export function Caption({ player, correction, answer }: Props) {
             )}
             rightChoice={played.choices.get(step)?.[0]}
           />
+        )}
+        {standing && (
+          <p class="note standing">
+            <b>{standingTitle}:</b> {standing}
+          </p>
         )}
       </div>
     </div>

@@ -53,7 +53,7 @@ export function Controls({ player, countsSteps, children }: Props) {
         </button>
         {sign('One step forward', '+1', player.forward)}
         {isPlaying && <Speed speed={player.speed} setSpeed={player.setSpeed} />}
-        {!player.isRecorded && (
+        {player.canUndo && (
           <button type="button" onClick={player.undo}>
             Undo
           </button>

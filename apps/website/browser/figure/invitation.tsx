@@ -3,9 +3,10 @@
 import { useRef } from 'preact/hooks';
 import type { Figure } from './marker.ts';
 import type { Player } from './player.ts';
+import { afterFlip } from './position.ts';
 import type { Progress, Prompt } from './prompt.ts';
 import { goBack, longestPrompt, progressAt, promptAt } from './prompt.ts';
-import { flipped, isSwitchedOff } from './rule-switch.ts';
+import { isSwitchedOff } from './rule-switch.ts';
 
 interface Props {
   readonly player: Player;
@@ -29,7 +30,7 @@ export function Invitation({ player, figure, focusNext }: Props) {
   const { kind, says } = promptAt(figure, player, progress.current);
   const flip = () => {
     player.pause();
-    player.change(flipped(figure, player));
+    player.change(afterFlip(figure, player));
   };
   const startOver = () => {
     player.pause();

@@ -8,7 +8,16 @@ import { prefersReducedMotion } from '../platform/motion.ts';
 import { afterMove } from '../run/moves.ts';
 import type { Figure } from './marker.ts';
 import type { Position } from './position.ts';
-import { afterAnswer, afterNext, afterStep, isAtEnd, isRecorded, pointsIn } from './position.ts';
+import {
+  afterAnswer,
+  afterNext,
+  afterStep,
+  isAtEnd,
+  isRecorded,
+  placeInStory,
+  pointsIn,
+  standingIn,
+} from './position.ts';
 
 const stepMs = 1000;
 /** How long a step is shown on the way to the next turning point. */
@@ -40,9 +49,13 @@ export function usePlayer(figure: Figure, start: Place) {
   const choices = played.choices.get(step + 1) ?? [];
   const here = { live, step, asking };
   const isOver = isAtEnd(figure, here);
+  const standing = useMemo(() => standingIn(figure, here), [live, step]);
+  // Back in the story, Undo still leads to the moves that the reader has left behind.
+  const canUndo =
+    !isRecorded(figure, live) || earlier.some((each) => placeInStory(figure, each.live));
 
   const go = (to: number) => show({ live, step: Math.max(0, Math.min(steps.length, to)) });
-  const change = (to: Place) => {
+  const change = (to: Position) => {
     setEarlier([...earlier, { live, step }]);
     show(to);
   };
@@ -102,7 +115,7 @@ export function usePlayer(figure: Figure, start: Place) {
   }, [position]);
 
   return {
-    ...{ position, live, played, step, points, point, asking, choices },
+    ...{ position, live, played, step, points, point, asking, choices, standing, canUndo },
     ...{ isRecorded: isRecorded(figure, live), isAtEnd: isOver, isPlaying, speed, setSpeed },
     ...{ show, go, forward, next, previous, again, pause, resume, answer, move, change, undo },
   };

@@ -6,17 +6,19 @@ import type { TurningPoint } from '../../../../lib/trace/trace.ts';
 import type { Place } from '../run/address.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { play } from '../run/live-run.ts';
-import { afterMove, untilTurningPoint } from '../run/moves.ts';
+import { afterMove, standingAt, untilTurningPoint } from '../run/moves.ts';
 import type { Answered } from '../panels/question.tsx';
 import { hasSameRules, resultStepIn } from './experiment.ts';
 import type { Figure } from './marker.ts';
-import { decisionIn, isOnlySwitchedOff, switchedResultIn } from './rule-switch.ts';
+import { decisionIn, flipped, isOnlySwitchedOff, switchedResultIn } from './rule-switch.ts';
 
 export interface Position extends Place {
   /** Whether the next step is being asked about, or what has come of the question about this one. */
   readonly asking?: 'asked' | Answered | undefined;
   /** What the reader has answered. */
   readonly chosen?: string | undefined;
+  /** True right after the figure's switch has replaced a run with the reader's moves. */
+  readonly hasLeftMoves?: boolean;
 }
 
 export function isRecorded({ original }: Figure, live: LiveRun): boolean {
@@ -75,6 +77,16 @@ export function pointsIn(figure: Figure, live: LiveRun): readonly TurningPoint[]
     figure.marker && isRecorded(figure, live) && !isTold && !trace.steps.at(-1)?.question;
   return hasTail ? [...points, ending] : points;
 }
+
+/** Where the cluster stands, once the reader's own run has come to rest. */
+export const standingIn = (figure: Figure, place: Place): string | undefined =>
+  standingAt(place, (ahead) => resultStepIn(figure, ahead));
+
+/** A switch compares two versions of the story, so it leaves the reader's moves behind. */
+export const afterFlip = (figure: Figure, place: Place): Position => ({
+  ...flipped(figure, place),
+  hasLeftMoves: placeInStory(figure, place.live) !== undefined,
+});
 
 /** Without a choice, it only reveals the answer. */
 export function afterAnswer({ live, step }: Place, chosen?: string): Position {

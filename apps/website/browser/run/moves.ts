@@ -3,6 +3,7 @@
 import type { Move } from '../../../../lib/cluster/moves.ts';
 import { allPowers, diskPowers, movesIn } from '../../../../lib/cluster/moves.ts';
 import { eventBetween } from '../../../../lib/story/narrator/events.ts';
+import { nextChangeOfStanding, sayStandingFor } from '../../../../lib/story/narrator/standing.ts';
 import type { Place } from './address.ts';
 import type { LiveRun, ReaderMove, Played } from './live-run.ts';
 import { play, withLeadUp } from './live-run.ts';
@@ -51,21 +52,41 @@ export function afterMove({ live, step }: Place, move: ReaderMove): Place | unde
 /** How far the cluster may run by itself in search of a turning point. An election of seven nodes fits. */
 const stepsAhead = 80;
 
-/** The run after its cluster has gone on by itself until something important or awaited happens, or for one step if nothing does. */
-export function untilTurningPoint(
-  live: LiveRun,
-  awaitedIn: (ahead: LiveRun) => number | undefined,
-): LiveRun {
+/** Finds the step of a longer run that the reader is waiting for. */
+type Awaited = (ahead: LiveRun) => number | undefined;
+
+/** The caption and the next press of Next look at the same steps, which are played only once. */
+const runsAhead = new WeakMap<LiveRun, LiveRun>();
+
+/** Lets the cluster go on by itself. `next` is the first step at which something important or awaited happens, or else at which the cluster stands differently. */
+function lookAhead(live: LiveRun, awaitedIn: Awaited) {
   const played = play(live);
   const last = played.trace.steps.length;
-  const ahead = withMove(live, played, last, stepsAhead);
+  const ahead = runsAhead.get(live) ?? withMove(live, played, last, stepsAhead);
+  runsAhead.set(live, ahead);
   const { moments } = play(ahead);
   const awaited = awaitedIn(ahead);
-  const found = moments.findIndex((moment, step) => {
+  const important = moments.find((moment, step) => {
     const before = moments[step - 1];
     return step > last && before && (eventBetween(before, moment) || step === awaited);
   });
-  return withMove(live, played, last, Math.max(1, found - last));
+  return { last, moments, next: important?.step ?? nextChangeOfStanding(moments, last) };
+}
+
+/** The run after its cluster has gone on by itself up to that step, or for one step if there is none. */
+export function untilTurningPoint(live: LiveRun, awaitedIn: Awaited): LiveRun {
+  const { last, next } = lookAhead(live, awaitedIn);
+  return withMove(live, play(live), last, next === undefined ? 1 : next - last);
+}
+
+/** Where the cluster stands at the end of a run that the reader has let go on. Undefined while more is about to happen. */
+export function standingAt({ live, step }: Place, awaitedIn: Awaited): string | undefined {
+  const hasGoneOn = live.upTo !== undefined && typeof live.moves.at(-1) === 'number';
+  if (!hasGoneOn || step < play(live).trace.steps.length) return undefined;
+  const { last, moments, next } = lookAhead(live, awaitedIn);
+  const now = moments[last];
+  if (!now || next !== undefined) return undefined;
+  return sayStandingFor(now.world, moments.length - 1 - last);
 }
 
 /** The moves that make up the first steps after the reader took over. */

@@ -156,6 +156,28 @@ stay('a reader splits the network and heals it', async (t, live) => {
   t.equal(await live.locator('.crack').count(), 0);
 });
 
+stay('a run that has come to rest says where the cluster stands', async (t, live) => {
+  await click(live, 'crash B');
+  await click(live, 'crash C');
+  await press(live, 'Next');
+  t.match(await live.locator('.story').innerText(), /stands: A leads term 1\. B and C are down\./);
+});
+
+visit(
+  'a switch says that it leaves moves behind, and Undo brings them back',
+  'chapters/02-terms/index.html',
+  async (t, _, page) => {
+    const live = page.locator('.live:has(.invitation [role=switch])').first();
+    await live.getByRole('switch').click();
+    t.doesNotMatch(await live.locator('.story').innerText(), /without your moves/);
+    await click(live, 'crash C');
+    await live.getByRole('switch').click();
+    t.match(await live.locator('.story').innerText(), /without your moves/);
+    await press(live, 'Undo');
+    t.equal(await roleOf(live, 'C'), 'down');
+  },
+);
+
 visit('without a condition, the right property turns red', lesson, async (t, live) => {
   await at(live, 3);
   await live.getByRole('switch', { name: 'has not voted for another' }).click();
