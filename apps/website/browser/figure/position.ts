@@ -79,8 +79,15 @@ export function pointsIn(figure: Figure, live: LiveRun): readonly TurningPoint[]
 }
 
 /** Where the cluster stands, once the reader's own run has come to rest. */
-export const standingIn = (figure: Figure, place: Place): string | undefined =>
-  standingAt(place, (ahead) => resultStepIn(figure, ahead));
+export function standingIn(figure: Figure, place: Place): string | undefined {
+  try {
+    return standingAt(place, (ahead) => resultStepIn(figure, ahead));
+  } catch (error) {
+    // A student's node may be malformed in a step that lies ahead, and this step must still be shown.
+    if (place.live.own) return undefined;
+    throw error;
+  }
+}
 
 /** A switch compares two versions of the story, so it leaves the reader's moves behind. */
 export const afterFlip = (figure: Figure, place: Place): Position => ({

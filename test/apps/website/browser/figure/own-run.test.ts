@@ -1,13 +1,14 @@
 // What a figure says about a run that the reader has taken over.
 
-import test from 'tape';
 import {
   afterFlip,
   afterNext,
   standingIn,
 } from '../../../../../apps/website/browser/figure/position.ts';
-import { play } from '../../../../../apps/website/browser/run/live-run.ts';
+import { freshCluster } from '../../../../../apps/website/browser/run/fresh-cluster.ts';
+import { asRecorded, play } from '../../../../../apps/website/browser/run/live-run.ts';
 import { afterMove, movesAt } from '../../../../../apps/website/browser/run/moves.ts';
+import { chapterNamed } from '../../../../support.ts';
 import { longTest } from '../../../../tiers.ts';
 import { figuresOf } from './figures.ts';
 
@@ -61,5 +62,19 @@ longTest('a switch knows whether it has left moves behind', async (t) => {
   t.notOk(afterFlip(figure, off).hasLeftMoves);
   t.ok(afterFlip(figure, after(figure.original, 'crash C')).hasLeftMoves);
   t.ok(afterFlip(figure, after(off, 'crash C')).hasLeftMoves);
+  t.end();
+});
+
+longTest("a student's malformed state in the steps ahead does not break the figure", (t) => {
+  const chapter = chapterNamed('04-replication');
+  const step = (state, event) =>
+    event.type === 'AppendEntries'
+      ? { state: { ...state, log: [{ term: 1 }], lastApplied: 1 }, effects: [] }
+      : chapter.node.step(state, event);
+  const live = { ...asRecorded(chapter, freshCluster(3)), own: { ...chapter.node, step } };
+  const original = { live, step: 0 };
+  const position = afterMove(original, 1);
+  t.throws(() => afterMove(position, 80), TypeError, 'those steps cannot be told');
+  t.equal(standingIn({ original }, position), undefined);
   t.end();
 });
