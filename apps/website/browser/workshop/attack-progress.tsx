@@ -1,18 +1,18 @@
-// Opens a verdict with how many attacks the node survives, and with what the last change has won or lost. It names none that is ahead.
+// Says how many attacks the node survives, and what the last change has won or lost. It names none that is ahead.
 
 import { countSurvived, firstLost } from '../../../../lib/exercise/attack-progress.ts';
 import { list } from '../../../../lib/trace/words.ts';
 import type { Tried } from './tried.ts';
 
-/** More names would push the story out of view. */
+/** More names would push the hints out of view. */
 const maxNames = 2;
 
 const sayAttacks = (names: readonly string[], many: string) =>
   names.length > maxNames ? `${names.length} ${many}` : list(names);
 
-export function AttackProgress({ attacks, news }: Pick<Tried, 'attacks' | 'news'>) {
+export function AttackProgress({ attacks, news, skippedTo }: Tried) {
   if (attacks.length === 0) return null;
-  const current = firstLost(attacks);
+  const current = skippedTo ?? firstLost(attacks);
   return (
     <>
       <p class="attack-progress">

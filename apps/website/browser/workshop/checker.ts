@@ -46,6 +46,7 @@ import type { ExerciseData } from './exercise-data.ts';
 import { Graders } from './graders.ts';
 import type { Failed, GradingRequest, Judged } from './grading-worker.ts';
 import type { Linked } from './link.ts';
+import type { LostAttack } from './lost-attack.ts';
 import { replayFirstLost } from './lost-attack.ts';
 import type { NextChapterFailure } from './next-chapter.ts';
 import { showNextChapterFailure } from './next-chapter.ts';
@@ -92,7 +93,7 @@ export type Verdict = { readonly mistakes: readonly ExplainedCompilerError[] } &
     }
 );
 
-type Judgment = Extract<Verdict, { kind: 'judged' }>;
+export type Judgment = Extract<Verdict, { kind: 'judged' }>;
 
 async function load<Content>(file: string): Promise<Content> {
   const response = await fetch(inSite(file)).catch(() => undefined);
@@ -331,7 +332,23 @@ export class Checker {
     const { attacks } = attacked;
     const before = this.attacksSeen;
     const node = await Sandbox.load(program);
-    let lost = await replayFirstLost(assignment, attacks, asWritten);
+    const replayed = new Map<AttackResult, LostAttack | undefined>();
+    // An attack is replayed only once, so that the student keeps their place in its run.
+    const replay = async (result: AttackResult | undefined) => {
+      if (result && !replayed.has(result))
+        replayed.set(result, await replayFirstLost(assignment, [result], asWritten));
+      return result && replayed.get(result);
+    };
+    const lossesIn = async (all: readonly AttackResult[]) => {
+      const losses = [];
+      for (const rule of new Set(all.map((each) => each.rule))) {
+        const result = firstLost(all.filter((each) => each.rule === rule));
+        if (result?.problem ?? result?.error) losses.push({ result, lost: await replay(result) });
+      }
+      return losses;
+    };
+    let lost = await replay(firstLost(attacks));
+    let losses = await lossesIn(attacks);
     const check = nextChapterCheckFor(assignment);
     const nextChapter = check && chapterNumber(check.next.name);
     const afterTests: Stage[] = check ? ['nextChapter'] : [];
@@ -341,7 +358,7 @@ export class Checker {
       signal.throwIfAborted();
       this.attacksSeen = judged.attacks;
       const news = compareSaves(before, judged.attacks);
-      return { ...judged, ...known, lost, news, remaining: [...running, ...afterTests] };
+      return { ...judged, ...known, lost, losses, news, remaining: [...running, ...afterTests] };
     };
     if (attacks.length > 0) onSmokeTest(toTried(attacked, 'tests'));
     const smokeTest = lost
@@ -355,9 +372,9 @@ export class Checker {
     const all = { ...exercise, later, passed: [...passed, ...inSmokeTest] };
     const judged = await this.graders.judge({ ...all, plays: 'all' }, signal);
     const settled = judged.attacks.length > 0 ? settleAttacks(judged.attacks, attacks) : attacks;
-    // Once safety is known, another attack may be the first that is lost. Otherwise, the student keeps their place in the run.
-    if (firstLost(settled) !== firstLost(attacks))
-      lost = await replayFirstLost(assignment, settled, asWritten);
+    // Once safety is known, another attack may be the first that is lost.
+    lost = await replay(firstLost(settled));
+    losses = await lossesIn(settled);
     const tried = toTried({
       ...withShorterRun(judged, smokeTest),
       attacks: settled,

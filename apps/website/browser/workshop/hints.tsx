@@ -22,7 +22,7 @@ export function Hints({ verdict }: { readonly verdict: Verdict }) {
   return (
     <div class="hints">
       {hint && (
-        <p class="hint">
+        <p class="hint" tabindex={0}>
           <b>{hint.heading}</b> {withCode([hint.text, ...hint.answer].join('\n'))}
         </p>
       )}

@@ -2,6 +2,7 @@
 
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { inSite } from '../platform/in-site.ts';
+import { Reminder } from './toolbar.tsx';
 import type { Tried } from './tried.ts';
 
 interface Props {
@@ -21,7 +22,8 @@ export function Milestones({ stages, show }: Props) {
     if (!stage || (!stage.isReached && failing.length === 1)) return undefined;
     return (
       <span>
-        {stage.isReached && 'But a test fails: '}
+        {stage.assignment.title}
+        {stage.isReached ? ' is reached, but a test fails: ' : ': '}
         <button type="button" class="link" onClick={() => show(stage)}>
           {stage.failed?.run?.title ?? stage.failed?.problem.says}
         </button>
@@ -30,29 +32,38 @@ export function Milestones({ stages, show }: Props) {
   };
   return (
     <>
-      <p class="quiet">
-        Capstone · {passed} of {milestones.length} milestones
-      </p>
-      <h2>Raft from a blank file</h2>
-      <ol class="milestones">
-        {milestones.map(({ name, title, adds }, place) => (
-          <li key={name} class={place > passed ? 'quiet' : ''} aria-current={place === passed}>
-            <b>{title}</b> {place < passed ? '✓' : place === passed && <span>{adds}</span>}
-            {failureIn(name)}
-          </li>
-        ))}
-      </ol>
-      <p>
-        Keep{' '}
-        <a href={inSite('docs/figure-2.html')} target="_blank">
-          our Figure 2
-        </a>{' '}
-        and{' '}
-        <a href={inSite('chapters/capstone/index.html')} target="_blank">
-          the lesson
-        </a>{' '}
-        open beside this page.
-      </p>
+      <header class="rule">
+        <h2>Raft from a blank file</h2>
+        <p class="quiet">
+          Capstone · {passed} of {milestones.length} milestones
+        </p>
+        <ol class="milestones">
+          {milestones.map(({ name, title, adds }, place) => (
+            <li key={name} class={place > passed ? 'quiet' : ''} aria-current={place === passed}>
+              <b>
+                {title}
+                {place < passed && ' ✓'}
+              </b>{' '}
+              {place === passed && <span>{adds}</span>}
+              {failureIn(name)}
+            </li>
+          ))}
+        </ol>
+      </header>
+      <div class="brief">
+        <p>
+          Keep{' '}
+          <a href={inSite('docs/figure-2.html')} target="_blank">
+            our Figure 2
+          </a>{' '}
+          and{' '}
+          <a href={inSite('chapters/capstone/index.html')} target="_blank">
+            the lesson
+          </a>{' '}
+          open beside this page.
+        </p>
+        <Reminder />
+      </div>
     </>
   );
 }

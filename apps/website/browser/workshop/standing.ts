@@ -1,6 +1,6 @@
-// Decides what the bar below the editor may claim. It is green only if the rule that is being edited has run, and nothing has failed.
+// Decides what the verdict tells and may claim. It is green only if the rule that is being edited has run, and nothing has failed.
 
-import { findTodoLines } from '../../../../lib/exercise/gaps.ts';
+import { findTodoLines, gapsOf } from '../../../../lib/exercise/gaps.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
 import { runFailureOf, statusOf } from '../../../../lib/grader/exercise-status.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
@@ -18,7 +18,28 @@ export interface Standing {
 
 /** Beside a type error that blocks, it is shown only on request. */
 export const problemOf = (tried: Tried): Problem | undefined =>
-  runFailureOf(factsOf(tried))?.problem;
+  tried.skippedTo?.problem ?? tried.skippedTo?.error ?? runFailureOf(factsOf(tried))?.problem;
+
+/** Tells an attack that this rule loses, in place of another rule's failure. It changes only what is shown. */
+export function aboutRule(tried: Tried, rule: string | undefined): Tried {
+  const { rules = [] } = problemOf(tried) ?? {};
+  const loss = tried.losses.find(({ result }) => result.rule === rule);
+  if (!loss || rules.length === 0 || rules.includes(loss.result.rule)) return tried;
+  return { ...tried, skippedTo: loss.result, lost: loss.lost, failed: undefined };
+}
+
+/** Where a student who is stuck at a failure can go on: the next rule that is unwritten, or loses an attack that is not being told. */
+export function ruleToSkipTo(chapter: Chapter, tried: Tried, rule: string): string | undefined {
+  const problem = problemOf(tried);
+  const todos = findTodoLines(tried.text);
+  if (!problem || todos.has(rule)) return undefined;
+  const names = gapsOf(chapter, tried.text).map((gap) => gap.rule.name);
+  const place = names.indexOf(rule);
+  const loses = (name: string) => tried.losses.some(({ result }) => result.rule === name);
+  return [...names.slice(place + 1), ...names.slice(0, place)].find(
+    (name) => todos.has(name) || (loses(name) && problem.rules?.includes(name) === false),
+  );
+}
 
 /** `rule` is the one that is being edited. The capstone has none. */
 export function standingOf(chapter: Chapter, tried: Tried, rule: string | undefined): Standing {

@@ -64,6 +64,16 @@ for (const place of places) {
   );
 }
 
+longTest('a todo without a name is given that of its rule', (t) => {
+  const roles = chapterNamed('01-roles');
+  const text = textOf(exerciseFile(roles)).replaceAll("todo('become-leader')", 'todo()');
+  t.deepEqual(
+    typeMistakes(submittedText(roles, text)).map(({ linesToWrite }) => linesToWrite[0]),
+    ["'is a candidate': (me) => todo('become-leader'),", "todo('become-leader');"],
+  );
+  t.end();
+});
+
 longTest('a missing import comes from the latest chapter, in the style of the file', (t) => {
   const line = 'sendEntries(me, peer, act);';
   const said = (chapter, text) =>

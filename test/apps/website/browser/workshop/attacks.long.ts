@@ -100,7 +100,8 @@ stay(
     t.match(
       await verdictOf(page).textContent(),
       RegExp(
-        `^${attacks.length - 1} of ${attacks.length} attacks.*now survives a vote that arrives twice.*no longer survives a vote from an earlier election.*Attack 5`,
+        `^Attack 5.*${attacks.length - 1} of ${attacks.length} attacks.*now survives a vote that arrives twice.*no longer survives a vote from an earlier election`,
+        's',
       ),
     );
     t.equal(await page.locator('.hint').count(), 0);
@@ -139,7 +140,7 @@ for (const screen of screens) {
       const won = attacks.filter(({ rule }) => rule !== 'count-vote');
       await appears(verdictOf(page).getByText(`${won.length} of ${attacks.length} attacks`));
       if (isPhone) await page.getByRole('button', { name: 'Task', exact: true }).click();
-      await page.getByTitle('count-vote').click();
+      await page.getByTitle('count-vote', { exact: true }).click();
       if (isPhone) await page.getByRole('button', { name: 'Code', exact: true }).click();
       await page.locator('.cm-content').focus();
       const line = page.locator('.cm-line', { hasText: 'the vote counts' });
@@ -148,7 +149,8 @@ for (const screen of screens) {
       await appears(verdictOf(page).getByText(twice.name));
       const parts = ['.won', '.attack-story'].map((each) => verdictOf(page).locator(each));
       t.deepEqual(await outOfSight(line, ...parts), []);
-      const [edited, verdict] = [await line.boundingBox(), await verdictOf(page).boundingBox()];
+      const below = page.locator(isPhone ? '.finding' : '.next-steps');
+      const [edited, verdict] = [await line.boundingBox(), await below.boundingBox()];
       t.ok(edited.y + edited.height <= verdict.y, 'the verdict is below the line');
       if (isPhone) await page.getByRole('button', { name: 'See the run' }).click();
       const last = await stepOf(live);

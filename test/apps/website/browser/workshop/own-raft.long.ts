@@ -37,7 +37,6 @@ visit(
   'chapters/04-replication/exercise.ts.html',
   async (t, _, page) => {
     const task = page.getByRole('region', { name: 'Task', exact: true });
-    await task.getByText('What you can use').click();
     await task.getByText('me.log.termAt(').waitFor();
     const blank = textOf(exerciseFile(replication));
     const { attacks } = replication;
@@ -53,8 +52,10 @@ visit(
 stay('a mistake that the next chapter exposes keeps this one unsolved', async (t, _, page) => {
   await write(page, commitsToLogEnd);
   await says(page, /^Not solved yet/);
-  const code = page.locator('.excerpt').first();
-  t.match(await code.innerText(), /^exercise.ts:\d+ in learn-commit-index.*me.log.lastIndex/s);
+  const place = page.locator('.place').first();
+  t.match(await place.innerText(), /^exercise.ts:\d+ in learn-commit-index/);
+  await place.getByRole('button').click();
+  await page.locator('.suspect', { hasText: 'me.log.lastIndex' }).first().waitFor();
   t.equal(await page.getByRole('link', { name: /On to chapter/ }).count(), 0);
 });
 

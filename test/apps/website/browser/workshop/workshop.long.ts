@@ -16,6 +16,7 @@ import { solutionText, withRules } from '../../../cli/solutions.ts';
 import {
   appears,
   barriersIn,
+  checked,
   outOfSight,
   press,
   says,
@@ -98,12 +99,51 @@ stay(
   },
 );
 
+stay(
+  'Tab accepts a completion or indents, and leaves the editor after Escape',
+  async (t, _, page) => {
+    const [line, editor] = [page.locator('.cm-activeLine'), page.locator('.cm-content')];
+    const hasFocus = () => editor.evaluate((each) => each === document.activeElement);
+    await page.keyboard.type('ro');
+    await page.getByRole('option').nth(1).waitFor({ state: 'detached' });
+    // CodeMirror ignores a key that comes right after its list has opened.
+    await says(page, /Line \d+/);
+    await page.keyboard.press('Tab');
+    const completed = await textOf(line);
+    t.match(completed, /me\.role,$/);
+    await page.keyboard.press('Tab');
+    t.equal(await textOf(line), `  ${completed}`);
+    t.ok(await hasFocus());
+    t.ok(await page.getByText('press Escape, then Tab').isVisible());
+    // This Escape also ends a selection.
+    for (const key of ['Shift+ArrowLeft', 'Escape', 'Tab']) await page.keyboard.press(key);
+    t.notOk(await hasFocus());
+  },
+);
+
+stay('Ctrl+S and Cmd+S check the code, instead of saving the page', async (t, _, page) => {
+  await page.evaluate(
+    `addEventListener('keydown', (event) => { window.isTaken = event.defaultPrevented; })`,
+  );
+  for (const keys of ['Control+s', 'Meta+s']) {
+    await checked(page);
+    await page.evaluate(`{
+      window.isChecked = false;
+      new MutationObserver(() => { isChecked = true; })
+        .observe(document.querySelector('.workshop aside'), { attributeFilter: ['data-final'] });
+    }`);
+    await page.locator('.cm-content').press(keys);
+    await page.waitForFunction('isChecked');
+    t.ok(await page.evaluate('isTaken'), keys);
+  }
+});
+
 stay('the run of a missed goal shows what fails to happen', async (t, live, page) => {
   await write(page, withoutTimer);
   await says(page, 'A healthy leader does not stay');
   t.match(await textOf(live), /A is follower, B is leader/);
   t.doesNotMatch(await textOf(live), /goes wrong/, 'it is not at the first, healthy step');
-  await verdictOf(page).getByRole('button', { name: 'step 1', exact: true }).first().click();
+  await paneOf(page, 'Code').getByRole('button', { name: 'step 1', exact: true }).first().click();
   await live.getByText('This is where become-leader goes wrong').waitFor();
 });
 
@@ -199,7 +239,7 @@ visit(
     await write(page, solution.replace(/me.votedFor === null \|\| .*from/, 'true'));
     await says(page, 'Attack 1: two candidates in one term');
     await live.getByText('Two leaders in term').first().waitFor();
-    await verdictOf(page).locator('.details').getByRole('button', { name: 'step' }).first().click();
+    await page.locator('.values').getByRole('button', { name: 'step' }).first().click();
     await live.getByText('This is where grant-vote goes wrong').waitFor();
 
     // Without rules to swap, no run of its own is known to have the same mistake.
@@ -261,22 +301,23 @@ stay('an exception has its line, also while our rules stand in', async (t, _, pa
     await write(page, text);
     const line = 1 + text.split('\n').findIndex((each) => each.includes("Error('no')"));
     await appears(verdictOf(page).getByRole('button', { name: `exercise.ts:${line}` }));
-    t.match(await textOf(verdictOf(page).locator('mark')), /throw new Error/);
+    await press(verdictOf(page), `exercise.ts:${line}`);
+    t.match(await textOf(page.locator('.suspect.cm-activeLine')), /throw new Error/);
   }
 });
 
-stay('a mistake is told once, with its code in view and its dot marked', async (t, live, page) => {
+stay('a mistake is told once, with its code and its dot marked', async (t, live, page) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await write(page, solution.replace('me.votedFor = me.id;', '$& me.currentTerm += 1;'));
   await says(page, 'The cause is in start-election');
   await live.getByText('Broken: A rule of the protocol').first().waitFor();
   const shown = await page.locator('.workshop').innerText();
   t.equal(shown.match(/stands for election in term 2/g)?.length, 1);
-  const code = verdictOf(page).locator('pre', { hasText: 'me.currentTerm += 1;' });
-  t.deepEqual(await outOfSight(code), []);
   t.equal(await page.locator('.dots .fails').getAttribute('title'), 'start-election');
   await verdictOf(page).getByRole('button', { name: 'exercise.ts:' }).click();
   t.match(await textOf(page.locator('.cm-activeLine')), /also\(/);
+  const code = page.locator('.suspect', { hasText: 'me.currentTerm += 1;' });
+  t.deepEqual(await outOfSight(code, page.locator('.values')), []);
 });
 
 stay('the verdict comes in two stages, and a change cancels the old work', async (t, _, page) => {
@@ -294,7 +335,7 @@ stay('the verdict comes in two stages, and a change cancels the old work', async
   t.match(
     await said(),
     RegExp(
-      `^Checking… This is from before[^]*Attack 1[^]*Checking the rest…[^]*\n${length - 1} of ${length}[^]*The full verdict`,
+      `^.*Checking… This is from before[^]*Attack 1[^]*Checking the rest…[^]*${length - 1} of ${length}[^]*The full verdict`,
     ),
   );
 
@@ -307,7 +348,7 @@ stay('the verdict comes in two stages, and a change cancels the old work', async
   t.match(
     await said(),
     RegExp(
-      `\n${length} of ${length}.*Nothing wrong so far\\..*Checking the rest…\n.*Checking it with your earlier chapters….*\n.*Solved.*$`,
+      `\nNothing wrong so far\\..*Checking the rest…${length} of ${length}.*\n.*Checking it with your earlier chapters….*\n.*Solved.*$`,
     ),
   );
 });
@@ -320,6 +361,14 @@ stay('a majority that is no whole number keeps the exercise unsolved', async (t,
   await says(page, /Not solved yet.*returns 1\.5/);
   await paneOf(page, 'Cluster').getByText('Your rules, running').waitFor();
   t.equal(await page.getByRole('link', { name: /On to chapter/ }).count(), 0);
+  await write(page, solution);
+  await says(page, 'Solved');
+});
+
+stay('a typo in a solved chapter leaves the student’s own rules running', async (t, _, page) => {
+  await page.keyboard.insertText('Math.flor(1);');
+  await says(page, 'No run has failed');
+  t.equal(await textOf(page.locator('.cluster-pane > h2')), 'Your rules, before your last change');
   await write(page, solution);
   await says(page, 'Solved');
 });

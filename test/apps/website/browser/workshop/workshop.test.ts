@@ -3,7 +3,13 @@
 import test from 'tape';
 import { listsOfNeedsIn } from '../../../../../apps/website/browser/workshop/lists-of-needs.ts';
 import { withShorterRun } from '../../../../../apps/website/browser/workshop/shorter-run.ts';
-import { moodOfRule, standingOf } from '../../../../../apps/website/browser/workshop/standing.ts';
+import {
+  aboutRule,
+  moodOfRule,
+  problemOf,
+  ruleToSkipTo,
+  standingOf,
+} from '../../../../../apps/website/browser/workshop/standing.ts';
 import { gradedChapters } from '../../../../../chapters/chapters.ts';
 import { gapsOf, explainExtraGaps } from '../../../../../lib/exercise/gaps.ts';
 import { ruleAt } from '../../../../../lib/exercise/rule-at.ts';
@@ -135,6 +141,30 @@ test('while an attack is lost, a rule passes only if it survives all of its own'
   t.deepEqual(
     ['right', 'blamed', 'ahead', 'unattacked'].map((rule) => moodOfRule(tried, rule)),
     ['passes', 'fails', 'open', 'open'],
+  );
+  t.end();
+});
+
+test('a stuck student can go on to a rule that is unwritten, or that loses an attack of its own', (t) => {
+  const [first, second, third] = rulesIn(backoff, blankOf(backoff));
+  const attacks = [first, second].map((rule) => ({
+    rule,
+    status: 'lost',
+    problem: { says: rule, rules: [rule] },
+  }));
+  const text = written(blankOf(backoff), `${first}|${second}`);
+  const tried = { text, attacks, losses: attacks.map((result) => ({ result })), remaining: [] };
+  const at = (rule: string) => aboutRule(tried, rule);
+  t.deepEqual(
+    [first, second, third].map((rule) => [
+      problemOf(at(rule)).says,
+      ruleToSkipTo(backoff, at(rule), rule),
+    ]),
+    [
+      [first, second],
+      [second, third],
+      [first, undefined],
+    ],
   );
   t.end();
 });

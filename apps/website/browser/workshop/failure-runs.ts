@@ -1,0 +1,80 @@
+// Makes the run of a figure from a lost attack, or from another run that fails.
+
+import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
+import { startingFrom } from '../../../../lib/chapter/start.ts';
+import type { RaftNode } from '../../../../lib/node/contract.ts';
+import { list } from '../../../../lib/trace/words.ts';
+import { freshCluster } from '../run/fresh-cluster.ts';
+import type { LiveRun } from '../run/live-run.ts';
+import { asRecorded } from '../run/live-run.ts';
+import type { FailingRun } from './grading-worker.ts';
+import type { LostAttack } from './lost-attack.ts';
+
+const mistakeAt = (step: number, rule = 'your node') => ({
+  step,
+  title: `This is where ${rule} goes wrong`,
+  says: '',
+});
+
+/** These acts, as far as the student's rules make them possible. */
+function scenarioOf({
+  title,
+  nodes,
+  acts,
+  outcome,
+  cause,
+}: Omit<FailingRun, 'violation' | 'isTold' | 'step'>): Scenario {
+  return {
+    ...freshCluster(nodes.length),
+    title,
+    nodes,
+    about: 'These nodes follow your rules.',
+    outcome: { says: outcome, nodes: {} },
+    script(run) {
+      for (const [index, act] of acts.entries()) {
+        if (index + 1 === cause?.step) run.note(`${mistakeAt(cause.step, cause.rule).title}.`);
+        run.attempt(act);
+      }
+    },
+  };
+}
+
+export const liveRunOf = (
+  run: FailingRun,
+  title: string,
+  chapter: Chapter,
+  node: RaftNode,
+): LiveRun => ({
+  ...asRecorded(chapter, scenarioOf({ ...run, title })),
+  own: startingFrom(run.start, node),
+  verdict: {
+    violation: run.violation,
+    isTold: run.isTold,
+    mistake: run.cause && mistakeAt(run.cause.step, run.cause.rule),
+  },
+});
+
+export function runOfAttack({ attack, loss }: LostAttack, chapter: Chapter): LiveRun {
+  const { steps, story, blamed, node } = loss;
+  const scenario: Scenario = {
+    ...attack,
+    name: 'attack',
+    title: `Your ${attack.rule} in ${list(attack.targets)}, among our rules`,
+    about: story.network,
+    outcome: { says: '', nodes: {} },
+    script(run) {
+      for (const { act, prologue } of steps) {
+        if (run.steps + 1 === blamed?.step)
+          run.note(`${mistakeAt(blamed.step, attack.rule).title}.`);
+        if (prologue && run.steps + 1 < (blamed?.step ?? steps.length))
+          run.prologue(() => run.attempt(act));
+        else run.attempt(act);
+      }
+    },
+  };
+  return {
+    ...asRecorded(chapter, scenario),
+    own: node,
+    verdict: { violation: undefined, mistake: blamed && mistakeAt(blamed.step, attack.rule) },
+  };
+}

@@ -1,0 +1,84 @@
+// Marks the code of a failure in the editor, and puts the values of the failing step below it. Neither changes the text.
+
+import type { Range, Text } from '@codemirror/state';
+import { StateEffect, StateField } from '@codemirror/state';
+import type { DecorationSet } from '@codemirror/view';
+import { Decoration, EditorView, WidgetType } from '@codemirror/view';
+import type { Problem, ShownCode } from '../../../../lib/exercise/problem.ts';
+import { openFile } from './earlier-work.ts';
+
+export interface Marks {
+  readonly lines: readonly number[];
+  /** The line below which the values stand. */
+  readonly lastLine: number;
+  readonly values: HTMLElement | undefined;
+}
+
+/** The code of a problem that is in the editor, the likeliest place first. */
+export const codeInEditor = ({ code }: Problem): ShownCode[] =>
+  code.filter(({ file }) => file === openFile);
+
+/** Values belong to the likeliest place, which may be in another file. */
+export const hasValuesInEditor = ({ code, facts }: Problem): boolean =>
+  facts.length > 0 && code[0]?.file === openFile;
+
+/** The line that is known to be at fault, or else those that the student has written and that run. */
+export function suspectLinesOf(code: ShownCode): number[] {
+  const { line, lines, markedLine, fillerLines = [], suppliedLines = [] } = code;
+  if (markedLine !== undefined) return [markedLine];
+  const all = lines.map((_, place) => line + place);
+  const own = all.filter((each) => !fillerLines.includes(each) && !suppliedLines.includes(each));
+  return own.length > 0 ? own : all;
+}
+
+/** `values` is the element that shows the problem's facts. */
+export function marksOf(problem: Problem, values: HTMLElement): Marks | undefined {
+  const code = codeInEditor(problem);
+  const [first] = code;
+  return (
+    first && {
+      lines: [...new Set(code.flatMap(suspectLinesOf))],
+      lastLine: first.markedLine ?? first.line + first.lines.length - 1,
+      values: hasValuesInEditor(problem) ? values : undefined,
+    }
+  );
+}
+
+class Values extends WidgetType {
+  private readonly element: HTMLElement;
+
+  constructor(element: HTMLElement) {
+    super();
+    this.element = element;
+  }
+
+  override toDOM(): HTMLElement {
+    return this.element;
+  }
+}
+
+function decorationsOf({ lines, lastLine, values }: Marks, doc: Text): DecorationSet {
+  const lineAt = (number: number) => doc.line(Math.min(number, doc.lines));
+  const all: Range<Decoration>[] = lines.map((line) =>
+    Decoration.line({ class: 'suspect' }).range(lineAt(line).from),
+  );
+  if (values) {
+    const below = Decoration.widget({ widget: new Values(values), block: true, side: 1 });
+    all.push(below.range(lineAt(lastLine).to));
+  }
+  return Decoration.set(all, true);
+}
+
+export const setMarks = StateEffect.define<Marks | undefined>();
+
+/** Until the next verdict, the marks move with their lines. */
+export const marksField = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update(before, { changes, effects, newDoc }) {
+    for (const effect of effects)
+      if (effect.is(setMarks))
+        return effect.value ? decorationsOf(effect.value, newDoc) : Decoration.none;
+    return before.map(changes);
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});

@@ -1,0 +1,54 @@
+// The figure of each attack that a simulated student loses in chapters 1 to 7, played without a browser.
+
+import test from 'tape';
+import { afterNext, isAtEnd } from '../../../../../apps/website/browser/figure/position.ts';
+import { play } from '../../../../../apps/website/browser/run/live-run.ts';
+import { afterMove, movesAt } from '../../../../../apps/website/browser/run/moves.ts';
+import { runOfAttack } from '../../../../../apps/website/browser/workshop/failure-runs.ts';
+import { gradedChapters } from '../../../../../chapters/chapters.ts';
+import { judgeAttack, withEnding } from '../../../../../lib/grader/judge/attacks.ts';
+import { loadExercise } from '../../../../bugs/edited.ts';
+import { studentOf } from '../../../../chapters/attacks/student-of.ts';
+import { writeExercise } from '../../../../chapters/attacks/student.ts';
+
+const stepsOf = (live) => play(live).trace.steps;
+
+for (const chapter of gradedChapters.slice(0, 7)) {
+  test(`in a lost attack of ${chapter.name}, Next stops at the mistake, and a move continues that very run`, async (t) => {
+    const student = await studentOf(chapter);
+    for (const [place, attack] of chapter.attacks.entries()) {
+      const known = chapter.attacks.slice(0, place).map(({ name }) => name);
+      const code = student((name) => known.includes(name));
+      const node = await loadExercise(chapter, writeExercise(chapter, code));
+      const { loss } = withEnding(judgeAttack(chapter, attack, node, node.byRule()));
+      const live = runOfAttack({ attack, loss, printed: [] }, chapter);
+      const { length } = loss.steps;
+      t.deepEqual(
+        stepsOf(live).map(({ act }) => act),
+        loss.steps.map(({ act }) => act),
+        attack.name,
+      );
+
+      const figure = { original: { live, step: length } };
+      const stops = [];
+      for (let at = { live, step: play(live).points[0].step }; !isAtEnd(figure, at);) {
+        at = afterNext(figure, at);
+        stops.push(at.step);
+      }
+      t.ok(stops.includes(loss.blamed.step), `${stops} has step ${loss.blamed.step}`);
+      t.equal(stops.at(-1), length);
+
+      for (const step of new Set([loss.blamed.step, length])) {
+        const { act } = movesAt({ live, step }).find((move) => move.act.type === 'crash');
+        for (const move of [act, 1]) {
+          const moved = afterMove({ live, step }, move).live;
+          t.deepEqual(stepsOf(moved).slice(0, step), stepsOf(live).slice(0, step));
+          t.deepEqual(
+            play(moved).moments[step].world.states,
+            play(live).moments[step].world.states,
+          );
+        }
+      }
+    }
+  });
+}
