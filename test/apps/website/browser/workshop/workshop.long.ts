@@ -105,7 +105,7 @@ stay(
     const [line, editor] = [page.locator('.cm-activeLine'), page.locator('.cm-content')];
     const hasFocus = () => editor.evaluate((each) => each === document.activeElement);
     await page.keyboard.type('ro');
-    await page.getByRole('option').nth(1).waitFor({ state: 'detached' });
+    await page.locator('.cm-completionLabel').nth(1).waitFor({ state: 'detached' });
     // CodeMirror ignores a key that comes right after its list has opened.
     await says(page, /Line \d+/);
     await page.keyboard.press('Tab');
@@ -233,12 +233,13 @@ visit(
     await says(page, 'pass every check so far');
     t.match(
       await textOf(paneOf(page, 'Task')),
-      /rule \d of 7.*grant-vote.*A node answers a candidate/s,
+      /grant-vote.*rule \d of 7.*A node answers a candidate/s,
     );
 
     await write(page, solution.replace(/me.votedFor === null \|\| .*from/, 'true'));
     await says(page, 'Attack 1: two candidates in one term');
     await live.getByText('Two leaders in term').first().waitFor();
+    await page.locator('.place button').first().click();
     await page.locator('.values').getByRole('button', { name: 'step' }).first().click();
     await live.getByText('This is where grant-vote goes wrong').waitFor();
 
@@ -257,6 +258,7 @@ visit(
 stay('a task shows the code that it inherits', async (t, _, page) => {
   await page.getByRole('navigation', { name: 'Rules' }).getByTitle('adopt-newer-term').click();
   await page.getByRole('heading', { name: 'adopt-newer-term' }).waitFor();
+  await page.getByRole('button', { name: 'Task', exact: true }).click();
   t.match(
     await textOf(page.getByRole('group', { name: 'Inherited code' })),
     /currentTerm = message\.term/,
@@ -335,7 +337,7 @@ stay('the verdict comes in two stages, and a change cancels the old work', async
   t.match(
     await said(),
     RegExp(
-      `^.*Checking… This is from before[^]*Attack 1[^]*Checking the rest…[^]*${length - 1} of ${length}[^]*The full verdict`,
+      `^[^]*?Checking… This is from before[^]*Attack 1[^]*Checking the rest…[^]*${length - 1} of ${length}[^]*The full verdict`,
     ),
   );
 
@@ -366,7 +368,7 @@ stay('a majority that is no whole number keeps the exercise unsolved', async (t,
 });
 
 stay('a typo in a solved chapter leaves the student’s own rules running', async (t, _, page) => {
-  await page.keyboard.insertText('Math.flor(1);');
+  await page.keyboard.insertText('export const count = () => Math.flor(1);');
   await says(page, 'No run has failed');
   t.equal(await textOf(page.locator('.cluster-pane > h2')), 'Your rules, before your last change');
   await write(page, solution);
