@@ -68,7 +68,9 @@ longTest('a todo without a name is given that of its rule', (t) => {
   const roles = chapterNamed('01-roles');
   const text = textOf(exerciseFile(roles)).replaceAll("todo('become-leader')", 'todo()');
   t.deepEqual(
-    typeMistakes(submittedText(roles, text)).map(({ linesToWrite }) => linesToWrite[0]),
+    typeMistakes(submittedText(roles, text)).map(
+      ({ message }) => /Write: `(.*?)`/.exec(message)?.[1],
+    ),
     ["'is a candidate': (me) => todo('become-leader'),", "todo('become-leader');"],
   );
   t.end();

@@ -107,7 +107,7 @@ stay(
     await page.keyboard.type('ro');
     await page.locator('.cm-completionLabel').nth(1).waitFor({ state: 'detached' });
     // CodeMirror ignores a key that comes right after its list has opened.
-    await says(page, /Line \d+/);
+    await says(page, /line \d+/i);
     await page.keyboard.press('Tab');
     const completed = await textOf(line);
     t.match(completed, /me\.role,$/);
