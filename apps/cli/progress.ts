@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { nextChapterCheckFor } from '../../chapters/teaching/exercises/next-chapter.ts';
 import { countWrittenRules, todoCount } from '../../lib/exercise/gaps.ts';
-import { formatTypeNotes } from '../../lib/grader/compiler-errors/notes.ts';
+import { formatTypeNotes } from '../../lib/grader/report/type-notes.ts';
 import { nextStage, statusOf, triageTypeErrors } from '../../lib/grader/exercise-status.ts';
 import { cleanLine } from '../../lib/grader/report/clean.ts';
 import { isPassed } from '../../lib/grader/report/report.ts';

@@ -41,8 +41,8 @@ function sayWrongResult({ function: name, meaning, bySize }: ExactResults, node:
   const cluster = `a cluster of ${first.size} ${first.size === 1 ? 'node' : 'nodes'}`;
   return {
     says: `In ${cluster}, ${name}(me) ${first.outcome}, but ${meaning} is ${first.expected}.`,
-    facts: [
-      ...(others.length > 0 ? [`It is also wrong for ${list(others)} nodes.`] : []),
+    facts: others.length > 0 ? [`It is also wrong for ${list(others)} nodes.`] : [],
+    background: [
       `Later chapters call it with the node's state, as ${name}(me), and need the exact number.`,
     ],
   };

@@ -3,7 +3,7 @@
 import test from 'tape';
 import { solutionText } from '../../../apps/grader/exercises/exercises.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
-import { judgeAttack } from '../../../lib/grader/judge/attacks.ts';
+import { judgeAttack, withEnding } from '../../../lib/grader/judge/attacks.ts';
 import { textOf } from '../../../lib/root.ts';
 import { loadExercise, withEdits } from '../../bugs/edited.ts';
 import { chapterNamed } from '../../support.ts';
@@ -80,7 +80,7 @@ const mistakes = [
   [
     '07-prevote',
     'grant-pre-vote',
-    ["act.reply({ type: 'PreVoteReply'", "act.broadcast({ type: 'PreVoteReply'"],
+    ['real votes.\n    act.reply(', 'real votes.\n    act.broadcast('],
     'harmful',
     /its yes to C, too/,
   ],
@@ -106,7 +106,7 @@ for (const [name, rule, edit, cost, story] of mistakes)
     const node = await loadExercise(chapter, withEdits(solutionText(chapter), [edit]));
     const outcome = chapter.attacks
       .filter((attack) => attack.rule === rule)
-      .map((attack) => judgeAttack(chapter, attack, node, node.byRule()))
+      .map((attack) => withEnding(judgeAttack(chapter, attack, node, node.byRule())))
       .find(({ loss }) => loss);
     t.match(storyOf(outcome), story);
     t.ok(outcome.wholeLoss, 'the whole node loses, too');

@@ -41,7 +41,7 @@ import { stored } from '../platform/storage.ts';
 import { Asked } from './ask.ts';
 import type { Completion } from './completions.ts';
 import type { EarlierWork } from './earlier-work.ts';
-import { chaptersBefore, sourceOn } from './earlier-work.ts';
+import { chaptersBefore, inOpenFile, sourceOn } from './earlier-work.ts';
 import type { ExerciseData } from './exercise-data.ts';
 import { Graders } from './graders.ts';
 import type { Failed, GradingRequest, Judged } from './grading-worker.ts';
@@ -53,7 +53,6 @@ import { showNextChapterFailure } from './next-chapter.ts';
 import { withShorterRun } from './shorter-run.ts';
 import type { Tried } from './tried.ts';
 import { factsOf } from './tried.ts';
-import { inOpenFile } from './type-errors.ts';
 import type { Checked, TypeQuestion } from './types.ts';
 import { storageKey } from './work.ts';
 

@@ -17,6 +17,9 @@ export interface EarlierWork {
 /** What a verdict calls the exercise in the editor. An earlier one goes by its path from the root. */
 export const openFile = 'exercise.ts';
 
+export const inOpenFile = <Each extends object>(all: readonly Each[]) =>
+  all.map((each) => ({ ...each, file: openFile }));
+
 /** The capstone builds on none. */
 export const chaptersBefore = (chapter: Chapter): Chapter[] =>
   gradedChapters.includes(chapter) ? prerequisiteChapters(chapter, gradedChapters) : [];

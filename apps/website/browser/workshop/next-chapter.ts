@@ -9,7 +9,7 @@ import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
-import { openFile } from './earlier-work.ts';
+import { inOpenFile } from './earlier-work.ts';
 import type { Failed, FailingRun } from './grading-worker.ts';
 
 export interface NextChapterFailure extends Problem {
@@ -25,7 +25,7 @@ export function showNextChapterFailure(
   const { chapter, next } = check;
   const told = describeNextChapterFailure(check, exerciseFile(chapter), found);
   if (!told) return undefined;
-  const problem = { ...told, code: told.code.map((each) => ({ ...each, file: openFile })) };
+  const problem = { ...told, code: inOpenFile(told.code) };
   if (!run) return problem;
   const [rule] = told.rules ?? [];
   const cause = run.cause && { step: run.cause.step, ...(rule !== undefined && { rule }) };

@@ -1,13 +1,9 @@
 // Sorts the type errors of a verdict into those that block, and those that are only notes.
 
-import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import { triageTypeErrors } from '../../../../lib/grader/exercise-status.ts';
 import type { Verdict } from './checker.ts';
-import { openFile } from './earlier-work.ts';
+import { inOpenFile } from './earlier-work.ts';
 import { problemOf } from './standing.ts';
-
-export const inOpenFile = (mistakes: readonly ExplainedCompilerError[]) =>
-  mistakes.map((each) => ({ ...each, file: openFile }));
 
 /** Each list is in the order of the lines. Code that doesn't load counts as a failing run. */
 export function typeErrorsOf(verdict: Verdict) {

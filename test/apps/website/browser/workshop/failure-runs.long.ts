@@ -5,8 +5,11 @@ import { afterNext, isAtEnd } from '../../../../../apps/website/browser/figure/p
 import { play } from '../../../../../apps/website/browser/run/live-run.ts';
 import { afterMove, movesAt } from '../../../../../apps/website/browser/run/moves.ts';
 import { runOfAttack } from '../../../../../apps/website/browser/workshop/failure-runs.ts';
+import { replayFirstLost } from '../../../../../apps/website/browser/workshop/lost-attack.ts';
+import { submittedText } from '../../../../../apps/grader/intake/imports.ts';
 import { gradedChapters } from '../../../../../chapters/chapters.ts';
 import { judgeAttack, withEnding } from '../../../../../lib/grader/judge/attacks.ts';
+import { bundleSubmission } from '../../../../../lib/grader/sandbox/program.ts';
 import { loadExercise } from '../../../../bugs/edited.ts';
 import { studentOf } from '../../../../chapters/attacks/student-of.ts';
 import { writeExercise } from '../../../../chapters/attacks/student.ts';
@@ -52,3 +55,19 @@ for (const chapter of gradedChapters.slice(0, 7)) {
     }
   });
 }
+
+test('an attack that is lost only once safety has failed plays on to its harm, too', async (t) => {
+  const chapter = gradedChapters[1];
+  const { name } = chapter.attacks[5];
+  const known = chapter.attacks.slice(0, 5).map((each) => each.name);
+  const text = writeExercise(
+    chapter,
+    (await studentOf(chapter))((each) => known.includes(each)),
+  );
+  const node = await loadExercise(chapter, text);
+  const judged = judgeAttack(chapter, chapter.attacks[5], node, node.byRule());
+  t.equal(judged.status, 'disputed');
+  const program = await bundleSubmission(submittedText(chapter, text));
+  const { loss } = await replayFirstLost(chapter, [{ name, status: 'lost', problem: {} }], program);
+  t.ok(loss.steps.length > judged.loss.steps.length);
+});
