@@ -100,24 +100,28 @@ export function describeFunctions(
       ? describeResults(use, node, cause.wholeState, cause.conditions ?? [])
       : [];
   return [
-    ...note(
-      'function',
-      'required',
-      ...[use, other].map((each) => each && describeUse(each, source)),
-    ),
+    // The full text has this in the sentences about the blamed rule, from `describeUseBriefly`.
+    ...note('function', 'none', use && describeUse(use, source)),
+    ...note('function', 'required', other && describeUse(other, source)),
     ...note('function', 'high', ...results.map((each) => `In step ${cause.step}, ${each}.`)),
   ];
 }
 
-export function describeUse(
-  { rule, callers: [caller], functions }: FunctionUse,
-  source?: Source,
-): string {
-  const named = functions.map((each) => {
+const nameFunctions = ({ functions }: FunctionUse, source: Source | undefined): string[] =>
+  functions.map((each) => {
     const from =
       each.chapter === undefined ? '' : ` from your chapter ${chapterNumber(each.chapter)}`;
     return `${each.name}${from} (${formatLine(each, source)})`;
   });
+
+/** Continues a note that has just named the rule. Rows of its own would push other notes off a small screen. */
+export const describeUseBriefly = (use: FunctionUse, source: Source | undefined): string =>
+  `It uses ${list(nameFunctions(use, source))}, which may be wrong.`;
+
+export function describeUse(use: FunctionUse, source?: Source): string {
+  const { rule, callers, functions } = use;
+  const [caller] = callers;
+  const named = nameFunctions(use, source);
   if (!caller) return `The rule ${rule.name} uses ${list(named)}, so the mistake may be there.`;
   const which = functions.length > 1 ? 'any of them' : 'either';
   return `The rule ${rule.name} (${formatLine(caller, source)}) uses ${list(named)}; the mistake may be in ${which}.`;

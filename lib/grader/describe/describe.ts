@@ -9,7 +9,8 @@ import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
 import { findSuspects } from '../diagnose/recorded-steps.ts';
 import type { Failure } from '../judge/verdict.ts';
 import type { SourceLocation } from '../sandbox/errors.ts';
-import { describeFunctions } from './asked-functions.ts';
+import type { FunctionUse } from './asked-functions.ts';
+import { describeFunctions, describeUseBriefly, findUseByCause } from './asked-functions.ts';
 import { blamesRule, describeCause, describeBlamedRule } from './cause.ts';
 import type { Diagnostic, Note, RunEnding } from './diagnostic.ts';
 import { note, spoiler } from './diagnostic.ts';
@@ -61,7 +62,9 @@ export function describe(
     const summary = summarizeCause(assignment, subject, source, stack, functions);
     const notes = [
       ...summary.notes,
-      ...spoiler('rule', 'required', describeBlamedRule(subject.cause, source)),
+      ...spoiler('rule', 'required', describeBlamedRule(subject.cause, source)).map(
+        withUse(findUseByCause(assignment, subject.cause, source), source),
+      ),
       ...functions,
     ];
     return {
@@ -73,8 +76,9 @@ export function describe(
   }
   const { shortest: failure, cause, error } = subject;
   const diagnosis = withFate(subject);
-  const functions =
-    cause && !isStackEnough(stack, cause) ? describeFunctions(assignment, cause, source, node) : [];
+  const blamed = isStackEnough(stack, cause) ? undefined : cause;
+  const functions = blamed ? describeFunctions(assignment, blamed, source, node) : [];
+  const extend = withUse(blamed && findUseByCause(assignment, blamed, source), source);
   const summary = summarizeCause(assignment, diagnosis, source, stack, functions);
   const wording = describeByCase(diagnosis, source, stack);
   // A blamed rule's own values go on from its step.
@@ -89,7 +93,9 @@ export function describe(
     ...note('remark', 'required', spelling, omission),
     ...summary.notes,
     ...describeMistake(failure, cause?.line),
-    ...wording.notes.flatMap((each) => (each.kind === 'rule' ? [each, ...functions] : each)),
+    ...wording.notes.flatMap((each) =>
+      each.kind === 'rule' ? [extend(each), ...functions] : each,
+    ),
     ...describeMark(diagnosis),
     ...note('remark', 'required', shared),
     ...note(
@@ -112,6 +118,11 @@ export function describe(
     ...(steps.length > 0 && { steps }),
   };
 }
+
+const withUse =
+  (use: FunctionUse | undefined, source: Source | undefined) =>
+  (rule: Note): Note =>
+    use ? { ...rule, text: `${rule.text} ${describeUseBriefly(use, source)}` } : rule;
 
 function withFate(diagnosis: Diagnosed): Diagnosed {
   const { cause, steps = [] } = diagnosis;
