@@ -61,6 +61,13 @@ const clashingIn = (scene: Scene) => {
   return new Set(marks.map(({ node }) => node)).size > 1 ? marks : [];
 };
 
+/** Nodes that have applied different entries may still have equal stores, if a later write has replaced the value. */
+function isClashInStores(scene: Scene): boolean {
+  const marks = clashingIn(scene);
+  const stores = new Set(marks.map(({ node }) => sayStore(scene.moment.world.states[node] ?? {})));
+  return marks.every(({ entry }) => entry) && stores.size !== 1;
+}
+
 const besidePxOf = (scene: Scene) =>
   namePx + (scene.topics.stores ? storePx : 0) + (clashingIn(scene).length > 0 ? clashPx : 0);
 
@@ -113,7 +120,7 @@ export function drawLogs(
   const top = room.y - logsHeight(scene, rows, room.width) / 2;
   const right = left + namePx + sum(widths);
   // The sign stands beside what contradicts: what the nodes have applied, or only their logs.
-  const stores = right + (clashingIn(scene).every(({ entry }) => entry) ? 0 : clashPx);
+  const stores = right + (isClashInStores(scene) ? 0 : clashPx);
   const yOf = (place: number) => top + headPx + place * rowPx + heightPx / 2 + 2;
   const heads = columns.map(({ first, isGap, left: x, widthPx }) => {
     const paint =
@@ -170,9 +177,7 @@ export function drawLogs(
 }
 
 function drawStore({ node, role, state }: Row, box: Box, scene: Scene): Shapes {
-  const clashing = clashingIn(scene);
-  const isMarked =
-    clashing.every(({ entry }) => entry) && clashing.some((each) => each.node === node);
+  const isMarked = isClashInStores(scene) && clashingIn(scene).some((each) => each.node === node);
   const says = role === 'down' && !isMarked ? undefined : sayStore(state);
   const font = { size: 12, isBold: isMarked, fill: color(isMarked ? 'bad' : 'text') };
   const sized = says && widthOf(says, font) > box.width - 4 ? { ...font, size: smallestPx } : font;

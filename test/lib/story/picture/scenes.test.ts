@@ -382,3 +382,23 @@ test('a message that arrives twice says so, and counts as ignored only if both c
   t.match(labelsOf('10-snapshots/chunks-twice'), /C>A ignored: installed/);
   t.end();
 });
+
+test('stores are marked as unequal only if they differ, whatever their nodes have applied', (t) => {
+  const trace = stored('myths/commit-up-to-the-length-of-the-log');
+  const moments = momentsOf(trace);
+  const scene = sceneAt(settingOf(trace, moments), moments, [], trace.steps.length);
+  const countMarked = (valueOn) => {
+    const { world } = scene.moment;
+    const states = Object.fromEntries(
+      Object.entries(world.states).map(([id, state]) => [
+        id,
+        { ...state, machine: { x: valueOn(id) } },
+      ]),
+    );
+    const moment = { ...scene.moment, world: { ...world, states } };
+    const svg = svgOf({ ...scene, moment, topics: { ...scene.topics, stores: true } }, 'a run');
+    return svg.match(/font-weight[^>]*>x is /g)?.length ?? 0;
+  };
+  t.deepEqual([countMarked((id) => id), countMarked(() => 7)], [2, 0]);
+  t.end();
+});

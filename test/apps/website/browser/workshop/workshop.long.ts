@@ -138,6 +138,15 @@ stay('Ctrl+S and Cmd+S check the code, instead of saving the page', async (t, _,
   }
 });
 
+stay('Ctrl+S closes the list of completions', async (t, _, page) => {
+  await page.locator('.cm-content').press('Control+Space');
+  const list = page.locator('.cm-tooltip-autocomplete');
+  await list.waitFor();
+  await page.keyboard.press('Control+s');
+  await list.waitFor({ state: 'detached' });
+  t.equal(await list.count(), 0);
+});
+
 stay('the run of a missed goal shows what fails to happen', async (t, live, page) => {
   await write(page, withoutTimer);
   await says(page, 'A healthy leader does not stay');
