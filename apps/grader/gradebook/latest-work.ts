@@ -124,7 +124,7 @@ async function chooseHandIn(
     if (submissions.length === 0) continue;
     // Canvas marks a late attempt in its name, so in one folder, it is another submission than the one on time.
     const lastId = lastAttachmentOf({ path, submissions });
-    const outdated = submissions.filter(({ student }) => Number(student?.attachment) < lastId);
+    const outdated = submissions.filter((each) => lastAttachmentIn(each) < lastId);
     const counting = { path, submissions: submissions.filter((each) => !outdated.includes(each)) };
     const names = originalsOf(counting.submissions);
     const warnings = warningsFor(names);
@@ -146,9 +146,15 @@ const workOf = async ({ submissions }: HandIn): Promise<Work> => ({
 
 const sayHandIn = ({ path, submissions }: HandIn) => `${list(originalsOf(submissions))} in ${path}`;
 
-/** Canvas counts its attachments upward. NaN for a hand-in that has none. */
+/** Canvas counts its attachments upward. Each file is one, so a submission may have several. NaN if it has none. */
+function lastAttachmentIn({ student, folder }: HandedIn): number {
+  if (student?.attachment === undefined) return NaN;
+  const files = folder.items().filter((item) => item.kind === 'file');
+  return Math.max(Number(student.attachment), ...files.map(({ attachment = 0 }) => attachment));
+}
+
 const lastAttachmentOf = ({ submissions }: HandIn) =>
-  Math.max(...submissions.map(({ student }) => Number(student?.attachment)));
+  Math.max(...submissions.map(lastAttachmentIn));
 
 /** A row that is unfinished, or that waits for another attempt, may still get points. */
 const hasWork = ({ points, needsRetry, contentHash, gradingHash }: StoredRow): boolean =>

@@ -57,7 +57,7 @@ export async function gradeSetAside(row: StoredRow, comparison: Comparison): Pro
       if (graded.includes(key) || all.some((each) => each.key === key)) continue;
       const points = known.find((each) => each.key === key)?.points;
       const outcome: Outcome =
-        gradings === maxGradings
+        version.open && gradings === maxGradings
           ? { whyNotTried: `At most ${maxGradings} other versions are graded.` }
           : points === undefined
             ? await gradeVersion(version, only, row.seed, comparison)
@@ -101,12 +101,12 @@ async function openHandIns(row: StoredRow, comparison: Comparison): Promise<Open
 type Outcome = Pick<SetAside, 'points' | 'whyNotTried'>;
 
 async function gradeVersion(
-  { open }: Version,
+  { open, whyNotTried = 'With --exec, only one version is graded.' }: Version,
   asked: Asked,
   seed: number,
   { course, workers }: Comparison,
 ): Promise<Outcome> {
-  if (!open) return { whyNotTried: 'With --exec, only one version is graded.' };
+  if (!open) return { whyNotTried };
   try {
     const grading = { course, workers, seed, skipTypes: true, runs: undefined };
     return { points: scoreOf((await gradeHandedIn(await open(), asked, grading)).tests).points };
@@ -140,12 +140,14 @@ export function saySetAside(rows: readonly StoredRow[]): string[] {
     }),
   );
   if (better.length + untried.length === 0) return [];
-  const isLate = rows.some(({ student, setAside }) => student?.isLate && setAside?.length);
+  const isCanvas = rows.some(
+    ({ student, setAside }) => student?.platform === 'canvas' && setAside?.length,
+  );
   const advice =
-    'To make other work count, copy its submission into a new folder, under the same name. There, move the file that you want over its other version, if it has one, and add any chapter that is missing. Then add that folder to this command, as the last download.';
+    'To make other work count, copy its submission into a new folder, under the same name. There, move the file that you want over its other version, if it has one, and add any chapter or imported file that is missing. Then add that folder to this command, as the last download.';
   const onCanvas =
     " Either all of a student's files there must have LATE_ in their names, or none.";
-  return [...better, ...untried, isLate ? advice + onCanvas : advice];
+  return [...better, ...untried, isCanvas ? advice + onCanvas : advice];
 }
 
 /** For the end of the output, where a teacher reads what to upload. */

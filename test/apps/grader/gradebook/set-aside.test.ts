@@ -126,6 +126,57 @@ test('a fixed helper is tried with the exercise that imports it', async (t) => {
   t.match(text, /bob: .*helper \(1\).ts as its helper.ts, earns 4/);
 });
 
+const importing = (path) => `import { quorum } from '${path}'; ${node('what its helper does')}`;
+
+test('a forgotten helper that comes late is not merged, and counts once the teacher follows the advice', async (t) => {
+  const first = {
+    'ada_4001_90001_exercise.ts': node(4),
+    'hal_4008_90008_exercise.ts': importing('./helpers.ts'),
+  };
+  const late = { 'hal_LATE_4008_90020_helpers.ts': 'export const quorum = 2; // earns 3' };
+  const downloads = [first, late].map(holding);
+  const { text, out } = await grade(downloads);
+  t.match(
+    text,
+    /hal_.*: Other work was not tried: exercise.ts of hal_4008.*, together with helpers.ts of the submission that counts.* imports '.\/helpers.ts'/,
+  );
+  const gradedFiles = () =>
+    /^"hal.*,"(.*)"/m.exec(readFileSync(join(out, 'summary.csv'), 'utf8'))[1];
+  t.equal(gradedFiles(), 'helpers.ts');
+  t.match(text, /add any chapter or imported file.*LATE_ in their names, or none/);
+
+  const both = holding({
+    'hal_4008_90008_exercise.ts': first['hal_4008_90008_exercise.ts'],
+    'hal_4008_90020_helpers.ts': late['hal_LATE_4008_90020_helpers.ts'],
+  });
+  const after = await grade([...downloads, both], { out });
+  t.match(gradedFiles(), /^exercise.ts/);
+  t.match(after.text, /^hal\S* +3 \/ 4/m);
+  t.doesNotMatch(after.text, /together with|higher attachment ID/);
+  t.match((await grade(downloads.toReversed())).text, /higher attachment ID/);
+});
+
+test('hand-ins are to be tried together only if one has a file that the other imports and lacks', async (t) => {
+  const exercise = { 'hal/exercise.ts': importing('./helpers.ts') };
+  const helper = { 'hal/helpers.ts': '// earns 1' };
+  const fixed = { 'hal/exercise.ts': `${importing('./helpers.ts')} again` };
+  const cases = [
+    ['the exercise comes again without its helper', true, { ...exercise, ...helper }, fixed],
+    ['the helper is renamed as a copy', true, exercise, { 'hal/helpers (1).ts': '' }],
+    ['the late file is no work', true, exercise, { ...helper, 'hal/notes.ts': '' }],
+    ['another file comes late', false, exercise, { 'hal/notes.ts': '' }],
+    ['nothing imports the late file', false, { 'hal/exercise.ts': node(1) }, helper],
+    ["it is another chapter's helper", false, exercise, { 'hal/02-terms/helpers.ts': '' }],
+    ['the later hand-in is whole', false, exercise, { ...fixed, ...helper }],
+  ];
+  for (const [name, isAdvised, ...downloads] of cases) {
+    const { text } = await grade(
+      downloads.map((files) => holding({ 'ada/exercise.ts': node(4), ...files })),
+    );
+    t.equal(text.includes('together with'), isAdvised, name);
+  }
+});
+
 test('three other versions are graded, once, and the rest are listed', async (t) => {
   const downloads = [0, 1, 2, 3, 4].map((draft) => holding({ 'ada.ts': node(1, draft) }));
   const first = await grade(downloads);
