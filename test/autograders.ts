@@ -1,8 +1,10 @@
 // Follows the recipes of docs/autograders.md, except for the lines that install Node, Python, and Go.
 
 import { spawnSync } from 'node:child_process';
+import { hash } from 'node:crypto';
 import {
   cpSync,
+  existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -13,7 +15,8 @@ import {
 import { join } from 'node:path';
 import type { Test } from 'tape';
 import { parse } from 'yaml';
-import { textOf } from '../lib/root.ts';
+import { filesUnder } from '../apps/website/markdown/files.ts';
+import { root, textOf } from '../lib/root.ts';
 import { forgetful } from './grading-guide.ts';
 import { fromClassroom50 } from './lib/grader/report/reports.ts';
 import { isNightly } from './tiers.ts';
@@ -23,7 +26,7 @@ const blocks = (language: string) =>
     .filter(([, each]) => each === language)
     .map(([, , text]) => text);
 
-const [setup, runAutograder, setupForGo] = blocks('sh');
+const [setup, runAutograder, setupForGo, bundleScript, runBundleScript] = blocks('sh');
 
 const jsonAt = (...path: string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
 
@@ -65,13 +68,22 @@ export function followRecipes(t: Test, bin: string, home: string, env: NodeJS.Pr
   const { score } = jsonAt(home, 'results/results.json');
   t.ok(score > 0 && score < 35, 'Gradescope gets partial points');
 
-  sh(home, 'tar --exclude=node_modules -czf bundle.tar.gz source/course');
-  t.ok(statSync(join(home, 'bundle.tar.gz')).size < 10 * 2 ** 20, 'Classroom 50 takes the course');
-  writeFileSync(join(home, 'source/autograder.py'), blocks('python')[0]);
-  sh(submission, 'python3 ../source/autograder.py');
-  const result = jsonAt(submission, 'result.json');
+  const onClassroom50 = (assignment: string) => {
+    writeFileSync(join(assignment, 'autograder.py'), blocks('python')[0]);
+    sh(submission, `python3 '${assignment}/autograder.py'`);
+    const feedback = readFileSync(join(submission, 'release-body.md'), 'utf8');
+    // Only the gradebook of a class tells of a copy.
+    const gradeClass = `grade '${home}/class' --all --chapter 1 --course . --skip-types --out graded`;
+    sh(join(assignment, 'course'), `node_modules/.bin/raft-notebook ${gradeClass}`);
+    const gradebook = readFileSync(join(assignment, 'course/graded/summary.csv'), 'utf8');
+    return { ...jsonAt(submission, 'result.json'), datetime: undefined, feedback, gradebook };
+  };
+  cpSync(join(root, 'traces/01-roles/raft.ts'), join(home, 'class/bob.ts'));
+  const result = onClassroom50(bundleCourse(t, sh, course));
   t.deepEqual([result.score, result['max-score'], result.owner], [Math.round(score), 35, 'ada']);
-  t.match(readFileSync(join(submission, 'release-body.md'), 'utf8'), /votedFor[^]* of 35 points/);
+  t.match(result.feedback, /votedFor[^]* of 35 points/);
+  t.match(result.gradebook, /bob\.ts is a copy of .* traces\/01-roles\/raft\.ts/);
+  t.deepEqual(result, onClassroom50(join(home, 'source')), 'the full package grades the same');
 
   const [{ steps }] = Object.values(parse(blocks('yaml')[0]).jobs);
   sh(submission, steps.flatMap(({ run }) => run ?? []).join(' && '), 1);
@@ -92,4 +104,38 @@ export function followRecipes(t: Test, bin: string, home: string, env: NodeJS.Pr
     added > 0 && added < 20,
     `the grader builds only the program, in that cache: ${added} files`,
   );
+}
+
+/** Makes the bundle from an installed course, and passes it on as Classroom 50 does. Returns the folder in which the runner has it. */
+function bundleCourse(t: Test, sh: (cwd: string, script: string) => void, course: string): string {
+  const ownFiles = () =>
+    filesUnder(course).map((file) => `${file} ${statSync(join(course, file)).mtimeMs}`);
+  mkdirSync(join(course, 'submissions'));
+  writeFileSync(join(course, 'submissions/ada.ts'), forgetful);
+  writeFileSync(join(course, 'bundle.sh'), bundleScript);
+  const before = ownFiles();
+  const autograders = join(course, '../classroom50/CLASSROOM/autograders');
+  // The manual of an earlier release had teachers put the whole tarball there.
+  cpSync(join(course, '.vendor'), join(autograders, 'ASSIGNMENT/course/.vendor'), {
+    recursive: true,
+  });
+  sh(course, runBundleScript);
+  t.deepEqual(ownFiles(), before, "the teacher's own course is untouched");
+
+  sh(autograders, 'tar -czf bundle.tar.gz ASSIGNMENT');
+  const { size } = statSync(join(autograders, 'bundle.tar.gz'));
+  t.ok(size <= 5_000_000, `the bundle has ${size} bytes`);
+  // Here, an import can't fall back on the full package.
+  const runner = join(course, '../../runner');
+  mkdirSync(runner);
+  sh(runner, `tar -xzf '${autograders}/bundle.tar.gz'`);
+  const bundled = join(runner, 'ASSIGNMENT/course');
+  t.notOk(existsSync(join(bundled, 'submissions')), "no student's work is published");
+  // With the old hash, npm would take the full package from its cache here, and fail on the platform.
+  const { resolved, integrity } = jsonAt(bundled, 'package-lock.json').packages[
+    'node_modules/raft-notebook'
+  ];
+  const tarball = readFileSync(join(bundled, resolved.replace('file:', '')));
+  t.equal(integrity, `sha512-${hash('sha512', tarball, 'base64')}`);
+  return join(runner, 'ASSIGNMENT');
 }
