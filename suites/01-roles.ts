@@ -5,7 +5,47 @@
 import test from 'tape';
 import { underTest } from 'raft-notebook';
 
-const { reaches, keeps, survives } = underTest(1);
+const { start, reaches, keeps, survives } = underTest(1);
+
+// These tests spell out what the paper says. To write your own, copy one.
+// They run last, because the goals, checks, and attacks below explain a mistake better.
+function addPaperTests() {
+  // Every node begins as a follower, and tries to lead when its election timer runs out. (§5.2)
+  test('The first follower to time out takes over', async (t) => {
+    const run = start('A', 'B', 'C');
+    t.deepEqual(run.leaders(), [], 'at first, nobody leads');
+
+    run.timeout('B');
+    run.settle(); // Every message arrives, and no timer runs out.
+    t.deepEqual(run.leaders(), ['B'], 'B times out, and leads');
+    t.equal(run.stateOf('A').role, 'follower', 'A is still a follower');
+  });
+
+  // A node remains a follower for as long as it hears from the leader. (§5.2)
+  test('Heartbeats keep the followers from taking over', async (t) => {
+    const run = start('A', 'B', 'C');
+    run.timeout('A');
+    run.settle();
+
+    const rolesOfB = new Set();
+    run.listen(() => rolesOfB.add(run.stateOf('B').role)); // This runs after every step.
+    run.runFor(2000);
+    t.deepEqual([...rolesOfB], ['follower'], 'for two seconds, B only follows');
+    t.deepEqual(run.leaders(), ['A'], 'A still leads');
+  });
+
+  // When the heartbeats stop, the followers assume that the leader is gone. (§5.2)
+  test('A leader that crashes is replaced', async (t) => {
+    const run = start('A', 'B', 'C');
+    const first = run.leader(); // This waits until the nodes follow one leader.
+
+    run.crash(first);
+    t.deepEqual(run.leaders(), [], 'right after the crash, nobody leads');
+
+    const second = run.leader();
+    t.deepEqual(run.leaders(), [second], 'soon, exactly one of the others leads');
+  });
+}
 
 // The leader crashes, and so does the next one. Each time, the others soon follow a new leader, which stays. (§5.2)
 // Its code is in lib/trials/liveness/elections.ts.
@@ -76,3 +116,5 @@ test("Attack: an election timer that keeps counting", async (t) => {
 test("Attack: two leaders that hear each other", async (t) => {
   survives(t, "two leaders that hear each other");
 });
+
+addPaperTests();

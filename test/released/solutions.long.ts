@@ -2,7 +2,7 @@
 // Those commits have written the solved exercises and the steps in the folders of their names.
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { join } from 'node:path';
 import test from 'tape';
 import '../../bin/refresh.js';
 import { Run, solution } from '../../apps/api/index.ts';
@@ -12,6 +12,7 @@ import { hasPart, lacking } from '../../lib/rules/node.ts';
 import { loadTrusted } from '../../lib/grader/sandbox/trusted.ts';
 import { releasedFolder } from '../apps/database/folders.ts';
 import { filesOf } from './files.ts';
+import { solvedIn } from './solved.ts';
 import type { StoredRun } from './steps.ts';
 import { differenceFrom } from './steps.ts';
 
@@ -19,20 +20,6 @@ const chaptersOf = (release: string) => filesOf(release).chapterNames();
 
 const stepsOf = (release: string, chapter: string): { rules?: string[]; runs: StoredRun[] } =>
   filesOf(release).storedJson(`steps/${chapter}.json.gz`);
-
-/** The solved exercises of a release, with today's code behind their imports. */
-function solvedIn(t: test.Test, release: string) {
-  let folder: string;
-  return async (chapter: string) => {
-    // A release that changed no solution has no such folder.
-    folder ??= releasedFolder(t, `${release}/solved`);
-    const file = join(folder, 'chapters', chapter, 'exercise.ts');
-    // The first two releases wrote them in a checkout.
-    const inPackage = (path: string) => posix.join('raft-notebook/chapters', chapter, path);
-    writeFileSync(file, readFileSync(file, 'utf8').replace(/(?<=from ')\.[^']+/g, inPackage));
-    return nodeIn(await loadTrusted(file));
-  };
-}
 
 /** Since 710965f8, our leader ignores replies from older terms. That corrects every earlier release, and each exercise that imports these rules. */
 const oldReplies = ['jump-back', 'catch-up', 'send-more'].map((rule) => ({
