@@ -16,12 +16,15 @@ export async function withErrorsAsTap(
   run: (fail: (why: string) => void) => Promise<void>,
 ): Promise<void> {
   const { formatStartupFailure } = await import('../../../lib/grader/report/tap.ts');
-  const fail = (why: string) => console.log(formatStartupFailure(why));
+  const fail = (why: string) => {
+    // On a terminal, no reporter is listening.
+    if (!process.stdout.isTTY) console.log(formatStartupFailure(why));
+  };
   let why = 'The command ended before it had a result.';
   const onCrash = (error: unknown) => (why = `raft-notebook itself has failed: ${String(error)}`);
   const onExit = () => {
     fail(why);
-    // A suite may call `process.exit(0)` after a failure.
+    // A suite may call `process.exit(0)` while it loads.
     process.exitCode ||= 1;
   };
   process.on('uncaughtExceptionMonitor', onCrash).on('exit', onExit);

@@ -45,7 +45,7 @@ const howToCount = 'See "Make the attacks count" in node_modules/raft-notebook/d
 
 function doubtOnAttacks(chapter: string, tests: readonly TestResult[]): string | undefined {
   // Another chapter's file faces no attacks either, but it is listed already.
-  if (tests.some(({ doubt }) => doubt !== undefined)) return undefined;
+  if (tests.some((test) => test.doubt !== undefined && !isPassed(test))) return undefined;
   const attacks = tests.flatMap((test) => test.attacks ?? []);
   const hasRun = tests.some((test) => isPassed(test) || test.isMain || test.waitsForTodo);
   if (attacks.length === 0 && hasRun)

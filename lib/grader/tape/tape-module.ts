@@ -1,4 +1,4 @@
-// The stand-in that a suite gets when it imports tape inside the grader.
+// The stand-in that a suite gets when it imports tape and is worth points, or is only asked for its chapter.
 
 import type { TestCase, TestOptions } from 'tape';
 
@@ -6,6 +6,12 @@ export type TestArgs = readonly (string | TestOptions | TestCase)[];
 
 /** Defines a test, with the same arguments as tape's `test`. */
 export type DefineTest = (...args: TestArgs) => void;
+
+export const parseTestArgs = (args: TestArgs) => ({
+  ...args.find((arg) => typeof arg === 'object'),
+  name: args.find((arg) => typeof arg === 'string') ?? '',
+  play: args.find((arg) => typeof arg === 'function'),
+});
 
 /** These would take the order of the tests, or their output, away from the grader. */
 const unsupported = ['createHarness', 'createStream', 'getHarness', 'run', 'Test', 'wait'];

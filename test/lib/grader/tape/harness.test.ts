@@ -2,6 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { spawn } from '@lydell/node-pty';
 import test from 'tape';
 import { courseAt } from '../../../../apps/grader/course/course.ts';
 import { suiteFileAt } from '../../../../apps/grader/course/suite-file.ts';
@@ -15,15 +16,18 @@ import { longTest, nightlyTest } from '../../../tiers.ts';
 const roles = chapterNamed('01-roles');
 const suiteOf = (tests) => `const test = require('tape');\n${tests}`;
 const folderWith = (tests) => holding({ 'suite.cjs': suiteOf(tests) });
-const underOurs = (tests) => typedIn(folderWith(tests), ['test', 'suite.cjs', '--chapter', '1']);
+/** Our own test runner forbids `test.only`. */
+const allowingOnly = { NODE_TAPE_NO_ONLY_TEST: '' };
+const underOurs = (tests) =>
+  typedIn(folderWith(tests), ['test', 'suite.cjs', '--chapter', '1'], allowingOnly);
 const underTape = (tests) =>
   spawnSync(process.execPath, ['suite.cjs'], {
     cwd: folderWith(tests),
-    env: { ...process.env, NODE_PATH: join(root, 'node_modules') },
+    env: { ...process.env, ...allowingOnly, NODE_PATH: join(root, 'node_modules') },
     encoding: 'utf8',
   });
-const inProcess = async (tests, options = {}) =>
-  runSuite(roles, await suiteFileAt(join(folderWith(tests), 'suite.cjs')), roles.node, 1, options);
+const inProcess = async (tests) =>
+  runSuite(roles, await suiteFileAt(join(folderWith(tests), 'suite.cjs')), roles.node, 1);
 
 /** The assertions, the totals, and the suite's own comments, which all start with "my". */
 const outcomeOf = ({ status, stdout }) => ({
@@ -73,6 +77,13 @@ const agreeing = {
     test.onFinish(() => console.log('ok 9 my next hook runs')); ${passing}`,
   'an async hook with code after its exit': `test.onFinish(async () => { process.exit(0); console.log('ok 9 my hook goes on'); }); ${passing}`,
   'a hook that throws after a later exit': `test.onFinish(async () => { await 0; process.exit(0); null.x; }); ${passing}`,
+  'a test that exits after its end': `test('my test', (t) => { t.pass(); t.end(); process.exit(0); });`,
+  'a test that exits after a failure': `test('my test', (t) => { t.fail(); process.exit(0); });`,
+  'a failure after the last test': `test('my test', async (t) => { test.onFinish(() => setTimeout(() => t.fail())); });`,
+  'only one test': `${passing} test.only('my choice', async (t) => t.pass());`,
+  'tests that wait for a later one': `test.wait(); ${passing} setTimeout(() => { ${passing} test.run(); }, 20);`,
+  "a suite's own stream": `test.createStream().pipe(process.stdout); ${passing}`,
+  "a suite's own harness": `${passing} test.createHarness()('my other', async (t) => t.fail());`,
   'a test without a body': `test('my gap'); ${passing}`,
   'a subtest without a body': `test('my test', async (t) => t.test('my gap'));`,
 };
@@ -114,51 +125,73 @@ longTest('a hook can exit with its own code despite a running timer, as in tape'
   t.deepEqual([underTape(tests).status, underOurs(tests).status], [5, 5]);
 });
 
-longTest('a hook can exit in an async function that nobody waits for', async (t) => {
-  const { status, stdout, stderr } = underOurs(
-    `const bail = async () => process.exit(7); test.onFailure(() => { bail(); });
-    test('fails', async (t) => t.fail()); test('waits', (t) => setTimeout(t.end, 10));`,
-  );
-  t.deepEqual([status, stderr], [7, '']);
-  t.match(stdout, /^# fail +1$/m);
-});
-
-longTest('an async hook that throws is refused with its error, however late', async (t) => {
+longTest('a hook that throws fails the suite with its error, however late', async (t) => {
   for (const wait of ['0', 'new Promise((resolve) => setTimeout(resolve))']) {
-    const { status, stderr } = underOurs(
+    const { status, stdout } = underOurs(
       `test.onFinish(async () => { await ${wait}; throw new Error('my reason'); }); ${passing}`,
     );
-    t.equal(status, 2);
-    t.match(stderr, /my reason/);
+    t.equal(status, 1);
+    t.match(stdout, /^not ok 2 Error: my reason[^]*^# fail +1$/m);
   }
 });
 
-longTest('what comes after the totals is refused', async (t) => {
-  for (const late of ['t.fail()', passing]) {
-    const { status, stderr } = underOurs(
-      `test('early', async (t) => { test.onFinish(() => setTimeout(() => { ${late} })); });`,
-    );
-    t.equal(status, 2);
-    t.match(stderr, /too late/);
+longTest('the tests go on after one that throws, and a todo may throw', async (t) => {
+  const todo = `test('my todo', { todo: true }, () => null.x);`;
+  t.equal(underOurs(todo + passing).status, 0);
+  const { status, stdout } = underOurs(
+    `test('now', () => null.x); test('later', () => { setTimeout(() => null.x); }); ${passing}`,
+  );
+  t.equal(status, 1);
+  t.match(stdout, /^not ok 1 [^]*^not ok 2 [^]*^ok 3 /m);
+});
+
+longTest('a suite that names its chapter may use all of tape', async (t) => {
+  const cwd = folderWith(`test.wait(); require('raft-notebook').underTest(1);
+    test.only('my choice', async (t) => t.pass()); test.getHarness(); test.run();`);
+  t.equal(typedIn(cwd, ['test', 'suite.cjs'], allowingOnly).status, 0);
+});
+
+/** Makes the clock of a suite's process run 100 times as fast. */
+const fastClock = `const [interval, timeout, now] = [setInterval, setTimeout, performance.now.bind(performance)];
+  globalThis.setInterval = (run, ms) => interval(run, ms / 100);
+  globalThis.setTimeout = (run, ms) => timeout(run, ms / 100);
+  performance.now = () => now() * 100;`;
+
+longTest(
+  'a test that never ends fails despite a running timer, but its own timeout lets it wait',
+  async (t) => {
+    const { status, stdout } = underOurs(`${fastClock}
+    const timer = setInterval(() => {}, 1000); test.onFinish(() => clearInterval(timer));
+    const wait = async (t) => { await new Promise((done) => setTimeout(done, 30_000)); t.pass(); };
+    test('option', { timeout: 1e8 }, wait);
+    test('method', (t) => { t.timeoutAfter(1e8); t.test('inner', wait); });
+    test('hangs', () => {}); ${passing}`);
+    t.equal(status, 1);
+    t.match(stdout, /^ok 1 [^]*^ok 2 [^]*^not ok 3 the test never ends[^]*^ok 4 /m);
+  },
+);
+
+longTest('the exit code is the same on a terminal as in a pipe', async (t) => {
+  for (const [tests, expected] of [
+    [agreeing['a test that exits after its end'], 0],
+    [agreeing['a test that exits after a failure'], 1],
+    ['process.exit(0)', 1],
+  ]) {
+    const cwd = folderWith(`require('raft-notebook').underTest(1); ${tests}`);
+    const args = ['test', 'suite.cjs'];
+    const terminal = spawn(process.execPath, [bin, ...args], { cwd, env: outsideNpm });
+    const { exitCode } = await new Promise((resolve) => terminal.onExit(resolve));
+    t.deepEqual([exitCode, typedIn(cwd, args).status], [expected, expected], tests);
   }
 });
 
-longTest('a refusal after some results ends their TAP with a failure', async (t) => {
-  const { status, stdout } = underOurs(`${passing} test('later', { todo: true }, () => null.x);`);
-  t.equal(status, 2);
-  t.match(stdout, /\nok 1 [^]*\nnot ok - the suite is refused\nBail out!\n$/);
-});
-
-test('what we cannot run as tape does is refused with the reason', async (t) => {
+test('where tests are worth points, what would change their order is refused', async (t) => {
   for (const [tests, says] of [
     ['test.only(() => {})', /leave out the other tests/],
-    ['test.wait()', /test.wait works only in tape/],
     ['test.createHarness()', /test.createHarness works only in tape/],
     ['test.createStream()', /test.createStream works only in tape/],
-    [`test.onFinish(() => { throw new Error('my hook'); })`, /my hook/],
-    [`test('allowed', { todo: true }, () => null.x)`, /would stop tape/],
   ])
-    t.match(await inProcess(passing + tests, { onTap() {} }).then(() => 'ran', String), says);
+    t.match(await inProcess(passing + tests).then(() => 'ran', String), says);
 });
 
 test('where tests are worth points, hooks stay off, and a difference only warns', async (t) => {

@@ -1,0 +1,101 @@
+// Listens to tape's tests, and records how each of them went. It changes nothing about how they run.
+
+import type { EventEmitter } from 'node:events';
+import type { Test } from 'tape';
+import { cleanLine } from '../report/clean.ts';
+
+/** An assertion that failed, as tape reports it. */
+export interface FailedAssertion {
+  readonly name?: string;
+  readonly operator?: string;
+  readonly expected?: unknown;
+  readonly actual?: unknown;
+  readonly error?: unknown;
+}
+
+/** A top-level test, together with its subtests. */
+export interface ExecutedTest {
+  readonly name: string;
+  readonly code: string;
+  /** The first failed assertion that counts. */
+  failed?: FailedAssertion;
+  /** Whether an assertion has failed that doesn't count, because it is a todo. */
+  failsTodo?: true;
+  /** The first property that one of its runs has broken. The test may have caught that error. */
+  violated?: string;
+}
+
+/** What tape's types leave out of a test. */
+export type TapeTest = Test &
+  EventEmitter & { readonly name: string; readonly calledEnd?: boolean };
+
+export interface Assertion extends Omit<FailedAssertion, 'name'> {
+  readonly name?: unknown;
+  readonly ok?: boolean;
+  readonly skip?: unknown;
+  readonly todo?: unknown;
+}
+
+interface Listeners {
+  /** Called when a test starts, and when its first assertion fails. */
+  readonly onStart?: (test: ExecutedTest) => void;
+  readonly onFailure?: (test: ExecutedTest) => void;
+}
+
+/** tape takes any value as a message. `t.fail(error)`, which it also calls if a teardown throws, counts as throwing that error. */
+const toFailedAssertion = ({ name, ...row }: Assertion): FailedAssertion => ({
+  ...row,
+  name: String(name),
+  ...(name instanceof Error && row.operator === 'fail' && { operator: 'error', error: name }),
+});
+
+/** A comment is a string. */
+export const isFailure = (row: Assertion | string): row is Assertion =>
+  typeof row !== 'string' && row.ok === false && !row.skip;
+
+export class TestLog {
+  readonly tests: ExecutedTest[] = [];
+  private readonly listeners: Listeners;
+
+  constructor(listeners: Listeners = {}) {
+    this.listeners = listeners;
+  }
+
+  /** Takes a top-level test that has not started yet. */
+  watch(t: TapeTest, name = t.name, code = ''): void {
+    t.once('prerun', () => {
+      const test = { name, code };
+      this.tests.push(test);
+      this.listeners.onStart?.(test);
+    });
+    this.watchAssertions(t);
+  }
+
+  noteViolation(property: string): void {
+    const current = this.tests.at(-1);
+    if (current) current.violated ??= property;
+  }
+
+  /** A TAP comment for each test that passes over a violation. A failing todo shows its failure already. */
+  formatComments(): string {
+    return this.tests
+      .filter(({ violated, failed, failsTodo }) => violated !== undefined && !failed && !failsTodo)
+      .map(({ name, violated }) => `"${name}" passes, although its run breaks "${violated}".`)
+      .map((line) => `# ${cleanLine(line)}\n`)
+      .join('');
+  }
+
+  private watchAssertions(t: TapeTest): void {
+    t.on('test', (subtest: TapeTest) => this.watchAssertions(subtest));
+    t.on('result', (row: Assertion | string) => {
+      const current = this.tests.at(-1);
+      if (!isFailure(row) || !current || current.failed) return;
+      if (row.todo) {
+        current.failsTodo = true;
+        return;
+      }
+      current.failed = toFailedAssertion(row);
+      this.listeners.onFailure?.(current);
+    });
+  }
+}
