@@ -61,6 +61,8 @@ export class LimitError extends Error {
   constructor(message: string, { isFinal = false, wasTooSlow = false } = {}) {
     super(message);
     this.isFinal = isFinal;
+    // A final error ends a test, and tape would print the sandbox's frames.
+    if (isFinal) this.stack = `The node has used up its limits: ${message}`;
     this.wasTooSlow = wasTooSlow;
   }
 }

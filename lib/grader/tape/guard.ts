@@ -9,6 +9,8 @@ import type { TapeTest, TestLog } from './test-log.ts';
 const idleLimit = { ticks: 50, tickMs: 100 };
 
 export class TestGuard {
+  /** Whether a test has hung. What it waits for may keep the process alive. */
+  hasHungTest = false;
   /** The tests that have started but not ended, innermost last. Each has the time until which its own timeout lets it wait. */
   private readonly open = new Map<TapeTest, number>();
   private readonly log: TestLog;
@@ -77,6 +79,7 @@ export class TestGuard {
     const innermost = [...this.open.keys()].at(-1);
     const hasTimeLeft = Math.max(...this.open.values()) > performance.now();
     if (!innermost || hasTimeLeft || ++this.idleTicks < idleLimit.ticks) return;
+    this.hasHungTest = true;
     innermost.fail(
       innermost.calledEnd
         ? 'the test never ends: a teardown rejects, or never finishes'

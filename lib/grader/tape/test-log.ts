@@ -76,10 +76,10 @@ export class TestLog {
     if (current) current.violated ??= property;
   }
 
-  /** A TAP comment for each test that passes over a violation. A failing todo shows its failure already. */
+  /** A TAP comment for each test that passes over a violation. */
   formatComments(): string {
     return this.tests
-      .filter(({ violated, failed, failsTodo }) => violated !== undefined && !failed && !failsTodo)
+      .filter(({ violated, failed }) => violated !== undefined && !failed)
       .map(({ name, violated }) => `"${name}" passes, although its run breaks "${violated}".`)
       .map((line) => `# ${cleanLine(line)}\n`)
       .join('');

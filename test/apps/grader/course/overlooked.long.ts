@@ -74,7 +74,7 @@ test('a TAP comment names each test that passes over a violation', async (t) => 
     underTape('course/03-voting/plain.js', { SUBMISSION: 'class/cy.ts' }),
   ]) {
     t.equal(status, 0);
-    t.deepEqual(quietPassesIn(stdout), ['Throws', 'Secret', 'Provoked']);
+    t.deepEqual(quietPassesIn(stdout), ['Throws', 'Secret', 'Provoked', 'Bonus']);
   }
 });
 

@@ -84,6 +84,7 @@ const agreeing = {
   'tests that wait for a later one': `test.wait(); ${passing} setTimeout(() => { ${passing} test.run(); }, 20);`,
   "a suite's own stream": `test.createStream().pipe(process.stdout); ${passing}`,
   "a suite's own harness": `${passing} test.createHarness()('my other', async (t) => t.fail());`,
+  'tests that are added after an await': `(async () => { await 0; ${passing} })();`,
   'a test without a body': `test('my gap'); ${passing}`,
   'a subtest without a body': `test('my test', async (t) => t.test('my gap'));`,
 };
@@ -170,6 +171,14 @@ longTest(
     t.match(stdout, /^ok 1 [^]*^ok 2 [^]*^not ok 3 the test never ends[^]*^ok 4 /m);
   },
 );
+
+longTest('a test that never ends, and leaves a timer running, still gets its totals', async (t) => {
+  const { status, stdout } = underOurs(
+    `${fastClock} test('hangs', () => { setInterval(() => {}, 1000); }); ${passing}`,
+  );
+  t.equal(status, 1);
+  t.match(stdout, /^not ok 1 the test never ends[^]*^ok 2 [^]*^# fail +1$/m);
+});
 
 longTest('the exit code is the same on a terminal as in a pipe', async (t) => {
   for (const [tests, expected] of [
