@@ -108,7 +108,7 @@ export interface Report {
 export const isPassed = ({ status }: Pick<TestResult, 'status'>): boolean => status === 'passed';
 
 export const timeLimitNote =
-  'The clock decided this result: the node was stopped at a limit of time, and again when it was graded alone. Another machine may give other points.';
+  'The clock decided this result: the node was stopped at a limit of time, even when it was graded alone. Another machine may give other points.';
 
 /** `timeLimitNote`, if any of these tests timed out. For formats that don't show the chapter's notes. */
 export const timeLimitNotes = (tests: readonly TestResult[]): string[] =>
