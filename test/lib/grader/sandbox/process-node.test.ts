@@ -37,3 +37,43 @@ test('a program that sleeps and crashes pays for all of that time', (t) => {
   t.equal(requestsUntilStopped(t, { ...idle, init: crash }, start), 4);
   t.end();
 });
+
+test('the message blames the starts only if they went over their own allowance', (t) => {
+  const messageAfter = (starts) => {
+    const program = timedProgram(t, idle, () => 3, limits);
+    try {
+      for (let count = 0; count < 100; count++)
+        (count < starts ? start : step)(program, `N${count}`);
+    } catch ({ message }) {
+      return message;
+    }
+  };
+  t.equal(messageAfter(2), 'its answers take more than 10 s together');
+  t.match(
+    messageAfter(8),
+    /^its 12 starts \(answers to init\) took 3[67] s, and its other answers [67] s; together, they may take 40 s$/,
+  );
+  t.end();
+});
+
+test('the pace of starts says whether more of them fit, once there is a sample', (t) => {
+  const program = timedProgram(t, idle, () => 1, limits);
+  start(program, 'A');
+  t.notOk(program.lacksTimeFor(1000), 'too early to tell');
+  start(program, 'B');
+  start(program, 'C');
+  t.deepEqual([program.lacksTimeFor(39), program.lacksTimeFor(41)], [false, true]);
+  t.end();
+});
+
+test('the pace of starts allows for the extra time of a node with $private', (t) => {
+  const program = timedProgram(
+    t,
+    { ...idle, init: (id) => ({ id, $private: 1 }) },
+    () => 3,
+    limits,
+  );
+  start(program, 'A');
+  t.deepEqual([program.lacksTimeFor(26), program.lacksTimeFor(27)], [false, true]);
+  t.end();
+});
