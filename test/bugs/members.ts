@@ -1,5 +1,6 @@
 // Mistakes about who belongs to the cluster, and about handing over leadership.
 
+import type { RaftNode } from '../../lib/node/contract.ts';
 import type { Configuration } from '../../lib/node/log.ts';
 import { lacking, replacing } from '../../lib/rules/node.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
@@ -14,6 +15,8 @@ import {
   latestConfiguration,
   newcomers,
 } from '../../chapters/11-membership/state.ts';
+import { hosts } from '../plain/family/hosts.ts';
+import { nodeWith } from '../plain/family/node.ts';
 import type { Bug } from './bug.ts';
 import { isUpToDate } from '../../chapters/04-replication/comparing.ts';
 import { inChapter11 } from './in-chapter.ts';
@@ -43,6 +46,27 @@ const keepsStill = inChapter11(chapter11.startPreVote, {
     'is a voter, or its removal may not be committed yet': (me) => isVoter(me.configuration, me.id),
   },
 });
+
+/** Our own node looks up its configuration after every event, which would undo the mistake. This one does so when its log changes. */
+const plainNode = nodeWith({
+  ...hosts['as-in-the-paper'],
+  features: ['snapshots', 'membership'],
+  names: 'usual',
+  changes: 'jointIfNeeded',
+  entriesPerSnapshot: 10,
+  trailingEntries: 0,
+  skipsKnownSnapshot: false,
+});
+
+const revertsToSnapshotVoters: RaftNode = {
+  ...plainNode,
+  step(before, event) {
+    const { state, effects } = plainNode.step(before, event);
+    const isInstalled = event.type === 'InstallSnapshot' && state.snapshot !== before.snapshot;
+    const configuration = isInstalled ? state.snapshot?.configuration : undefined;
+    return { state: configuration ? { ...state, configuration } : state, effects };
+  },
+};
 
 export const members: readonly Bug[] = [
   {
@@ -240,6 +264,16 @@ export const members: readonly Bug[] = [
         me.receiving = { term, lastIncludedIndex, lastIncludedTerm, data: [], configuration };
       },
     }),
+  },
+  {
+    name: 'install-reverts-members',
+    chapter: 'figure-2+snapshots+membership',
+    wrong:
+      'A node that installs a snapshot goes back to the voters in it, although its log keeps a later configuration.',
+    origin: '§6, Fig. 13 InstallSnapshot 6, thesis §4.1',
+    damages: ['install-snapshot', 'use-configuration'],
+    node: revertsToSnapshotVoters,
+    correct: plainNode,
   },
   {
     name: 'deaf-after-a-restart',

@@ -28,6 +28,7 @@ import {
   duplicateSnapshot,
   voteAfterSnapshot,
 } from '../../../lib/trials/safety/late-snapshots.ts';
+import { snapshotOfPrefix } from '../../../lib/trials/safety/snapshot-of-prefix.ts';
 import { snapshotRelay } from '../../../lib/trials/safety/snapshot-relay.ts';
 import { stormsWithClients } from '../../../lib/trials/liveness/survive-storms.ts';
 import { rubric as before } from '../../09-clients/teaching/rubric.ts';
@@ -48,6 +49,7 @@ export const snapshots: Feature = {
     difference(repliesDoNotMultiplyChunks, 'Each heartbeat starts one more stream of chunks.'),
   ],
   goals: [catchUpBySnapshot, lostAcknowledgments, interruptedSnapshots],
+  furtherRuns: [{ script: snapshotOfPrefix }],
   shortRuns: [lateSnapshots, duplicateSnapshot, voteAfterSnapshot, crossedSnapshots],
   heavyRuns: [snapshotRelay],
 };

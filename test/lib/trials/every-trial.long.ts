@@ -75,6 +75,7 @@ const failedBy = {
   'snapshot-again': inZoo('installed-again'),
   'vote-after-snapshot': inZoo('empty-log-is-old'),
   'crossed-snapshots': inZoo('completed-by-an-older-snapshot'),
+  'snapshot-of-prefix': inZoo('install-reverts-members'),
   'lease-with-learners': inZoo('lease-counts-learners'),
   'rival-of-successor': inZoo('votes-again-in-a-transfer'),
   'rival-proposals': inZoo('own-value-always'),
