@@ -49,7 +49,7 @@ export const members: readonly Harm[] = [
       paper: 'Raft paper, §6; dissertation, §4.1',
       rules: ['use-configuration'],
       alsoCheck:
-        'that a configuration takes effect when it is appended, not when it is committed, and that you find it again after a restart',
+        'that a configuration takes effect when it is appended, not when it is committed, and that you look it up again after a restart and after you install a snapshot',
     },
   },
   {
