@@ -78,10 +78,10 @@ export function expectMinimalQuorumServes(
 
 /** Expects these nodes to serve a write and every kind of read, and to end a joint configuration that is in their leader's log. */
 export function expectProgress(run: Run, among: readonly NodeId[], { clients }: Abilities): void {
-  expectAnswered(run, `majority=${run.steps}`, among);
+  expectAnswered(run, `my-value=${run.steps}`, among);
   if (among.some((id) => isJoint(run, id))) expectJointEnds(run, among);
   for (const read of clients ? (['index', 'lease'] as const) : []) {
-    expectAnswered(run, { client: 'Zoe', sequence: run.steps, command: 'majority?', read }, among);
+    expectAnswered(run, { client: 'Zoe', sequence: run.steps, command: 'my-value?', read }, among);
   }
 }
 

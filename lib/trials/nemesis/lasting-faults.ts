@@ -23,7 +23,7 @@ export function expectAnswersDespiteFaults(
   repairOnly(run, quorum, abilities);
   expectAsWhole(run, (run) =>
     whileQuorumHolds(run, quorum, () => {
-      for (const request of [{ command: 'majority=1' }, ...latestRequests(run)])
+      for (const request of [{ command: 'my-value=1' }, ...latestRequests(run)])
         retryAtEveryLeader(run, request);
     }),
   );
