@@ -11,6 +11,7 @@ import * as heartbeat from '../../lib/checks/properties/heartbeat.ts';
 import * as leader from '../../lib/checks/properties/leader.ts';
 import * as leaders from '../../lib/checks/requirements/leaders.ts';
 import * as log from '../../lib/checks/properties/log.ts';
+import * as majorities from '../../lib/checks/requirements/majorities.ts';
 import * as membership from '../../lib/checks/properties/membership.ts';
 import * as message from '../../lib/checks/properties/rpc-handling.ts';
 import * as persistence from '../../lib/checks/properties/persistence.ts';
@@ -90,9 +91,14 @@ export const requirements: readonly Requirement[] = [
   requirement(servers.leadersStartNoElection, 'start-election'),
   requirement(leaders.heartbeatsReachAll, 'send-heartbeats'),
   graded(leadersHearQuorum, 'step-down', { isEarlier: true }),
+  requirement(majorities.leadersWithQuorumStay, 'step-down'),
   graded(preVote.preVotesChangeNothing, 'grant-pre-vote'),
   graded(preVote.preVotesPredictVotes, 'grant-pre-vote'),
   graded(preVote.electionsNeedPreVotes, 'start-election'),
+  requirement(majorities.preVoteMajoritiesCampaign, 'count-pre-vote', {
+    isEarlier: true,
+    isShared: () => true,
+  }),
 
   // Snapshots
   graded(snapshot.lastIncludedTermIsCorrect, responsible.ofSnapshot, { explains: 'anything' }),

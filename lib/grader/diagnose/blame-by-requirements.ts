@@ -1,6 +1,6 @@
 // Finds a cause in any node: replays the failing run up to the first step that violates a requirement relevant to the failure.
 
-import { isVoteReply } from '../../meaning/messages.ts';
+import { isPreVoteReply, isVoteReply } from '../../meaning/messages.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { ruleNamed } from '../../chapter/assignment.ts';
 import type { Rubric } from '../../chapter/rubric.ts';
@@ -112,7 +112,7 @@ function causeIn(
     return undefined;
   const [rule] = isStart ? [init] : names.flatMap((each) => ruleNamed(assignment, each) ?? []);
   if (!rule) return undefined;
-  const suspectsSender = misstatesSender(now) || (isShared?.(breach) && handlesFollowersReply(now));
+  const suspectsSender = misstatesSender(now) || (isShared?.(breach) && handlesOwnKindOfReply(now));
   const otherStep =
     suspectsSender &&
     steps.find(({ effects }) => messagesIn(effects).some((each) => each === event))?.step;
@@ -129,5 +129,6 @@ function causeIn(
   };
 }
 
-const handlesFollowersReply = ({ event }: NodeStep) =>
-  event && isMessage(event) && isReply(event) && !isVoteReply(event);
+/** Figure 2 says all that a vote contains. In any other reply, even a pre-vote's term, the two sides need only agree. */
+const handlesOwnKindOfReply = ({ event }: NodeStep) =>
+  event && isMessage(event) && isReply(event) && (!isVoteReply(event) || isPreVoteReply(event));
