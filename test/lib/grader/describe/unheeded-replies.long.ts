@@ -105,7 +105,7 @@ test('a leader whose sending undoes its backoff is not told that it never goes b
     /only repeated earlier ones\. \w sends prevLogIndex (\d+), and ends the step with nextIndex (\d+) for \w, the same as before it\.$/.exec(
       verdict,
     ) ?? [];
-  t.equal(Number(sent), next - 2, 'the request goes back by one entry, and nextIndex does not');
+  t.equal(next - sent, 2, 'the request goes back by one entry, and nextIndex does not');
   t.ok(isRightStep);
   t.end();
 });
