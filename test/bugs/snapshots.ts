@@ -9,8 +9,10 @@ import * as chapter10 from '../../chapters/10-snapshots/snapshots.ts';
 import type { Snapshots, SnapshotsState } from '../../chapters/10-snapshots/state.ts';
 import { installed, restore, snapshotOf } from '../../chapters/10-snapshots/state.ts';
 import { isUpToDate } from '../../chapters/04-replication/comparing.ts';
-import type { Effect, NodeEvent } from '../../lib/node/contract.ts';
+import type { Effect, NodeEvent, Saved } from '../../lib/node/contract.ts';
 import { Log } from '../../lib/node/log.ts';
+import { designOf } from '../plain/family/design.ts';
+import { nodeWith } from '../plain/family/node.ts';
 import type { Bug } from './bug.ts';
 import { inChapter10 } from './in-chapter.ts';
 
@@ -54,6 +56,23 @@ const installingWith = (after: (me: SnapshotsState, before: SnapshotsState) => v
       act.reply(installed(me, install));
     },
   });
+
+/** This design saves a snapshot before it shortens its log. As a leader, it keeps many entries, so it seldom sends a snapshot. */
+const savesInTwoWrites = nodeWith({
+  ...designOf(2002, ['snapshots']),
+  savesSnapshot: 'beforeLog',
+  trailingEntries: 16,
+});
+
+/** The disk as if the log continued the snapshot, even if it has another entry at the snapshot's last index. */
+function joinedToSnapshot(saved: Saved): Saved {
+  const { log, snapshot } = saved;
+  if (!log || !snapshot) return saved;
+  const { lastIncludedIndex, lastIncludedTerm } = snapshot;
+  if (log.lastIndex <= lastIncludedIndex || log.termAt(lastIncludedIndex) === lastIncludedTerm)
+    return saved;
+  return { ...saved, log: log.compactedTo(lastIncludedIndex, lastIncludedTerm) };
+}
 
 /** A log of which nothing is left is taken for one that never held anything. */
 const forgetful = (log: Log): Log => (log.lastIndex === log.lastIncludedIndex ? Log.empty : log);
@@ -168,6 +187,20 @@ export const snapshots: readonly Bug[] = [
       }),
       rules: protocol.rules,
     }),
+  },
+  {
+    name: 'conflicting-log-survives-a-crash',
+    chapter: 'figure-2+snapshots',
+    wrong:
+      'A node that crashes after it saves a snapshot, but before it discards a conflicting log, restarts with the rest of that log.',
+    origin: '§7, Fig. 13 InstallSnapshot 7',
+    damages: ['init'],
+    correct: savesInTwoWrites,
+    node: {
+      ...savesInTwoWrites,
+      init: (id, peers, saved) =>
+        savesInTwoWrites.init(id, peers, saved && joinedToSnapshot(saved)),
+    },
   },
   {
     name: 'empty-log-is-old',

@@ -1,7 +1,10 @@
 // Exposes a node that installs a snapshot but passes it on wrongly, for example with a stale lastIncludedTerm. Each node that has
-// caught up leads next, and repairs another.
+// caught up leads next, and repairs another. The last snapshot replaces a longer log, and a crash interrupts its installation.
 
+import { sameContent } from '../../node/canonical.ts';
 import type { NodeId } from '../../node/contract.ts';
+import { afterWrites } from '../../node/disk.ts';
+import { crashPointsOf } from '../drivers/crash-points.ts';
 import type { Steering } from '../drivers/steering.ts';
 import { steeredRun } from '../drivers/steering.ts';
 import { logAt } from '../trial.ts';
@@ -20,7 +23,50 @@ export const snapshotRelay = steeredRun('relay', 5, (steer) => {
   steer.replicate('D', 'E');
   steer.elect('E', 'B', 'C');
   steer.replicate('E', 'A');
+  replaceLongerLog(steer);
 });
+
+/**
+ * Exposes a node that keeps the entries after a snapshot that conflicts with its log (Fig. 13, step 7), either when it installs the
+ * snapshot or when it restarts. E doesn't hear of A's election, so it can append until its log is longer than any snapshot of A.
+ */
+function replaceLongerLog(steer: Steering): void {
+  // If E had no entry to send it, A still leads its old term until this heartbeat.
+  steer.fireHeartbeat('E');
+  steer.deliverWithin(['E', 'A']);
+  steer.elect('A', 'B', 'C');
+  while (logAt(steer.run, 'A').lastIncludedIndex <= steer.lastIndex('E'))
+    commitRound(steer, 'A', 'B', 'C');
+  steer.appendUpTo('E', steer.lastIndex('A') + 1);
+  replicateWithCrash(steer, 'A', 'E');
+}
+
+/** If the follower makes another disk write in the step that saves a snapshot, it crashes once before that write, and restarts. */
+function replicateWithCrash(steer: Steering, leader: NodeId, follower: NodeId): void {
+  const { run } = steer;
+  const { cluster } = run;
+  let hasCrashed = false;
+  steer.replicate(leader, follower, (envelope) => {
+    const { message } = envelope;
+    if (hasCrashed || run.violation || message.type !== 'InstallSnapshot') return true;
+    const disk = cluster.diskOf(follower);
+    const { effects = [] } = cluster.ask(cluster.stateOf(follower), message) ?? {};
+    const point = crashPointsOf(cluster, follower, message).find(
+      ({ crashAfter }) =>
+        !sameContent(
+          afterWrites(disk, effects.slice(0, crashAfter)).synced.snapshot,
+          disk.synced.snapshot,
+        ),
+    );
+    if (!point) return true;
+    hasCrashed = true;
+    // Steering leaves a delayed message to the script, and would drop any other.
+    const address = cluster.addressOf(steer.delay(envelope));
+    run.act({ type: 'deliver', message: address, crashAfter: point.crashAfter });
+    run.attempt({ type: 'restart', node: follower });
+    return false;
+  });
+}
 
 /** Clients write a round of entries, and the leader commits and applies them all. */
 function commitRound(steer: Steering, leader: NodeId, ...followers: NodeId[]): void {
