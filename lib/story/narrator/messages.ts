@@ -18,6 +18,10 @@ export function shortCommand(command: string): string {
   return groups.length > 1 ? groups.join(' + ') : `voters ${groups.join('')}`;
 }
 
+/** A reply's `offset` is optional, and without it we can't tell what the follower asks for. */
+const sayWantedChunk = (offset: unknown): string =>
+  typeof offset !== 'number' ? 'reply' : offset === 0 ? 'start over' : 'send more';
+
 /** `vote for me`, `my vote`, `x=1`, `heartbeat`. */
 export function gistOf(message: Message): string {
   const { type } = message;
@@ -45,9 +49,7 @@ export function gistOf(message: Message): string {
     InstallSnapshot: `${part}snapshot ${typeof upTo === 'number' ? `1–${upTo}` : ''}`.trim(),
     InstallSnapshotReply: fieldOf(message, 'installed')
       ? 'installed'
-      : isFirst
-        ? 'start over'
-        : 'send more',
+      : sayWantedChunk(fieldOf(message, 'offset')),
     TimeoutNow: 'take over',
     Prepare: 'promise?',
     // A refusal is the same message with a rival's term, so the words must be true of both.

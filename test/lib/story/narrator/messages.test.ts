@@ -1,7 +1,7 @@
 // Which messages are routine, and what a picture calls one that is lost.
 
 import test from 'tape';
-import { isRoutine, nounFor } from '../../../../lib/story/narrator/messages.ts';
+import { gistOf, isRoutine, nounFor } from '../../../../lib/story/narrator/messages.ts';
 
 const message = (type: string, fields = {}) => ({ type, from: 'A', to: 'B', ...fields });
 const carrying = (command: string) => message('AppendEntries', { entries: [{ term: 1, command }] });
@@ -19,5 +19,14 @@ test('a lost reply is named by a noun, and a lost command keeps its spelling', (
   t.equal(nounFor(message('AppendEntriesReply', { success: false })), 'rejection');
   t.equal(nounFor(message('RequestVoteReply', { voteGranted: true })), 'A’s vote');
   t.equal(nounFor(carrying('x=rejected')), 'x=rejected');
+  t.end();
+});
+
+test('a reply to a chunk says what the follower asks for only if it has an offset', (t) => {
+  const reply = { type: 'InstallSnapshotReply', from: 'B', to: 'A', term: 1 };
+  t.deepEqual(
+    [0, 80, undefined].map((offset) => gistOf({ ...reply, offset })),
+    ['start over', 'send more', 'reply'],
+  );
   t.end();
 });
