@@ -26,7 +26,7 @@ const lineEnding = /\r{0,2}\n|\r/;
  * The lines of a file, many at a time. If reading fails, it throws only after the last line that could be read. A line that is too
  * long throws UnusableLog.
  */
-export async function* linesOf(
+export async function* readLineBatches(
   bytes: AsyncIterable<Uint8Array>,
   name = 'the log',
 ): AsyncGenerator<readonly string[]> {

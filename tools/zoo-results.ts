@@ -76,7 +76,7 @@ const table = (head: readonly string[], results: readonly (MistakeResult | Varia
     '\n</details>',
   ].join('\n');
 
-export function summaryOf({ mistakes, variants }: ZooResults): string {
+export function summarizeZoo({ mistakes, variants }: ZooResults): string {
   const count = (isCounted: (result: MistakeResult) => unknown) =>
     mistakes.filter(isCounted).length;
   const sayMarks = (field: 'isRightStep' | 'isRightStepIfHidden') => {
@@ -102,7 +102,7 @@ export function zooPageFiles(results = storedResults()): Map<string, string> {
   const parts = [
     '# The results of the zoo',
     'The zoo is our collection of faulty and correct nodes. `npm run zoo` grades each of them with seed 1 and the default points.',
-    summaryOf(results),
+    summarizeZoo(results),
     '## Mistakes',
     'A rule that is wrongly blamed is struck through. A marked step is right if the correct node acts differently there, given the same state and event. If a verdict marks two steps, one is enough.',
     table(

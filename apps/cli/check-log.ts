@@ -12,7 +12,7 @@ import type { LessonLine, Topic } from '../etcd-logs/ordinary/summary.ts';
 import { ordinarySummaryOf } from '../etcd-logs/ordinary/summary.ts';
 import { logPage } from '../etcd-logs/page.ts';
 import type { Section } from '../../lib/terminal/section.ts';
-import { summaryOf } from '../etcd-logs/summary.ts';
+import { summarizeEtcdLogs } from '../etcd-logs/summary.ts';
 import { logChapter, traceOf } from '../etcd-logs/trace.ts';
 import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
 import { mustBeReplaceable } from '../../lib/terminal/output.ts';
@@ -92,7 +92,7 @@ async function checkTraces(sources: readonly Source[], wantsSteps: boolean): Pro
   const count = `${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'}`;
   return {
     title: `${namesOf(sources)}: ${events} events of ${count} (${nodes.join(' ')})`,
-    summary: summaryOf(report),
+    summary: summarizeEtcdLogs(report),
     trace: story && traceOf(story, report, namesOf(sources)),
     placeOf: timeline.placeOf,
   };

@@ -40,7 +40,7 @@ export const bytesOf = (path: string): Buffer =>
   fs.existsSync(path) ? fs.readFileSync(path) : Buffer.alloc(0);
 
 /** The lines in the first bytes of a file, read piece by piece. The last one may be cut off. */
-export function* linesOf(path: string, size: number): Generator<string> {
+export function* readLinesSync(path: string, size: number): Generator<string> {
   let parts: Buffer[] = [];
   for (let place = 0; place < size; place += pieceBytes) {
     const buffer = Buffer.allocUnsafe(Math.min(pieceBytes, size - place));

@@ -16,7 +16,7 @@ import {
   commandOf,
   numberIn,
   orderIn,
-  pathOf,
+  requestPath,
   Refusal,
   targetOf,
 } from './requests.ts';
@@ -108,7 +108,7 @@ export class Front {
     }
     const command = commandOf(method, key, body, parameters);
     const number = numberIn(parameters);
-    const path = pathOf(key, parameters);
+    const path = requestPath(key, parameters);
     if (number) this.checkNumber({ command, ...number });
     // A read changes nothing, so it needs no session.
     const answer = await (number && method !== 'GET'

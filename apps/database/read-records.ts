@@ -7,7 +7,7 @@ import type { NodeId } from '../../lib/node/contract.ts';
 import { isMessage } from '../../lib/node/contract.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { expectKnown } from './disk-format.ts';
-import { linesOf } from './files.ts';
+import { readLinesSync } from './files.ts';
 import type { Sent, StartRecord, StepRecord } from './record.ts';
 import { maxRecordBytes } from './record.ts';
 
@@ -78,7 +78,7 @@ export function readRecords(data: string, known: readonly NodeId[]): Records {
 
 /** The node to which the first message in a record was sent. */
 export function receiverIn(path: string): NodeId | undefined {
-  for (const line of linesOf(path, sizeOf(path))) {
+  for (const line of readLinesSync(path, sizeOf(path))) {
     const record = parse(line);
     if (record && 'event' in record && isMessage(record.event)) return record.event.to;
   }
@@ -90,7 +90,7 @@ const sizeOf = (path: string) => statSync(path, { throwIfNoEntry: false })?.size
 function sourceOf(node: NodeId, path: string, clocks: Map<string, number>): Source {
   const size = Math.min(sizeOf(path), maxRecordBytes);
   const starts: StartRecord[] = [];
-  for (const line of linesOf(path, size)) {
+  for (const line of readLinesSync(path, size)) {
     const start = line.startsWith('{"life"') ? parse(line) : undefined;
     if (!start || !('life' in start)) continue;
     expectKnown(start.version, path);
@@ -109,7 +109,7 @@ function* happenings({ node, path, size, isFull, starts }: Source): Generator<Ha
   let safe = 0;
   let written = 0;
   let hasCrashed = false;
-  for (const line of linesOf(path, size)) {
+  for (const line of readLinesSync(path, size)) {
     const record = parse(line);
     if (!record) continue;
     const next = starts[lives];

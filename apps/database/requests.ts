@@ -43,7 +43,7 @@ export function targetOf(url: string): Target {
 }
 
 /** The path of the same request, in a form that no client rewrites when it follows a redirect. */
-export function pathOf(key: string, parameters: URLSearchParams): string {
+export function requestPath(key: string, parameters: URLSearchParams): string {
   const query = parameters.toString();
   if (/^\.\.?$/.test(key)) return `/?key=${key}${query && `&${query}`}`;
   return `/${escaped(key)}${query && `?${query}`}`;

@@ -12,7 +12,7 @@ import type { Reign } from './timeline.ts';
 const maxReigns = 8;
 
 /** The most important part comes first. */
-export const summaryOf = (report: Report): Section[] => [
+export const summarizeEtcdLogs = (report: Report): Section[] => [
   ...violationSections(report),
   ...troubleSection(report),
   leaderSection(report),

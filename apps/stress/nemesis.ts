@@ -9,7 +9,7 @@ import { maxTimeoutMs } from './lookout.ts';
 import type { Packet } from './network.ts';
 import type { Node } from './nodes.ts';
 import { awaitService } from './service.ts';
-import type { Stage } from './stage.ts';
+import type { StressStage } from './stage.ts';
 
 const isVoteRequest = ({ sent }: Packet) => sent.says.kind === 'RequestVote';
 
@@ -23,13 +23,13 @@ const isAcknowledgment = ({ sent: { says }, request }: Packet) =>
   says.success === true;
 
 export class Nemesis {
-  private readonly stage: Stage;
+  private readonly stage: StressStage;
   private readonly faults: ReadonlySet<Fault>;
   private readonly ids: readonly NodeId[];
   private endMs = Infinity;
   private isSplit = false;
 
-  constructor(stage: Stage, faults: readonly Fault[]) {
+  constructor(stage: StressStage, faults: readonly Fault[]) {
     [this.stage, this.faults, this.ids] = [stage, new Set(faults), [...stage.nodes.all.keys()]];
   }
 

@@ -3,7 +3,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { isRecord } from '../../lib/node/canonical.ts';
-import type { Body, Place } from './judge/recording.ts';
+import type { Body, LabLine } from './judge/recording.ts';
 import { isCode, isReport } from './judge/recording.ts';
 import { jsonIn } from '../../lib/lines.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
@@ -17,7 +17,7 @@ export interface Printed {
   readonly body: Body;
   readonly text: string;
   readonly hasId?: boolean;
-  readonly code?: readonly Place[] | undefined;
+  readonly code?: readonly LabLine[] | undefined;
 }
 
 export const printedBy = (from: string, to: string, body: Body): Printed => ({

@@ -4,7 +4,7 @@ import { performance } from 'node:perf_hooks';
 import { plural } from './report/words.ts';
 import type { Lookout } from './lookout.ts';
 import { fairWeather } from './network.ts';
-import type { Stage } from './stage.ts';
+import type { StressStage } from './stage.ts';
 
 const firstWriteSeconds = 20;
 /** How long a cluster has to serve again: the longer of these. It gets that time again as long as its logs make headway. */
@@ -16,7 +16,7 @@ const maxUtilization = 0.8;
 const patienceMs = ({ timeoutMs }: Lookout) => Math.max(recovery.ms, recovery.timeouts * timeoutMs);
 
 /** A lab that has only elections is ready without one. */
-export async function awaitFirstWrite({ recorder, lookout }: Stage): Promise<void> {
+export async function awaitFirstWrite({ recorder, lookout }: StressStage): Promise<void> {
   const { progress, elections, electionsOnly } = recorder.judge;
   const startMs = recorder.ms;
   const isReady = () => progress.lastWrite !== undefined || electionsOnly.isShown;
@@ -35,7 +35,7 @@ export async function awaitFirstWrite({ recorder, lookout }: Stage): Promise<voi
   await recorder.sleep(0);
 }
 
-export async function awaitService({ recorder, network, lookout }: Stage): Promise<void> {
+export async function awaitService({ recorder, network, lookout }: StressStage): Promise<void> {
   const { progress } = recorder.judge;
   const calmMs = recorder.ms;
   const waitMs = patienceMs(lookout);
@@ -63,7 +63,7 @@ export async function awaitService({ recorder, network, lookout }: Stage): Promi
 }
 
 /** Ends the run in any case. */
-export async function awaitRecovery(stage: Stage): Promise<void> {
+export async function awaitRecovery(stage: StressStage): Promise<void> {
   const { recorder, nodes, lookout } = stage;
   const calmMs = recorder.ms;
   const waitMs = patienceMs(lookout);

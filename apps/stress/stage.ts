@@ -7,7 +7,7 @@ import type { Network } from './network.ts';
 import type { Nodes } from './nodes.ts';
 import type { Recorder } from './recorder.ts';
 
-export interface Stage {
+export interface StressStage {
   readonly recorder: Recorder;
   readonly nodes: Nodes;
   readonly network: Network;

@@ -4,7 +4,7 @@ import { element, short, textElement } from '../../lib/story/diagram/svg.ts';
 import { patienceMs } from './downtime.ts';
 import { inPaper } from './paper.ts';
 import type { Result } from './result.ts';
-import { sayCrashes, sayDuration, statistics, summaryOf } from './result.ts';
+import { sayCrashes, sayDuration, statistics, summarizeDowntimes } from './result.ts';
 
 export const chartHeight = 254;
 
@@ -103,7 +103,7 @@ function bars({ downtimesMs }: Result, xOf: (ms: number) => number): string[] {
 }
 
 function ourMarks({ downtimesMs }: Result, xOf: (ms: number) => number, width: number): string[] {
-  const summary = summaryOf(downtimesMs);
+  const summary = summarizeDowntimes(downtimesMs);
   const mark = (name: 'median' | 'worst', rightEdge: number) => {
     const x = xOf(summary[name]);
     const text = `${name} ${sayDuration(summary[name])}`;

@@ -13,7 +13,7 @@ export interface Result {
 export const statistics = ['median', 'average', 'worst'] as const;
 
 /** A crash that ended without a leader counts as infinitely long. */
-export function summaryOf(downtimesMs: readonly number[]) {
+export function summarizeDowntimes(downtimesMs: readonly number[]) {
   const sorted = Float64Array.from(downtimesMs).sort();
   return {
     median: sorted[Math.floor(sorted.length / 2)] ?? NaN,
@@ -37,7 +37,7 @@ export const sayCrashes = (count: number) =>
   `${count.toLocaleString('en-US')} ${count === 1 ? 'crash' : 'crashes'}`;
 
 export function sayResult({ downtimesMs }: Result): string {
-  const { median, worst, withoutLeader } = summaryOf(downtimesMs);
+  const { median, worst, withoutLeader } = summarizeDowntimes(downtimesMs);
   const crashes = sayCrashes(downtimesMs.length);
   if (withoutLeader > 0)
     return `In ${withoutLeader} of ${crashes}, there was still no leader after ${sayDuration(patienceMs)}.`;
@@ -47,7 +47,7 @@ export function sayResult({ downtimesMs }: Result): string {
 /** What the paper has found for these timeouts, beside our number of the same kind. */
 export function sayPaper({ timeout, downtimesMs }: Result): string {
   const { measuredMs = {}, remark } = inPaper(timeout) ?? {};
-  const ours = summaryOf(downtimesMs);
+  const ours = summarizeDowntimes(downtimesMs);
   const compared = statistics.flatMap((name) => {
     const ms = measuredMs[name];
     if (ms === undefined) return [];

@@ -8,7 +8,7 @@ import { cutOff, elect, three, timeOut, write, writeTo } from './choices.ts';
 import type { Play } from './play.ts';
 import { commandsOf, holdersOf, lostWriteIn } from './play.ts';
 import { needingCopies } from './rules.ts';
-import type { Choice, Stop } from './stop.ts';
+import type { TourChoice, Stop } from './stop.ts';
 
 const aloneIn = ({ world }: Play) => islandsOf(world).find(({ length }) => length === 1)?.[0];
 
@@ -79,7 +79,7 @@ function heals(play: Play): string {
   return told(play, `The network is whole.${news.join('')} ${rest}`);
 }
 
-function choices(play: Play): Choice[] {
+function choices(play: Play): TourChoice[] {
   const isWhole = aloneIn(play) === undefined;
   const { leaderless } = play;
   return [

@@ -3,14 +3,14 @@
 import type { Act } from '../../lib/cluster/step.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import type { Play } from './play.ts';
-import type { Choice } from './stop.ts';
+import type { TourChoice } from './stop.ts';
 
 export const three = ['A', 'B', 'C'];
 export const five = [...three, 'D', 'E'];
 
 const rowOf =
   (verb: string, actOn: (node: NodeId) => Act) =>
-  (nodes: readonly NodeId[], script: (play: Play, node: NodeId) => string): Choice[] =>
+  (nodes: readonly NodeId[], script: (play: Play, node: NodeId) => string): TourChoice[] =>
     nodes.map((on) => ({
       verb,
       what: on,
@@ -24,7 +24,10 @@ export const cutOff = rowOf('Cut off', (node) => ({ type: 'partition', groups: [
 export const timeOut = rowOf('Time out', (node) => ({ type: 'timeout', node, timer: 'election' }));
 
 /** A number of servers, from one to five. */
-export const howMany = (verb: string, script: (play: Play, count: number) => string): Choice[] =>
+export const howMany = (
+  verb: string,
+  script: (play: Play, count: number) => string,
+): TourChoice[] =>
   five.map((_, place) => ({
     verb,
     what: String(place + 1),

@@ -8,7 +8,7 @@ import type { Topics } from '../../lib/story/picture/topics.ts';
 import type { Setup } from './play.ts';
 import { Play } from './play.ts';
 
-export interface Choice {
+export interface TourChoice {
   /** Choices with the same verb stand in one row. */
   readonly verb: string;
   /** The words on its button. */
@@ -21,9 +21,9 @@ export interface Choice {
   readonly play: (play: Play) => string;
 }
 
-export interface Task {
+export interface TourTask {
   readonly goal: string;
-  readonly choices: (play: Play) => readonly Choice[];
+  readonly choices: (play: Play) => readonly TourChoice[];
   readonly isMet: (play: Play) => boolean;
   /** The label of the choice that leads to the goal from here. */
   readonly solution: (play: Play) => string;
@@ -41,7 +41,7 @@ export type Shown = Topics & {
 export interface Step {
   /** A word is **bold** where it gets its meaning. */
   readonly says: string;
-  readonly task?: Task;
+  readonly task?: TourTask;
   /** The writes that clients are about to send, by their names. */
   readonly planned?: Readonly<Record<string, string>>;
   /** Starts from here, and not from where the step before has ended. */
@@ -60,7 +60,7 @@ export interface Stop {
   readonly steps: readonly Step[];
 }
 
-export const labelOf = ({ verb, what }: Choice): string => `${verb} ${what}`.trim();
+export const labelOf = ({ verb, what }: TourChoice): string => `${verb} ${what}`.trim();
 
 export class Visit {
   readonly stop: Stop;
@@ -96,7 +96,7 @@ export class Visit {
     return task.hint ? 'choosing' : 'failed';
   }
 
-  get choices(): readonly Choice[] {
+  get choices(): readonly TourChoice[] {
     return (this.state === 'choosing' && this.step.task?.choices(this.play)) || [];
   }
 

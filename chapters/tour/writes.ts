@@ -10,7 +10,7 @@ import { elect, five, timeOut, write, writeTo } from './choices.ts';
 import type { Play, Setup } from './play.ts';
 import { holdersOf, lostWriteIn } from './play.ts';
 import { obeyingOlderTerms, needingCopies, raft, votingForAnyLog, votingIf } from './rules.ts';
-import type { Choice, Shown, Stop } from './stop.ts';
+import type { TourChoice, Shown, Stop } from './stop.ts';
 
 const shows: Shown = { clients: true, logs: true, timers: true, majorities: true, lastIndex: 2 };
 
@@ -35,7 +35,7 @@ function writeAndCrash(play: Play, copies: number, victims: readonly string[]): 
   play.deliver();
 }
 
-const crashing = (...victims: string[]): Choice => ({
+const crashing = (...victims: string[]): TourChoice => ({
   verb: 'After “done,” crash',
   what: list(victims),
   play(play) {
@@ -46,7 +46,7 @@ const crashing = (...victims: string[]): Choice => ({
   },
 });
 
-const waitingFor = (what: string, copies: number): Choice => ({
+const waitingFor = (what: string, copies: number): TourChoice => ({
   verb: 'Wait for',
   what,
   play(play) {
@@ -155,7 +155,7 @@ export const cutOffLeader: Stop = {
   ],
 };
 
-const healWith = (what: string, node: RaftNode): Choice => ({
+const healWith = (what: string, node: RaftNode): TourChoice => ({
   verb: 'Heal the network, and obey',
   what,
   play(play) {
@@ -229,7 +229,7 @@ function campaign(play: Play, ...candidates: string[]): void {
   }
 }
 
-const refusing = (what: string, node: RaftNode): Choice => ({
+const refusing = (what: string, node: RaftNode): TourChoice => ({
   verb: 'Refuse a log that is',
   what,
   play(play) {

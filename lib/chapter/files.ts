@@ -9,10 +9,10 @@ export interface RunAddress {
 }
 
 /** The path of a run's files, without their endings. */
-export const pathOf = ({ chapter, scenario, myth }: RunAddress) =>
+export const runFilesPath = ({ chapter, scenario, myth }: RunAddress) =>
   `traces/${myth === undefined ? chapter : 'myths'}/${scenario}`;
 
-export const traceFile = (run: RunAddress) => `${pathOf(run)}.trace.jsonl`;
+export const traceFile = (run: RunAddress) => `${runFilesPath(run)}.trace.jsonl`;
 
 export const lessonFile = (chapter: string) => `chapters/${chapter}/README.md`;
 

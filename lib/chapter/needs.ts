@@ -6,7 +6,7 @@ import type { NodeId, NodeState, Snapshot } from '../node/contract.ts';
 import { noOp } from '../node/key-value.ts';
 import { logOf } from '../node/log.ts';
 import { list } from '../trace/words.ts';
-import type { Placed, Position } from './prospects.ts';
+import type { Placed, ChallengePosition } from './prospects.ts';
 import {
   allEntries,
   anchorOf,
@@ -25,22 +25,23 @@ import {
   votesGiven,
 } from './prospects.ts';
 
-export type Need = (at: Position) => string | undefined;
+export type Need = (at: ChallengePosition) => string | undefined;
 
 /** `A is`, or `A and B are`. */
 const who = (ids: readonly NodeId[], one: string, several: string) =>
   `${list(ids)} ${ids.length === 1 ? one : several}`;
 
-const areDown = ({ world }: Position) => `${who([...world.down], 'is', 'are')} down for good`;
+const areDown = ({ world }: ChallengePosition) =>
+  `${who([...world.down], 'is', 'are')} down for good`;
 
 const named = ({ command, term }: Placed) =>
   `${command === noOp ? 'the no-op' : command} from term ${term}`;
 
-const theyStore = (at: Position, entry: Placed) =>
+const theyStore = (at: ChallengePosition, entry: Placed) =>
   `${who(idsOf(holdersOf(at, entry)), 'stores', 'store')} ${named(entry)}`;
 
 /** Why an entry is settled. */
-function onlyTheyWin(at: Position, entry: Placed): string {
+function onlyTheyWin(at: ChallengePosition, entry: Placed): string {
   const { nodes, down } = at.world;
   const holders = holdersOf(at, entry).length;
   if (holders === nodes.length) return `every node stores ${named(entry)}`;
@@ -52,11 +53,12 @@ function onlyTheyWin(at: Position, entry: Placed): string {
 const withCommand = (entries: readonly Placed[], command: string) =>
   entries.filter((entry) => entry.command === command);
 
-const isLiving = (at: Position, node: NodeId) => idsOf(living(at)).includes(node);
+const isLiving = (at: ChallengePosition, node: NodeId) => idsOf(living(at)).includes(node);
 
-const canElect = (at: Position) => living(at).some((state) => canWin(at, state, living(at)));
+const canElect = (at: ChallengePosition) =>
+  living(at).some((state) => canWin(at, state, living(at)));
 
-const noElection = (at: Position) =>
+const noElection = (at: ChallengePosition) =>
   `${areDown(at)}, so nobody can get votes from a majority anymore.`;
 
 /** A node has to do something. One that is down does nothing until it is restarted. */
@@ -178,13 +180,13 @@ export const aRivalCommit =
   };
 
 /** The oldest entry with a command that is in a log or in flight. */
-const firstEntry = (at: Position, command: string) =>
+const firstEntry = (at: ChallengePosition, command: string) =>
   withCommand([...allEntries(at), ...pending(at).flatMap(entriesCarried)], command)
     .sort((one, other) => one.term - other.term)
     .at(0);
 
 /** The settled entries that can never be in one log with this one: the terms in a log never decrease. */
-const settledAgainst = (at: Position, entry: Placed) =>
+const settledAgainst = (at: ChallengePosition, entry: Placed) =>
   allEntries(at).filter(
     (rival) =>
       (rival.index >= entry.index || rival.term > entry.term) &&
@@ -252,7 +254,7 @@ export const everyLogInStep: Need = (at) => {
 };
 
 /** The index at which a command was first applied, and the nodes that have not got that far. */
-function behindOn({ steps, world }: Position, command: string) {
+function behindOn({ steps, world }: ChallengePosition, command: string) {
   const applied = steps
     .flatMap(({ effects = [] }) => effects)
     .find((effect) => effect.type === 'apply' && effect.command === command);
@@ -350,7 +352,7 @@ export const aLeaderWithout =
   };
 
 /** The anchor of a change of the voters, whichever voters a candidate counts by. */
-const settledChange = (at: Position, electorates: (readonly NodeId[])[]) =>
+const settledChange = (at: ChallengePosition, electorates: (readonly NodeId[])[]) =>
   allEntries(at)
     .filter(({ configuration }) => configuration)
     .map((change) => anchorOf(at, change, electorates))

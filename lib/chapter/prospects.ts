@@ -11,7 +11,7 @@ import { logOf } from '../node/log.ts';
 import { leadersIn } from '../story/moment/reach.ts';
 
 /** A challenge between two moves. */
-export interface Position {
+export interface ChallengePosition {
   readonly world: World;
   /** Those of the player so far. */
   readonly steps: readonly Step[];
@@ -48,17 +48,17 @@ export const entriesCarried = ({ prevLogIndex = 0, entries = [] }: Rpc): Placed[
 export const has = (state: NodeState, { index, term }: Placed): boolean =>
   logOf(state).mayHold(index, term);
 
-export const holdersOf = ({ world }: Position, entry: Placed): NodeState[] =>
+export const holdersOf = ({ world }: ChallengePosition, entry: Placed): NodeState[] =>
   Object.values(world.states).filter((state) => has(state, entry));
 
 /** The nodes that run, or can be restarted. A partition is ignored, because whoever can cut can also heal. */
-export const living = ({ world, powers }: Position): NodeState[] =>
+export const living = ({ world, powers }: ChallengePosition): NodeState[] =>
   Object.values(world.states).filter(({ id }) => powers.restart || !world.down.has(id));
 
-export const leaders = ({ world }: Position): NodeState[] => leadersIn(world);
+export const leaders = ({ world }: ChallengePosition): NodeState[] => leadersIn(world);
 
 /** The messages in flight that can still count: their receiver lives, and is in no newer term. Their sender may be down. */
-export const pending = (at: Position): Rpc[] =>
+export const pending = (at: ChallengePosition): Rpc[] =>
   at.world.inFlight
     .map(({ message }): Rpc => message)
     .filter(({ to, term = Infinity }) =>
@@ -66,7 +66,7 @@ export const pending = (at: Position): Rpc[] =>
     );
 
 /** The others that have voted for a candidate in its term. Such a vote counts whatever has become of the voter. */
-export function votesGiven(at: Position, candidate: NodeState): NodeId[] {
+export function votesGiven(at: ChallengePosition, candidate: NodeState): NodeId[] {
   if (candidate.role !== 'candidate') return [];
   const counted: unknown = 'votesGranted' in candidate && candidate.votesGranted;
   const replies = pending(at).filter((reply) => isGrantedVote(reply) && reply.to === candidate.id);
@@ -79,7 +79,7 @@ export function votesGiven(at: Position, candidate: NodeState): NodeId[] {
 
 /** Whether the votes given so far, and those of the willing nodes, are a majority of these voters. */
 export function canWin(
-  at: Position,
+  at: ChallengePosition,
   candidate: NodeState,
   willing: readonly NodeState[],
   voters = at.world.nodes,
@@ -89,7 +89,7 @@ export function canWin(
 }
 
 /** The terms of the leaders, and of the messages in flight, that could put something else in the place of an entry. */
-function rivalTerms(at: Position, entry: Placed): number[] {
+function rivalTerms(at: ChallengePosition, entry: Placed): number[] {
   const holders = holdersOf(at, entry);
   const isRival = (message: Rpc) => {
     const last = entriesCarried(message).at(-1);
@@ -117,7 +117,11 @@ function rivalTerms(at: Position, entry: Placed): number[] {
  * The nodes must compare logs, count votes, delete entries, and write to disk as Figure 2 says. It does not matter when they
  * commit. `electorates` are all the lists of voters by which a candidate may count.
  */
-export function isSettled(at: Position, entry: Placed, electorates = [at.world.nodes]): boolean {
+export function isSettled(
+  at: ChallengePosition,
+  entry: Placed,
+  electorates = [at.world.nodes],
+): boolean {
   if (rivalTerms(at, entry).some((term) => term > entry.term)) return false;
   const without = living(at).filter((state) => !has(state, entry));
   return !without.some((candidate) => {
@@ -127,7 +131,7 @@ export function isSettled(at: Position, entry: Placed, electorates = [at.world.n
 }
 
 /** The entries of all logs, each once, by index. */
-export function allEntries({ world }: Position): Placed[] {
+export function allEntries({ world }: ChallengePosition): Placed[] {
   const all = Object.values(world.states).flatMap(entriesIn);
   const distinct = new Map(all.map((entry) => [`${entry.index} ${entry.term}`, entry]));
   return [...distinct.values()].sort((one, other) => one.index - other.index);
@@ -135,7 +139,7 @@ export function allEntries({ world }: Position): Placed[] {
 
 /** A settled entry that is this one or follows it in a log, and that no leader and no message in flight contradicts. */
 export const anchorOf = (
-  at: Position,
+  at: ChallengePosition,
   entry: Placed,
   electorates = [at.world.nodes],
 ): Placed | undefined =>

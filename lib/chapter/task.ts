@@ -4,7 +4,7 @@
 export type Hint = readonly [question: string, rule: string, code: string];
 
 /** A rule that the exercise gives with its purpose. Whatever the task doesn't name comes finished. */
-export interface Task {
+export interface ExerciseTask {
   /** Takes the place of the rule's sentence. It says what the rule is for, and gives no decision away. */
   readonly purpose: string;
   /** By the neutral name of a condition that the student writes, those of our conditions that it replaces. */

@@ -1,7 +1,7 @@
 // Takes out of a chapter's rules what a student has to write, and puts a todo in its place.
 
 import ts from 'typescript';
-import type { Task } from '../chapter/task.ts';
+import type { ExerciseTask } from '../chapter/task.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 import { copyEarlierStatements } from './earlier-action.ts';
 import type { SourceText } from './syntax.ts';
@@ -14,7 +14,7 @@ export interface GapContext {
   /** The statements that an action of the rule, such as `then`, replaces. */
   readonly earlier: (rule: RuleInfo, action: string) => readonly ts.Statement[];
   /** Tasks by rule name. If a rule has none, the student writes all of its functions and the helpers that it uses. */
-  readonly tasks: Readonly<Record<string, Task>>;
+  readonly tasks: Readonly<Record<string, ExerciseTask>>;
   /** The comment above a condition or a statement that comes ready-made, by its name or its code. Undefined if it is to be written. */
   readonly readyMade?: (rule: RuleInfo, line: string) => string | undefined;
 }
@@ -116,7 +116,7 @@ function inlineConstant(value: ts.Expression): ts.Expression | undefined {
 }
 
 /** A rule with its purpose, and with a todo only where the task asks for one. */
-function asTask(statement: ts.Statement, gap: string, task: Task, blank: Blank): string {
+function asTask(statement: ts.Statement, gap: string, task: ExerciseTask, blank: Blank): string {
   const { purpose, when = {}, writes = [] } = task;
   const parameters = ['me', findEventParameter(statement) ?? []].flat().join(', ');
   const unused = new Set([...Object.values(when).flat(), ...writes.filter(isAction)]);

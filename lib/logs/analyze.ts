@@ -1,6 +1,6 @@
 // Answers the questions that exams ask about logs: can they occur, who can win, and which entries are safe?
 
-import type { History, Logs } from './logs.ts';
+import type { MoveHistory, Logs } from './logs.ts';
 import { canWin, election, highestTerm, newestOf, votersFor } from './logs.ts';
 import type { Possibility } from './past.ts';
 import { possibilityOf } from './past.ts';
@@ -12,7 +12,7 @@ export interface Votes {
   readonly voters: readonly number[];
   readonly canWin: boolean;
   /** Its election, or nothing if it can't win. */
-  readonly history: History;
+  readonly history: MoveHistory;
 }
 
 /** The histories of `votes` and `entries` continue that of `possible`, in later terms. */

@@ -18,7 +18,7 @@ export type Move =
   /** The leader copies its log up to an entry that the follower lacks, so the follower's log ends there. */
   | { readonly type: 'copy'; readonly node: number; readonly to: number; readonly upTo: number };
 
-export type History = readonly Move[];
+export type MoveHistory = readonly Move[];
 
 export const letterOf = (node: number): string => String.fromCharCode(65 + node);
 export const lastTerm = (log: Terms): number => log.at(-1) ?? 0;

@@ -4,7 +4,7 @@ import type { Grid } from './grid.ts';
 import { gridOf } from './grid.ts';
 import { checkLogs, example, onlyTerms, UnclearLogs } from './limits.ts';
 import { letterOf } from './logs.ts';
-import type { Row } from './rows.ts';
+import type { PastedRow } from './rows.ts';
 import { rowsIn } from './rows.ts';
 
 /** Nodes without names are A, B, and so on. Nodes stay in the order of the text, unless it has exactly those names in another order. */
@@ -23,7 +23,7 @@ export function parseLogs(text: string): Grid {
   return gridOf(logs, names, firstIndex - 1);
 }
 
-function inOrder(rows: readonly Row[]): readonly Row[] {
+function inOrder(rows: readonly PastedRow[]): readonly PastedRow[] {
   if (rows.every(({ name }) => name === undefined)) return rows;
   // It may be the rest of the line before it.
   const unnamed = rows.find(({ name }) => name === undefined);
@@ -43,7 +43,7 @@ function inOrder(rows: readonly Row[]): readonly Row[] {
 
 const isBlank = (word: string) => /^([-–—−_∅]+|empty|none)$/i.test(word);
 
-function termsOf({ text, entries }: Row, hasIndexes: boolean): number[] {
+function termsOf({ text, entries }: PastedRow, hasIndexes: boolean): number[] {
   if (/(\(\s*\w+\s*,[^,()]+\)[\s,]*){2}|\[\s*\{|\}[\s,]*\{/.test(entries))
     throw new UnclearLogs(`"${text}" has pairs. ${onlyTerms}`);
   const hasGroups = /\d\s+\d/.test(entries) || /[\])}].*[[({]/.test(entries);

@@ -5,7 +5,7 @@
 
 import type { Impossible } from './contradictions.ts';
 import { contradictionIn } from './contradictions.ts';
-import type { History, Logs, Move, Terms } from './logs.ts';
+import type { MoveHistory, Logs, Move, Terms } from './logs.ts';
 import {
   afterMove,
   before,
@@ -22,7 +22,7 @@ import { rewinder } from './rewind.ts';
 
 export type Possibility =
   /** The history starts at empty logs. */
-  | { readonly answer: 'possible'; readonly history: History }
+  | { readonly answer: 'possible'; readonly history: MoveHistory }
   | { readonly answer: 'impossible'; readonly reason: Impossible }
   | { readonly answer: 'undecided' };
 
@@ -60,7 +60,7 @@ function* undo({ term, node, log, options }: Leadership, older: Options): Genera
     yield earlier.map((own, other) => (voters.includes(other) ? own.filter(grants) : own));
 }
 
-function historyOf(leaderships: readonly Leadership[], goal: Logs): History {
+function historyOf(leaderships: readonly Leadership[], goal: Logs): MoveHistory {
   const history: Move[] = [];
   let logs: Logs = goal.map(() => []);
   let term = 0;

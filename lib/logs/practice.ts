@@ -21,7 +21,7 @@ import {
 import type { Subject } from './words.ts';
 import { questions } from './words.ts';
 
-export interface Choice {
+export interface PracticeChoice {
   readonly label: string;
   readonly isRight: boolean;
   /** The answer about this says why the choice is right, or why not. */
@@ -32,7 +32,7 @@ export interface Choice {
 
 interface Question {
   readonly question: string;
-  readonly choices: readonly Choice[];
+  readonly choices: readonly PracticeChoice[];
   /** Whether the reader picks all that apply. */
   readonly isMultiple: boolean;
 }
@@ -75,7 +75,7 @@ export function problemFrom(seed: number): PracticeProblem {
 export function mistakesIn(
   { choices, isMultiple }: PracticeProblem,
   picked: readonly number[],
-): Choice[] {
+): PracticeChoice[] {
   const wrong = choices.filter(({ isRight }, place) => isRight !== picked.includes(place));
   const [chosen, missed] = [
     wrong.filter((each) => !each.isRight),
@@ -137,7 +137,7 @@ function askIfPossible({ possible }: Analysis): Question {
 }
 
 function askWhoWins({ logs }: Analysis): Question {
-  const choices = logs.map((log, node): Choice => {
+  const choices = logs.map((log, node): PracticeChoice => {
     const isRight = canWin(logs, log);
     const trap = isRight
       ? compare(log, newestOf(logs)) < 0 && 'Winning takes a majority, not the most up-to-date log.'

@@ -63,7 +63,7 @@ function refuseIfAmbiguous(line: string): void {
     throw new UnclearLogs(`"${line}" looks like pairs of a term and an index. ${onlyTerms}`);
 }
 
-export interface Row {
+export interface PastedRow {
   readonly text: string;
   readonly name: string | undefined;
   readonly entries: string;
@@ -76,7 +76,7 @@ const names = [
   /^((?:node|server|peer|follower) ?\w|leader|[snp]\d|[a-g])(?=$|[\s,;|[(=])=?/i,
 ];
 
-function rowOf(piece: string): Row {
+function rowOf(piece: string): PastedRow {
   const text = piece.trim();
   if (text === '') throw new UnclearLogs('One of the logs is blank. Write - for an empty log.');
   const rest = text.replace(/^(\||[-•] (?=[a-z]))\s*/i, '');
@@ -104,7 +104,7 @@ const label =
   /^\W*((log )?(ind(ex(es)?|ices)|idx|pos(itions?)?|slots?)\b|#|(node|server)s?(?= *[,;|\t]))/i;
 
 /** The row of indexes has a label, or is the first row and the only one without a name. */
-export function rowsIn(text: string): { indexes: number[]; rows: Row[] } {
+export function rowsIn(text: string): { indexes: number[]; rows: PastedRow[] } {
   const pieces = piecesOf(text);
   const headers = pieces.filter((piece) => label.test(piece) && /\d/.test(piece));
   const rows = pieces.filter((piece) => !label.test(piece)).map(rowOf);

@@ -1,6 +1,6 @@
 // Which entries every future leader has, and how the others can be lost. Nobody leads at the start, and nothing is in flight.
 
-import type { History, Logs, Move, Terms } from './logs.ts';
+import type { MoveHistory, Logs, Move, Terms } from './logs.ts';
 import {
   afterMove,
   canWin,
@@ -29,7 +29,7 @@ export interface Guard {
 export type Safety =
   | { readonly answer: 'safe'; readonly reason: Guard }
   /** The history starts at the given logs. Its last leader is `winner`, who overwrites every copy. */
-  | { readonly answer: 'can-be-lost'; readonly winner: number; readonly history: History }
+  | { readonly answer: 'can-be-lost'; readonly winner: number; readonly history: MoveHistory }
   | { readonly answer: 'undecided' };
 
 export interface EntryAnswer {
@@ -53,7 +53,7 @@ function guardOf(logs: Logs, kept = logs.filter((log) => canWin(logs, log))): Gu
 interface Future {
   readonly logs: Logs;
   readonly term: number;
-  readonly history: History;
+  readonly history: MoveHistory;
 }
 
 /** The future after one more move, and the election that it may need. */

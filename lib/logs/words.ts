@@ -6,7 +6,7 @@ import type { Analysis, Votes } from './analyze.ts';
 import type { Impossible } from './contradictions.ts';
 import type { Grid } from './grid.ts';
 import { nameIn, nodesDo, sayLog, sayNodes } from './grid.ts';
-import type { History } from './logs.ts';
+import type { MoveHistory } from './logs.ts';
 import {
   afterMove,
   compare,
@@ -23,9 +23,9 @@ export type EntryId = Pick<EntryAnswer, 'index' | 'term'>;
 
 /** The run that shows an answer. */
 export type Proof =
-  | { readonly kind: 'origin'; readonly history: History }
+  | { readonly kind: 'origin'; readonly history: MoveHistory }
   | { readonly kind: 'election'; readonly node: number; readonly term: number }
-  | { readonly kind: 'loss'; readonly entry: EntryId; readonly history: History };
+  | { readonly kind: 'loss'; readonly entry: EntryId; readonly history: MoveHistory };
 
 export interface Answer {
   readonly verdict: string;
@@ -151,7 +151,7 @@ function saySafe(grid: Grid, holders: readonly number[], { keepers, floor }: Gua
   return `${sayNodes(grid, keepers)} have it, and every majority includes one of them. Only their logs are at least as up to date as ${sayLog(grid, floor)}, so nobody else can win. Whatever the winner sends, these nodes' logs stay at least that up to date, and another node can catch up only by copying the entry. So the same holds in every later election.`;
 }
 
-function sayLoss(grid: Grid, holders: readonly number[], history: History): string {
+function sayLoss(grid: Grid, holders: readonly number[], history: MoveHistory): string {
   const { logs } = grid;
   const last = history.findLast((move) => move.type === 'elect');
   if (!last) throw new Error('expected an election in the history of a loss');

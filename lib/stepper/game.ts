@@ -16,7 +16,7 @@ import { blocks } from '../trace/words.ts';
 import type { Scene } from './scene.ts';
 import { block, labeled, labelWidth } from './moment.ts';
 import { sceneOf } from './scene.ts';
-import type { Game, Stage, Turn } from './stage.ts';
+import type { Game, StepperStage, Turn } from './stage.ts';
 
 export const isWon = ({ played, shows }: Game): boolean =>
   shows === 'own run' && played.wonAt !== undefined;
@@ -24,7 +24,11 @@ export const isWon = ({ played, shows }: Game): boolean =>
 const namesIn = (moves: Game['played']['moves']) => moves.map(({ name }) => name);
 
 /** A challenge after these moves. */
-export function gameStage(chapter: Chapter, challenge: Challenge, names: string[] = []): Stage {
+export function gameStage(
+  chapter: Chapter,
+  challenge: Challenge,
+  names: string[] = [],
+): StepperStage {
   const played = attempt(chapter, challenge, names);
   const game: Game = { challenge, played, shows: 'own run' };
   const turnAt = (inView: number): Turn | string => {
@@ -40,7 +44,7 @@ export function gameStage(chapter: Chapter, challenge: Challenge, names: string[
 }
 
 /** The same moves, made against nodes that lack nothing. */
-export function realStage(chapter: Chapter, { challenge, played: flawed }: Game): Stage {
+export function realStage(chapter: Chapter, { challenge, played: flawed }: Game): StepperStage {
   const played = attempt(chapter, challenge, namesIn(flawed.moves), true);
   const prevention = preventionIn(chapter, challenge, played);
   const game: Game = { challenge, played, shows: 'real rules', prevention };
@@ -49,7 +53,7 @@ export function realStage(chapter: Chapter, { challenge, played: flawed }: Game)
 }
 
 /** The known solution, with a turning point at the last step of each move. */
-export function solutionStage(chapter: Chapter, challenge: Challenge): Stage {
+export function solutionStage(chapter: Chapter, challenge: Challenge): StepperStage {
   const played = attempt(chapter, challenge, challenge.solution);
   const words = sayMoves(played);
   const points = played.moves.map(({ name, ends }, move) => ({

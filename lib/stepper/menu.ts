@@ -6,7 +6,7 @@ import type { World } from '../cluster/world.ts';
 import { gistOf } from '../story/narrator/messages.ts';
 import { padded, styled } from '../terminal/text.ts';
 import { contentOf, list, sayFields, sayId } from '../trace/words.ts';
-import type { Choice } from './move-search.ts';
+import type { MoveChoice } from './move-search.ts';
 import { groupsOf, search, wordsForCommand, wordsForCut, wordsOf } from './move-search.ts';
 import type { Turn } from './stage.ts';
 
@@ -18,7 +18,7 @@ export interface Menu {
 }
 
 /** The usual moves come first, and the many smaller groups that could talk come last. */
-export function choicesOf({ world, powers }: Turn): Choice[] {
+export function choicesOf({ world, powers }: Turn): MoveChoice[] {
   const moves = movesIn(world, powers);
   const those = (...types: Move['act']['type'][]) =>
     moves
@@ -58,10 +58,10 @@ function wordsFor({ on, act }: Move): string[] {
   return [];
 }
 
-export const isNamed = (typed: string, { name }: Choice): boolean =>
+export const isNamed = (typed: string, { name }: MoveChoice): boolean =>
   wordsOf(typed).join(' ') === wordsOf(name).join(' ');
 
-export const matching = ({ turn, typed }: Pick<Menu, 'turn' | 'typed'>): Choice[] =>
+export const matching = ({ turn, typed }: Pick<Menu, 'turn' | 'typed'>): MoveChoice[] =>
   search(turn, choicesOf(turn), typed);
 
 /** The menu after a key that types or chooses. */
@@ -75,7 +75,7 @@ export function pressInMenu(menu: Menu, key: string): Menu {
 }
 
 /** A line for each choice, with the descriptions in a column. */
-export function choiceLines(choices: readonly Choice[]): string[] {
+export function choiceLines(choices: readonly MoveChoice[]): string[] {
   const width = Math.max(...choices.map(({ name }) => name.length));
   return choices.map(({ name, says }) => `${padded(name, width)}  ${styled('quiet', says)}`);
 }

@@ -7,7 +7,7 @@ import type { NodeId } from '../node/contract.ts';
 import { isRead, keyOf } from '../node/key-value.ts';
 import type { Turn } from './stage.ts';
 
-export interface Choice {
+export interface MoveChoice {
   readonly name: string;
   readonly says: string;
   /** Words that find it besides those for its verb. They depend on what the move does now. */
@@ -111,7 +111,7 @@ function withoutArticles(world: World, text: string): string {
 }
 
 /** What the typed words can mean, the likeliest first: some of the listed choices, and moves that are in no list. */
-export function search(turn: Turn, listed: readonly Choice[], text: string): Choice[] {
+export function search(turn: Turn, listed: readonly MoveChoice[], text: string): MoveChoice[] {
   const { world } = turn;
   const typed = withoutArticles(world, text);
   if (typed === '') return [...listed];
@@ -134,7 +134,11 @@ export function search(turn: Turn, listed: readonly Choice[], text: string): Cho
 }
 
 /** The choices that have words with these beginnings, in this order: `del a b` finds `deliver RequestVote A B`. */
-function fitting(world: World, choices: readonly Choice[], parts: readonly Part[]): Choice[] {
+function fitting(
+  world: World,
+  choices: readonly MoveChoice[],
+  parts: readonly Part[],
+): MoveChoice[] {
   const wanted = parts.map(({ part, end }, place) => {
     // After the verb, `a` is the node A and not AppendEntries.
     const isNode = place > 0 && nodeNamed(world, part) !== undefined;
@@ -171,12 +175,12 @@ function fitting(world: World, choices: readonly Choice[], parts: readonly Part[
     .map(({ choice }) => choice);
 }
 
-function offer({ world, powers }: Turn, name: string, also: readonly string[] = []): Choice[] {
+function offer({ world, powers }: Turn, name: string, also: readonly string[] = []): MoveChoice[] {
   const move = freeMove(world, powers.free ?? [], name);
   return move ? [{ name, says: move.says, also }] : [];
 }
 
-function linkCuts(turn: Turn): Choice[] {
+function linkCuts(turn: Turn): MoveChoice[] {
   const { nodes } = turn.world;
   return nodes
     .flatMap((from) => nodes.flatMap((to) => [`cut ${from} ${to}`, `cut ${from} ${to} both`]))
@@ -206,7 +210,7 @@ function commandIn(world: World, typed: string): { command?: string; others: str
 }
 
 /** A command to each node, the leaders first. */
-function requests(turn: Turn, command: string): Choice[] {
+function requests(turn: Turn, command: string): MoveChoice[] {
   const { nodes, states } = turn.world;
   const leads = (node: NodeId) => Number(states[node]?.role === 'leader');
   const waysAt = (node: NodeId) => {

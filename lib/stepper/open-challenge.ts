@@ -21,7 +21,7 @@ import type { Scene } from './scene.ts';
 import { printMoment, textOf, textWidth } from './print.ts';
 import type { Session } from './session.ts';
 import { afterMove, sessionOf } from './session.ts';
-import type { Game, Stage, Stages } from './stage.ts';
+import type { Game, StepperStage, Stages } from './stage.ts';
 
 /** Without a name, the chapter's first challenge. Throws UsageError if the name or a move is wrong. */
 export function openChallenge(
@@ -46,7 +46,7 @@ export function openChallenge(
   return { stages, session };
 }
 
-const lastTurn = ({ turnAt, scene }: Stage) => turnAt(scene.trace.steps.length);
+const lastTurn = ({ turnAt, scene }: StepperStage) => turnAt(scene.trace.steps.length);
 
 function afterTyped(session: Session, typed: string, index: number): Session {
   const which = `Move ${index + 1}, '${typed}',`;
@@ -72,7 +72,7 @@ function sayReal({ played, prevention }: Game): string {
 }
 
 /** The scene of a challenge with what a walkthrough tells: the goal, the moves, and whether they win. */
-export function toldScene({ scene, game }: Stage): Scene {
+export function toldScene({ scene, game }: StepperStage): Scene {
   if (!game) return scene;
   const { challenge, played } = game;
   const { moves, lost, wonAt, reachedAt, run } = played;
@@ -104,7 +104,7 @@ export function toldScene({ scene, game }: Stage): Scene {
 }
 
 /** The last moment of a challenge, the goals, and the possible moves or the lesson. */
-export function printChallenge(stage: Stage): string {
+export function printChallenge(stage: StepperStage): string {
   const { scene, game } = stage;
   const moment = scene.moments.at(-1);
   if (!game || !moment) throw new Error('the stage has no challenge');

@@ -5,7 +5,7 @@ import type { Moment } from '../story/moment/moment.ts';
 import { nextChangeOfStanding, sayStandingFor, standingTitle } from '../story/narrator/standing.ts';
 import { isUneventful } from '../story/narrator/turning-points.ts';
 import type { Scene } from './scene.ts';
-import type { Continuation, Stage } from './stage.ts';
+import type { Continuation, StepperStage } from './stage.ts';
 
 /** Every key replays the whole run, so a run must not grow without end. */
 const maxStepsAfterMove = 500;
@@ -14,7 +14,7 @@ const stepsToLookAhead = 200;
 
 interface PlayedOn {
   /** Undefined if the run stays as it is. The notice then says why. */
-  readonly stage?: Stage;
+  readonly stage?: StepperStage;
   readonly notice?: string | undefined;
 }
 
@@ -81,7 +81,7 @@ function repetitionKey({ happened, world }: Moment): string {
 }
 
 /** A notice has only one line, so the last step becomes a turning point that says where the cluster stands. */
-function withStanding(stage: Stage, stepsAhead: number): Stage {
+function withStanding(stage: StepperStage, stepsAhead: number): StepperStage {
   const { moments, known } = stage.scene;
   const [moment, now] = [moments.at(-1), known.at(-1)];
   if (!moment || !now) return stage;

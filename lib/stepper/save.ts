@@ -4,10 +4,10 @@ import { existsSync } from 'node:fs';
 import { typed } from '../terminal/typed.ts';
 import { writeTrace } from '../trace/files.ts';
 import { toldScene } from './open-challenge.ts';
-import type { Stage } from './stage.ts';
+import type { StepperStage } from './stage.ts';
 
 /** Writes a new file in the current folder, and returns what to tell the reader. */
-export function saveRun(stage: Stage): string {
+export function saveRun(stage: StepperStage): string {
   let file = 'my-run.trace.jsonl';
   for (let count = 2; existsSync(file); count++) file = `my-run-${count}.trace.jsonl`;
   try {

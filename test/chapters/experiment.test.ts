@@ -3,7 +3,12 @@
 import test from 'tape';
 import { drawChart } from '../../chapters/experiment/chart.ts';
 import { downtimes } from '../../chapters/experiment/downtime.ts';
-import { cautionAbout, sayPaper, sayResult, summaryOf } from '../../chapters/experiment/result.ts';
+import {
+  cautionAbout,
+  sayPaper,
+  sayResult,
+  summarizeDowntimes,
+} from '../../chapters/experiment/result.ts';
 import { longTest } from '../tiers.ts';
 
 const range = (lowMs, highMs = lowMs) => ({ lowMs, highMs });
@@ -38,9 +43,9 @@ longTest(
 );
 
 longTest('no randomness is far worse than a little, and more makes split votes rarer', (t) => {
-  t.equal(summaryOf([...downtimes(range(150))]).median, Infinity);
+  t.equal(summarizeDowntimes([...downtimes(range(150))]).median, Infinity);
   const [little, more] = [155, 200].map((highMs) => first(200, range(150, highMs)));
-  t.ok(summaryOf(little).worst < 1000);
+  t.ok(summarizeDowntimes(little).worst < 1000);
   t.ok(splitVotesIn(little) > 2 * splitVotesIn(more), `${[little, more].map(splitVotesIn)}`);
   t.end();
 });
@@ -53,7 +58,9 @@ test('with a fixed timeout, only differences between messages ever break the tie
 });
 
 longTest('shorter timeouts shorten the downtime, until they are shorter than a vote', (t) => {
-  const [short, long] = [range(12, 24), range(150, 300)].map((each) => summaryOf(first(100, each)));
+  const [short, long] = [range(12, 24), range(150, 300)].map((each) =>
+    summarizeDowntimes(first(100, each)),
+  );
   t.ok(2 * short.median < long.median, `${short.median} and ${long.median} ms`);
   t.deepEqual(first(1, range(10, 12)), [Infinity]);
   t.end();

@@ -1,7 +1,7 @@
 // A file gives the same lines, wherever its chunks end.
 
 import test from 'tape';
-import { linesOf } from '../../lib/lines.ts';
+import { readLineBatches } from '../../lib/lines.ts';
 import { longTest } from '../tiers.ts';
 
 async function read(bytes: Uint8Array, size: number): Promise<string[]> {
@@ -9,7 +9,7 @@ async function read(bytes: Uint8Array, size: number): Promise<string[]> {
     for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
   }
   const lines: string[] = [];
-  for await (const some of linesOf(chunks())) lines.push(...some);
+  for await (const some of readLineBatches(chunks())) lines.push(...some);
   return lines;
 }
 

@@ -7,7 +7,7 @@ import { Readable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import { constants, createGunzip } from 'node:zlib';
 import type { Source } from '../../../lib/lines.ts';
-import { isGzipped, linesOf } from '../../../lib/lines.ts';
+import { isGzipped, readLineBatches } from '../../../lib/lines.ts';
 import type { Section } from '../../../lib/terminal/section.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { beside, padded, styled } from '../../../lib/terminal/text.ts';
@@ -80,7 +80,7 @@ const sourceFrom = (name: string, start: Uint8Array, read: () => Readable): Sour
     const bytes = read();
     const options = { finishFlush: constants.Z_SYNC_FLUSH, chunkSize };
     try {
-      yield* linesOf(isGzipped(start) ? bytes.pipe(createGunzip(options)) : bytes, name);
+      yield* readLineBatches(isGzipped(start) ? bytes.pipe(createGunzip(options)) : bytes, name);
     } catch (error) {
       const isZlib =
         error instanceof Error && 'code' in error && String(error.code).startsWith('Z_');

@@ -4,7 +4,7 @@ import { Option } from 'commander';
 import { featureNames, milestoneNames } from '../../../chapters/teaching/feature-names.ts';
 import { formatNames } from '../../../lib/grader/report/formats.ts';
 import { seedFrom, subcommand } from '../../../lib/terminal/flags.ts';
-import type { Outcome } from '../../grader/gradebook/grade-all.ts';
+import type { GradingOutcome } from '../../grader/gradebook/grade-all.ts';
 import type { Workers } from '../../grader/jobs/workers.ts';
 import type { TypedFlags } from './grade-at.ts';
 
@@ -12,7 +12,7 @@ export const aboutUnsandboxed =
   'run a Python or Go program that is found in a submission, with all your rights';
 
 /** The command line; `tell` is given what it leads to. It uses threads of its own, unless they are `borrowed`. */
-export const gradeCommand = (tell: (outcome: Outcome) => void, borrowed?: Workers) =>
+export const gradeCommand = (tell: (outcome: GradingOutcome) => void, borrowed?: Workers) =>
   subcommand(
     'grade',
     'Grades exercises. The exit code is 0 if every test passed, 1 if one failed, 2 if the command line or the course is wrong, and 3 if the grader itself failed.',

@@ -20,7 +20,7 @@ import { namesDraft } from '../../stress/report/names-draft.ts';
 import { namesIn } from '../../stress/judge/names.ts';
 import { momentPage } from '../../stress/report/page.ts';
 import type { LessonOf } from '../../stress/report/lessons.ts';
-import { summaryOf, verdictOf } from '../../stress/report/summary.ts';
+import { summarizeStressRun, verdictOf } from '../../stress/report/summary.ts';
 import { readJson } from '../../../lib/terminal/json-file.ts';
 import { quoted, typed } from '../../../lib/terminal/typed.ts';
 import { mustBeReplaceable } from '../../../lib/terminal/output.ts';
@@ -50,7 +50,7 @@ export function newRecording(out: string | undefined, isLab: boolean): string {
 /** Prints the result of a single run, and sets the exit code. */
 export async function report(judge: Judge, recording: string, flags: Flags): Promise<void> {
   // The verdict comes first, because the page of a long run takes a while.
-  printSummary({ title: judge.header.program, summary: summaryOf(judge, lessonCommand) });
+  printSummary({ title: judge.header.program, summary: summarizeStressRun(judge, lessonCommand) });
   process.exitCode = exitCodes[verdictOf(judge)];
   printSummary({ summary: [await lookCloser(judge, recording, flags)] });
 }

@@ -8,7 +8,7 @@ import type { LabeledLine } from '../../../lib/terminal/section.ts';
 import { quoted, typed } from '../../../lib/terminal/typed.ts';
 import type { Lab } from '../../stress/lab/find.ts';
 import { readPrints } from '../../stress/report/prints.ts';
-import { summaryOf, verdictOf } from '../../stress/report/summary.ts';
+import { summarizeStressRun, verdictOf } from '../../stress/report/summary.ts';
 import { plural } from '../../stress/report/words.ts';
 import { buildTests } from '../../stress/virtual/course-tests.ts';
 import { guardedFolder } from '../../stress/virtual/guard.ts';
@@ -70,7 +70,7 @@ export async function runCourseTests(
     progress.clear();
     printSummary({
       title: tally ? `One of these runs: ${chosen.test}, seed ${chosen.seed}` : title,
-      summary: summaryOf(judge, lessonCommand),
+      summary: summarizeStressRun(judge, lessonCommand),
     });
     const verdicts = [tally?.verdict, verdictOf(judge), signal.aborted && 'undecided'];
     const worst = (['broken', 'undecided'] as const).find((each) => verdicts.includes(each));

@@ -13,7 +13,7 @@ import { LaterTerms } from './later-terms.ts';
 import { refusalLines } from './refusals.ts';
 import type { Reign, Reigns } from './reigns.ts';
 import { leaderIn, reignsIn } from './reigns.ts';
-import type { Change, Warning, WarningKind } from './warnings.ts';
+import type { LeaderChange, Warning, WarningKind } from './warnings.ts';
 import { sayWarnings, warningsAt } from './warnings.ts';
 
 /** What a lesson can explain. */
@@ -91,7 +91,7 @@ export function ordinarySummaryOf(logs: Logs, lessonLine: LessonLine): Section[]
 function changeOf(
   { reign: { leader, term }, ending, isOvertaken }: Told,
   next: Reign | undefined,
-): Change | undefined {
+): LeaderChange | undefined {
   if (!ending || isOvertaken) return undefined;
   // If the next leader is known only from a later log, the warnings in between are from no particular time.
   const to = next?.start?.kind === 'leads' || !ending.at ? next?.start?.time : undefined;

@@ -99,7 +99,7 @@ function msIn(duration = ''): number {
 }
 
 /** The time from the end of a leadership to the start of the next one. */
-export interface Change {
+export interface LeaderChange {
   readonly leader: string;
   readonly term: number;
   readonly from: Time | undefined;
@@ -111,7 +111,7 @@ const nearMs = 15_000;
 
 /** The warnings of each change. A warning belongs to the change that is nearest in time, if any is near, and to only one. */
 export function warningsAt(
-  changes: readonly (Change | undefined)[],
+  changes: readonly (LeaderChange | undefined)[],
   warnings: readonly Warning[],
 ): Warning[][] {
   const found = changes.map((): Warning[] => []);
@@ -138,7 +138,7 @@ interface Span {
 }
 
 /** The changes in the order of their starts and of their ends. One that lies within another is never nearer, so it is left out. */
-function spansOf(changes: readonly (Change | undefined)[], hasYear: boolean): Span[] {
+function spansOf(changes: readonly (LeaderChange | undefined)[], hasYear: boolean): Span[] {
   const all = changes.flatMap((change, index) => {
     const from = change?.from ?? change?.to;
     const to = change?.to ?? change?.from;

@@ -11,7 +11,7 @@ import { root } from '../../../lib/root.ts';
 import { topicFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
-import { partsOf, rulesOf } from './exercises.ts';
+import { declaredRules, rulesOf } from './exercises.ts';
 
 let program: ts.Program | undefined;
 
@@ -32,7 +32,7 @@ export function needsIn(chapter: Chapter): ApiEntry[] {
     ...(program?.getSourceFile(join(root, file))?.statements ?? []),
   ]);
   const asked = gapsOf(chapter).map(({ rule }) => rule);
-  const parts = partsOf(chapter, statements).filter(({ rule }) => asked.includes(rule));
+  const parts = declaredRules(chapter, statements).filter(({ rule }) => asked.includes(rule));
   const needs = parts.flatMap(({ rule, declaration, helpers, hidden }) => {
     const task = chapter.tasks?.[rule.name];
     const isGiven = (name: string) => !hidden.flatMap(namesDeclared).includes(name);

@@ -12,11 +12,11 @@ import type { Item } from '../intake/items.ts';
 import { isLitter } from '../intake/items.ts';
 import { pointsFor } from '../course/points.ts';
 import type { Commands } from '../submission/programs.ts';
-import type { Asked } from '../submission/submissions.ts';
+import type { GradingScope } from '../submission/submissions.ts';
 
 /** What is graded, and how. It is the same for the whole class. */
 export interface GradingSettings {
-  readonly asked: Asked;
+  readonly asked: GradingScope;
   /** How to start each submission, if they are programs in another language. */
   readonly commands: Commands | undefined;
   readonly course: Course;

@@ -26,7 +26,7 @@ import { threadCount } from '../jobs/thread-count.ts';
 import type { Workers } from '../jobs/workers.ts';
 
 /** What a command line leads to. */
-export interface Outcome {
+export interface GradingOutcome {
   /** For standard output. */
   readonly text: string;
   /** Whether every test passed. */
@@ -45,7 +45,10 @@ export interface Batch extends GradingSettings {
 /** How often the rows are saved, and how often a log gets a line of progress. */
 const everyMs = { save: 1000, log: 10_000 };
 
-export async function gradeAll(downloads: readonly Download[], batch: Batch): Promise<Outcome> {
+export async function gradeAll(
+  downloads: readonly Download[],
+  batch: Batch,
+): Promise<GradingOutcome> {
   const { results, course, isContinued } = batch;
   const plan = await planRegrading(downloads, results, batch, isContinued);
   results.mustLoseNothing(plan.toGrade.map(({ name }) => name));

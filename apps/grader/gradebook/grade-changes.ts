@@ -7,7 +7,7 @@ import type { StoredRow } from './results-folder.ts';
 /** In the order in which they are listed. */
 const kinds = ['removed', 'lost', 'fell', 'rose', 'new', 'same'] as const;
 
-export interface Change {
+export interface GradeChange {
   readonly kind: (typeof kinds)[number];
   /** False for new work with the grade of the old. */
   readonly isOtherGrade: boolean;
@@ -17,7 +17,7 @@ export interface Change {
 export function changesBetween(
   before: readonly StoredRow[],
   after: readonly StoredRow[],
-): Change[] {
+): GradeChange[] {
   // A student may have several rows, so those that have kept their name are paired first.
   const unpaired = new Set(before);
   const pairs = new Map<StoredRow, StoredRow>();
@@ -33,7 +33,7 @@ export function changesBetween(
     student?.name && everybody.filter((each) => each.student?.name === student.name).length === 1
       ? student.name
       : name;
-  const removals = [...unpaired].map((old): Change => ({
+  const removals = [...unpaired].map((old): GradeChange => ({
     kind: 'removed',
     isOtherGrade: true,
     line: `${nameOf(old)}: ${gradeOf(old)} → removed, because ${
@@ -51,7 +51,11 @@ export function changesBetween(
 const gradeOf = ({ points, maxPoints }: StoredRow, showsMaximum = false): string =>
   points === null ? 'no grade' : showsMaximum ? `${points} / ${maxPoints}` : String(points);
 
-function changeOf(name: string, old: StoredRow | undefined, row: StoredRow): Change | undefined {
+function changeOf(
+  name: string,
+  old: StoredRow | undefined,
+  row: StoredRow,
+): GradeChange | undefined {
   // Releases before 0.8.0 stored no hash of the work.
   const isNewWork = !old || (old.contentHash ?? row.contentHash) !== row.contentHash;
   const work = isNewWork ? `. Now graded: ${row.originals?.join(', ')}` : '';
@@ -66,7 +70,7 @@ function changeOf(name: string, old: StoredRow | undefined, row: StoredRow): Cha
   return { kind: kindOf(old, row), isOtherGrade: true, line };
 }
 
-function kindOf(old: StoredRow | undefined, { points, maxPoints }: StoredRow): Change['kind'] {
+function kindOf(old: StoredRow | undefined, { points, maxPoints }: StoredRow): GradeChange['kind'] {
   if (points === null) return 'lost';
   if (!old || old.points === null) return 'new';
   const isSmallerShare = points * (old.maxPoints ?? 0) < old.points * (maxPoints ?? 0);
@@ -84,7 +88,7 @@ function causeOf(old: StoredRow, row: StoredRow, isNewWork: boolean): string {
     : 'although the work and the settings are the same';
 }
 
-export function sayChanges(changes: readonly Change[]): string {
+export function sayChanges(changes: readonly GradeChange[]): string {
   const linesOf = (isWanted: boolean) =>
     changes
       .filter(({ isOtherGrade }) => isOtherGrade === isWanted)

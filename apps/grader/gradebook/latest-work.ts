@@ -9,7 +9,7 @@ import { hashContent } from './fingerprints.ts';
 import type { HandedIn } from '../intake/class.ts';
 import { contentsOf, otherArchive } from '../intake/contents.ts';
 import { NoWork, Refused } from '../intake/items.ts';
-import type { StoredRow, Work } from './results-folder.ts';
+import type { StoredRow, StudentWork } from './results-folder.ts';
 import { submissionIn } from '../submission/submissions.ts';
 import {
   historyOf,
@@ -103,7 +103,7 @@ function byStudent(downloads: readonly Download[]): HandIn[][] {
 /** The last hand-in with work counts. If none has any, the work that was `graded` stays, and without that, the last hand-in gets a row. */
 async function chooseHandIn(
   handIns: readonly HandIn[],
-  graded: Work | undefined,
+  graded: StudentWork | undefined,
   settings: GradingSettings,
 ): Promise<{ counting: HandIn | undefined; older: readonly HandIn[]; warnings: string[] }> {
   const last = handIns.at(-1);
@@ -139,7 +139,7 @@ async function chooseHandIn(
     : lastCounts;
 }
 
-const workOf = async ({ submissions }: HandIn): Promise<Work> => ({
+const workOf = async ({ submissions }: HandIn): Promise<StudentWork> => ({
   originals: originalsOf(submissions),
   contentHash: await hashContent(submissions),
 });

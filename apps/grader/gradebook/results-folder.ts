@@ -11,24 +11,25 @@ import { readJson } from '../../../lib/terminal/json-file.ts';
 import { isOfKind, mustBeReplaceable } from '../../../lib/terminal/output.ts';
 import { writeWhole } from '../../../lib/trace/files.ts';
 import type { HandedIn } from '../intake/class.ts';
-import type { GradebookEntry, Row } from './summary.ts';
+import type { GradebookEntry, GradebookRow } from './summary.ts';
 import { csvOf } from './summary.ts';
 import { prepareUploads, uploadsIn } from './uploads.ts';
 import { entriesIn, filesBelow, moveAside, WrittenFiles } from './written-files.ts';
 
 /** All that one student has in a download. */
-export interface Work {
+export interface StudentWork {
   readonly originals: readonly string[];
   readonly contentHash: string;
 }
 
 /** A row, with whose it is and what it depends on. Earlier releases stored less, so their rows are out of date. */
-export interface StoredRow extends Row, Partial<Pick<HandedIn, 'originals' | 'owner' | 'student'>> {
+export interface StoredRow
+  extends GradebookRow, Partial<Pick<HandedIn, 'originals' | 'owner' | 'student'>> {
   /** Missing until the student's files are written, so a row never vouches for the files of another grading. */
   readonly gradingHash?: string | undefined;
   readonly contentHash?: string;
   /** The student's earlier work, which no longer counts. */
-  readonly replaced?: readonly Work[];
+  readonly replaced?: readonly StudentWork[];
   /** What 0.8.0 stored instead: for the path of each download, the hash of the student's work there. */
   readonly seenIn?: Readonly<Record<string, string>>;
   /** The Python or Go that we chose to run it, as in `Go 1.22.3`. */

@@ -9,12 +9,12 @@ import { pointsFor } from '../course/points.ts';
 import type { HandedIn } from '../intake/class.ts';
 import { contentsOf } from '../intake/contents.ts';
 import type { Workers } from '../jobs/workers.ts';
-import type { Asked } from '../submission/submissions.ts';
+import type { GradingScope } from '../submission/submissions.ts';
 import type { Download } from './downloads.ts';
 import type { GradingSettings } from './fingerprints.ts';
 import { whyNoWork } from './latest-work.ts';
 import type { StoredRow } from './results-folder.ts';
-import type { Row, SetAside } from './summary.ts';
+import type { GradebookRow, SetAside } from './summary.ts';
 import type { OpenedHandIn, Version } from './versions.ts';
 import { execVersionsIn, versionsIn } from './versions.ts';
 import { isSameStudent } from './work-history.ts';
@@ -70,7 +70,7 @@ export async function gradeSetAside(row: StoredRow, comparison: Comparison): Pro
   return all;
 }
 
-const pointsIn = ({ byTest = {} }: Row, chapters: readonly string[]) =>
+const pointsIn = ({ byTest = {} }: GradebookRow, chapters: readonly string[]) =>
   sumOfPoints(
     Object.entries(byTest).flatMap(([id, points]) =>
       chapters.some((name) => id.startsWith(`${name}/`)) ? points : [],
@@ -102,7 +102,7 @@ type Outcome = Pick<SetAside, 'points' | 'whyNotTried'>;
 
 async function gradeVersion(
   { open, whyNotTried = 'With --exec, only one version is graded.' }: Version,
-  asked: Asked,
+  asked: GradingScope,
   seed: number,
   { course, workers }: Comparison,
 ): Promise<Outcome> {
@@ -117,7 +117,7 @@ async function gradeVersion(
 }
 
 /** The best version of each part, if it earns more than what counts. */
-const betterWorkOf = ({ setAside = [] }: Row) =>
+const betterWorkOf = ({ setAside = [] }: GradebookRow) =>
   setAside
     .filter(({ points = 0, countedPoints }) => points > countedPoints)
     .sort((one, other) => (other.points ?? 0) - (one.points ?? 0))
@@ -151,7 +151,7 @@ export function saySetAside(rows: readonly StoredRow[]): string[] {
 }
 
 /** For the end of the output, where a teacher reads what to upload. */
-export function remindOfBetterWork(rows: readonly Row[]): string {
+export function remindOfBetterWork(rows: readonly GradebookRow[]): string {
   const names = rows.filter((row) => betterWorkOf(row).length > 0).map(({ name }) => name);
   return names.length > 0
     ? `Before you return the grades, see "Please check": other work earns more for ${list(names)}.\n`

@@ -12,7 +12,7 @@ import {
 import type { HandedIn } from '../intake/class.ts';
 
 /** How one submission fared. */
-export interface Row {
+export interface GradebookRow {
   readonly name: string;
   /** Null if it was not graded. An empty cell is not a zero. */
   readonly points: number | null;
@@ -45,7 +45,12 @@ export interface SetAside {
   readonly whyNotTried?: string;
 }
 
-export function rowOf(name: string, seed: number, report: Report, notes: readonly string[]): Row {
+export function rowOf(
+  name: string,
+  seed: number,
+  report: Report,
+  notes: readonly string[],
+): GradebookRow {
   const { error, tests } = report;
   if (error !== undefined) return ungradedRow(name, seed, error);
   const failed = tests.filter((test) => !isPassed(test));
@@ -69,19 +74,19 @@ export function rowOf(name: string, seed: number, report: Report, notes: readonl
 const maxCharactersInNote = 2000;
 
 /** A row without points. `advice` says why, and what to do; it is listed under "Please check". */
-export function ungradedRow(name: string, seed: number, advice: string): Row {
+export function ungradedRow(name: string, seed: number, advice: string): GradebookRow {
   const nothing = { points: null, maxPoints: null, passed: null, tests: null };
   const said = cleanLine(advice, maxCharactersInNote);
   return { name, ...nothing, seed, problem: `NOT GRADED: ${said}`, notes: [said] };
 }
 
-export const failedRow = (name: string, seed: number, why: string): Row => ({
+export const failedRow = (name: string, seed: number, why: string): GradebookRow => ({
   ...ungradedRow(name, seed, `The grader failed: ${why}`),
   problem: `NOT GRADED, because the grader failed: ${cleanLine(why, 200)}`,
   hasGraderFailed: true,
 });
 
-export type GradebookEntry = readonly [Pick<HandedIn, 'originals' | 'student'>, Row];
+export type GradebookEntry = readonly [Pick<HandedIn, 'originals' | 'student'>, GradebookRow];
 
 /** What a spreadsheet would take for a formula, or change: `=A1`, `007`, `3e5`, `1-2`, `mar-3`, `true`. */
 const notText =
@@ -130,7 +135,7 @@ export function csvOf(lines: readonly GradebookEntry[]): string {
 
 /** `doubts` come before the notes of the rows. */
 export function tableOf(
-  rows: readonly Row[],
+  rows: readonly GradebookRow[],
   leftOut: readonly string[],
   doubts: readonly string[] = [],
 ): string {

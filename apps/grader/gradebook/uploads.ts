@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { cleanLine } from '../../../lib/grader/report/clean.ts';
 import { safeName } from '../intake/class.ts';
 import type { Student } from '../intake/origin.ts';
-import type { GradebookEntry, Row } from './summary.ts';
+import type { GradebookEntry, GradebookRow } from './summary.ts';
 import { csvText } from './summary.ts';
 
-type Graded = readonly [Student, Row];
+type Graded = readonly [Student, GradebookRow];
 
 interface Platform {
   readonly name: Student['platform'];

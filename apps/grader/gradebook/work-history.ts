@@ -3,7 +3,7 @@
 import { list } from '../../../lib/trace/words.ts';
 import type { Class } from '../intake/class.ts';
 import { hashContent } from './fingerprints.ts';
-import type { StoredRow, Work } from './results-folder.ts';
+import type { StoredRow, StudentWork } from './results-folder.ts';
 
 type Whose = Pick<StoredRow, 'name' | 'originals' | 'owner'>;
 
@@ -17,8 +17,8 @@ export const originalsOf = (all: readonly Whose[]) =>
 
 /** What the results say about one student. */
 interface History {
-  readonly current: Work;
-  readonly replaced: readonly Work[];
+  readonly current: StudentWork;
+  readonly replaced: readonly StudentWork[];
 }
 
 export function historyOf(row: StoredRow, earlier: readonly StoredRow[]): History {
@@ -32,7 +32,7 @@ export function historyOf(row: StoredRow, earlier: readonly StoredRow[]): Histor
 }
 
 /** The work that came before this one, as far as the history knows. */
-export function workBefore(contentHash: string, { replaced, current }: History): Work[] {
+export function workBefore(contentHash: string, { replaced, current }: History): StudentWork[] {
   const all = [...replaced, current];
   const index = all.findIndex((work) => work.contentHash === contentHash);
   return index < 0 ? all : all.slice(0, index);
@@ -44,7 +44,7 @@ export function workBefore(contentHash: string, { replaced, current }: History):
  */
 export async function withoutReplacedFiles(download: Class, earlier: readonly StoredRow[]) {
   const remaining = new Set(originalsOf(download.handedIn));
-  const isHere = async ({ originals, contentHash }: Work) =>
+  const isHere = async ({ originals, contentHash }: StudentWork) =>
     originals.length > 0 &&
     originals.every((name) => remaining.has(name)) &&
     (await hashContent(await download.only(originals))) === contentHash;
@@ -67,7 +67,7 @@ export async function withoutReplacedFiles(download: Class, earlier: readonly St
   return { handedIn, superseded };
 }
 
-export function sayReplaced(old: readonly string[], { originals }: Work): string {
+export function sayReplaced(old: readonly string[], { originals }: StudentWork): string {
   const by = originals.some((name) => old.includes(name)) ? 'another version' : list(originals);
   return `${list(old)}: it was graded before, and then replaced by ${by}. To count it again, name all downloads with this one last, or leave out --continue if there is no other.`;
 }

@@ -39,7 +39,7 @@ function exercisesOf(chapter: Chapter, files: readonly Found[]): Found[] {
   );
 }
 
-export interface Choice {
+export interface ChosenFile {
   readonly found: Found;
   /** Which other files could have been meant. */
   readonly note?: string;
@@ -59,11 +59,11 @@ export const filesOf = (candidates: readonly Candidate[]): Found[] =>
   candidates.map(({ found }) => found);
 
 /** If the chapter is the only one that counts, no path has to name it. */
-export async function choose(
+export async function chooseFile(
   chapter: Chapter,
   all: readonly Found[],
   isOnly: boolean,
-): Promise<Choice | undefined> {
+): Promise<ChosenFile | undefined> {
   const unnamed = isOnly
     ? all.filter(
         ({ file, path }) => isSource(file.name) && (namedBy(path) ?? chapter).name === chapter.name,

@@ -67,7 +67,7 @@ const byPreference = (one: Outline, other: Outline) =>
   one.source.text.length - other.source.text.length;
 
 /** The files to build with `program`, if it doesn't build alone. */
-export function partsOf<Source extends GoSource>(
+export function filesToBuildWith<Source extends GoSource>(
   program: Source,
   folder: readonly Source[],
 ): Source[] {

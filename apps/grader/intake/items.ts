@@ -87,7 +87,7 @@ export interface Packed {
 }
 
 /** Without `..`, no path leads out of its folder. */
-export const partsOf = (path: string): string[] =>
+export const safePathSegments = (path: string): string[] =>
   path.split('/').filter((part) => !['', '.', '..'].includes(part));
 
 export function folderWith(name: string, files: readonly Packed[], depth = 0): Folder {

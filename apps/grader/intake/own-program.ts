@@ -3,7 +3,7 @@
 import { formerStarters } from '../../../compat/former-starters.ts';
 import { textOf } from '../../../lib/root.ts';
 import { inSideFolder } from '../../../lib/side-folders.ts';
-import type { Candidate, Choice } from './choose.ts';
+import type { Candidate, ChosenFile } from './choose.ts';
 import { todoCount } from '../../../lib/exercise/gaps.ts';
 import { importedPaths, looksLikeNode } from '../../../lib/exercise/outline.ts';
 import {
@@ -15,7 +15,7 @@ import {
   sayFiles,
 } from './choose.ts';
 import type { Found } from './contents.ts';
-import { partsOf } from './go-parts.ts';
+import { filesToBuildWith } from './go-parts.ts';
 import { byLatestUpload } from './items.ts';
 import { isSource, originalStemOf, readSource, stemOf } from './sources.ts';
 
@@ -96,7 +96,7 @@ const rankOf = (found: Found) =>
 export async function ownProgramIn(
   all: readonly Found[],
   alsoMeant: readonly Found[] = [],
-): Promise<Choice | undefined> {
+): Promise<ChosenFile | undefined> {
   const begun: Candidate[] = [];
   const candidates = candidatesIn(all).sort((one, other) => rankOf(one) - rankOf(other));
   for (const found of candidates.slice(0, maxCandidates)) {
@@ -135,7 +135,7 @@ export async function ownProgramIn(
   const isPart = (each: Candidate) =>
     [each, best].every(({ found }) => languageOf(found.file.name) === 'Go') &&
     each.found.around.at(-1) === best.found.around.at(-1) &&
-    partsOf(asSource(best), [asSource(each)]).length > 0;
+    filesToBuildWith(asSource(best), [asSource(each)]).length > 0;
   const different = others.filter((each) => each.text !== best.text && !isPart(each));
   const rivals = [...filesOf(different), ...alsoMeant];
   if (rivals.length === 0) return { found: best.found };

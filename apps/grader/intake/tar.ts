@@ -4,7 +4,7 @@ import { createGunzip } from 'node:zlib';
 import type { ReadEntry } from 'tar';
 import { Parser } from 'tar';
 import type { Folder, Packed } from './items.ts';
-import { folderWith, isLitter, partsOf, Refused } from './items.ts';
+import { folderWith, isLitter, safePathSegments, Refused } from './items.ts';
 
 /** A tar file has no index. So files are kept while it is listed, up to this much, and each of the others takes another pass. */
 const maxKeptBytes = 50_000_000;
@@ -28,7 +28,7 @@ export async function untar(name: string, source: Buffer, limits: Limits): Promi
     return chunks;
   };
   await scan(name, source, limits, (entry, place) => {
-    const folders = partsOf(entry.path);
+    const folders = safePathSegments(entry.path);
     const last = folders.pop();
     if (last === undefined || entry.type === 'Directory') return;
     if (!fileTypes.includes(entry.type))

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { savedText } from '../../../lib/saved-text.ts';
-import { dependsOn, partsOf } from '../intake/go-parts.ts';
+import { dependsOn, filesToBuildWith } from '../intake/go-parts.ts';
 
 /** With these variables, a build downloads nothing, and starts no C compiler. */
 export const offlineGo = { GOPROXY: 'off', GOTOOLCHAIN: 'local', CGO_ENABLED: '0' };
@@ -24,7 +24,9 @@ export function partsBeside(file: string): string[] {
   const folder = dirname(file);
   const read = (name: string) => ({ name, text: textAt(join(folder, name)) });
   const names = readdirSync(folder).filter((name) => name.endsWith('.go'));
-  return partsOf(read(basename(file)), names.map(read)).map(({ name }) => join(folder, name));
+  return filesToBuildWith(read(basename(file)), names.map(read)).map(({ name }) =>
+    join(folder, name),
+  );
 }
 
 const goBeside = (file: string, args: readonly string[], variables: NodeJS.ProcessEnv) =>

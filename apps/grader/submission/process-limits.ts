@@ -17,7 +17,7 @@ import { attachmentsOfOneStudent } from '../intake/canvas.ts';
 import { maxCandidates } from '../intake/choose.ts';
 import type { Found } from '../intake/contents.ts';
 import type { GoSource } from '../intake/go-parts.ts';
-import { partsOf } from '../intake/go-parts.ts';
+import { filesToBuildWith } from '../intake/go-parts.ts';
 import type { File, Folder } from '../intake/items.ts';
 import { Refused } from '../intake/items.ts';
 import { languageOf } from '../intake/own-program.ts';
@@ -172,7 +172,7 @@ async function goPartsOf(found: Found): Promise<File[]> {
   });
   const sources: (GoSource & { file: File })[] = [];
   for (const file of beside.slice(0, maxCandidates)) sources.push(await read(file));
-  return partsOf(await read(found.file), sources).map(({ file }) => file);
+  return filesToBuildWith(await read(found.file), sources).map(({ file }) => file);
 }
 
 /** The program, the files of its language beside it, and those in folders that they name. By their paths from there. */

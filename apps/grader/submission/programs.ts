@@ -17,7 +17,7 @@ import {
   NoWork,
   Refused,
 } from '../intake/items.ts';
-import type { Asked, Submission } from './submissions.ts';
+import type { GradingScope, Submission } from './submissions.ts';
 import { shownPath } from './submissions.ts';
 
 /** What a command line says about a program in another language. */
@@ -29,7 +29,10 @@ export interface ProgramFlags {
 export type Commands = Omit<Program, 'folder'>;
 
 /** Undefined without `--exec`. Throws UsageError if the commands cannot work for anybody. */
-export function commandsFrom({ exec, build }: ProgramFlags, asked: Asked): Commands | undefined {
+export function commandsFrom(
+  { exec, build }: ProgramFlags,
+  asked: GradingScope,
+): Commands | undefined {
   if (exec === undefined) {
     if (build !== undefined) throw new UsageError('--build can only be used with --exec.');
     return undefined;
@@ -68,7 +71,7 @@ function loopFor(exec: string, version = ''): string | undefined {
 /** The program in the folder or the zip file at a path. */
 export async function programAt(
   path: string,
-  asked: Asked,
+  asked: GradingScope,
   commands: Commands,
   scratch: string,
 ): Promise<Submission> {
@@ -83,7 +86,7 @@ export async function programAt(
 export async function programIn(
   title: string,
   folder: Folder,
-  asked: Asked,
+  asked: GradingScope,
   commands: Commands,
   scratch: string,
 ): Promise<Submission> {
@@ -126,7 +129,7 @@ export async function programIn(
 function submissionOf(
   title: string,
   folder: string,
-  { chapters }: Asked,
+  { chapters }: GradingScope,
   commands: Commands,
 ): Submission {
   const exercise = { submitted: { ...commands, folder: resolve(folder) }, notes: [] };

@@ -13,8 +13,8 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { todoCount } from '../../../lib/exercise/gaps.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { confined, NotRun } from './process-limits.ts';
-import type { Choice } from '../intake/choose.ts';
-import { choose, isCalledExercise, namedBy } from '../intake/choose.ts';
+import type { ChosenFile } from '../intake/choose.ts';
+import { chooseFile, isCalledExercise, namedBy } from '../intake/choose.ts';
 import type { Contents, Found } from '../intake/contents.ts';
 import { contentsOf } from '../intake/contents.ts';
 import { withImports } from '../intake/imports.ts';
@@ -46,7 +46,7 @@ export interface Submission {
 }
 
 /** What is to be graded. */
-export interface Asked {
+export interface GradingScope {
   /** If there are none, the one that a path names, or else all. */
   readonly chapters: readonly Assignment[];
   /** The chapter in whose folder the imports of a file are resolved, if it is graded by features. */
@@ -56,14 +56,18 @@ export interface Asked {
   /** Whether a Python or Go program that is found may run. */
   readonly allowsUnsandboxed?: boolean | undefined;
   /** Sees which file was chosen among several, before anything runs. It may throw. */
-  readonly checkChoice?: (choice: Choice, files: readonly Found[]) => Promise<void>;
+  readonly checkChoice?: (choice: ChosenFile, files: readonly Found[]) => Promise<void>;
 }
 
 const orAll = (asked: readonly Assignment[]): readonly Assignment[] =>
   asked.length > 0 ? asked : chapters;
 
 /** A submission that holds nothing, and why. */
-export const emptySubmission = (title: string, asked: Asked, problem: string): Submission => ({
+export const emptySubmission = (
+  title: string,
+  asked: GradingScope,
+  problem: string,
+): Submission => ({
   title,
   chapters: orAll(asked.chapters),
   exercises: new Map(),
@@ -74,7 +78,7 @@ export const emptySubmission = (title: string, asked: Asked, problem: string): S
  * The submission at a path: a file, a folder, or a zip file. Throws Refused if it has no exercise, and UsageError if the path is
  * wrong, or it is not clear of which chapter a file is.
  */
-export async function submissionAt(path: string, asked: Asked): Promise<Submission> {
+export async function submissionAt(path: string, asked: GradingScope): Promise<Submission> {
   const title = shownPath(path);
   if (!existsSync(path)) {
     // On a platform, a file that is missing from the folder of the submission is the student's mistake.
@@ -142,14 +146,14 @@ function foldersAround(path: string): Folder[] {
 export const submissionIn = async (
   title: string,
   folder: Folder,
-  asked: Asked,
+  asked: GradingScope,
 ): Promise<Submission> =>
   submissionOf(title, await contentsOf(folder), asked, (path) => path.join('/'));
 
 export async function submissionOf(
   title: string,
   contents: Contents,
-  asked: Asked,
+  asked: GradingScope,
   shown: (path: Found['path']) => string,
 ): Promise<Submission> {
   const own = isWhole(asked) ? await ownProgramFor(contents, asked) : undefined;
@@ -161,7 +165,7 @@ export async function submissionOf(
   const exercises = new Map<Assignment, FoundProgram>();
   for (const assignment of wanted) {
     const chapter = (assignment.standsIn && asked.importsAs) ?? chapterOf(assignment);
-    const choice = await choose(chapter, contents.files, wanted.length === 1);
+    const choice = await chooseFile(chapter, contents.files, wanted.length === 1);
     if (!choice) continue;
     await asked.checkChoice?.(choice, contents.files);
     const { submitted, notes } = await withImports(chapter, choice.found, contents.files, shown);
@@ -177,12 +181,12 @@ export async function submissionOf(
 }
 
 /** Whether a whole Raft is asked for, and not the exercise of a chapter. */
-const isWhole = ({ chapters: [first], importsAs }: Asked): boolean =>
+const isWhole = ({ chapters: [first], importsAs }: GradingScope): boolean =>
   first?.standsIn !== undefined && importsAs === undefined;
 
 /** By features, an exercise can be graded, too. Then only a program that is called raft comes before it. */
-async function ownProgramFor({ files }: Contents, { chapters: [first], isCapstone }: Asked) {
-  const other = isCapstone || !first ? undefined : await choose(chapterOf(first), files, true);
+async function ownProgramFor({ files }: Contents, { chapters: [first], isCapstone }: GradingScope) {
+  const other = isCapstone || !first ? undefined : await chooseFile(chapterOf(first), files, true);
   if (!other) return ownProgramIn(files);
   const { text } = await readSource(other.found.file, '');
   const isUnfinished = todoCount(text) > 0;
@@ -196,9 +200,9 @@ async function ownProgramFor({ files }: Contents, { chapters: [first], isCapston
 /** One program for all that is asked. Throws NotRun if it must not run, or cannot. */
 async function ownSubmission(
   title: string,
-  { found, note }: Choice,
+  { found, note }: ChosenFile,
   { files, problems }: Contents,
-  { chapters: stages, allowsUnsandboxed }: Asked,
+  { chapters: stages, allowsUnsandboxed }: GradingScope,
   shown: (path: Found['path']) => string,
 ): Promise<Submission> {
   const doubts = [...(note === undefined ? [] : [note]), ...problems.slice(0, 3)];

@@ -4,14 +4,14 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { cleanLine } from '../../../lib/grader/report/clean.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import type { Choice } from '../intake/choose.ts';
+import type { ChosenFile } from '../intake/choose.ts';
 import { handInsOf } from '../intake/class.ts';
 import { classmatesOf, nameInPath } from '../intake/classmates.ts';
 import type { Found } from '../intake/contents.ts';
 import { contentsOf } from '../intake/contents.ts';
 import type { Folder, Item } from '../intake/items.ts';
 import { folderOf, isZip, itemAt } from '../intake/items.ts';
-import type { Asked, Submission } from './submissions.ts';
+import type { GradingScope, Submission } from './submissions.ts';
 import { shownPath, submissionAt, submissionIn, submissionOf } from './submissions.ts';
 
 export interface TestedSubmission extends Submission {
@@ -27,7 +27,7 @@ export interface TestedSubmission extends Submission {
  */
 export async function testedAt(
   path: string,
-  asked: Asked,
+  asked: GradingScope,
   commandFor: (path: string) => string,
 ): Promise<TestedSubmission> {
   const place = await placeAt(path);
@@ -46,7 +46,7 @@ export async function testedAt(
     );
   }
 
-  async function checkChoice({ found, note, tied = [] }: Choice, files: readonly Found[]) {
+  async function checkChoice({ found, note, tied = [] }: ChosenFile, files: readonly Found[]) {
     const students = await classmatesOf(found, files, asked.chapters);
     if (students.length > 0) refuse(`${students.length} submissions`, students);
     const paths = [found, ...tied].map((each) => each.path);
@@ -86,7 +86,7 @@ async function openAsFolder(item: Item): Promise<Folder | undefined> {
   return isZip(item) ? (await contentsOf(folderOf('', [item]))).files[0]?.around[1] : undefined;
 }
 
-function submissionInside(title: string, { item, around }: Place, asked: Asked) {
+function submissionInside(title: string, { item, around }: Place, asked: GradingScope) {
   if (item.kind === 'folder') return submissionIn(title, item, asked);
   if (item.kind === 'link' || isZip(item)) return submissionIn(title, folderOf('', [item]), asked);
   // A file that is named needs no choice, but may import those beside it.

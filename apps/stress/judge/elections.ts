@@ -1,7 +1,7 @@
 // Checks terms, votes, and leaders. A node has sent a message some time after it made it, so a message proves only what was true earlier.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
-import type { Asked } from './exchanges.ts';
+import type { ReceivedRequest } from './exchanges.ts';
 import type { Reply, RequestVote, Sent } from './message.ts';
 import { is, termLedIn } from './message.ts';
 import type { Exhibit, Proof } from './checks.ts';
@@ -88,7 +88,7 @@ export class Elections {
     (exact ?? this.latest.get(to))?.votes.set(from, sent);
   }
 
-  answer({ request, line }: Asked, reply: Sent<Reply>): Proof | undefined {
+  answer({ request, line }: ReceivedRequest, reply: Sent<Reply>): Proof | undefined {
     const { kind, term } = request.says;
     const isVote = kind === 'RequestVote';
     if (term === undefined || (!isVote && termLedIn(request) === undefined)) return undefined;

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../lib/node/contract.ts';
 import type { Message, Reply, Sent } from './message.ts';
 
 /** A request that a node has received. */
-export interface Asked {
+export interface ReceivedRequest {
   readonly request: Sent;
   /** The line of the delivery. The node handles it at some time between this and its reply. */
   readonly line: number;
@@ -12,7 +12,7 @@ export interface Asked {
 
 /** What one node has asked another, as far as no reply is known. */
 interface Link {
-  open: Asked[];
+  open: ReceivedRequest[];
   /** For each group of requests, the replies that may belong to any of them. */
   readonly unassigned: Map<string, number>;
   /** Up to this term, requests were forgotten, so a reply without `in_reply_to` may be for one of those. */
@@ -25,18 +25,21 @@ const maxOpen = 64;
 const isVote = (kind: string | undefined) => kind === 'RequestVote' || kind === 'PreVote';
 
 /** True if it makes no difference which of two requests was answered. */
-const isSame = ({ request: a }: Asked, { request: b }: Asked) =>
+const isSame = ({ request: a }: ReceivedRequest, { request: b }: ReceivedRequest) =>
   a === b || (isVote(a.says.kind) && a.says.kind === b.says.kind && a.says.term === b.says.term);
 
 /** A name for requests of one kind, from some term up to another. */
-function groupOf(requests: readonly Asked[]): string {
+function groupOf(requests: readonly ReceivedRequest[]): string {
   const terms = requests.map(({ request }) => request.says.term ?? 0);
   const areVotes = requests.some(({ request }) => isVote(request.says.kind));
   return `${areVotes} ${Math.min(...terms)} ${Math.max(...terms)}`;
 }
 
 /** True if a reply without `in_reply_to` is about something other than this request. */
-function isAboutOther({ to, success, matchIndex = 0 }: Reply, { request: { says } }: Asked) {
+function isAboutOther(
+  { to, success, matchIndex = 0 }: Reply,
+  { request: { says } }: ReceivedRequest,
+) {
   if (says.kind !== 'AppendEntries') return false;
   // Some programs answer a snapshot with the reply to AppendEntries, but none does the opposite.
   const isAboutSnapshot = to === 'InstallSnapshot';
@@ -48,18 +51,18 @@ function isAboutOther({ to, success, matchIndex = 0 }: Reply, { request: { says 
 export class Exchanges {
   /** By the node that was asked, and the one that asked. */
   private readonly links = new Map<NodeId, Map<NodeId, Link>>();
-  private readonly forget: (asked: Asked) => void;
+  private readonly forget: (asked: ReceivedRequest) => void;
   /** The kinds of reply that a node has sent without being asked. Then the others of that kind may be such replies, too. */
   private readonly unasked = new Set<string>();
 
   /** `forget` gets each request whose outcome will never be known. */
-  constructor(forget: (asked: Asked) => void) {
+  constructor(forget: (asked: ReceivedRequest) => void) {
     this.forget = forget;
   }
 
   /** The requests that a node may be handling, or may have handled. */
-  openAt(node: NodeId): Asked[] {
-    const all: Asked[] = [];
+  openAt(node: NodeId): ReceivedRequest[] {
+    const all: ReceivedRequest[] = [];
     for (const { open } of this.links.get(node)?.values() ?? []) all.push(...open);
     return all;
   }
@@ -87,7 +90,7 @@ export class Exchanges {
   }
 
   /** The request that a reply answers, if that is certain. */
-  answer(reply: Sent<Reply>): Asked | undefined {
+  answer(reply: Sent<Reply>): ReceivedRequest | undefined {
     const link = this.linkOf(reply.from, reply.to);
     const hasId = reply.inReplyTo !== undefined && reply.inReplyTo !== null;
     const possible = hasId
@@ -112,7 +115,7 @@ export class Exchanges {
   }
 
   /** Once several requests have got as many replies, all are answered, although we can't tell how. */
-  private countUnassigned(link: Link, group: string, possible: readonly Asked[]): void {
+  private countUnassigned(link: Link, group: string, possible: readonly ReceivedRequest[]): void {
     const replies = (link.unassigned.get(group) ?? 0) + 1;
     link.unassigned.set(group, replies);
     if (replies < possible.length) return;
@@ -122,7 +125,10 @@ export class Exchanges {
   }
 
   /** The requests that a reply without `in_reply_to` may answer. */
-  private byTerm(link: Link, { to, term, success, voteGranted, matchIndex = 0 }: Reply): Asked[] {
+  private byTerm(
+    link: Link,
+    { to, term, success, voteGranted, matchIndex = 0 }: Reply,
+  ): ReceivedRequest[] {
     if (!to) return [];
     const open = link.open.filter(({ request: { says } }) =>
       to === 'PreVote' ? says.kind === to : isVote(says.kind) === isVote(to),

@@ -2,16 +2,16 @@
 // it. The least is what it has acknowledged.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
-import type { Asked, Exchanges } from './exchanges.ts';
+import type { ReceivedRequest, Exchanges } from './exchanges.ts';
 import type { LeaderLogs } from './leader-logs.ts';
-import type { AppendEntries, Position, Reply, RequestVote, Sent } from './message.ts';
+import type { AppendEntries, LogPosition, Reply, RequestVote, Sent } from './message.ts';
 import { endOf, is, lastIn, termLedIn } from './message.ts';
 import type { Numbering } from './numbering.ts';
 import type { Exhibit, Proof } from './checks.ts';
 import { checks } from './checks.ts';
 
 /** An entry that a node must have, and so all before it. */
-interface Held extends Position {
+interface Held extends LogPosition {
   /** In which it said so. */
   readonly saidIn: number;
   /** A request and its acknowledgment, or only its own request as a leader. */
@@ -54,7 +54,7 @@ class UpperBound {
     return this;
   }
 
-  mayHave({ index, term }: Position): boolean {
+  mayHave({ index, term }: LogPosition): boolean {
     const last = Math.max(this.ofTerm.get(term) ?? -Infinity, this.snapshotIndex);
     return index <= last || term <= this.hiddenTerm;
   }
@@ -84,7 +84,7 @@ interface Log {
   heardTerm: number;
 }
 
-const sayEnd = ({ index, term }: Position) => `entry ${index} of term ${term}`;
+const sayEnd = ({ index, term }: LogPosition) => `entry ${index} of term ${term}`;
 
 export class FollowerLogs {
   private readonly logs = new Map<NodeId, Log>();
@@ -147,7 +147,7 @@ export class FollowerLogs {
     if (mayBeReplaced) log.held = undefined;
   }
 
-  answer(asked: Asked, reply: Sent<Reply>): Proof | undefined {
+  answer(asked: ReceivedRequest, reply: Sent<Reply>): Proof | undefined {
     const { request } = asked;
     const log = this.of(reply.from);
     if (is(request, 'RequestVote'))
@@ -303,7 +303,7 @@ export class FollowerLogs {
     return last.term < held.term || (last.term === held.term && high < held.index);
   }
 
-  private mayHave(node: NodeId, entry: Position): boolean {
+  private mayHave(node: NodeId, entry: LogPosition): boolean {
     const { refused, ledTerms } = this.of(node);
     // No message brings a node the entries that it began with, or those that it made as a leader.
     const isInitial = entry.index <= this.numbering.given || entry.term <= 0;

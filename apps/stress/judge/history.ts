@@ -64,7 +64,7 @@ interface Key {
   isUndecided: boolean;
 }
 
-export class History {
+export class ClientHistory {
   /** The operations that have a result, and the keys on which the search gave up. */
   answered = 0;
   undecided = 0;

@@ -11,7 +11,7 @@ import { ElectionsOnly } from './elections-only.ts';
 import { Exchanges } from './exchanges.ts';
 import { FieldFinder } from './fields.ts';
 import { FollowerLogs } from './follower-logs.ts';
-import { History } from './history.ts';
+import { ClientHistory } from './history.ts';
 import { LeaderLogs } from './leader-logs.ts';
 import type { Message, Sent } from './message.ts';
 import { is, messageOf, sentOf, termLedIn } from './message.ts';
@@ -55,7 +55,7 @@ export class Judge {
   readonly progress: Progress;
   readonly slowness: Slowness;
   readonly applies = new Applies();
-  readonly history = new History();
+  readonly history = new ClientHistory();
   readonly vocabulary = new Vocabulary();
   /** By the line of their sending. */
   readonly flying = new Map<number, Flying>();

@@ -1,13 +1,13 @@
 // What leaders show of their logs. No leader may contradict itself (Leader Append-Only) or another one (Log Matching).
 
 import type { Elections } from './elections.ts';
-import type { AppendEntries, Position, Sent } from './message.ts';
+import type { AppendEntries, LogPosition, Sent } from './message.ts';
 import type { Numbering } from './numbering.ts';
 import type { Exhibit, Proof } from './checks.ts';
 import { checks } from './checks.ts';
 
 /** An entry, and a message that shows it. */
-export interface SentEntry extends Position {
+export interface SentEntry extends LogPosition {
   readonly sent: Sent<AppendEntries>;
 }
 
@@ -27,7 +27,7 @@ interface Origin {
 /** The commands of this many entries are remembered. */
 const maxCommands = 20_000;
 
-const sayEntry = ({ index, term }: Position) => `an entry of term ${term} at index ${index}`;
+const sayEntry = ({ index, term }: LogPosition) => `an entry of term ${term} at index ${index}`;
 
 const exhibitOf = (entry: SentEntry): Exhibit => [
   entry.sent,
@@ -76,7 +76,7 @@ export class LeaderLogs {
   }
 
   /** The term at an index of any log that has the entry `last`. By Log Matching, that entry stands for all before it. */
-  termAt(last: Position, index: number): number | undefined {
+  termAt(last: LogPosition, index: number): number | undefined {
     if (index > last.index) return undefined;
     if (index === last.index) return last.term;
     for (let origin = this.origins.get(last.term); origin;) {

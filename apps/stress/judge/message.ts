@@ -4,7 +4,7 @@ import { isRecord } from '../../../lib/node/canonical.ts';
 import type { FieldFinder, Fields } from './fields.ts';
 import type { Request } from './names.ts';
 import { answerIn, plain } from './names.ts';
-import type { Body, Place, Recorded } from './recording.ts';
+import type { Body, LabLine, Recorded } from './recording.ts';
 
 /** Entries of one term, from an index up to the next part. */
 interface Part {
@@ -13,7 +13,7 @@ interface Part {
 }
 
 /** A place in a log, and the term of the entry there. */
-export interface Position {
+export interface LogPosition {
   readonly index: number;
   readonly term: number;
 }
@@ -21,13 +21,13 @@ export interface Position {
 export interface RequestVote {
   readonly kind: 'RequestVote';
   readonly term: number;
-  readonly last: Position | undefined;
+  readonly last: LogPosition | undefined;
 }
 
 export interface AppendEntries {
   readonly kind: 'AppendEntries';
   readonly term: number;
-  readonly prev: Position | undefined;
+  readonly prev: LogPosition | undefined;
   /** The number of entries. */
   readonly count: number;
   /** Their terms; undefined if there are entries that we cannot place or read. */
@@ -90,7 +90,7 @@ export interface Sent<Says extends Message = Message> {
   readonly says: Says;
   readonly id: unknown;
   readonly inReplyTo: unknown;
-  readonly code?: readonly Place[] | undefined;
+  readonly code?: readonly LabLine[] | undefined;
 }
 
 const ofClient: Message = { kind: 'Client', term: undefined };
@@ -113,7 +113,7 @@ export const termLedIn = ({ says }: Sent): number | undefined =>
   says.kind === 'AppendEntries' || says.kind === 'InstallSnapshot' ? says.term : undefined;
 
 /** The last entry that a request carries, if it carries any that we can read. */
-export function lastIn({ prev, count, parts }: AppendEntries): Position | undefined {
+export function lastIn({ prev, count, parts }: AppendEntries): LogPosition | undefined {
   const part = parts?.at(-1);
   return prev && part && { index: prev.index + count, term: part.term };
 }
@@ -131,7 +131,7 @@ const whole = (value: unknown) =>
 
 const flag = (value: unknown) => (typeof value === 'boolean' ? value : undefined);
 
-function positionOf(index: unknown, term: unknown): Position | undefined {
+function positionOf(index: unknown, term: unknown): LogPosition | undefined {
   const at = whole(index);
   const of = whole(term);
   return at === undefined || of === undefined ? undefined : { index: at, term: of };
@@ -346,7 +346,7 @@ function commandIn(value: unknown, depth = 0): string | undefined {
   return undefined;
 }
 
-const sayPosition = ({ index, term }: Position) => `${index} (term ${term})`;
+const sayPosition = ({ index, term }: LogPosition) => `${index} (term ${term})`;
 
 /** A message in the words of Figure 2: `term 3, prev 5 (term 2), entries 6–8, leaderCommit 5`. */
 export function sayFields(says: Message): string {

@@ -1,7 +1,7 @@
 // How a program numbers its log: from 0 or from 1, with or without a dummy entry, and with indexes or lengths in its messages.
 // The judge uses the numbers of prevLogIndex, and learns from the first messages how the others relate to them.
 
-import type { AppendEntries, Position, RequestVote } from './message.ts';
+import type { AppendEntries, LogPosition, RequestVote } from './message.ts';
 
 /** Where the log of a candidate ends: somewhere from `low` to `high`. */
 export interface End {
@@ -21,7 +21,7 @@ export class Numbering {
   /** The index before the first entry. */
   private base: number | undefined;
   private firstCommit: number | undefined;
-  private firstEnd: Position | undefined;
+  private firstEnd: LogPosition | undefined;
   /** By how much lastLogIndex is too high, once an empty and a longer log have agreed on that. */
   private excess: number | undefined;
 
@@ -53,13 +53,13 @@ export class Numbering {
     return leaderCommit - Math.max(excess, this.isCommitAnIndex ? 0 : 1);
   }
 
-  endOf({ index, term }: Position): End {
+  endOf({ index, term }: LogPosition): End {
     if (this.excess === undefined) return { low: index - 1, high: index + 1, term };
     return { low: index - this.excess, high: index - this.excess, term };
   }
 
   /** Takes note that a candidate said `claimed` about a log that in fact ended at `end`. */
-  compare(claimed: Position, end: Position): void {
+  compare(claimed: LogPosition, end: LogPosition): void {
     if (!this.firstEnd || this.base === undefined || end.index <= this.given) return;
     const excess = claimed.index - end.index;
     if (claimed.term === end.term && excess === this.firstEnd.index - this.base)

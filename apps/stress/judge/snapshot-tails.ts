@@ -7,7 +7,7 @@ import type { NodeId } from '../../../lib/node/contract.ts';
 import { handedIn } from './applies.ts';
 import type { Exhibit, Proof } from './checks.ts';
 import { checks } from './checks.ts';
-import type { Asked } from './exchanges.ts';
+import type { ReceivedRequest } from './exchanges.ts';
 import type { InstallSnapshot, Reply, RequestVote, Sent } from './message.ts';
 import { is } from './message.ts';
 import type { Numbering } from './numbering.ts';
@@ -54,7 +54,7 @@ export class SnapshotTails {
     this.installed.delete(node);
   }
 
-  answer({ request, line }: Asked, reply: Sent<Reply>): void {
+  answer({ request, line }: ReceivedRequest, reply: Sent<Reply>): void {
     const installed = this.installed.get(reply.from);
     if (!installed || line < installed.report.line) return;
     if (!is(request, 'RequestVote') && !is(request, 'AppendEntries')) return;

@@ -12,9 +12,9 @@ export type Topic = Check | Delay | Lesson | 'restart' | 'snapshot';
 export type LessonOf = (topic: Topic) => string;
 
 /** A chapter, and a heading of its lesson. */
-export type Place = readonly [chapter: string, anchor: string];
+export type LessonHeading = readonly [chapter: string, anchor: string];
 
-const places = new Map<Topic, Place>([
+const places = new Map<Topic, LessonHeading>([
   [checks.oneVote, ['03-voting', 'vote']],
   [checks.upToDate, ['04-replication', 'the-election-restriction']],
   [checks.majority, ['03-voting', 'count-the-votes']],
@@ -47,7 +47,7 @@ const places = new Map<Topic, Place>([
   ['restart', ['08-persistence', 'the-idea']],
 ]);
 
-export function placeOf(topic: Topic): Place {
+export function placeOf(topic: Topic): LessonHeading {
   const place = places.get(topic);
   if (!place) throw new Error('expected a lesson for every rule');
   return place;

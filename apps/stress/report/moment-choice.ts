@@ -16,7 +16,7 @@ const maxContext = 10;
 const maxFaults = 4;
 const maxLeaders = 2;
 
-export interface Choice {
+export interface ChosenEvents {
   /** The lines on which the chosen messages are sent, and those of the chosen faults. */
   readonly lines: ReadonlySet<number>;
   /** The time of the first of them. */
@@ -32,7 +32,11 @@ const answers = (reply: Sent, request: Sent) =>
   reply.to === request.from &&
   reply.line > request.line;
 
-export async function choose(source: Source, judge: Judge, decode: Decode): Promise<Choice> {
+export async function chooseEvents(
+  source: Source,
+  judge: Judge,
+  decode: Decode,
+): Promise<ChosenEvents> {
   const { finding } = judge;
   const exhibits = finding?.exhibits.map(([sent]) => sent).sort((a, b) => a.line - b.line) ?? [];
   const proof = new Set(exhibits.map(({ line }) => line));

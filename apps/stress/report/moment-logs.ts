@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../lib/node/contract.ts';
 import { checks } from '../judge/checks.ts';
 import type { Accusation, Flying } from '../judge/judge.ts';
-import type { AppendEntries, Position, Sent } from '../judge/message.ts';
+import type { AppendEntries, LogPosition, Sent } from '../judge/message.ts';
 import { is, lastIn } from '../judge/message.ts';
 import type { Numbering } from '../judge/numbering.ts';
 
@@ -39,7 +39,7 @@ interface Claim {
   readonly as: 'leader' | 'follower' | 'candidate';
   readonly term: number;
   readonly at: (index: number) => Cell;
-  readonly last?: Position | undefined;
+  readonly last?: LogPosition | undefined;
 }
 
 interface Tracked extends KnownLog {
@@ -47,7 +47,7 @@ interface Tracked extends KnownLog {
   readonly term: number;
   readonly isCandidate: boolean;
   /** The last entry that it has shown, which may be outside the table. */
-  readonly last: Position | undefined;
+  readonly last: LogPosition | undefined;
 }
 
 /** About this many columns fit on a phone. */
@@ -170,7 +170,7 @@ export class KnownLogs {
   }
 
   /** Where a candidate's log ends. Until the judge has learned how the program counts, that is the message's own number. */
-  private endIn(sent: Sent): Position | undefined {
+  private endIn(sent: Sent): LogPosition | undefined {
     if (!is(sent, 'RequestVote') || !sent.says.last) return undefined;
     const { low, high, term } = this.numbering.endOf(sent.says.last);
     return low === high ? { index: low, term } : sent.says.last;

@@ -45,7 +45,7 @@ export interface Output {
   leftOut: number;
 }
 
-export interface Row {
+export interface MomentRow {
   readonly kind: 'start' | 'send' | 'copy' | 'deliver' | 'drop' | 'fault' | 'fold' | 'end';
   readonly ms: number;
   readonly says: string;
@@ -107,7 +107,7 @@ function effectOf(event: FaultEvent, { paused, down }: Faults): [string, Partial
 export class Rows {
   /** The last line that it has seen. */
   line = 0;
-  private readonly rows: Row[] = [];
+  private readonly rows: MomentRow[] = [];
   private readonly chosen: ReadonlySet<number>;
   private readonly exhibits: readonly Exhibit[];
   private readonly shown = new Map<number, DrawnMessage>();
@@ -176,7 +176,7 @@ export class Rows {
     }
   }
 
-  end(ms: number, says: string): Row[] {
+  end(ms: number, says: string): MomentRow[] {
     this.foldBefore(ms);
     const rest = this.counts.size > 0 ? ` Also folded above: ${this.sayCounts()}.` : '';
     this.add('end', ms, says + rest);
@@ -206,7 +206,7 @@ export class Rows {
     this.add(kind, ms, says, message);
   }
 
-  private add(kind: Row['kind'], ms: number, says: string, message?: DrawnMessage): void {
+  private add(kind: MomentRow['kind'], ms: number, says: string, message?: DrawnMessage): void {
     const { faults, stderr } = this;
     this.rows.push({
       kind,

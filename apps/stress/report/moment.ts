@@ -5,17 +5,17 @@ import type { Source } from '../../../lib/lines.ts';
 import type { Section } from '../../../lib/terminal/section.ts';
 import { Judge } from '../judge/judge.ts';
 import { handedIn, isHanded } from '../judge/applies.ts';
-import { choose, contextMs } from './moment-choice.ts';
+import { chooseEvents, contextMs } from './moment-choice.ts';
 import type { LogTable } from './moment-logs.ts';
 import { KnownLogs } from './moment-logs.ts';
 import { decoderOf } from './moment-messages.ts';
-import type { Row } from './moment-rows.ts';
+import type { MomentRow } from './moment-rows.ts';
 import { Rows } from './moment-rows.ts';
 import type { Names } from '../judge/names.ts';
 import { namesIn } from '../judge/names.ts';
 import { isReport, readRecording } from '../judge/recording.ts';
 import type { LessonOf } from './lessons.ts';
-import { summaryOf } from './summary.ts';
+import { summarizeStressRun } from './summary.ts';
 
 export interface StressMoment {
   readonly program: string;
@@ -25,7 +25,7 @@ export interface StressMoment {
   readonly summary: readonly Section[];
   /** Only for a proof about entries. */
   readonly logs: LogTable | undefined;
-  readonly rows: readonly Row[];
+  readonly rows: readonly MomentRow[];
 }
 
 /** Standard error has a pipe of its own, so what a node wrote about a message may be recorded after it. */
@@ -41,7 +41,7 @@ export async function momentIn(
   const { header, finding } = judge;
   const { program, nodes, firstServer } = header;
   const decode = decoderOf(nodes, names);
-  const { lines, fromMs } = await choose(source, judge, decode);
+  const { lines, fromMs } = await chooseEvents(source, judge, decode);
   const rows = new Rows(lines, finding?.exhibits ?? [], header.test !== undefined);
   // A service counts from 1. If the messages don't, the table would frame the wrong entry.
   const isAligned =
@@ -82,7 +82,7 @@ export async function momentIn(
     program: judge.groups.length > 1 ? `${program}: ${header.group}` : program,
     nodes,
     firstServer,
-    summary: summaryOf(judge, lessonOf),
+    summary: summarizeStressRun(judge, lessonOf),
     logs: logs?.tableOf(nodes),
     rows: rows.end(judge.ms, end),
   };

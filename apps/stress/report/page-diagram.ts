@@ -2,7 +2,7 @@
 
 import { markup } from '../../../lib/story/diagram/markup.ts';
 import type { StressMoment } from './moment.ts';
-import type { Output, Row, DrawnMessage } from './moment-rows.ts';
+import type { Output, MomentRow, DrawnMessage } from './moment-rows.ts';
 import { firstLines } from './moment-rows.ts';
 import { serverOf } from './servers.ts';
 import { plural, saySeconds } from './words.ts';
@@ -40,7 +40,7 @@ A lane is thick while the node's latest messages are a leader's, dashed while it
 × is a lost message, and a dashed arrow is still on its way. ${hasStderr ? 'Standard error has its own pipe, so a line may be a little early or late.' : 'No node wrote to standard error.'}</p>`;
 }
 
-function rowOf(row: Row, place: number, lanes: readonly string[]): string {
+function rowOf(row: MomentRow, place: number, lanes: readonly string[]): string {
   const { kind, ms, says, message, faults, seen, stderr } = row;
   const lifelines = lanes.map((lane) => {
     const state = faults.down.includes(lane)
@@ -97,7 +97,7 @@ function outputOf(output: Output): string {
 
 /** An arrow for each copy of the message that a row sends. */
 function arrowsFrom(
-  rows: readonly Row[],
+  rows: readonly MomentRow[],
   place: number,
   xOf: (name: string) => number,
   laneWidth: number,

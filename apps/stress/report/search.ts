@@ -8,7 +8,7 @@ import { sayApplied } from './applied.ts';
 import { messageRules, sayCoverage } from './coverage.ts';
 import { adviceSections } from './slowness.ts';
 import type { LessonOf } from './lessons.ts';
-import { messageSections, summaryOf, verdictOf } from './summary.ts';
+import { messageSections, summarizeStressRun, verdictOf } from './summary.ts';
 import { plural, saySeconds } from './words.ts';
 
 /** `45 s`, `12 min`, or `3.5 h` */
@@ -60,13 +60,13 @@ function partlySections(tally: Tally): Section[] {
 /** `judge` has seen the run that is shown. A clean one stands for all runs; any other is reported as it is. */
 export function searchSummary(tally: Tally, judge: Judge, lessonOf: LessonOf): Section[] {
   const isClean = verdictOf(judge) === 'holds';
-  if (judge.finding) return summaryOf(judge, lessonOf);
+  if (judge.finding) return summarizeStressRun(judge, lessonOf);
   if (tally.planned === 1) {
     const note = isClean ? [{ heading: 'In virtual time', lines: [uncheckedLine] }] : [];
-    return [...summaryOf(judge, lessonOf), ...note];
+    return [...summarizeStressRun(judge, lessonOf), ...note];
   }
   if (!isClean || tally.undecided > 0 || tally.failure)
-    return [...partlySections(tally), ...summaryOf(judge, lessonOf), runsSection(tally)];
+    return [...partlySections(tally), ...summarizeStressRun(judge, lessonOf), runsSection(tally)];
   const advice = lastingAdvice(tally).map(({ first, seed, runs }) => ({
     ...first,
     says: `In ${runs.toLocaleString('en-US')} of ${plural(tally.runs, 'run')}, first with seed ${seed}: ${first.says}`,

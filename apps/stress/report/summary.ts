@@ -44,7 +44,7 @@ export const verdictOf = (judge: Judge): RunResult =>
       : 'undecided';
 
 /** The most important part comes first. */
-export function summaryOf(judge: Judge, lessonOf: LessonOf): Section[] {
+export function summarizeStressRun(judge: Judge, lessonOf: LessonOf): Section[] {
   const { finding, ending, electionsOnly } = judge;
   const result = finding ? findingSection(judge, finding, lessonOf) : cleanSection(judge);
   const rest = [

@@ -4,7 +4,7 @@ import { isHanded } from '../judge/applies.ts';
 import type { Exhibit } from '../judge/checks.ts';
 import type { Sent } from '../judge/message.ts';
 import { sayFields } from '../judge/message.ts';
-import type { Place } from '../judge/recording.ts';
+import type { LabLine } from '../judge/recording.ts';
 
 export const saySeconds = (ms: number): string => `${(ms / 1000).toFixed(3)} s`;
 
@@ -15,7 +15,7 @@ export const cutShort = (text: string, most: number): string =>
   text.length > most ? `${text.slice(0, most)}…` : text;
 
 /** The lines of a lab that are behind a message. Undefined for a program that is no lab, and in a search. */
-export function sayCode(code: readonly Place[] = []): string | undefined {
+export function sayCode(code: readonly LabLine[] = []): string | undefined {
   const [first] = code;
   if (!first) return undefined;
   const at = `${first.file}:${first.line}`;

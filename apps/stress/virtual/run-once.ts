@@ -3,7 +3,7 @@
 import { createWriteStream, openSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import { jsonIn, linesOf } from '../../../lib/lines.ts';
+import { jsonIn, readLineBatches } from '../../../lib/lines.ts';
 import { Groups } from '../judge/groups.ts';
 import type { Judge } from '../judge/judge.ts';
 import type { Ending, Header, Recorded } from '../judge/recording.ts';
@@ -37,7 +37,7 @@ export interface Run {
 }
 
 /** What a search needs to know about a run. Plain data, so it can cross threads. */
-export interface Outcome {
+export interface VirtualRunOutcome {
   readonly seed: number;
   readonly verdict: RunResult;
   /** The name of the broken rule. Two runs with the same one have failed in the same way. */
@@ -56,7 +56,7 @@ export interface Outcome {
   readonly exitCode: number | null;
 }
 
-export const outcomeOf = ({ judge, exitCode }: Run): Outcome => ({
+export const outcomeOf = ({ judge, exitCode }: Run): VirtualRunOutcome => ({
   seed: judge.header.seed,
   verdict: verdictOf(judge),
   rule: judge.finding?.rule.name,
@@ -110,7 +110,7 @@ export async function runOnce(job: Job, signal?: AbortSignal): Promise<Run> {
   /** Judges as it goes. While the disk or the judge is behind, the pipe fills, and the program waits. */
   async function* recording(): AsyncGenerator<string> {
     yield `${JSON.stringify(job.header)}\n`;
-    for await (const texts of linesOf(lab.events)) {
+    for await (const texts of readLineBatches(lab.events)) {
       const kept = texts.filter(see);
       if (file !== undefined && kept.length > 0) yield `${kept.join('\n')}\n`;
     }

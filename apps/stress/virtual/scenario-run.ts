@@ -3,8 +3,8 @@
 import type { Fault } from '../faults.ts';
 import { recordingFormat, recordingVersion } from '../judge/recording.ts';
 import type { Advice } from '../judge/slowness/advice.ts';
-import type { Task } from './pool.ts';
-import type { Outcome, Run } from './run-once.ts';
+import type { PoolTask } from './pool.ts';
+import type { VirtualRunOutcome, Run } from './run-once.ts';
 import { outcomeOf, runOnce } from './run-once.ts';
 import { runtimeEnvironment } from './toolchain.ts';
 
@@ -30,7 +30,7 @@ export interface ScenarioJob {
   readonly plan: Plan;
 }
 
-export interface Tried extends Outcome {
+export interface Tried extends VirtualRunOutcome {
   readonly plan: Plan;
   /** The sentence of the proof. */
   readonly says: string | undefined;
@@ -84,7 +84,7 @@ export function triedOf(plan: Plan, run: Run): Tried {
   };
 }
 
-export const task: Task<ScenarioJob, Tried> = {
+export const task: PoolTask<ScenarioJob, Tried> = {
   file: 'apps/stress/virtual/scenario-run',
   work: async (job, signal) => triedOf(job.plan, await runScenario(job, signal)),
 };

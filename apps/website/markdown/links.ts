@@ -3,15 +3,15 @@
 import { posix } from 'node:path';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import type { RunAddress } from '../../../lib/chapter/files.ts';
-import { chapterNumber, lessonFile, pathOf } from '../../../lib/chapter/files.ts';
+import { chapterNumber, lessonFile, runFilesPath } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { code, markdown } from '../../../lib/story/walkthrough/markdown.ts';
 
-export const pageFile = (run: RunAddress) => `${pathOf(run)}.md`;
+export const pageFile = (run: RunAddress) => `${runFilesPath(run)}.md`;
 /** The picture of answers that contradict each other. */
-export const contradictionFile = (run: RunAddress) => `${pathOf(run)}.contradiction.svg`;
+export const contradictionFile = (run: RunAddress) => `${runFilesPath(run)}.contradiction.svg`;
 /** The picture of only the logs after a step. */
-export const logsFile = (run: RunAddress, step: number) => `${pathOf(run)}.logs-${step}.svg`;
+export const logsFile = (run: RunAddress, step: number) => `${runFilesPath(run)}.logs-${step}.svg`;
 
 /** The list of a chapter's runs. */
 export const indexFile = (chapter: string) => `traces/${chapter}/README.md`;

@@ -1,8 +1,8 @@
 // What a student decides in the exercise of chapter 3.
 
-import type { Task } from '../../../lib/chapter/task.ts';
+import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
-export const tasks: Readonly<Record<string, Task>> = {
+export const tasks: Readonly<Record<string, ExerciseTask>> = {
   'grant-vote': {
     purpose: 'A node answers a candidate that asks for its vote.',
     when: { 'the candidate gets my vote': ['has not voted for another candidate this term'] },

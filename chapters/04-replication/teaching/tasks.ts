@@ -1,8 +1,8 @@
 // What a student decides in the exercise of chapter 4.
 
-import type { Task } from '../../../lib/chapter/task.ts';
+import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
-export const tasks: Readonly<Record<string, Task>> = {
+export const tasks: Readonly<Record<string, ExerciseTask>> = {
   'check-consistency': {
     purpose: "A follower rejects entries that don't fit onto its log.",
     when: { "the entries don't fit": ['the log has no such entry'] },

@@ -1,8 +1,8 @@
 // What a student decides in the exercise of chapter 5.
 
-import type { Task } from '../../../lib/chapter/task.ts';
+import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
-export const tasks: Readonly<Record<string, Task>> = {
+export const tasks: Readonly<Record<string, ExerciseTask>> = {
   'truncate-conflict': {
     purpose: "A follower makes room for the leader's entries.",
     when: { 'some of its entries have to go': ['an entry conflicts with the log'] },

@@ -3,7 +3,7 @@
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Grid } from '../../../lib/logs/grid.ts';
 import { nameIn, nodesDo, sayNodes } from '../../../lib/logs/grid.ts';
-import type { History, Logs, Move } from '../../../lib/logs/logs.ts';
+import type { MoveHistory, Logs, Move } from '../../../lib/logs/logs.ts';
 import { afterMove, nodesWhere, sharedLength } from '../../../lib/logs/logs.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import { logOf } from '../../../lib/node/log.ts';
@@ -98,7 +98,7 @@ function tellWork(
 }
 
 /** The run must have the logs of this grid. The `conclusion` ends the last turning point, which is the main one. */
-export function playHistory(run: Run, grid: Grid, history: History, conclusion: string): void {
+export function playHistory(run: Run, grid: Grid, history: MoveHistory, conclusion: string): void {
   let { logs } = grid;
   let whenElected = logs;
   for (const [at, move] of history.entries()) {

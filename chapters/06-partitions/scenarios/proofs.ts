@@ -4,7 +4,7 @@ import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Grid } from '../../../lib/logs/grid.ts';
 import { hasOwnNames, nameIn, nodesDo } from '../../../lib/logs/grid.ts';
-import type { History, Terms } from '../../../lib/logs/logs.ts';
+import type { MoveHistory, Terms } from '../../../lib/logs/logs.ts';
 import { afterMove, canWin, highestTerm, nodesWhere, votersFor } from '../../../lib/logs/logs.ts';
 import type { EntryId, Proof } from '../../../lib/logs/words.ts';
 import { sayEntry, sayVotes } from '../../../lib/logs/words.ts';
@@ -38,7 +38,7 @@ const begin = (run: Run, ...more: string[]) =>
     ['Nobody leads, and nothing is in flight.', ...more, madeUp].join(' '),
   );
 
-function origin(grid: Grid, history: History): Story {
+function origin(grid: Grid, history: MoveHistory): Story {
   const says = 'These are the logs in question.';
   return {
     title: 'How these logs can come about',
@@ -98,7 +98,7 @@ function election(grid: Grid, node: number, term: number): Story {
   };
 }
 
-function loss(grid: Grid, entry: EntryId, history: History): Story {
+function loss(grid: Grid, entry: EntryId, history: MoveHistory): Story {
   const { logs } = grid;
   const [first] = history;
   if (first?.type !== 'elect') throw new Error('expected a history that starts with an election');

@@ -1,8 +1,8 @@
 // What a student decides in the exercise of chapter 6.
 
-import type { Task } from '../../../lib/chapter/task.ts';
+import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
-export const tasks: Readonly<Record<string, Task>> = {
+export const tasks: Readonly<Record<string, ExerciseTask>> = {
   'advance-commit-index': {
     purpose: 'The leader commits entries, but never one that could still be lost.',
     when: {

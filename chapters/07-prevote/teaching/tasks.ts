@@ -1,8 +1,8 @@
 // What a student decides in the exercise of chapter 7.
 
-import type { Task } from '../../../lib/chapter/task.ts';
+import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
-export const tasks: Readonly<Record<string, Task>> = {
+export const tasks: Readonly<Record<string, ExerciseTask>> = {
   'grant-pre-vote': {
     purpose: 'A node tells a pre-candidate whether to go ahead with an election.',
     when: {

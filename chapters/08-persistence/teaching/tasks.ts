@@ -1,8 +1,8 @@
 // What a student decides in the exercise of chapter 8.
 
-import type { Task } from '../../../lib/chapter/task.ts';
+import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
-export const tasks: Readonly<Record<string, Task>> = {
+export const tasks: Readonly<Record<string, ExerciseTask>> = {
   'adopt-newer-term': {
     purpose: 'A node that sees a newer term adopts it, becomes a follower, and may vote again.',
     writes: ['also'],

@@ -1,8 +1,8 @@
 // What a student decides in the exercise of chapter 9.
 
-import type { Task } from '../../../lib/chapter/task.ts';
+import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
-export const tasks: Readonly<Record<string, Task>> = {
+export const tasks: Readonly<Record<string, ExerciseTask>> = {
   'apply-committed': {
     purpose: 'Every node applies the committed entries in order, and the leader answers.',
     writes: ['executeOnce'],

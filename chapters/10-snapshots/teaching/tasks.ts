@@ -1,8 +1,8 @@
 // What a student decides in the exercise of chapter 10.
 
-import type { Task } from '../../../lib/chapter/task.ts';
+import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
-export const tasks: Readonly<Record<string, Task>> = {
+export const tasks: Readonly<Record<string, ExerciseTask>> = {
   'compact-log': {
     purpose: 'A node keeps its log short: it replaces entries with a snapshot.',
     when: { 'it is time to compact': ['the log has enough applied entries'] },

@@ -1,8 +1,8 @@
 // What a student decides in the exercise of chapter 11.
 
-import type { Task } from '../../../lib/chapter/task.ts';
+import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
-export const tasks: Readonly<Record<string, Task>> = {
+export const tasks: Readonly<Record<string, ExerciseTask>> = {
   'begin-change': {
     purpose: 'The leader accepts a request to change the voters, or refuses it.',
     when: {

@@ -1,8 +1,8 @@
 // What a student decides in the exercise of chapter 13.
 
-import type { Task } from '../../../lib/chapter/task.ts';
+import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
-export const tasks: Readonly<Record<string, Task>> = {
+export const tasks: Readonly<Record<string, ExerciseTask>> = {
   'begin-read-round': {
     purpose: 'The leader starts the next round early, without waiting for its heartbeat timer.',
     when: { 'may start early': ['a read waits for the next round'] },

@@ -20,7 +20,7 @@ interface StepClaims {
 /** What a history counts, as bits, because a node may also crash while it handles a request. */
 export const counted = { request: 1, restart: 2, change: 4 };
 
-export class History {
+export class ClaimHistory {
   readonly claims = new Interner<RememberedClaim>();
   private readonly properties: readonly Property[];
   private readonly shown = new Interner<StepClaims>();

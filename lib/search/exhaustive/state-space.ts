@@ -3,7 +3,7 @@
 
 import { Run } from '../../cluster/run.ts';
 import { MessageFilter } from './filter.ts';
-import { History } from './history.ts';
+import { ClaimHistory } from './history.ts';
 import { LocalSteps } from './local-steps.ts';
 import type { SearchEvent } from './node-steps.ts';
 import { NodeSteps } from './node-steps.ts';
@@ -26,7 +26,7 @@ export class StateSpace {
   readonly next: Int32Array;
   readonly localSteps: LocalSteps;
   private readonly problem: SearchProblem;
-  private readonly history: History;
+  private readonly history: ClaimHistory;
   private readonly filter: MessageFilter | undefined;
   private readonly symmetry: Symmetry | undefined;
   /** For each history, the set of what can happen to any node besides messages and timeouts. */
@@ -38,7 +38,7 @@ export class StateSpace {
   constructor(problem: SearchProblem, symmetry: boolean) {
     const { filter = 'none' } = problem;
     this.problem = problem;
-    this.history = new History(problem.properties);
+    this.history = new ClaimHistory(problem.properties);
     this.localSteps = new LocalSteps(problem, new NodeSteps(problem, this.history));
     this.start = this.freshNodes();
     if (symmetry) this.symmetry = new Symmetry(problem.nodes, this.localSteps, this.history);

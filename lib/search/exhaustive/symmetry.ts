@@ -3,9 +3,9 @@
 
 import { Log } from '../../node/log.ts';
 import type { NodeId } from '../../node/contract.ts';
-import type { History } from './history.ts';
+import type { ClaimHistory } from './history.ts';
 import type { LocalSteps } from './local-steps.ts';
-import type { NodeSteps, Outcome } from './node-steps.ts';
+import type { NodeSteps, StepOutcome } from './node-steps.ts';
 import { Memo } from './tables.ts';
 
 /** The node under search would act differently under other names, so states that differ in names are not alike. */
@@ -37,7 +37,12 @@ class Renaming {
   /** One or more names, one after the other. */
   private readonly namesInText: RegExp;
 
-  constructor(nodes: readonly NodeId[], to: Permutation, localSteps: LocalSteps, history: History) {
+  constructor(
+    nodes: readonly NodeId[],
+    to: Permutation,
+    localSteps: LocalSteps,
+    history: ClaimHistory,
+  ) {
     this.from = to.map((_, place) => to.indexOf(place));
     this.names = new Map(nodes.map((id, place) => [id, nodes[to[place] ?? place] ?? id]));
     this.namesInText = new RegExp(`\\b(${nodes.join('|')})( (${nodes.join('|')}))*\\b`, 'g');
@@ -111,7 +116,7 @@ export class Symmetry {
   private other: Int32Array;
   private checks = 0;
 
-  constructor(nodes: readonly NodeId[], localSteps: LocalSteps, history: History) {
+  constructor(nodes: readonly NodeId[], localSteps: LocalSteps, history: ClaimHistory) {
     const [, ...others] = permutationsOf(nodes.length);
     this.renamings = others.map((to) => new Renaming(nodes, to, localSteps, history));
     this.nodeSteps = localSteps.nodeSteps;
@@ -153,7 +158,7 @@ export class Symmetry {
   }
 
   /** Takes a step again under other names, each time the next ones. Throws Asymmetry if its outcome is another one. */
-  private check(server: number, event: number, { server: after, sends }: Outcome): void {
+  private check(server: number, event: number, { server: after, sends }: StepOutcome): void {
     const { nodeSteps } = this;
     const renaming = this.renamings[this.checks++ % this.renamings.length];
     if (!renaming) return;

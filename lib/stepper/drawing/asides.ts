@@ -5,7 +5,7 @@ import { timerShareOf } from '../../story/moment/moment.ts';
 import type { Tally } from '../../story/moment/tallies.ts';
 import { gistOf } from '../../story/narrator/messages.ts';
 import { safeOn, savedWords } from '../../story/picture/disk.ts';
-import type { Row } from '../../story/picture/log-contents.ts';
+import type { NodeLogRow } from '../../story/picture/log-contents.ts';
 import { notesOf, sayStore } from '../../story/picture/notes.ts';
 import type { Parcel } from '../../story/picture/parcels.ts';
 import type { Scene } from '../../story/picture/scene.ts';
@@ -28,7 +28,7 @@ export function timerOf({ id, role }: NodeState, { topics, moment }: Scene): str
 
 export function notesBeside(
   state: NodeState,
-  row: Row | undefined,
+  row: NodeLogRow | undefined,
   scene: Scene,
   tallies: readonly Tally[],
 ): string[] {

@@ -4,7 +4,7 @@ import { fieldOf } from '../../story/moment/happened.ts';
 import type { Tally } from '../../story/moment/tallies.ts';
 import { shortCommand } from '../../story/narrator/messages.ts';
 import { endOf } from '../../story/picture/columns.ts';
-import type { Row } from '../../story/picture/log-contents.ts';
+import type { NodeLogRow } from '../../story/picture/log-contents.ts';
 import type { Scene } from '../../story/picture/scene.ts';
 import { marksOf } from '../../story/picture/scene.ts';
 import { fitted, inTermColor, padded, styled, widthOf } from '../../terminal/text.ts';
@@ -33,12 +33,13 @@ const termOnly: Label = ({ term }) => String(term);
 export const withCommand: Label = ({ term, command }) =>
   `${term}:${fitted(shortCommand(command.slice(0, 100)), maxCommandWidth)}`;
 
-const entryAt = (row: Row, index: number) => row.entries[index - row.lastIncludedIndex - 1];
-const deletedAt = (row: Row, index: number) => row.deleted.find((each) => each.index === index);
+const entryAt = (row: NodeLogRow, index: number) => row.entries[index - row.lastIncludedIndex - 1];
+const deletedAt = (row: NodeLogRow, index: number) =>
+  row.deleted.find((each) => each.index === index);
 
 export function drawLogs(
   scene: Scene,
-  rows: readonly Row[],
+  rows: readonly NodeLogRow[],
   tallies: readonly Tally[],
   width: number,
 ): DrawnLogs {
@@ -58,7 +59,7 @@ export function drawLogs(
   const hasCommands = needed.every((at) => wide.some(({ index, isGap }) => index === at && !isGap));
   const [label, columns] = hasCommands ? [withCommand, wide] : [termOnly, columnsFor(termOnly)];
   const marks = marksOf(scene);
-  const cell = ({ node }: Row, entry: LogEntry, mark: string, { isGap }: Column) => {
+  const cell = ({ node }: NodeLogRow, entry: LogEntry, mark: string, { isGap }: Column) => {
     if (isGap) return ' …';
     const isMarked = marks.some(
       (each) =>
@@ -73,7 +74,7 @@ export function drawLogs(
   const line = (cellOf: (column: Column) => string, before = (_place: number) => ' ') =>
     columns.map((each, place) => before(place) + padded(cellOf(each), 1 + each.width)).join('') +
     before(columns.length);
-  const drawRow = (row: Row) => {
+  const drawRow = (row: NodeLogRow) => {
     const committed = columns.map(({ index }) => entryAt(row, index)?.committed === true);
     const log = line(
       (column) => {
@@ -107,9 +108,9 @@ export function drawLogs(
 }
 
 /** The indexes that must be seen, the most important first. */
-function wantedIn(scene: Scene, rows: readonly Row[], tallies: readonly Tally[]): number[] {
+function wantedIn(scene: Scene, rows: readonly NodeLogRow[], tallies: readonly Tally[]): number[] {
   const { node, event } = scene.moment.happened ?? {};
-  const edgesOf = (row: Row) => [
+  const edgesOf = (row: NodeLogRow) => [
     row.deleted[0]?.index,
     row.entries.find(({ appended }) => appended)?.index,
     endOf(row),
@@ -124,7 +125,12 @@ function wantedIn(scene: Scene, rows: readonly Row[], tallies: readonly Tally[])
 }
 
 /** As many of these indexes as fit, in the order of the log. */
-function columnsOf(rows: readonly Row[], indexes: readonly number[], label: Label, width: number) {
+function columnsOf(
+  rows: readonly NodeLogRow[],
+  indexes: readonly number[],
+  label: Label,
+  width: number,
+) {
   let columns: Column[] = [];
   for (const index of new Set(indexes)) {
     const entries = rows.flatMap((row) => [entryAt(row, index) ?? [], deletedAt(row, index) ?? []]);

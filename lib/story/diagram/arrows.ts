@@ -10,7 +10,7 @@ import { cheapest, distance, gapTo, overlap, pointsAlong, toward } from './geome
 import type { Layout } from './layout.ts';
 import type { SentMessage } from './messages.ts';
 import { sayMessage } from './reasons.ts';
-import { at, element, pathOf } from './svg.ts';
+import { at, element, curvePath } from './svg.ts';
 
 export interface Arrow {
   readonly sent: SentMessage;
@@ -144,7 +144,7 @@ function withClearEnds(all: readonly Arrow[], layout: Layout, marks: readonly Bo
 
 export function drawArrow({ sent, curve, color, isQuiet }: Arrow): string {
   const look = sent.endsAt === undefined ? 'delayed' : isQuiet ? 'thin' : 'message';
-  const line = element('path', { class: look, stroke: color, d: pathOf(curve) });
+  const line = element('path', { class: look, stroke: color, d: curvePath(curve) });
   if (sent.isLost) return line + drawCross(curve.to);
   return line + drawHead(curve.control, curve.to, color, isReply(sent.message), isQuiet ? 6 : 9);
 }

@@ -8,7 +8,7 @@ import { toward } from './geometry.ts';
 import { drawLabel, shapesOf } from './labels.ts';
 import type { Layout } from './layout.ts';
 import { clientLinePx } from './layout.ts';
-import { element, pathOf, textElement } from './svg.ts';
+import { element, curvePath, textElement } from './svg.ts';
 import { shortened, widthOf } from './words.ts';
 
 export interface ClientArrow extends ClientMessage {
@@ -39,7 +39,7 @@ export const clientArrowsOf = (layout: Layout, marks: readonly Box[]): ClientArr
 export function drawClientArrow({ curve, isAnswer, says, label }: ClientArrow) {
   const paint = color('text');
   return (
-    element('path', { class: 'client', d: pathOf(curve) }) +
+    element('path', { class: 'client', d: curvePath(curve) }) +
     drawHead(curve.control, curve.to, paint, isAnswer) +
     drawLabel({ ...label, lines: [says], color: paint })
   );

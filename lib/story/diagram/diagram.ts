@@ -36,7 +36,7 @@ import { colors, styleFor } from './style.ts';
 import { element, picture, textElement } from './svg.ts';
 
 /** What a diagram shows, and where. */
-export function partsOf(trace: Trace, facts: readonly FactRecord[] = [], screenPx?: number) {
+export function layOutDiagram(trace: Trace, facts: readonly FactRecord[] = [], screenPx?: number) {
   const outline = outlineOf(trace, facts);
   const layout = layoutOf(trace, outline, rowsOf(trace, outline, facts), screenPx);
   const marks = marksOf(worldsOf(trace), layout, outline.topics.disks === true);
@@ -67,7 +67,7 @@ export function diagramOf(
   const trace = readable(recorded);
   const { header } = trace;
   const worlds = worldsOf(trace);
-  const parts = partsOf(trace, facts, screenPx);
+  const parts = layOutDiagram(trace, facts, screenPx);
   const { layout, marks, arrows, clientArrows, labels } = parts;
   const height = layout.bottom + 68;
   const { bands, walls } = drawCuts(worlds, layout);
@@ -113,7 +113,10 @@ export function diagramOf(
 }
 
 /** What is drawn, for readers who cannot see it. */
-function sayParts({ layout: { clients, nodes, rows }, marks }: ReturnType<typeof partsOf>): string {
+function sayParts({
+  layout: { clients, nodes, rows },
+  marks,
+}: ReturnType<typeof layOutDiagram>): string {
   const longestMs = rows.reduce((most, { silenceMs }) => Math.max(most, silenceMs), 0);
   return [
     `Time runs down the lifelines of ${list(nodes)}, and each arrow is a message.`,

@@ -1,7 +1,7 @@
 // Draws the key below a picture, which explains the lines and marks that occur in it.
 
 import { element, textElement } from './svg.ts';
-import { linesOf, widthOf } from './words.ts';
+import { wrapToWidth, widthOf } from './words.ts';
 
 /** One sign and what it means. */
 export interface Sign {
@@ -39,7 +39,7 @@ export function drawKey(
   });
   const height = rows.length * rowHeight + 12;
   const texts = notes
-    .flatMap((note) => linesOf(note, width))
+    .flatMap((note) => wrapToWidth(note, width))
     .map((says, index) =>
       textElement(
         'text',

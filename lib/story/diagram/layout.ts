@@ -5,11 +5,11 @@ import { momentsOf } from '../moment/moment.ts';
 import type { ClientMessage } from './clients.ts';
 import { clientMessagesOf, sayWaiting } from './clients.ts';
 import type { Outline } from './outline.ts';
-import type { Row } from './rows.ts';
+import type { DiagramRow } from './rows.ts';
 import { sayClocks, sayCuts, sayHoldings, sayVoters } from './setup.ts';
-import { linesOf, shortened, widthOf } from './words.ts';
+import { wrapToWidth, shortened, widthOf } from './words.ts';
 
-export interface PlacedRow extends Row {
+export interface PlacedRow extends DiagramRow {
   readonly y: number;
   readonly titleLines: readonly string[];
   readonly lines: readonly string[];
@@ -64,14 +64,14 @@ const boldPart = 0.92;
 const besideViewPx = 24;
 
 /** `150`, or `150–160`. */
-export const timesOf = (steps: Row['steps']): string =>
+export const timesOf = (steps: DiagramRow['steps']): string =>
   [...new Set([steps[0], steps.at(-1)].map((each) => Math.round(each?.time ?? 0)))].join('–');
 
 /** On a screen of `screenPx`, the lifelines move together, so that all messages are in view. */
 export function layoutOf(
   trace: Trace,
   { start, points, topics }: Outline,
-  rows: readonly Row[],
+  rows: readonly DiagramRow[],
   screenPx = Infinity,
 ): Layout {
   const { nodes, log } = trace.header;
@@ -111,7 +111,8 @@ export function layoutOf(
   const nodesLeft = left + clientsPx(clients.length);
   const right = nodesLeft + 2 * margin + column * (nodes.length - 1);
   const width = right + textWidth + 10;
-  const wrapped = (text = '', px = textWidth) => (text ? linesOf(shortened(text, 500), px) : []);
+  const wrapped = (text = '', px = textWidth) =>
+    text ? wrapToWidth(shortened(text, 500), px) : [];
   const { world, exchanges = [] } = momentsOf(trace)[start] ?? {};
   const viewPx = Math.min(width, screenPx - besideViewPx);
   const setupPx = viewPx - 24;

@@ -23,7 +23,7 @@ import { isRefusal } from './outline.ts';
 import { sayCrashWithin, sayIdle, sayLogsCompared, sayNextRound } from './reasons.ts';
 import { sayRecovered } from './setup.ts';
 
-export interface Row {
+export interface DiagramRow {
   readonly steps: readonly TraceStep[];
   readonly kind: 'told' | 'quiet' | 'fold';
   readonly says: string;
@@ -48,7 +48,7 @@ export function rowsOf(
   trace: Trace,
   { start, points, told, unfolded }: Outline,
   facts: readonly FactRecord[],
-): Row[] {
+): DiagramRow[] {
   const states = statesOf(trace);
   const { log, violation } = trace.header;
   const isTold = ({ step }: TraceStep) => told.has(step);

@@ -76,6 +76,6 @@ export function picture(
 /** A number with one decimal at most. */
 export const short = (value: number) => String(Math.round(value * 10) / 10 + 0);
 
-export const pathOf = ({ from, control, to }: Curve) => `M${at(from)} Q${at(control)} ${at(to)}`;
+export const curvePath = ({ from, control, to }: Curve) => `M${at(from)} Q${at(control)} ${at(to)}`;
 
 export const at = ({ x, y }: Point) => `${short(x)},${short(y)}`;

@@ -12,7 +12,7 @@ export const widthOf = (text: string, size = fontSize) =>
 export const shortened = (text: string, most: number): string =>
   text.length > most ? `${text.slice(0, most - 1).replace(/[\ud800-\udbff]$/, '')}…` : text;
 
-export function linesOf(text: string, width: number): string[] {
+export function wrapToWidth(text: string, width: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ').map((each) => shortened(each, 40))) {
     const last = lines.at(-1);

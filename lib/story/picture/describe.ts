@@ -7,7 +7,7 @@ import { fieldOf } from '../moment/happened.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { list, sayValue } from '../../trace/words.ts';
 import { exchangesShown, sayAsked, sayTold } from './clients.ts';
-import type { Row } from './log-contents.ts';
+import type { NodeLogRow } from './log-contents.ts';
 import { rowsOf } from './log-contents.ts';
 import { sessionOf } from './notes.ts';
 import { overlapShown, sayOverlap } from './overlap.ts';
@@ -31,7 +31,7 @@ export function sayNode(world: World, node: NodeId): string {
 /** A longer log would not be listened to. */
 const mostEntries = 12;
 
-function sayRow({ node, lastIncludedIndex, entries, deleted, state }: Row): string {
+function sayRow({ node, lastIncludedIndex, entries, deleted, state }: NodeLogRow): string {
   const isSaved = (state.snapshot?.lastIncludedIndex ?? 0) >= lastIncludedIndex;
   const parts = [
     ...(lastIncludedIndex > 0

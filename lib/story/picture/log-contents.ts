@@ -11,7 +11,7 @@ import { safeOn } from './disk.ts';
 import type { Scene } from './scene.ts';
 import { marksOf } from './scene.ts';
 
-export interface Row extends LogRow {
+export interface NodeLogRow extends LogRow {
   readonly state: NodeState;
   readonly lastNextIndex: number | undefined;
   /** The entries from this index on are only in memory. */
@@ -20,7 +20,7 @@ export interface Row extends LogRow {
   readonly arriving?: { readonly lastIncludedIndex: number; readonly share: number } | undefined;
 }
 
-export function rowsOf(scene: Scene): Row[] {
+export function rowsOf(scene: Scene): NodeLogRow[] {
   const { moment, topics, since = moment.before } = scene;
   const { states, down } = moment.world;
   const safeLogOf = (id: string) => {
@@ -81,7 +81,7 @@ export function rowsOf(scene: Scene): Row[] {
   });
 }
 
-function arrivingAt(state: NodeState, all: readonly NodeState[]): Row['arriving'] {
+function arrivingAt(state: NodeState, all: readonly NodeState[]): NodeLogRow['arriving'] {
   const { lastIncludedIndex, data } = Object.fromEntries(recordIn(state, 'receiving'));
   if (typeof lastIncludedIndex !== 'number' || !Array.isArray(data)) return undefined;
   const whole = all.find(

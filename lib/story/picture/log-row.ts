@@ -10,7 +10,7 @@ import { drawEntry, drawFree, drawHole, drawSnapshot } from './entries.ts';
 import type { Box, Point } from './geometry.ts';
 import { around, boxFrom, leftOf, rightOf, topOf } from './geometry.ts';
 import { check, cross, crown, exclamation } from './icons.ts';
-import type { Row } from './log-contents.ts';
+import type { NodeLogRow } from './log-contents.ts';
 import { sayStore } from './notes.ts';
 import type { Scene } from './scene.ts';
 import { marksOf } from './scene.ts';
@@ -24,7 +24,11 @@ export interface PlacedColumn extends Column {
 }
 
 /** A node in small. In a flat row, its crown is beside it. */
-export function drawName({ node, role, currentTerm }: Row, at: Point, isFlat: boolean): Shapes {
+export function drawName(
+  { node, role, currentTerm }: NodeLogRow,
+  at: Point,
+  isFlat: boolean,
+): Shapes {
   const leads = role === 'leader';
   const isDown = role === 'down';
   const paint = isDown ? color('muted') : termColor(currentTerm);
@@ -52,7 +56,11 @@ function placesOf({ left, widthPx, heightPx, isDouble }: PlacedColumn): { old: B
   return { old: at(left), now: at(left + widthPx - width) };
 }
 
-export function drawRow(row: Row, columns: readonly PlacedColumn[], { topics }: Scene): Shapes {
+export function drawRow(
+  row: NodeLogRow,
+  columns: readonly PlacedColumn[],
+  { topics }: Scene,
+): Shapes {
   const { entries, deleted, lastIncludedIndex, arriving, state, unsafeFrom } = row;
   const hasTerm = row.currentTerm !== undefined;
   const spanOf = (from: number, to: number) =>
@@ -116,7 +124,11 @@ export const drawReplaced = (at: Point) =>
   circle(at, 3.5, { fill: color('text'), ...stroke(color('paper'), 1.2) });
 
 /** What matters about a snapshot: its voters and what it holds, or else the term of its last entry. */
-function saySnapshot({ state }: Row, { members, stores }: Scene['topics'], { width }: Box): string {
+function saySnapshot(
+  { state }: NodeLogRow,
+  { members, stores }: Scene['topics'],
+  { width }: Box,
+): string {
   const { snapshot } = state;
   const term = `ends in term ${logOf(state).lastIncludedTerm}`;
   const store = snapshot && sayStore(snapshot);
@@ -130,7 +142,7 @@ function saySnapshot({ state }: Row, { members, stores }: Scene['topics'], { wid
 /** `Ann #1`, in a run about sessions, or for a command that is in a log twice. */
 function sayWhose(
   { client, sequence }: Entry,
-  { entries }: Row,
+  { entries }: NodeLogRow,
   { retrier }: Scene['topics'],
 ): string | undefined {
   const alike = entries.filter((each) => each.client === client && each.sequence === sequence);
@@ -141,7 +153,7 @@ function sayWhose(
 
 /** Where the leader will go on, and from where it has gone back. */
 function drawNextIndex(
-  { nextIndex = 0, lastNextIndex = 0 }: Row,
+  { nextIndex = 0, lastNextIndex = 0 }: NodeLogRow,
   columns: readonly PlacedColumn[],
 ): Shapes {
   const [now, last] = [nextIndex, lastNextIndex].map((index) => {
@@ -162,7 +174,7 @@ export const drawNext = ({ x, y }: Point) =>
   path(`M${x} ${y - 3.5}l5 7h-10Z`, { fill: color('text') });
 
 /** A mark is a thick frame with a sign, so that it does not depend on color. */
-export function drawMarks(row: Row, columns: readonly PlacedColumn[], scene: Scene): Shapes {
+export function drawMarks(row: NodeLogRow, columns: readonly PlacedColumn[], scene: Scene): Shapes {
   return marksOf(scene).map(({ node, index, entry }) => {
     const column = columns.find(({ first, isGap }) => first === index && !isGap);
     if (node !== row.node || !column) return undefined;
@@ -180,7 +192,11 @@ export function drawMarks(row: Row, columns: readonly PlacedColumn[], scene: Sce
 }
 
 /** A frame around an entry that the consistency check compares, and on the follower's, the result. */
-export function drawCompared(row: Row, columns: readonly PlacedColumn[], scene: Scene): Shapes {
+export function drawCompared(
+  row: NodeLogRow,
+  columns: readonly PlacedColumn[],
+  scene: Scene,
+): Shapes {
   return comparedIn(scene).map(({ node, index, matches }) => {
     const column = columns.find(({ first, isGap }) => first === index && !isGap);
     if (node !== row.node || !column) return undefined;

@@ -8,7 +8,7 @@ import { entryPx } from './entries.ts';
 import type { Box, Point } from './geometry.ts';
 import { boxFrom, clamp, leftOf, rightOf, sum } from './geometry.ts';
 import { unequal } from './icons.ts';
-import type { Row } from './log-contents.ts';
+import type { NodeLogRow } from './log-contents.ts';
 import { drawCompared, drawMarks, drawName, drawNext, drawReplaced, drawRow } from './log-row.ts';
 import { sayStore } from './notes.ts';
 import type { Scene } from './scene.ts';
@@ -38,7 +38,7 @@ const mostColumns = 14;
 const quiet = { size: 11, fill: color('muted') };
 
 /** The sizes of a row. In a compact picture, short logs use the width of their empty cells to put each entry on one line. */
-function sizesOf({ topics, isCompact }: Scene, rows: readonly Row[], width: number) {
+function sizesOf({ topics, isCompact }: Scene, rows: readonly NodeLogRow[], width: number) {
   const { lastIndex = 0, nextIndex, conflicts, members, stores, retrier } = topics;
   const indexes = Math.max(1, lastIndex + (nextIndex ? 1 : 0));
   const termPx = retrier ? 42 : 16;
@@ -78,12 +78,12 @@ export function logsWidth({ topics }: Scene): number {
   return namePx + 4 + (stores ? storePx : 0) + columns * comfortablePx + (members ? 60 : 0);
 }
 
-export const logsHeight = (scene: Scene, rows: readonly Row[], width: number): number =>
+export const logsHeight = (scene: Scene, rows: readonly NodeLogRow[], width: number): number =>
   headPx + rows.length * sizesOf(scene, rows, width).rowPx + keyPx;
 
 export function drawLogs(
   scene: Scene,
-  rows: readonly Row[],
+  rows: readonly NodeLogRow[],
   tallies: readonly Tally[],
   room: Box,
 ): Shape {
@@ -176,7 +176,7 @@ export function drawLogs(
   );
 }
 
-function drawStore({ node, role, state }: Row, box: Box, scene: Scene): Shapes {
+function drawStore({ node, role, state }: NodeLogRow, box: Box, scene: Scene): Shapes {
   const isMarked = isClashInStores(scene) && clashingIn(scene).some((each) => each.node === node);
   const says = role === 'down' && !isMarked ? undefined : sayStore(state);
   const font = { size: 12, isBold: isMarked, fill: color(isMarked ? 'bad' : 'text') };
@@ -212,7 +212,7 @@ function drawClash(ys: readonly number[], x: number): Shapes {
 /** What the looks mean that occur, in two lines if one is too short. */
 function drawKey(
   scene: Scene,
-  rows: readonly Row[],
+  rows: readonly NodeLogRow[],
   room: Box,
   left: number,
   hasReplaced: boolean,

@@ -4,7 +4,7 @@ import test from 'tape';
 import { judgeTraces } from '../../../apps/etcd-logs/merge.ts';
 import { logPage } from '../../../apps/etcd-logs/page.ts';
 import { Story } from '../../../apps/etcd-logs/story.ts';
-import { summaryOf } from '../../../apps/etcd-logs/summary.ts';
+import { summarizeEtcdLogs } from '../../../apps/etcd-logs/summary.ts';
 import { traceOf } from '../../../apps/etcd-logs/trace.ts';
 import { judged, linesIn, sourceOf, textOf } from './logs.ts';
 import { longTest } from '../../tiers.ts';
@@ -153,7 +153,7 @@ async function told(files: readonly (readonly string[])[]) {
     files.map((lines, index) => sourceOf(`n${index + 1}`, lines)),
     true,
   );
-  return textOf(summaryOf(report));
+  return textOf(summarizeEtcdLogs(report));
 }
 
 test('the files of several nodes are merged, and lines keep their own numbers', async (t) => {

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import type { Report } from '../../../apps/etcd-logs/check-trace.ts';
-import { summaryOf } from '../../../apps/etcd-logs/summary.ts';
+import { summarizeEtcdLogs } from '../../../apps/etcd-logs/summary.ts';
 import { judged, linesIn } from './logs.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -37,7 +37,7 @@ test('a leader that is cut off is followed by another one', async (t) => {
 
 test('two leaders of one term are found, and the vote that led to them', async (t) => {
   const report = await judged(linesIn('two-leaders'));
-  const [first, second] = summaryOf(report);
+  const [first, second] = summarizeEtcdLogs(report);
   t.equal(first?.heading, 'Broken: Election Safety (§5.2, Fig. 3)');
   t.deepEqual(first?.lines, [
     ['line 59', 'N3 leads term 1'],

@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import type { Row } from '../../../apps/grader/gradebook/summary.ts';
+import type { GradebookRow } from '../../../apps/grader/gradebook/summary.ts';
 import { hostileNode, inFile, inStep } from '../cli/hostile.ts';
 import { Workers } from '../../../apps/grader/jobs/workers.ts';
 import { isNightly } from '../../tiers.ts';
@@ -56,7 +56,7 @@ test('hostile submissions get no points, and change nothing for honest ones', as
   const workers = new Workers(2, isNightly ? undefined : 15_000);
   t.teardown(() => workers.stop());
   await outcomeOf([home, '--all', '--chapter', '3', '--seed', '7', '--out', out], workers);
-  const rows = JSON.parse(readFileSync(join(out, '.rows.json'), 'utf8')) as Row[];
+  const rows = JSON.parse(readFileSync(join(out, '.rows.json'), 'utf8')) as GradebookRow[];
   const honest = rows.filter(({ name }) => name.startsWith('honest'));
   t.equal(honest.length, 8);
   const alone = async (name: string) => {

@@ -11,7 +11,7 @@ import { sourceOf } from '../../../apps/cli/common/log-files.ts';
 import { judgeRecording } from '../../../apps/stress/judge/groups.ts';
 import { headerOf } from '../../../apps/stress/judge/recording.ts';
 import { checks } from '../../../apps/stress/judge/checks.ts';
-import { summaryOf } from '../../../apps/stress/report/summary.ts';
+import { summarizeStressRun } from '../../../apps/stress/report/summary.ts';
 import { root, textOf } from '../../../lib/root.ts';
 import { describedBy, labOnly, runStress, scratchFolder } from './command.ts';
 import { longTest } from '../../tiers.ts';
@@ -38,7 +38,7 @@ longTest('in the recording of each bug, the first rule named describes it', asyn
 
 longTest('only a proof is called broken, and any other finding says what it assumes', async (t) => {
   for (const bug of Object.keys({ ...describedBy, ...labOnly })) {
-    const [{ heading, lines }] = summaryOf(await judged(fileOf(bug)), () => '');
+    const [{ heading, lines }] = summarizeStressRun(await judged(fileOf(bug)), () => '');
     const isAssumed = ['keepapplied', 'stops-campaigning'].includes(bug);
     t.deepEqual(
       [heading.split(':')[0], lines.some(([label]) => label === 'assumes')],

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import type { Analysis } from '../../../lib/logs/analyze.ts';
-import type { History, Logs } from '../../../lib/logs/logs.ts';
+import type { MoveHistory, Logs } from '../../../lib/logs/logs.ts';
 
 /** A log is a string here, with a digit for each entry, so that nothing is shared with the code under test. */
 type Grid = readonly string[];
@@ -45,7 +45,7 @@ export function reachable(
 }
 
 /** Throws at a move that Raft doesn't allow. */
-function play(size: number, history: History): Grid {
+function play(size: number, history: MoveHistory): Grid {
   const grid = Array.from({ length: size }, () => '');
   let leader = { node: -1, term: 0 };
   for (const move of history) {
@@ -70,7 +70,7 @@ function play(size: number, history: History): Grid {
 /** Throws unless each history is legal, and shows what it should. */
 export function checkHistories({ logs, possible, votes, entries }: Analysis): void {
   if (possible.answer !== 'possible') return;
-  const after = (history: History) => play(logs.length, [...possible.history, ...history]);
+  const after = (history: MoveHistory) => play(logs.length, [...possible.history, ...history]);
   for (const { history } of votes) assert.deepEqual(after(history), gridOf(logs));
   for (const { index, term, safety } of entries)
     if (safety.answer === 'can-be-lost')

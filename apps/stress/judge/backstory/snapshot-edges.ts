@@ -4,14 +4,14 @@ import type { NodeId } from '../../../../lib/node/contract.ts';
 import { handedIn } from '../applies.ts';
 import type { Exhibit, Proof } from '../checks.ts';
 import { checks } from '../checks.ts';
-import type { AppendEntries, Position, Sent } from '../message.ts';
+import type { AppendEntries, LogPosition, Sent } from '../message.ts';
 import { is } from '../message.ts';
 import type { Report } from '../recording.ts';
 import type { Carried } from './carried.ts';
 import { termIn } from './carried.ts';
 
 /** The last entry of one of a node's snapshots. */
-interface Edge extends Position {
+interface Edge extends LogPosition {
   readonly node: NodeId;
   /** A request that carried the entry, and so shows its term. */
   readonly carrier: Sent<AppendEntries>;

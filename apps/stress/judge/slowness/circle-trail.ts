@@ -3,10 +3,10 @@
 import type { Sent } from '../message.ts';
 
 /** The prevLogIndex of an AppendEntries, or a text that stands for one snapshot. */
-export type Place = number | string;
+export type ProbePoint = number | string;
 
 export interface Step {
-  readonly place: Place;
+  readonly place: ProbePoint;
   readonly request: Sent;
   readonly reply: Sent;
   /** With `nothing-new`, the follower accepts, but no more than it had accepted before. */
@@ -47,7 +47,7 @@ export class Trail {
   private readonly steps: Step[] = [];
   private last: Step | undefined;
   /** By the refused place with which they begin. */
-  private readonly circles = new Map<Place, Circle>();
+  private readonly circles = new Map<ProbePoint, Circle>();
   private latest: Circle | undefined;
   /** One place, again and again. */
   private repeated: Circle | undefined;

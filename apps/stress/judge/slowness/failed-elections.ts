@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import type { Exhibit } from '../checks.ts';
-import type { AppendEntries, Position, Reply, RequestVote, Sent } from '../message.ts';
+import type { AppendEntries, LogPosition, Reply, RequestVote, Sent } from '../message.ts';
 import { is, lastIn, termLedIn } from '../message.ts';
 import type { Advice } from './advice.ts';
 import { Durations, sayMs } from './advice.ts';
@@ -67,13 +67,13 @@ const countIn = ({ failures }: Series, only: readonly string[] = ranks) =>
 /** The failures that the network is not known to have caused. */
 const ownIn = (series: Series) => countIn(series, ['split', 'behind', 'unknown']);
 
-const isAhead = (a: Position, b: Position) => (a.term - b.term || a.index - b.index) > 0;
+const isAhead = (a: LogPosition, b: LogPosition) => (a.term - b.term || a.index - b.index) > 0;
 
 export class FailedElections {
   private readonly majority: number;
   private readonly open = new Map<number, Election>();
   /** An entry that each node has shown in its latest term. Its log is at least that up-to-date. */
-  private readonly shown = new Map<NodeId, { readonly term: number; readonly last: Position }>();
+  private readonly shown = new Map<NodeId, { readonly term: number; readonly last: LogPosition }>();
   /** For each node, the times from one of its elections that had no winner to its next. */
   private readonly retries = new Map<NodeId, Durations>();
   private closed: Series = { failures: new Map() };
@@ -238,7 +238,7 @@ export class FailedElections {
     if (last) this.show(node, says.term, last);
   }
 
-  private show(node: NodeId, term: number, last: Position): void {
+  private show(node: NodeId, term: number, last: LogPosition): void {
     const old = this.shown.get(node);
     if (!old || term > old.term || (term === old.term && isAhead(last, old.last)))
       this.shown.set(node, { term, last });

@@ -73,7 +73,10 @@ function Flaw({ chapter, challenge, isRepaired }: FlawProps) {
 
 type Props = Omit<FlawProps, 'isRepaired'>;
 
-export const Task = ({ hasFlaw = true, ...props }: Props & { readonly hasFlaw?: boolean }) => (
+export const ChallengeTask = ({
+  hasFlaw = true,
+  ...props
+}: Props & { readonly hasFlaw?: boolean }) => (
   <>
     <p class="about">{props.challenge.about}</p>
     {hasFlaw && <Flaw {...props} isRepaired={false} />}

@@ -9,7 +9,7 @@ import { hintsFor } from '../../../../lib/chapter/game/hints.ts';
 import { useClicker } from '../lecture/presentation.ts';
 import { prefersReducedMotion } from '../platform/motion.ts';
 import { Caption } from './caption.tsx';
-import { Lesson, Task } from './panel.tsx';
+import { Lesson, ChallengeTask } from './panel.tsx';
 import { talkMs } from './playback.tsx';
 import type { Subject } from './screen.tsx';
 import { Screen } from './screen.tsx';
@@ -85,7 +85,7 @@ export function Play(props: Props) {
   if (!world) return null;
   const moves = wonAt === undefined && step === end ? movesIn(world, challenge.powers) : [];
   const first = moves.find(({ on }) => typeof on === 'number') ?? moves[0];
-  const task = !isWon && <Task {...subject} hasFlaw={!isFirst} />;
+  const task = !isWon && <ChallengeTask {...subject} hasFlaw={!isFirst} />;
   const caption = (
     <>
       <Caption played={played} step={step} />

@@ -8,7 +8,7 @@ import { sayMoves } from '../../../../lib/chapter/game/move-words.ts';
 import { preventionIn, sayRealOutcome } from '../../../../lib/chapter/game/prevention.ts';
 import { sayActBriefly } from '../../../../lib/trace/words.ts';
 import { Caption } from './caption.tsx';
-import { Lesson, Task } from './panel.tsx';
+import { Lesson, ChallengeTask } from './panel.tsx';
 import { usePlayback } from './playback.tsx';
 import type { Subject } from './screen.tsx';
 import { Screen } from './screen.tsx';
@@ -60,7 +60,7 @@ export function Solution({ leave, made, takeOver, ...subject }: SolutionProps) {
           {controls}
         </>
       }
-      task={isFullSize && !isOver && <Task {...subject} />}
+      task={isFullSize && !isOver && <ChallengeTask {...subject} />}
       turn={1}
     >
       {isFullSize ? (

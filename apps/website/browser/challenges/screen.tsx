@@ -15,7 +15,7 @@ import { momentsOfAttempt } from '../../../../lib/chapter/game/attempt.ts';
 import { findingOf } from '../../../../lib/chapter/game/win.ts';
 import type { Presentation } from '../lecture/presentation.ts';
 import { Tools } from '../lecture/tools.tsx';
-import { Stage } from '../stage/stage.tsx';
+import { ClusterStage } from '../stage/stage.tsx';
 import { stageFor, topicsOfPlayer } from './setting.ts';
 import { Goals } from './panel.tsx';
 
@@ -100,7 +100,7 @@ export function Screen(props: Props) {
         <Goals challenge={challenge} reached={reached} isLost={isLost} />
       </div>
       <div class="board" ref={board}>
-        <Stage
+        <ClusterStage
           scene={scene}
           others={isFullSize ? scenes : undefined}
           mustFit={isFullSize}

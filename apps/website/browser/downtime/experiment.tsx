@@ -14,7 +14,7 @@ import {
 } from '../../../../chapters/experiment/result.ts';
 import { prefersReducedMotion } from '../platform/motion.ts';
 import { RangeSlider } from './range.tsx';
-import type { Measurement, Question } from './worker.ts';
+import type { Measurement, DowntimeRequest } from './worker.ts';
 
 /** The code of the worker. The website puts it here, because a page that was opened from a disk may not load a worker's file. */
 declare const WORKER: string;
@@ -35,7 +35,10 @@ function useAnswer(
     worker.current.onerror = () => setAnswer('failed');
     // A chart that changes many times a second is an animation.
     const reportEveryMs = prefersReducedMotion() ? 2000 : 0;
-    worker.current.postMessage({ timeout: { lowMs, highMs }, reportEveryMs } satisfies Question);
+    worker.current.postMessage({
+      timeout: { lowMs, highMs },
+      reportEveryMs,
+    } satisfies DowntimeRequest);
   }, [lowMs, highMs, isWanted]);
   return answer;
 }

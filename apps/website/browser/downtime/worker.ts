@@ -4,7 +4,7 @@ import type { Range } from '../../../../chapters/experiment/downtime.ts';
 import { downtimes } from '../../../../chapters/experiment/downtime.ts';
 import type { Result } from '../../../../chapters/experiment/result.ts';
 
-export interface Question {
+export interface DowntimeRequest {
   readonly timeout: Range;
   readonly reportEveryMs: number;
 }
@@ -17,7 +17,7 @@ const sliceMs = 30;
 
 let nextSlice: ReturnType<typeof setTimeout> | undefined;
 
-onmessage = ({ data: { timeout, reportEveryMs } }: MessageEvent<Question>) => {
+onmessage = ({ data: { timeout, reportEveryMs } }: MessageEvent<DowntimeRequest>) => {
   const crashes = downtimes(timeout);
   const downtimesMs: number[] = [];
   const report = (isComplete: boolean) =>

@@ -3,7 +3,7 @@
 import { reasonAgainst } from '../../../../lib/cluster/questions.ts';
 import { standingTitle } from '../../../../lib/story/narrator/standing.ts';
 import { endTitle } from '../../../../lib/story/narrator/turning-points.ts';
-import { Question, verdicts } from '../panels/question.tsx';
+import { QuestionPanel, verdicts } from '../panels/question.tsx';
 import { Story } from '../panels/story.tsx';
 import type { Player } from './player.ts';
 
@@ -48,7 +48,11 @@ export function Caption({ player, correction, answer }: Props) {
         )}
         {asking === 'asked' ? (
           question && (
-            <Question asks={question.asks} nodes={header.nodes} {...{ note, choices, answer }} />
+            <QuestionPanel
+              asks={question.asks}
+              nodes={header.nodes}
+              {...{ note, choices, answer }}
+            />
           )
         ) : (
           <Story

@@ -2,7 +2,7 @@
 
 import { hasFieldsOf } from '../../../../lib/chapter/invitation.ts';
 import { sameContent } from '../../../../lib/node/canonical.ts';
-import type { Place } from '../run/address.ts';
+import type { RunMoment } from '../run/address.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { play } from '../run/live-run.ts';
 import { afterMove, movesAt } from '../run/moves.ts';
@@ -12,7 +12,7 @@ import type { Figure } from './marker.ts';
 export const hasSameRules = ({ original }: Figure, live: LiveRun): boolean =>
   live.scenario === original.live.scenario && live.without.length === 0;
 
-const actsUpTo = ({ live, step }: Place) =>
+const actsUpTo = ({ live, step }: RunMoment) =>
   play(live)
     .trace.steps.slice(0, step)
     .map(({ act }) => act);
@@ -37,7 +37,10 @@ function courseOf({ original, invitation }: Figure, live: LiveRun) {
 }
 
 /** The invited moves that are still to be made. Undefined if the reader has done anything else, or has begun at another step. */
-export function movesLeft(figure: Figure, { live, step }: Place): readonly string[] | undefined {
+export function movesLeft(
+  figure: Figure,
+  { live, step }: RunMoment,
+): readonly string[] | undefined {
   const { original, invitation } = figure;
   if (!hasSameRules(figure, live) || Math.min(step, live.upTo ?? step) !== original.step)
     return undefined;

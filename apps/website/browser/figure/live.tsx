@@ -7,7 +7,7 @@ import { chapterNumber } from '../../../../lib/chapter/files.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { chapterOf } from '../../../../lib/chapter/assignment.ts';
 import type { Figure } from './marker.ts';
-import type { Place } from '../run/address.ts';
+import type { RunMoment } from '../run/address.ts';
 import { addressOf, correctionIn, hasAddress } from '../run/address.ts';
 import { Details } from '../panels/details.tsx';
 import { Caption } from './caption.tsx';
@@ -25,12 +25,12 @@ import { movesAt } from '../run/moves.ts';
 import { sayPart } from '../panels/part-picker.tsx';
 import { isAboutNodes } from '../panels/question.tsx';
 import { openRecording } from '../recording/open.ts';
-import { Stage } from '../stage/stage.tsx';
+import { ClusterStage } from '../stage/stage.tsx';
 import { inSite } from '../platform/in-site.ts';
 
 interface Props extends Figure {
   /** The moment that somebody shared, if any. */
-  readonly shared?: Place | undefined;
+  readonly shared?: RunMoment | undefined;
   /** What is wrong with the link that has led here. */
   readonly warning?: string | undefined;
   /** True in the lesson of another chapter, where a link has to name the figure's own. */
@@ -81,7 +81,7 @@ export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
     focusNext();
   };
   const story = placeInStory(figure, live);
-  const returnTo = (place: Place) => {
+  const returnTo = (place: RunMoment) => {
     pause();
     change(place);
     focusNext();
@@ -149,7 +149,7 @@ export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
           <Invitation {...{ player, figure, focusNext }} />
         )}
       </header>
-      <Stage
+      <ClusterStage
         scene={scene}
         others={scenes}
         mustFit={isFullSize}

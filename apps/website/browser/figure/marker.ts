@@ -1,7 +1,7 @@
 // What a lesson adds to a run to make it a figure. Reads the marker `picture`, which names the run, and what to watch for.
 
 import type { Invitation, RuleSwitch } from '../../../../lib/chapter/invitation.ts';
-import type { Place } from '../run/address.ts';
+import type { RunMoment } from '../run/address.ts';
 
 export interface FigureMarker {
   readonly run: string;
@@ -14,7 +14,7 @@ export interface FigureMarker {
 /** A run, with what its lesson adds to it. */
 export interface Figure {
   /** The run as it was recorded, where it gets interesting. */
-  readonly original: Place;
+  readonly original: RunMoment;
   readonly marker?: FigureMarker | undefined;
   readonly invitation?: Invitation | undefined;
 }

@@ -2,12 +2,12 @@
 
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Act } from '../../../../lib/cluster/step.ts';
-import type { Place } from '../run/address.ts';
+import type { RunMoment } from '../run/address.ts';
 import { play } from '../run/live-run.ts';
 import { prefersReducedMotion } from '../platform/motion.ts';
 import { afterMove } from '../run/moves.ts';
 import type { Figure } from './marker.ts';
-import type { Position } from './position.ts';
+import type { FigurePosition } from './position.ts';
 import {
   afterAnswer,
   afterNext,
@@ -26,18 +26,18 @@ const passingMs = 450;
 const longestWayMs = 3500;
 const readingMsPerLetter = 35;
 
-interface Shown extends Position {
+interface Shown extends FigurePosition {
   /** The turning point to which the run is moving, and how long each step on the way is shown. */
-  readonly way?: { readonly to: Position; readonly stepMs: number } | undefined;
+  readonly way?: { readonly to: FigurePosition; readonly stepMs: number } | undefined;
   /** True while it follows a real cluster. Whatever the reader does ends that. */
   readonly isWatching?: boolean;
 }
 
 export type Player = ReturnType<typeof usePlayer>;
 
-export function usePlayer(figure: Figure, start: Place) {
+export function usePlayer(figure: Figure, start: RunMoment) {
   const [position, show] = useState<Shown>(start);
-  const [earlier, setEarlier] = useState<readonly Place[]>([]);
+  const [earlier, setEarlier] = useState<readonly RunMoment[]>([]);
   const [isPlaying, setPlaying] = useState(false);
   const [speed, setSpeed] = useState(1);
   const { live, asking, way } = position;
@@ -55,7 +55,7 @@ export function usePlayer(figure: Figure, start: Place) {
     !isRecorded(figure, live) || earlier.some((each) => placeInStory(figure, each.live));
 
   const go = (to: number) => show({ live, step: Math.max(0, Math.min(steps.length, to)) });
-  const change = (to: Position) => {
+  const change = (to: FigurePosition) => {
     setEarlier([...earlier, { live, step }]);
     show(to);
   };

@@ -3,7 +3,7 @@
 import { tell } from '../../../../lib/story/narrator/narrator.ts';
 import { foundAfter } from '../../../../lib/story/narrator/turning-points.ts';
 import type { TurningPoint } from '../../../../lib/trace/trace.ts';
-import type { Place } from '../run/address.ts';
+import type { RunMoment } from '../run/address.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { play } from '../run/live-run.ts';
 import { afterMove, standingAt, untilTurningPoint } from '../run/moves.ts';
@@ -12,7 +12,7 @@ import { hasSameRules, resultStepIn } from './experiment.ts';
 import type { Figure } from './marker.ts';
 import { decisionIn, flipped, isOnlySwitchedOff, switchedResultIn } from './rule-switch.ts';
 
-export interface Position extends Place {
+export interface FigurePosition extends RunMoment {
   /** Whether the next step is being asked about, or what has come of the question about this one. */
   readonly asking?: 'asked' | Answered | undefined;
   /** What the reader has answered. */
@@ -29,7 +29,7 @@ export function isRecorded({ original }: Figure, live: LiveRun): boolean {
 }
 
 /** Where a reader who has made a move has left the story. Undefined before any move, and in another run than the figure's. */
-export function placeInStory(figure: Figure, live: LiveRun): Place | undefined {
+export function placeInStory(figure: Figure, live: LiveRun): RunMoment | undefined {
   const { original } = figure;
   const hasMoved = live.upTo !== undefined && !isRecorded(figure, live);
   if (!hasMoved || live.scenario !== original.live.scenario) return undefined;
@@ -37,7 +37,7 @@ export function placeInStory(figure: Figure, live: LiveRun): Place | undefined {
 }
 
 /** True where a recorded run is over, with its rule or without. A reader can go on, but playing stops. */
-export const isAtEnd = (figure: Figure, { live, step }: Place): boolean =>
+export const isAtEnd = (figure: Figure, { live, step }: RunMoment): boolean =>
   (isRecorded(figure, live) || isOnlySwitchedOff(figure, live)) &&
   step > 0 &&
   step >= lastStepOf(figure, live);
@@ -79,7 +79,7 @@ export function pointsIn(figure: Figure, live: LiveRun): readonly TurningPoint[]
 }
 
 /** Where the cluster stands, once the reader's own run has come to rest. */
-export function standingIn(figure: Figure, place: Place): string | undefined {
+export function standingIn(figure: Figure, place: RunMoment): string | undefined {
   try {
     return standingAt(place, (ahead) => resultStepIn(figure, ahead));
   } catch (error) {
@@ -90,19 +90,19 @@ export function standingIn(figure: Figure, place: Place): string | undefined {
 }
 
 /** A switch compares two versions of the story, so it leaves the reader's moves behind. */
-export const afterFlip = (figure: Figure, place: Place): Position => ({
+export const afterFlip = (figure: Figure, place: RunMoment): FigurePosition => ({
   ...flipped(figure, place),
   hasLeftMoves: placeInStory(figure, place.live) !== undefined,
 });
 
 /** Without a choice, it only reveals the answer. */
-export function afterAnswer({ live, step }: Place, chosen?: string): Position {
+export function afterAnswer({ live, step }: RunMoment, chosen?: string): FigurePosition {
   const verdict = chosen === play(live).choices.get(step + 1)?.[0] ? 'right' : 'wrong';
   return { live, step: step + 1, chosen, asking: chosen === undefined ? 'revealed' : verdict };
 }
 
 /** Undefined if nothing more can happen. */
-export function afterStep(position: Position): Position | undefined {
+export function afterStep(position: FigurePosition): FigurePosition | undefined {
   const { live, step, asking } = position;
   const next = play(live).trace.steps[step];
   if (asking === 'asked') return afterAnswer(position);
@@ -111,7 +111,7 @@ export function afterStep(position: Position): Position | undefined {
 }
 
 /** Next goes on to a turning point, but not past a question or the result of an experiment. */
-export function afterNext(figure: Figure, position: Position): Position {
+export function afterNext(figure: Figure, position: FigurePosition): FigurePosition {
   const { live, step } = position;
   const { steps } = play(live).trace;
   if (isAtEnd(figure, position)) return position;

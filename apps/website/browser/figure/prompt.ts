@@ -6,7 +6,7 @@ import { play } from '../run/live-run.ts';
 import { movesAt } from '../run/moves.ts';
 import { movesLeft, resultStepIn } from './experiment.ts';
 import type { Figure } from './marker.ts';
-import type { Position } from './position.ts';
+import type { FigurePosition } from './position.ts';
 import { isAtEnd, isRecorded } from './position.ts';
 import { decisionIn, isOnlySwitchedOff, isSwitchedOff } from './rule-switch.ts';
 
@@ -37,13 +37,13 @@ const sayMove = ({ on, label }: Move, isRepeated = false) =>
   `${on}${isRepeated ? ' again,' : ''} and choose “${label}.”`;
 
 /** How far a reader has come on reaching a position. */
-export function progressAt(figure: Figure, position: Position, before: Progress): Progress {
+export function progressAt(figure: Figure, position: FigurePosition, before: Progress): Progress {
   const hasResult = nextInExperiment(figure, position, before)?.kind === 'conclusion';
   if (before === 'done' || hasResult || isSwitchedOff(figure, position.live)) return 'done';
   return isRecorded(figure, position.live) && isAtEnd(figure, position) ? 'invited' : before;
 }
 
-export function promptAt(figure: Figure, position: Position, progress: Progress): Prompt {
+export function promptAt(figure: Figure, position: FigurePosition, progress: Progress): Prompt {
   const { marker } = figure;
   const { rule, watchFor } = marker ?? {};
   const { live, step } = position;
@@ -66,7 +66,7 @@ export function promptAt(figure: Figure, position: Position, progress: Progress)
 
 function nextInExperiment(
   figure: Figure,
-  position: Position,
+  position: FigurePosition,
   progress: Progress,
 ): Prompt | undefined {
   const left = movesLeft(figure, position);

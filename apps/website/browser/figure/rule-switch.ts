@@ -6,7 +6,7 @@ import type { Moment } from '../../../../lib/story/moment/moment.ts';
 import { tell } from '../../../../lib/story/narrator/narrator.ts';
 import type { TurningPoint } from '../../../../lib/trace/trace.ts';
 import { list, midSentence } from '../../../../lib/trace/words.ts';
-import type { Place } from '../run/address.ts';
+import type { RunMoment } from '../run/address.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { play } from '../run/live-run.ts';
 import { firstDifference } from '../run/moves.ts';
@@ -38,7 +38,7 @@ export const isOnlySwitchedOff = (figure: Figure, live: LiveRun): boolean =>
   switchedResultIn(figure, live) !== undefined;
 
 /** Either way, the switch leads to the step at which the two runs part. */
-export function flipped(figure: Figure, { live }: Place): Place {
+export function flipped(figure: Figure, { live }: RunMoment): RunMoment {
   const { original, marker } = figure;
   const { without = [], steps } = marker?.rule ?? {};
   const off = { ...original.live, without, moves: steps ? [steps] : [] };

@@ -7,7 +7,7 @@ import { execute, isRead } from '../../../../lib/node/key-value.ts';
 /** An operation with an instant at which it takes effect. Times are percentages of the figure's width. */
 export type Placed = Required<Omit<Operation, 'sequence'>> & { readonly instant: number };
 
-export interface History {
+export interface ExampleHistory {
   readonly title: string;
   /** Placed as well as they can be. The still picture shows them like this. */
   readonly operations: readonly Placed[];
@@ -21,7 +21,7 @@ const setByAnn = { client: 'Ann', command: 'x=1', result: '1', invoked: 0, answe
 const setByBen = { client: 'Ben', command: 'x=2', result: '2', invoked: 25 };
 const readByAnn = { client: 'Ann', command: 'x?', result: '1' };
 
-export const histories: readonly History[] = [
+export const histories: readonly ExampleHistory[] = [
   {
     title: 'Two reads overlap a write',
     operations: [

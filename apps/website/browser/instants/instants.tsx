@@ -4,7 +4,7 @@ import { render } from 'preact';
 import { boxInPlaceOf } from '../platform/still.ts';
 import { useState } from 'preact/hooks';
 import { barY, drawHistory, heightOf, historyStyle } from './drawing.ts';
-import type { History, Placed } from './histories.ts';
+import type { ExampleHistory, Placed } from './histories.ts';
 import { explainsAll, histories, sayOperation, sayOrder, sayVerdict, stride } from './histories.ts';
 
 function inTheMiddle(operation: Placed): Placed {
@@ -13,7 +13,7 @@ function inTheMiddle(operation: Placed): Placed {
   return { ...operation, instant: invoked + strides * stride };
 }
 
-function Puzzle({ title, operations: best, conclusion }: History) {
+function Puzzle({ title, operations: best, conclusion }: ExampleHistory) {
   const [operations, setOperations] = useState(best.map(inTheMiddle));
   // A reader has tried once a dot has gone as far as it can.
   const [hasTried, setHasTried] = useState(false);

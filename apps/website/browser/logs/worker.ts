@@ -9,7 +9,7 @@ import { problemFrom } from '../../../../lib/logs/practice.ts';
 import type { Answers } from '../../../../lib/logs/words.ts';
 import { answersOf } from '../../../../lib/logs/words.ts';
 
-export type Question = { readonly grid: Grid } | { readonly seed: number };
+export type LogsRequest = { readonly grid: Grid } | { readonly seed: number };
 
 export interface Solution {
   readonly grid: Grid;
@@ -18,7 +18,7 @@ export interface Solution {
   readonly problem?: PracticeProblem;
 }
 
-function solve(question: Question): Solution {
+function solve(question: LogsRequest): Solution {
   if ('seed' in question) {
     const problem = problemFrom(question.seed);
     return { ...solve({ grid: gridOf(problem.logs) }), problem };
@@ -28,4 +28,4 @@ function solve(question: Question): Solution {
   return { grid, analysis, answers: answersOf(grid, analysis) };
 }
 
-onmessage = ({ data }: MessageEvent<Question>) => postMessage(solve(data));
+onmessage = ({ data }: MessageEvent<LogsRequest>) => postMessage(solve(data));

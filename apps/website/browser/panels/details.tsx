@@ -3,7 +3,7 @@
 import { useState } from 'preact/hooks';
 import { chapters } from '../../../../chapters/chapters.ts';
 import type { Part } from '../../../../lib/rules/node.ts';
-import type { Place } from '../run/address.ts';
+import type { RunMoment } from '../run/address.ts';
 import { Fields } from './fields.tsx';
 import { freshCluster } from '../run/fresh-cluster.ts';
 import type { LiveRun, Played } from '../run/live-run.ts';
@@ -26,7 +26,7 @@ interface Props {
   /** Where the page with the code of all rules is. */
   readonly protocol: string;
   readonly go: (step: number) => void;
-  readonly change: (to: Place) => void;
+  readonly change: (to: RunMoment) => void;
   readonly open: (file: File | undefined) => void;
   readonly isWatching: boolean;
   readonly watch: (isNow: boolean) => void;

@@ -17,7 +17,7 @@ interface Props {
   readonly answer: (choice: string) => void;
 }
 
-export function Question({ note, asks, choices, nodes, answer }: Props) {
+export function QuestionPanel({ note, asks, choices, nodes, answer }: Props) {
   return (
     <>
       <p>

@@ -1,13 +1,13 @@
 // Reads the lines of a file that a reader has given us, gzipped or not.
 
 import type { Source } from '../../../../lib/lines.ts';
-import { isGzipped, linesOf } from '../../../../lib/lines.ts';
+import { isGzipped, readLineBatches } from '../../../../lib/lines.ts';
 
 export async function sourceOf(file: File): Promise<Source> {
   const start = new Uint8Array(await file.slice(0, 2).arrayBuffer());
   const bytes = () =>
     isGzipped(start) ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream();
-  return { name: file.name, lines: () => linesOf(chunksOf(bytes()), file.name) };
+  return { name: file.name, lines: () => readLineBatches(chunksOf(bytes()), file.name) };
 }
 
 /** Not every browser can loop over a stream. */

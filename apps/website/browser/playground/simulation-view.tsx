@@ -7,7 +7,7 @@ import type { Setup } from './simulation.ts';
 import { Simulation } from './simulation.ts';
 import type { Caption } from '../../../../lib/story/narrator/caption.ts';
 import { nextCaption } from '../../../../lib/story/narrator/caption.ts';
-import { Stage } from '../stage/stage.tsx';
+import { ClusterStage } from '../stage/stage.tsx';
 import { plainScene, sayPlainly } from '../stage/beginner-scene.ts';
 import { eachFrame, prefersReducedMotion } from '../platform/motion.ts';
 
@@ -81,7 +81,7 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
       class="live simulation"
       aria-label={isSimple ? 'Five running servers' : 'A running cluster'}
     >
-      <Stage
+      <ClusterStage
         scene={{ ...scene, wayOf: isRunning || isSimple ? simulation.wayOf : undefined }}
         moves={moves}
         make={({ name }) => {

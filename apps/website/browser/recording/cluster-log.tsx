@@ -5,13 +5,13 @@ import { judgeTraces } from '../../../etcd-logs/merge.ts';
 import { momentsOf } from '../../../../lib/story/moment/moment.ts';
 import { sceneAt } from '../../../../lib/story/picture/recorded.ts';
 import type { Section } from '../../../../lib/terminal/section.ts';
-import { summaryOf } from '../../../etcd-logs/summary.ts';
+import { summarizeEtcdLogs } from '../../../etcd-logs/summary.ts';
 import { logChapter, traceOf } from '../../../etcd-logs/trace.ts';
 import type { Trace } from '../../../../lib/trace/trace.ts';
 import { Fields } from '../panels/fields.tsx';
 import { sourceOf } from '../platform/file-source.ts';
 import type { Played } from '../run/live-run.ts';
-import { Stage } from '../stage/stage.tsx';
+import { ClusterStage } from '../stage/stage.tsx';
 import { Story } from '../panels/story.tsx';
 import { Timeline } from '../panels/timeline.tsx';
 
@@ -24,7 +24,10 @@ export interface ShownLog {
 export async function logIn(file: File): Promise<ShownLog | undefined> {
   const { report, story } = await judgeTraces([await sourceOf(file)], true);
   if (!story || report.events === 0) return undefined;
-  return { played: playedOf(traceOf(story, report, file.name)), summary: summaryOf(report) };
+  return {
+    played: playedOf(traceOf(story, report, file.name)),
+    summary: summarizeEtcdLogs(report),
+  };
 }
 
 /** The trace as the parts of a live run show it. */
@@ -60,7 +63,7 @@ export function Log({ log, close }: { readonly log: ShownLog; readonly close: ()
           step {step} of {steps.length} · line {moment.world.time}
         </span>
       </header>
-      <Stage scene={scene} />
+      <ClusterStage scene={scene} />
       <footer>
         <div class="story" aria-live="polite">
           <Story

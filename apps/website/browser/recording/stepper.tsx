@@ -2,7 +2,7 @@
 
 import { useMemo, useState } from 'preact/hooks';
 import type { StressMoment } from '../../../stress/report/moment.ts';
-import type { Row } from '../../../stress/report/moment-rows.ts';
+import type { MomentRow } from '../../../stress/report/moment-rows.ts';
 import { sayFaults } from '../../../stress/report/moment-rows.ts';
 import { restOf, verdictOf } from '../../../stress/report/page.ts';
 import { diagramOf, linesIn } from '../../../stress/report/page-diagram.ts';
@@ -11,7 +11,7 @@ import { momentStyle } from '../../../stress/report/page-style.ts';
 import { serverOf } from '../../../stress/report/servers.ts';
 import { saySeconds } from '../../../stress/report/words.ts';
 import { Slider } from '../panels/slider.tsx';
-import { Stage } from '../stage/stage.tsx';
+import { ClusterStage } from '../stage/stage.tsx';
 import { saySeen, sceneAfter } from './world.ts';
 
 const style = `${momentStyle}
@@ -39,7 +39,8 @@ interface Props {
 
 export function Stepper({ moment, close }: Props) {
   const { rows, nodes } = moment;
-  const isProof = ({ kind, message }: Row) => message?.exhibit !== undefined && kind === 'send';
+  const isProof = ({ kind, message }: MomentRow) =>
+    message?.exhibit !== undefined && kind === 'send';
   const [step, setStep] = useState(rows.some(isProof) ? rows.findIndex(isProof) : rows.length - 1);
   // These escape whatever a program has written.
   const [verdict, rest] = useMemo(
@@ -74,7 +75,7 @@ export function Stepper({ moment, close }: Props) {
             step {step} of {rows.length - 1} · {saySeconds(row.ms)}
           </span>
         </header>
-        <Stage
+        <ClusterStage
           scene={sceneAfter(moment, past)}
           describe={(node) => `${node}, ${saySeen(row, node)}`}
         />
@@ -145,7 +146,7 @@ export function Stepper({ moment, close }: Props) {
 }
 
 /** What a node has written so far. The lines of the last row stand out. */
-function Written({ node, past }: { readonly node: string; readonly past: readonly Row[] }) {
+function Written({ node, past }: { readonly node: string; readonly past: readonly MomentRow[] }) {
   const lines = past.flatMap((row) =>
     row.stderr
       .filter((output) => output.node === node)

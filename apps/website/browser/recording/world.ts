@@ -3,14 +3,14 @@
 import { link } from '../../../../lib/cluster/network.ts';
 import type { Flying, World } from '../../../../lib/cluster/world.ts';
 import type { StressMoment } from '../../../stress/report/moment.ts';
-import type { Row, DrawnMessage } from '../../../stress/report/moment-rows.ts';
+import type { MomentRow, DrawnMessage } from '../../../stress/report/moment-rows.ts';
 import type { NodeId, NodeState } from '../../../../lib/node/contract.ts';
 import type { Exchange } from '../../../../lib/story/moment/clients.ts';
 import { firstMoment } from '../../../../lib/story/moment/moment.ts';
 import type { Scene } from '../../../../lib/story/picture/scene.ts';
 
 /** `past` ends with the row to show. */
-export function sceneAfter(moment: StressMoment, past: readonly Row[]): Scene {
+export function sceneAfter(moment: StressMoment, past: readonly MomentRow[]): Scene {
   const exchanges = exchangesAfter(moment, past);
   const shown = { ...firstMoment(worldAfter(moment, past)), exchanges: exchanges ?? [] };
   // Only the proof may say what is broken.
@@ -20,7 +20,7 @@ export function sceneAfter(moment: StressMoment, past: readonly Row[]): Scene {
   };
 }
 
-function worldAfter({ nodes }: StressMoment, past: readonly Row[]): World {
+function worldAfter({ nodes }: StressMoment, past: readonly MomentRow[]): World {
   const { ms = 0, seen = {}, faults } = past.at(-1) ?? {};
   const { groups = [], down = [] } = faults ?? {};
   const states = nodes.flatMap((id): [NodeId, NodeState][] => {
@@ -57,7 +57,7 @@ function worldAfter({ nodes }: StressMoment, past: readonly Row[]): World {
   };
 }
 
-export function saySeen({ seen, faults }: Row, node: NodeId): string {
+export function saySeen({ seen, faults }: MomentRow, node: NodeId): string {
   if (faults.down.includes(node)) return 'down';
   const { term, role } = seen[node] ?? {};
   const last =
@@ -70,9 +70,9 @@ export function saySeen({ seen, faults }: Row, node: NodeId): string {
 /** The latest message between a client and a node; undefined if the moment has none at all. */
 function exchangesAfter(
   { nodes, rows }: StressMoment,
-  past: readonly Row[],
+  past: readonly MomentRow[],
 ): Exchange[] | undefined {
-  const isClients = ({ message }: Row) =>
+  const isClients = ({ message }: MomentRow) =>
     message !== undefined && nodes.includes(message.from) !== nodes.includes(message.to);
   if (!rows.some(isClients)) return undefined;
   const row = past.findLast(isClients);

@@ -4,12 +4,12 @@ import type { Move } from '../../../../lib/cluster/moves.ts';
 import { allPowers, diskPowers, movesIn } from '../../../../lib/cluster/moves.ts';
 import { eventBetween } from '../../../../lib/story/narrator/events.ts';
 import { nextChangeOfStanding, sayStandingFor } from '../../../../lib/story/narrator/standing.ts';
-import type { Place } from './address.ts';
+import type { RunMoment } from './address.ts';
 import type { LiveRun, ReaderMove, Played } from './live-run.ts';
 import { play, withLeadUp } from './live-run.ts';
 
 /** What the menus of a figure offer at a step. */
-export function movesAt({ live, step }: Place): Move[] {
+export function movesAt({ live, step }: RunMoment): Move[] {
   const { moments, trace } = play(live);
   const moment = moments[step];
   if (!moment) return [];
@@ -43,7 +43,7 @@ function appended(live: LiveRun, { trace }: Played, step: number, next: ReaderMo
 }
 
 /** Where a move leads, which may take several steps. Undefined if it is not possible now. */
-export function afterMove({ live, step }: Place, move: ReaderMove): Place | undefined {
+export function afterMove({ live, step }: RunMoment, move: ReaderMove): RunMoment | undefined {
   const moved = withMove(live, play(live), step, move);
   const { length } = play(moved).trace.steps;
   return length > step ? { live: moved, step: length } : undefined;
@@ -80,7 +80,7 @@ export function untilTurningPoint(live: LiveRun, awaitedIn: Awaited): LiveRun {
 }
 
 /** Where the cluster stands at the end of a run that the reader has let go on. Undefined while more is about to happen. */
-export function standingAt({ live, step }: Place, awaitedIn: Awaited): string | undefined {
+export function standingAt({ live, step }: RunMoment, awaitedIn: Awaited): string | undefined {
   const hasGoneOn = live.upTo !== undefined && typeof live.moves.at(-1) === 'number';
   if (!hasGoneOn || step < play(live).trace.steps.length) return undefined;
   const { last, moments, next } = lookAhead(live, awaitedIn);

@@ -2,7 +2,15 @@
 
 import type { SearchOptions } from 'minisearch';
 import MiniSearch from 'minisearch';
-import { fillers, gistOf, namesIn, partsOf, stemOf, termsOf, wordsIn } from './search-words.ts';
+import {
+  fillers,
+  gistOf,
+  namesIn,
+  splitIdentifier,
+  stemOf,
+  termsOf,
+  wordsIn,
+} from './search-words.ts';
 
 /** A section of a page, as the website lists it in `search.json`. */
 export interface Section {
@@ -92,7 +100,7 @@ export function searchIn(sections: readonly Section[]): (query: string) => Found
     );
   /** Words that only begin alike or are similar would hide better results, so they count if there is nothing else. */
   const matchesOf = (name: string) => {
-    const parts = partsOf(name);
+    const parts = splitIdentifier(name);
     const whole = parts.join('');
     let found = lookUp([stemOf(whole)]);
     if (found.length === 0) found = lookUp(parts.map(stemOf));

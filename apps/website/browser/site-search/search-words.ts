@@ -112,19 +112,19 @@ export const namesIn = (text: string): string[] =>
     .replace(/['’]s\b|['’]/g, '')
     .match(/[\p{L}\d]+(-[\p{L}\d]+)*/gu) ?? [];
 
-export const partsOf = (name: string): string[] =>
+export const splitIdentifier = (name: string): string[] =>
   name.split(/-|(?<=[a-z])(?=[A-Z])/).map((part) => part.toLowerCase());
 
 /** A name is found as a whole, and by its parts. */
 export const wordsIn = (text: string): string[] =>
   namesIn(text).flatMap((name) => {
-    const parts = partsOf(name);
+    const parts = splitIdentifier(name);
     return parts.length > 1 ? [parts.join(''), ...parts] : parts;
   });
 
 /** The stems of the words that are no fillers, in their order. */
 export const gistOf = (text: string): string[] =>
   namesIn(text)
-    .flatMap(partsOf)
+    .flatMap(splitIdentifier)
     .filter((word) => !fillers.has(word))
     .map(stemOf);

@@ -39,7 +39,7 @@ interface Props {
 
 const dark = darkStyle();
 
-export function Stage(props: Props) {
+export function ClusterStage(props: Props) {
   const room = useRef<HTMLDivElement>(null);
   const fit = useFit(props.scene, props.others, room, props.mustFit ?? false);
   return (

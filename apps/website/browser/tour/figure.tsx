@@ -1,13 +1,13 @@
 // A stop of the tour: the running cluster, one caption, and what the reader can do now.
 
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Choice, Stop } from '../../../../chapters/tour/stop.ts';
+import type { TourChoice, Stop } from '../../../../chapters/tour/stop.ts';
 import { labelOf, Visit } from '../../../../chapters/tour/stop.ts';
 import type { Move } from '../../../../lib/cluster/moves.ts';
 import type { Scene } from '../../../../lib/story/picture/scene.ts';
 import { prefersReducedMotion } from '../platform/motion.ts';
 import { isOnSmallPhone, showFrom } from '../stage/small-phone.ts';
-import { Stage } from '../stage/stage.tsx';
+import { ClusterStage } from '../stage/stage.tsx';
 import { useFilm } from './film.ts';
 import { sceneOf } from './scene.ts';
 
@@ -81,7 +81,7 @@ export function Figure({ stop, next }: { readonly stop: Stop; readonly next: str
   return (
     <article class="live" aria-label={stop.title} data-state={state}>
       <div class={isPaused || play.leaders.length > 0 ? undefined : 'leaderless'}>
-        <Stage
+        <ClusterStage
           scene={{
             ...sceneOf(visit, film.moment),
             wayOf: ({ id, message }) => play.wayOf(id, message, film.moment.world.time),
@@ -141,7 +141,7 @@ export function Figure({ stop, next }: { readonly stop: Stop; readonly next: str
 }
 
 function Row(props: {
-  readonly choices: readonly Choice[];
+  readonly choices: readonly TourChoice[];
   readonly choose: (label: string) => void;
 }) {
   const { verb } = props.choices[0] ?? {};

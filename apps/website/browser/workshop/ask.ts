@@ -4,7 +4,7 @@ type Reply<Answer> =
   | { readonly id: number; readonly answer: Answer }
   | { readonly id: number; readonly error: string };
 
-export class Asked<Question> {
+export class WorkerClient<Question> {
   private readonly worker: Worker;
   private readonly broken: Promise<never>;
   private count = 0;

@@ -26,7 +26,7 @@ import {
   settleAttacks,
 } from '../../../../lib/exercise/attack-progress.ts';
 import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
-import type { Stage } from '../../../../lib/grader/exercise-status.ts';
+import type { CheckingStage } from '../../../../lib/grader/exercise-status.ts';
 import {
   nextStage,
   runFailureOf,
@@ -38,7 +38,7 @@ import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { inSite } from '../platform/in-site.ts';
 import { stored } from '../platform/storage.ts';
-import { Asked } from './ask.ts';
+import { WorkerClient } from './ask.ts';
 import type { Completion } from './completions.ts';
 import type { EarlierWork } from './earlier-work.ts';
 import { chaptersBefore, inOpenFile, sourceOn } from './earlier-work.ts';
@@ -122,7 +122,7 @@ export class Checker {
   private passed: Assignment | undefined;
   /** How the attacks stood after the last change. */
   private attacksSeen: readonly AttackResult[] = [];
-  private readonly types: Asked<TypeQuestion>;
+  private readonly types: WorkerClient<TypeQuestion>;
   private readonly graders: Graders;
   private readonly ready: Promise<unknown>;
 
@@ -130,7 +130,7 @@ export class Checker {
   constructor(assignments: readonly [Assignment, ...Assignment[]], file: string) {
     const start = (name: string) => new Worker(inSite(`workshop/${name}.js`), { type: 'module' });
     this.ahead = assignments;
-    this.types = new Asked(start('types'));
+    this.types = new WorkerClient(start('types'));
     this.graders = new Graders(() => start('grading-worker'));
     this.data = dataOf(file);
     this.ready = Promise.all([this.data, load<TextsByPath>('workshop/language.json')]).then(
@@ -350,10 +350,10 @@ export class Checker {
     let losses = await lossesIn(attacks);
     const check = nextChapterCheckFor(assignment);
     const nextChapter = check && chapterNumber(check.next.name);
-    const afterTests: Stage[] = check ? ['nextChapter'] : [];
+    const afterTests: CheckingStage[] = check ? ['nextChapter'] : [];
     if (chaptersBefore(assignment).length > 0) afterTests.push('ownRules');
     const known = { assignment, text, node, nextChapter, typeErrors: inOpenFile(mistakes) };
-    const toTried = (judged: Judged, ...running: Stage[]): Tried => {
+    const toTried = (judged: Judged, ...running: CheckingStage[]): Tried => {
       signal.throwIfAborted();
       this.attacksSeen = judged.attacks;
       const news = compareSaves(before, judged.attacks);

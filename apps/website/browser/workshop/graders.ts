@@ -1,7 +1,7 @@
 // Hands exercises to grading workers, and remembers their answers, so that an unchanged program is not graded again.
 
 import { Recent } from '../../../../lib/recent.ts';
-import { Asked } from './ask.ts';
+import { WorkerClient } from './ask.ts';
 import type { GradingRequest, GradingQuestion, Judged } from './grading-worker.ts';
 
 /** A save takes three answers, or three for each milestone. */
@@ -9,12 +9,12 @@ const maxAnswers = 40;
 
 export class Graders {
   private readonly start: () => Worker;
-  private readonly idle: Asked<GradingQuestion>[];
+  private readonly idle: WorkerClient<GradingQuestion>[];
   private readonly answers = new Recent<Judged>(maxAnswers);
 
   constructor(start: () => Worker) {
     this.start = start;
-    this.idle = [new Asked(start())];
+    this.idle = [new WorkerClient(start())];
   }
 
   /** Lets a worker choose the runs of a smoke test while the compiler is still loading. A failure comes again with the next question. */
@@ -35,11 +35,11 @@ export class Graders {
     const key = JSON.stringify([chapter, plays, seed, program, text, earlier?.carried]);
     const known = this.answers.get(key);
     if (known) return known;
-    const worker = this.idle.pop() ?? new Asked(this.start());
+    const worker = this.idle.pop() ?? new WorkerClient(this.start());
     // A busy worker reads no message, so it has to be replaced.
     const cancel = () => {
       worker.stop();
-      if (this.idle.length === 0) this.idle.push(new Asked(this.start()));
+      if (this.idle.length === 0) this.idle.push(new WorkerClient(this.start()));
     };
     signal.addEventListener('abort', cancel);
     try {

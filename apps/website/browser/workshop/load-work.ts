@@ -3,11 +3,11 @@
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { chapterNumber } from '../../../../lib/chapter/files.ts';
 import { looksLikeNode } from '../../../../lib/exercise/outline.ts';
-import type { Work } from './work.ts';
+import type { WorkshopTexts } from './work.ts';
 import { codeIn, exerciseAt, Unloadable } from './work.ts';
 
 /** The work in a zip file or in one exercise. If nothing says which exercise that is, it is the `open` one. Throws Unloadable. */
-export async function workIn(file: File, open: string): Promise<Work> {
+export async function workIn(file: File, open: string): Promise<WorkshopTexts> {
   const { name, size } = file;
   if (/\.zip$/i.test(name) || (await file.slice(0, 2).text()) === 'PK')
     return (await import('./work-zip.ts')).unzipped(file);

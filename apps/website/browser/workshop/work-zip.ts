@@ -2,22 +2,31 @@
 
 import { BlobReader, BlobWriter, TextReader, ZipReader, ZipWriter } from '@zip.js/zip.js';
 import { inSideFolder } from '../../../../lib/side-folders.ts';
-import type { Work } from './work.ts';
-import { codeIn, exerciseAt, exerciseNames, partsOf, pathOf, titleOf, Unloadable } from './work.ts';
+import type { WorkshopTexts } from './work.ts';
+import {
+  codeIn,
+  exerciseAt,
+  exerciseNames,
+  lowercasePathSegments,
+  pathInProject,
+  titleOf,
+  Unloadable,
+} from './work.ts';
 
 const inThisThread = { useWebWorkers: false };
 
 /** The same limit as in `grade`. */
 const maxFiles = 30_000;
 
-export async function zipped(work: Work): Promise<Blob> {
+export async function zipped(work: WorkshopTexts): Promise<Blob> {
   const writer = new ZipWriter(new BlobWriter('application/zip'), inThisThread);
-  for (const [exercise, text] of work) await writer.add(pathOf(exercise), new TextReader(text));
+  for (const [exercise, text] of work)
+    await writer.add(pathInProject(exercise), new TextReader(text));
   return writer.close();
 }
 
 /** Throws Unloadable. */
-export async function unzipped(zip: File): Promise<Work> {
+export async function unzipped(zip: File): Promise<WorkshopTexts> {
   const found = new Map<string, { readonly path: string; readonly text: string }>();
   // No name becomes a path on a disk, so none is dangerous.
   const reader = new ZipReader(new BlobReader(zip), {
@@ -33,11 +42,15 @@ export async function unzipped(zip: File): Promise<Work> {
         throw new Unloadable(
           `${zip.name} has more than 30,000 files. Zip only the folder with the exercises.`,
         );
-      if (!partsOf(entry.filename).some((part) => /^(__macosx|node_modules)$/.test(part)))
+      if (
+        !lowercasePathSegments(entry.filename).some((part) =>
+          /^(__macosx|node_modules)$/.test(part),
+        )
+      )
         entries.push(entry);
     }
     const isAside = inSideFolder(
-      entries.map(({ filename }) => partsOf(filename)),
+      entries.map(({ filename }) => lowercasePathSegments(filename)),
       /^(dist|suites|test|starters)$/,
     );
     for (const entry of entries) {
@@ -46,7 +59,8 @@ export async function unzipped(zip: File): Promise<Work> {
       const exercise =
         exerciseAt(path) ??
         (/^exercise/i.test(path) ? exerciseAt(`${zip.name}/${path}`) : undefined);
-      if (entry.directory || exercise === undefined || isAside(partsOf(path))) continue;
+      if (entry.directory || exercise === undefined || isAside(lowercasePathSegments(path)))
+        continue;
       if (entry.encrypted)
         throw new Unloadable(`${zip.name} is protected by a password. Zip the folder without one.`);
       const text = await codeIn(path, uncompressedSize, () => entry.arrayBuffer());

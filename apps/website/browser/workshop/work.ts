@@ -11,7 +11,7 @@ import {
 import { chapterNumber, exerciseFile } from '../../../../lib/chapter/files.ts';
 
 /** Texts by the name of a chapter, or `capstone`. */
-export type Work = ReadonlyMap<string, string>;
+export type WorkshopTexts = ReadonlyMap<string, string>;
 
 const capstone = 'capstone';
 
@@ -25,17 +25,17 @@ export const titleOf = (exercise: string): string =>
 export const folder = 'raft-work';
 
 /** As in a student's own project. */
-export const pathOf = (name: string): string =>
+export const pathInProject = (name: string): string =>
   `${folder}/${name === capstone ? 'capstone/raft.ts' : exerciseFile({ name })}`;
 
 /** A file cannot be loaded. The message is for the student. */
 export class Unloadable extends Error {}
 
-export const partsOf = (path: string): string[] => path.toLowerCase().split(/[\\/]/);
+export const lowercasePathSegments = (path: string): string[] => path.toLowerCase().split(/[\\/]/);
 
 /** The exercise that a path names. A copy, such as `exercise (1).ts`, counts, and so does an extra `.txt`. */
 export function exerciseAt(path: string): string | undefined {
-  const parts = partsOf(path);
+  const parts = lowercasePathSegments(path);
   const [, stem] = /^([^.]+)(\.ts)+(\.txt)?$/.exec(parts.at(-1) ?? '') ?? [];
   if (stem === undefined) return undefined;
   if (/^raft\b(?!-[a-z])/.test(stem)) return capstone;

@@ -11,7 +11,7 @@ import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
-import { ask, choose, chosenAt, disagree, prepare, proposalOf } from './moves.ts';
+import { ask, runBothPhases, chosenAt, disagree, prepare, proposalOf } from './moves.ts';
 
 const risk = 'Another value can still be chosen.';
 
@@ -117,7 +117,7 @@ export const duplicateAcceptance: Attack = {
 /** E has missed A's announcement, so it has the value chosen again, and announces it, too. */
 function announceTwice(run: Run): void {
   run.dropAll();
-  choose(run, 'E', 'x=2', 'B', 'C');
+  runBothPhases(run, 'E', 'x=2', 'B', 'C');
   for (let rounds = 0; rounds < 2; rounds++) {
     if (countInFlight(run, 'Chosen', 'E', 'A') === 0) return;
     run.deliver('Chosen', 'E', 'A');
@@ -172,7 +172,7 @@ export const missedPhases: Attack = {
   nodes: three,
   targets: ['C'],
   play(run) {
-    run.prologue(() => choose(run, 'A', 'x=1', 'B'));
+    run.prologue(() => runBothPhases(run, 'A', 'x=1', 'B'));
     run.deliver('Chosen', 'A', 'C');
     if (chosenAt(run, 'C') !== 'x=1')
       failsJob({

@@ -36,7 +36,7 @@ export function prepare(run: Run, id: NodeId, value: string, ...peers: NodeId[])
 }
 
 /** Both phases, with only these peers. */
-export function choose(run: Run, id: NodeId, value: string, ...peers: NodeId[]): void {
+export function runBothPhases(run: Run, id: NodeId, value: string, ...peers: NodeId[]): void {
   prepare(run, id, value, ...peers);
   ask(run, 'Accept', id, ...peers);
 }

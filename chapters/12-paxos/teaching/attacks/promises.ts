@@ -6,7 +6,15 @@ import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Hint } from '../../../../lib/chapter/task.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
-import { ask, choose, chosenAt, disagree, expectProposal, prepare, proposalOf } from './moves.ts';
+import {
+  ask,
+  runBothPhases,
+  chosenAt,
+  disagree,
+  expectProposal,
+  prepare,
+  proposalOf,
+} from './moves.ts';
 
 const risk = 'So two different values can be chosen.';
 
@@ -194,7 +202,7 @@ export const latePromise: Attack = {
   play(run) {
     prepare(run, 'A', 'x=1');
     run.deliver('Prepare', 'A', 'B');
-    choose(run, 'C', 'x=2', 'B');
+    runBothPhases(run, 'C', 'x=2', 'B');
     run.timeout('A');
     run.deliver('PrepareReply', 'B', 'A');
     const harm = () => disagree(run, 'A', 'B');
@@ -247,7 +255,7 @@ export const rivalValues: Attack = {
     ask(run, 'Prepare', 'A', 'E');
     expectProposal(run, 'A', 'x=1');
     ask(run, 'Accept', 'A', 'E');
-    choose(run, 'B', 'x=2', 'C', 'D');
+    runBothPhases(run, 'B', 'x=2', 'C', 'D');
     run.dropAll();
     // The right value is neither the first, nor the last, nor the most common one.
     run.timeout('A');

@@ -1,7 +1,7 @@
 // Which files beside a Go program belong to it.
 
 import test from 'tape';
-import { dependsOn, partsOf } from '../../../../apps/grader/intake/go-parts.ts';
+import { dependsOn, filesToBuildWith } from '../../../../apps/grader/intake/go-parts.ts';
 
 const source = ([name, code]: string[]) => ({ name, text: `package main\n${code}` });
 const [main, vote, log] = ['func main() {}', 'func vote() {}', 'type Log []int'];
@@ -36,7 +36,7 @@ for (const [says, own, files, expected] of [
   ],
 ] as const)
   test(says, (t) => {
-    const parts = partsOf(source(['raft.go', own]), Object.entries(files).map(source));
+    const parts = filesToBuildWith(source(['raft.go', own]), Object.entries(files).map(source));
     t.deepEqual(
       parts.map(({ name }) => name),
       expected,

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import type { Body } from '../../../../apps/stress/judge/recording.ts';
-import { summaryOf, verdictOf } from '../../../../apps/stress/report/summary.ts';
+import { summarizeStressRun, verdictOf } from '../../../../apps/stress/report/summary.ts';
 import type { Mail } from './script.ts';
 import { begun, Script } from './script.ts';
 import { longTest } from '../../../tiers.ts';
@@ -88,7 +88,7 @@ longTest('with too many operations at once, the answer is undecided', (t) => {
   run.see({ type: 'end', reason: 'done' });
   t.equal(verdictOf(run.judge), 'undecided');
   t.match(
-    summaryOf(run.judge, () => '')[0]?.lines[0]?.[1] ?? '',
+    summarizeStressRun(run.judge, () => '')[0]?.lines[0]?.[1] ?? '',
     /^Linearizability is undecided for 1 key/,
   );
   t.end();

@@ -5,7 +5,7 @@ import { FieldFinder } from '../../../../apps/stress/judge/fields.ts';
 import { messageOf, sayFields } from '../../../../apps/stress/judge/message.ts';
 import { namesIn } from '../../../../apps/stress/judge/names.ts';
 import type { Body } from '../../../../apps/stress/judge/recording.ts';
-import { summaryOf } from '../../../../apps/stress/report/summary.ts';
+import { summarizeStressRun } from '../../../../apps/stress/report/summary.ts';
 import { Script } from './script.ts';
 
 function reader(names?: unknown) {
@@ -206,7 +206,7 @@ test('a wrong names file is refused with what was expected', (t) => {
 test('the summary says which rules were off, and which fields were not used', (t) => {
   const run = new Script().elect('n1', 1, 'n2');
   run.answer(run.append('n1', 'n2', 1, [0, 0], [1]), { Err: 1 });
-  const text = summaryOf(run.judge, () => '')
+  const text = summarizeStressRun(run.judge, () => '')
     .flatMap(({ lines }) => lines.flat())
     .join('\n');
   t.match(text, /append_entries_res is read only in part\. Fields not read: Err/);

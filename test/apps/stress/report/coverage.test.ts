@@ -3,12 +3,12 @@
 import test from 'tape';
 import { namesIn } from '../../../../apps/stress/judge/names.ts';
 import { namesDraft } from '../../../../apps/stress/report/names-draft.ts';
-import { summaryOf, verdictOf } from '../../../../apps/stress/report/summary.ts';
+import { summarizeStressRun, verdictOf } from '../../../../apps/stress/report/summary.ts';
 import { begun, Script } from '../judge/script.ts';
 import { couldNotJudge, linearizability, nothingIsBroken } from '../../../phrases.ts';
 
 const told = ({ judge }: Script) =>
-  summaryOf(judge, () => '')
+  summarizeStressRun(judge, () => '')
     .flatMap(({ heading, lines }) => [heading, ...lines.map(([, text]) => text)])
     .join('\n');
 

@@ -11,7 +11,7 @@ import { recordingFormat, recordingVersion } from '../../../../apps/stress/judge
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { momentIn } from '../../../../apps/stress/report/moment.ts';
 import { momentPage } from '../../../../apps/stress/report/page.ts';
-import { summaryOf, verdictOf } from '../../../../apps/stress/report/summary.ts';
+import { summarizeStressRun, verdictOf } from '../../../../apps/stress/report/summary.ts';
 import { runOnce } from '../../../../apps/stress/virtual/run-once.ts';
 import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';
 import { runtimeEnvironment } from '../../../../apps/stress/virtual/toolchain.ts';
@@ -49,7 +49,7 @@ async function run(bug: string, recording?: string) {
 const planted = readFileSync(join(lab.raft, 'crashes.go'), 'utf8').split('\n');
 const marked = (comment: string) =>
   `crashes.go:${planted.findIndex((line) => line.endsWith(`// ${comment}`)) + 1}`;
-const resultOf = (judge) => summaryOf(judge, lessonOf)[0];
+const resultOf = (judge) => summarizeStressRun(judge, lessonOf)[0];
 const placesOf = (stack) => stack.frames.map(({ file, line }) => `${basename(file)}:${line}`);
 
 test("a crash is a result, with Go's words and only the student's lines", withNewGo, async (t) => {
@@ -80,11 +80,15 @@ test(
   withNewGo,
   async (t) => {
     const file = join(folder, 'panic.jsonl.gz');
-    const summary = summaryOf(await run('panic', file), lessonOf);
-    t.deepEqual(summaryOf(await run('panic'), lessonOf), summary, 'no event is lost in a buffer');
+    const summary = summarizeStressRun(await run('panic', file), lessonOf);
+    t.deepEqual(
+      summarizeStressRun(await run('panic'), lessonOf),
+      summary,
+      'no event is lost in a buffer',
+    );
     const source = await sourceOf(file, 'panic');
     const again = await judgeRecording(source, header);
-    t.deepEqual(summaryOf(again, lessonOf), summary);
+    t.deepEqual(summarizeStressRun(again, lessonOf), summary);
     t.ok(momentPage(await momentIn(source, again, lessonOf), []).includes(marked('panic')));
   },
 );

@@ -7,7 +7,7 @@ import type { Test } from 'tape';
 import { root } from '../../../../lib/root.ts';
 import { checks } from '../../../../apps/stress/judge/checks.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
-import { summaryOf } from '../../../../apps/stress/report/summary.ts';
+import { summarizeStressRun } from '../../../../apps/stress/report/summary.ts';
 import { buildTests } from '../../../../apps/stress/virtual/course-tests.ts';
 import { runTest } from '../../../../apps/stress/virtual/test-run.ts';
 import { buildFolder, runStress, scratchFolder, unzipped } from '../command.ts';
@@ -25,7 +25,7 @@ async function built(t: Test, src: string) {
     for (const variable of Object.keys(env)) delete process.env[variable];
     const { judge } = await running;
     const events = unzipped(recording);
-    return { judge, recording, events, says: JSON.stringify(summaryOf(judge, () => '')) };
+    return { judge, recording, events, says: JSON.stringify(summarizeStressRun(judge, () => '')) };
   };
 }
 

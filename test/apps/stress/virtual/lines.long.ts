@@ -8,7 +8,7 @@ import { root } from '../../../../lib/root.ts';
 import { allFaults } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { sayCode } from '../../../../apps/stress/report/words.ts';
-import { summaryOf } from '../../../../apps/stress/report/summary.ts';
+import { summarizeStressRun } from '../../../../apps/stress/report/summary.ts';
 import { runScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
 import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';
 import { edit, ownLab, recordingOf, sharedFolder, stressLab, unzipped } from '../command.ts';
@@ -74,7 +74,7 @@ async function proofOf(t, bug: string, words: string) {
     const { finding } = (await runScenario(job)).judge;
     if (!finding) continue;
     const { judge } = await runScenario(job, undefined, join(folder, 'recording.jsonl.gz'));
-    const summary = summaryOf(judge, () => 'a lesson').slice(0, 1);
+    const summary = summarizeStressRun(judge, () => 'a lesson').slice(0, 1);
     const says = print({ summary }, 1000).replace(/\s+/g, ' ');
     if (!says.includes(words)) continue;
     t.deepEqual([judge.finding.rule, judge.finding.ms], [finding.rule, finding.ms]);

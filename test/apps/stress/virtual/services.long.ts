@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
-import { summaryOf } from '../../../../apps/stress/report/summary.ts';
+import { summarizeStressRun } from '../../../../apps/stress/report/summary.ts';
 import { buildTests } from '../../../../apps/stress/virtual/course-tests.ts';
 import { runTest } from '../../../../apps/stress/virtual/test-run.ts';
 import { runStress, scratchFolder, sharedFolder, stressLab } from '../command.ts';
@@ -23,7 +23,7 @@ async function runSharded(t, bug = '', seed = 1) {
   process.env.BUG = bug;
   const run = runTest(job, undefined, recording);
   delete process.env.BUG;
-  const sections = summaryOf((await run).judge, () => '');
+  const sections = summarizeStressRun((await run).judge, () => '');
   const words = sections.flatMap(({ heading, lines }) => [heading, ...lines.flat()]);
   return { recording, says: words.join(' ').replace(/\s+/g, ' ') };
 }

@@ -6,7 +6,7 @@ import { contradictionFiles } from '../../../../apps/website/markdown/contradict
 import { chapters } from '../../../../chapters/chapters.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import { crossRoomPx } from '../../../../lib/story/diagram/arrows.ts';
-import { diagramOf, partsOf } from '../../../../lib/story/diagram/diagram.ts';
+import { diagramOf, layOutDiagram } from '../../../../lib/story/diagram/diagram.ts';
 import { distance, gapTo, overlap, pointsAlong } from '../../../../lib/story/diagram/geometry.ts';
 import { messagesOf } from '../../../../lib/story/diagram/messages.ts';
 import { widthOf } from '../../../../lib/story/diagram/words.ts';
@@ -22,12 +22,12 @@ import { longTest } from '../../../tiers.ts';
 const githubWidth = 830;
 
 const traces = chapters.flatMap(shownRuns).map(({ trace }) => trace);
-const laidOut = onceForEach((trace) => ({ trace, ...partsOf(trace) }));
+const laidOut = onceForEach((trace) => ({ trace, ...layOutDiagram(trace) }));
 const allDiagrams = () => traces.map(laidOut);
 
 function runOf(drive: (run: Run) => void) {
   const trace = traceOf('05-conflict-backoff', drive);
-  const { arrows, layout } = partsOf(trace);
+  const { arrows, layout } = layOutDiagram(trace);
   const drawn = arrows.map(
     ({ sent: { message, isLost }, isQuiet }) =>
       `${message.from}${message.to} ${gistOf(message)}${isLost ? ' lost' : ''}${isQuiet ? ' quiet' : ''}`,
@@ -54,7 +54,7 @@ test('heartbeats and replies that change nothing are quiet, and the key says so'
 });
 
 function rowsIn(chapter, scenario) {
-  const { layout, arrows } = partsOf(runNamed(chapter, scenario).trace);
+  const { layout, arrows } = layOutDiagram(runNamed(chapter, scenario).trace);
   return { says: layout.rows.map(({ says }) => says).join('\n'), arrows };
 }
 
@@ -92,7 +92,10 @@ test('a follower whose acknowledgment is drawn is not said to only reset its tim
 test('an acknowledgment is told as its sender wrote it, even if that is wrong', (t) => {
   const trace = structuredClone(runNamed('08-persistence', 'reply-too-early').trace);
   trace.steps[2].effects.find(({ type }) => type === 'send').message.lastIndex = 7;
-  t.match(partsOf(trace).layout.rows[2].says, /^B replies that its log matches up to entry 7/);
+  t.match(
+    layOutDiagram(trace).layout.rows[2].says,
+    /^B replies that its log matches up to entry 7/,
+  );
   t.end();
 });
 
@@ -239,7 +242,7 @@ longTest('a title is on the row of its event, and no caption repeats it', (t) =>
 
 longTest('on a phone, all of up to seven lifelines are in view', (t) => {
   for (const name of ['clean-election', 'split-vote', 'figure-7'])
-    t.ok(partsOf(diagramNamed(name).trace, [], 360).layout.right <= 340, name);
+    t.ok(layOutDiagram(diagramNamed(name).trace, [], 360).layout.right <= 340, name);
   t.end();
 });
 
@@ -271,7 +274,7 @@ longTest('a long run folds whole stretches, marks them, and keeps its turning po
       run.settle();
     }
   });
-  const { rows } = partsOf(trace).layout;
+  const { rows } = layOutDiagram(trace).layout;
   t.same(
     rows.flatMap(({ steps }) => steps),
     trace.steps,
@@ -291,9 +294,9 @@ test('the setup is told above the lifelines, with the direction of each cut', (t
     run.cut('C', 'A');
     run.timeout('A');
   });
-  t.same(partsOf(trace).layout.setup.lines, ['Nothing gets from B and C to A.']);
+  t.same(layOutDiagram(trace).layout.setup.lines, ['Nothing gets from B and C to A.']);
   t.equal(rows.length, 1);
-  const { setup } = partsOf(runNamed('04-replication', 'entry-before').trace).layout;
+  const { setup } = layOutDiagram(runNamed('04-replication', 'entry-before').trace).layout;
   t.match(setup.lines.join(' '), /A and C have entries 1–3 \(term 1: x=1, x=2; term 2: x=3\)/);
   t.end();
 });
@@ -430,7 +433,7 @@ test('a crash in the middle of a step says what has reached the disk', (t) => {
 });
 
 test('a pre-vote has the color of the term that its sender is in', (t) => {
-  const { labels } = partsOf(
+  const { labels } = layOutDiagram(
     traceOf('07-prevote', (run) => {
       run.timeout('A');
       run.settle();
@@ -497,7 +500,7 @@ longTest(
   'captions tell why an election fails, a mistake of omission, a new round, and folded rejections',
   (t) => {
     const harm = (name) =>
-      partsOf(parseTrace(textOf(`traces/harm/${name}.trace.jsonl`), name)).layout;
+      layOutDiagram(parseTrace(textOf(`traces/harm/${name}.trace.jsonl`), name)).layout;
     const layout = harm('a-leader-commits-by-an-entry-of-its-own-term');
     for (const step of [9, 17, 29]) t.match(layout.rowOf(step).says, /B refuses to vote/);
     t.match(harm('the-latest-configuration-is-in-force').rowOf(39).says, /A still thinks/);
@@ -531,7 +534,7 @@ test('a client has a lifeline with its requests, retries, and answers, if the ru
   t.match(clientArrowsIn(diagramNamed('executed-twice')).join(), /client > B retry /);
   const { header, steps } = once.trace;
   const without = { header: { ...header, shows: { clients: false } }, steps };
-  t.same(partsOf(without).layout.clients, []);
+  t.same(layOutDiagram(without).layout.clients, []);
   t.end();
 });
 
@@ -559,7 +562,7 @@ longTest('an arrow of a client joins its lifeline and the node, and every reques
 });
 
 test('clients share a lifeline if there is no room for each, and then the labels name them', (t) => {
-  const parts = partsOf(diagramNamed('read-together').trace, [], 360);
+  const parts = layOutDiagram(diagramNamed('read-together').trace, [], 360);
   t.same(parts.layout.clients, ['clients']);
   t.ok(parts.layout.right <= 340);
   t.same(

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { checks } from '../../../../../apps/stress/judge/checks.ts';
-import { summaryOf } from '../../../../../apps/stress/report/summary.ts';
+import { summarizeStressRun } from '../../../../../apps/stress/report/summary.ts';
 import type { TimedScript } from './timed-script.ts';
 import { led, times } from './timed-script.ts';
 
@@ -160,7 +160,9 @@ test('a shorter circle is advice, if it still turns when a run ends badly', (t) 
   const shown = (ending, waitMs = 0) => {
     const run = turning(led(), 15, pingPong).wait(waitMs);
     run.see({ type: 'end', ...ending });
-    return JSON.stringify(summaryOf(run.judge, String)).includes('came back to the same request');
+    return JSON.stringify(summarizeStressRun(run.judge, String)).includes(
+      'came back to the same request',
+    );
   };
   t.ok(shown({ reason: 'done', failure }), 'a test fails');
   t.ok(shown({ reason: 'trouble' }), 'it is stopped');

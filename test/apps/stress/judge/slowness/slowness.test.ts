@@ -1,7 +1,7 @@
 // Each kind of advice is given for a run that has the fault, and not for a healthy one or for what the network did.
 
 import test from 'tape';
-import { summaryOf, verdictOf } from '../../../../../apps/stress/report/summary.ts';
+import { summarizeStressRun, verdictOf } from '../../../../../apps/stress/report/summary.ts';
 import { led, TimedScript, times } from './timed-script.ts';
 
 function backedUp(indexes: number[], pauseMs = 1) {
@@ -117,7 +117,7 @@ test('a cluster that does not serve again is told why its last elections failed'
   for (const [place, fail] of [cutOff, cutOff, votesLost, late, cutOff].entries())
     fail(run, place + 1);
   run.see({ type: 'end', reason: 'no-service' });
-  const [, section] = summaryOf(run.judge, () => 'lesson');
+  const [, section] = summarizeStressRun(run.judge, () => 'lesson');
   t.equal(section!.heading, 'Where the time went');
   t.match(
     section!.lines.join(' '),
@@ -183,7 +183,9 @@ test('a leader that keeps commands until its next heartbeat is told so, and stil
   t.equal(verdictOf(slow.judge), 'holds');
   t.notOk(written(80, { answerMs: 40 }).advice('commands'), 'the machine is slow');
   t.notOk(written(80, { isFollowerReady: false }).advice('commands'), 'it waits for a lost reply');
-  const headings = summaryOf(written(1).judge, () => 'lesson').map(({ heading }) => heading);
+  const headings = summarizeStressRun(written(1).judge, () => 'lesson').map(
+    ({ heading }) => heading,
+  );
   t.notOk(headings.includes('Where the time went'), 'a healthy run has no such section');
   t.end();
 });
