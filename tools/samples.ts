@@ -7,15 +7,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Files } from '../apps/website/markdown/files.ts';
 import { chapterNamed, chapterNameFrom } from '../apps/cli/common/chapter-names.ts';
-import { chapter as voting } from '../chapters/03-voting/teaching/chapter.ts';
 import { root, textOf } from '../lib/root.ts';
 import { viewOf } from '../lib/stepper/keys.ts';
 import { momentOfStep, sceneOf } from '../lib/stepper/scene.ts';
 import { screenOf } from '../lib/stepper/screen.ts';
 import { plainText } from '../lib/terminal/text.ts';
 import { parseTrace } from '../lib/trace/format.ts';
-import { screenAfter } from '../test/chapters/attacks/screens.ts';
-import { student } from '../test/chapters/attacks/students/03-voting.ts';
 import { forgetful } from '../test/grading-guide.ts';
 
 export async function sampleFiles(): Promise<Files> {
@@ -31,21 +28,13 @@ export async function sampleFiles(): Promise<Files> {
 }
 
 async function rewriteReadme(page: string, folder: string): Promise<string> {
-  const [step = '', suite = '', tests = '', replay = '', story = ''] =
-    page.match(/(?<=^\$ ).*/gm) ?? [];
-  // What a reader would write in the checkout goes into the folder.
-  const written = /chapters\/03-voting\/(?=exercise)|(?<= )(?=my-run|report)/g;
-  const type = (line: string, exitCode = 0) =>
-    run(line.replace(written, `"${folder}"/`), root, exitCode).replaceAll(`${folder}/`, '');
+  const [step = '', suite = ''] = page.match(/(?<=^\$ ).*/gm) ?? [];
+  // What a student would write in the checkout goes into the folder.
   writeFileSync(join(folder, 'exercise.ts'), forgetful);
-  type('npx raft-notebook run 3 --out my-run.trace.jsonl');
-  const { screen } = await screenAfter(voting, student, 3);
+  const tap = run(suite.replace('chapters/03-voting', `"${folder}"`), root, 1);
   return fillSamples(page, [
     [`$ ${step}`, await drawStep(step)],
-    [screen],
-    [`$ ${suite}`, excerpt(type(suite, 1), /^not ok .*/m, startOfVerdict, closingComments)],
-    [`$ ${tests}`, '…', find(/^✓.*/m, type(tests))[0]],
-    [`$ ${replay}`, excerpt(type(replay), /^ok .*/m), `$ ${story}`, type(story)],
+    [`$ ${suite}`, excerpt(tap, /^not ok .*/m, startOfVerdict)],
   ]);
 }
 

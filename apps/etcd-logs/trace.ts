@@ -20,7 +20,7 @@ export const logChapter: Chapter = {
   name: '00-log',
   title: 'Log of a real cluster',
   adds: '',
-  stillBroken: '',
+  keywords: '',
   node: nodeFromRules<Protocol>({
     init: (id, peers) => ({ id, peers, role: 'follower' }),
     rules: [],

@@ -58,17 +58,18 @@ export function rulesInOrder(
 
 /** The way to the runs of a chapter. */
 export const scenarioList = (lesson: string, { name, scenarios }: Chapter): readonly string[] => [
-  `[All ${scenarios.length} runs of this chapter](${pathBetween(lesson, indexFile(name))}) can be read as short stories with pictures.`,
+  `[All ${scenarios.length} runs of this chapter](${pathBetween(lesson, indexFile(name))}) have walkthroughs with pictures.`,
 ];
 
-/** All chapters: what each one adds, and what is still broken at its end. */
+/** All chapters: what each one adds, in plain words and in Raft's terms, and the way to its walkthroughs. */
 export const chapterTable = (page: string, chapters: readonly Chapter[]): readonly string[] =>
   table(
-    ['chapter', 'adds', 'still broken at its end'],
+    ['chapter', 'adds', "in Raft's terms", 'walkthroughs'],
     chapters.map((chapter) => [
       linkTo(page, pageOf(chapter)),
-      markdown(chapter.adds),
-      markdown(chapter.stillBroken),
+      markdown(chapter.adds.replace(/\. .*/, '')),
+      markdown(chapter.keywords),
+      `[${chapter.scenarios.length} runs](${pathBetween(page, indexFile(chapter.name))})`,
     ]),
   );
 

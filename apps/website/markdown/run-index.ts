@@ -42,7 +42,7 @@ export function indexPage(chapter: Chapter): string {
     [generatedNote],
     [`# The runs of chapter ${chapterNumber(chapter.name)}: ${markdown(chapter.title)}`],
     [
-      `${markdown(chapter.adds)} Each run is a short story with pictures, and you can read it without the lesson, ${lessonLink(page, chapter)}. They are best read in this order:`,
+      `${markdown(chapter.adds)} Each run has a walkthrough with pictures, and you can read it without the lesson, ${lessonLink(page, chapter)}. They are best read in this order:`,
     ],
     own.map((scenario, place) => `${place + 1}. ${entryOf(scenario)}`),
     others.length > 0 ? ['## More of the same'] : [],

@@ -15,7 +15,7 @@ export const chapter: Chapter = {
   problem:
     'Several servers must act as one, so one of them has to lead. Who takes over when the leader crashes?',
   adds: 'Pick a leader. When the leader goes silent, the first server to notice takes over.',
-  stillBroken: 'Split brain: two nodes can lead at once.',
+  keywords: 'leader, follower, heartbeat, election timeout',
   node: roles,
   properties: [],
   ...gradedBy(rubric),

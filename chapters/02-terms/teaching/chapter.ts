@@ -16,7 +16,7 @@ export const chapter: Chapter = {
   problem:
     'A leader that was cut off comes back, and now two nodes lead. Nobody can tell which of them is out of date.',
   adds: 'Tell a new leader from an old one. Every election gets a number, and the higher number wins.',
-  stillBroken: 'Two nodes can lead the same term.',
+  keywords: 'term, logical clock',
   node: terms,
   properties: [termsNeverDecrease],
   ...gradedBy(rubric),

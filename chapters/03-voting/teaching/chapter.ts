@@ -19,7 +19,7 @@ export const chapter: Chapter = {
   problem:
     'Two nodes that time out together pick the same term, and both lead it. A term must have at most one leader.',
   adds: 'Hold a vote. Each server votes once in an election, and the winner needs more than half of them.',
-  stillBroken: 'The leader stores nothing.',
+  keywords: 'RequestVote, quorum, split vote',
   node: voting,
   properties: [...terms.properties, electionSafety, oneVotePerTerm],
   ...gradedBy(rubric),

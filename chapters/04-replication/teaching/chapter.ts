@@ -25,7 +25,7 @@ export const chapter: Chapter = {
   problem:
     'The cluster has a leader, but stores nothing. Every node must carry out the clients’ commands, in the same order.',
   adds: 'Copy the data. The leader sends every write to the others, and all carry them out in the same order.',
-  stillBroken: 'A server that has missed a write may never catch up.',
+  keywords: 'log, AppendEntries, commit, election restriction',
   node: replication,
   properties: [
     ...voting.properties,

@@ -19,8 +19,7 @@ export const chapter: Chapter = {
   problem:
     'A follower’s log can lack entries, or have others than the leader’s. Then it rejects new entries, and may never catch up.',
   adds: 'Repair a copy. The leader finds where a server’s writes differ from its own, and replaces the rest.',
-  stillBroken:
-    'A write that was already carried out can be lost (Figure 8), and a leader does not notice that it is cut off.',
+  keywords: 'nextIndex, conflicting entries, truncation',
   node: conflictBackoff,
   variants: { 'one-by-one': oneByOne, ...ownTermCommits },
   properties: replication.properties,

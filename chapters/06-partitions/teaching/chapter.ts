@@ -19,8 +19,7 @@ export const chapter: Chapter = {
   problem:
     'An entry from an older term can be overwritten even after a majority has stored it. And a leader doesn’t notice that it is cut off.',
   adds: 'Survive a broken network. A leader that is cut off gives up. A new leader must copy one new write to most servers before it declares older writes final.',
-  stillBroken:
-    'A node that was cut off comes back with a newer term, and a healthy leader has to step down.',
+  keywords: 'commit rule, Figure 8, no-op, CheckQuorum',
   node: partitions,
   variants: { [variant]: withoutNoOp },
   properties: conflictBackoff.properties,

@@ -19,7 +19,7 @@ export const chapter: Chapter = {
   problem:
     'A node that is cut off keeps starting elections. When it comes back, its newer term forces a healthy leader to step down.',
   adds: 'Avoid needless elections. Before a server starts one, it asks the others whether it could win.',
-  stillBroken: 'A node that restarts has forgotten its vote.',
+  keywords: 'PreVote, pre-candidate',
   node: preVote,
   variants: {
     // A reader may have deleted that rule already, to see what happens.

@@ -19,7 +19,7 @@ export const chapter: Chapter = {
   problem:
     'A node that restarts has forgotten its term, its vote, and its log. It can vote twice in one term, and committed entries can be lost.',
   adds: 'Survive a restart. A server saves its vote and its writes to disk before it tells anybody about them.',
-  stillBroken: 'A client that gets no reply asks again, and its command is executed twice.',
+  keywords: 'stable storage, crash recovery',
   node: persistence,
   variants: { 'reply-before-write': replyBeforeWrite },
   properties: preVote.properties,

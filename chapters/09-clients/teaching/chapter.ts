@@ -20,7 +20,7 @@ export const chapter: Chapter = {
   problem:
     'A client that gets no reply asks again, and its command may run twice. And a replaced leader must not answer reads with old data.',
   adds: 'Give the right answer. A request that is sent twice counts once, and a read never returns old data.',
-  stillBroken: 'The log grows forever, and a node that restarts executes all of it again.',
+  keywords: 'linearizability, sessions, ReadIndex, leases',
   node: clients,
   variants: { 'reads-at-once': readsAtOnce, 'reads-too-early': readsTooEarly },
   properties: [...persistence.properties, linearizability],

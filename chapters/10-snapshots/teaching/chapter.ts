@@ -18,7 +18,7 @@ export const chapter: Chapter = {
   title: 'Snapshots',
   problem: 'The log grows forever, and a node that restarts has to apply all of it again.',
   adds: 'Keep the disk from filling up. A server saves its data as it is now, and throws away the old writes.',
-  stillBroken: 'The members of the cluster are fixed, so a broken machine cannot be replaced.',
+  keywords: 'log compaction, InstallSnapshot',
   node: snapshots,
   variants: { 'log-before-snapshot': logBeforeSnapshot },
   properties: clients.properties,

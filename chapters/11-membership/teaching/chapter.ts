@@ -19,7 +19,7 @@ export const chapter: Chapter = {
   problem:
     'Machines have to be replaced. But nodes learn of a new list of members at different times, so two majorities could each elect a leader.',
   adds: 'Add and remove servers. The group can change, and the leader can hand over, while it keeps working.',
-  stillBroken: 'Nothing: all of Raft’s guarantees hold. What is missing is mostly optimizations.',
+  keywords: 'joint consensus, learners, leadership transfer',
   node: membership,
   variants: {
     'changes-at-once': changesAtOnce,

@@ -18,7 +18,7 @@ export const chapter: Chapter = {
   problem:
     'Nodes must agree even if some crash and messages get lost. Paxos solved that before Raft. What does it do differently?',
   adds: 'Compare Raft with its predecessor. An older method solves the same problem, and lets any server lead.',
-  stillBroken: 'Nothing. Both protocols are safe.',
+  keywords: 'Paxos, Multi-Paxos',
   beside: true,
   node: paxos,
   variants: {

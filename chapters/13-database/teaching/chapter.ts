@@ -17,8 +17,7 @@ export const chapter: Chapter = {
   problem:
     'So far, the disks, the clocks, and the network were simulated. A database has to run the same rules on real ones, and be fast enough.',
   adds: 'Run a real database. The same rules get real disks and a real network.',
-  stillBroken:
-    'Nothing, as long as the disks and the clocks keep their promises. Chapter 14 is about disks that fail.',
+  keywords: 'fsync, batching, pipelining',
   node: database,
   properties: membership.properties,
   ...gradedBy(rubric),

@@ -13,7 +13,7 @@ export const chapter: Chapter = {
   problem:
     'Correct rules don’t prevent every outage. Disks get lost or slow, links break, and sometimes a majority is gone for good.',
   adds: 'Keep it running. What to do when a disk is lost or slow, a connection breaks, or most servers are gone for good.',
-  stillBroken: 'No rule can bring back a write once every copy of it is gone. Keep backups.',
+  keywords: 'failure domains, quorum loss',
   rulesFrom: membership,
   node: membership.node,
   variants: { 'without-pre-vote': withoutPreVote },
