@@ -61,7 +61,7 @@ export function describeUncharged(failure: Failure): string {
   const { harm, violation, check } = failure;
   if (!check) return harm;
   return check.stake === 'difference'
-    ? `${harm} We recommend this, but don't require it (${violation.paper}): ${check.property.says}`
+    ? `${harm} We recommend, but don't require, the following (${violation.paper}): ${check.property.says}`
     : `${harm} It breaks "${violation.property}" (${violation.paper}).`;
 }
 
