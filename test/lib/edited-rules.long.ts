@@ -5,6 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
+import { checksumsFile, warnOfEdits } from '../../lib/edited-rules.ts';
 import { textOf } from '../../lib/root.ts';
 import { outsideNpm } from '../apps/cli/command.ts';
 import { solutionText } from '../apps/cli/solutions.ts';
@@ -54,17 +55,48 @@ test('after an edit to our rules, commands name the file, and their advice undoe
     t,
     `cd '${copy}' && node bin/raft-notebook.js watch 1 2>/dev/null`,
   );
-  await shows(/all grades[^]*voting\.ts/);
+  await shows(/edited our rules: chapters\S*voting\.ts/);
   terminal.write('q');
   save(rules, textOf(rules).replace(vote, 'if ('));
   const { status, stderr } = type('node bin/raft-notebook.js run 5');
-  t.same([status, /voting\.ts:\d+/.test(stderr), /^ +at /m.test(stderr)], [2, true, false]);
+  t.equal(status, 3, 'a crash keeps its exit code');
+  t.match(stderr, /voting\.ts:\d+[^]*You have edited our rules.*\n.*\n$/);
   type(stderr.match(/^git .*/m)[0]);
   t.equal(readFileSync(join(copy, rules), 'utf8'), textOf(rules));
 });
 
-test('beside a harmless edit, an error in another file keeps its place', async (t) => {
-  save(rules, `${textOf(rules)}// My note\n`);
-  save('tools/suites.ts', `null.x;${textOf('tools/suites.ts')}`);
-  t.match(type('npm run --silent generate -- suites').stderr, /\(tools\/suites\.ts:1\)/);
+test('a comment is no edit, and an edit does not hide why a command has crashed', async (t) => {
+  const crashing = 'chapters/03-voting/teaching/chapter.ts';
+  save(crashing, `require('no-such-package');${textOf(crashing)}`);
+  for (const [added, warns] of [
+    ['// My note', false],
+    ['export const mine = 1;', true],
+  ]) {
+    save(rules, `${textOf(rules)}${added}\n`);
+    const { status, stderr } = type('node bin/raft-notebook.js run 3 --print');
+    t.match(stderr, /^Cannot find module 'no-such-package'. Run npm install first/);
+    t.same([status, stderr.includes('You have edited')], [3, warns], added);
+  }
+  save(crashing, textOf(crashing));
+});
+
+test('with every file edited, the screen of watch still has its verdict', async (t) => {
+  const files = Object.keys(JSON.parse(textOf(checksumsFile)));
+  for (const file of files) save(file, `${textOf(file)}export const mine = 1;\n`);
+  const { shows, terminal } = inShell(
+    t,
+    `cd '${copy}' && node bin/raft-notebook.js watch 1 2>/dev/null`,
+  );
+  await shows(/edited our rules: \S+ and \d+ more[^]*→ /);
+  terminal.write('q');
+  t.match(warnOfEdits(files), /To undo 3 of \d+ edits/);
+  for (const file of files) save(file, textOf(file));
+});
+
+test('an installed package says that its runs ignore an edit', async (t) => {
+  const run = 'node bin/raft-notebook.js run 3 --print';
+  t.match(type(run).stdout, /^Chapter 3/);
+  rmSync(join(copy, 'tools'), { recursive: true });
+  save(rules, textOf(rules).replace(vote, ''));
+  t.match(type(run).stdout, /^These runs ignore your edit/);
 });
