@@ -7,7 +7,7 @@ import type { MissingPartResult } from '../../../../lib/search/missing-part.ts';
 import { sayMissing } from '../../../../lib/search/missing-part.ts';
 import { prologueOf } from '../../../../lib/trace/trace.ts';
 import { linkedIn } from '../run/address.ts';
-import { brokenRun, hasRun, resolveLink } from '../run/broken-run.ts';
+import { brokenRun, hasRun, runNameOf } from '../run/broken-run.ts';
 import { isEmbedded } from '../lecture/embed.ts';
 import { landOn } from '../platform/scroll-anchor.ts';
 import { play } from '../run/live-run.ts';
@@ -22,7 +22,7 @@ interface Props {
 }
 
 const isLinked = (finding: MissingPartResult, address: string) =>
-  resolveLink(finding, address) !== undefined;
+  new URLSearchParams(address).get('run') === runNameOf(finding);
 
 function Broken({ chapter, findings, address }: Props) {
   const [place, setPlace] = useState(
@@ -33,8 +33,8 @@ function Broken({ chapter, findings, address }: Props) {
   );
   const finding = findings[place];
   const live = useMemo(() => finding && brokenRun(chapter, finding), [finding]);
-  const link = finding && resolveLink(finding, address);
-  const linked = useMemo(() => live && link !== undefined && linkedIn(link, live.chapter), [live]);
+  const hasLink = finding !== undefined && isLinked(finding, address);
+  const linked = useMemo(() => live && hasLink && linkedIn(address, live.chapter), [live]);
   return (
     <div class="broken-run">
       {findings.length > 1 && (
