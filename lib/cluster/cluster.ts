@@ -1,4 +1,4 @@
-// A deterministic simulation of a cluster: nodes, their disks, messages in flight, timers, a virtual clock, and every fault. It
+// A Cluster deterministically simulates nodes, their disks, messages in flight, timers, a virtual clock, and every fault. It
 // does nothing on its own: its caller decides what happens next, one act at a time.
 
 import { effectsOf } from '../meaning/fields.ts';
@@ -24,12 +24,12 @@ export type Start = Readonly<Record<NodeId, Partial<NodeState>>>;
 
 export interface ClusterOptions {
   readonly nodes: readonly NodeId[];
-  /** For each node, the fields in which it does not start fresh. */
+  /** For each node, these fields replace those that `init` returns. */
   readonly start?: Start;
   readonly clockRates?: ClockRates;
 }
 
-/** One node in the simulated world. */
+/** A server is a node's state, together with its disk and its timers. */
 interface Server {
   readonly id: NodeId;
   state: NodeState;
@@ -43,7 +43,10 @@ type Writable<T> = { -readonly [Field in keyof T]: T[Field] };
 
 const nothing: readonly Effect[] = [];
 
-/** Long enough for a pre-vote, a vote, and the winner's first heartbeat, even with the playground's slow messages. */
+/**
+ * A node that a reader times out gets this head start over the other election timers. It is long enough for a pre-vote, a vote, and
+ * the winner's first heartbeat, even with the playground's slow messages.
+ */
 const headStartMs = 110;
 
 export class Cluster {
@@ -80,7 +83,7 @@ export class Cluster {
     }
   }
 
-  /** Messages sent and neither delivered nor lost, oldest first. */
+  /** The messages that were sent and are neither delivered nor lost, oldest first. */
   get inFlight(): readonly Envelope[] {
     return this.network.flight;
   }
@@ -97,30 +100,30 @@ export class Cluster {
     return this.server(id).up;
   }
 
-  /** When the timer runs out, in virtual milliseconds; undefined when it is not running. */
+  /** Returns when a timer runs out, in virtual milliseconds, or undefined if it is not running. */
   timerDue(id: NodeId, timer: TimerName): number | undefined {
     return this.server(id).timers.get(timer);
   }
 
-  /** Answers which timers of a node are running at the moment it is asked. */
+  /** Returns a function that tells whether a timer of the node is running at the time of the call. */
   timersOf(id: NodeId): (timer: TimerName) => boolean {
     const { timers } = this.server(id);
     return (timer) => timers.has(timer);
   }
 
-  /** What a node would do in a state, without doing it. Undefined if it throws. */
+  /** Returns what a node would do with an event, but changes nothing. Returns undefined if the node throws. */
   ask(state: NodeState, event: NodeEvent): StepResult<NodeState> | undefined {
     let result: StepResult<NodeState> | undefined;
     errorIn(() => (result = this.node.step(state, event)));
     return result && { ...result, effects: effectsOf(result) };
   }
 
-  /** False while a message from one node to the other would be lost. */
+  /** Tells whether the link from one node to the other carries messages. */
   connected(from: NodeId, to: NodeId): boolean {
     return this.network.connected(from, to);
   }
 
-  /** The address of a message in flight, as acts name it. */
+  /** Returns the address by which an act names a message in flight. */
   addressOf(envelope: Envelope): Address {
     return this.network.addressOf(envelope);
   }
@@ -215,7 +218,7 @@ export class Cluster {
     }
   }
 
-  /** What a client or an administrator asks a node for. */
+  /** Turns the act of a client or an administrator into the event that the node handles. */
   private requestOf(act: Extract<Act, { type: 'request' | 'change' | 'transfer' }>): LocalEvent {
     switch (act.type) {
       case 'request': {
@@ -302,7 +305,7 @@ export class Cluster {
       effects,
       sent,
     };
-    // Assigned instead of spread, because this is the project's hottest path.
+    // The optional fields are assigned instead of spread, because this is the project's hottest path.
     if (envelope) step.envelope = envelope;
     if (fired) step.fired = fired;
     if (crashes) step.lost = state;
@@ -318,7 +321,7 @@ export class Cluster {
     return effect;
   };
 
-  /** Carries out sends and timers in their order; returns the messages sent. */
+  /** Carries out the effects that send a message or set a timer, in their order. Returns the messages that were sent. */
   private perform(server: Server, effects: readonly Effect[]): Envelope[] {
     const sent: Envelope[] = [];
     for (const effect of effects) {
@@ -339,7 +342,7 @@ export class Cluster {
     server.timers.set(timer, this.now + this.timing[timer]() / clockRate);
   }
 
-  /** The message in flight at an address. Throws ImpossibleAct if there is none. */
+  /** Returns the message in flight at an address. Throws ImpossibleAct if there is none. */
   find(address: Address): Envelope {
     this.server(address.from);
     this.server(address.to);
@@ -359,14 +362,14 @@ export class Cluster {
   }
 }
 
-/** The cluster's bootstrap configuration, if the start has one. Like a node's name, it survives the loss of the disk. */
+/** Returns the cluster's bootstrap configuration, if the start has one. Like a node's name, it survives the loss of the disk. */
 function bootstrapState(id: NodeId, { snapshot }: Partial<NodeState> = {}): Partial<NodeState> {
   if (snapshot?.lastIncludedIndex !== 0 || !snapshot.configuration) return {};
   const { configuration } = snapshot;
   return { snapshot, configuration, peers: configuration.flat().filter((other) => other !== id) };
 }
 
-/** The message of the error that a node's code throws; undefined if it doesn't throw. */
+/** Runs a node's code, and returns the message of the error that it throws, if any. */
 function errorIn(attempt: () => void): string | undefined {
   try {
     attempt();

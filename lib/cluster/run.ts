@@ -1,5 +1,5 @@
-// One run of a cluster. Acts go in, steps come out, and every property is checked after each step. Scenarios, random
-// schedules, replays, searches and people at a terminal all drive a cluster through this class.
+// A Run drives a cluster one act at a time, and checks every property after each step. Scenarios, random schedules, replays,
+// searches, and people at a terminal all drive a cluster through this class.
 
 import type { Checker } from '../checks/checker.ts';
 import { createChecker } from '../checks/checker.ts';
@@ -22,24 +22,24 @@ export interface RunOptions extends ClusterOptions {
   readonly properties?: readonly Property[];
   /** Determines every random choice of the run. Without a seed, everything takes the shortest time. */
   readonly seed?: number;
-  /** How long things take, if not the usual times. */
+  /** Replaces the usual durations of messages and timers. */
   readonly timing?: (random: Random, seed: number) => Timing;
 }
 
 /** The name under which a run fails when a node throws, or does something that the contract of a node rules out. */
 export const nodeError = 'A node never throws';
 
-/** Some fields of some nodes. */
+/** Describes a moment by the values of some fields, as in `{ A: { role: 'leader' } }`. */
 type Fields = Readonly<Record<NodeId, object>>;
 
-/** What a turning point is about, if not the last step. */
+/** A turning point is about the last step, unless its subject names an earlier step or certain messages. */
 type Subject = Pick<TurningPoint, 'stepsAgo' | 'arrived' | 'lost' | 'inFlight'>;
 
 export class Run {
   readonly cluster: Cluster;
-  /** Everything that has happened. */
+  /** The acts so far, from which the run can be replayed. */
   readonly acts: Act[] = [];
-  /** The first thing that went wrong. */
+  /** The first violation of a property, or the first error that a node threw. */
   violation: Violation | undefined;
   /** The moments that the author has named so far. */
   readonly turningPoints: TurningPoint[] = [];
@@ -68,7 +68,7 @@ export class Run {
     this.violation = atStart.find((found) => found !== undefined);
   }
 
-  /** How many steps there were so far. */
+  /** The number of steps so far. */
   get steps(): number {
     return this.acts.length;
   }
@@ -109,7 +109,7 @@ export class Run {
     runFor(this, this.random, milliseconds, this.load ? { ...this.load, ...during } : during);
   }
 
-  /** Until `play` returns, this load goes on whenever the cluster runs by itself. */
+  /** Calls `play`, and applies this load, such as clients' writes, during each `runFor` inside it. */
   underLoad(load: Load, play: () => void): void {
     const before = this.load;
     this.load = load;
@@ -194,7 +194,7 @@ export class Run {
     });
   }
 
-  /** A client sends a command to a node: only the command, or also who asks and how. */
+  /** A client sends a command to a node. A `ClientCommand` can also name the client's session, or a way to read. */
   request(node: NodeId, request: string | ClientCommand): Step {
     const asked = typeof request === 'string' ? { command: request } : request;
     return this.act({ type: 'request', node, ...asked });
@@ -215,7 +215,7 @@ export class Run {
     return this.act({ type: 'partition', groups: [...groups] });
   }
 
-  /** Cuts the link in one direction only. */
+  /** Cuts the link between two nodes in one direction only. */
   cut(from: NodeId, to: NodeId): Step {
     return this.act({ type: 'cut', from, to });
   }
@@ -264,7 +264,7 @@ export class Run {
     this.turningPoints.push({ step: this.steps, title, says, ...subject });
   }
 
-  /** The turning point that shows the idea of the run best. */
+  /** Names the turning point that best shows the idea of the run. */
   mainPoint(title: string, says: string, subject?: Subject): void {
     this.turningPoints.push({ step: this.steps, title, says, ...subject, main: true });
   }
@@ -274,7 +274,7 @@ export class Run {
     this.notes.push({ note, once });
   }
 
-  /** What did not happen: the notes that were never told, and the questions whose right choice the run refutes. */
+  /** Lists the script's claims that did not come true: notes whose states were never reached, and questions whose answer was wrong. */
   get untold(): readonly string[] {
     return [...this.notes.map(({ note }) => note), ...this.refuted];
   }
@@ -290,7 +290,7 @@ export class Run {
     this.ask(asks, answer, [...new Set([right, ...this.cluster.nodes, noNode])], reading);
   }
 
-  /** Steps that lead up to the point of a scenario; pages and diagrams show them in short. */
+  /** Plays steps that only lead up to the point of a scenario. Pages and diagrams abbreviate them. */
   prologue(steps: () => void): void {
     const { inPrologue } = this;
     this.inPrologue = true;
@@ -344,11 +344,11 @@ export class Run {
   }
 }
 
-/** What properties see of a step; undefined when no node took part in it. */
+/** Returns the view of a step that properties check, or undefined if no node took part in the step. */
 export function nodeStepOf(number: number, step: Step, cluster?: Cluster): NodeStep | undefined {
   const { act, node, event, after, effects, lost, diskBefore, diskAfter } = step;
   if (node === undefined || !after) return undefined;
-  // Always the same fields, so that the JIT sees one object shape: properties read these on the hot path.
+  // The result always has the same fields, so that the JIT sees one object shape. Properties read them on the hot path.
   return {
     step: number,
     node,

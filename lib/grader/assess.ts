@@ -1,5 +1,5 @@
-// The grader's pipeline, which the command, the API, and the workshop share: judge and score a node, then shrink and diagnose its
-// worst failure, and report both as test results.
+// Grades a node: judges and scores it, shrinks and diagnoses its worst failure, and reports both as test results. The command, the
+// API, and the workshop share this pipeline.
 
 import type { Assignment } from '../chapter/assignment.ts';
 import type { RaftNode } from '../node/contract.ts';
@@ -20,7 +20,10 @@ import { buildTestResults } from './report/results.ts';
 import { JsonNode } from './sandbox/json-node.ts';
 
 export interface AssessOptions extends JudgeOptions, AttackContext, Pick<ResultContext, 'waived'> {
-  /** The outcomes of the attacks, if they were played already. With only some `plans`, safety stays unknown, so the default is none. */
+  /**
+   * The outcomes of the attacks, if the caller has played them already. Otherwise `assess` plays them, unless `plans` selects only
+   * some runs: those can't show that a node is safe.
+   */
   readonly attacks?: readonly AttackOutcome[] | undefined;
 }
 
@@ -47,7 +50,7 @@ export function assess(
   const { plans, source } = options;
   const attacks = options.attacks ?? (plans ? [] : judgeAttacks(assignment, node, source?.text));
   const verdict = judge(assignment, node, seed, options);
-  // For a process, being too slow is a breach of the contract.
+  // A node that runs as a process breaches the contract if it answers too slowly.
   const hasTimedOut = node instanceof JsonNode && node.wasTooSlow && verdict.contract !== undefined;
   const causeOfContract = diagnoseContractBreach(assignment, node, verdict);
 
@@ -65,7 +68,8 @@ export function assess(
 
   /** Shrinks and diagnoses the worst failure, and then reports. */
   function explain({ traced: given, show }: ExplainOptions = {}) {
-    // Tracing a step that has timed out would take seconds again. A process is not asked again, and its crashes are remembered.
+    // Tracing a step that has timed out would take seconds again, so such a node is not traced. A process is the exception: its
+    // crash is remembered, and it is not asked again.
     const traced = node instanceof JsonNode && node.wasTooSlow && !node.crash ? undefined : given;
     // A node that loops has often used up its limits by now, but its traced copy has fresh ones.
     const needsCopy = worstFailure(verdict)?.kind === 'limit' && traced instanceof JsonNode;

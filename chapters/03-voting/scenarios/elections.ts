@@ -1,4 +1,4 @@
-// The elections of chapter 3. Later chapters run them again with their own rules.
+// These scripts play the elections of chapter 3. Later chapters run them again with their own rules.
 
 import { hasVotedFor, leaderOfTerm, no } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';

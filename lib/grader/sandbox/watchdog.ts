@@ -1,4 +1,5 @@
-// A process that is told which program may hang, or 0 if none does. If its input ends, nobody else is left to kill that program.
+// Reads the process IDs of programs that may hang from standard input. That input ends when the grader exits or dies, and then the
+// watchdog kills the program that was named last. An ID of 0 means that there is none to kill.
 
 import { text } from 'node:stream/consumers';
 import { killTree } from './command.ts';

@@ -55,7 +55,7 @@ const notices = `
   A committed entry is on disk | entries-not-written | of 3 disks, 1 would keep the entry
   A node restarts from its disk | starts-with-an-empty-disk | restarts in term 0
   A node restarts as a follower | starts-as-leader | leader
-  A command is executed once | executed-each-time | holds x=aa
+  The state machine follows the log | executed-each-time | holds x=aa
   An answer is the result of the command | sessions-without-results | answers that x+=a gave none
   A read sees what was committed before it | read-at-once | answers x? with lastApplied
   A node that hears from a leader does not vote | lease-without-vote-block | votes for C in term 2
