@@ -25,7 +25,7 @@ export const commits: readonly UnsafeMyth[] = [
     claim: 'An entry is committed once a majority has stored it.',
     appeal: 'Nearly every summary of Raft says so. For entries of the current term, it is true.',
     truth:
-      'Even if a majority stores an entry from an older term, a later leader may overwrite it. That is Figure 8 of the paper. So a leader counts copies only for entries of its own term. Once it commits one of them, all entries before it are committed, too.',
+      'Even if a majority stores an entry from an older term, a later leader may overwrite it. That is Figure 8 of the paper. So a leader counts copies only for entries of its own term. Once it commits one of them, all entries before it are committed, too. By that rule, x=1 was never committed in this run. Our checks take A at its word, and so report that Leader Completeness is broken.',
     written:
       'This is the rule of chapters 4 and 5, which still believe the myth. Chapter 6 adds the missing condition.',
     paper: '§5.4.2, Fig. 8',

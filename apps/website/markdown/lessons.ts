@@ -101,7 +101,8 @@ function fillersOf(
       const source = sourceOf(declared(posix.join(posix.dirname(file), path), names));
       return ['```ts', ...source.split('\n'), '```'];
     },
-    picture: (argument = '') => mainPicture(file, runNamed(figureMarker(argument).run)),
+    picture: (argument = '', _, above) =>
+      mainPicture(file, runNamed(figureMarker(argument).run), above),
     terminal: (_, text) => [text],
     instants: () => shown([instantsPicture(file)]),
     logs: (argument = '') => {

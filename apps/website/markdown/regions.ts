@@ -1,8 +1,12 @@
 // Fills the marked regions of a lesson: everything between `<!-- rules -->` and `<!-- /rules -->` is
 // replaced, and everything else stays as its author wrote it.
 
-/** Gives the lines of a region, by what follows the colon in its marker and what it held before. Throws when it cannot. */
-export type Filler = (argument: string | undefined, before: string) => readonly string[];
+/** Gives the lines of a region, by what follows the colon in its marker, what it held before, and the page above it. Throws when it cannot. */
+export type Filler = (
+  argument: string | undefined,
+  before: string,
+  above: string,
+) => readonly string[];
 
 const marker = /^<!-- (\/?)([a-z-]+)(?:: (.+?))? -->$/;
 const fence = /^\s*(```|~~~)/;
@@ -38,7 +42,7 @@ export function fillRegions(
         .slice(index + 1, end)
         .join('\n')
         .trim();
-      filled.push('', ...fill(argument, before), '', `<!-- /${kind} -->`);
+      filled.push('', ...fill(argument, before, filled.join('\n')), '', `<!-- /${kind} -->`);
     } catch (error) {
       fail(file, index, error instanceof Error ? error.message : String(error));
     }

@@ -43,7 +43,7 @@ const firstCommand: Challenge = {
   ],
   solution: ['ask A x=1', 'talk A B C', 'heartbeat A', 'talk A B C'],
   lesson:
-    'The leader commits its entry once a majority has stored it. Followers learn that from a later message, and only then apply the command (§5.3).',
+    'The leader commits an entry of its own term once a majority has stored it. Followers learn that from a later message, and only then apply the command (§5.3).',
 };
 
 const ignorantLeader: Challenge = {

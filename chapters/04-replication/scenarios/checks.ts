@@ -52,7 +52,7 @@ export const entryBefore: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.mainPoint(
       'B has a different entry there, so it says no',
-      'A named index 3 and term 2, but the entry that B has there is from term 1. If B said yes, A would believe that their logs are the same. (A has committed y=1 with C.)',
+      'Node A named index 3 and term 2, but the entry that B has there is from term 1. If B said yes, A would believe that their logs are the same. (A has committed y=1 with C.)',
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.note("A's next heartbeat says that four entries are committed.");
@@ -88,7 +88,7 @@ export const countingCopies: Scenario = {
   about: 'A leads five nodes and has three new entries. Its followers get different parts of them.',
   story: {
     stake:
-      'An entry is committed, or final, once the leader that created it has stored it on a majority. But messages get lost, so each follower may have a different part of the log. The leader has to work out how much of it is committed, and the followers have to find out, too.',
+      'An entry is committed, or final, once the leader that created it has stored it on a majority, while still in the same term. But messages get lost, so each follower may have a different part of the log. The leader has to work out how much of it is committed, and the followers have to find out, too.',
     teaches:
       "A follower that acknowledges an index has everything before it, so the leader needs only one number for each node. Sort those five numbers, and the middle one is the last index that a quorum has (§5.3, Figure 2). The leader never waits for the slowest nodes. Followers count nothing: they learn what is committed from the leader's next message.",
   },

@@ -12,7 +12,7 @@ export const oneEntry: Scenario = {
   about: 'A client asks the leader to set x. Follow the entry until all nodes have applied it.',
   story: {
     stake:
-      'A client that is told "done" expects its write to last, even if the leader crashes a moment later. So the leader first copies the command to other nodes. Once a majority has stored it, the command is committed, and only then does a node apply it to its data.',
+      'A client that is told "done" expects its write to last, even if the leader crashes a moment later. So the leader first copies the command to other nodes. Once a majority has stored it during the term of that leader, the command is committed, and only then does a node apply it to its data.',
     teaches:
       "Storing an entry and applying it are separate steps, because a stored entry may still be lost, and an applied one can't be taken back. A leader commits an entry of its own term as soon as a quorum has stored it (§5.3). That takes one round trip, and the slowest follower doesn't delay it. The followers find out with the leader's next message.",
   },
@@ -178,7 +178,7 @@ export const pastNine: Scenario = {
     'A leader sorts indexes to find out what a majority has stored. Here, they grow from one digit to two.',
   story: {
     stake:
-      "A leader commits a new entry, which makes it final, once a majority has stored it. To find the last such entry, it sorts the positions that the nodes have reached in the log. JavaScript sorts numbers as text unless told otherwise, a mistake that can't show until a log has ten entries. This run shows where it would strike; these nodes sort correctly.",
+      "A leader commits an entry of its own term, which makes it final, once a majority has stored it. To find the last such entry, it sorts the positions that the nodes have reached in the log. JavaScript sorts numbers as text unless told otherwise, a mistake that can't show until a log has ten entries. This run shows where it would strike; these nodes sort correctly.",
     teaches:
       'A follower that acknowledges an index has everything before it, too (§5.3). So one number per node is enough, and with an odd number of nodes, the middle one is the highest index that a quorum has reached (Figure 2). Sort them as numbers, and test with logs of more than nine entries.',
   },

@@ -42,9 +42,9 @@ export const figure8: Scenario = {
     'A leads term 4 and copies an entry from term 2. E has another entry at the same index, from term 3.',
   story: {
     stake:
-      'An entry is on three of five nodes, and its leader commits and applies it. The entry is lost anyway. This is Figure 8 of the Raft paper, played by nodes that lack one rule of real Raft: their leaders commit whatever a majority has stored, even from an earlier term.',
+      'An entry is on three of five nodes, and a leader takes it for committed and applies it. The entry is lost anyway. This is Figure 8 of the Raft paper, played by nodes that lack one rule of real Raft: their leaders commit whatever a majority has stored, even from an earlier term.',
     teaches:
-      "Three copies didn't protect x=2, because voters look at the term of the last entry, and a copied entry keeps its old term. Had A first put an entry of term 4 on a majority, E could not have won. So a Raft leader counts copies only for entries of its own term, and older ones are committed along with those (§5.4.2). Chapter 6 adds that rule.",
+      "Three copies didn't protect x=2, because voters look at the term of the last entry, and a copied entry keeps its old term. Had A first put an entry of term 4 on a majority, E could not have won. So a Raft leader counts copies only for entries of its own term, and older ones are committed along with those (§5.4.2). Chapter 6 adds that rule. By Raft's definition, x=2 was never committed, but our checks take A at its word, and so report that Leader Completeness is broken. The harm is real: A and E have applied different commands at index 2, which breaks State Machine Safety.",
   },
   challenge: 'figure-8',
   ...startAfter(conflictBackoff, Object.keys(afterTerm3), electA, afterTerm3),
@@ -102,7 +102,7 @@ export const figure8: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'E');
     run.mainPoint(
       'E overwrites x=2, and commits x=3',
-      "The leader's log wins, so A and B have replaced x=2. But A has already applied it. Two nodes have now applied different commands at index 2.",
+      "The leader's log wins, so A and B have replaced x=2. But A has already applied it. Two nodes have now applied different commands at index 2, which breaks State Machine Safety.",
       { arrived: ['AppendEntries E>A', 'E>B'] },
     );
     run.note('Next, E repairs the logs of C and D.');

@@ -214,7 +214,7 @@ export const lateRefusal: Scenario = {
   about: 'A gets the same rejection three times, the last one very late.',
   story: {
     stake:
-      'For each follower, a leader keeps a nextIndex, the place in the log from which it sends, and lowers it when the follower rejects a message. But rejections can arrive late, or twice. A leader that acted on each of them would lose its place, and repeat work that is already done.',
+      'For each follower, a leader keeps a nextIndex, the place in the log from which it sends, and lowers it when the follower rejects a message. But rejections can arrive late, or twice. A leader that went back for each of them would lose its place, even after the log of the follower is repaired.',
     teaches:
       "A rejection describes a follower's log as it was, not as it is. The paper pairs each reply with its request, and leaves late ones to the implementer; here, a reply names the index that it is about. The leader goes back only if that is its latest attempt, and the follower hasn't confirmed that index since.",
   },
@@ -257,7 +257,7 @@ export const lateRefusal: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.turningPoint(
       "A stale rejection doesn't move nextIndex",
-      'This rejection is about index 3, and A has already gone back past that. A leader goes back only for a rejection of its latest attempt.',
+      'This rejection is about index 3, and A has already gone back past that. A leader goes back only for a rejection of its latest attempt. A does send its log again, because B has not confirmed it yet, and our leaders take such a reply as a cue to send what a follower lacks. That costs a message, but does no harm.',
     );
     run.note('Before index 1, there is nothing that could differ. B replaces its entries.');
     run.deliver('AppendEntries', 'A', 'B');
@@ -278,6 +278,10 @@ export const lateRefusal: Scenario = {
       "It looks like an answer to A's latest attempt. But B has confirmed all three entries since, so A leaves nextIndex at 4.",
     );
     run.note('Older messages arrive last. B even votes for A, which has led for a while.');
+    run.prologue(() => run.deliver('RequestVote', 'A', 'B'));
+    run.note("B gets the second copy of A's log. It has these entries already, and keeps them.");
+    run.deliver('AppendEntries', 'A', 'B');
+    run.note('The last two replies tell A nothing new.');
     run.prologue(() => run.settle('A', 'B'));
   },
   outcome: {

@@ -80,21 +80,24 @@ export const copiesKnownTo = (leader: NodeState, index: number): Set<NodeId> =>
 
 /**
  * The entry that a leader is waiting for: the first command of its own term, or else its last entry. An older entry is worth a
- * count only if it has a majority and the leader still waits, as in Figure 8.
+ * count only if it has a majority and the leader still waits, as in Figure 8. Of those, the last one counts: the narrator names it, too.
  */
 export function oldestPending(leader: NodeState): number | undefined {
   const log = logOf(leader);
   const first = Math.max(leader.commitIndex ?? 0, log.lastIncludedIndex) + 1;
   if (first > log.lastIndex || !leader.matchIndex) return undefined;
+  const hasMajority = (index: number) => isMajority(groupsOf(leader), copiesKnownTo(leader, index));
   const place = log
     .entriesFrom(first, 8)
     .findIndex(
       ({ command, term }, offset) =>
-        command !== noOp &&
-        (term === leader.currentTerm ||
-          isMajority(groupsOf(leader), copiesKnownTo(leader, first + offset))),
+        command !== noOp && (term === leader.currentTerm || hasMajority(first + offset)),
     );
-  return place < 0 ? log.lastIndex : first + place;
+  const heldBack = Object.values(leader.matchIndex).filter(
+    (index) =>
+      index <= log.lastIndex && log.termAt(index) !== leader.currentTerm && hasMajority(index),
+  );
+  return place < 0 ? log.lastIndex : Math.max(first + place, ...heldBack);
 }
 
 const copies = (state: NodeState, index: number): Tally => ({

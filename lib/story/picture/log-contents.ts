@@ -61,9 +61,16 @@ export function rowsOf(scene: Scene): NodeLogRow[] {
       ),
       ...gone,
     ];
+    // A faulty node keeps its commitIndex when it replaces an entry that it has applied. That says nothing about the new entry.
+    const entries = row.entries.map((entry) => {
+      const applied = moment.past.applied.findLast(
+        ({ node, index }) => node === row.node && index === entry.index,
+      );
+      return applied && applied.term !== entry.term ? { ...entry, committed: false } : entry;
+    });
     const { role = row.role, nextIndex } = leaders[place] ?? {};
     return {
-      ...{ ...row, role, nextIndex, state },
+      ...{ ...row, entries, role, nextIndex, state },
       deleted: deleted
         .filter(({ index }) => index > row.lastIncludedIndex)
         // A faulty node can replace an entry and keep those after it.

@@ -107,7 +107,10 @@ export const changeVotersTo = (
       if (areVoters(run, voters)) return;
     }
     const { id } = currentLeader(run);
-    const groups = run.stateOf(id).configuration?.map((group) => group.join(' ')) ?? ['unknown'];
+    // A faulty node may list a voter again with each change that it begins.
+    const groups = run.stateOf(id).configuration?.map((group) => [...new Set(group)].join(' ')) ?? [
+      'unknown',
+    ];
     miss(
       `the voters should be ${list(voters)}, but ${id} leads with the voters ${groups.join(' and ')}${isRefused ? ', and refuses the change' : ''}`,
     );
