@@ -127,3 +127,13 @@ test('a restart says why a node of an early chapter forgets everything', async (
   t.match(restarted('03-voting'), /no disk yet/);
   t.doesNotMatch(restarted('08-persistence'), /no disk yet/);
 });
+
+test('of several old entries on a majority, the tally counts the one that the sentence names', (t) => {
+  const { press, move } = readerOf(firstRunOf('05-conflict-backoff'));
+  press('home', 'right', 'right', 'right');
+  move('crash A');
+  const screen = press('N', 'N', 'N');
+  t.match(screen, /A majority has y=2, but it is from an earlier term/);
+  t.match(screen, /knows y=2 is on/);
+  t.end();
+});

@@ -96,3 +96,25 @@ test('a protocol page names the chapter at each rule that is new or changed in i
   t.deepEqual(sections.map((section) => section.split('\n')[0]).sort(), listed.sort());
   t.end();
 });
+
+test('a step that changes a node says more than which messages it receives and sends', (t) => {
+  const silent = runs.flatMap(({ file, steps, page }) =>
+    [...page.matchAll(/^(?:- )?\*\*(\d+)\.\*\* .*? \*[^*]+\*(?:\. \w+ sends [^.]*\.)?$/gm)]
+      .filter(
+        ([, step]) =>
+          steps[step - 1].event && Object.keys(steps[step - 1].changed ?? {}).length > 0,
+      )
+      .map(([, step]) => `${file}, step ${step}`),
+  );
+  t.deepEqual(silent, []);
+  t.match(textOf('traces/03-voting/split-vote.md'), /^- \*\*14\.\*\* .* A now has 2 votes\.$/m);
+  t.end();
+});
+
+test('the title of a group of steps names the copies that a leader has counted in them', (t) => {
+  t.match(
+    textOf('traces/05-conflict-backoff/figure-8.md'),
+    /^\*\*2 to 5\.\*\* A knows that x=2 is on 2 of 5 nodes/m,
+  );
+  t.end();
+});

@@ -9,6 +9,7 @@ import { root } from '../../../../lib/root.ts';
 import { momentsOf, timerShareOf } from '../../../../lib/story/moment/moment.ts';
 import { color } from '../../../../lib/story/picture/colors.ts';
 import { lookOf, svgOf } from '../../../../lib/story/picture/file.ts';
+import { rowsOf } from '../../../../lib/story/picture/log-contents.ts';
 import { drawParcel } from '../../../../lib/story/picture/messages.ts';
 import { pictureOf } from '../../../../lib/story/picture/picture.ts';
 import { sceneAt, settingOf } from '../../../../lib/story/picture/recorded.ts';
@@ -400,5 +401,18 @@ test('stores are marked as unequal only if they differ, whatever their nodes hav
     return svg.match(/font-weight[^>]*>x is /g)?.length ?? 0;
   };
   t.deepEqual([countMarked((id) => id), countMarked(() => 7)], [2, 0]);
+  t.end();
+});
+
+test('an entry that replaces an applied one does not inherit its mark as committed', (t) => {
+  const trace = stored('05-conflict-backoff/figure-8');
+  const moments = momentsOf(trace);
+  const scene = sceneAt(settingOf(trace, moments), moments, [{ step: 26 }], 26);
+  const marked = rowsOf(scene).filter(({ entries }) => entries[1]?.committed);
+  t.equal(scene.moment.world.states.A.commitIndex, 2);
+  t.deepEqual(
+    marked.map(({ node }) => node),
+    ['E'],
+  );
   t.end();
 });
