@@ -29,9 +29,9 @@ export async function sampleFiles(): Promise<Files> {
 
 async function rewriteReadme(page: string, folder: string): Promise<string> {
   const [step = '', suite = ''] = page.match(/(?<=^\$ ).*/gm) ?? [];
-  // What a student would write in the checkout goes into the folder.
-  writeFileSync(join(folder, 'exercise.ts'), forgetful);
-  const tap = run(suite.replace('chapters/03-voting', `"${folder}"`), root, 1);
+  // The submission must not be written into the checkout.
+  writeFileSync(join(folder, 'ada.ts'), forgetful);
+  const tap = run(suite.replace('ada.ts', `"${join(folder, 'ada.ts')}"`), root, 1);
   return fillSamples(page, [
     [`$ ${step}`, await drawStep(step)],
     [`$ ${suite}`, excerpt(tap, /^not ok .*/m, startOfVerdict)],

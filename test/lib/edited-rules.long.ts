@@ -57,9 +57,12 @@ test('after an edit to our rules, commands name the file, and their advice undoe
   );
   await shows(/edited our rules: chapters\S*voting\.ts/);
   terminal.write('q');
+  save(rules, `${textOf(rules)}countVotez;`);
+  const misspelled = type('node bin/raft-notebook.js run 5');
+  t.same([misspelled.status, /countVotez is not defined/.test(misspelled.stderr)], [2, true]);
   save(rules, textOf(rules).replace(vote, 'if ('));
   const { status, stderr } = type('node bin/raft-notebook.js run 5');
-  t.equal(status, 3, 'a crash keeps its exit code');
+  t.same([status, /^ +at /m.test(stderr)], [2, false]);
   t.match(stderr, /voting\.ts:\d+[^]*You have edited our rules.*\n.*\n$/);
   type(stderr.match(/^git .*/m)[0]);
   t.equal(readFileSync(join(copy, rules), 'utf8'), textOf(rules));

@@ -38,6 +38,8 @@ export class TestGuard {
     const innermost = [...this.open.keys()].at(-1);
     innermost?.error(error, undefined, { todo: false });
     innermost?.end();
+    // The test's own code goes on, and tape would count each of its assertions as one more failure.
+    innermost?.removeAllListeners('result');
     return innermost !== undefined;
   }
 

@@ -180,6 +180,21 @@ longTest('a test that never ends, and leaves a timer running, still gets its tot
   t.match(stdout, /^not ok 1 the test never ends[^]*^ok 2 [^]*^# fail +1$/m);
 });
 
+longTest('a suite that leaves a timer running gets its totals, and its hooks go on', async (t) => {
+  const { stdout } = underOurs(
+    `${fastClock} test.onFinish(() => setTimeout(() => console.log('my hook'), 50_000)); ${passing}`,
+  );
+  t.match(stdout, /^# pass +1$[^]*^my hook$/m);
+});
+
+longTest('a test with a stray rejection fails only once', async (t) => {
+  const { stdout } = underOurs(`test('stray', (t) => {
+    Promise.reject(new Error('why'));
+    setTimeout(() => { t.pass(); t.end(); }, 20);
+  }); ${passing}`);
+  t.deepEqual(stdout.match(/^(not )?ok \d+/gm), ['not ok 1', 'ok 2']);
+});
+
 longTest('the exit code is the same on a terminal as in a pipe', async (t) => {
   for (const [tests, expected] of [
     [agreeing['a test that exits after its end'], 0],
