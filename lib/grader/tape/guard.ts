@@ -26,7 +26,6 @@ export class TestGuard {
     return (...args: TestArgs) => {
       const { name, play, skip, timeout } = parseTestArgs(args);
       const guarded = args.map((arg) => (play && arg === play ? this.guard(play, timeout) : arg));
-      // tape returns a top-level test, but no subtest, although its types say void.
       const added = add(...guarded) as TapeTest | void;
       if (added && !skip) this.log.watch(added, name, String(play ?? ''));
       return added;

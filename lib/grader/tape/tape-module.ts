@@ -1,11 +1,11 @@
 // The stand-in that a suite gets when it imports tape and is worth points, or is only asked for its chapter.
 
-import type { TestCase, TestOptions } from 'tape';
+import type { Test, TestCase, TestOptions } from 'tape';
 
 export type TestArgs = readonly (string | TestOptions | TestCase)[];
 
-/** Defines a test, with the same arguments as tape's `test`. */
-export type DefineTest = (...args: TestArgs) => void;
+/** Defines a test, with the same arguments as tape's `test`. tape returns a top-level test, but no subtest, although its types say void. */
+export type DefineTest = (...args: TestArgs) => Test | void;
 
 export const parseTestArgs = (args: TestArgs) => ({
   ...args.find((arg) => typeof arg === 'object'),
