@@ -102,7 +102,7 @@ export const figure8: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'E');
     run.mainPoint(
       'E overwrites x=2, and commits x=3',
-      "The leader's log wins, so A and B have replaced x=2. But A has already applied it. Two nodes have now applied different commands at index 2, which breaks State Machine Safety.",
+      "The leader's log wins, so A and B have replaced x=2. But A has already applied it. E repeats A's mistake: it commits x=3, which is from an earlier term, too. Two nodes have now applied different commands at index 2, which breaks State Machine Safety.",
       { arrived: ['AppendEntries E>A', 'E>B'] },
     );
     run.note('Next, E repairs the logs of C and D.');

@@ -264,7 +264,7 @@ export const lateRefusal: Scenario = {
     run.deliver('AppendEntriesReply', 'B', 'A', 2);
     run.turningPoint(
       "B's log is repaired, but a rejection is still out",
-      "B has replaced its entries with A's, and confirmed them. So its nextIndex is 4 again, just as when it sent that rejection.",
+      "B has replaced its entries with A's, and confirmed them. So A's nextIndex for B is 4 again, just as when B sent that rejection. A commits nothing yet, because in this run it waits for an entry of its own term, as in real Raft.",
       { stepsAgo: 1 },
     );
     run.ask(
@@ -283,6 +283,11 @@ export const lateRefusal: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.note('The last two replies tell A nothing new.');
     run.prologue(() => run.settle('A', 'B'));
+    run.turningPoint(
+      'The other late messages do no harm',
+      "A's RequestVote from step 1 reaches B only now, and B grants a vote that A no longer needs. Then the second copy of A's log arrives. B has those entries already, so it keeps them.",
+      { stepsAgo: 2 },
+    );
   },
   outcome: {
     says: 'B has the same log as A, and A knows it.',

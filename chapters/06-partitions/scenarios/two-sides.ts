@@ -114,7 +114,7 @@ export const healed: Scenario = {
     );
     run.deliver('AppendEntries', 'E', 'A');
     run.deliver('AppendEntries', 'E', 'B');
-    run.note('Everyone replies to E.');
+    run.note("E's heartbeats reach C and D, too, and everyone replies.");
     run.prologue(() => run.settle());
     run.mainPoint(
       "A and B replace their entries with E's",
