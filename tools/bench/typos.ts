@@ -54,6 +54,8 @@ export async function benchTypos(rounds: number): Promise<void> {
       continue;
     }
     const text = head + textOf(`test/cases/capstone/correct.${ending}`);
+    // The first grading isn't counted, because it may compile Go's standard packages.
+    await cpuSecondsFor(ending, text, 0);
     const correct: number[] = [];
     const faulty: number[] = [];
     while (correct.length < rounds) {
