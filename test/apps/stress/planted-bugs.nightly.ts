@@ -9,6 +9,8 @@ import { describedBy, hasGo, inParallel, labOnly, ownLab, ownNode, runStress } f
 const provenFirst = {
   // The clients see a wrong entry before any message proves it.
   'skips-prev-check': [checks.linearizability],
+  // The entry that replaced another is first sent in a later term, so no two messages of one term disagree.
+  'leader-overwrites': [checks.logMatching],
   // A lab applies another command in place of a dropped one before its messages show the loss.
   'leader-drops-entries': [checks.stateMachineSafety],
   // A leader is deposed before it announces the commit, and shows it only when it leads again.

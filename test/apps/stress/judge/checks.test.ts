@@ -121,6 +121,14 @@ const broken: readonly (readonly [keyof typeof checks, says: string, Story])[] =
   ],
   [
     'logMatching',
+    'The entry of term 1 at index 3 was "write 5 to key 7" in one message, and "write 6 to key 7" in a later one.',
+    (run) => {
+      run.append('n1', 'n3', 1, [2, 1], [], 0, { entries: write(5) });
+      run.elect('n1', 2, 'n2', [3, 1]).append('n1', 'n3', 2, [2, 1], [], 0, { entries: write(6) });
+    },
+  ],
+  [
+    'logMatching',
     'In the log of n2, the entries of term 2 begin at index 3, but n3 sent one at 2.',
     (run) =>
       run
