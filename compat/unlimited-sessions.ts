@@ -4,7 +4,7 @@
 import type { Saved } from '../lib/node/contract.ts';
 import { logOf } from '../lib/node/log.ts';
 
-/** While this session exists, no other is forgotten before `useLimits`. It marks what the first release wrote. */
+/** While this session exists, no other is forgotten before `useLimitsCommand`. It marks what the first release wrote. */
 export const keepsAllSessions = '<unlimited>';
 
 /**

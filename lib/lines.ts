@@ -1,9 +1,9 @@
 // Splits a file into lines while it is read, in Node and in a browser.
 
-import { encodingOf } from './saved-text.ts';
+import { detectEncoding } from './saved-text.ts';
 
 /** A file or a pipe. It can be read more than once. */
-export interface Source {
+export interface LineSource {
   readonly name: string;
   lines(): AsyncIterable<readonly string[]>;
 }
@@ -14,7 +14,7 @@ export class UnusableLog extends Error {}
 /** Half of what a string can hold. A lab under `stress` may print many megabytes in one line. */
 export const maxLineLength = 256 * 2 ** 20;
 
-export const lineTooLong = (name: string, line: number): UnusableLog =>
+export const createLineTooLongError = (name: string, line: number): UnusableLog =>
   new UnusableLog(
     `Line ${line} of ${name} is longer than ${maxLineLength / 2 ** 20} MB. Expected a log with one event in each line.`,
   );
@@ -44,7 +44,7 @@ export async function* readLineBatches(
       lines[0] = rest + lines[0];
       if (lines[0].length > maxLineLength) {
         [rest, held] = ['', ''];
-        throw lineTooLong(name, count + 1);
+        throw createLineTooLongError(name, count + 1);
       }
       rest = lines.pop() ?? '';
       count += lines.length;
@@ -69,7 +69,7 @@ async function* textOf(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string>
     start.set(before);
     start.set(chunk, before.length);
     if (start.length < 2) continue;
-    decoder = new TextDecoder(encodingOf(start));
+    decoder = new TextDecoder(detectEncoding(start));
     yield decoder.decode(start, { stream: true });
   }
   if (!decoder) yield new TextDecoder().decode(start);
@@ -79,7 +79,7 @@ async function* textOf(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string>
 export const isGzipped = (start: Uint8Array): boolean => start[0] === 0x1f && start[1] === 0x8b;
 
 /** What a line of JSON says, or undefined if it is none. */
-export function jsonIn(text: string): unknown {
+export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -6,21 +6,21 @@ export const maxSourceCharacters = 100_000;
 /** A larger file has too many characters in UTF-16, at two bytes each and a BOM, so it is refused unread. */
 export const maxSourceBytes = 2 * maxSourceCharacters + 2;
 
-export const sourceLimit = `a file may have ${maxSourceCharacters.toLocaleString('en-US')} characters and about ${Math.round(maxSourceBytes / 1000)} kB`;
+export const sourceLimitText = `a file may have ${maxSourceCharacters.toLocaleString('en-US')} characters and about ${Math.round(maxSourceBytes / 1000)} kB`;
 
 /** Rounded up, so that a size never seems to be within its limit. */
 const megabytes = (bytes: number) =>
   `${(Math.ceil(bytes / 100_000) / 10).toLocaleString('en-US')} MB`;
 
-export const sayTooLarge = (maxBytes: number, bytes?: number): string =>
+export const describeFileTooLarge = (maxBytes: number, bytes?: number): string =>
   `expected a file of at most ${megabytes(maxBytes)}, found ${bytes === undefined ? 'more' : megabytes(bytes)}`;
 
 /** The text, without a BOM, and with `\n` at the end of each line. */
-export const savedText = (bytes: Uint8Array): string =>
-  new TextDecoder(encodingOf(bytes)).decode(bytes).replace(/\r\n?/g, '\n');
+export const decodeSavedText = (bytes: Uint8Array): string =>
+  new TextDecoder(detectEncoding(bytes)).decode(bytes).replace(/\r\n?/g, '\n');
 
 /** Code and JSON begin with an ASCII character, so UTF-16 without a BOM has a zero in its first two bytes. */
-export function encodingOf([first, second]: Uint8Array): string {
+export function detectEncoding([first, second]: Uint8Array): string {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
   return 'utf-8';
@@ -30,7 +30,7 @@ export function encodingOf([first, second]: Uint8Array): string {
  * Code that was pasted with its Markdown fence, and perhaps words around that: only the code, on the same lines. Any other text
  * stays as it is. Undefined if there are several blocks, because it is unclear which is meant.
  */
-export function unfenced(text: string): string | undefined {
+export function stripMarkdownFence(text: string): string | undefined {
   const lines = text.split('\n');
   const fences = lines.flatMap((line, index) => (/^`{3,} ?\w*\s*$/.test(line) ? [index] : []));
   const [start, end = lines.length] = fences;

@@ -4,7 +4,7 @@
  * Whether a path leads through a folder with one of these `names` that has code beside it. `all` are the paths of everything that was
  * handed in, each as its folders and then its name.
  */
-export function inSideFolder(all: readonly (readonly string[])[], names: RegExp) {
+export function createSideFolderMatcher(all: readonly (readonly string[])[], names: RegExp) {
   const codeFiles = new Map<string, number>();
   for (const path of all) {
     if (!/\.([cm]?[jt]sx?|py|go)(\.txt)?$/i.test(path.at(-1) ?? '')) continue;

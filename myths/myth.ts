@@ -1,7 +1,7 @@
 // What a myth is: something that people often say about Raft, and what shows that it is wrong.
 
 import type { Load } from '../lib/cluster/schedule.ts';
-import type { Filter } from '../lib/search/exhaustive/problem.ts';
+import type { MessageFilterMode } from '../lib/search/exhaustive/problem.ts';
 import type { NodeId } from '../lib/node/contract.ts';
 import type { RuleNode } from '../lib/rules/node.ts';
 import type { Scenario } from '../lib/chapter/scenario.ts';
@@ -48,7 +48,7 @@ export interface RefutedBySearch extends AnyMyth, Variant {
   /** The highest term and the longest log of the search; clients make two requests. */
   readonly bounds: { readonly terms: number; readonly log: number };
   /** Which messages the search leaves out to be fast enough. */
-  readonly filter?: Filter;
+  readonly filter?: MessageFilterMode;
   readonly breaks: string;
 }
 

@@ -1,20 +1,23 @@
 // Opens the run of a myth in the stepper: npx tsx myths/run.ts longest-log-leads
 
 import { join } from 'node:path';
-import { command, main, named } from '../lib/terminal/flags.ts';
+import { createCommand, runAsMain, requireByName } from '../lib/terminal/flags.ts';
 import { openChapter } from '../lib/stepper/open.ts';
 import { traceFile } from '../lib/chapter/files.ts';
 import { chapterOf, variantMyths } from './myths.ts';
 
 const names = variantMyths.map(({ name }) => name);
 
-void main(
-  command('npx tsx myths/run.ts', 'Steps through a run that shows why a claim about Raft is wrong.')
+void runAsMain(
+  createCommand(
+    'npx tsx myths/run.ts',
+    'Steps through a run that shows why a claim about Raft is wrong.',
+  )
     .argument('<myth>', `one of: ${names.join(', ')}`)
     .argument('[options...]', 'any options of the stepper, such as --print')
     .passThroughOptions()
     .action((name: string, options: readonly string[]) => {
-      const myth = named(name, variantMyths, 'myth');
+      const myth = requireByName(name, variantMyths, 'myth');
       const { chapter } = myth;
       const file = join(__dirname, '..', traceFile({ chapter, scenario: name, myth: name }));
       return openChapter(chapterOf(myth), ['--trace', file, ...options]);

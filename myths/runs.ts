@@ -11,7 +11,7 @@ import type { Property } from '../lib/checks/property.ts';
 import { Run } from '../lib/cluster/run.ts';
 import type { Act, Step } from '../lib/cluster/step.ts';
 import type { SearchProblem } from '../lib/search/exhaustive/problem.ts';
-import { explore } from '../lib/search/exhaustive/search.ts';
+import { runExhaustiveSearch } from '../lib/search/exhaustive/search.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
 import { recordActs, recordRun } from '../lib/chapter/scenario.ts';
 import type { Trace, TraceStep } from '../lib/trace/trace.ts';
@@ -50,7 +50,7 @@ export function problemOf({ node, bounds, filter }: RefutedBySearch): SearchProb
 export function searchedTrace(myth: RefutedBySearch): Trace {
   const problem = problemOf(myth);
 
-  const { outcome, counterexample } = explore(problem);
+  const { outcome, counterexample } = runExhaustiveSearch(problem);
   if (counterexample?.violation.property !== myth.breaks) {
     throw new Error(`${myth.name} should break ${myth.breaks}, but the search was ${outcome}`);
   }

@@ -15,14 +15,14 @@ import {
 import { join } from 'node:path';
 import type { Test } from 'tape';
 import { parse } from 'yaml';
-import { filesUnder } from '../apps/website/markdown/files.ts';
-import { root, textOf } from '../lib/root.ts';
+import { listFilesRecursively } from '../apps/website/markdown/files.ts';
+import { packageRoot, readPackageFile } from '../lib/root.ts';
 import { forgetful } from './grading-guide.ts';
 import { fromClassroom50 } from './lib/grader/report/reports.ts';
 import { isNightly } from './tiers.ts';
 
 const blocks = (language: string) =>
-  [...textOf('docs/autograders.md').matchAll(/```(\w+)\n(.*?)```/gs)]
+  [...readPackageFile('docs/autograders.md').matchAll(/```(\w+)\n(.*?)```/gs)]
     .filter(([, each]) => each === language)
     .map(([, , text]) => text);
 
@@ -78,7 +78,7 @@ export function followRecipes(t: Test, bin: string, home: string, env: NodeJS.Pr
     const gradebook = readFileSync(join(assignment, 'course/graded/summary.csv'), 'utf8');
     return { ...jsonAt(submission, 'result.json'), datetime: undefined, feedback, gradebook };
   };
-  cpSync(join(root, 'traces/01-roles/raft.ts'), join(home, 'class/bob.ts'));
+  cpSync(join(packageRoot, 'traces/01-roles/raft.ts'), join(home, 'class/bob.ts'));
   const result = onClassroom50(bundleCourse(t, sh, course));
   t.deepEqual([result.score, result['max-score'], result.owner], [Math.round(score), 35, 'ada']);
   t.match(result.feedback, /votedFor[^]* of 35 points/);
@@ -95,7 +95,10 @@ export function followRecipes(t: Test, bin: string, home: string, env: NodeJS.Pr
   const cached = () => readdirSync(join(home, 'go-cache'), { recursive: true }).length;
   const before = cached();
   // It elects a leader. Then it lacks a field, which is quick to find.
-  const program = textOf('test/cases/capstone/correct.go').replaceAll('commitIndex', 'committed');
+  const program = readPackageFile('test/cases/capstone/correct.go').replaceAll(
+    'commitIndex',
+    'committed',
+  );
   writeFileSync(join(submission, 'capstone/raft.go'), program);
   sh(home, runAutograder.replace('--chapter 3', '--chapter capstone --allow-unsandboxed'));
   t.ok(jsonAt(home, 'results/results.json').score > 0, 'a Go capstone gets points');
@@ -109,7 +112,7 @@ export function followRecipes(t: Test, bin: string, home: string, env: NodeJS.Pr
 /** Makes the bundle from an installed course, and passes it on as Classroom 50 does. Returns the folder in which the runner has it. */
 function bundleCourse(t: Test, sh: (cwd: string, script: string) => void, course: string): string {
   const ownFiles = () =>
-    filesUnder(course).map((file) => `${file} ${statSync(join(course, file)).mtimeMs}`);
+    listFilesRecursively(course).map((file) => `${file} ${statSync(join(course, file)).mtimeMs}`);
   mkdirSync(join(course, 'submissions'));
   writeFileSync(join(course, 'submissions/ada.ts'), forgetful);
   writeFileSync(join(course, 'bundle.sh'), bundleScript);

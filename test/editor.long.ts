@@ -2,19 +2,22 @@
 
 import { parse } from 'jsonc-parser';
 import test from 'tape';
-import { compilerOptions } from '../lib/grader/sandbox/type-scope.ts';
-import { root, textOf } from '../lib/root.ts';
+import { submissionCompilerOptions } from '../lib/grader/sandbox/type-scope.ts';
+import { packageRoot, readPackageFile } from '../lib/root.ts';
 import { checkExercises } from './editor.ts';
 import { startEditor } from './tsserver.ts';
 
 test('an editor gets the same options as the type check of watch', (t) => {
-  const settings = parse(textOf('lib/grader/sandbox/tsconfig.submission.json'));
-  t.deepEqual({ ...settings.compilerOptions, paths: {} }, { ...compilerOptions, paths: {} });
+  const settings = parse(readPackageFile('lib/grader/sandbox/tsconfig.submission.json'));
+  t.deepEqual(
+    { ...settings.compilerOptions, paths: {} },
+    { ...submissionCompilerOptions, paths: {} },
+  );
   t.end();
 });
 
 test('in a clone, an editor agrees with watch, gives nothing away, and is stricter with our own source', async (t) => {
-  const editor = startEditor(t, root);
+  const editor = startEditor(t, packageRoot);
   await checkExercises(t, editor);
   for (const file of ['voting.ts', 'finished.ts', 'run.ts', 'teaching/hints.ts']) {
     const { errorLines } = await editor.open(

@@ -1,12 +1,15 @@
 // What a student's editor must show, both in a clone and in a project from `init`.
 
 import type { Test } from 'tape';
-import { rulesOf, solutionOf } from '../apps/grader/exercises/exercises.ts';
-import { submittedText } from '../apps/grader/intake/imports.ts';
+import {
+  readChapterRuleFiles,
+  classifySolutionExports,
+} from '../apps/grader/exercises/exercises.ts';
+import { buildSubmittedFromText } from '../apps/grader/intake/imports.ts';
 import { gradedChapters } from '../chapters/chapters.ts';
 import { bugFile, exerciseFile } from '../lib/chapter/files.ts';
-import { flattenTree, parseTree } from '../lib/exercise/tree.ts';
-import { typeMistakes } from '../lib/grader/sandbox/type-mistakes.ts';
+import { flattenTree, parseSyntaxTree } from '../lib/exercise/lezer-tree.ts';
+import { findTypeMistakes } from '../lib/grader/sandbox/type-mistakes.ts';
 import { chapterNamed } from './support.ts';
 import type { Editor } from './tsserver.ts';
 
@@ -31,7 +34,7 @@ export async function checkSameErrorsAsWatch(t: Test, editor: Editor, file: stri
   const { text, errorLines } = await editor.open(file, () => [...allowed, ...refused].join('\n'));
   const linesAt = (numbers: number[]) =>
     [...new Set(numbers)].sort((a, b) => a - b).map((line) => text.split('\n')[line - 1]);
-  const inWatch = typeMistakes(submittedText(chapterNamed('04-replication'), text));
+  const inWatch = findTypeMistakes(buildSubmittedFromText(chapterNamed('04-replication'), text));
   t.deepEqual(linesAt(await errorLines()), refused, `the editor, in ${file}`);
   t.deepEqual(linesAt(inWatch.map(({ line }) => line)), refused, `watch, in ${file}`);
 }
@@ -45,18 +48,18 @@ export async function checkExercises(t: Test, editor: Editor) {
     t.deepEqual(await errorLines(), [], exerciseFile(chapter));
 
     const reached = new Set<string>();
-    for (const { start, children, text: word } of flattenTree(parseTree(text)))
+    for (const { start, children, text: word } of flattenTree(parseSyntaxTree(text)))
       if (children.length === 0 && /^\w+$/.test(word))
         for (const file of await definitionFiles(start)) reached.add(file);
     // In a project, a name leads to the declarations in the package.
     const leadsTo = (file: string) =>
       [...reached].some((each) => each.replace(/\.d\.ts$/, '.ts').endsWith(file));
     t.ok(leadsTo('lib/exercise/todo.ts'), 'go to definition works');
-    const answers = rulesOf(chapter).map(({ file }) => file);
+    const answers = readChapterRuleFiles(chapter).map(({ file }) => file);
     t.deepEqual(answers.filter(leadsTo), [], 'and leads to none of the answers');
 
     for (const { 1: name, index } of text.matchAll(/(?<=\bfinished\.)(\w+)(?=,)/g)) {
-      const { says } = solutionOf(chapter).rules.get(name);
+      const { says } = classifySolutionExports(chapter).rules.get(name);
       t.ok((await hoverText(index)).startsWith(says), `${name} says what it does`);
     }
     t.match(await hoverText(text.indexOf("todo('")), /Replace the whole call/);

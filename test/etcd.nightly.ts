@@ -5,16 +5,16 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { etcdTraceFile } from '../apps/website/markdown/etcd-page.ts';
-import { root } from '../lib/root.ts';
+import { packageRoot } from '../lib/root.ts';
 import { ProcessNode } from '../lib/grader/sandbox/process-node.ts';
-import { traceText } from '../lib/trace/format.ts';
+import { formatTraceUnchecked } from '../lib/trace/format.ts';
 import { recordHeartbeat } from '../tools/record-etcd.ts';
 import { graded } from '../tools/zoo.ts';
 import { builtOnce } from './tiers.ts';
 
-const textOf = (file: string) => readFileSync(join(root, file), 'utf8');
+const textOf = (file: string) => readFileSync(join(packageRoot, file), 'utf8');
 const readme = textOf('starters/etcd/README.md');
-const cwd = join(root, 'starters/etcd');
+const cwd = join(packageRoot, 'starters/etcd');
 const skip =
   !process.env.NO_SKIPS &&
   !existsSync('/usr/share/gocode/src/go.etcd.io/etcd/raft') &&
@@ -56,7 +56,7 @@ test('the grader finds that uncapped heartbeats are unsafe', { skip }, async (t)
 test('the recorded run is what etcd does with uncapped heartbeats', { skip }, async (t) => {
   const trace = recordHeartbeat(`${await adapter()} -uncapped-heartbeats`);
   t.equal(trace.header.violation?.property, 'State Machine Safety');
-  t.equal(traceText(trace), textOf(etcdTraceFile), 'or else run tools/record-etcd.ts');
+  t.equal(formatTraceUnchecked(trace), textOf(etcdTraceFile), 'or else run tools/record-etcd.ts');
 });
 
 test('with its cap, etcd commits nothing on A in the same steps', { skip }, async (t) => {

@@ -1,15 +1,15 @@
 // The submission of docs/grading.md, and the output that the page shows for it.
 
 import type { Test } from 'tape';
-import { textOf } from '../lib/root.ts';
+import { readPackageFile } from '../lib/root.ts';
 
-export const forgetful = textOf('chapters/03-voting/voting.ts').replace(
+export const forgetful = readPackageFile('chapters/03-voting/voting.ts').replace(
   /.*me\.votedFor = request\.from.*\n/,
   '',
 );
 
 /** `npm run generate` writes it, and every way to run the suite must print it. */
-export const tapSample = /^TAP version.*?(?=^```)/ms.exec(textOf('docs/grading.md'))?.[0];
+export const tapSample = /^TAP version.*?(?=^```)/ms.exec(readPackageFile('docs/grading.md'))?.[0];
 
 /** In a sample, a line with only `…` stands for any lines. */
 export function isShownIn(t: Test, sample: string, output: string): void {

@@ -3,8 +3,8 @@
 import { posix } from 'node:path';
 import test from 'tape';
 import ts from 'typescript';
-import { within } from '../apps/website/markdown/files.ts';
-import { textOf } from '../lib/root.ts';
+import { listProjectFilesIn } from '../apps/website/markdown/files.ts';
+import { readPackageFile } from '../lib/root.ts';
 
 /** The layers of docs/architecture.md. A folder imports only from those above it, also within a layer. */
 const layers = {
@@ -24,16 +24,16 @@ const layers = {
     'lib/cluster', // the simulated cluster: messages, disks, timers, clients, and every fault
   ],
   runs: [
-    'lib/logs', // whether Raft can produce a grid of logs: `past.ts` looks for a history, and `rewind.ts` proves that there is none
-    'lib/story', // narrates a run, in words and pictures
-    'lib/story/moment', // what a moment of a run means
-    'lib/story/narrator', // the sentences about a step, for the browser, the terminal, and the pages
-    'lib/story/picture/colors.ts', // the colors of terms, which pictures and diagrams share
-    'lib/story/picture/geometry.ts', // points, boxes, and curves, which pictures and diagrams share
-    'lib/story/picture/topics.ts', // what a run is about, which decides what pictures and diagrams show
-    'lib/story/diagram', // the space-time diagrams of recorded runs: every message in its order, with marked folds in a long run
-    'lib/story/picture', // the picture of a moment, for the browser and the pages
-    'lib/story/walkthrough', // tells a recorded run as an illustrated story in Markdown
+    'lib/log-puzzles', // whether Raft can produce a grid of logs: `find-history.ts` looks for a history, and `rewind.ts` proves that there is none
+    'lib/presentation', // narrates a run, in words and pictures
+    'lib/presentation/moment', // what a moment of a run means
+    'lib/presentation/narrator', // the sentences about a step, for the browser, the terminal, and the pages
+    'lib/presentation/picture/colors.ts', // the colors of terms, which pictures and diagrams share
+    'lib/presentation/picture/geometry.ts', // points, boxes, and curves, which pictures and diagrams share
+    'lib/presentation/picture/run-features.ts', // what a run is about, which decides what pictures and diagrams show
+    'lib/presentation/diagram', // the space-time diagrams of recorded runs: every message in its order, with marked folds in a long run
+    'lib/presentation/picture', // the picture of a moment, for the browser and the pages
+    'lib/presentation/walkthrough', // tells a recorded run as an illustrated story in Markdown
     'lib/trials', // what a trial is, and how a goal can be missed
     'lib/trials/drivers', // the clients, administrators, and deliveries that scripts use
     'lib/trials/nemesis', // injects faults
@@ -107,12 +107,12 @@ function placeOf(file: string): number {
 
 const imports = new Map(
   [...new Set(order.map((folder) => folder.split('/')[0]))]
-    .flatMap(within)
+    .flatMap(listProjectFilesIn)
     .filter((file) => /\.tsx?$/.test(file) && !file.startsWith('test/'))
     .map((file) => [
       file,
       ts
-        .preProcessFile(textOf(file))
+        .preProcessFile(readPackageFile(file))
         .importedFiles.filter(({ fileName }) => /^\..*\.tsx?$/.test(fileName))
         .map(({ fileName }) => posix.join(posix.dirname(file), fileName)),
     ]),
@@ -134,7 +134,7 @@ test('a folder imports only from those before it', (t) => {
 });
 
 test('the architecture puts each folder into the layer that is enforced here', (t) => {
-  const rows = [...textOf('docs/architecture.md').matchAll(/^\| (.*) \| \d\. (\w+) \|/gm)];
+  const rows = [...readPackageFile('docs/architecture.md').matchAll(/^\| (.*) \| \d\. (\w+) \|/gm)];
   t.deepEqual(
     rows.map(([, , layer]) => layer),
     Object.keys(layers),

@@ -4,14 +4,14 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { within } from '../apps/website/markdown/files.ts';
+import { listProjectFilesIn } from '../apps/website/markdown/files.ts';
 import { parse } from 'yaml';
-import { root, textOf } from '../lib/root.ts';
+import { packageRoot, readPackageFile } from '../lib/root.ts';
 import { holding } from './apps/grader/handed-in.ts';
 
 test('a package that was not built gives the commands of the manual', (t) => {
   const bin = join(holding({}), 'bin');
-  cpSync(join(root, 'bin'), bin, { recursive: true });
+  cpSync(join(packageRoot, 'bin'), bin, { recursive: true });
   const { status, stderr } = spawnSync(process.execPath, [join(bin, 'raft-notebook.js')]);
   t.equal(status, 3);
   t.match(String(stderr), /without being built.* blocked or ignored/);
@@ -19,7 +19,7 @@ test('a package that was not built gives the commands of the manual', (t) => {
     .match(/(?<=^  )npm .*/gm)
     ?.join('\n');
   t.ok(
-    textOf('docs/install.md').includes(`\n${commands}\n`),
+    readPackageFile('docs/install.md').includes(`\n${commands}\n`),
     'docs/install.md has the same commands',
   );
   t.end();
@@ -43,7 +43,7 @@ function ciAs(userId: number, sudo: string, others = {}): string {
     Object.fromEntries(Object.entries(tools).map(([name, does]) => [name, `#!/bin/sh\n${does}\n`])),
   );
   for (const name of readdirSync(PATH)) chmodSync(join(PATH, name), 0o755);
-  return String(spawnSync('/bin/bash', [join(root, '.ci/run')], { env: { PATH } }).stdout);
+  return String(spawnSync('/bin/bash', [join(packageRoot, '.ci/run')], { env: { PATH } }).stdout);
 }
 
 test('.ci/run uses sudo only without root, and otherwise says what to install', (t) => {
@@ -73,7 +73,7 @@ test('.ci/run installs the Delve that fits its Go, from conda-forge or else from
 
 test('the website is published only after the tests of that commit have passed', (t) => {
   const [pages, tests] = ['pages', 'test'].map((name) =>
-    parse(textOf(`.github/workflows/${name}.yml`)),
+    parse(readPackageFile(`.github/workflows/${name}.yml`)),
   );
   t.deepEqual(Object.keys(pages.on), ['workflow_run']);
   t.deepEqual(pages.on.workflow_run.workflows, [tests.name]);
@@ -82,7 +82,7 @@ test('the website is published only after the tests of that commit have passed',
 });
 
 test('the website waits only for one job on Linux, whose versions are pinned', (t) => {
-  const { jobs } = parse(textOf('.github/workflows/test.yml'));
+  const { jobs } = parse(readPackageFile('.github/workflows/test.yml'));
   t.deepEqual(Object.keys(jobs), ['test']);
   t.match(jobs.test['runs-on'], /^ubuntu-\d/);
   t.doesNotMatch(JSON.stringify(jobs), /latest|stable/);
@@ -90,7 +90,7 @@ test('the website waits only for one job on Linux, whose versions are pinned', (
   t.end();
 });
 
-const jobsOf = (name) => parse(textOf(`.github/workflows/${name}.yml`)).jobs;
+const jobsOf = (name) => parse(readPackageFile(`.github/workflows/${name}.yml`)).jobs;
 
 test('each workflow that runs CI runs all of its shards', (t) => {
   const jobs = [
@@ -117,9 +117,11 @@ test("macOS gets Delve before its tests, and the nightly tests get Debian 12's e
 });
 
 test('each path that a workflow gives to npm test matches a test file', (t) => {
-  const files = within('test').filter((file) => /\.(test|long|nightly)\.ts$/.test(file));
-  const paths = within('.github/workflows')
-    .flatMap((file) => textOf(file).match(/(?<=npm test -- )[^&\n]*/g) ?? [])
+  const files = listProjectFilesIn('test').filter((file) =>
+    /\.(test|long|nightly)\.ts$/.test(file),
+  );
+  const paths = listProjectFilesIn('.github/workflows')
+    .flatMap((file) => readPackageFile(file).match(/(?<=npm test -- )[^&\n]*/g) ?? [])
     .flatMap((line) => line.split(' ').filter((word) => !word.startsWith('--')));
   t.ok(paths.length > 0);
   t.deepEqual(

@@ -1,27 +1,27 @@
 // Links from outside our pages land: those that our messages print, and those to the walkthroughs of a release.
 
 import test from 'tape';
-import { pageNamed } from '../apps/cli/notebook.ts';
-import { parser } from '../apps/website/html/markdown.ts';
-import { within } from '../apps/website/markdown/files.ts';
-import { textOf } from '../lib/root.ts';
+import { resolveNotebookPage } from '../apps/cli/notebook.ts';
+import { createMarkdownParser } from '../apps/website/html/markdown.ts';
+import { listProjectFilesIn } from '../apps/website/markdown/files.ts';
+import { readPackageFile } from '../lib/root.ts';
 import { filesOf } from './released/files.ts';
 import { longTest } from './tiers.ts';
 
-function missingIn(file, anchors, text = textOf(file)) {
-  const html = parser().render(text);
+function missingIn(file, anchors, text = readPackageFile(file)) {
+  const html = createMarkdownParser().render(text);
   return anchors.filter((anchor) => !html.includes(` id="${anchor}"`));
 }
 
 test('each page and heading that a message names exists', (t) => {
   const printed = /(?:npx raft-notebook notebook '?|pageCommand\(')(?!in )([a-z][\w/#-]+)/g;
   const names = ['apps', 'lib']
-    .flatMap(within)
+    .flatMap(listProjectFilesIn)
     .filter((file) => file.endsWith('.ts'))
-    .flatMap((file) => [...textOf(file).matchAll(printed)].map(([, name]) => name));
+    .flatMap((file) => [...readPackageFile(file).matchAll(printed)].map(([, name]) => name));
   t.ok(names.length > 5);
   for (const name of new Set(names)) {
-    const [page, ...anchors] = pageNamed(name)?.split('#') ?? [];
+    const [page, ...anchors] = resolveNotebookPage(name)?.split('#') ?? [];
     const file = page?.replace('index.html', 'README.md').replace(/html$/, 'md');
     t.deepEqual(file && missingIn(file, anchors), [], name);
   }
@@ -36,7 +36,7 @@ longTest('a link to any scene of a released walkthrough still lands', (t) => {
     missingIn(
       file,
       anchors,
-      textOf(file)
+      readPackageFile(file)
         .match(/^(#|<a id=).*/gm)
         .join('\n'),
     ).map((each) => `${file}#${each}`),

@@ -5,17 +5,17 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import { isInstalled } from '../apps/grader/submission/toolchains.ts';
+import { isCommandInstalled } from '../apps/grader/submission/toolchains.ts';
 import { ProcessNode } from '../lib/grader/sandbox/process-node.ts';
-import { Process } from '../lib/grader/sandbox/process.ts';
-import { root } from '../lib/root.ts';
+import { ProgramProcess } from '../lib/grader/sandbox/process.ts';
+import { packageRoot } from '../lib/root.ts';
 import { schemas } from '../tools/types.ts';
 import { graded } from '../tools/zoo.ts';
 import { pythonWith } from './plain/python.ts';
 import { chapterNamed } from './support.ts';
 import { longTest } from './tiers.ts';
 
-const textOf = (file: string) => readFileSync(join(root, file), 'utf8');
+const textOf = (file: string) => readFileSync(join(packageRoot, file), 'utf8');
 const folder = mkdtempSync(join(tmpdir(), 'raft-starters-'));
 test.onFinish(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -33,7 +33,7 @@ const starters = [
 ];
 
 for (const { file, language, build, command } of starters) {
-  const home = join(root, file, '..');
+  const home = join(packageRoot, file, '..');
   const name = `${file} solves chapter 1, and answers as in the documentation`;
   if (spawnSync('sh', ['-c', `command -v ${language}`]).status !== 0) {
     test.skip(`${name}: install ${language} to run this`, () => {});
@@ -45,7 +45,7 @@ for (const { file, language, build, command } of starters) {
     const { failed } = graded({ chapter: '01-roles', node });
     node.stop();
     t.deepEqual(failed, []);
-    const process = new Process({ command, folder: home });
+    const process = new ProgramProcess({ command, folder: home });
     for (const [, request = '', answer = ''] of example) {
       t.deepEqual(JSON.parse(process.ask(request, 10)), JSON.parse(answer));
     }
@@ -56,11 +56,11 @@ for (const { file, language, build, command } of starters) {
 
 longTest(
   'a Python starter names the field that JSON cannot keep, and its advice works',
-  { skip: !isInstalled('python3') },
+  { skip: !isCommandInstalled('python3') },
   (t) => {
     for (const file of ['starters/capstone/raft.py', 'starters/python/node.py']) {
       const stepWith = (value: string) => {
-        const program = new Process(
+        const program = new ProgramProcess(
           pythonWith(file, [
             ['    return effects', `    me["own"] = ${value}\n    return effects`],
           ]),

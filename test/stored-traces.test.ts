@@ -3,13 +3,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { traceText } from '../lib/trace/format.ts';
+import { formatTraceUnchecked } from '../lib/trace/format.ts';
 import { emptyFolder } from './apps/database/folders.ts';
 import { replayFolder } from './stored-traces.ts';
 import { runNamed } from './support.ts';
 
 const { chapter, trace } = runNamed('03-voting', 'one-vote-a-term');
-const text = traceText(trace);
+const text = formatTraceUnchecked(trace);
 
 function failuresOf(t, stored, { name = 'run', node = chapter.node } = {}) {
   const folder = emptyFolder(t);

@@ -3,12 +3,12 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Test } from 'tape';
-import { isLitter } from '../apps/grader/intake/items.ts';
-import { firstMismatch } from '../lib/chapter/replay.ts';
+import { isJunkFile } from '../apps/grader/intake/items.ts';
+import { findReplayMismatch } from '../lib/chapter/replay.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
-import { root } from '../lib/root.ts';
+import { packageRoot } from '../lib/root.ts';
 import { readTrace } from '../lib/trace/files.ts';
-import { mismatchIn, sayMismatch } from '../lib/trace/mismatch.ts';
+import { findValueMismatch, describeReplayMismatch } from '../lib/trace/mismatch.ts';
 import type { Trace } from '../lib/trace/trace.ts';
 import { frozen } from './support.ts';
 
@@ -23,16 +23,16 @@ function problemIn(path: string, { node, again }: Expected): string | undefined 
   if (!existsSync(path)) return 'The file is missing.';
   try {
     const stored = readTrace(path);
-    const mismatch = firstMismatch(stored, frozen(node)) ?? firstChange(stored, again());
-    return mismatch && sayMismatch(stored, mismatch);
+    const mismatch = findReplayMismatch(stored, frozen(node)) ?? firstChange(stored, again());
+    return mismatch && describeReplayMismatch(stored, mismatch);
   } catch (error) {
     return String(error).replace(`TraceError: ${path}:`, 'Line ');
   }
 }
 
 const firstChange = (stored: Trace, now: Trace) =>
-  stored.steps.map((step, at) => mismatchIn(at + 1, step, now.steps[at])).find(Boolean) ??
-  mismatchIn(0, stored.header, now.header);
+  stored.steps.map((step, at) => findValueMismatch(at + 1, step, now.steps[at])).find(Boolean) ??
+  findValueMismatch(0, stored.header, now.header);
 
 /** The folder must have exactly these traces. Returns how many of them repeat. */
 export function replayFolder(
@@ -42,8 +42,8 @@ export function replayFolder(
   command: string,
 ): number {
   const expected = new Map(runs.map((run) => [`${run.name}.trace.jsonl`, run]));
-  const path = resolve(root, folder);
-  const stored = existsSync(path) ? readdirSync(path).filter((name) => !isLitter({ name })) : [];
+  const path = resolve(packageRoot, folder);
+  const stored = existsSync(path) ? readdirSync(path).filter((name) => !isJunkFile({ name })) : [];
   for (const name of stored.filter((each) => each.endsWith('.jsonl') && !expected.has(each)))
     t.fail(
       `${folder}/${name}\nNo run of the book records this file. Move it elsewhere, or delete it.`,

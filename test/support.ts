@@ -3,7 +3,7 @@
 import { chapters } from '../chapters/chapters.ts';
 import type { NodeState, RaftNode } from '../lib/node/contract.ts';
 import type { Chapter, Scenario } from '../lib/chapter/scenario.ts';
-import { allScenarios, record, scenarioOf } from '../lib/chapter/scenario.ts';
+import { listAllScenarios, recordScenario, getScenarioByName } from '../lib/chapter/scenario.ts';
 import type { Trace } from '../lib/trace/trace.ts';
 
 export interface Recorded {
@@ -16,7 +16,7 @@ const known = new Map<string, Recorded>();
 
 /** Every run of a chapter, also those that only tests need. */
 export const runsOf = (chapter: Chapter): readonly Recorded[] =>
-  allScenarios(chapter).map((scenario) => recorded(chapter, scenario));
+  listAllScenarios(chapter).map((scenario) => recorded(chapter, scenario));
 
 /** The runs that a chapter shows. */
 export const shownRuns = (chapter: Chapter): readonly Recorded[] =>
@@ -24,20 +24,24 @@ export const shownRuns = (chapter: Chapter): readonly Recorded[] =>
 
 export function runNamed(chapterName: string, scenario: string): Recorded {
   const chapter = chapterNamed(chapterName);
-  return recorded(chapter, scenarioOf(chapter, scenario));
+  return recorded(chapter, getScenarioByName(chapter, scenario));
 }
 
 /** The trace of a test's own script, with the rules of a chapter. */
 export function traceOf(chapter: string, script: Scenario['script'], nodes = ['A', 'B', 'C']) {
   const words = { name: 'own', title: 'A run', about: 'It runs.' };
   const outcome = { says: 'It ends.', nodes: {} };
-  return record(chapterNamed(chapter), { ...words, nodes, script, outcome }).trace;
+  return recordScenario(chapterNamed(chapter), { ...words, nodes, script, outcome }).trace;
 }
 
 /** Records each run only once, because many tests need it. */
 function recorded(chapter: Chapter, scenario: Scenario): Recorded {
   const name = `${chapter.name}/${scenario.name}`;
-  const run = known.get(name) ?? { chapter, scenario, trace: record(chapter, scenario).trace };
+  const run = known.get(name) ?? {
+    chapter,
+    scenario,
+    trace: recordScenario(chapter, scenario).trace,
+  };
   known.set(name, run);
   return run;
 }
@@ -45,7 +49,7 @@ function recorded(chapter: Chapter, scenario: Scenario): Recorded {
 /** The traces of a chapter's own list of rules. Chapter 5 shows its repairs in a variant, but their scripts work without it. */
 export const ownRuns = (chapter: Chapter): readonly Trace[] =>
   runsOf(chapter).flatMap(({ scenario: { variant, ...scenario }, trace }) => {
-    if (variant === 'own-term-commits') return record(chapter, scenario).trace;
+    if (variant === 'own-term-commits') return recordScenario(chapter, scenario).trace;
     return variant === undefined ? trace : [];
   });
 

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../lib/root.ts';
+import { packageRoot } from '../lib/root.ts';
 import { bin, outsideNpm } from './apps/cli/command.ts';
 import { holding } from './apps/grader/handed-in.ts';
 import { forgetful, isShownIn, tapSample } from './grading-guide.ts';
@@ -15,14 +15,14 @@ const node = (args: string[], env = {}) =>
   spawnSync(process.execPath, args, { cwd, env: { ...outsideNpm, ...env }, encoding: 'utf8' });
 
 test('a student steps through a chapter under tsx', (t) => {
-  const { status, stdout } = node([tsx, join(root, 'chapters/03-voting/run.ts'), '--print']);
+  const { status, stdout } = node([tsx, join(packageRoot, 'chapters/03-voting/run.ts'), '--print']);
   t.equal(status, 0);
   t.match(stdout, /^Step 1\b[^]*A +LEADER +1\n.*B +follower +1 +voted for A/m);
   t.end();
 });
 
 test('a grader runs a tape suite on a faulty submission, and sees what the guide shows', (t) => {
-  const { status, stdout } = node([tsx, join(root, 'suites/03-voting.ts')], {
+  const { status, stdout } = node([tsx, join(packageRoot, 'suites/03-voting.ts')], {
     SUBMISSION: 'ada.ts',
   });
   t.equal(status, 1);
@@ -31,7 +31,7 @@ test('a grader runs a tape suite on a faulty submission, and sees what the guide
 });
 
 test('a reader gets a walkthrough of a recorded run, with its pictures', (t) => {
-  const trace = join(root, 'traces/05-conflict-backoff/figure-8.trace.jsonl');
+  const trace = join(packageRoot, 'traces/05-conflict-backoff/figure-8.trace.jsonl');
   t.equal(node([bin, 'run', trace, '--out', 'report/figure-8.md']).status, 0);
   const page = readFileSync(join(cwd, 'report/figure-8.md'), 'utf8');
   t.match(page, /^## .*E overwrites x=2, and commits x=3/m);

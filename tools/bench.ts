@@ -8,9 +8,14 @@ import { Option } from 'commander';
 import { gradedChapters as chapters } from '../chapters/chapters.ts';
 import { Run } from '../lib/cluster/run.ts';
 import type { Chapter } from '../lib/chapter/scenario.ts';
-import { mustHold } from '../lib/chapter/scenario.ts';
-import { explore } from '../lib/search/exhaustive/search.ts';
-import { command, main, UsageError, wholeNumber } from '../lib/terminal/flags.ts';
+import { listChapterProperties } from '../lib/chapter/scenario.ts';
+import { runExhaustiveSearch } from '../lib/search/exhaustive/search.ts';
+import {
+  createCommand,
+  runAsMain,
+  UsageError,
+  positiveIntegerUpTo,
+} from '../lib/terminal/flags.ts';
 import { benchCluster } from './bench/cluster.ts';
 import { commitsPerSecond } from './bench/commits.ts';
 import type { PartName } from './bench/commands.ts';
@@ -22,7 +27,7 @@ import { benchStress } from './bench/stress.ts';
 import { benchVirtualTime } from './bench/virtual-time.ts';
 import { benchWaits } from './bench/waits.ts';
 import { benchWatch } from './bench/watch.ts';
-import { chapterFrom } from '../apps/cli/common/choose-chapter.ts';
+import { parseChapterArgument } from '../apps/cli/common/choose-chapter.ts';
 
 const nodes = ['A', 'B', 'C', 'D', 'E'];
 const usualRounds = 7;
@@ -41,7 +46,7 @@ async function report(what: string, rounds: number, measure: (round: number) => 
 /** Simulated steps per second: five nodes, mild faults, clients, and all properties checked. */
 function stepsPerSecond(chapter: Chapter, seed: number, simulatedMs: number): number {
   const begun = performance.now();
-  const run = new Run(chapter.node, { nodes, seed, properties: mustHold(chapter) });
+  const run = new Run(chapter.node, { nodes, seed, properties: listChapterProperties(chapter) });
   run.runFor(simulatedMs, { drop: 0.02, duplicate: 0.02, requestEveryMs: 100 });
   return (run.steps * 1000) / (performance.now() - begun);
 }
@@ -50,7 +55,13 @@ function stepsPerSecond(chapter: Chapter, seed: number, simulatedMs: number): nu
 function statesPerSecond({ node, properties }: Chapter, limit: number): number {
   const bounds = { terms: 3, log: 2, requests: Infinity, restarts: 0, depth: Infinity };
   const begun = performance.now();
-  const { states } = explore({ node, nodes: nodes.slice(0, 3), properties, bounds, limit });
+  const { states } = runExhaustiveSearch({
+    node,
+    nodes: nodes.slice(0, 3),
+    properties,
+    bounds,
+    limit,
+  });
   return (states * 1000) / (performance.now() - begun);
 }
 
@@ -65,7 +76,7 @@ async function benchSimulation(rounds: number, share: number): Promise<void> {
   console.log('\nStates searched per second in chapter 4:');
   const states = share * 200_000;
   await report(`of ${states.toLocaleString('en')}`, rounds, () =>
-    statesPerSecond(chapterFrom('replication'), states),
+    statesPerSecond(parseChapterArgument('replication'), states),
   );
 
   console.log(
@@ -77,7 +88,7 @@ async function benchSimulation(rounds: number, share: number): Promise<void> {
     ['database', 1, 10_000],
     ['database', 64, 50_000],
   ] as const) {
-    const { node } = chapterFrom(name);
+    const { node } = parseChapterArgument(name);
     await report(`${name}, ${requests}`, rounds, () =>
       commitsPerSecond(node, requests, share * commits),
     );
@@ -99,7 +110,7 @@ interface Flags extends Partial<
   readonly capstones?: number;
 }
 
-export const bench = command(
+export const bench = createCommand(
   'npm run bench --',
   'Measures how fast the cluster, the search, the grader, the database, and the notebook are on this machine.',
 )
@@ -113,7 +124,7 @@ export const bench = command(
   .option(
     '--capstones <number>',
     'measure only grading a class of so many capstones',
-    wholeNumber(1000),
+    positiveIntegerUpTo(1000),
   )
   .option('--stress', 'measure only how fast the messages of a stress run are judged')
   .option('--virtual-time', 'measure only how fast a lab runs in virtual time, and its memory')
@@ -124,7 +135,11 @@ export const bench = command(
   .option('--watch', 'measure only how soon watch answers after a save')
   .option('--stepper', 'measure only how fast the stepper answers a key')
   .option('--logs', 'measure only how fast questions about logs are answered')
-  .option('--rounds <number>', 'how often grading and the simulation are measured', wholeNumber(99))
+  .option(
+    '--rounds <number>',
+    'how often grading and the simulation are measured',
+    positiveIntegerUpTo(99),
+  )
   .option('--quick', 'only show, in seconds, that measuring works; the figures mean little')
   .action(async (flags: Flags) => {
     const { grading, rounds, quick, waits } = flags;
@@ -155,4 +170,4 @@ export const bench = command(
     await benchNotebook();
   });
 
-if (require.main === module) void main(bench);
+if (require.main === module) void runAsMain(bench);

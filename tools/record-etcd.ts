@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { etcdTraceFile } from '../apps/website/markdown/etcd-page.ts';
 import { stateMachineSafety } from '../lib/checks/properties/log.ts';
 import type { Run } from '../lib/cluster/run.ts';
-import { root } from '../lib/root.ts';
+import { packageRoot } from '../lib/root.ts';
 import { ProcessNode } from '../lib/grader/sandbox/process-node.ts';
 import { recordRun } from '../lib/chapter/scenario.ts';
-import { writeWhole } from '../lib/trace/files.ts';
+import { writeAtomically } from '../lib/trace/files.ts';
 import { formatTrace } from '../lib/trace/format.ts';
 import type { Trace } from '../lib/trace/trace.ts';
 
@@ -45,7 +45,7 @@ function script(run: Run): void {
 
 /** `command` starts the adapter. The header has a violation if the run breaks State Machine Safety. */
 export function recordHeartbeat(command: string): Trace {
-  const node = new ProcessNode({ command, folder: join(root, 'starters/etcd') });
+  const node = new ProcessNode({ command, folder: join(packageRoot, 'starters/etcd') });
   try {
     const { trace, run } = recordRun(
       {
@@ -69,5 +69,5 @@ export function recordHeartbeat(command: string): Trace {
 
 if (require.main === module) {
   const trace = recordHeartbeat('./node -uncapped-heartbeats');
-  writeWhole(join(root, etcdTraceFile), formatTrace(trace, etcdTraceFile));
+  writeAtomically(join(packageRoot, etcdTraceFile), formatTrace(trace, etcdTraceFile));
 }

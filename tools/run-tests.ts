@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { resolve, sep } from 'node:path';
 import { inspect } from 'node:util';
 import test from 'tape';
-import { root } from '../lib/root.ts';
+import { packageRoot } from '../lib/root.ts';
 import type { TestJob } from './test-files.ts';
 import { formatShard } from './test-files.ts';
 
@@ -38,7 +38,7 @@ function sayFailure({ name, operator, expected, actual, error, at }: Row): strin
   return [
     name.replace(/ Input: [^]*/, ''),
     ...values,
-    ...(at ? [`at ${at.replaceAll(root + sep, '')}`] : []),
+    ...(at ? [`at ${at.replaceAll(packageRoot + sep, '')}`] : []),
   ].join('\n');
 }
 
@@ -61,7 +61,7 @@ async function addNextFile(): Promise<void> {
   if (file === '') return;
   process.env.TESTS_PART = formatShard(part);
   try {
-    const path = require.resolve(resolve(root, file));
+    const path = require.resolve(resolve(packageRoot, file));
     // This process may have run another part of the file.
     delete require.cache[path];
     require(path);

@@ -5,22 +5,22 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Files } from '../apps/website/markdown/files.ts';
-import { chapterNamed, chapterNameFrom } from '../apps/cli/common/chapter-names.ts';
-import { root, textOf } from '../lib/root.ts';
-import { viewOf } from '../lib/stepper/keys.ts';
-import { momentOfStep, sceneOf } from '../lib/stepper/scene.ts';
-import { screenOf } from '../lib/stepper/screen.ts';
-import { plainText } from '../lib/terminal/text.ts';
+import type { GeneratedFiles } from '../apps/website/markdown/files.ts';
+import { loadChapterByName, parseChapterName } from '../apps/cli/common/chapter-names.ts';
+import { packageRoot, readPackageFile } from '../lib/root.ts';
+import { createStepperView } from '../lib/stepper/keys.ts';
+import { findStopOfStep, buildLoadedRun } from '../lib/stepper/loaded-run.ts';
+import { drawStepperScreen } from '../lib/stepper/screen.ts';
+import { stripStyles } from '../lib/terminal/text.ts';
 import { parseTrace } from '../lib/trace/format.ts';
 import { forgetful } from '../test/grading-guide.ts';
 
-export async function sampleFiles(): Promise<Files> {
+export async function sampleFiles(): Promise<GeneratedFiles> {
   const folder = mkdtempSync(join(tmpdir(), 'raft-samples-'));
   try {
     return new Map([
-      ['README.md', await rewriteReadme(textOf('README.md'), folder)],
-      ['docs/grading.md', rewriteGuide(textOf('docs/grading.md'), folder)],
+      ['README.md', await rewriteReadme(readPackageFile('README.md'), folder)],
+      ['docs/grading.md', rewriteGuide(readPackageFile('docs/grading.md'), folder)],
     ]);
   } finally {
     rmSync(folder, { recursive: true });
@@ -31,7 +31,7 @@ async function rewriteReadme(page: string, folder: string): Promise<string> {
   const [step = '', suite = ''] = page.match(/(?<=^\$ ).*/gm) ?? [];
   // The submission must not be written into the checkout.
   writeFileSync(join(folder, 'ada.ts'), forgetful);
-  const tap = run(suite.replace('ada.ts', `"${join(folder, 'ada.ts')}"`), root, 1);
+  const tap = run(suite.replace('ada.ts', `"${join(folder, 'ada.ts')}"`), packageRoot, 1);
   return fillSamples(page, [
     [`$ ${step}`, await drawStep(step)],
     [`$ ${suite}`, excerpt(tap, /^not ok .*/m, startOfVerdict)],
@@ -41,7 +41,11 @@ async function rewriteReadme(page: string, folder: string): Promise<string> {
 function rewriteGuide(page: string, folder: string): string {
   const [grade = '', story = '', suite = ''] = page.match(/(?<=^npx raft-notebook ).*/gm) ?? [];
   const type = (args: string, exitCode = 0) =>
-    run(`"${process.execPath}" "${join(root, 'bin/raft-notebook.js')}" ${args}`, folder, exitCode);
+    run(
+      `"${process.execPath}" "${join(packageRoot, 'bin/raft-notebook.js')}" ${args}`,
+      folder,
+      exitCode,
+    );
   writeFileSync(join(folder, 'ada.ts'), forgetful);
   const [, list = '', ...verdict] = type(grade, 1).split('\n\n');
   const written = type(story);
@@ -54,7 +58,7 @@ function rewriteGuide(page: string, folder: string): string {
     closingComments,
     /^# pass[^]*/m,
   );
-  writeFileSync(join(folder, 'ada.ts'), textOf('chapters/03-voting/voting.ts'));
+  writeFileSync(join(folder, 'ada.ts'), readPackageFile('chapters/03-voting/voting.ts'));
   const fixed = type(grade).split('\n\n').slice(-1);
   return fillSamples(page, [
     ['…', list, '…'],
@@ -78,12 +82,15 @@ async function drawStep(command: string): Promise<string> {
     command,
   );
   const file = `traces/${name}/${scenario}.trace.jsonl`;
-  const scene = sceneOf(await chapterNamed(chapterNameFrom(name)), parseTrace(textOf(file), file));
-  const view = viewOf(0, momentOfStep(scene.moments, Number(step)));
-  const { lines } = screenOf(scene, view, 1, { columns: 80, rows: 24 });
+  const scene = buildLoadedRun(
+    await loadChapterByName(parseChapterName(name)),
+    parseTrace(readPackageFile(file), file),
+  );
+  const view = createStepperView(0, findStopOfStep(scene.moments, Number(step)));
+  const { lines } = drawStepperScreen(scene, view, 1, { columns: 80, rows: 24 });
   return lines
     .slice(2, -2)
-    .map((line) => plainText(line).trimEnd())
+    .map((line) => stripStyles(line).trimEnd())
     .join('\n');
 }
 

@@ -3,15 +3,15 @@
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSite } from '../apps/website/html/site.ts';
-import { root } from '../lib/root.ts';
-import { command, main } from '../lib/terminal/flags.ts';
+import { packageRoot } from '../lib/root.ts';
+import { createCommand, runAsMain } from '../lib/terminal/flags.ts';
 
-export const site = command(
+export const site = createCommand(
   'npm run site --',
   'Builds the pages as a website in the folder site/.',
 ).action(async () => {
-  const finished = join(root, 'site');
-  const unfinished = join(root, 'site.part');
+  const finished = join(packageRoot, 'site');
+  const unfinished = join(packageRoot, 'site.part');
   // GitHub sets both where it builds the website.
   const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: name } = process.env;
   await buildSite(unfinished, { repository: server && name && `${server}/${name}` });
@@ -19,4 +19,4 @@ export const site = command(
   renameSync(unfinished, finished);
 });
 
-if (require.main === module) void main(site);
+if (require.main === module) void runAsMain(site);

@@ -2,8 +2,8 @@
 
 import { fork, spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
-import { killTree } from '../lib/grader/sandbox/command.ts';
-import { root } from '../lib/root.ts';
+import { killProcessTree } from '../lib/grader/sandbox/command.ts';
+import { packageRoot } from '../lib/root.ts';
 import { lateOptimizationFlags } from '../lib/v8-flags.ts';
 import type { TestEvent } from './run-tests.ts';
 import type { TestJob } from './test-files.ts';
@@ -45,9 +45,9 @@ export const v8Flags = [
 const runProcess = (waiting: TestJob[], options: RunOptions): Promise<void> =>
   new Promise((resolve) => {
     const { testLimitSeconds, stopped, onResult } = options;
-    const child = fork(`${root}/tools/run-tests.ts`, {
-      cwd: root,
-      execArgv: [...v8Flags, '--require', `${root}/tools/register.js`],
+    const child = fork(`${packageRoot}/tools/run-tests.ts`, {
+      cwd: packageRoot,
+      execArgv: [...v8Flags, '--require', `${packageRoot}/tools/register.js`],
       env: { ...process.env, NODE_TAPE_NO_ONLY_TEST: 'true' },
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       // In a process group of its own, we can still find a process whose parent has ended.
@@ -132,7 +132,7 @@ function killWithDescendants(leader: number): string[] {
     for (const { pid, parent, group } of processes)
       if (parent === known || group === known) pids.add(pid);
   // Each of them is in the leader's group, or in one that another of them leads.
-  for (const pid of pids) killTree(pid);
+  for (const pid of pids) killProcessTree(pid);
   return processes
     .filter(({ pid }) => pid !== leader && pids.has(pid))
     .map(({ words }) => `  ${words.join(' ').slice(0, 200)}`);

@@ -1,6 +1,6 @@
 // Words the results of `npm test`: a line for each chapter and each other area, and then the failures.
 
-import { styled } from '../lib/terminal/text.ts';
+import { applyStyle } from '../lib/terminal/text.ts';
 
 export interface FileResult {
   readonly file: string;
@@ -44,7 +44,7 @@ export function sayArea(area: string, results: readonly FileResult[]): string {
     ...(failed > 0 ? [`${failed} failed`] : []),
     ...(skipped > 0 ? [`${skipped} skipped`] : []),
   ];
-  return `${failed > 0 ? styled('bad', '✗') : styled('good', '✓')} ${parts.join(', ')}`;
+  return `${failed > 0 ? applyStyle('bad', '✗') : applyStyle('good', '✓')} ${parts.join(', ')}`;
 }
 
 const indented = (text: string): string => text.trimEnd().replace(/^/gm, '    ');
@@ -58,7 +58,7 @@ export function sayFailures(
   const shown = failures.slice(0, limit);
   const more = failures.length - shown.length;
   return [
-    ...shown.map(({ test, text }) => `${styled('bad', '✗')} ${test}\n${indented(text)}`),
+    ...shown.map(({ test, text }) => `${applyStyle('bad', '✗')} ${test}\n${indented(text)}`),
     ...(isOfBook(file) ? [] : comments.map(indented)),
     ...(output.trim() === '' ? [] : [`  It printed:\n${indented(output)}`]),
     `  Run it again${more > 0 ? `, and see ${more} more` : ''}: ${again}`,

@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { command, main, UsageError } from '../lib/terminal/flags.ts';
-import { within } from '../apps/website/markdown/files.ts';
+import { createCommand, runAsMain, UsageError } from '../lib/terminal/flags.ts';
+import { listProjectFilesIn } from '../apps/website/markdown/files.ts';
 import { ProgressLine } from '../lib/terminal/progress-line.ts';
 import type { Shard, TestJob } from './test-files.ts';
 import { formatShard, inShard, jobsFor, parseShard, tiers } from './test-files.ts';
@@ -28,7 +28,7 @@ const testLimitSecondsOf = { nightly: 3600, long: 900, test: 300 };
 const isMeant = (file: string, path: string): boolean =>
   file.includes(/^\d\d?$/.test(path) ? `test/chapters/${path.padStart(2, '0')}-` : path);
 
-export const test = command(
+export const test = createCommand(
   'npm test --',
   'Runs the tests. Prints a line for each chapter and each other area, and then what failed.',
 )
@@ -47,7 +47,7 @@ export const test = command(
     const tier = nightly ? 'nightly' : long ? 'long' : 'test';
     const files = tiers
       .slice(tiers.indexOf(tier))
-      .flatMap((each) => within('test').filter((file) => file.endsWith(`.${each}.ts`)))
+      .flatMap((each) => listProjectFilesIn('test').filter((file) => file.endsWith(`.${each}.ts`)))
       .filter((file) => paths.length === 0 || paths.some((path) => isMeant(file, path)))
       .filter((file) => !except.some((path) => isMeant(file, path)));
     if (files.length === 0) throw new UsageError(`There is no test file like ${paths.join(' ')}.`);
@@ -112,4 +112,4 @@ async function runAndShow(
   return resultsOf(jobs);
 }
 
-if (require.main === module) void main(test);
+if (require.main === module) void runAsMain(test);

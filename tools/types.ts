@@ -6,8 +6,8 @@ import Ajv2020 from 'ajv/dist/2020.js';
 import standaloneCode from 'ajv/dist/standalone/index.js';
 import { compile } from 'json-schema-to-typescript';
 import { format } from 'oxfmt';
-import type { Files } from '../apps/website/markdown/files.ts';
-import { root } from '../lib/root.ts';
+import type { GeneratedFiles } from '../apps/website/markdown/files.ts';
+import { packageRoot } from '../lib/root.ts';
 
 /** In traces/. */
 const schemaFiles = ['trace.schema.json', 'protocol.schema.json'];
@@ -21,7 +21,7 @@ const banner =
 export async function traceTypes(): Promise<string> {
   const lines = schemaFiles.map(($ref) => ({ $ref }));
   const text = await compile({ oneOf: lines }, 'StoredLine', {
-    cwd: join(root, 'traces/'),
+    cwd: join(packageRoot, 'traces/'),
     additionalProperties: false,
     ignoreMinAndMaxItems: true,
     bannerComment: banner,
@@ -41,7 +41,7 @@ export function schemas(): Ajv2020 {
   // What the generator of types reads, and no validator.
   ajv.addVocabulary(['tsType']);
   for (const file of schemaFiles) {
-    const schema: unknown = JSON.parse(readFileSync(join(root, 'traces', file), 'utf8'));
+    const schema: unknown = JSON.parse(readFileSync(join(packageRoot, 'traces', file), 'utf8'));
     if (typeof schema !== 'object' || schema === null) throw new Error(`${file} is no schema`);
     ajv.addSchema(schema);
   }
@@ -67,7 +67,7 @@ export function traceValidators(): string {
 }
 
 /** Both generated files. */
-export const typeFiles = async (): Promise<Files> =>
+export const typeFiles = async (): Promise<GeneratedFiles> =>
   new Map([
     [typesFile, await traceTypes()],
     [validatorsFile, traceValidators()],

@@ -1,6 +1,6 @@
 // The stored results of the zoo, which the tests compare with today's grades, and the page that shows them.
 
-import { textOf } from '../lib/root.ts';
+import { readPackageFile } from '../lib/root.ts';
 
 export const resultsFile = 'test/bugs/results.json';
 
@@ -37,7 +37,7 @@ export interface ZooResults {
   readonly variants: readonly VariantResult[];
 }
 
-export const storedResults = () => JSON.parse(textOf(resultsFile)) as ZooResults;
+export const storedResults = () => JSON.parse(readPackageFile(resultsFile)) as ZooResults;
 
 /** One entry per line, so that a diff shows whose grade has changed. */
 export function resultsText({ mistakes, variants }: ZooResults): string {

@@ -7,9 +7,9 @@ import { inStages, isReached } from '../../chapters/capstone/teaching/reached.ts
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { isFeatureName } from '../../chapters/teaching/features.ts';
 import { featureNames } from '../../chapters/teaching/feature-names.ts';
-import { pointsFor } from '../grader/course/points.ts';
+import { resolveAssignmentPoints } from '../grader/course/points.ts';
 import type { Property } from '../../lib/checks/property.ts';
-import { assess } from '../../lib/grader/assess.ts';
+import { assessNode } from '../../lib/grader/assess.ts';
 import type { PassedRuns } from '../../lib/grader/judge/lookahead.ts';
 import { Lookahead } from '../../lib/grader/judge/lookahead.ts';
 import { Precheck } from '../../lib/grader/judge/precheck.ts';
@@ -18,12 +18,12 @@ import type { RaftNode } from '../../lib/node/contract.ts';
 import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import { assignPoints } from '../../lib/grader/report/manifest.ts';
 import type { Report, Score } from '../../lib/grader/report/report.ts';
-import { isPassed, redactHiddenTests, scoreOf } from '../../lib/grader/report/report.ts';
-import { writeText } from '../../lib/grader/report/text.ts';
+import { isPassed, redactHiddenTests, computeScore } from '../../lib/grader/report/report.ts';
+import { formatTextReport } from '../../lib/grader/report/text.ts';
 import { withErrorLocations } from '../../lib/grader/sandbox/own-frames.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
-import { chapterNumber } from '../../lib/chapter/files.ts';
-import { safetyOf } from '../../lib/chapter/rubric.ts';
+import { parseChapterNumber } from '../../lib/chapter/files.ts';
+import { listSafetyProperties } from '../../lib/chapter/rubric.ts';
 import type { StateFor } from './states.ts';
 
 /** A chapter (`3`, `'voting'`, `'03-voting'`), features (`'figure-2'`, `'figure-2,prevote'`), or a milestone (`'capstone-elect'`). */
@@ -32,7 +32,8 @@ export type Against = number | string;
 export function assignmentOf(against: Against): Assignment {
   const typed = String(against);
   const chapter = chapters.find(
-    ({ name }) => chapterNumber(name) === Number(typed) || [name, name.slice(3)].includes(typed),
+    ({ name }) =>
+      parseChapterNumber(name) === Number(typed) || [name, name.slice(3)].includes(typed),
   );
   const features = typed.split(/\s*[,+]\s*/);
   const found = chapter
@@ -48,7 +49,7 @@ export function assignmentOf(against: Against): Assignment {
 
 /** What a node must keep to be safe, for the option `properties` of a Run. */
 export const properties = (against: Against): readonly Property[] =>
-  safetyOf(assignmentOf(against).rubric);
+  listSafetyProperties(assignmentOf(against).rubric);
 
 /** Our own node. */
 export const solution = <Name extends Against>(against: Name): Solution<StateFor<Name>> =>
@@ -63,9 +64,9 @@ export interface Grade extends Report, Score {
 
 const gradeOf = (report: Report): Grade => ({
   ...report,
-  ...scoreOf(report.tests),
+  ...computeScore(report.tests),
   ok: report.tests.every(isPassed),
-  text: writeText(redactHiddenTests(report)),
+  text: formatTextReport(redactHiddenTests(report)),
 });
 
 const capstone = 'capstone';
@@ -83,20 +84,20 @@ export function grade(node: RaftNode, against: Against, { seed = 1 } = {}): Grad
     const precheck = new Precheck({
       passed: passed.filter((each) => each.assignment === stage.name),
     });
-    const shared = assess(stage, node, seed, { precheck, lookahead });
-    const { explained } = precheck.mayHaveChanged(shared.verdict)
-      ? assess(stage, node, seed)
+    const shared = assessNode(stage, node, seed, { precheck, lookahead });
+    const { explained } = precheck.mayHaveChangedVerdict(shared.verdict)
+      ? assessNode(stage, node, seed)
       : shared;
     results.push(...explained({ traced: withErrorLocations(node) }).results);
     // A trusted node has no limits.
-    passed.push(...lookahead.passed(0));
+    passed.push(...lookahead.listPassedRuns(0));
     if (!isReached(stage, results)) break;
   }
   const names = stages.map(({ name }) => name);
   const report = {
     submission: 'the node',
     seed,
-    tests: assignPoints(pointsFor(stages), names, results),
+    tests: assignPoints(resolveAssignmentPoints(stages), names, results),
   };
   return gradeOf(against === capstone ? inStages(stages, report) : report);
 }
@@ -118,7 +119,12 @@ export async function gradeFile(
   { seed, runs, course: folder }: FileOptions = {},
 ): Promise<Grade> {
   gradedPaths.add(resolve(path));
-  const [{ gradeHandedIn }, { courseAt }, { submissionAt }, { Workers }] = await Promise.all([
+  const [
+    { gradeAndCloseSubmission: gradeHandedIn },
+    { loadCourse: courseAt },
+    { openSubmissionAtPath: submissionAt },
+    { Workers },
+  ] = await Promise.all([
     import('../grader/capstone.ts'),
     import('../grader/course/course.ts'),
     import('../grader/submission/submissions.ts'),

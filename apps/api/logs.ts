@@ -1,9 +1,9 @@
 // The API's answers about logs, with names for the nodes and without the proofs.
 
-import { analyze } from '../../lib/logs/analyze.ts';
-import type { Logs } from '../../lib/logs/logs.ts';
-import { letterOf, nodesWhere } from '../../lib/logs/logs.ts';
-import { checkLogs } from '../../lib/logs/limits.ts';
+import { analyzeLogPuzzle } from '../../lib/log-puzzles/analyze.ts';
+import type { Logs } from '../../lib/log-puzzles/logs.ts';
+import { nodeLetter, nodesWhere } from '../../lib/log-puzzles/logs.ts';
+import { assertValidLogs } from '../../lib/log-puzzles/limits.ts';
 
 /** What is not decided is undefined. */
 export interface LogAnswers {
@@ -17,11 +17,11 @@ export interface LogAnswers {
 
 /** Takes the terms of each node's entries, from A on. Assumes that nobody leads, and that no message is in flight. */
 export function analyzeLogs(logs: Logs): LogAnswers {
-  checkLogs(logs);
-  const { possible, votes, safeUpTo } = analyze(logs);
+  assertValidLogs(logs);
+  const { possible, votes, safeUpTo } = analyzeLogPuzzle(logs);
   return {
     possible: possible.answer === 'undecided' ? undefined : possible.answer === 'possible',
-    canWin: nodesWhere(votes, ({ canWin }) => canWin).map(letterOf),
+    canWin: nodesWhere(votes, ({ canWin }) => canWin).map(nodeLetter),
     safeUpTo,
   };
 }

@@ -2,27 +2,27 @@
 
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { chapterIn } from '../../myths/myths.ts';
-import { harmOf } from '../../lib/chapter/rubric.ts';
-import { clusterOf, firstMismatch } from '../../lib/chapter/replay.ts';
+import { findPropertyHarm } from '../../lib/chapter/rubric.ts';
+import { clusterOptionsOf, findReplayMismatch } from '../../lib/chapter/replay.ts';
 import type { RuleNode } from '../../lib/rules/node.ts';
 import { hasPart, lacking, partName, partsOf } from '../../lib/rules/node.ts';
 import type { Mismatch } from '../../lib/trace/mismatch.ts';
-import { sayMismatch } from '../../lib/trace/mismatch.ts';
+import { describeReplayMismatch } from '../../lib/trace/mismatch.ts';
 import { describeViolation } from '../../lib/checks/property.ts';
 import type { RunOptions } from '../../lib/cluster/run.ts';
-import { diagramOf } from '../../lib/story/diagram/diagram.ts';
-import { explainedOnlyIfSame } from '../../lib/grader/render/trace.ts';
+import { renderDiagramSvg } from '../../lib/presentation/diagram/diagram.ts';
+import { dropFiredRulesIfDifferent } from '../../lib/grader/render/trace.ts';
 import type { NodeWith } from '../../lib/trials/drivers/waiting-run.ts';
 import { WaitingRun } from '../../lib/trials/drivers/waiting-run.ts';
 import type { NodeState, RaftNode } from '../../lib/node/contract.ts';
 import { chapterOf } from '../../lib/chapter/assignment.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import { nodeOf, recordActs, recordFresh } from '../../lib/chapter/scenario.ts';
-import { sceneOf } from '../../lib/stepper/scene.ts';
-import { printRun } from '../../lib/stepper/print.ts';
+import { resolveChapterNode, recordActs, recordFreshRun } from '../../lib/chapter/scenario.ts';
+import { buildLoadedRun } from '../../lib/stepper/loaded-run.ts';
+import { formatRunAsText } from '../../lib/stepper/print.ts';
 import { formatTrace } from '../../lib/trace/format.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
-import { writePage } from '../../lib/story/walkthrough/write.ts';
+import { writeWalkthroughPage } from '../../lib/presentation/walkthrough/write.ts';
 import type { Against } from './grade.ts';
 import { assignmentOf } from './grade.ts';
 
@@ -121,8 +121,11 @@ export function record(
       nodes: {},
     },
   };
-  const run = new AnnotatedRun(explainedOnlyIfSame(node, nodeOf(chapter, about)), options);
-  const trace = run.withClosingNotes(recordFresh(about, run, options, () => drive(run)));
+  const run = new AnnotatedRun(
+    dropFiredRulesIfDifferent(node, resolveChapterNode(chapter, about)),
+    options,
+  );
+  const trace = run.withClosingNotes(recordFreshRun(about, run, options, () => drive(run)));
   const { violation } = run;
   if (!violation) return trace;
   const says = describeViolation(violation).replace(/\s*\n\s*/g, ' ');
@@ -137,22 +140,22 @@ export interface Replay {
   readonly text: string;
 }
 
-const rulesOf = ({ header }: Trace): RuleNode => nodeOf(chapterIn(header), header);
+const rulesOf = ({ header }: Trace): RuleNode => resolveChapterNode(chapterIn(header), header);
 
 /** Gives the acts of a trace to a node, by default to the rules of its chapter, and compares each step with the recording. */
 export function replay(trace: Trace, node: RaftNode = rulesOf(trace)): Replay {
-  const mismatch = firstMismatch(trace, node);
-  const text = mismatch ? sayMismatch(trace, mismatch) : 'Every step repeats.';
+  const mismatch = findReplayMismatch(trace, node);
+  const text = mismatch ? describeReplayMismatch(trace, mismatch) : 'Every step repeats.';
   return { ok: !mismatch, mismatch, text };
 }
 
 /** A trace as plain text, as a space-time diagram, or as the file that the stepper and the notebook open. */
 export function render(trace: Trace, format: 'text' | 'svg' | 'jsonl'): string {
-  if (format === 'svg') return diagramOf(trace);
+  if (format === 'svg') return renderDiagramSvg(trace);
   if (format === 'jsonl') return formatTrace(trace, 'the trace');
   if (format !== 'text')
     throw new Error(`Expected text, svg, or jsonl; found '${String(format)}'.`);
-  return printRun(sceneOf(chapterIn(trace.header), trace));
+  return formatRunAsText(buildLoadedRun(chapterIn(trace.header), trace));
 }
 
 /**
@@ -163,14 +166,14 @@ export function writeWalkthrough(trace: Trace, file: string, node?: RuleNode): s
   if (!/\.md$/i.test(file))
     throw new Error(`Expected a file whose name ends in .md; found '${file}'.`);
   if (!node)
-    return writePage(trace, rulesOf(trace), file, (name) =>
-      harmOf(chapterIn(trace.header).rubric, name),
+    return writeWalkthroughPage(trace, rulesOf(trace), file, (name) =>
+      findPropertyHarm(chapterIn(trace.header).rubric, name),
     );
   const { ok, text } = replay(trace, node);
   if (!ok) throw new Error(`These rules do not repeat the run. ${text}`);
   const { header } = trace;
   const acts = trace.steps.map(({ act }) => act);
-  const again = recordActs(header, node, clusterOf(header), acts).trace;
+  const again = recordActs(header, node, clusterOptionsOf(header), acts).trace;
   const steps = trace.steps.map((step, at) => ({ ...step, ...again.steps[at], time: step.time }));
-  return writePage({ header, steps }, node, file);
+  return writeWalkthroughPage({ header, steps }, node, file);
 }

@@ -3,27 +3,27 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { withFlatJson } from '../etcd-logs/flat-json.ts';
-import { kindOf } from '../etcd-logs/kinds.ts';
-import { root } from '../../lib/root.ts';
-import type { Source } from '../../lib/lines.ts';
-import { judgeTraces } from '../etcd-logs/merge.ts';
-import { factsIn } from '../etcd-logs/ordinary/facts.ts';
-import type { LessonLine, Topic } from '../etcd-logs/ordinary/summary.ts';
-import { ordinarySummaryOf } from '../etcd-logs/ordinary/summary.ts';
-import { logPage } from '../etcd-logs/page.ts';
-import type { Section } from '../../lib/terminal/section.ts';
-import { summarizeEtcdLogs } from '../etcd-logs/summary.ts';
-import { logChapter, traceOf } from '../etcd-logs/trace.ts';
-import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
-import { mustBeReplaceable } from '../../lib/terminal/output.ts';
+import { detectLogFileKind } from '../etcd-logs/kinds.ts';
+import { packageRoot } from '../../lib/root.ts';
+import type { LineSource } from '../../lib/lines.ts';
+import { checkEtcdTraces } from '../etcd-logs/merge.ts';
+import { readServerLogs } from '../etcd-logs/server-logs/facts.ts';
+import type { LessonLineBuilder, LogLessonTopic } from '../etcd-logs/server-logs/summary.ts';
+import { summarizeServerLogs } from '../etcd-logs/server-logs/summary.ts';
+import { renderLogReportPage } from '../etcd-logs/page.ts';
+import type { SummarySection } from '../../lib/terminal/section.ts';
+import { summarizeEtcdTraces } from '../etcd-logs/summary.ts';
+import { logChapter, buildTraceFromKeyEvents } from '../etcd-logs/trace.ts';
+import { createSubcommand, UsageError } from '../../lib/terminal/flags.ts';
+import { assertReplaceable } from '../../lib/terminal/overwrite-guard.ts';
 import { openTrace } from '../../lib/stepper/open.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
-import { addressOf, commandFor } from './common/lesson-links.ts';
-import type { Summary } from './common/log-files.ts';
-import { filesMatching, printSummary, sourceOf } from './common/log-files.ts';
+import { buildLessonFileUrl, formatLessonCommand } from './common/lesson-links.ts';
+import type { PrintableSummary } from './common/log-files.ts';
+import { expandFilePattern, printSummary, openLogSource } from './common/log-files.ts';
 
 /** What logs show. */
-export interface Result extends Required<Summary> {
+export interface LogCheckResult extends Required<PrintableSummary> {
   /** What happened, step by step. Only traces show that. */
   readonly trace?: Trace | undefined;
   readonly placeOf?: (line: number) => string;
@@ -32,7 +32,7 @@ export interface Result extends Required<Summary> {
 const chapter = '14-operations';
 
 /** The heading of that chapter's lesson that explains each topic. */
-export const headings: Readonly<Record<Topic, string>> = {
+export const logTopicHeadings: Readonly<Record<LogLessonTopic, string>> = {
   'slow disk': 'A slow disk',
   'lost disk': 'A node loses its disk',
   'lost majority': 'A majority is gone',
@@ -40,32 +40,36 @@ export const headings: Readonly<Record<Topic, string>> = {
   'reading logs': 'Read a real log',
 };
 
-const anchorOf = (topic: Topic) => headings[topic].toLowerCase().replaceAll(' ', '-');
+const anchorOf = (topic: LogLessonTopic) =>
+  logTopicHeadings[topic].toLowerCase().replaceAll(' ', '-');
 
-const lessonLine: LessonLine = (topic) => [
+const lessonLine: LessonLineBuilder = (topic) => [
   'lesson',
-  commandFor(chapter, anchorOf(topic)),
-  { linkText: headings[topic], address: addressOf(chapter, anchorOf(topic)) },
+  formatLessonCommand(chapter, anchorOf(topic)),
+  { linkText: logTopicHeadings[topic], address: buildLessonFileUrl(chapter, anchorOf(topic)) },
 ];
 
 /** The lesson names its logs by their path in a checkout. In a project, only the package has them. */
 const orInPackage = (pattern: string) =>
   dirname(pattern) === `chapters/${chapter}/logs` && !existsSync(dirname(pattern))
-    ? join(root, pattern)
+    ? join(packageRoot, pattern)
     : pattern;
 
 /** Checks logs of one cluster: traces of etcd's library, or etcd's ordinary logs. */
-export async function checkLogs(patterns: readonly string[], wantsSteps = false): Promise<Result> {
-  const given = patterns.map(orInPackage).flatMap(filesMatching);
+export async function checkLogs(
+  patterns: readonly string[],
+  wantsSteps = false,
+): Promise<LogCheckResult> {
+  const given = patterns.map(orInPackage).flatMap(expandFilePattern);
   const files = [...new Map(given.map((file) => [resolve(file), file])).values()];
   const isShort = new Set(files.map((file) => basename(file))).size === files.length;
-  const traces: Source[] = [];
-  const ordinary: Source[] = [];
+  const traces: LineSource[] = [];
+  const ordinary: LineSource[] = [];
   const quiet: string[] = [];
   for (const file of files) {
     const name = file === '-' ? 'standard input' : isShort ? basename(file) : file;
-    const source = withFlatJson(await sourceOf(file, name));
-    const kind = await kindOf(source);
+    const source = withFlatJson(await openLogSource(file, name));
+    const kind = await detectLogFileKind(source);
     if (kind.is === 'other')
       throw new UsageError(
         `${file === '-' ? name : file}: ${kind.says} See: npx raft-notebook notebook etcd-logs`,
@@ -80,27 +84,30 @@ export async function checkLogs(patterns: readonly string[], wantsSteps = false)
     );
   const result = await (traces[0] ? checkTraces(traces, wantsSteps) : checkOrdinary(ordinary));
   if (quiet.length === 0) return result;
-  const unused: Section = { heading: 'Not used', lines: quiet.map((says) => ['', says]) };
+  const unused: SummarySection = { heading: 'Not used', lines: quiet.map((says) => ['', says]) };
   return { ...result, summary: [...result.summary, unused] };
 }
 
-const namesOf = (sources: readonly Source[]) => sources.map(({ name }) => name).join(', ');
+const namesOf = (sources: readonly LineSource[]) => sources.map(({ name }) => name).join(', ');
 
-async function checkTraces(sources: readonly Source[], wantsSteps: boolean): Promise<Result> {
-  const { report, story } = await judgeTraces(sources, wantsSteps);
+async function checkTraces(
+  sources: readonly LineSource[],
+  wantsSteps: boolean,
+): Promise<LogCheckResult> {
+  const { report, story } = await checkEtcdTraces(sources, wantsSteps);
   const { events, nodes, timeline } = report;
   const count = `${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'}`;
   return {
     title: `${namesOf(sources)}: ${events} events of ${count} (${nodes.join(' ')})`,
-    summary: summarizeEtcdLogs(report),
-    trace: story && traceOf(story, report, namesOf(sources)),
-    placeOf: timeline.placeOf,
+    summary: summarizeEtcdTraces(report),
+    trace: story && buildTraceFromKeyEvents(story, report, namesOf(sources)),
+    placeOf: timeline.formatLocation,
   };
 }
 
-const checkOrdinary = async (sources: readonly Source[]): Promise<Result> => ({
+const checkOrdinary = async (sources: readonly LineSource[]): Promise<LogCheckResult> => ({
   title: `${namesOf(sources)}: ${sources.length === 1 ? 'an ordinary log' : 'ordinary logs'} of etcd`,
-  summary: ordinarySummaryOf(await factsIn(sources), lessonLine),
+  summary: summarizeServerLogs(await readServerLogs(sources), lessonLine),
 });
 
 interface Flags {
@@ -108,7 +115,7 @@ interface Flags {
   readonly page?: string;
 }
 
-export const command = subcommand(
+export const command = createSubcommand(
   'check-log',
   "Checks etcd's logs or traces of its Raft library: who led when, and whether the properties of Raft hold. Exit code 1 if one is broken.",
 )
@@ -125,7 +132,7 @@ export const command = subcommand(
       throw new UsageError('--steps needs the keyboard, so it cannot read a pipe. Name a file.');
     if (page !== undefined && !existsSync(dirname(page)))
       throw new UsageError(`--page can't write ${page}: there is no folder ${dirname(page)}.`);
-    if (page !== undefined) mustBeReplaceable(page, 'page', files);
+    if (page !== undefined) assertReplaceable(page, 'page', files);
     // To tell the story of a long log takes as long as to check it.
     const result = await checkLogs(files, steps === true || page !== undefined);
     const { title, summary, trace, placeOf } = result;
@@ -133,7 +140,8 @@ export const command = subcommand(
       throw new UsageError(
         "--steps needs a trace of etcd's library. Ordinary logs show too little for it.",
       );
-    if (page !== undefined) writeFileSync(page, logPage(title, summary, trace, placeOf));
+    if (page !== undefined)
+      writeFileSync(page, renderLogReportPage(title, summary, trace, placeOf));
     if (summary.some(({ isBad }) => isBad)) process.exitCode = 1;
     if (trace && steps) return openTrace(logChapter, trace);
     printSummary(result);

@@ -14,17 +14,17 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import type { BuildOptions } from 'esbuild';
 import { context, stop } from 'esbuild';
-import { lessonOnSite } from '../stress/report/lessons.ts';
+import { buildLessonSitePath } from '../stress/report/lessons.ts';
 import { judgeRecording } from '../stress/judge/groups.ts';
-import type { StressMoment } from '../stress/report/moment.ts';
-import { momentIn } from '../stress/report/moment.ts';
-import { namesIn } from '../stress/judge/names.ts';
-import { headerOf } from '../stress/judge/recording.ts';
-import { root } from '../../lib/root.ts';
-import { subcommand, UsageError, wholeNumber } from '../../lib/terminal/flags.ts';
-import { readJson } from '../../lib/terminal/json-file.ts';
-import { nameMeantBy } from './common/chapter-names.ts';
-import { sourceOf } from './common/log-files.ts';
+import type { RecordingExcerpt } from '../stress/report/excerpt.ts';
+import { readRecordingExcerpt } from '../stress/report/excerpt.ts';
+import { parseNameMapping } from '../stress/judge/names.ts';
+import { readRecordingHeader } from '../stress/judge/recording.ts';
+import { packageRoot } from '../../lib/root.ts';
+import { createSubcommand, UsageError, positiveIntegerUpTo } from '../../lib/terminal/flags.ts';
+import { readLenientJson } from '../../lib/terminal/json-file.ts';
+import { findChapterName } from './common/chapter-names.ts';
+import { openLogSource } from './common/log-files.ts';
 
 const host = '127.0.0.1';
 
@@ -59,7 +59,7 @@ const fromMemory = (folder: string, contents: string): BuildOptions => ({
 });
 
 /** Serves a built website on this machine. With port 0, the system chooses one. */
-export async function serve(folder: string, wanted = 0, moment?: StressMoment) {
+export async function serveSiteFolder(folder: string, wanted = 0, moment?: RecordingExcerpt) {
   const server = await context(moment ? fromMemory(folder, JSON.stringify(moment)) : {});
   const { port } = await server.serve({ host, port: wanted, servedir: folder });
   return { address: `http://localhost:${port}/`, stop: () => server.dispose() };
@@ -78,24 +78,24 @@ function copyFiles(from: string, to: string, names: RegExp): void {
 async function siteFolder(): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'raft-notebook-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-  if (existsSync(join(root, 'apps/website/html/site.ts'))) {
+  if (existsSync(join(packageRoot, 'apps/website/html/site.ts'))) {
     console.log('Building the notebook takes a few seconds.');
     await (await import('../website/html/site.ts')).buildSite(folder);
   } else {
-    copyFiles(join(root, 'dist/site'), folder, /\./);
-    copyFiles(join(root, 'traces'), join(folder, 'traces'), /\.svg$/);
+    copyFiles(join(packageRoot, 'dist/site'), folder, /\./);
+    copyFiles(join(packageRoot, 'traces'), join(folder, 'traces'), /\.svg$/);
   }
   return folder;
 }
 
 /** The address of the page that is called `3`, `capstone`, `figure-2`, or `docs/figure-2.md`, and maybe has a `#heading`. */
-export function pageNamed(typed: string): string | undefined {
+export function resolveNotebookPage(typed: string): string | undefined {
   const [name = '', heading] = typed.split('#');
-  const lesson = name === 'capstone' ? name : nameMeantBy(name);
+  const lesson = name === 'capstone' ? name : findChapterName(name);
   const [, doc] = /^(?:docs\/)?([a-z\d-]+)(?:\.md)?$/.exec(name) ?? [];
   const anchor = heading ? `#${heading}` : '';
   if (lesson) return `chapters/${lesson}/index.html${anchor}`;
-  return doc && existsSync(join(root, 'docs', `${doc}.md`))
+  return doc && existsSync(join(packageRoot, 'docs', `${doc}.md`))
     ? `docs/${doc}.html${anchor}`
     : undefined;
 }
@@ -104,16 +104,22 @@ export function pageNamed(typed: string): string | undefined {
 const mayBeRecording = (path: string): boolean =>
   !path.endsWith('.md') && statSync(path, { throwIfNoEntry: false })?.isDirectory() === false;
 
-async function momentOf(file: string, namesFile: string | undefined): Promise<StressMoment> {
+async function momentOf(file: string, namesFile: string | undefined): Promise<RecordingExcerpt> {
   if (!existsSync(file))
     throw new UsageError(
       `There is no file ${file}. Expected a recording, or a page such as 3, capstone, or figure-2.`,
     );
-  const names = namesFile === undefined ? undefined : namesIn(readJson(namesFile), namesFile);
-  const source = await sourceOf(file, basename(file));
-  const header = await headerOf(source);
+  const names =
+    namesFile === undefined ? undefined : parseNameMapping(readLenientJson(namesFile), namesFile);
+  const source = await openLogSource(file, basename(file));
+  const header = await readRecordingHeader(source);
   if (!header) throw new UsageError(`${file} is no recording of a stress run.`);
-  return momentIn(source, await judgeRecording(source, header, names), lessonOnSite, names);
+  return readRecordingExcerpt(
+    source,
+    await judgeRecording(source, header, names),
+    buildLessonSitePath,
+    names,
+  );
 }
 
 interface Flags {
@@ -121,7 +127,7 @@ interface Flags {
   readonly names?: string;
 }
 
-export const command = subcommand(
+export const command = createSubcommand(
   'notebook',
   'Serves the notebook for a browser: the lessons, with runs that you can play, change, and break.',
 )
@@ -136,10 +142,10 @@ export const command = subcommand(
   .option(
     '--port <number>',
     'where it listens (default: 8000, or else the first free one from 8200)',
-    wholeNumber(65_535),
+    positiveIntegerUpTo(65_535),
   )
   .action(async (what: string | undefined, { port, names }: Flags) => {
-    const page = what === undefined || mayBeRecording(what) ? undefined : pageNamed(what);
+    const page = what === undefined || mayBeRecording(what) ? undefined : resolveNotebookPage(what);
     const recording = page === undefined ? what : undefined;
     if (recording === undefined && names !== undefined)
       throw new UsageError('--names is for a recording.');
@@ -148,7 +154,7 @@ export const command = subcommand(
     // esbuild's server would outlive a process that takes a while to delete its folder.
     const quit = () => void stop().finally(() => process.exit());
     process.once('SIGINT', quit).once('SIGTERM', quit);
-    const { address } = await serve(await siteFolder(), free, moment);
+    const { address } = await serveSiteFolder(await siteFolder(), free, moment);
     const where = moment
       ? `recording is at ${address}recording.html`
       : `notebook is at ${address}${page ?? ''}`;

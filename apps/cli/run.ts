@@ -2,16 +2,20 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/root.ts';
 import type { StepperFlags } from '../../lib/stepper/open.ts';
-import { open, withStepperFlags } from '../../lib/stepper/open.ts';
-import { subcommand, UsageError } from '../../lib/terminal/flags.ts';
-import { chapterNamed, chapterNameFrom } from './common/chapter-names.ts';
+import { openStepper, withStepperFlags } from '../../lib/stepper/open.ts';
+import { createSubcommand, UsageError } from '../../lib/terminal/flags.ts';
+import { loadChapterByName, parseChapterName } from './common/chapter-names.ts';
 import type { ChapterFlags } from './common/open-chapter.ts';
-import { openWithFlags, refuseChallengeAndLogs, withChapterFlags } from './common/open-chapter.ts';
+import {
+  openChapterWithFlags,
+  refuseChallengeAndLogs,
+  withChapterFlags,
+} from './common/open-chapter.ts';
 
 const stepper = withStepperFlags(
-  subcommand(
+  createSubcommand(
     'run',
     'Steps through the scenarios of a chapter, or through a recorded run, or plays a challenge. Press ? to see the keys.',
   ).argument(
@@ -23,7 +27,8 @@ const stepper = withStepperFlags(
 export const command = withChapterFlags(stepper).action(
   async (what: string, flags: ChapterFlags) => {
     const trace = traceAt(what);
-    if (trace === undefined) return openWithFlags(await chapterNamed(chapterNameFrom(what)), flags);
+    if (trace === undefined)
+      return openChapterWithFlags(await loadChapterByName(parseChapterName(what)), flags);
     const asked = (['own', 'exercise'] as const).find((flag) => flags[flag]);
     if (asked) throw new UsageError(`--${asked} needs a chapter, not a recorded run.`);
     refuseChallengeAndLogs(flags, 'a recorded run');
@@ -36,7 +41,7 @@ function traceAt(what: string): string | undefined {
   if (statSync(what, { throwIfNoEntry: false })?.isFile()) return what;
   if (/\.jsonl?(\.gz)?$/i.test(what)) throw new UsageError(`There is no file ${what}.`);
   const name = `${what}.trace.jsonl`;
-  const folders = ['myths', 'harm', 'etcd'].map((folder) => join(root, 'traces', folder));
+  const folders = ['myths', 'harm', 'etcd'].map((folder) => join(packageRoot, 'traces', folder));
   const folder = folders.find((each) => existsSync(each) && readdirSync(each).includes(name));
   return folder && join(folder, name);
 }
@@ -48,6 +53,6 @@ async function openFile(file: string, flags: StepperFlags): Promise<void> {
     header.myth === undefined ? {} : await import('../../myths/myths.ts');
   const myth = variantMyths?.find(({ name }) => name === header.myth);
   const chapter =
-    myth && chapterOf ? chapterOf(myth) : await chapterNamed(chapterNameFrom(header.chapter));
-  return open(chapter, { ...flags, trace: file });
+    myth && chapterOf ? chapterOf(myth) : await loadChapterByName(parseChapterName(header.chapter));
+  return openStepper(chapter, { ...flags, trace: file });
 }

@@ -1,6 +1,6 @@
 // Finds out what a node can do besides Figure 2, so that nobody has to say it with a flag.
 
-import { effectsOf } from '../../lib/meaning/fields.ts';
+import { normalizeEffects } from '../../lib/meaning/fields.ts';
 import type { Message, NodeEvent, NodeId, NodeState, RaftNode } from '../../lib/node/contract.ts';
 import { isAdapted } from './adapter.ts';
 
@@ -12,7 +12,7 @@ const maxMessages = 100;
  * Whether the node has a store and sessions of its own (chapter 9). Their fields may have any name, so three nodes in memory
  * execute a command. Throws whatever the node throws.
  */
-export function hasSessions(node: RaftNode): boolean {
+export function probeForSessions(node: RaftNode): boolean {
   const ids = ['A', 'B', 'C'];
   const othersThan = (id: NodeId) => ids.filter((other) => other !== id);
   const states = new Map(ids.map((id) => [id, node.init(id, othersThan(id))]));
@@ -23,7 +23,7 @@ export function hasSessions(node: RaftNode): boolean {
     const before = states.get(id);
     if (!before) return;
     const result = node.step(before, event);
-    const [state, effects] = [result.state, effectsOf(result)];
+    const [state, effects] = [result.state, normalizeEffects(result)];
     states.set(id, state);
     for (const effect of effects) {
       if (effect.type === 'send') inFlight.push(effect.message);
@@ -48,8 +48,8 @@ export function hasSessions(node: RaftNode): boolean {
 }
 
 /** Whether a node in this state can change the members and transfer leadership (chapter 11). */
-export const changesMembers = (state: NodeState): boolean =>
+export const supportsMembershipChanges = (state: NodeState): boolean =>
   state.configuration !== undefined && !isAdapted(state);
 
-export const fixedMembers =
+export const fixedMembersMessage =
   'This node cannot change the members or transfer leadership. That takes the rules of chapter 11.';

@@ -1,7 +1,7 @@
 // Makes a database of a node that has only Figure 2. The adapter keeps the key-value store, and finds out which request an applied
 // entry belongs to. It is as pure as the node, so a replay uses it, too.
 
-import { clientOf, configurationOf, effectsOf } from '../../lib/meaning/fields.ts';
+import { clientOf, configurationOf, normalizeEffects } from '../../lib/meaning/fields.ts';
 import type {
   ClientCommand,
   Effect,
@@ -39,7 +39,7 @@ export interface AdaptedState extends NodeState {
 
 export const isAdapted = (state: NodeState): state is AdaptedState => 'adapter' in state;
 
-export const adapted = (node: RaftNode): RaftNode<AdaptedState> => ({
+export const adaptToDatabase = (node: RaftNode): RaftNode<AdaptedState> => ({
   init(id, peers, saved) {
     const state = node.init(id, peers, copyOf(saved));
     if (saved) mustFit(state, saved);
@@ -53,7 +53,7 @@ export const adapted = (node: RaftNode): RaftNode<AdaptedState> => ({
     // Without `read`, a read goes through the log like any other command.
     const plain: NodeEvent = request ? { type: 'ClientRequest', command: request.command } : event;
     const result = node.step(copyOf(before), copyOf(plain));
-    const [state, effects] = [result.state, effectsOf(result)];
+    const [state, effects] = [result.state, normalizeEffects(result)];
     const others = effects.filter(({ type }) => type !== 'answer');
     const refusal = effects
       .filter((effect) => effect.type === 'answer')

@@ -27,7 +27,7 @@ interface Attempt {
 export const requestKeyOf = ({ client, sequence, command }: ClientCommand): string =>
   client === undefined ? command : `${client} ${sequence}`;
 
-export class Attempts {
+export class PendingAttempts {
   private readonly byKey = new Map<string, readonly Attempt[]>();
 
   /** Waits for the node's answer to an event. Resolves to undefined if none comes in time. */

@@ -2,10 +2,10 @@
 
 import type { NodeId } from '../../lib/node/contract.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
-import { readJson } from '../../lib/terminal/json-file.ts';
-import { replaceFile } from './files.ts';
+import { readLenientJson } from '../../lib/terminal/json-file.ts';
+import { replaceFileDurably } from './files.ts';
 
-export interface Address {
+export interface NetworkAddress {
   readonly host: string;
   readonly port: number;
 }
@@ -14,21 +14,23 @@ export interface ClusterFile {
   /** The nodes with which the cluster starts. The others can be added later. */
   readonly voters: readonly NodeId[];
   /** For each node, where clients reach it, and where the other nodes do. */
-  readonly nodes: Readonly<Record<NodeId, { readonly clients: Address; readonly peers: Address }>>;
+  readonly nodes: Readonly<
+    Record<NodeId, { readonly clients: NetworkAddress; readonly peers: NetworkAddress }>
+  >;
   /** What nodes say to each other so that nobody else is taken for one. */
   readonly secret: string;
 }
 
-const isLocal = ({ host }: Address) => ['localhost', '127.0.0.1', '::1'].includes(host);
+const isLocal = ({ host }: NetworkAddress) => ['localhost', '127.0.0.1', '::1'].includes(host);
 
 /** Returns when the file is safe. Without its secret, no node would open its folder again. */
-export function writeCluster(path: string, cluster: ClusterFile): void {
-  replaceFile(path, Buffer.from(`${JSON.stringify(cluster, null, 2)}\n`));
+export function writeClusterFile(path: string, cluster: ClusterFile): void {
+  replaceFileDurably(path, Buffer.from(`${JSON.stringify(cluster, null, 2)}\n`));
 }
 
 /** Reads the file. Throws UsageError if it is not complete. */
-export function readCluster(path: string): ClusterFile {
-  const { voters, nodes, secret } = (readJson(path) ?? {}) as Partial<ClusterFile>;
+export function readClusterFile(path: string): ClusterFile {
+  const { voters, nodes, secret } = (readLenientJson(path) ?? {}) as Partial<ClusterFile>;
   if (!voters || !nodes || secret === undefined) {
     throw new UsageError(`${path}: expected the fields voters, nodes, and secret`);
   }

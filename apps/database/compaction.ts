@@ -11,7 +11,7 @@ import {
 import { tableOf } from '../../lib/node/table.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
 import { SessionTable } from './session-table.ts';
-import { sizeOf } from './store.ts';
+import { measureStore } from './store.ts';
 
 /** A log is also full once its large applied commands have this many bytes. */
 const compactAboveBytes = 1_000_000;
@@ -82,7 +82,7 @@ function countKept({ log, lastApplied, kept }: Readonly<CompactionState>): Count
 function maxKeptBytes({ snapshot }: Readonly<CompactionState>): number {
   if (!snapshot) return baseKeptBytes;
 
-  const { bytes, deletedBytes } = sizeOf(tableOf(snapshot.machine));
+  const { bytes, deletedBytes } = measureStore(tableOf(snapshot.machine));
   const sessionBytes = SessionTable.of(snapshot.sessions).size * minItemBytes;
   return baseKeptBytes + 2 * (bytes + deletedBytes + sessionBytes);
 }

@@ -8,23 +8,23 @@ import { afterWrite } from '../../lib/node/disk.ts';
 import { logOf } from '../../lib/node/log.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { StoredWrite } from './disk-snapshots.ts';
-import { fromStored } from './disk-snapshots.ts';
-import { parseLong } from './long-json.ts';
+import { fromStoredWrite } from './disk-snapshots.ts';
+import { parseLongJson } from './long-json.ts';
 
 /**
  * The format of all files of a node. In version 2, the store has no limit, and no session is registered. In version 1, every snapshot
  * is whole. Files without a version also lack the header.
  */
-export const version = 3;
+export const diskFormatVersion = 3;
 
 /** Whose files these are. */
-export interface Owner {
+export interface DiskOwner {
   readonly node: NodeId;
   readonly cluster: string;
 }
 
 /** The first line. Later versions must keep its checksum and its `version`, so that this one recognizes them. */
-interface Header extends Owner {
+interface Header extends DiskOwner {
   readonly version: number;
   /** The number of the line that follows. */
   readonly first: number;
@@ -33,7 +33,7 @@ interface Header extends Owner {
 /** Its number, and what was written together. */
 type WriteBatch = readonly [number: number, ...writes: StoredWrite[]];
 
-export interface Contents {
+export interface DiskContents {
   readonly header: Header | undefined;
   /** What the writes add up to; undefined if there are none. */
   readonly saved: Saved | undefined;
@@ -45,15 +45,15 @@ export interface Contents {
 }
 
 /** Says where a file is damaged, but not what to do about it. */
-export class Damage extends Error {}
+export class DiskDamaged extends Error {}
 
 const newline = 10;
 
-export const inHex = (sum: number): string => sum.toString(16).padStart(8, '0');
+export const formatChecksum = (sum: number): string => sum.toString(16).padStart(8, '0');
 
-const checksum = (text: string | Buffer) => inHex(crc32(text));
+const checksum = (text: string | Buffer) => formatChecksum(crc32(text));
 
-export function lineOf(line: WriteBatch | Header): string {
+export function formatDiskLine(line: WriteBatch | Header): string {
   const json = JSON.stringify(line);
   return `${checksum(json)} ${json}\n`;
 }
@@ -62,19 +62,19 @@ export function lineOf(line: WriteBatch | Header): string {
 function parse(line: Buffer): WriteBatch | Header | undefined {
   const json = line.subarray(9);
   if (json.length === 0 || line.toString('latin1', 0, 9) !== `${checksum(json)} `) return undefined;
-  return parseLong(json) as WriteBatch | Header;
+  return parseLongJson(json) as WriteBatch | Header;
 }
 
 /** Throws UsageError for a file of a later version, which may mean something else by the same lines. */
-export function expectKnown(found: number | undefined, path: string): void {
-  if (found === undefined || found <= version) return;
+export function expectKnownFormatVersion(found: number | undefined, path: string): void {
+  if (found === undefined || found <= diskFormatVersion) return;
   throw new UsageError(
-    `${path} has format version ${found}, but this program reads only up to ${version}. Update raft-notebook.`,
+    `${path} has format version ${found}, but this program reads only up to ${diskFormatVersion}. Update raft-notebook.`,
   );
 }
 
 /** Everything that is on a disk, as a single write. */
-export function wholeOf(saved: Saved): Write {
+export function toSingleWrite(saved: Saved): Write {
   const { log: before, ...fields } = saved;
   if (!before) return fields;
   const { lastIncludedIndex, lastIncludedTerm } = before;
@@ -84,7 +84,7 @@ export function wholeOf(saved: Saved): Write {
 }
 
 /** Leaves out a last write that a crash has left unfinished. Throws Damage if anything else is wrong. */
-export function readDisk(file: Buffer, path: string): Contents {
+export function parseDiskFile(file: Buffer, path: string): DiskContents {
   const bytes = file.subarray(0, file.findLastIndex((byte) => byte !== 0) + 1);
   let disk: Disk = { synced: {}, latest: {} };
   let header: Header | undefined;
@@ -93,7 +93,8 @@ export function readDisk(file: Buffer, path: string): Contents {
   let begin = 0;
   let size = 0;
   for (let row = 1; size < bytes.length; row++) {
-    const damage = (what: string) => new Damage(`${path}:${row}: ${what}, so the disk is damaged.`);
+    const damage = (what: string) =>
+      new DiskDamaged(`${path}:${row}: ${what}, so the disk is damaged.`);
     const found = bytes.indexOf(newline, size);
     let end = found < 0 ? bytes.length : found;
     let line = parse(bytes.subarray(size, end));
@@ -105,7 +106,7 @@ export function readDisk(file: Buffer, path: string): Contents {
     size = found < 0 ? end : end + 1;
     if ('version' in line) {
       if (row > 1) throw damage('there is a second header');
-      expectKnown(line.version, path);
+      expectKnownFormatVersion(line.version, path);
       [header, first, last, begin] = [line, line.first, line.first - 1, size];
       continue;
     }
@@ -114,12 +115,13 @@ export function readDisk(file: Buffer, path: string): Contents {
     if (row === 1 && writes[0] && isWhole(writes[0])) [first, last] = [number, number - 1];
     if (number !== last + 1) throw damage(`expected write ${last + 1}, found ${number}`);
     for (const stored of writes) {
-      const fields = fromStored(stored, disk.synced.snapshot);
+      const fields = fromStoredWrite(stored, disk.synced.snapshot);
       disk = afterWrite(disk, { type: 'persist', fields });
     }
     last = number;
   }
-  if (last < first && first > 1) throw new Damage(`${path} was cut short, so the disk is damaged.`);
+  if (last < first && first > 1)
+    throw new DiskDamaged(`${path} was cut short, so the disk is damaged.`);
   const saved = last === 0 ? undefined : { ...disk.synced, log: logOf(disk.synced) };
   return { header, saved, first, last, body: bytes.subarray(begin, size) };
 }
@@ -139,9 +141,17 @@ function isUnfinished(bytes: Buffer, start: number): boolean {
 }
 
 /** A disk without a header, after a change to what it holds. Any other disk stays as it is. */
-export function migrated(contents: Contents, change: (saved: Saved) => Saved): Contents {
+export function migrateHeaderlessDisk(
+  contents: DiskContents,
+  change: (saved: Saved) => Saved,
+): DiskContents {
   const { header, last } = contents;
   if (header || !contents.saved) return contents;
   const saved = change(contents.saved);
-  return { ...contents, saved, first: last, body: Buffer.from(lineOf([last, wholeOf(saved)])) };
+  return {
+    ...contents,
+    saved,
+    first: last,
+    body: Buffer.from(formatDiskLine([last, toSingleWrite(saved)])),
+  };
 }

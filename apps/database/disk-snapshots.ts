@@ -18,7 +18,7 @@ interface SnapshotChanges extends Omit<Snapshot, 'machine' | 'sessions'> {
 export type StoredWrite = Write & { readonly snapshotChanges?: SnapshotChanges };
 
 /** The write with only the changes in place of its snapshot, if that comes from the one on the disk. */
-export function toStored(write: Write, before: Snapshot | null | undefined): StoredWrite {
+export function toStoredWrite(write: Write, before: Snapshot | null | undefined): StoredWrite {
   const { snapshot, ...fields } = write;
   const values = before && snapshot && changesSince(before.machine, snapshot.machine);
   if (!values) return write;
@@ -34,7 +34,7 @@ export function toStored(write: Write, before: Snapshot | null | undefined): Sto
 }
 
 /** The opposite. It changes the earlier snapshot, because a copy for each line would make a start slow. */
-export function fromStored(stored: StoredWrite, before: Snapshot | null | undefined): Write {
+export function fromStoredWrite(stored: StoredWrite, before: Snapshot | null | undefined): Write {
   const { snapshotChanges, ...fields } = stored;
   if (!snapshotChanges) return fields;
   const { values, clients, clientCount = clients.length, ...rest } = snapshotChanges;
@@ -53,7 +53,7 @@ export function fromStored(stored: StoredWrite, before: Snapshot | null | undefi
 }
 
 /** The JSON of a value in short parts. A store and a log are at most this deep in a line. */
-export function* jsonInParts(value: unknown, depth = 4): Generator<string, void> {
+export function* stringifyInChunks(value: unknown, depth = 4): Generator<string, void> {
   if (depth === 0 || typeof value !== 'object' || value === null || value instanceof Log) {
     yield JSON.stringify(value) ?? 'null';
     return;
@@ -66,7 +66,7 @@ export function* jsonInParts(value: unknown, depth = 4): Generator<string, void>
     const field = fields[key];
     if (field === undefined && !isList) continue;
     yield isList ? comma : `${comma}${JSON.stringify(key)}:`;
-    yield* jsonInParts(field, depth - 1);
+    yield* stringifyInChunks(field, depth - 1);
     comma = ',';
   }
   yield isList ? ']' : '}';

@@ -6,16 +6,22 @@ import { crc32 } from 'node:zlib';
 import type { Saved, Write } from '../../lib/node/contract.ts';
 import type { Disk } from '../../lib/node/disk.ts';
 import { afterWrite } from '../../lib/node/disk.ts';
-import type { Contents, Owner } from './disk-format.ts';
-import { inHex, lineOf, readDisk, version, wholeOf } from './disk-format.ts';
-import { jsonInParts, toStored } from './disk-snapshots.ts';
+import type { DiskContents, DiskOwner } from './disk-format.ts';
 import {
-  bytesOf,
+  formatChecksum,
+  formatDiskLine,
+  parseDiskFile,
+  diskFormatVersion,
+  toSingleWrite,
+} from './disk-format.ts';
+import { stringifyInChunks, toStoredWrite } from './disk-snapshots.ts';
+import {
+  readBytesOrEmpty,
   finishReplacement,
-  makeFolder,
+  makeFolderDurably,
   openReplacement,
-  replaceFile,
-  writeAll,
+  replaceFileDurably,
+  writeAllBytes,
 } from './files.ts';
 
 /** A file that is larger than this, and than twice its last compact size, is written again without what is obsolete. */
@@ -35,7 +41,7 @@ const unsyncedMs = 1000;
 
 interface Options {
   /** What the file contains, if it was read already. */
-  readonly contents?: Contents;
+  readonly contents?: DiskContents;
   /** Makes the disk say that writes are safe, although a crash within a second undoes them. */
   readonly losesUnsynced?: boolean;
   /** Called with the number of each line that really is safe. */
@@ -48,11 +54,11 @@ export class DiskFile {
   /** True if there was no file. */
   readonly isNew: boolean;
   /** The number of the last line. */
-  lines: number;
+  lastLineNumber: number;
   /** Makes the next write fail halfway, as on a full disk. */
   isFull = false;
   private readonly path: string;
-  private readonly owner: Owner;
+  private readonly owner: DiskOwner;
   private readonly losesUnsynced: boolean;
   private readonly onSafe: Options['onSafe'];
   private unsynced = '';
@@ -69,8 +75,9 @@ export class DiskFile {
    * Opens the disk by writing it anew, with today's header and without a last write that a crash has left unfinished. That also
    * migrates a file without a header. Throws Damage, and changes nothing, if anything else is wrong.
    */
-  constructor(path: string, owner: Owner, options: Options = {}) {
-    const { saved, first, last, body } = options.contents ?? readDisk(bytesOf(path), path);
+  constructor(path: string, owner: DiskOwner, options: Options = {}) {
+    const { saved, first, last, body } =
+      options.contents ?? parseDiskFile(readBytesOrEmpty(path), path);
     this.path = path;
     this.owner = owner;
     this.losesUnsynced = options.losesUnsynced ?? false;
@@ -78,11 +85,11 @@ export class DiskFile {
     this.saved = saved;
     this.held = { synced: saved ?? {}, latest: saved ?? {} };
     this.isNew = !fs.existsSync(path);
-    this.lines = last;
-    makeFolder(dirname(path));
+    this.lastLineNumber = last;
+    makeFolderDurably(dirname(path));
     const lacksBreak = body.length > 0 && body.toString('latin1', body.length - 1) !== '\n';
     const bytes = Buffer.concat([this.headerFor(first), body, Buffer.from(lacksBreak ? '\n' : '')]);
-    replaceFile(path, bytes);
+    replaceFileDurably(path, bytes);
     this.size = this.end = bytes.length;
     this.file = fs.openSync(path, 'r+');
     this.onSafe?.(last);
@@ -90,13 +97,13 @@ export class DiskFile {
 
   /** Returns when all of these writes are safe. A crash keeps either all of them or none. */
   write(writes: readonly Write[]): void {
-    this.lines += 1;
+    this.lastLineNumber += 1;
     const stored = writes.map((fields) => {
       const before = this.held.synced.snapshot;
       this.held = afterWrite(this.held, { type: 'persist', fields });
-      return toStored(fields, before);
+      return toStoredWrite(fields, before);
     });
-    const line = lineOf([this.lines, ...stored]);
+    const line = formatDiskLine([this.lastLineNumber, ...stored]);
     if (this.losesUnsynced) {
       if (this.unsynced === '') setTimeout(() => this.sync(), unsyncedMs).unref();
       this.unsynced += line;
@@ -104,7 +111,7 @@ export class DiskFile {
     }
     this.append(line);
     fs.fdatasyncSync(this.file);
-    this.onSafe?.(this.lines);
+    this.onSafe?.(this.lastLineNumber);
     if (this.size > Math.max(compactAbove, 2 * this.compactSize))
       this.compacting ??= this.compact();
     // Compact at least twice as much as was appended, so that compaction catches up with the writes.
@@ -122,33 +129,33 @@ export class DiskFile {
     const bytes = Buffer.from(text);
     if (this.size + bytes.length >= this.end) {
       const zeros = Buffer.alloc(bytes.length + growBy);
-      writeAll(this.file, zeros, this.size);
+      writeAllBytes(this.file, zeros, this.size);
       this.end = this.size + zeros.length;
     }
     const fits = this.isFull ? bytes.length >> 1 : bytes.length;
-    writeAll(this.file, bytes.subarray(0, fits), this.size);
+    writeAllBytes(this.file, bytes.subarray(0, fits), this.size);
     if (this.isFull) throw new Error('ENOSPC: no space left on device, write');
     this.size += bytes.length;
   }
 
   private headerFor(first: number): Buffer {
-    return Buffer.from(lineOf({ version, ...this.owner, first }));
+    return Buffer.from(formatDiskLine({ version: diskFormatVersion, ...this.owner, first }));
   }
 
   /** Replaces the file by one with a single write, and the lines that are added meanwhile. It pauses after each slice. */
   private *compact(): Generator<void, void> {
-    const header = this.headerFor(this.lines);
+    const header = this.headerFor(this.lastLineNumber);
     const begin = this.size;
     const file = openReplacement(this.path);
     // The checksum comes first in the line, but is known last.
-    writeAll(file, Buffer.concat([header, Buffer.from(`${inHex(0)} `)]));
+    writeAllBytes(file, Buffer.concat([header, Buffer.from(`${formatChecksum(0)} `)]));
     let slice = '';
     let sum = 0;
-    for (const part of jsonInParts([this.lines, wholeOf(this.held.synced)])) {
+    for (const part of stringifyInChunks([this.lastLineNumber, toSingleWrite(this.held.synced)])) {
       slice += part;
       if (slice.length < sliceBytes) continue;
       sum = crc32(slice, sum);
-      writeAll(file, Buffer.from(slice));
+      writeAllBytes(file, Buffer.from(slice));
       fs.fdatasyncSync(file);
       slice = '';
       yield;
@@ -157,8 +164,8 @@ export class DiskFile {
     if (fs.readSync(this.file, added, 0, added.length, begin) < added.length) {
       throw new Error(`${this.path} was cut short`);
     }
-    writeAll(file, Buffer.concat([Buffer.from(`${slice}\n`), added]));
-    writeAll(file, Buffer.from(inHex(crc32(slice, sum))), header.length);
+    writeAllBytes(file, Buffer.concat([Buffer.from(`${slice}\n`), added]));
+    writeAllBytes(file, Buffer.from(formatChecksum(crc32(slice, sum))), header.length);
     this.size = this.end = this.compactSize = fs.fstatSync(file).size;
     fs.closeSync(this.file);
     finishReplacement(this.path, file);

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { dirname, resolve } from 'node:path';
 
 /** Writes all bytes, although the system may take only some at a time. Without a place, they go to the end. */
-export function writeAll(file: number, bytes: Buffer, place?: number): void {
+export function writeAllBytes(file: number, bytes: Buffer, place?: number): void {
   for (let done = 0; done < bytes.length;) {
     const at = place === undefined ? null : place + done;
     done += fs.writeSync(file, bytes, done, bytes.length - done, at);
@@ -12,17 +12,17 @@ export function writeAll(file: number, bytes: Buffer, place?: number): void {
 }
 
 /** Makes a folder and those above it. Each is safe only once its parent knows it. */
-export function makeFolder(path: string): void {
+export function makeFolderDurably(path: string): void {
   const folder = resolve(path);
-  if (!fs.existsSync(dirname(folder))) makeFolder(dirname(folder));
+  if (!fs.existsSync(dirname(folder))) makeFolderDurably(dirname(folder));
   fs.mkdirSync(folder, { recursive: true });
   syncFolder(dirname(folder));
 }
 
 /** Replaces a file all at once: until the new one has the name, the old one counts. */
-export function replaceFile(path: string, bytes: Buffer): void {
+export function replaceFileDurably(path: string, bytes: Buffer): void {
   const file = openReplacement(path);
-  writeAll(file, bytes);
+  writeAllBytes(file, bytes);
   finishReplacement(path, file);
 }
 
@@ -36,7 +36,7 @@ export function finishReplacement(path: string, file: number): void {
 }
 
 /** The bytes of a file; none if it does not exist. */
-export const bytesOf = (path: string): Buffer =>
+export const readBytesOrEmpty = (path: string): Buffer =>
   fs.existsSync(path) ? fs.readFileSync(path) : Buffer.alloc(0);
 
 /** The lines in the first bytes of a file, read piece by piece. The last one may be cut off. */

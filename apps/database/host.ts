@@ -1,6 +1,6 @@
 // Runs a node for real. The node only says what to do. The host does it, in the same order, and tells the node what happens.
 
-import { effectsOf } from '../../lib/meaning/fields.ts';
+import { normalizeEffects } from '../../lib/meaning/fields.ts';
 import type {
   ClientAnswer,
   Effect,
@@ -13,7 +13,7 @@ import type {
 } from '../../lib/node/contract.ts';
 import { isMessage, timeoutEvent } from '../../lib/node/contract.ts';
 import type { DiskFile } from './disk.ts';
-import type { Recorder, Sent } from './record.ts';
+import type { NodeRecorder, MessageStamp } from './record.ts';
 
 /** Like the simulated cluster, three heartbeats fit into the shortest election timeout (§5.6). */
 const heartbeatMs = 75;
@@ -26,9 +26,9 @@ const durationMs: Readonly<Record<TimerName, () => number>> = {
 };
 
 /** What a host needs besides the node. */
-export interface Surroundings {
+export interface HostEnvironment {
   readonly disk: DiskFile;
-  readonly recorder: Recorder;
+  readonly recorder: NodeRecorder;
   /** Sends a message if possible. It may be lost. */
   readonly send: (message: Message) => void;
   /** `cause` is the event that the node was handling: the very object that `handle` got. */
@@ -42,7 +42,7 @@ export interface Surroundings {
 /** An event that waits for the node: a message with its number, a timer that has run out, or a request. */
 interface Waiting {
   readonly event: NodeEvent;
-  readonly sent?: Sent;
+  readonly sent?: MessageStamp;
   readonly timer?: NodeJS.Timeout;
 }
 
@@ -61,12 +61,12 @@ const rankOf = ({ event, timer }: Waiting): number => (timer ? 2 : isMessage(eve
 export class Host {
   state: NodeState;
   private readonly node: RaftNode;
-  private readonly around: Surroundings;
+  private readonly around: HostEnvironment;
   private readonly timers = new Map<TimerName, NodeJS.Timeout>();
   private waiting: Waiting[] = [];
 
   /** Runs a node in the state in which it starts. */
-  constructor(node: RaftNode, state: NodeState, around: Surroundings) {
+  constructor(node: RaftNode, state: NodeState, around: HostEnvironment) {
     this.node = node;
     this.state = state;
     this.around = around;
@@ -74,7 +74,7 @@ export class Host {
   }
 
   /** Gives an event to the node as soon as it has time. */
-  handle(event: NodeEvent, sent?: Sent): void {
+  handle(event: NodeEvent, sent?: MessageStamp): void {
     this.add({ event, ...(sent && { sent }) });
   }
 
@@ -96,7 +96,7 @@ export class Host {
       // The timer may have been restarted since it ran out.
       if (timer && !this.hasRunOut(timer)) continue;
       const result = this.node.step(this.state, event);
-      const [state, effects] = [result.state, effectsOf(result)];
+      const [state, effects] = [result.state, normalizeEffects(result)];
       if (state.snapshot !== this.state.snapshot) this.around.compacted?.(this.state, state);
       this.state = state;
       for (const effect of effects) {
@@ -106,11 +106,11 @@ export class Host {
         // What comes after a write has to wait until the write is safe.
         else (writes.length > 0 ? late : early).push({ effect, cause: event });
       }
-      const line = disk.lines + (writes.length > 0 ? 1 : 0);
+      const line = disk.lastLineNumber + (writes.length > 0 ? 1 : 0);
       recorder.note({
         event,
         line,
-        safe: disk.lines,
+        safe: disk.lastLineNumber,
         effects: effects.length,
         ...(sent && { sent }),
       });

@@ -10,27 +10,33 @@ import type {
   NodeId,
 } from '../../lib/node/contract.ts';
 import { isRead } from '../../lib/node/key-value.ts';
-import { changesMembers, fixedMembers } from './abilities.ts';
+import { supportsMembershipChanges, fixedMembersMessage } from './abilities.ts';
 import { isAdapted } from './adapter.ts';
-import { Attempts, requestKeyOf } from './attempts.ts';
+import { PendingAttempts, requestKeyOf } from './attempts.ts';
 import type { ClusterFile } from './cluster-file.ts';
-import { deleted, full, noSession, register, useLimits } from './commands.ts';
+import {
+  deletedMarker,
+  storeFullResult,
+  noSessionResult,
+  buildRegisterCommand,
+  useLimitsCommand,
+} from './commands.ts';
 import type { DiskFile } from './disk.ts';
 import type { Host } from './host.ts';
-import type { Peers } from './peers.ts';
+import type { PeerConnections } from './peers.ts';
 import {
-  allowOnly,
-  bodyOf,
-  commandOf,
-  numberIn,
-  orderIn,
-  requestPath,
-  Refusal,
-  targetOf,
+  allowOnlyParameters,
+  readRequestBody,
+  buildStoreCommand,
+  parseClientSequence,
+  parseAdminRequest,
+  buildRedirectPath,
+  HttpRefusal,
+  parseRequestTarget,
 } from './requests.ts';
-import { latestOf, UsedNumbers } from './sessions.ts';
+import { latestSequenceOf, UsedSequenceNumbers } from './sequence-numbers.ts';
 import { maxStoreBytes, usesLimits } from './store.ts';
-import { objectionTo, plainText } from './websites.ts';
+import { findCrossOriginProblem, plainTextHeaders } from './cross-origin.ts';
 
 // No node knows the logs of the others, so a refusal can speak only for its own attempt.
 const writeRefused = 'This attempt changed nothing, but an earlier one may have, or still can.';
@@ -45,27 +51,27 @@ interface Reply {
   readonly isExact?: boolean;
 }
 
-export class Front {
+export class HttpApi {
   private readonly id: NodeId;
   private readonly cluster: ClusterFile;
   private readonly host: Host;
-  private readonly peers: Peers;
+  private readonly peers: PeerConnections;
   private readonly disk: DiskFile;
   /** False for a node of somebody's own, which knows neither our limits nor registered sessions. */
   private readonly isOurs: boolean;
-  private readonly attempts = new Attempts();
+  private readonly attempts = new PendingAttempts();
   /** Names for clients that have none. A name is used again, so that the nodes do not have to remember more and more of them. */
   private readonly unused: { readonly client: string; sequence: number }[] = [];
   private names = 0;
   /** What the status tells an operator to do. */
   warnings = (): readonly string[] => [];
-  readonly used = new UsedNumbers();
+  readonly usedSequenceNumbers = new UsedSequenceNumbers();
 
   constructor(
     id: NodeId,
     cluster: ClusterFile,
     host: Host,
-    peers: Peers,
+    peers: PeerConnections,
     disk: DiskFile,
     isOurs: boolean,
   ) {
@@ -82,7 +88,7 @@ export class Front {
       (reply) => send(response, reply),
       (error: Error) => {
         // The node handles its events elsewhere, so anything else is wrong with the request, too.
-        const status = error instanceof Refusal ? error.status : 400;
+        const status = error instanceof HttpRefusal ? error.status : 400;
         send(response, { status, text: error.message });
       },
     );
@@ -95,21 +101,22 @@ export class Front {
 
   private async reply(request: IncomingMessage): Promise<Reply> {
     const { method = '', url = '/' } = request;
-    const objection = objectionTo(request.headers, this.cluster);
-    if (objection) throw new Refusal(403, objection);
-    const { key, parameters } = targetOf(url);
-    const body = await bodyOf(request);
+    const objection = findCrossOriginProblem(request.headers, this.cluster);
+    if (objection) throw new HttpRefusal(403, objection);
+    const { key, parameters } = parseRequestTarget(url);
+    const body = await readRequestBody(request);
     if (key === undefined) {
       if (method === 'POST' && parameters.has('session')) return this.register(parameters);
-      allowOnly(parameters, method === 'GET' ? ['all'] : []);
+      allowOnlyParameters(parameters, method === 'GET' ? ['all'] : []);
       if (method === 'POST') return this.administer(body, request);
-      if (method !== 'GET') throw new Refusal(405, 'Expected GET, or POST from an administrator.');
+      if (method !== 'GET')
+        throw new HttpRefusal(405, 'Expected GET, or POST from an administrator.');
       const text = parameters.has('all') ? JSON.stringify(this.host.state) : this.status();
       return { status: 200, text };
     }
-    const command = commandOf(method, key, body, parameters);
-    const number = numberIn(parameters);
-    const path = requestPath(key, parameters);
+    const command = buildStoreCommand(method, key, body, parameters);
+    const number = parseClientSequence(parameters);
+    const path = buildRedirectPath(key, parameters);
     if (number) this.checkNumber({ command, ...number });
     // A read changes nothing, so it needs no session.
     const answer = await (number && method !== 'GET'
@@ -120,33 +127,36 @@ export class Front {
 
   /** Each request gets a new name, so a session that is gone never comes back (thesis §6.3). */
   private async register(parameters: URLSearchParams): Promise<Reply> {
-    allowOnly(parameters, ['session']);
+    allowOnlyParameters(parameters, ['session']);
     if (!this.isOurs)
-      throw new Refusal(
+      throw new HttpRefusal(
         400,
         'This node registers no sessions. Choose a name: ?client=ann&sequence=1.',
       );
     const client = `session-${randomBytes(16).toString('hex')}`;
-    const answer = await this.execute(register(client));
+    const answer = await this.execute(buildRegisterCommand(client));
     if (!answer) return { status: 504, text: 'No answer yet. Ask for another session.' };
     if (!answer.applied) return this.elsewhere(answer.leaderId, '/?session');
     return { status: 200, text: client };
   }
 
-  /** Puts `useLimits` into the log before this leader's first write, unless it is known to be there. */
+  /** Puts `useLimitsCommand` into the log before this leader's first write, unless it is known to be there. */
   private request(command: ClientCommand): Promise<ClientAnswer | undefined> {
     const { state } = this.host;
     if (this.isOurs && state.role === 'leader' && !isRead(command.command) && !usesLimits(state))
-      this.host.handle({ type: 'ClientRequest', command: useLimits });
+      this.host.handle({ type: 'ClientRequest', command: useLimitsCommand });
     return this.ask({ type: 'ClientRequest', ...command }, requestKeyOf(command));
   }
 
   private checkNumber(command: Required<Omit<ClientCommand, 'read'>>): void {
-    const latest = latestOf(this.host.state, command.client);
+    const latest = latestSequenceOf(this.host.state, command.client);
     if (latest > command.sequence) {
-      throw new Refusal(409, `This client is already at number ${latest}. ${writeRefused}`);
+      throw new HttpRefusal(409, `This client is already at number ${latest}. ${writeRefused}`);
     }
-    if (this.used.isHeldByAnother(command) || this.used.isReused(this.host.state, command)) {
+    if (
+      this.usedSequenceNumbers.isHeldByAnother(command) ||
+      this.usedSequenceNumbers.isReused(this.host.state, command)
+    ) {
       throw reused();
     }
   }
@@ -156,16 +166,17 @@ export class Front {
     // A node without sessions executes every attempt, perhaps with different results. Under a name
     // of its own, each attempt gets its own result.
     if (isAdapted(this.host.state)) {
-      return this.used.hold(command, () => this.execute(command.command));
+      return this.usedSequenceNumbers.hold(command, () => this.execute(command.command));
     }
-    return this.used.hold(command, () => this.executeOnce(command));
+    return this.usedSequenceNumbers.hold(command, () => this.executeOnce(command));
   }
 
   private async executeOnce(command: ClientCommand): Promise<ClientAnswer | undefined> {
     const answer = await this.request(command);
     // Another command with this number may have been in the log, but not yet applied.
     const isOther =
-      answer?.command !== command.command || this.used.isReused(this.host.state, command);
+      answer?.command !== command.command ||
+      this.usedSequenceNumbers.isReused(this.host.state, command);
     if (answer?.applied && isOther) throw reused();
     return answer;
   }
@@ -195,16 +206,16 @@ export class Front {
     if (!applied) {
       return this.elsewhere(answer.leaderId, path, isRead(command) ? undefined : writeRefused);
     }
-    if (result === full) {
+    if (result === storeFullResult) {
       const text = `The store is full: it holds at most ${maxStoreBytes / 1e6} MB. This attempt changed nothing. Delete some keys.`;
       return { status: 507, text };
     }
-    if (result === noSession) {
+    if (result === noSessionResult) {
       const text =
         'This session has expired, or never existed. If this command was sent before, it may have been executed then. Find out with GET, and register a new session.';
       return { status: 410, text };
     }
-    const hasValue = result !== null && result !== deleted;
+    const hasValue = result !== null && result !== deletedMarker;
     if (isRead(command) && !hasValue) return { status: 404, text: 'There is no such key.' };
     const isConditional = command.includes(' if ');
     if (isConditional && result === 'no') {
@@ -266,11 +277,11 @@ export class Front {
   private async administer(body: string, { socket, headers }: IncomingMessage): Promise<Reply> {
     const isHere = /^(::1|(::ffff:)?127\..*)$/.test(socket.remoteAddress ?? '');
     if (!isHere || headers.origin !== undefined) {
-      throw new Refusal(403, 'Expected an administrator on the same computer.');
+      throw new HttpRefusal(403, 'Expected an administrator on the same computer.');
     }
-    const { voters, leader, cut, isFull } = orderIn(body, this.cluster);
-    if ((voters ?? leader) && !changesMembers(this.host.state))
-      throw new Refusal(400, fixedMembers);
+    const { voters, leader, cut, isFull } = parseAdminRequest(body, this.cluster);
+    if ((voters ?? leader) && !supportsMembershipChanges(this.host.state))
+      throw new HttpRefusal(400, fixedMembersMessage);
     if (cut) this.peers.cut = cut;
     if (isFull) this.disk.isFull = true;
     if (leader !== undefined) this.host.handle({ type: 'TransferLeadership', target: leader });
@@ -285,7 +296,7 @@ export class Front {
 }
 
 const reused = () =>
-  new Refusal(
+  new HttpRefusal(
     409,
     'This client has used this number for another command. This attempt changed nothing.',
   );
@@ -293,7 +304,7 @@ const reused = () =>
 function send(response: ServerResponse, { status, text, location, isExact }: Reply): void {
   const body = isExact ? text : `${text}\n`;
   response.writeHead(status, {
-    ...plainText,
+    ...plainTextHeaders,
     'Content-Length': Buffer.byteLength(body),
     ...(location !== undefined && { Location: location }),
   });

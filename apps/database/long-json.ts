@@ -6,11 +6,14 @@ const [quote, backslash, comma, colon, openList, closeList, openObject, closeObj
   Buffer.from('"\\,:[]{}');
 
 /** Expects valid JSON without spaces between its parts. A list or an object that is too long is parsed item by item. */
-export function parseLong(json: Buffer, maxBytes: number = constants.MAX_STRING_LENGTH): unknown {
+export function parseLongJson(
+  json: Buffer,
+  maxBytes: number = constants.MAX_STRING_LENGTH,
+): unknown {
   const isList = json[0] === openList;
   if (json.length <= maxBytes || !(isList || json[0] === openObject))
     return JSON.parse(json.toString());
-  const parts = partsOf(json).map((part) => parseLong(part, maxBytes));
+  const parts = partsOf(json).map((part) => parseLongJson(part, maxBytes));
   if (isList) return parts;
   return Object.fromEntries(
     parts.flatMap((name, place) => (place % 2 === 0 ? [[String(name), parts[place + 1]]] : [])),

@@ -19,10 +19,10 @@ const isReply = (message: Message): message is MessageOf<Membership, 'AppendEntr
   message.type === 'AppendEntriesReply';
 
 /** What to do about a node that has lost its disk, or a part of it (thesis §3.8). */
-export const replacementOf = (node: NodeId): string =>
+export const describeNodeReplacement = (node: NodeId): string =>
   `remove ${node} from the running cluster, and then add an empty node with a name that was never used`;
 
-export class LostEntries {
+export class LostEntryDetector {
   private readonly suspicions = new Map<NodeId, Suspicion>();
   private readonly state: () => Leader;
   private readonly warn: (text: string) => void;
@@ -85,4 +85,4 @@ const matchIndexOf = (me: Leader, node: NodeId) =>
 
 const warningAbout = (node: NodeId, { matchIndex }: Suspicion) =>
   `${node} has lost entries: it acknowledged the log up to index ${matchIndex}, and no longer has all of that. ` +
-  `Its vote could now cost acknowledged writes. Stop ${node}, ${replacementOf(node)}.`;
+  `Its vote could now cost acknowledged writes. Stop ${node}, ${describeNodeReplacement(node)}.`;

@@ -5,10 +5,10 @@ import { timingSafeEqual } from 'node:crypto';
 import type { Server, Socket } from 'node:net';
 import { connect, createServer, isIP } from 'node:net';
 import type { Message, NodeId } from '../../lib/node/contract.ts';
-import type { Address, ClusterFile } from './cluster-file.ts';
-import type { Sent } from './record.ts';
-import type { Version } from './versions.ts';
-import { refusalOf, versionIn } from './versions.ts';
+import type { NetworkAddress, ClusterFile } from './cluster-file.ts';
+import type { MessageStamp } from './record.ts';
+import type { PeerVersion } from './versions.ts';
+import { describeVersionMismatch, parsePeerVersion } from './versions.ts';
 
 /** A longer line is rejected, and a message is lost if more than this waits for a slow receiver. */
 const maxBytes = 64_000_000;
@@ -34,7 +34,7 @@ interface Hello {
    * Releases without a version expect `life` and never answer. Without that field they hang up, which tells them from a node that
    * is only slow.
    */
-  readonly sender?: Version & { readonly life: number };
+  readonly sender?: PeerVersion & { readonly life: number };
 }
 
 /** A connection that this node has opened. */
@@ -44,13 +44,13 @@ interface Link {
   held: string | undefined;
 }
 
-export class Peers {
+export class PeerConnections {
   /** The nodes to which this one sends nothing, as if the network were broken. */
   cut: readonly NodeId[] = [];
   /** The bytes of all messages that have arrived. */
   receivedBytes = 0;
   readonly life: number;
-  readonly version: Version;
+  readonly version: PeerVersion;
   /** The running nodes that this one refuses, and what to do about each. */
   readonly refusals = new Map<NodeId, string>();
   private readonly id: NodeId;
@@ -68,7 +68,7 @@ export class Peers {
     id: NodeId,
     cluster: ClusterFile,
     life: number,
-    version: Version,
+    version: PeerVersion,
     warn: (text: string) => void,
   ) {
     this.id = id;
@@ -91,7 +91,7 @@ export class Peers {
   }
 
   /** Receives messages from the other nodes of this cluster. Whatever else arrives ends the connection. */
-  listen(receive: (message: Message, sent: Sent) => void): Server {
+  listen(receive: (message: Message, sent: MessageStamp) => void): Server {
     return createServer((socket) => {
       let hello: Hello | undefined;
       let isRefused = false;
@@ -110,7 +110,7 @@ export class Peers {
           hello = value;
           clearTimeout(timer);
           if (hello.sender) socket.write(lineOf(this.version));
-          isRefused = !this.agreesWith(hello.from, versionIn(hello.sender));
+          isRefused = !this.agreesWith(hello.from, parsePeerVersion(hello.sender));
           return;
         }
         if (!isEnvelope(value)) throw new Error('expected a message and its number');
@@ -124,8 +124,8 @@ export class Peers {
   }
 
   /** Notes what a peer has said about its version. */
-  private agreesWith(peer: NodeId, version: Version | undefined): boolean {
-    const refusal = refusalOf(this.id, this.version, peer, version);
+  private agreesWith(peer: NodeId, version: PeerVersion | undefined): boolean {
+    const refusal = describeVersionMismatch(this.id, this.version, peer, version);
     if (refusal === undefined) {
       for (const each of [this.refusals, this.warned, this.hungUp]) each.delete(peer);
       return true;
@@ -153,7 +153,7 @@ export class Peers {
     return this.links.get(peer) ?? (address && this.open(peer, address));
   }
 
-  private open(to: NodeId, { host, port }: Address): Link {
+  private open(to: NodeId, { host, port }: NetworkAddress): Link {
     const socket = connect(port, host).setNoDelay(true).setKeepAlive(true, keepAliveMs);
     const limitTime = () =>
       setTimeout(() => socket.connecting && socket.destroy(), connectMs).unref();
@@ -185,7 +185,8 @@ export class Peers {
       socket,
       () => stranger.bytes,
       (line) => {
-        if (link.held === undefined || !this.agreesWith(peer, versionIn(JSON.parse(line)))) return;
+        if (link.held === undefined || !this.agreesWith(peer, parsePeerVersion(JSON.parse(line))))
+          return;
         socket.write(link.held);
         link.held = undefined;
       },

@@ -5,14 +5,14 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import type { NodeId, NodeState } from '../../lib/node/contract.ts';
-import { list } from '../../lib/trace/words.ts';
+import { list } from '../../lib/trace/format-values.ts';
 import type { ClusterFile } from './cluster-file.ts';
 
 /** How long `remove` waits for a majority of the remaining voters to answer. */
 const majorityWaitMs = 5000;
 
 /** What `GET /` says. */
-export interface Status {
+export interface DatabaseNodeStatus {
   readonly id: NodeId;
   readonly role: string;
   readonly currentTerm: number;
@@ -22,7 +22,7 @@ export interface Status {
   readonly pid: number;
 }
 
-export class Processes {
+export class ClusterProcesses {
   readonly cluster: ClusterFile;
   private readonly program: readonly string[];
   private readonly say: (text: string) => void;
@@ -124,7 +124,7 @@ export class Processes {
   }
 
   /** The leader, once there is one. Throws if that takes too long. */
-  async leader(withinMs = 10_000): Promise<Status> {
+  async leader(withinMs = 10_000): Promise<DatabaseNodeStatus> {
     const end = performance.now() + withinMs;
     while (performance.now() < end && this.running.size > 0) {
       const leader = (await this.statuses()).find(({ role }) => role === 'leader');
@@ -135,7 +135,7 @@ export class Processes {
   }
 
   /** What each node that answers says about itself. */
-  async statuses(): Promise<Status[]> {
+  async statuses(): Promise<DatabaseNodeStatus[]> {
     const all = await Promise.all([...this.running.keys()].map((id) => this.statusOf(id)));
     return all.filter((status) => status !== undefined);
   }
@@ -205,8 +205,8 @@ export class Processes {
   }
 
   /** Undefined if the node does not answer, or if a node of another cluster has its port. */
-  private async statusOf(id: NodeId): Promise<Status | undefined> {
-    const status = await this.readFrom<Status>(id);
+  private async statusOf(id: NodeId): Promise<DatabaseNodeStatus | undefined> {
+    const status = await this.readFrom<DatabaseNodeStatus>(id);
     return status?.pid === this.running.get(id)?.pid ? status : undefined;
   }
 

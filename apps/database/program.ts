@@ -4,10 +4,10 @@
 import { isRecord } from '../../lib/node/canonical.ts';
 import type { NodeId, NodeState, RaftNode, StepResult } from '../../lib/node/contract.ts';
 import { timeoutEvent } from '../../lib/node/contract.ts';
-import { AnswerTooLong, Process, truncateOutput } from '../../lib/grader/sandbox/process.ts';
+import { AnswerTooLong, ProgramProcess, truncateOutput } from '../../lib/grader/sandbox/process.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
-import { pageCommand } from '../../lib/terminal/typed.ts';
-import { LogText } from './log-text.ts';
+import { formatPageCommand } from '../../lib/terminal/format-command.ts';
+import { LogJsonCache } from './log-json-cache.ts';
 
 const secondsPerAnswer = 10;
 
@@ -17,14 +17,14 @@ export class ProgramFailed extends UsageError {}
 /** The program ends with this process, however that ends. */
 export class ProgramNode implements RaftNode {
   private readonly command: string;
-  private readonly process: Process;
+  private readonly process: ProgramProcess;
   /** In a replay, one program is every node. */
-  private readonly logs = new Map<NodeId, LogText>();
+  private readonly logs = new Map<NodeId, LogJsonCache>();
 
   /** Runs a shell command in the current folder. */
   constructor(command: string) {
     this.command = command;
-    this.process = new Process({ command, folder: process.cwd() });
+    this.process = new ProgramProcess({ command, folder: process.cwd() });
   }
 
   init(...[id, peers, saved]: Parameters<RaftNode['init']>): NodeState {
@@ -32,15 +32,15 @@ export class ProgramNode implements RaftNode {
   }
 
   step(...[state, event]: Parameters<RaftNode['step']>): StepResult<NodeState> {
-    return this.ask(state.id, this.logOf(state.id).stepRequest(state, event), event.type);
+    return this.ask(state.id, this.logOf(state.id).formatStepRequest(state, event), event.type);
   }
 
   stop(): void {
     this.process.stop();
   }
 
-  private logOf(id: NodeId): LogText {
-    const log = this.logs.get(id) ?? new LogText();
+  private logOf(id: NodeId): LogJsonCache {
+    const log = this.logs.get(id) ?? new LogJsonCache();
     this.logs.set(id, log);
     return log;
   }
@@ -72,7 +72,7 @@ function checked(answer: unknown, line: string): StepResult<NodeState> {
     if (isEffect(effect)) continue;
     const found = truncateOutput(JSON.stringify(effect));
     throw new Error(
-      `expected an effect of the protocol (${pageCommand('protocol')}), but it printed: ${found}`,
+      `expected an effect of the protocol (${formatPageCommand('protocol')}), but it printed: ${found}`,
     );
   }
   return { effects, ...(answer as Pick<StepResult<NodeState>, 'state'>) };

@@ -2,17 +2,17 @@
 
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { jsonIn } from '../../lib/lines.ts';
+import { tryParseJson } from '../../lib/lines.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { isMessage } from '../../lib/node/contract.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
-import { expectKnown } from './disk-format.ts';
+import { expectKnownFormatVersion } from './disk-format.ts';
 import { readLinesSync } from './files.ts';
-import type { Sent, StartRecord, StepRecord } from './record.ts';
+import type { MessageStamp, StartRecord, StepRecord } from './record.ts';
 import { maxRecordBytes } from './record.ts';
 
 /** What happened to a node next. */
-export type Happening = {
+export type RecordedNodeEvent = {
   readonly node: NodeId;
   /** In milliseconds, on a clock that all nodes share. */
   readonly at: number;
@@ -27,15 +27,15 @@ export type Happening = {
     | { readonly end: string }
   );
 
-export interface Records {
+export interface ClusterRecords {
   /** The nodes that have run, or that others have heard of. */
   readonly nodes: ReadonlySet<NodeId>;
   /** For each node with a record, the times when it started. */
-  readonly lives: ReadonlyMap<NodeId, readonly number[]>;
+  readonly incarnations: ReadonlyMap<NodeId, readonly number[]>;
   /** The names of the messages that arrived somewhere. All others were lost. */
   readonly received: ReadonlySet<string>;
   /** What happened to each node, in order. Each call begins anew. */
-  readonly read: () => Iterator<Happening, void>[];
+  readonly read: () => Iterator<RecordedNodeEvent, void>[];
 }
 
 /** The record of a node as it was at one moment, since the node may still be running. */
@@ -48,14 +48,15 @@ interface Source {
   readonly starts: readonly StartRecord[];
 }
 
-export const keyOf = (from: NodeId, [life, number]: Sent): string => `${from} ${life} ${number}`;
+export const sentMessageKey = (from: NodeId, [life, number]: MessageStamp): string =>
+  `${from} ${life} ${number}`;
 
 /** The name of the message that a step handled. */
-export const receivedIn = ({ event, sent }: StepRecord): string | undefined =>
-  sent && isMessage(event) ? keyOf(event.from, sent) : undefined;
+export const receivedMessageKey = ({ event, sent }: StepRecord): string | undefined =>
+  sent && isMessage(event) ? sentMessageKey(event.from, sent) : undefined;
 
 /** Throws UsageError if a record is newer than this program, or belongs to another node. */
-export function readRecords(data: string, known: readonly NodeId[]): Records {
+export function readRecords(data: string, known: readonly NodeId[]): ClusterRecords {
   const clocks = new Map<string, number>();
   const sources = known
     .map((node) => sourceOf(node, join(data, node, 'record.jsonl'), clocks))
@@ -67,17 +68,17 @@ export function readRecords(data: string, known: readonly NodeId[]): Records {
     for (const happening of happenings(source)) {
       if (!('step' in happening)) continue;
       const { event } = happening.step;
-      const key = receivedIn(happening.step);
+      const key = receivedMessageKey(happening.step);
       if (key !== undefined) received.add(key);
       if (isMessage(event)) nodes.add(event.from);
       else if ('voters' in event) for (const voter of event.voters) nodes.add(voter);
     }
   }
-  return { nodes, lives, received, read: () => sources.map(happenings) };
+  return { nodes, incarnations: lives, received, read: () => sources.map(happenings) };
 }
 
 /** The node to which the first message in a record was sent. */
-export function receiverIn(path: string): NodeId | undefined {
+export function readFirstReceiver(path: string): NodeId | undefined {
   for (const line of readLinesSync(path, sizeOf(path))) {
     const record = parse(line);
     if (record && 'event' in record && isMessage(record.event)) return record.event.to;
@@ -93,7 +94,7 @@ function sourceOf(node: NodeId, path: string, clocks: Map<string, number>): Sour
   for (const line of readLinesSync(path, size)) {
     const start = line.startsWith('{"life"') ? parse(line) : undefined;
     if (!start || !('life' in start)) continue;
-    expectKnown(start.version, path);
+    expectKnownFormatVersion(start.version, path);
     if ((start.node ?? node) !== node) {
       throw new UsageError(`${path} belongs to node ${start.node}. Move its folder back.`);
     }
@@ -102,7 +103,13 @@ function sourceOf(node: NodeId, path: string, clocks: Map<string, number>): Sour
   return { node, path, size, isFull: size === maxRecordBytes, starts };
 }
 
-function* happenings({ node, path, size, isFull, starts }: Source): Generator<Happening, void> {
+function* happenings({
+  node,
+  path,
+  size,
+  isFull,
+  starts,
+}: Source): Generator<RecordedNodeEvent, void> {
   let lives = 0;
   let clockMs = 0;
   let at = 0;
@@ -145,7 +152,7 @@ function gapBefore({ line, isNew }: StartRecord, isFirst: boolean, written: numb
 
 /** Undefined for a line that a crash has cut off. */
 const parse = (line: string) =>
-  line.startsWith('{') ? (jsonIn(line) as StartRecord | StepRecord | undefined) : undefined;
+  line.startsWith('{') ? (tryParseJson(line) as StartRecord | StepRecord | undefined) : undefined;
 
 /** All processes of a computer share a clock until it restarts. */
 function clockOf({ machine, clockMs }: StartRecord, clocks: Map<string, number>): number {

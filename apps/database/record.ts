@@ -5,21 +5,21 @@ import { hostname } from 'node:os';
 import { latestRulesRevision } from '../../compat/revisions.ts';
 import type { NodeEvent, NodeState } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
-import type { Owner } from './disk-format.ts';
-import { version } from './disk-format.ts';
-import { writeAll } from './files.ts';
+import type { DiskOwner } from './disk-format.ts';
+import { diskFormatVersion } from './disk-format.ts';
+import { writeAllBytes } from './files.ts';
 
 /** A record ends at this size, and the node goes on without it. It keeps the beginning, because a replay has to start there. */
 export const maxRecordBytes = 100_000_000;
 
 /** Names a message: the time when its sender started, and its number since then. */
-export type Sent = readonly [life: number, number: number];
+export type MessageStamp = readonly [life: number, number: number];
 
 /** The first line after a start. Records from before version 1 name neither their version nor their owner. */
-export interface StartRecord extends Partial<Owner> {
+export interface StartRecord extends Partial<DiskOwner> {
   readonly life: number;
   readonly version?: number;
-  /** The revision of chapter 13's rules, for `databaseAt`. The earliest records name none. */
+  /** The revision of chapter 13's rules, for `buildDatabaseAtRevision`. The earliest records name none. */
   readonly rules?: number;
   /** True if the node had no disk yet. */
   readonly isNew?: boolean;
@@ -31,11 +31,11 @@ export interface StartRecord extends Partial<Owner> {
   readonly timeMs: number;
   /** The last line that the node found on its disk; 0 if it started for the first time. */
   readonly line: number;
-  readonly found: Found;
+  readonly found: RecoveredState;
 }
 
 /** What a node knows when it starts. */
-export interface Found {
+export interface RecoveredState {
   readonly currentTerm: number;
   readonly lastIndex: number;
   readonly lastTerm: number;
@@ -45,7 +45,7 @@ export interface Found {
 export interface StepRecord {
   readonly timeMs: number;
   readonly event: NodeEvent;
-  readonly sent?: Sent;
+  readonly sent?: MessageStamp;
   /** This line must be on the disk, or the effects after its first write did not happen. */
   readonly line: number;
   /** The last line that the disk had called safe before. */
@@ -54,7 +54,7 @@ export interface StepRecord {
   readonly effects: number;
 }
 
-export const foundBy = (state: NodeState): Found => {
+export const summarizeRecoveredState = (state: NodeState): RecoveredState => {
   const { lastIndex, lastTerm } = logOf(state);
   return { currentTerm: state.currentTerm ?? 0, lastIndex, lastTerm };
 };
@@ -62,7 +62,7 @@ export const foundBy = (state: NodeState): Found => {
 /** Milliseconds on a clock that is the same for all processes of a computer, and never goes back. */
 const now = () => Number(process.hrtime.bigint()) / 1e6;
 
-export class Recorder {
+export class NodeRecorder {
   private readonly file: number;
   /** How many more bytes fit. */
   private room: number;
@@ -85,13 +85,13 @@ export class Recorder {
     this.lines = '\n';
     this.add({
       life,
-      version,
+      version: diskFormatVersion,
       rules: latestRulesRevision,
       ...others,
       machine: hostname(),
       clockMs,
       timeMs,
-      found: foundBy(state),
+      found: summarizeRecoveredState(state),
     });
     this.write();
   }
@@ -103,7 +103,7 @@ export class Recorder {
   /** Hands over the lines to the operating system, which keeps them even if this process is killed. */
   write(): void {
     const bytes = Buffer.from(this.lines).subarray(0, Math.max(0, this.room));
-    writeAll(this.file, bytes);
+    writeAllBytes(this.file, bytes);
     this.room -= bytes.length;
     this.lines = '';
   }

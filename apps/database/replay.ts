@@ -1,6 +1,6 @@
 // Replays what a real cluster did on the pure rules. If the rules would have done anything else, it says so.
 
-import { effectsOf } from '../../lib/meaning/fields.ts';
+import { normalizeEffects } from '../../lib/meaning/fields.ts';
 import { latestRulesRevision } from '../../compat/revisions.ts';
 import { ImpossibleAct } from '../../lib/cluster/network.ts';
 import type { Timing } from '../../lib/cluster/random.ts';
@@ -9,10 +9,10 @@ import type { Envelope, NodeAct, Step } from '../../lib/cluster/step.ts';
 import { canonical, sameContent } from '../../lib/node/canonical.ts';
 import type { NodeId, RaftNode, TimerName } from '../../lib/node/contract.ts';
 import { isMessage, timeoutEvent } from '../../lib/node/contract.ts';
-import type { Happening, Records } from './read-records.ts';
-import { keyOf, receivedIn } from './read-records.ts';
+import type { RecordedNodeEvent, ClusterRecords } from './read-records.ts';
+import { sentMessageKey, receivedMessageKey } from './read-records.ts';
 import type { StartRecord, StepRecord } from './record.ts';
-import { foundBy } from './record.ts';
+import { summarizeRecoveredState } from './record.ts';
 
 /** The records say when everything happened, so nothing takes any time by itself. */
 export const recordedTiming = (): Timing => ({
@@ -32,7 +32,7 @@ class LostWrite extends Error {}
 class Gap extends Error {}
 
 /** Why a replay ended before the records did. */
-export interface Ending {
+export interface ReplayEndReason {
   readonly problem?: string;
   readonly gap?: string;
 }
@@ -45,15 +45,15 @@ const firstExactVersion = 2;
 
 const timers: readonly TimerName[] = ['election', 'heartbeat', 'contact'];
 
-export class Replay {
+export class ClusterReplay {
   private run: Run;
   private readonly node: RaftNode;
   /** What is still to come, for each node. */
   private readonly coming: readonly {
-    readonly rest: Iterator<Happening, void>;
-    next: Happening | void;
+    readonly rest: Iterator<RecordedNodeEvent, void>;
+    next: RecordedNodeEvent | void;
   }[];
-  private readonly records: Records;
+  private readonly records: ClusterRecords;
   private readonly runsOwnNode: boolean;
   private readonly onStart: OnStart;
   /** True once a node has started whose record has an earlier version. Its rules may have been corrected since. */
@@ -64,7 +64,13 @@ export class Replay {
   private readonly begin: number;
 
   /** The cluster of the run consists of these nodes, and has done nothing yet. An own node is not that of chapter 13. */
-  constructor(run: Run, node: RaftNode, records: Records, runsOwnNode: boolean, onStart: OnStart) {
+  constructor(
+    run: Run,
+    node: RaftNode,
+    records: ClusterRecords,
+    runsOwnNode: boolean,
+    onStart: OnStart,
+  ) {
     this.run = run;
     this.node = node;
     this.records = records;
@@ -81,7 +87,7 @@ export class Replay {
   }
 
   /** Replays everything, or up to a number of steps. */
-  play(maxSteps = Infinity): Ending {
+  play(maxSteps = Infinity): ReplayEndReason {
     const { run } = this;
     try {
       while (run.steps < maxSteps && !run.violation) {
@@ -103,13 +109,13 @@ export class Replay {
   }
 
   /** The earliest thing that can happen now. The clocks of computers differ, but no message arrives before it is sent. */
-  private takeNext(): Happening | undefined {
+  private takeNext(): RecordedNodeEvent | undefined {
     const heads = this.coming.flatMap((queue) =>
       queue.next ? [{ queue, happening: queue.next }] : [],
     );
     heads.sort((one, other) => one.happening.at - other.happening.at);
     const next = heads.find(({ happening }) => {
-      const message = 'step' in happening ? receivedIn(happening.step) : undefined;
+      const message = 'step' in happening ? receivedMessageKey(happening.step) : undefined;
       return message === undefined || this.inFlight.has(message);
     });
     if (next) next.queue.next = next.queue.rest.next().value;
@@ -118,10 +124,14 @@ export class Replay {
   }
 
   /** Throws if nodes wait for messages that will never be sent. */
-  private explainWaiting(heads: readonly Happening[]): void {
+  private explainWaiting(heads: readonly RecordedNodeEvent[]): void {
     const waiting = heads.filter((head) => 'step' in head);
     for (const { event, sent } of waiting.map(({ step }) => step)) {
-      if (sent && isMessage(event) && !this.records.lives.get(event.from)?.includes(sent[0])) {
+      if (
+        sent &&
+        isMessage(event) &&
+        !this.records.incarnations.get(event.from)?.includes(sent[0])
+      ) {
         throw new Gap(`the record of what ${event.from} did then is missing`);
       }
     }
@@ -130,7 +140,7 @@ export class Replay {
     throw new Difference(`${node} received what nobody has sent: ${canonical(step.event)}`);
   }
 
-  private happen(happening: Happening): void {
+  private happen(happening: RecordedNodeEvent): void {
     const { run } = this;
     const { node } = happening;
     if ('step' in happening) return this.handle(node, happening.step, happening.isUnfinished);
@@ -157,7 +167,7 @@ export class Replay {
     this.senders.set(node, { life, sent: 0 });
     if (isFirst) return;
     run.restart(node);
-    const expected = foundBy(run.stateOf(node));
+    const expected = summarizeRecoveredState(run.stateOf(node));
     if (line > 0 && !sameContent(expected, found)) {
       throw new Difference(
         `${node} restarted with ${canonical(found)}, but ${canonical(expected)} was safe on its disk`,
@@ -168,7 +178,7 @@ export class Replay {
   private handle(node: NodeId, record: StepRecord, isUnfinished = false): void {
     const act = this.actOf(node, record);
     if (isUnfinished) {
-      const effects = effectsOf(this.node.step(this.run.stateOf(node), record.event));
+      const effects = normalizeEffects(this.node.step(this.run.stateOf(node), record.event));
       const crashAfter = effects.findIndex(({ type }) => type === 'persist');
       this.launch(this.run.act({ ...act, crashAfter }));
       return;
@@ -182,7 +192,7 @@ export class Replay {
 
   private actOf(node: NodeId, record: StepRecord): NodeAct {
     const { event } = record;
-    const key = receivedIn(record);
+    const key = receivedMessageKey(record);
     const envelope = key === undefined ? undefined : this.inFlight.get(key);
     if (key !== undefined && envelope) {
       this.inFlight.delete(key);
@@ -212,7 +222,7 @@ export class Replay {
     if (!sender) return;
     for (const envelope of sent) {
       sender.sent += 1;
-      const key = keyOf(node, [sender.life, sender.sent]);
+      const key = sentMessageKey(node, [sender.life, sender.sent]);
       if (this.records.received.has(key)) this.inFlight.set(key, envelope);
       else this.run.act({ type: 'drop', message: this.run.cluster.addressOf(envelope) });
     }

@@ -6,20 +6,20 @@ import { join } from 'node:path';
 import type { MembershipState } from '../../chapters/11-membership/state.ts';
 import type { NodeId, NodeState, RaftNode } from '../../lib/node/contract.ts';
 import { diskOf } from '../../lib/node/disk.ts';
-import type { Address, ClusterFile } from './cluster-file.ts';
-import { wholeOf } from './disk-format.ts';
+import type { NetworkAddress, ClusterFile } from './cluster-file.ts';
+import { toSingleWrite } from './disk-format.ts';
 import type { DiskFile } from './disk.ts';
-import { lockFolder, openFolder, ownerOf } from './folder.ts';
+import { lockNodeFolder, openNodeFolder, computeDiskOwner } from './folder.ts';
 import { Host } from './host.ts';
-import { Front } from './http.ts';
+import { HttpApi } from './http.ts';
 import { limitedDatabase } from './limits.ts';
-import { LostEntries } from './lost-entries.ts';
-import { Peers } from './peers.ts';
-import { Recorder } from './record.ts';
+import { LostEntryDetector } from './lost-entries.ts';
+import { PeerConnections } from './peers.ts';
+import { NodeRecorder } from './record.ts';
 import { withSessionsKept } from '../../compat/unlimited-sessions.ts';
 import { applyVersion } from './versions.ts';
 
-export interface Settings {
+export interface DatabaseNodeSettings {
   readonly cluster: ClusterFile;
   /** The folder of the cluster. Each node has a folder of its own in it. */
   readonly data: string;
@@ -34,52 +34,59 @@ export interface Settings {
 }
 
 /** Throws UsageError if the node must not start with its folder. */
-export async function startNode(node: RaftNode, id: NodeId, settings: Settings): Promise<void> {
+export async function startDatabaseNode(
+  node: RaftNode,
+  id: NodeId,
+  settings: DatabaseNodeSettings,
+): Promise<void> {
   const { cluster, data, start, changed, warn, losesUnsynced } = settings;
   const addresses = cluster.nodes[id];
   if (!addresses) throw new Error(`There is no node ${id} in the file of the cluster`);
   const life = Date.now();
   const isOwn = node !== limitedDatabase;
-  const peers = new Peers(id, cluster, life, { applyVersion, isOwn }, warn);
+  const peers = new PeerConnections(id, cluster, life, { applyVersion, isOwn }, warn);
   let host: Host | undefined;
   // In someone else's node, we don't know what the state and the rejections mean.
-  const lost = isOwn ? undefined : new LostEntries(() => host?.state as MembershipState, warn);
+  const lost = isOwn
+    ? undefined
+    : new LostEntryDetector(() => host?.state as MembershipState, warn);
   const server = peers.listen((message, sent) => {
     if (host && (!lost || lost.admits(message))) host.handle(message, sent);
   });
-  const unlock = await lockFolder(data, id);
-  const owner = ownerOf(id, cluster);
+  const unlock = await lockNodeFolder(data, id);
+  const owner = computeDiskOwner(id, cluster);
   let disk: DiskFile;
   try {
     await listen(server, addresses.peers);
-    disk = openFolder(data, owner, losesUnsynced, isOwn ? undefined : withSessionsKept);
+    disk = openNodeFolder(data, owner, losesUnsynced, isOwn ? undefined : withSessionsKept);
   } catch (error) {
     server.close();
     unlock();
     throw error;
   }
-  const recorder = new Recorder(join(data, id, 'record.jsonl'));
+  const recorder = new NodeRecorder(join(data, id, 'record.jsonl'));
   const others = cluster.voters.filter((other) => other !== id);
   const state = disk.saved
     ? node.init(id, others, disk.saved)
     : { ...node.init(id, others), ...start };
-  const { lines: line, isNew } = disk;
+  const { lastLineNumber: line, isNew } = disk;
   recorder.start(state, { life, ...owner, line, isNew, isOwn });
-  if (!disk.saved) disk.write([wholeOf(diskOf(state).synced)]);
+  if (!disk.saved) disk.write([toSingleWrite(diskOf(state).synced)]);
   host = new Host(node, state, {
     disk,
     recorder,
     changed,
-    compacted: (before, after) => front.used.keep(before, after),
+    compacted: (before, after) =>
+      front.usedSequenceNumbers.rememberCompactedCommands(before, after),
     send: (message) => peers.send(message),
     answer: (answer, cause) => front.answer(answer, cause),
   });
-  const front = new Front(id, cluster, host, peers, disk, !isOwn);
+  const front = new HttpApi(id, cluster, host, peers, disk, !isOwn);
   if (lost) front.warnings = () => lost.warnings();
   await listen(createServer(front.listener), addresses.clients);
 }
 
-const listen = (server: Server, { host, port }: Address): Promise<void> =>
+const listen = (server: Server, { host, port }: NetworkAddress): Promise<void> =>
   new Promise((resolve, reject) => {
     server.on('error', reject).listen(port, host, resolve);
   });

@@ -8,16 +8,23 @@ import type { ClientCommand, CommandResult, NodeState, Snapshot } from '../../li
 import type { KeyValues } from '../../lib/node/key-value.ts';
 import { execute, keyOf } from '../../lib/node/key-value.ts';
 import { keysOf, tableOf, withValue } from '../../lib/node/table.ts';
-import { deleted, full, isRegistered, noSession, registeredBy, useLimits } from './commands.ts';
+import {
+  deletedMarker,
+  storeFullResult,
+  isRegisteredClientName,
+  noSessionResult,
+  parseRegisterCommand,
+  useLimitsCommand,
+} from './commands.ts';
 import { SessionTable } from './session-table.ts';
 
-// Stored entries depend on these numbers. Other numbers need a new command like `useLimits`, and a new `applyVersion`.
+// Stored entries depend on these numbers. Other numbers need a new command like `useLimitsCommand`, and a new `applyVersion`.
 
 /** Beyond this many clients, the one whose latest command is the oldest is forgotten (thesis §6.3). */
 export const maxSessions = 50_000;
 
-/** The same for the entries before `useLimits`. For those, the store has no limit. */
-export const earlierMaxSessions = 1000;
+/** The same for the entries before `useLimitsCommand`. For those, the store has no limit. */
+export const legacyMaxSessions = 1000;
 
 /** A snapshot from the leader is written as one string, and the node does nothing else meanwhile. */
 export const maxStoreBytes = 100_000_000;
@@ -31,7 +38,7 @@ const maxDeletedBytes = 10_000_000;
 /** A session keeps only the hash of a longer result, so all sessions together stay small. */
 const maxResultBytes = 64;
 
-/** The session that shows, also in a snapshot, that `useLimits` was applied. No client can have this name. */
+/** The session that shows, also in a snapshot, that `useLimitsCommand` was applied. No client can have this name. */
 const limitsInUse = '<limits>';
 
 const unused = { sequence: 0, result: null };
@@ -42,16 +49,16 @@ export const usesLimits = ({
   sessions?.[limitsInUse] !== undefined;
 
 /** What a session keeps of a result. */
-export const keptOf = (result: string | null): string | null =>
+export const hashResultIfLong = (result: string | null): string | null =>
   result !== null && result.length > maxResultBytes
     ? `<${createHash('sha256').update(result).digest('base64')}>`
     : result;
 
 /** The opposite, for a write that is sent again: its result is the value in the command. */
-export function resultFrom(kept: string, command: string): string {
+export function restoreHashedResult(kept: string, command: string): string {
   if (!kept.startsWith('<')) return kept;
   const { result } = execute({}, command);
-  return result !== null && keptOf(result) === kept ? result : kept;
+  return result !== null && hashResultIfLong(result) === kept ? result : kept;
 }
 
 interface Size {
@@ -62,14 +69,14 @@ interface Size {
 /** Adds a key to a size, or takes it away. Stored text is escaped, so each character is a byte. */
 function counting(size: Size, key: string, value: string | undefined, sign: 1 | -1): Size {
   if (value === undefined) return size;
-  const field = value === deleted ? 'deletedBytes' : 'bytes';
+  const field = value === deletedMarker ? 'deletedBytes' : 'bytes';
   return { ...size, [field]: size[field] + sign * (bytesPerKey + key.length + value.length) };
 }
 
 /** Only a store that comes from a snapshot has to be counted. */
 const sizes = new WeakMap<KeyValues, Size>();
 
-export function sizeOf(machine: KeyValues): Size {
+export function measureStore(machine: KeyValues): Size {
   const size =
     sizes.get(machine) ??
     keysOf(machine).reduce<Size>((sum, key) => counting(sum, key, machine[key], 1), {
@@ -81,7 +88,7 @@ export function sizeOf(machine: KeyValues): Size {
 }
 
 /** Continues from a state, and leaves that as it is. */
-export class Store {
+export class LimitedStore {
   machine: KeyValues;
   sessions: SessionTable;
   /** True once it has refused a write or dropped deleted keys, which the chapter's state machine never does. */
@@ -95,22 +102,22 @@ export class Store {
   /** Returns what to answer; undefined if the client has moved on to a later command. */
   executeOnce(entry: ClientCommand): CommandResult | undefined {
     const { client, sequence = 0, command } = entry;
-    if (command === useLimits && !this.isLimited) this.beginLimits();
+    if (command === useLimitsCommand && !this.isLimited) this.beginLimits();
     if (client === undefined) {
       this.execute(command);
       return whose(entry);
     }
     const session = this.sessions.get(client);
     // A new session could not tell whether this command was executed before.
-    if (!session && isRegistered(client))
-      return { ...whose(entry), result: this.refuse(noSession) };
+    if (!session && isRegisteredClientName(client))
+      return { ...whose(entry), result: this.refuse(noSessionResult) };
     if (session && session.sequence >= sequence) {
       this.remember(client, session);
       return session.sequence > sequence ? undefined : { ...whose(entry), result: session.result };
     }
     const result = this.execute(command);
-    this.remember(client, { sequence, result: this.isLimited ? keptOf(result) : result });
-    const registered = registeredBy(command);
+    this.remember(client, { sequence, result: this.isLimited ? hashResultIfLong(result) : result });
+    const registered = parseRegisterCommand(command);
     if (registered !== undefined) this.remember(registered, unused);
     return { ...whose(entry), result };
   }
@@ -128,13 +135,13 @@ export class Store {
     // The first release kept them in another order, so theirs depends on where this node's snapshot ends.
     if (this.keepsAll) sessions.sort(([one], [other]) => (one < other ? -1 : 1));
     for (const [client, { sequence, result }] of sessions)
-      this.sessions = this.sessions.with(client, { sequence, result: keptOf(result) });
+      this.sessions = this.sessions.with(client, { sequence, result: hashResultIfLong(result) });
     this.sessions = this.sessions.with(limitsInUse, unused);
   }
 
   private remember(client: string, session: Snapshot['sessions'][string]): void {
     const { isLimited } = this;
-    const most = isLimited ? maxSessions + 1 : this.keepsAll ? Infinity : earlierMaxSessions;
+    const most = isLimited ? maxSessions + 1 : this.keepsAll ? Infinity : legacyMaxSessions;
     this.sessions = this.sessions.with(client, session).latest(most);
     if (isLimited && !this.isLimited)
       this.sessions = this.sessions.with(limitsInUse, unused).latest(most);
@@ -153,10 +160,10 @@ export class Store {
     const alone = old === undefined ? {} : { [key]: old };
     const { store, result } = execute(alone, command);
     if (store === alone) return result;
-    const [value = '', before] = [store[key], sizeOf(machine)];
+    const [value = '', before] = [store[key], measureStore(machine)];
     const after = counting(counting(before, key, old, -1), key, value, 1);
     // A store from before the limit may be above it, and has to be able to shrink.
-    if (after.bytes > Math.max(maxStoreBytes, before.bytes)) return this.refuse(full);
+    if (after.bytes > Math.max(maxStoreBytes, before.bytes)) return this.refuse(storeFullResult);
     this.machine = withValue(machine, key, value);
     sizes.set(this.machine, after);
     // The copy is written to the disk as a whole, so it has to be within the limit.
@@ -165,8 +172,12 @@ export class Store {
   }
 
   private dropDeleted(): void {
-    const pairs = keysOf(this.machine).map((key) => [key, this.machine[key] ?? deleted] as const);
-    this.machine = tableOf(Object.fromEntries(pairs.filter(([, value]) => value !== deleted)));
+    const pairs = keysOf(this.machine).map(
+      (key) => [key, this.machine[key] ?? deletedMarker] as const,
+    );
+    this.machine = tableOf(
+      Object.fromEntries(pairs.filter(([, value]) => value !== deletedMarker)),
+    );
     this.hasEnforced = true;
   }
 

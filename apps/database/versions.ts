@@ -11,13 +11,13 @@ import type { NodeId } from '../../lib/node/contract.ts';
 export const applyVersion = 1;
 
 /** What a node says about itself. Later releases must keep these fields, so that this one can tell what to do about them. */
-export interface Version {
+export interface PeerVersion {
   readonly applyVersion: number;
   /** True with `--node` or `--exec`. Such a node has neither our limits nor registered sessions. */
   readonly isOwn: boolean;
 }
 
-export function versionIn(value: unknown): Version | undefined {
+export function parsePeerVersion(value: unknown): PeerVersion | undefined {
   if (!isRecord(value)) return undefined;
   const { applyVersion: number, isOwn } = value;
   const isVersion = typeof number === 'number' && typeof isOwn === 'boolean';
@@ -25,7 +25,12 @@ export function versionIn(value: unknown): Version | undefined {
 }
 
 /** Why a node refuses a peer, and what to do. Undefined if they agree. */
-export function refusalOf(id: NodeId, mine: Version, peer: NodeId, theirs: Version | undefined) {
+export function describeVersionMismatch(
+  id: NodeId,
+  mine: PeerVersion,
+  peer: NodeId,
+  theirs: PeerVersion | undefined,
+) {
   const refuses = `${id} refuses ${peer}`;
   if (!theirs) {
     return (

@@ -5,26 +5,30 @@ import type { NodeId } from '../../lib/node/contract.ts';
 import type { LogCheck } from './check.ts';
 import { commitChecks } from './checks/commits.ts';
 import { electionChecks } from './checks/elections.ts';
-import { logChecks } from './checks/logs.ts';
-import { Leaders } from './leaders.ts';
-import { LogTerms } from './log-terms.ts';
-import type { Story } from './story.ts';
-import { Timeline } from './timeline.ts';
-import type { LineReader, Observation, Unreadable } from './observation.ts';
+import { logReplicationChecks } from './checks/logs.ts';
+import { ObservedLeaders } from './leaders.ts';
+import { LogTermTracker } from './log-terms.ts';
+import type { KeyEventCollector } from './key-events.ts';
+import { LeadershipTimeline } from './timeline.ts';
+import type { ObservationReader, Observation, UnreadableLogLine } from './observation.ts';
 
 /** Every property that such a log can show, at least in part. Those whose loss does harm at once come first. */
-export const allLogChecks: readonly LogCheck[] = [...electionChecks, ...commitChecks, ...logChecks];
+export const allLogChecks: readonly LogCheck[] = [
+  ...electionChecks,
+  ...commitChecks,
+  ...logReplicationChecks,
+];
 
-export interface Report {
+export interface LogCheckReport {
   readonly events: number;
   readonly nodes: readonly NodeId[];
   /** The nodes that others mention, but of which the log has no event. */
   readonly missing: readonly NodeId[];
-  readonly timeline: Timeline;
+  readonly timeline: LeadershipTimeline;
   /** The first violation of each property that does not hold, by its name. */
   readonly violations: ReadonlyMap<string, Violation>;
   /** The first lines that could not be read, and how many there are. */
-  readonly unreadable: readonly Unreadable[];
+  readonly unreadable: readonly UnreadableLogLine[];
   readonly unreadableCount: number;
   /** How often events may be missing elsewhere. */
   readonly gaps: number;
@@ -35,22 +39,22 @@ export interface Report {
 const maxUnreadable = 5;
 
 /** Reads a log to its end. If there is a story, it is told on the way. */
-export async function judge(
+export async function checkEventLog(
   lines: AsyncIterable<readonly string[]>,
-  read: LineReader,
-  story?: Story,
-  timeline = new Timeline(),
-): Promise<Report> {
+  read: ObservationReader,
+  story?: KeyEventCollector,
+  timeline = new LeadershipTimeline(),
+): Promise<LogCheckReport> {
   const watches = allLogChecks.map(({ property, watch }) => ({ property, watch: watch() }));
   const violations = new Map<string, Violation>();
   const latest = new Map<NodeId, { readonly now: Observation; readonly gaps: number }>();
-  const leaders = new Leaders();
-  const logs = new LogTerms();
+  const leaders = new ObservedLeaders();
+  const logs = new LogTermTracker();
   const seen = { leaders, logs };
   const firstLines = new Map<NodeId, number>();
   /** Who has received a message of a node before the first event of that node. */
   const early = new Map<NodeId, NodeId>();
-  const unreadable: Unreadable[] = [];
+  const unreadable: UnreadableLogLine[] = [];
   const mentioned = new Set<NodeId>();
   let line = 0;
   let events = 0;
@@ -67,7 +71,7 @@ export async function judge(
       } else observe(found);
     }
   }
-  story?.catchUp();
+  story?.flushLogChanges();
   const inOrder = (some: Iterable<NodeId>) =>
     [...some].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   return {
@@ -95,7 +99,7 @@ export async function judge(
     latest.set(now.node, { now, gaps });
     if (!last) firstLines.set(now.node, now.line);
     if (now.message && !latest.has(now.message.from)) early.set(now.message.from, now.node);
-    if (!last) leaders.begun = Math.max(leaders.begun, now.lastIndex ?? 0);
+    if (!last) leaders.initialLastIndex = Math.max(leaders.initialLastIndex, now.lastIndex ?? 0);
     leaders.see(now, before, logs.of(now.node));
     logs.see(now, before, leaders);
     for (const { property, watch } of watches) {

@@ -2,25 +2,25 @@
 
 import type { Contradiction, NodeStep, Property, Watch } from '../../lib/checks/property.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
-import type { Leaders } from './leaders.ts';
-import type { LogTerms } from './log-terms.ts';
+import type { ObservedLeaders } from './leaders.ts';
+import type { LogTermTracker } from './log-terms.ts';
 import type { Observation } from './observation.ts';
 
 /** Checks one property as far as a log shows it. */
 export interface LogCheck {
   readonly property: Pick<Property, 'name' | 'paper' | 'says'>;
   /** What it cannot see, if it does not see everything: `the log does not show the entries`. */
-  readonly hidden?: string;
+  readonly limitation?: string;
   watch(): LogWatch;
 }
 
 /** What a check cannot see that compares entries. */
-export const onlyTerms = 'It knows the terms of entries, but not their commands.';
+export const onlyTermsLimitation = 'It knows the terms of entries, but not their commands.';
 
 /** What several checks need of the observations up to this one. */
-export interface Seen {
-  readonly leaders: Leaders;
-  readonly logs: LogTerms;
+export interface LogCheckContext {
+  readonly leaders: ObservedLeaders;
+  readonly logs: LogTermTracker;
 }
 
 /**
@@ -30,11 +30,11 @@ export interface Seen {
 export type LogWatch = (
   now: Observation,
   before: Observation | undefined,
-  seen: Seen,
+  seen: LogCheckContext,
 ) => Contradiction | undefined;
 
 /** What an observation shows of a node, as properties of states see it. */
-export const stepOf = ({
+export const toObservedNodeStep = ({
   line,
   node,
   role = 'follower',
@@ -47,7 +47,7 @@ export const stepOf = ({
 });
 
 /** A property of the role, the term and the vote of one node while it runs. A restart is a new beginning. */
-export const betweenRestarts = (property: Property): LogCheck => ({
+export const checkBetweenRestarts = (property: Property): LogCheck => ({
   property,
   watch() {
     const lives = new Map<NodeId, Watch>();
@@ -60,7 +60,7 @@ export const betweenRestarts = (property: Property): LogCheck => ({
       if (isSame) return undefined;
       const watch = (last && lives.get(node)) ?? property.watch();
       lives.set(node, watch);
-      return watch(stepOf(now), last && stepOf(last));
+      return watch(toObservedNodeStep(now), last && toObservedNodeStep(last));
     };
   },
 });

@@ -1,14 +1,14 @@
 // Reads a log that was exported as a JSON array, or as indented JSON, as if it had one record in each line.
 
-import type { Source } from '../../lib/lines.ts';
-import { jsonIn, lineTooLong, maxLineLength } from '../../lib/lines.ts';
-import { phraseIn } from './ordinary/phrases.ts';
+import type { LineSource } from '../../lib/lines.ts';
+import { tryParseJson, createLineTooLongError, maxLineLength } from '../../lib/lines.ts';
+import { parseLogPhrase } from './server-logs/phrases.ts';
 
 /** A prefix such as `[pod/etcd-0]` also begins with a bracket. */
 const opening = /^\s*(?:\[\s*(?:[{"]|$)|\{\s*$)/;
 
 /** The same log, with a line for each record. Any other log stays as it is. */
-export const withFlatJson = (source: Source): Source => ({
+export const withFlatJson = (source: LineSource): LineSource => ({
   name: source.name,
   async *lines() {
     const records = new Records(source.name);
@@ -61,7 +61,7 @@ class Records {
 
   private add(piece: string): void {
     this.length += piece.length;
-    if (this.length > maxLineLength) throw lineTooLong(this.name, this.count + 1);
+    if (this.length > maxLineLength) throw createLineTooLongError(this.name, this.count + 1);
     // PowerShell puts two spaces after a key.
     this.pieces.push(piece.trim().replace(/^("[^"]*") *: +/, '$1:'));
   }
@@ -73,13 +73,13 @@ class Records {
     if (pieces.length <= 1) return pieces;
     // What wraps many messages is no record. As one line, all but one of them would be lost.
     const phrases = pieces.flatMap((piece) =>
-      piece.includes(' term ') ? (JSON.stringify(phraseIn(piece)) ?? []) : [],
+      piece.includes(' term ') ? (JSON.stringify(parseLogPhrase(piece)) ?? []) : [],
     );
     return new Set(phrases).size > 1 ? pieces : [pieces.join('')];
   }
 }
 
 function unquoted(text: string): string {
-  const value = jsonIn(text);
+  const value = tryParseJson(text);
   return typeof value === 'string' ? value.trimEnd() : text;
 }

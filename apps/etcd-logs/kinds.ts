@@ -1,10 +1,10 @@
 // Tells what kind of log a file is: a trace of etcd's library, an ordinary log of etcd, or something else.
 
-import { etcdReader } from './etcd.ts';
-import type { Source } from '../../lib/lines.ts';
-import { asWritten, phraseIn } from './ordinary/phrases.ts';
+import { createEtcdTraceReader } from './trace-reader.ts';
+import type { LineSource } from '../../lib/lines.ts';
+import { cleanLogLine, parseLogPhrase } from './server-logs/phrases.ts';
 
-export type Kind =
+export type LogFileKind =
   | { readonly is: 'trace' | 'ordinary' }
   /** `quiet` is an ordinary log of etcd without a line about elections. */
   | { readonly is: 'quiet' | 'other'; readonly says: string };
@@ -39,8 +39,8 @@ const member =
 const etcd = /\b(?:etcdserver|etcdmain|rafthttp)[:/]|"local-member-id"|\betcd\[\d+\]:/;
 
 /** A trace can share its file with ordinary lines, and shows more than they do. So only a trace ends the search. */
-export async function kindOf(source: Source): Promise<Kind> {
-  const read = etcdReader();
+export async function detectLogFileKind(source: LineSource): Promise<LogFileKind> {
+  const read = createEtcdTraceReader();
   let isOrdinary = false;
   let isEtcd = false;
   let isEmpty = true;
@@ -58,7 +58,7 @@ export async function kindOf(source: Source): Promise<Kind> {
       if (isOrdinary) continue;
       const shared = manyGroups.find(([, mark]) => mark.test(text))?.[0];
       if (shared !== undefined) return foreign(`${shared}, which runs many Raft groups at once`);
-      isOrdinary = phraseIn(asWritten(text))?.term !== undefined;
+      isOrdinary = parseLogPhrase(cleanLogLine(text))?.term !== undefined;
       isEmpty &&= text.trim() === '';
       isEtcd ||= etcd.test(text);
       isClient ||= client.test(text);
@@ -81,7 +81,7 @@ export async function kindOf(source: Source): Promise<Kind> {
   };
 }
 
-const foreign = (system: string): Kind => ({
+const foreign = (system: string): LogFileKind => ({
   is: 'other',
   says: `this seems to be a log of ${system}. Only the logs of etcd and the traces of its Raft library can be read.`,
 });

@@ -3,8 +3,8 @@
 import type { NodeId } from '../../lib/node/contract.ts';
 import type { KnownLog } from './log-terms.ts';
 import type { Observation } from './observation.ts';
-import type { Part } from './parts.ts';
-import { unknown, withTerm } from './parts.ts';
+import type { TermRange } from './term-ranges.ts';
+import { unknownTermRange, withTermFrom } from './term-ranges.ts';
 
 /** A node that asks for votes, and who has given it one since. */
 export interface Candidacy {
@@ -13,7 +13,7 @@ export interface Candidacy {
   readonly voters: Set<NodeId>;
 }
 
-export interface Leader {
+export interface ObservedLeader {
   readonly term: number;
   readonly node: NodeId;
   /** The line at which it was elected. */
@@ -21,35 +21,35 @@ export interface Leader {
   /** The nodes whose votes it had received by then, if the log shows that. */
   readonly voters: ReadonlySet<NodeId> | undefined;
   /** The last index of its log when it was elected, if the log shows that. Every later entry is of its own term. */
-  readonly after: number | undefined;
+  readonly lastIndexAtElection: number | undefined;
   /** The terms in its log, which only grows while it leads. */
-  readonly parts: Part;
+  readonly parts: TermRange;
   /** Up to where each node has told it that it stores its log. */
   readonly stored: Map<NodeId, number>;
   /** Acknowledgments up to here may be missing in the log. */
-  unsure: number;
+  unsureUpToIndex: number;
   /** Its commitIndex while it led, and the line at which it got there. */
   committed: number;
   committedLine: number;
 }
 
-export class Leaders {
-  private readonly byTerm = new Map<number, Leader>();
+export class ObservedLeaders {
+  private readonly byTerm = new Map<number, ObservedLeader>();
   private readonly candidacies = new Map<NodeId, Candidacy>();
-  private readonly byNode = new Map<NodeId, Leader>();
+  private readonly byNode = new Map<NodeId, ObservedLeader>();
   /** The first leader of each term, in the order of the terms. */
-  readonly all: Leader[] = [];
+  readonly all: ObservedLeader[] = [];
   /** Up to here, some node had entries when the log began. Any leader may have created them. */
-  begun = 0;
+  initialLastIndex = 0;
   /** No leader has committed more. */
   private committed = 0;
 
-  of(term: number): Leader | undefined {
+  of(term: number): ObservedLeader | undefined {
     return this.byTerm.get(term);
   }
 
   /** The latest leadership of a node, even if another node already led that term. */
-  latestOf(node: NodeId): Leader | undefined {
+  latestOf(node: NodeId): ObservedLeader | undefined {
     return this.byNode.get(node);
   }
 
@@ -69,7 +69,7 @@ export class Leaders {
     const leader = this.byNode.get(node);
     if (leader?.term !== term) return this.elect(now, before, log);
     // Every later entry is acknowledged after the gap.
-    if (!before) leader.unsure = now.lastIndex ?? Infinity;
+    if (!before) leader.unsureUpToIndex = now.lastIndex ?? Infinity;
     if (commitIndex > leader.committed) {
       leader.committed = commitIndex;
       leader.committedLine = line;
@@ -98,15 +98,15 @@ export class Leaders {
     log: KnownLog | undefined,
   ): void {
     const isSeen = before !== undefined && before.role !== 'leader';
-    const leader: Leader = {
+    const leader: ObservedLeader = {
       term,
       node,
       line,
       voters: this.candidacies.get(node)?.voters,
-      after: isSeen ? lastIndex : undefined,
-      parts: isSeen && log ? withTerm(log.parts, lastIndex + 1, term) : unknown,
+      lastIndexAtElection: isSeen ? lastIndex : undefined,
+      parts: isSeen && log ? withTermFrom(log.parts, lastIndex + 1, term) : unknownTermRange,
       stored: new Map([[node, lastIndex]]),
-      unsure: 0,
+      unsureUpToIndex: 0,
       committed: commitIndex,
       committedLine: line,
     };
@@ -117,10 +117,10 @@ export class Leaders {
   }
 
   /** The leader that has committed the entry at an index in its own term, if that was known in a term. */
-  whoCommitted(index: number, upToTerm: number): Leader | undefined {
+  findCommitter(index: number, upToTerm: number): ObservedLeader | undefined {
     if (index > this.committed) return undefined;
     return this.all.findLast(
-      ({ term, after, committed }) =>
+      ({ term, lastIndexAtElection: after, committed }) =>
         term <= upToTerm && after !== undefined && after < index && index <= committed,
     );
   }

@@ -3,17 +3,23 @@
 
 import type { NodeId } from '../../lib/node/contract.ts';
 import type { LogMessage, Observation } from './observation.ts';
-import type { Part } from './parts.ts';
-import { differences, joined, partAt, unknown, withTerm } from './parts.ts';
+import type { TermRange } from './term-ranges.ts';
+import {
+  listDifferingRangeStarts,
+  joinTermRanges,
+  findTermRangeAt,
+  unknownTermRange,
+  withTermFrom,
+} from './term-ranges.ts';
 
 export interface KnownLog {
-  readonly parts: Part;
+  readonly parts: TermRange;
   readonly lastIndex: number;
 }
 
 /** The term of an entry, or undefined if it is not known. */
-export const termAt = ({ parts, lastIndex }: KnownLog, index: number): number | undefined =>
-  index < 1 || index > lastIndex ? undefined : partAt(parts, index)?.term || undefined;
+export const knownTermAt = ({ parts, lastIndex }: KnownLog, index: number): number | undefined =>
+  index < 1 || index > lastIndex ? undefined : findTermRangeAt(parts, index)?.term || undefined;
 
 interface Cause {
   readonly message: LogMessage;
@@ -21,29 +27,29 @@ interface Cause {
 }
 
 /** The first entry of a log that another one has replaced, if the terms show it. */
-export function replacedFrom(
+export function findFirstReplacedIndex(
   before: KnownLog | undefined,
   now: KnownLog | undefined,
 ): number | undefined {
   if (!before || !now || before.parts === now.parts) return undefined;
-  return differences(before.parts, now.parts).find((from) => {
-    const old = termAt(before, from);
-    const next = termAt(now, from);
+  return listDifferingRangeStarts(before.parts, now.parts).find((from) => {
+    const old = knownTermAt(before, from);
+    const next = knownTermAt(now, from);
     return old !== undefined && next !== undefined && old !== next;
   });
 }
 
 /** Who led a term, and the terms in its log. */
 interface LeadersLogs {
-  of(term: number): { readonly node: NodeId; readonly parts: Part } | undefined;
+  of(term: number): { readonly node: NodeId; readonly parts: TermRange } | undefined;
 }
 
-export class LogTerms {
+export class LogTermTracker {
   private readonly logs = new Map<NodeId, KnownLog>();
   private readonly causes = new Map<NodeId, Cause>();
   private readonly terms = new Map<NodeId, number>();
   /** What a crash cannot undo, because a leader knows that it is stored. */
-  private readonly stored = new Map<NodeId, Part>();
+  private readonly stored = new Map<NodeId, TermRange>();
   /** The log of the node that is observed, as it was before. */
   before: KnownLog | undefined;
 
@@ -52,7 +58,7 @@ export class LogTerms {
   }
 
   /** The message that a node has received last since it started. */
-  causeOf(node: NodeId): Cause | undefined {
+  lastReceivedBy(node: NodeId): Cause | undefined {
     return this.causes.get(node);
   }
 
@@ -67,7 +73,7 @@ export class LogTerms {
           ? this.afterCrash(node)
           : before && known
             ? this.changed(now, known, leaders)
-            : unknown;
+            : unknownTermRange;
       if (parts !== known?.parts || lastIndex !== known.lastIndex)
         this.logs.set(node, { parts, lastIndex });
     }
@@ -81,30 +87,40 @@ export class LogTerms {
   }
 
   /** A crash may undo changes that nobody has heard of. What they changed is unknown. */
-  private afterCrash(node: NodeId): Part {
-    const [stored = unknown, known = unknown] = [this.stored.get(node), this.logs.get(node)?.parts];
-    const [from] = differences(stored, known);
-    return from === undefined ? known : withTerm(known, from, 0);
+  private afterCrash(node: NodeId): TermRange {
+    const [stored = unknownTermRange, known = unknownTermRange] = [
+      this.stored.get(node),
+      this.logs.get(node)?.parts,
+    ];
+    const [from] = listDifferingRangeStarts(stored, known);
+    return from === undefined ? known : withTermFrom(known, from, 0);
   }
 
   /** The terms in a log after an event of a node that keeps running. */
-  private changed(now: Observation, known: KnownLog, leaders: LeadersLogs): Part {
+  private changed(now: Observation, known: KnownLog, leaders: LeadersLogs): TermRange {
     const { node, event, message, role, currentTerm = 0, lastIndex = 0 } = now;
     const { parts } = known;
     const own = leaders.of(currentTerm);
-    if (role === 'leader') return own?.node === node ? own.parts : unknown;
+    if (role === 'leader') return own?.node === node ? own.parts : unknownTermRange;
     const cause = this.causes.get(node)?.message;
     const upTo = cause && acceptedUpTo(cause, now);
     if (cause && upTo !== undefined)
-      return joined(leaders.of(cause.term)?.parts ?? unknown, upTo, parts, lastIndex);
+      return joinTermRanges(
+        leaders.of(cause.term)?.parts ?? unknownTermRange,
+        upTo,
+        parts,
+        lastIndex,
+      );
     if (
       event === 'send' &&
       message?.type === 'RequestVote' &&
       lastIndex > 0 &&
-      termAt({ parts, lastIndex }, lastIndex) === undefined
+      knownTermAt({ parts, lastIndex }, lastIndex) === undefined
     )
-      return withTerm(parts, lastIndex, message.lastLogTerm);
-    return lastIndex > known.lastIndex ? joined(parts, known.lastIndex, unknown, lastIndex) : parts;
+      return withTermFrom(parts, lastIndex, message.lastLogTerm);
+    return lastIndex > known.lastIndex
+      ? joinTermRanges(parts, known.lastIndex, unknownTermRange, lastIndex)
+      : parts;
   }
 }
 

@@ -1,18 +1,18 @@
 // Puts the events of nodes that wrote separate traces into one order, in which no message arrives before it is sent.
 
 import type { NodeId } from '../../lib/node/contract.ts';
-import { etcdReader, nodeNames } from './etcd.ts';
-import type { Report } from './check-trace.ts';
-import { judge } from './check-trace.ts';
-import type { Source } from '../../lib/lines.ts';
+import { createEtcdTraceReader, createEtcdNodeNamer } from './trace-reader.ts';
+import type { LogCheckReport } from './check-trace.ts';
+import { checkEventLog } from './check-trace.ts';
+import type { LineSource } from '../../lib/lines.ts';
 import { UnusableLog } from '../../lib/lines.ts';
-import type { Observation, Unreadable } from './observation.ts';
-import { Story } from './story.ts';
-import { Timeline } from './timeline.ts';
-import { timeIn } from './times.ts';
+import type { Observation, UnreadableLogLine } from './observation.ts';
+import { KeyEventCollector } from './key-events.ts';
+import { LeadershipTimeline } from './timeline.ts';
+import { parseLogTimestamp } from './times.ts';
 
 interface Entry {
-  readonly found: Observation | Unreadable;
+  readonly found: Observation | UnreadableLogLine;
   readonly ms: number | undefined;
   /** The same for a message when it is sent and when it is received. */
   readonly key: string | undefined;
@@ -27,17 +27,17 @@ interface Piece {
 }
 
 /** Checks traces of etcd's library. One that is in order is checked while it is read; all others are held in memory. */
-export async function judgeTraces(
-  sources: readonly Source[],
+export async function checkEtcdTraces(
+  sources: readonly LineSource[],
   wantsStory: boolean,
-): Promise<{ readonly report: Report; readonly story: Story | undefined }> {
+): Promise<{ readonly report: LogCheckReport; readonly story: KeyEventCollector | undefined }> {
   const [only] = sources;
   if (only && sources.length === 1) {
-    const story = wantsStory ? new Story() : undefined;
-    const report = await judge(only.lines(), etcdReader(), story);
+    const story = wantsStory ? new KeyEventCollector() : undefined;
+    const report = await checkEventLog(only.lines(), createEtcdTraceReader(), story);
     if (!report.isConcatenated) return { report, story };
   }
-  const nameOf = nodeNames();
+  const nameOf = createEtcdNodeNamer();
   const pieces: Piece[] = [];
   for (const source of sources) pieces.push(...piecesOf(source.name, await read(source, nameOf)));
   const hasTimes = pieces.every(({ entries }) =>
@@ -58,12 +58,15 @@ export async function judgeTraces(
     const found = all[line - 1]?.found;
     return found && { ...found, line };
   };
-  const story = wantsStory ? new Story() : undefined;
-  return { report: await judge(blanks(), readAt, story, new Timeline(placeOf, hasTimes)), story };
+  const story = wantsStory ? new KeyEventCollector() : undefined;
+  return {
+    report: await checkEventLog(blanks(), readAt, story, new LeadershipTimeline(placeOf, hasTimes)),
+    story,
+  };
 }
 
-async function read(source: Source, nameOf: (id: string) => NodeId): Promise<Entry[]> {
-  const reader = etcdReader(nameOf);
+async function read(source: LineSource, nameOf: (id: string) => NodeId): Promise<Entry[]> {
+  const reader = createEtcdTraceReader(nameOf);
   const entries: Entry[] = [];
   let line = 0;
   for await (const some of source.lines()) {
@@ -71,7 +74,11 @@ async function read(source: Source, nameOf: (id: string) => NodeId): Promise<Ent
       const found = reader(text, ++line);
       if (!found) continue;
       const message = 'expected' in found ? undefined : found.message;
-      entries.push({ found, ms: timeIn(text)?.ms, key: message && JSON.stringify(message) });
+      entries.push({
+        found,
+        ms: parseLogTimestamp(text)?.ms,
+        key: message && JSON.stringify(message),
+      });
     }
   }
   return entries;

@@ -61,7 +61,7 @@ interface Address {
 }
 
 /** A line that a reader cannot use, and what it expected there. The rest of the log is read all the same. */
-export interface Unreadable {
+export interface UnreadableLogLine {
   readonly line: number;
   readonly expected: string;
 }
@@ -70,7 +70,10 @@ export interface Unreadable {
  * Reads a log of one format, line after line. It returns nothing for a line that is about something else. To check the logs of
  * another system, write one of these.
  */
-export type LineReader = (text: string, line: number) => Observation | Unreadable | undefined;
+export type ObservationReader = (
+  text: string,
+  line: number,
+) => Observation | UnreadableLogLine | undefined;
 
 /** True for a message that only the leader of its term sends. */
 export const isFromLeader = ({ type }: LogMessage): boolean =>

@@ -1,13 +1,13 @@
 // Writes what a log shows as a page of its own: the summary, a diagram, and every step. It needs no other file and no network.
 
-import { diagramOf } from '../../lib/story/diagram/diagram.ts';
-import { markup } from '../../lib/story/diagram/markup.ts';
-import { wholePage } from '../../lib/story/diagram/whole-page.ts';
-import { changesBetween, sayChange } from '../../lib/trace/describe.ts';
+import { renderDiagramSvg } from '../../lib/presentation/diagram/diagram.ts';
+import { escapeMarkup } from '../../lib/presentation/diagram/markup.ts';
+import { renderStandalonePage } from '../../lib/presentation/diagram/standalone-page.ts';
+import { listFieldChanges, formatFieldChange } from '../../lib/trace/describe.ts';
 import type { Trace, TraceStep } from '../../lib/trace/trace.ts';
-import { statesOf } from '../../lib/trace/trace.ts';
-import { sayActBriefly } from '../../lib/trace/words.ts';
-import type { LabeledLine, Section } from '../../lib/terminal/section.ts';
+import { computeStatesByStep } from '../../lib/trace/trace.ts';
+import { describeActBriefly } from '../../lib/trace/format-values.ts';
+import type { LabeledLine, SummarySection } from '../../lib/terminal/section.ts';
 
 const style = `
 :root { color-scheme: light dark; }
@@ -21,49 +21,51 @@ li { margin: 0.6rem 0; }
 `;
 
 /** The page as HTML. Without a trace, it has only the summary. */
-export function logPage(
+export function renderLogReportPage(
   title: string,
-  summary: readonly Section[],
+  summary: readonly SummarySection[],
   trace?: Trace,
   placeOf = (line: number) => `line ${line}`,
 ): string {
   const parts = [
-    `<h1>${markup(title)}</h1>`,
+    `<h1>${escapeMarkup(title)}</h1>`,
     ...summary.map(
       ({ heading, isBad, lines }) =>
-        `<h2${isBad ? ' class="bad"' : ''}>${markup(heading)}</h2>\n<dl>\n${lines
+        `<h2${isBad ? ' class="bad"' : ''}>${escapeMarkup(heading)}</h2>\n<dl>\n${lines
           .map(lineItem)
           .join('\n')}\n</dl>`,
     ),
     ...(trace
       ? [
           '<h2>What happened</h2>',
-          `<p>${markup(trace.header.about)}</p>`,
-          diagramOf(trace),
+          `<p>${escapeMarkup(trace.header.about)}</p>`,
+          renderDiagramSvg(trace),
           `<ol>\n${trace.steps.map((step) => stepItem(step, trace, placeOf(step.time))).join('\n')}\n</ol>`,
         ]
       : []),
   ];
-  return wholePage(title, style, parts.join('\n'));
+  return renderStandalonePage(title, style, parts.join('\n'));
 }
 
 function lineItem([label, text, { linkText, address = text } = {}]: LabeledLine): string {
-  const content = linkText ? `<a href="${markup(address)}">${markup(linkText)}</a>` : markup(text);
-  return `<dt>${markup(label)}</dt><dd>${content}</dd>`;
+  const content = linkText
+    ? `<a href="${escapeMarkup(address)}">${escapeMarkup(linkText)}</a>`
+    : escapeMarkup(text);
+  return `<dt>${escapeMarkup(label)}</dt><dd>${content}</dd>`;
 }
 
 /** What a step did: on the node that acted, and on those that followed. */
 function stepItem(step: TraceStep, trace: Trace, place: string): string {
-  const before = statesOf(trace)[step.step - 1];
+  const before = computeStatesByStep(trace)[step.step - 1];
   const all = { ...(step.node !== undefined && { [step.node]: step.changed }), ...step.others };
   const changes = Object.entries(all).flatMap(([node, changed]) => {
-    const says = changesBetween(before?.[node], changed).map(sayChange).join(', ');
+    const says = listFieldChanges(before?.[node], changed).map(formatFieldChange).join(', ');
     return says === '' ? [] : [`${node}: ${says}`];
   });
   return [
-    `<li id="step-${step.step}"><b>${markup(sayActBriefly(step))}</b> <span class="quiet">${markup(place)}</span>`,
-    ...(step.note === undefined ? [] : [`<br>${markup(step.note)}`]),
-    ...changes.map((each) => `<br><span class="quiet">${markup(each)}</span>`),
+    `<li id="step-${step.step}"><b>${escapeMarkup(describeActBriefly(step))}</b> <span class="quiet">${escapeMarkup(place)}</span>`,
+    ...(step.note === undefined ? [] : [`<br>${escapeMarkup(step.note)}`]),
+    ...changes.map((each) => `<br><span class="quiet">${escapeMarkup(each)}</span>`),
     '</li>',
   ].join('');
 }

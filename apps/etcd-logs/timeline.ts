@@ -1,13 +1,13 @@
 // Tells who led when, and why the leader changed, as far as a log shows it.
 
 import type { NodeId } from '../../lib/node/contract.ts';
-import type { Leader, Leaders } from './leaders.ts';
+import type { ObservedLeader, ObservedLeaders } from './leaders.ts';
 import type { Observation } from './observation.ts';
 import { isFromLeader } from './observation.ts';
 
 /** A leader from its election on, and what became of it. */
-export interface Reign {
-  readonly leader: Leader;
+export interface TimelineLeadership {
+  readonly leader: ObservedLeader;
   /** What made the node stand for election. */
   readonly cause: Campaign | undefined;
   /** How it ended, if the log shows it. */
@@ -42,9 +42,9 @@ interface Start {
 /** An election timeout is much longer than the time between two heartbeats, so that one or two may still be on the way. */
 const maxOnTheWay = 2;
 
-export class Timeline {
-  readonly reigns: Reign[] = [];
-  private readonly current = new Map<NodeId, Reign>();
+export class LeadershipTimeline {
+  readonly leaderships: TimelineLeadership[] = [];
+  private readonly current = new Map<NodeId, TimelineLeadership>();
   private readonly heard = new Map<NodeId, { readonly from: NodeId; readonly line: number }>();
   private readonly unheard = new Map<NodeId, Map<NodeId, number>>();
   private readonly lastSeen = new Map<NodeId, number>();
@@ -55,16 +55,16 @@ export class Timeline {
   /** By node: all voters that it has known. */
   private readonly voters = new Map<NodeId, Set<NodeId>>();
   /** Names a line for a reader: `line 12`. */
-  readonly placeOf: (line: number) => string;
+  readonly formatLocation: (line: number) => string;
   /** False if only messages tell which of two nodes did something first. Then a silence or a loss does not show. */
   readonly isOrdered: boolean;
 
   constructor(placeOf = (line: number) => `line ${line}`, isOrdered = true) {
-    this.placeOf = placeOf;
+    this.formatLocation = placeOf;
     this.isOrdered = isOrdered;
   }
 
-  see(now: Observation, before: Observation | undefined, leaders: Leaders): void {
+  see(now: Observation, before: Observation | undefined, leaders: ObservedLeaders): void {
     const { node, line, event, message, role, currentTerm = 0 } = now;
     for (const campaign of this.waiting.get(node) ?? [])
       campaign.next = { line, isRestart: event === 'start' };
@@ -96,7 +96,7 @@ export class Timeline {
     if (reign && (role !== 'leader' || event === 'start')) {
       reign.end = {
         line,
-        says: sayEnd(now, before, this.placeOf(this.lastSeen.get(node) ?? line)),
+        says: sayEnd(now, before, this.formatLocation(this.lastSeen.get(node) ?? line)),
       };
       if (event !== 'start') this.heard.set(node, { from: node, line });
       this.current.delete(node);
@@ -108,7 +108,7 @@ export class Timeline {
       const leader = leaders.latestOf(node);
       if (leader) {
         const next = { leader, cause: this.campaigns.get(node) };
-        this.reigns.push(next);
+        this.leaderships.push(next);
         this.current.set(node, next);
       }
       this.campaigns.delete(node);
@@ -144,15 +144,15 @@ export class Timeline {
   }
 
   /** Why a node does not lead any longer. */
-  whyEnded(node: NodeId): string {
+  describeLeadershipEnd(node: NodeId): string {
     return (
-      this.reigns.findLast(({ leader }) => leader.node === node)?.end?.says ??
+      this.leaderships.findLast(({ leader }) => leader.node === node)?.end?.says ??
       `${node} no longer leads`
     );
   }
 
   /** The sides of the network, and the line from which on it was split, if a node stands for election because of that. */
-  splitBefore(node: NodeId): { line: number; sides: NodeId[][] } | undefined {
+  findPartitionBefore(node: NodeId): { line: number; sides: NodeId[][] } | undefined {
     const { former = '', heardAt = 0, unheard = 0 } = this.campaigns.get(node) ?? {};
     if (unheard <= maxOnTheWay || !this.isOrdered) return undefined;
     const lost = this.unheard.get(former);
@@ -163,17 +163,17 @@ export class Timeline {
   }
 
   /** Why a leader took over from the one before it. */
-  why({ leader, cause }: Reign): string | undefined {
+  describeElectionCause({ leader, cause }: TimelineLeadership): string | undefined {
     if (!cause) return undefined;
     const { node } = leader;
-    const at = this.placeOf;
+    const at = this.formatLocation;
     const { line, former, heardAt, unheard, lastSeen, next, start } = cause;
     if (former === undefined) {
       if (!start) return `unknown, because the log does not show what ${node} had heard before`;
       const since = start.isRestart ? ` since it restarted at ${at(start.line)}` : '';
       return `${node} had not heard from any leader${since}`;
     }
-    const end = this.reigns.findLast(
+    const end = this.leaderships.findLast(
       (each) => each.leader.node === former && each.end && each.end.line < line,
     )?.end;
     if (end && former === node)

@@ -1,6 +1,6 @@
 // Finds the time in a line of a log, in the forms that Go's loggers, journald, and container runtimes write.
 
-export interface Time {
+export interface LogTimestamp {
   /** Milliseconds. Only differences mean something, because the year or the time zone may be missing. */
   readonly ms: number;
   /** As the log has it, so that a reader can search for it. */
@@ -24,7 +24,7 @@ const forms = new RegExp(
 );
 
 /** The first time in a line. A prefix such as journald's wins, because every line of the file has it. */
-export function timeIn(line: string): Time | undefined {
+export function parseLogTimestamp(line: string): LogTimestamp | undefined {
   const found = forms.exec(line)?.groups;
   if (!found) return undefined;
   const { year, name, clock, part, zone, seconds, micros } = found;
@@ -52,7 +52,7 @@ export function timeIn(line: string): Time | undefined {
 }
 
 /** The same time with its text in UTC, unless its zone is unknown. */
-export function inUtc(time: Time): Time {
+export function toUtcTimestamp(time: LogTimestamp): LogTimestamp {
   if (time.offsetMs === undefined) return time;
   const date = new Date(Math.floor(time.ms / 1000) * 1000);
   const [day, clock = ''] = date.toISOString().split(/[T.]/);
@@ -67,11 +67,11 @@ function offsetOf(zone = 'Z'): number {
 }
 
 /** The milliseconds from one time to another; NaN if they cannot be compared, so that every comparison is false. */
-export const between = (from: Time | undefined, to: Time | undefined): number =>
+export const msBetween = (from: LogTimestamp | undefined, to: LogTimestamp | undefined): number =>
   from && to && from.hasYear === to.hasYear ? to.ms - from.ms : NaN;
 
 /** A duration in words. It is rough if the log has only whole seconds. */
-export function sayDuration(ms: number, isRough: boolean): string {
+export function formatApproximateDuration(ms: number, isRough: boolean): string {
   if (ms < 1000) return isRough ? 'less than a second' : `about ${Math.max(1, Math.round(ms))} ms`;
   if (ms < 120_000) return `about ${(ms / 1000).toFixed(isRough ? 0 : 1)} s`;
   return ms < 7_200_000

@@ -11,9 +11,9 @@ import type {
   Trace,
   TraceStep,
 } from '../../lib/trace/trace.ts';
-import type { Report } from './check-trace.ts';
-import type { Known, Scene, States, Story } from './story.ts';
-import { violationsIn } from './summary.ts';
+import type { LogCheckReport } from './check-trace.ts';
+import type { KnownNodeState, KeyEvent, KnownNodeStates, KeyEventCollector } from './key-events.ts';
+import { listViolationsSafetyFirst } from './summary.ts';
 
 /** Takes the place of a chapter. It has no rules, because nobody knows those of a real system. */
 export const logChapter: Chapter = {
@@ -32,9 +32,13 @@ export const logChapter: Chapter = {
 };
 
 /** The story of a log as a trace. Nothing is invented: where the log holds no entries, there is only a last index. */
-export function traceOf(story: Story, report: Report, file: string): Trace {
+export function buildTraceFromKeyEvents(
+  story: KeyEventCollector,
+  report: LogCheckReport,
+  file: string,
+): Trace {
   const { nodes, events } = report;
-  const scenes = withViolations(story.scenes, report);
+  const scenes = withViolations(story.keyEvents, report);
   const messages = votesIn(scenes);
   let states = story.initial;
   const steps = scenes.map((scene, index): TraceStep => {
@@ -57,7 +61,7 @@ export function traceOf(story: Story, report: Report, file: string): Trace {
       ...(note !== undefined && { note }),
     };
   });
-  const [broken] = violationsIn(report);
+  const [broken] = listViolationsSafetyFirst(report);
   const initial = nodes.map((id) => {
     const peers = nodes.filter((other) => other !== id);
     const { role = 'follower', ...known } = story.initial.get(id) ?? {};
@@ -88,7 +92,7 @@ export function traceOf(story: Story, report: Report, file: string): Trace {
 }
 
 function actOf(
-  { says, node = '', fault }: Scene,
+  { says, node = '', fault }: KeyEvent,
   nodes: readonly string[],
   delivered?: MessageRecord,
 ): TraceStep['act'] {
@@ -110,7 +114,7 @@ function actOf(
 type Fields = Record<string, unknown>;
 
 /** The fields of each node that are not as before. */
-function changesBetween(before: States, now: States): Record<string, Fields> {
+function changesBetween(before: KnownNodeStates, now: KnownNodeStates): Record<string, Fields> {
   const changed = [...now].flatMap(([id, state]) => {
     const changes = changesOf(before.get(id) ?? {}, state);
     return Object.keys(changes).length > 0 ? [[id, changes] as const] : [];
@@ -118,7 +122,7 @@ function changesBetween(before: States, now: States): Record<string, Fields> {
   return Object.fromEntries(changed);
 }
 
-const changesOf = (before: Known, now: Known): Fields =>
+const changesOf = (before: KnownNodeState, now: KnownNodeState): Fields =>
   Object.fromEntries(
     Object.entries(now).filter(
       ([field, value]) => value !== undefined && value !== Reflect.get(before, field),
@@ -131,11 +135,11 @@ interface Delivered {
 }
 
 /** The messages of elections: each request that got a vote, and the vote that made a node leader. */
-function votesIn(scenes: readonly Scene[]) {
-  const sent = new Map<Scene, EffectRecord[]>();
-  const delivered = new Map<Scene, Delivered>();
+function votesIn(scenes: readonly KeyEvent[]) {
+  const sent = new Map<KeyEvent, EffectRecord[]>();
+  const delivered = new Map<KeyEvent, Delivered>();
   let id = 0;
-  const deliver = (from: Scene | undefined, to: Scene, message: MessageRecord) => {
+  const deliver = (from: KeyEvent | undefined, to: KeyEvent, message: MessageRecord) => {
     if (!from) return;
     sent.set(from, [...(sent.get(from) ?? []), { type: 'send', id: ++id, message }]);
     delivered.set(to, { id, message });
@@ -143,7 +147,8 @@ function votesIn(scenes: readonly Scene[]) {
   scenes.forEach((scene, index) => {
     const { node = '', states, votesFor, electedBy } = scene;
     const term = states?.get(node)?.currentTerm ?? 0;
-    const earlier = (wanted: (each: Scene) => boolean) => scenes.slice(0, index).findLast(wanted);
+    const earlier = (wanted: (each: KeyEvent) => boolean) =>
+      scenes.slice(0, index).findLast(wanted);
     if (votesFor !== undefined) {
       const asks = earlier(
         ({ node: id, states: all, votesFor: other }) =>
@@ -161,9 +166,9 @@ function votesIn(scenes: readonly Scene[]) {
 }
 
 /** The scenes, with those that contradict each other if a property is broken. */
-function withViolations(scenes: readonly Scene[], report: Report): Scene[] {
+function withViolations(scenes: readonly KeyEvent[], report: LogCheckReport): KeyEvent[] {
   const all = [...scenes];
-  const [broken] = violationsIn(report);
+  const [broken] = listViolationsSafetyFirst(report);
   for (const { step: line, says } of broken ? [broken.earlier, broken.later] : []) {
     if (all.some((each) => each.line === line)) continue;
     all.splice(all.findLastIndex((each) => each.line < line) + 1, 0, { line, says });
@@ -172,10 +177,11 @@ function withViolations(scenes: readonly Scene[], report: Report): Scene[] {
 }
 
 /** Why a node became leader, or what is wrong. */
-function noteOn({ line, electedBy }: Scene, report: Report): string | undefined {
-  const reign = report.timeline.reigns.find(({ leader }) => leader.line === line);
-  const why = reign && electedBy !== undefined ? report.timeline.why(reign) : undefined;
-  const [broken] = violationsIn(report);
+function noteOn({ line, electedBy }: KeyEvent, report: LogCheckReport): string | undefined {
+  const reign = report.timeline.leaderships.find(({ leader }) => leader.line === line);
+  const why =
+    reign && electedBy !== undefined ? report.timeline.describeElectionCause(reign) : undefined;
+  const [broken] = listViolationsSafetyFirst(report);
   const notes = [
     ...(why === undefined ? [] : [`${why}.`]),
     ...(broken?.later.step === line

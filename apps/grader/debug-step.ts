@@ -5,9 +5,9 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { Session, url } from 'node:inspector';
 import { createInterface } from 'node:readline';
-import { inside } from '../../lib/grader/sandbox/inside.ts';
+import { inside } from '../../lib/grader/sandbox/guest-runtime.ts';
 import type { NodeEvent } from '../../lib/node/contract.ts';
-import type { Graded } from './debug/write-steps.ts';
+import type { DebugStepOptions } from './debug/write-steps.ts';
 
 interface Request {
   readonly init?: object;
@@ -27,9 +27,9 @@ function stopIn(functions: readonly unknown[]): void {
   }
 }
 
-async function answer(program: string, file: string, { place }: Graded): Promise<void> {
+async function answer(program: string, file: string, { place }: DebugStepOptions): Promise<void> {
   const { init, step } = JSON.parse(readFileSync(file, 'utf8')) as Request;
-  const { debuggedAt } = await import('./debug/load-for-debugger.ts');
+  const { loadForDebugger: debuggedAt } = await import('./debug/load-for-debugger.ts');
   const { node, stops } = await debuggedAt(program, place);
   const ask = inside({ node });
   const name = step ? 'step' : 'init';
@@ -54,7 +54,7 @@ function refuse(message: string): void {
   process.exitCode = 2;
 }
 
-export async function debugStep(graded: Graded): Promise<void> {
+export async function debugStep(graded: DebugStepOptions): Promise<void> {
   const [, starter = '', program = '', file = '', flag] = process.argv;
   const allowed = '--allow-unsandboxed';
   if (!existsSync(program)) return refuse(`There is no file ${program}.`);

@@ -6,16 +6,16 @@ import {
   hiddenRulesOf,
   isCarriedWhole,
 } from '../../chapters/teaching/exercises/next-chapter.ts';
-import { topicFile } from '../../lib/chapter/files.ts';
+import { chapterRulesFile } from '../../lib/chapter/files.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
-import { mainFailureOf } from '../../lib/grader/report/report.ts';
-import type { Submitted } from '../../lib/grader/sandbox/submitted.ts';
-import { fileAt, linkSubmittedSource } from '../../lib/grader/sandbox/submitted.ts';
+import { findMainFailure } from '../../lib/grader/report/report.ts';
+import type { SubmittedProgram } from '../../lib/grader/sandbox/submitted.ts';
+import { requireSubmissionFile, linkSubmittedSource } from '../../lib/grader/sandbox/submitted.ts';
 import type { ExerciseView } from '../../lib/stepper/exercise.ts';
-import { courseAt } from './course/course.ts';
-import type { Grading } from './grade.ts';
-import { grade } from './grade.ts';
-import { submittedText } from './intake/imports.ts';
+import { loadCourse } from './course/course.ts';
+import type { GradingOptions } from './grade.ts';
+import { gradeSubmission } from './grade.ts';
+import { buildSubmittedFromText } from './intake/imports.ts';
 import type { Submission } from './submission/submissions.ts';
 
 export interface NextChapterFailure extends Problem {
@@ -30,19 +30,19 @@ export interface NextChapterFailure extends Problem {
 }
 
 /** Undefined if the exercise can't be carried there. */
-export function carryIntoNextChapter(
+export function buildNextChapterSubmission(
   check: NextChapterCheck,
-  own: Submitted,
-): Submitted | undefined {
+  own: SubmittedProgram,
+): SubmittedProgram | undefined {
   const { chapter, next } = check;
-  const { name, text } = fileAt(own, own.place);
+  const { name, text } = requireSubmissionFile(own, own.place);
   const exercise = { chapter: chapter.name, name, text, written: text, files: own.files };
-  const ours = submittedText(next, check.text);
+  const ours = buildSubmittedFromText(next, check.text);
   const submitted = {
     ...ours,
     // Excerpts are told apart by file name, and the student's may be a bare exercise.ts.
     files: new Map([[ours.place, { name: next.name, text: check.text }]]),
-    allowed: [...ours.allowed, topicFile(next.name)],
+    allowed: [...ours.allowed, chapterRulesFile(next.name)],
     carried: [exercise],
   };
   return isCarriedWhole(check, exercise, linkSubmittedSource(submitted)) ? submitted : undefined;
@@ -51,20 +51,20 @@ export function carryIntoNextChapter(
 export async function tryInNextChapter(
   check: NextChapterCheck,
   { title, exercises }: Submission,
-  { workers, signal }: Pick<Grading, 'workers' | 'signal'>,
+  { workers, signal }: Pick<GradingOptions, 'workers' | 'signal'>,
 ): Promise<NextChapterFailure | undefined> {
   const { chapter, next } = check;
   const own = exercises.get(chapter)?.submitted;
   if (!own || 'command' in own) return undefined;
-  const submitted = carryIntoNextChapter(check, own);
+  const submitted = buildNextChapterSubmission(check, own);
   if (!submitted) return undefined;
   const carried = {
     title,
     chapters: [next],
     exercises: new Map([[next, { submitted, notes: [] }]]),
   };
-  const { tests } = await grade(carried, {
-    course: await courseAt(undefined, [next]),
+  const { tests } = await gradeSubmission(carried, {
+    course: await loadCourse(undefined, [next]),
     workers,
     signal,
     // With one seed, `watch`, `progress`, and the workshop agree.
@@ -75,12 +75,16 @@ export async function tryInNextChapter(
     skipTypes: true,
     skipsSandbox: true,
   });
-  const { problem, failsToLoad, trace, finding } = mainFailureOf(tests) ?? {};
+  const { problem, failsToLoad, trace, finding } = findMainFailure(tests) ?? {};
   if (!problem || failsToLoad) return undefined;
-  const told = describeNextChapterFailure(check, fileAt(own, own.place).name, problem);
+  const told = describeNextChapterFailure(
+    check,
+    requireSubmissionFile(own, own.place).name,
+    problem,
+  );
   if (!told || trace === undefined) return told;
   const exercise = async () => {
-    const { openingOf } = await import('./own-runs.ts');
+    const { buildSubmissionOpening: openingOf } = await import('./student-runs.ts');
     return { ...(await openingOf(next, carried)).exercise, hidden: hiddenRulesOf(check) };
   };
   return { ...told, run: { trace, step: finding?.step, exercise } };

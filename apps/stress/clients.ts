@@ -2,12 +2,12 @@
 
 import { randomInt } from 'node:crypto';
 import type { Random } from '../../lib/cluster/random.ts';
-import { maxKeys, outcomeOf } from './judge/history.ts';
-import type { Body } from './judge/recording.ts';
+import { maxTrackedKeys, classifyClientAnswer } from './judge/history.ts';
+import type { MessageBody } from './judge/recording.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
-import type { Network } from './network.ts';
-import { printedBy } from './nodes.ts';
-import type { Recorder } from './recorder.ts';
+import type { StressNetwork } from './network.ts';
+import { buildMaelstromLine } from './nodes.ts';
+import type { StressRecorder } from './recorder.ts';
 
 interface Key {
   readonly name: number;
@@ -26,13 +26,16 @@ const hotKeys = 3;
 /** A key is retired after this many, which keeps the search for an order short. */
 const perKey = { operations: 40, unknowns: 5 };
 
-export class Clients {
+export class StressClients {
   /** While this is true, the clients wait. Some bugs show only in a term without new entries. */
   areQuiet = false;
-  private readonly network: Network;
-  private readonly recorder: Recorder;
+  private readonly network: StressNetwork;
+  private readonly recorder: StressRecorder;
   private readonly random: Random;
-  private readonly waiting = new Map<string, { readonly id: number; wake(answer?: Body): void }>();
+  private readonly waiting = new Map<
+    string,
+    { readonly id: number; wake(answer?: MessageBody): void }
+  >();
   /** The clients whose last operation had a result. */
   private readonly served = new Set<string>();
   /** Not from the seed: a program that still has the data of an earlier run must not be asked for the same keys. */
@@ -43,7 +46,7 @@ export class Clients {
   /** For each client, the last request that it gave up on. */
   private readonly abandoned = new Map<string, { readonly id: number; readonly askedMs: number }>();
 
-  constructor(network: Network, recorder: Recorder, random: Random) {
+  constructor(network: StressNetwork, recorder: StressRecorder, random: Random) {
     [this.network, this.recorder, this.random] = [network, recorder, random];
     network.onAnswer = ({ to, body }) => {
       const call = this.waiting.get(to);
@@ -77,7 +80,7 @@ export class Clients {
       if (!answer) this.abandoned.set(client, { id, askedMs });
       // Until a write has succeeded, more requests only make it harder.
       if (!answer && !this.recorder.judge.progress.lastWrite) this.adapt(this.patienceMs / 2);
-      const outcome = answer ? outcomeOf(request, answer) : 'unknown';
+      const outcome = answer ? classifyClientAnswer(request, answer) : 'unknown';
       if (typeof outcome === 'string') this.served.delete(client);
       else this.served.add(client);
       if (request.type !== 'read' && typeof outcome !== 'string')
@@ -98,9 +101,14 @@ export class Clients {
     this.patienceMs = Math.min(patienceMs.high, Math.max(patienceMs.low, ms));
   }
 
-  private ask(client: string, node: NodeId, body: Body, id: number): Promise<Body | undefined> {
+  private ask(
+    client: string,
+    node: NodeId,
+    body: MessageBody,
+    id: number,
+  ): Promise<MessageBody | undefined> {
     return new Promise((resolve) => {
-      const wake = (answer?: Body) => {
+      const wake = (answer?: MessageBody) => {
         clearTimeout(timer);
         this.waiting.delete(client);
         if (!answer) this.recorder.record({ type: 'give-up', sent });
@@ -108,16 +116,16 @@ export class Clients {
       };
       const timer = setTimeout(wake, this.patienceMs).unref();
       this.waiting.set(client, { id, wake });
-      const sent = this.network.send(printedBy(client, node, body));
+      const sent = this.network.send(buildMaelstromLine(client, node, body));
     });
   }
 
-  private next(writes: boolean): readonly [Key, Body] {
+  private next(writes: boolean): readonly [Key, MessageBody] {
     const isHot = ({ operations, unknowns }: Key) =>
       operations < perKey.operations && unknowns < perKey.unknowns;
     while (this.keys.filter(isHot).length < hotKeys) {
       const key = { name: this.nextKey++, value: 0, operations: 0, unknowns: 0 };
-      this.keys = [...this.keys, key].slice(-maxKeys / 2);
+      this.keys = [...this.keys, key].slice(-maxTrackedKeys / 2);
     }
     const choice = writes ? this.random.between(1, 5) : 1;
     // To read a retired key shows whether an old write has been lost.

@@ -1,6 +1,6 @@
 // The faults that a stress run can have, and how `--faults` names them.
 
-import { named } from '../../lib/terminal/flags.ts';
+import { requireByName } from '../../lib/terminal/flags.ts';
 
 /**
  * Add a new one at the end, and record it, or the judge may blame a correct program for its effects. Released seeds must keep their
@@ -19,10 +19,12 @@ export const allFaults = [
 export type Fault = (typeof allFaults)[number];
 
 /** Most programs for Maelstrom have no disk, and a node that forgets breaks Raft at once. */
-export const usualFaults: readonly Fault[] = allFaults.filter((fault) => fault !== 'restart');
+export const defaultStressFaults: readonly Fault[] = allFaults.filter(
+  (fault) => fault !== 'restart',
+);
 
 /** Reads `all`, `none`, or a list with commas. Throws UsageError. */
-export function faultsIn(text: string): readonly Fault[] {
+export function parseFaultList(text: string): readonly Fault[] {
   const sets = [
     ...allFaults.map((name) => ({ name, faults: [name] })),
     { name: 'all', faults: allFaults },
@@ -30,6 +32,6 @@ export function faultsIn(text: string): readonly Fault[] {
   ];
   const chosen = text
     .split(',')
-    .flatMap((name): readonly Fault[] => named(name.trim(), sets, 'fault').faults);
+    .flatMap((name): readonly Fault[] => requireByName(name.trim(), sets, 'fault').faults);
   return allFaults.filter((fault) => chosen.includes(fault));
 }

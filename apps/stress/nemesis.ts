@@ -1,35 +1,35 @@
 // Causes the faults of a stress run. Chance alone seldom reaches the situations in which Raft's rules matter, so it steers into them,
 // at the pace of the program's election timeout.
 
-import type { Sent } from './judge/message.ts';
-import { is, lastIn } from './judge/message.ts';
+import type { RecordedMessage } from './judge/message.ts';
+import { hasMessageKind, findLastCarriedEntry } from './judge/message.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import type { Fault } from './faults.ts';
-import { maxTimeoutMs } from './lookout.ts';
+import { maxEstimatedTimeoutMs } from './leader-tracker.ts';
 import type { Packet } from './network.ts';
-import type { Node } from './nodes.ts';
-import { awaitService } from './service.ts';
-import type { StressStage } from './stage.ts';
+import type { StressNode } from './nodes.ts';
+import { awaitService } from './await-service.ts';
+import type { StressContext } from './context.ts';
 
-const isVoteRequest = ({ sent }: Packet) => sent.says.kind === 'RequestVote';
+const isVoteRequest = ({ sent }: Packet) => sent.parsed.kind === 'RequestVote';
 
-const isVote = ({ sent: { says }, request }: Packet) =>
-  request?.says.kind === 'RequestVote' && says.kind === 'Reply' && says.voteGranted === true;
+const isVote = ({ sent: { parsed: says }, request }: Packet) =>
+  request?.parsed.kind === 'RequestVote' && says.kind === 'Reply' && says.voteGranted === true;
 
-const isAcknowledgment = ({ sent: { says }, request }: Packet) =>
-  request?.says.kind === 'AppendEntries' &&
-  request.says.count > 0 &&
+const isAcknowledgment = ({ sent: { parsed: says }, request }: Packet) =>
+  request?.parsed.kind === 'AppendEntries' &&
+  request.parsed.count > 0 &&
   says.kind === 'Reply' &&
   says.success === true;
 
-export class Nemesis {
-  private readonly stage: StressStage;
+export class StressNemesis {
+  private readonly stage: StressContext;
   private readonly faults: ReadonlySet<Fault>;
   private readonly ids: readonly NodeId[];
   private endMs = Infinity;
   private isSplit = false;
 
-  constructor(stage: StressStage, faults: readonly Fault[]) {
+  constructor(stage: StressContext, faults: readonly Fault[]) {
     [this.stage, this.faults, this.ids] = [stage, new Set(faults), [...stage.nodes.all.keys()]];
   }
 
@@ -71,14 +71,14 @@ export class Nemesis {
 
   /** Cuts off the leader until the others serve. How long that takes sets the pace, until messages tell it better. */
   private async measureTimeout(): Promise<void> {
-    const { lookout, recorder } = this.stage;
+    const { leaderTracker: lookout, recorder } = this.stage;
     const [leader, others] = this.aroundLeader();
     const startMs = recorder.ms;
     if (others.length < 2) return;
     this.partition([[leader], others]);
     // Answers that were on their way prove nothing.
     await recorder.sleep(50);
-    await this.served(maxTimeoutMs / lookout.timeoutMs, others);
+    await this.served(maxEstimatedTimeoutMs / lookout.timeoutMs, others);
     lookout.guessMs = Math.max(lookout.guessMs, recorder.ms - startMs);
     this.heal();
   }
@@ -105,8 +105,9 @@ export class Nemesis {
   /** An AppendEntries arrives right after the follower has acknowledged later entries. */
   private async overtakeEntries(): Promise<void> {
     const { network } = this.stage;
-    const endOf = (sent?: Sent) =>
-      (sent && is(sent, 'AppendEntries') && lastIn(sent.says)?.index) || 0;
+    const endOf = (sent?: RecordedMessage) =>
+      (sent && hasMessageKind(sent, 'AppendEntries') && findLastCarriedEntry(sent.parsed)?.index) ||
+      0;
     const late = await this.sees(({ sent }) => endOf(sent) > 0, 0.3);
     if (!late) return;
     network.holds = (packet) => packet === late;
@@ -160,7 +161,7 @@ export class Nemesis {
   private async orphanEntries(): Promise<void> {
     const { network, clients } = this.stage;
     const [leader, others] = this.aroundLeader();
-    network.loses = ({ sent }) => sent.to === leader && sent.says.kind !== 'Client';
+    network.loses = ({ sent }) => sent.to === leader && sent.parsed.kind !== 'Client';
     await this.sees(isAcknowledgment, 1);
     await this.wait(0.1);
     clients.areQuiet = true;
@@ -179,7 +180,7 @@ export class Nemesis {
     network.holds = (packet) =>
       isVoteRequest(packet) ||
       isVote(packet) ||
-      (packet.sent.from === leader && packet.sent.says.kind !== 'Reply');
+      (packet.sent.from === leader && packet.sent.parsed.kind !== 'Reply');
     const first = await this.sees(isVoteRequest, 3);
     const isRival = (packet: Packet) =>
       isVoteRequest(packet) && packet.sent.from !== first?.sent.from;
@@ -205,7 +206,7 @@ export class Nemesis {
     await this.served(2);
     nodes.setPaused(leader, false);
     // The requests of clients come first, before it learns that it has been replaced.
-    network.release(({ sent }) => sent.says.kind === 'Client');
+    network.release(({ sent }) => sent.parsed.kind === 'Client');
     network.resume();
   }
 
@@ -236,11 +237,11 @@ export class Nemesis {
 
   private setWeather(strength: number): void {
     const chance = (fault: Fault, usual: number) => (this.faults.has(fault) ? usual * strength : 0);
-    this.stage.network.weather = {
+    this.stage.network.conditions = {
       drop: chance('drop', 0.01),
       duplicate: chance('duplicate', 0.04),
       delay: chance('delay', 0.03),
-      maxDelayMs: 2 * this.stage.lookout.timeoutMs,
+      maxDelayMs: 2 * this.stage.leaderTracker.timeoutMs,
     };
   }
 
@@ -261,12 +262,12 @@ export class Nemesis {
     this.setWeather(1);
   }
 
-  private async kill(node: Node): Promise<void> {
+  private async kill(node: StressNode): Promise<void> {
     this.stage.network.forget(node.id);
     await this.stage.nodes.kill(node);
   }
 
-  private async restart(some: readonly Node[], afterTimeouts: number): Promise<void> {
+  private async restart(some: readonly StressNode[], afterTimeouts: number): Promise<void> {
     const { recorder, nodes, network } = this.stage;
     await Promise.all(some.map((node) => this.kill(node)));
     await this.wait(afterTimeouts);
@@ -275,7 +276,7 @@ export class Nemesis {
   }
 
   private get leader(): NodeId {
-    return this.stage.lookout.leader ?? this.stage.random.pick(this.ids);
+    return this.stage.leaderTracker.leader ?? this.stage.random.pick(this.ids);
   }
 
   private aroundLeader(): readonly [leader: NodeId, others: NodeId[]] {
@@ -290,7 +291,7 @@ export class Nemesis {
 
   /** Waits for some election timeouts, unless something comes true first, or the time for faults is over. */
   private async wait(timeouts: number, isReady = () => false): Promise<boolean> {
-    const { recorder, lookout } = this.stage;
+    const { recorder, leaderTracker: lookout } = this.stage;
     return recorder.until(
       isReady,
       Math.max(0, Math.min(timeouts * lookout.timeoutMs, this.endMs - recorder.ms)),
@@ -298,9 +299,9 @@ export class Nemesis {
   }
 
   private async newLeader(): Promise<void> {
-    const { lookout, recorder } = this.stage;
+    const { leaderTracker: lookout, recorder } = this.stage;
     const { term } = lookout;
-    const known = lookout.hasMeasured ? 4 : maxTimeoutMs / lookout.timeoutMs;
+    const known = lookout.hasMeasured ? 4 : maxEstimatedTimeoutMs / lookout.timeoutMs;
     await this.wait(
       recorder.judge.elections.leaders.size > 0 ? known : 1.5,
       () => lookout.term > term,
@@ -309,7 +310,7 @@ export class Nemesis {
 
   /** Waits for a write that succeeds, at one of these nodes. Returns whether there was one. A lab with only elections just has to lead. */
   private async served(timeouts: number, at = this.ids): Promise<boolean> {
-    const { recorder, lookout } = this.stage;
+    const { recorder, leaderTracker: lookout } = this.stage;
     const { progress, electionsOnly } = recorder.judge;
     const startMs = recorder.ms;
     if (electionsOnly.isShown)
@@ -329,7 +330,7 @@ export class Nemesis {
     isWanted: (packet: Packet) => boolean,
     timeouts: number,
   ): Promise<Packet | undefined> {
-    const { lookout } = this.stage;
+    const { leaderTracker: lookout } = this.stage;
     let found: Packet | undefined;
     lookout.watcher = (packet) => void (found ??= isWanted(packet) ? packet : undefined);
     await this.wait(timeouts, () => found !== undefined);

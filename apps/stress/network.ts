@@ -1,28 +1,33 @@
 // The network of a stress run: carries messages between the nodes, and loses, delays, copies, or holds them back as it is told.
 
 import type { Random } from '../../lib/cluster/random.ts';
-import type { Sent } from './judge/message.ts';
+import type { RecordedMessage } from './judge/message.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
-import type { Nodes, Printed } from './nodes.ts';
-import { withId } from './nodes.ts';
-import type { Recorder } from './recorder.ts';
+import type { StressNodes, MaelstromLine } from './nodes.ts';
+import { serializeWithId } from './nodes.ts';
+import type { StressRecorder } from './recorder.ts';
 
 export interface Packet {
-  readonly sent: Sent;
+  readonly sent: RecordedMessage;
   readonly text: string;
   /** The request that it answers, if the judge is sure of that. */
-  readonly request: Sent | undefined;
+  readonly request: RecordedMessage | undefined;
 }
 
 /** The chances for each message between two nodes, and how late it can be. */
-export interface Weather {
+export interface LinkConditions {
   readonly drop: number;
   readonly duplicate: number;
   readonly delay: number;
   readonly maxDelayMs: number;
 }
 
-export const fairWeather: Weather = { drop: 0, duplicate: 0, delay: 0, maxDelayMs: 0 };
+export const faultlessConditions: LinkConditions = {
+  drop: 0,
+  duplicate: 0,
+  delay: 0,
+  maxDelayMs: 0,
+};
 
 const latencyMs = 1;
 /** Beyond this, the network is full, and loses messages. */
@@ -31,51 +36,51 @@ const maxOpenCalls = 1000;
 
 type Filter = (packet: Packet) => boolean;
 
-export class Network {
-  weather = fairWeather;
+export class StressNetwork {
+  conditions = faultlessConditions;
   /** Messages that are lost, and messages that wait until they are released. */
   loses: Filter | undefined;
   holds: Filter | undefined;
   onSend: (packet: Packet) => void = () => undefined;
   onDeliver: (packet: Packet) => void = () => undefined;
-  onAnswer: (printed: Printed) => void = () => undefined;
-  private readonly nodes: Nodes;
-  private readonly recorder: Recorder;
+  onAnswer: (printed: MaelstromLine) => void = () => undefined;
+  private readonly nodes: StressNodes;
+  private readonly recorder: StressRecorder;
   private readonly random: Random;
   private held: Packet[] = [];
   private readonly carried = { bytes: 0, packets: 0 };
-  private readonly answered = new WeakSet<Sent>();
+  private readonly answered = new WeakSet<RecordedMessage>();
   /** For each node, the line of the last message before it was killed. */
   private readonly killedAt = new Map<NodeId, number>();
   /** For each node, the calls that have had no reply, in this life and in earlier ones. */
   private readonly calls = new Map<NodeId, { open: Set<string>; stale: Set<string> }>();
   private lastLine = 0;
 
-  constructor(nodes: Nodes, recorder: Recorder, random: Random) {
+  constructor(nodes: StressNodes, recorder: StressRecorder, random: Random) {
     [this.nodes, this.recorder, this.random] = [nodes, recorder, random];
     nodes.onMessage = (printed) => this.send(printed);
   }
 
   /** Returns the line of the message in the recording. */
-  send(printed: Printed): number {
+  send(printed: MaelstromLine): number {
     const { from, to, body, code } = printed;
     const line = (this.lastLine = this.recorder.record({ type: 'send', from, to, body, code }));
-    const { sent, request } = this.recorder.judge.flying.get(line) ?? {};
+    const { sent, request } = this.recorder.judge.inFlight.get(line) ?? {};
     if (!sent || this.recorder.isOver) return line;
     if (!this.nodes.all.has(to)) {
       this.recorder.record({ type: 'deliver', sent: line });
       this.onAnswer(printed);
       return line;
     }
-    const packet = { sent, text: withId(printed, line), request };
+    const packet = { sent, text: serializeWithId(printed, line), request };
     if (!this.isBetweenNodes(packet)) {
       this.carry(packet, 0);
       return line;
     }
     this.onSend(packet);
-    const { drop, duplicate, delay } = this.weather;
+    const { drop, duplicate, delay } = this.conditions;
     // Maelstrom never duplicates. Raft must cope with it, but a request that a node passes on would be executed twice.
-    const isRafts = !['Client', 'Unknown', 'Reply'].includes(sent.says.kind);
+    const isRafts = !['Client', 'Unknown', 'Reply'].includes(sent.parsed.kind);
     if (isRafts && this.random.chance(duplicate)) {
       this.recorder.record({ type: 'copy', sent: line });
       this.carry(packet, this.delayMs());
@@ -121,7 +126,7 @@ export class Network {
 
   /** Short delays reorder neighbors, and long ones carry a message into a later term. Each magnitude is as likely. */
   private delayMs(): number {
-    return 2 * Math.max(1, this.weather.maxDelayMs / 2) ** (this.random.between(0, 1000) / 1000);
+    return 2 * Math.max(1, this.conditions.maxDelayMs / 2) ** (this.random.between(0, 1000) / 1000);
   }
 
   private carry(packet: Packet, ms: number): void {

@@ -3,24 +3,24 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { isRecord } from '../../lib/node/canonical.ts';
-import type { Body, LabLine } from './judge/recording.ts';
-import { isCode, isReport } from './judge/recording.ts';
-import { jsonIn } from '../../lib/lines.ts';
+import type { MessageBody, LabLine } from './judge/recording.ts';
+import { isLabLineList, isNodeReport } from './judge/recording.ts';
+import { tryParseJson } from '../../lib/lines.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
-import { Program } from './program.ts';
-import type { Recorder } from './recorder.ts';
+import { NodeProcess } from './node-process.ts';
+import type { StressRecorder } from './recorder.ts';
 
 /** A line of Maelstrom's protocol. The receiver gets `text`, because JavaScript would round long numbers. */
-export interface Printed {
+export interface MaelstromLine {
   readonly from: string;
   readonly to: string;
-  readonly body: Body;
+  readonly body: MessageBody;
   readonly text: string;
   readonly hasId?: boolean;
   readonly code?: readonly LabLine[] | undefined;
 }
 
-export const printedBy = (from: string, to: string, body: Body): Printed => ({
+export const buildMaelstromLine = (from: string, to: string, body: MessageBody): MaelstromLine => ({
   from,
   to,
   body,
@@ -28,20 +28,20 @@ export const printedBy = (from: string, to: string, body: Body): Printed => ({
 });
 
 /** Maelstrom gives each message a number, beside `src` and `dest`. Some parsers refuse a second one, so a sender's own stays. */
-export const withId = ({ text, hasId }: Printed, id: number): string =>
+export const serializeWithId = ({ text, hasId }: MaelstromLine, id: number): string =>
   hasId ? text : text.replace('{', `{"id":${id},`);
 
-export interface Launch {
+export interface NodeLaunchOptions {
   /** The shell command that starts a node. */
   readonly command: string;
   /** True to run each node in its own folder, and not in the current one. */
   readonly isContained?: boolean;
 }
 
-export interface Node {
+export interface StressNode {
   readonly id: NodeId;
   state: 'starting' | 'up' | 'paused' | 'down';
-  program?: Program;
+  program?: NodeProcess;
   /** When it last printed a message. */
   spokeMs: number;
   /** Its latest lines of standard error. */
@@ -65,19 +65,19 @@ const maxBytesPerSecond = 50_000_000;
 /** A burst is no flood. */
 const floodSeconds = 3;
 
-export class Nodes {
-  readonly all: ReadonlyMap<string, Node>;
+export class StressNodes {
+  readonly all: ReadonlyMap<string, StressNode>;
   /** Gets every message that a node prints, except `init_ok`. */
-  onMessage: (printed: Printed) => void = () => undefined;
-  private readonly launch: Launch;
+  onMessage: (printed: MaelstromLine) => void = () => undefined;
+  private readonly launch: NodeLaunchOptions;
   private readonly folder: string;
-  private readonly recorder: Recorder;
+  private readonly recorder: StressRecorder;
   private readonly meter = setInterval(() => this.measure(), 1000);
   private bytes = 0;
   private floodedSeconds = 0;
 
   /** Each node gets a folder of its own in `folder`. */
-  constructor(launch: Launch, folder: string, recorder: Recorder) {
+  constructor(launch: NodeLaunchOptions, folder: string, recorder: StressRecorder) {
     [this.launch, this.folder, this.recorder] = [launch, folder, recorder];
     this.all = new Map(
       recorder.judge.header.nodes.map((id) => [
@@ -88,17 +88,17 @@ export class Nodes {
   }
 
   /** The nodes that have not been killed. */
-  get living(): Node[] {
+  get living(): StressNode[] {
     return [...this.all.values()].filter(({ state }) => state !== 'down');
   }
 
   /** Starts a node, and waits until it has answered `init`. Throws Over. */
-  async start(node: Node): Promise<void> {
+  async start(node: StressNode): Promise<void> {
     const { id } = node;
     const data = join(this.folder, id);
     mkdirSync(data, { recursive: true });
     node.state = 'starting';
-    node.program = new Program(
+    node.program = new NodeProcess(
       this.launch.command,
       {
         env: { ...process.env, RAFT_DATA_DIR: data },
@@ -113,7 +113,7 @@ export class Nodes {
     const body = { type: 'init', msg_id: 1, node_id: id, node_ids: [...this.all.keys()] };
     const sent = this.recorder.record({ type: 'send', from: starter, to: id, body });
     this.recorder.record({ type: 'deliver', sent });
-    node.program.write(withId(printedBy(starter, id, body), sent));
+    node.program.write(serializeWithId(buildMaelstromLine(starter, id, body), sent));
     if (await this.recorder.until(() => node.state === 'up', startSeconds * 1000)) return;
     this.fail(
       node,
@@ -122,13 +122,13 @@ export class Nodes {
     await this.recorder.sleep(0);
   }
 
-  async kill(node: Node): Promise<void> {
+  async kill(node: StressNode): Promise<void> {
     node.state = 'down';
     this.recorder.record({ type: 'kill', node: node.id });
     await node.program?.kill();
   }
 
-  setPaused(node: Node, isPaused: boolean): void {
+  setPaused(node: StressNode, isPaused: boolean): void {
     node.state = isPaused ? 'paused' : 'up';
     node.program?.signal(isPaused ? 'SIGSTOP' : 'SIGCONT');
     this.recorder.record({ type: isPaused ? 'pause' : 'resume', node: node.id });
@@ -140,7 +140,7 @@ export class Nodes {
   }
 
   /** Ends the run. The words follow the name of the node. */
-  fail({ id, log }: Node, says: string): void {
+  fail({ id, log }: StressNode, says: string): void {
     // Go prints the cause first, and then a long stack.
     const cause = log.findLastIndex((line) => /^(panic|fatal error|\w*Error): /.test(line));
     const lines = cause < 0 ? log.slice(-shownLogLines) : log.slice(cause, cause + shownLogLines);
@@ -148,11 +148,11 @@ export class Nodes {
     this.recorder.fail(`${id} ${says}${words}`);
   }
 
-  private read(node: Node, text: string): void {
+  private read(node: StressNode, text: string): void {
     node.messages++;
     this.bytes += text.length;
     if (text.trim() === '') return;
-    const message = jsonIn(text.replace(/^\uFEFF/, ''));
+    const message = tryParseJson(text.replace(/^\uFEFF/, ''));
     if (!isRecord(message) || !isRecord(message.body) || typeof message.dest !== 'string') {
       const lack = text.includes('}{')
         ? 'two messages on one line, as threads do without a lock'
@@ -167,9 +167,9 @@ export class Nodes {
       return;
     }
     const { dest: to, body } = message;
-    const code = isCode(message.code) ? message.code : undefined;
+    const code = isLabLineList(message.code) ? message.code : undefined;
     const report = to === reportsTo && { ...body, node: node.id };
-    if (isReport(report)) {
+    if (isNodeReport(report)) {
       // A node that applies its whole log again does not flood the network.
       node.messages--;
       this.recorder.record(report);
@@ -196,7 +196,7 @@ export class Nodes {
     }
   }
 
-  private log(node: Node, line: string): void {
+  private log(node: StressNode, line: string): void {
     const text = line.trimEnd();
     if (text === '') return;
     node.log.push(text);

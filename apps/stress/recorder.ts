@@ -3,11 +3,11 @@
 import { createWriteStream, openSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { constants, createGzip } from 'node:zlib';
-import { Judge } from './judge/judge.ts';
-import type { Ending, Happening, Header } from './judge/recording.ts';
+import { StressJudge } from './judge/judge.ts';
+import type { EndEvent, RecordedEvent, RecordingHeader } from './judge/recording.ts';
 
 /** Thrown at whoever waits when the run ends. */
-export class Over extends Error {}
+export class StressRunOverError extends Error {}
 
 interface Waiter {
   readonly isReady: () => boolean;
@@ -17,8 +17,8 @@ interface Waiter {
 const flushMs = 200;
 const maxBatchLength = 1_000_000;
 
-export class Recorder {
-  readonly judge: Judge;
+export class StressRecorder {
+  readonly judge: StressJudge;
   private readonly startMs = performance.now();
   private readonly gzip = createGzip({ level: 1, flush: constants.Z_SYNC_FLUSH });
   private readonly written: Promise<unknown>;
@@ -27,8 +27,8 @@ export class Recorder {
   private batch: string;
   private line = 1;
 
-  constructor(header: Header, file: string) {
-    this.judge = new Judge(header);
+  constructor(header: RecordingHeader, file: string) {
+    this.judge = new StressJudge(header);
     this.batch = `${JSON.stringify(header)}\n`;
     const to = createWriteStream(file, { fd: openSync(file, 'w') });
     this.written = pipeline(this.gzip, to).catch((error: unknown) => {
@@ -45,7 +45,7 @@ export class Recorder {
   }
 
   /** Returns the line in the recording. */
-  record(happening: Happening): number {
+  record(happening: RecordedEvent): number {
     // What a node logs about its mistake may come a little later.
     if (this.isOver && !(this.judge.finding && happening.type === 'stderr')) return 0;
     const event = { ms: this.ms, ...happening };
@@ -58,7 +58,7 @@ export class Recorder {
     return line;
   }
 
-  end(reason: Ending['reason']): void {
+  end(reason: EndEvent['reason']): void {
     this.record({ type: 'end', reason });
   }
 
@@ -80,7 +80,7 @@ export class Recorder {
         const timer = setTimeout(wake, ms);
         this.waiters.add(waiter);
       });
-    if (this.isOver) throw new Over();
+    if (this.isOver) throw new StressRunOverError();
     return isReady();
   }
 

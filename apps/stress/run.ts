@@ -5,19 +5,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { randomFrom } from '../../lib/cluster/random.ts';
-import type { Judge } from './judge/judge.ts';
+import type { StressJudge } from './judge/judge.ts';
 import { recordingFormat, recordingVersion } from './judge/recording.ts';
-import { Clients } from './clients.ts';
+import { StressClients } from './clients.ts';
 import type { Fault } from './faults.ts';
-import { Lookout } from './lookout.ts';
-import { Nemesis } from './nemesis.ts';
-import { Network } from './network.ts';
-import type { Launch } from './nodes.ts';
-import { Nodes } from './nodes.ts';
-import { Over, Recorder } from './recorder.ts';
-import { awaitFirstWrite, awaitRecovery } from './service.ts';
+import { LeaderTracker } from './leader-tracker.ts';
+import { StressNemesis } from './nemesis.ts';
+import { StressNetwork } from './network.ts';
+import type { NodeLaunchOptions } from './nodes.ts';
+import { StressNodes } from './nodes.ts';
+import { StressRunOverError, StressRecorder } from './recorder.ts';
+import { awaitFirstWrite, awaitRecovery } from './await-service.ts';
 
-export interface Settings extends Launch {
+export interface StressSettings extends NodeLaunchOptions {
   /** What the recording calls it. */
   readonly program: string;
   readonly nodes: number;
@@ -37,19 +37,19 @@ export interface Settings extends Launch {
   /** Ends the run early. */
   readonly signal?: AbortSignal;
   /** Is called a few times a second. */
-  readonly onProgress?: (judge: Judge, phase: Phase) => void;
+  readonly onProgress?: (judge: StressJudge, phase: StressPhase) => void;
 }
 
-export type Phase = 'starting' | 'faults' | 'recovering';
+export type StressPhase = 'starting' | 'faults' | 'recovering';
 
 const progressMs = 250;
 const lastWordsMs = 50;
 
 /** Resolves when every process has ended and the recording is written. */
-export async function stress(settings: Settings): Promise<Judge> {
+export async function runRealTimeStress(settings: StressSettings): Promise<StressJudge> {
   const { program, seed, faults, names, signal, onProgress, firstNode = 1, firstServer } = settings;
   const ids = Array.from({ length: settings.nodes }, (_, place) => `n${place + firstNode}`);
-  const recorder = new Recorder(
+  const recorder = new StressRecorder(
     {
       format: recordingFormat,
       version: recordingVersion,
@@ -63,12 +63,19 @@ export async function stress(settings: Settings): Promise<Judge> {
     settings.recording,
   );
   const folder = mkdtempSync(join(tmpdir(), 'raft-stress-'));
-  const nodes = new Nodes(settings, folder, recorder);
-  const network = new Network(nodes, recorder, randomFrom(seed + 1));
-  const clients = new Clients(network, recorder, randomFrom(seed + 2));
-  const lookout = new Lookout(network, () => recorder.ms);
-  const stage = { recorder, nodes, network, clients, lookout, random: randomFrom(seed) };
-  let phase: Phase = 'starting';
+  const nodes = new StressNodes(settings, folder, recorder);
+  const network = new StressNetwork(nodes, recorder, randomFrom(seed + 1));
+  const clients = new StressClients(network, recorder, randomFrom(seed + 2));
+  const lookout = new LeaderTracker(network, () => recorder.ms);
+  const stage = {
+    recorder,
+    nodes,
+    network,
+    clients,
+    leaderTracker: lookout,
+    random: randomFrom(seed),
+  };
+  let phase: StressPhase = 'starting';
   const ticker = setInterval(() => onProgress?.(recorder.judge, phase), progressMs);
   signal?.addEventListener('abort', () => recorder.fail('The run was interrupted.'));
   try {
@@ -77,7 +84,7 @@ export async function stress(settings: Settings): Promise<Judge> {
     );
     await Promise.all([clients.run(ids), conduct()]);
   } catch (error) {
-    if (!(error instanceof Over)) throw error;
+    if (!(error instanceof StressRunOverError)) throw error;
   } finally {
     clearInterval(ticker);
     recorder.fail('The run has ended with an error of raft-notebook.');
@@ -92,12 +99,13 @@ export async function stress(settings: Settings): Promise<Judge> {
     await awaitFirstWrite(stage);
     phase = 'faults';
     const { electionFaults = faults } = settings;
-    await new Nemesis(stage, recorder.judge.electionsOnly.isShown ? electionFaults : faults).run(
-      settings.seconds * 1000,
-    );
+    await new StressNemesis(
+      stage,
+      recorder.judge.electionsOnly.isShown ? electionFaults : faults,
+    ).run(settings.seconds * 1000);
     phase = 'recovering';
     await awaitRecovery(stage);
     // The clients may all be waiting for answers.
-    throw new Over();
+    throw new StressRunOverError();
   }
 }

@@ -1,6 +1,6 @@
 // Draws the downtimes of an experiment as a histogram. Our numbers stand above it, and the paper's below its axis.
 
-import { element, short, textElement } from '../../lib/story/diagram/svg.ts';
+import { element, short, textElement } from '../../lib/presentation/diagram/svg.ts';
 import { patienceMs } from './downtime.ts';
 import { inPaper } from './paper.ts';
 import type { Result } from './result.ts';

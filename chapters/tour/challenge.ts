@@ -3,7 +3,7 @@
 import { islandsOf } from '../../lib/cluster/world.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
-import { list } from '../../lib/trace/words.ts';
+import { list } from '../../lib/trace/format-values.ts';
 import { cutOff, elect, three, timeOut, write, writeTo } from './choices.ts';
 import type { Play } from './play.ts';
 import { commandsOf, holdersOf, lostWriteIn } from './play.ts';

@@ -6,11 +6,11 @@ import { Run } from '../../lib/cluster/run.ts';
 import type { Act } from '../../lib/cluster/step.ts';
 import type { World } from '../../lib/cluster/world.ts';
 import { worldOf } from '../../lib/cluster/world.ts';
-import type { Exchange } from '../../lib/story/moment/clients.ts';
-import type { Moment } from '../../lib/story/moment/moment.ts';
-import { firstMoment, nextMoment } from '../../lib/story/moment/moment.ts';
-import { leadersIn, reachOf, runningIn } from '../../lib/story/moment/reach.ts';
-import { isRoutine } from '../../lib/story/narrator/messages.ts';
+import type { Exchange } from '../../lib/presentation/moment/clients.ts';
+import type { Moment } from '../../lib/presentation/moment/moment.ts';
+import { firstMoment, nextMoment } from '../../lib/presentation/moment/moment.ts';
+import { leadersIn, reachOf, runningIn } from '../../lib/presentation/moment/reach.ts';
+import { isRoutine } from '../../lib/presentation/narrator/messages.ts';
 import type { Message, NodeId, RaftNode } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
 

@@ -3,8 +3,8 @@
 import type { Act } from '../../lib/cluster/step.ts';
 import type { World } from '../../lib/cluster/world.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
-import type { TwoMajorities } from '../../lib/story/picture/scene.ts';
-import type { Topics } from '../../lib/story/picture/topics.ts';
+import type { TwoMajorities } from '../../lib/presentation/picture/scene.ts';
+import type { RunFeatures } from '../../lib/presentation/picture/run-features.ts';
 import type { Setup } from './play.ts';
 import { Play } from './play.ts';
 
@@ -32,7 +32,7 @@ export interface TourTask {
 }
 
 /** What the picture shows. It leaves out what the tour has not named yet. */
-export type Shown = Topics & {
+export type Shown = RunFeatures & {
   readonly terms?: boolean;
   /** Whether a count is called a majority, or too small. */
   readonly verdicts?: boolean;

@@ -1,11 +1,11 @@
 // The later stops of the tour: when a write is safe, and the three ways in which it could still get lost.
 
 import type { World } from '../../lib/cluster/world.ts';
-import { fieldOf } from '../../lib/story/moment/happened.ts';
-import type { TwoMajorities } from '../../lib/story/picture/scene.ts';
-import { carriesOnly } from '../../lib/story/narrator/messages.ts';
+import { fieldOf } from '../../lib/presentation/moment/step-summary.ts';
+import type { TwoMajorities } from '../../lib/presentation/picture/scene.ts';
+import { carriesOnly } from '../../lib/presentation/narrator/messages.ts';
 import type { Message, RaftNode } from '../../lib/node/contract.ts';
-import { list } from '../../lib/trace/words.ts';
+import { list } from '../../lib/trace/format-values.ts';
 import { elect, five, timeOut, write, writeTo } from './choices.ts';
 import type { Play, Setup } from './play.ts';
 import { holdersOf, lostWriteIn } from './play.ts';

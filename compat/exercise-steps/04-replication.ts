@@ -10,7 +10,7 @@ import {
   timeOut,
 } from './step-runs.ts';
 import type { ExerciseStep } from './step-runs.ts';
-import { miss } from '../../lib/trials/trial.ts';
+import { missGoal } from '../../lib/trials/trial.ts';
 
 const nodes = ['A', 'B', 'C'];
 
@@ -64,7 +64,7 @@ export const steps: readonly ExerciseStep[] = [
       write(run);
       run.partition(['A'], ['B', 'C']);
       timeOut(run, 'C');
-      if (run.stateOf('C').role === 'leader') miss('C leads, although its log lacks x=1');
+      if (run.stateOf('C').role === 'leader') missGoal('C leads, although its log lacks x=1');
       timeOut(run, 'B');
       expectField(run, 'B', 'role', 'leader');
     },

@@ -5,9 +5,9 @@ import type { Run } from '../../lib/cluster/run.ts';
 import { expectEntry, expectIndex, expectMessage, timeOut } from './step-runs.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
-import { sayValue } from '../../lib/trace/words.ts';
+import { formatValue } from '../../lib/trace/format-values.ts';
 import type { ExerciseStep } from './step-runs.ts';
-import { miss } from '../../lib/trials/trial.ts';
+import { missGoal } from '../../lib/trials/trial.ts';
 import { elect } from '../../chapters/04-replication/scenarios/elect.ts';
 
 /** A cluster whose logs have entries of these terms. */
@@ -30,7 +30,7 @@ function reject(run: Run, id: NodeId): string {
   if (id === 'B') run.duplicate('AppendEntriesReply', id, 'A');
   const { event = {} } = run.deliver('AppendEntriesReply', id, 'A');
   const hint = ['conflictTerm', 'conflictIndex'].map(
-    (name) => `${name} ${sayValue(Reflect.get(event, name))}`,
+    (name) => `${name} ${formatValue(Reflect.get(event, name))}`,
   );
   return `${id}'s rejection (${hint.join(', ')})`;
 }
@@ -52,9 +52,9 @@ const isRepaired = (run: Run) => run.stateOf('A').matchIndex?.B === leader.lengt
 /** Ends the run unless A goes on right after the `matching` entries that a follower shares with it. */
 function expectNext(run: Run, id: NodeId, matching: number, after: string): void {
   const next = run.stateOf('A').nextIndex?.[id];
-  const logAt = (node: NodeId) => sayValue(logOf(run.stateOf(node)), true);
+  const logAt = (node: NodeId) => formatValue(logOf(run.stateOf(node)), true);
   if (next !== matching + 1)
-    miss(
+    missGoal(
       `After ${after}, A's nextIndex for ${id} is ${next}, but their logs match exactly up to index ${matching}. A has ${logAt('A')}, and ${id} has ${logAt(id)}`,
     );
 }

@@ -3,7 +3,7 @@
 
 import type { ExerciseStep } from './step-runs.ts';
 import { expectField, expectMessage } from './step-runs.ts';
-import { miss } from '../../lib/trials/trial.ts';
+import { missGoal } from '../../lib/trials/trial.ts';
 
 const nodes = ['A', 'B', 'C'];
 
@@ -34,7 +34,7 @@ export const steps: readonly ExerciseStep[] = [
       run.deliver('AppendEntries', 'A', 'C');
       for (const id of ['A', 'B']) run.deliver('PreVoteReply', id, 'C');
       if (run.stateOf('C').currentTerm !== 1)
-        miss(
+        missGoal(
           'C hears from the leader A, and follows it. Then the yeses of A and B arrive, and C starts a new term',
         );
     },

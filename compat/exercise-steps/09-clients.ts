@@ -5,7 +5,7 @@ import { electA, expectValue, resultsIn, timeOut } from './step-runs.ts';
 import type { ClientCommand } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
 import type { ExerciseStep } from './step-runs.ts';
-import { miss } from '../../lib/trials/trial.ts';
+import { missGoal } from '../../lib/trials/trial.ts';
 import { readByAnn, setByAnn } from '../../chapters/09-clients/scenarios/requests.ts';
 
 const nodes = ['A', 'B', 'C'];
@@ -19,7 +19,7 @@ const ask = (run: Run, request: ClientCommand) =>
 
 /** `which` says what the first of these results answers. */
 function expectResult([result]: readonly (string | null)[], which: string, right: string): void {
-  if (result === undefined) miss(`A gives Ann no result for ${which}`);
+  if (result === undefined) missGoal(`A gives Ann no result for ${which}`);
   expectValue(`The result that A gives Ann for ${which}`, result, right);
 }
 
@@ -47,7 +47,7 @@ export const steps: readonly ExerciseStep[] = [
       ask(run, setByAnn);
       const { lastIndex } = logOf(run.stateOf('A'));
       const atOnce = resultsIn(run, () => run.request('A', readByAnn));
-      if (atOnce.length > 0) miss('A answers the read before it has received any reply');
+      if (atOnce.length > 0) missGoal('A answers the read before it has received any reply');
       // A leader may leave the round to its next heartbeat.
       const later = resultsIn(run, () => {
         run.settle();

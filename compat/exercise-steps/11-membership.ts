@@ -4,7 +4,7 @@ import type { Run } from '../../lib/cluster/run.ts';
 import { electA, expectField, timeOut } from './step-runs.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import type { ExerciseStep } from './step-runs.ts';
-import { miss } from '../../lib/trials/trial.ts';
+import { missGoal } from '../../lib/trials/trial.ts';
 import { foundedBy } from '../../chapters/11-membership/state.ts';
 
 const founders = ['A', 'B', 'C'];
@@ -63,7 +63,7 @@ export const steps: readonly ExerciseStep[] = [
       expectField(run, 'A', 'role', 'follower');
       const [sent] = run.timeout('A').sent ?? [];
       if (sent)
-        miss(`A is no voter, but sends ${sent.message.type} when its election timer runs out`);
+        missGoal(`A is no voter, but sends ${sent.message.type} when its election timer runs out`);
       wins(run, 'B', 'C');
     },
   },

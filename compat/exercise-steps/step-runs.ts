@@ -1,6 +1,6 @@
 // What the runs of an exercise's steps are made of.
 
-import { messagesIn } from '../../lib/checks/effects.ts';
+import { listSentMessages } from '../../lib/checks/effects.ts';
 import type { ClusterOptions } from '../../lib/cluster/cluster.ts';
 import type { Run } from '../../lib/cluster/run.ts';
 import type { Step } from '../../lib/cluster/step.ts';
@@ -8,8 +8,8 @@ import { differences, sameContent } from '../../lib/node/canonical.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
 import type { Shows } from '../../lib/trace/trace.ts';
-import { sayValue } from '../../lib/trace/words.ts';
-import { miss } from '../../lib/trials/trial.ts';
+import { formatValue } from '../../lib/trace/format-values.ts';
+import { missGoal } from '../../lib/trials/trial.ts';
 
 /** A few rules of an exercise, and a run that works once they and those of the earlier steps are written. */
 export interface ExerciseStep extends ClusterOptions {
@@ -37,14 +37,14 @@ export function electA(run: Run): void {
   timeOut(run, 'A', 'heartbeat');
 }
 
-export { resultsIn } from '../../lib/chapter/attack-moves.ts';
+export { collectClientResults as resultsIn } from '../../lib/chapter/attack-moves.ts';
 
 /** Ends the run if a value is wrong. `name` begins a sentence: `A's nextIndex for B`. */
 export function expectValue(name: string, value: unknown, right: unknown): void {
   if (sameContent(value, right)) return;
   // Such as the number 1 and the text "1".
-  const say = sayValue(value) === sayValue(right) ? JSON.stringify : sayValue;
-  miss(`${name} is ${say(value)}, but should be ${say(right)}`);
+  const say = formatValue(value) === formatValue(right) ? JSON.stringify : formatValue;
+  missGoal(`${name} is ${say(value)}, but should be ${say(right)}`);
 }
 
 export const expectField = (run: Run, id: NodeId, field: string, right: unknown): void =>
@@ -72,9 +72,9 @@ export const expectEntry = (run: Run, id: NodeId, index: number, command: string
 
 /** Ends the run unless a step sends a message of this type with these fields. */
 export function expectMessage({ node, event, effects }: Step, type: string, fields: object): void {
-  const sent = messagesIn(effects).filter((message) => message.type === type);
+  const sent = listSentMessages(effects).filter((message) => message.type === type);
   if (sent.some((message) => differences(fields, message).length === 0)) return;
-  const message = sent[0] ?? miss(`${node} receives ${event?.type}, but sends no ${type}`);
+  const message = sent[0] ?? missGoal(`${node} receives ${event?.type}, but sends no ${type}`);
   for (const { field, actual, expected } of differences(fields, message))
     expectValue(`In the ${type} from ${node} to ${message.to}, ${field}`, actual, expected);
 }

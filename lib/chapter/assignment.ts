@@ -26,5 +26,5 @@ export interface Assignment extends Chapter {
 export const chapterOf = (assignment: Assignment): Chapter => assignment.standsIn ?? assignment;
 
 /** The rule of that name, in the words that a verdict uses. */
-export const ruleNamed = ({ quotedRules, node }: Assignment, rule: string | undefined) =>
+export const findQuotedRule = ({ quotedRules, node }: Assignment, rule: string | undefined) =>
   (quotedRules ?? node.rules).find(({ name }) => name === rule);

@@ -1,7 +1,7 @@
 // The moves and questions that scripts share: the attacks of several chapters, and the runs that show a mistake's harm.
 
-import { isYes } from '../meaning/messages.ts';
-import { messagesIn } from '../checks/effects.ts';
+import { isPositiveReply } from '../meaning/messages.ts';
+import { listSentMessages } from '../checks/effects.ts';
 import type { Run } from '../cluster/run.ts';
 import type { Step } from '../cluster/step.ts';
 import type { NodeId } from '../node/contract.ts';
@@ -17,10 +17,11 @@ export const commitIndexOf = (run: Run, id: NodeId): number => run.stateOf(id).c
 export const lastIndexOf = (run: Run, id: NodeId): number => logOf(run.stateOf(id)).lastIndex;
 
 /** Whether the node grants a vote or accepts entries in this step. Silence counts as a no, because a correct node may refuse that way. */
-export const saysYes = ({ effects }: Step): boolean => messagesIn(effects).some(isYes);
+export const repliesYes = ({ effects }: Step): boolean =>
+  listSentMessages(effects).some(isPositiveReply);
 
 /** A node's log after its snapshot, as in `[x=1, x=2]`. */
-export function logText(run: Run, id: NodeId): string {
+export function formatLogCommands(run: Run, id: NodeId): string {
   const log = logOf(run.stateOf(id));
   const commands = log.entriesFrom(log.lastIncludedIndex + 1).map(({ command }) => command);
   return `[${commands.join(', ')}]`;
@@ -36,7 +37,7 @@ export const deliverNewest = (run: Run, type: string, from: NodeId, to: NodeId):
   run.deliver(type, from, to, countInFlight(run, type, from, to) || 1);
 
 /** Delivers the newest request, and then the newest reply. */
-export function exchange(run: Run, type: string, from: NodeId, to: NodeId): Step {
+export function exchangeNewest(run: Run, type: string, from: NodeId, to: NodeId): Step {
   deliverNewest(run, type, from, to);
   return deliverNewest(run, `${type}Reply`, to, from);
 }
@@ -46,7 +47,8 @@ export function campaign(run: Run, candidate: NodeId, ...voters: NodeId[]): void
   run.timeout(candidate);
   for (const type of ['PreVote', 'RequestVote'])
     for (const voter of voters)
-      if (countInFlight(run, type, candidate, voter) > 0) exchange(run, type, candidate, voter);
+      if (countInFlight(run, type, candidate, voter) > 0)
+        exchangeNewest(run, type, candidate, voter);
 }
 
 /** A node's timer runs out, and every message arrives until the cluster is quiet. */
@@ -68,7 +70,7 @@ export const electA = (run: Run): void =>
   });
 
 /** The results of the commands that clients are told were applied while this plays. Null stands for an answer without one. */
-export function resultsIn(run: Run, play: () => void): (string | null)[] {
+export function collectClientResults(run: Run, play: () => void): (string | null)[] {
   const steps: Step[] = [];
   run.listen((step) => steps.push(step));
   play();

@@ -26,7 +26,7 @@ export interface Attack extends ClusterOptions {
 }
 
 /** How an attack was lost. Each sentence must be true whenever the script gets there, and none may give the repair away. */
-export interface Story {
+export interface AttackStory {
   /** `The network delivers B's vote twice.` */
   readonly network: string;
   /** `Your A takes the lead.` */
@@ -46,9 +46,9 @@ export interface Story {
 /** Ends an attack. Its message is the story, so a script also works as the body of any test. */
 export class AttackLost extends Error {
   readonly kind: 'beaten' | 'job';
-  readonly story: Story;
+  readonly story: AttackStory;
 
-  constructor(kind: AttackLost['kind'], story: Story) {
+  constructor(kind: AttackLost['kind'], story: AttackStory) {
     super(`${story.network} ${story.node} ${story.risk}`);
     this.kind = kind;
     this.story = story;
@@ -56,11 +56,11 @@ export class AttackLost extends Error {
 }
 
 /** The rule has fallen for the attack. */
-export function beaten(story: Story): never {
+export function beaten(story: AttackStory): never {
   throw new AttackLost('beaten', story);
 }
 
 /** The rule has failed at its ordinary job. Every script checks that, or a rule that never fires would survive. */
-export function failsJob(story: Story): never {
+export function failsJob(story: AttackStory): never {
   throw new AttackLost('job', story);
 }

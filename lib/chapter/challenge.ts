@@ -49,11 +49,11 @@ export interface Challenge extends ClusterOptions {
 }
 
 /** The rule that the nodes of a challenge lack or get wrong; undefined if they follow the chapter's rules. */
-export const flawOf = ({ without, variant }: Challenge): Part | undefined =>
+export const findChallengeFlaw = ({ without, variant }: Challenge): Part | undefined =>
   without ?? (variant && { rule: variant.rule });
 
 /** Which node of its chapter plays a challenge, as `nodeOf` and the header of a trace take it. */
-export const whichNodeIn = ({ without, variant }: Challenge) => ({
+export const selectChallengeNode = ({ without, variant }: Challenge) => ({
   ...(without && { without }),
   ...(variant && { variant: variant.name }),
 });

@@ -16,10 +16,10 @@ export const traceFile = (run: RunAddress) => `${runFilesPath(run)}.trace.jsonl`
 
 export const lessonFile = (chapter: string) => `chapters/${chapter}/README.md`;
 
-export const runFile = (chapter: string) => `chapters/${chapter}/run.ts`;
+export const chapterRunFile = (chapter: string) => `chapters/${chapter}/run.ts`;
 
 /** What a project's run.ts imports. */
-export const runImport = 'raft-notebook/run';
+export const runImportSpecifier = 'raft-notebook/run';
 
 export const exerciseFile = ({ name }: { readonly name: string }) => `chapters/${name}/exercise.ts`;
 
@@ -30,14 +30,14 @@ export const finishedFile = ({ name }: { readonly name: string }) => `chapters/$
 export const bugFile = ({ name }: { readonly name: string }) => `chapters/${name}/bug.ts`;
 
 /** The file with a chapter's list of rules: `chapters/03-voting/voting.ts`. */
-export const topicFile = (chapter: string) =>
+export const chapterRulesFile = (chapter: string) =>
   `chapters/${chapter}/${chapter.replace(/^\d+-/, '')}.ts`;
 
 /** The file that declares a chapter's state and messages, when they are not in the topic file. */
 export const stateFile = (chapter: string) => `chapters/${chapter}/state.ts`;
 
 /** The number in a chapter's name: 3 for `03-voting`. */
-export const chapterNumber = (chapter: string) => Number.parseInt(chapter, 10);
+export const parseChapterNumber = (chapter: string) => Number.parseInt(chapter, 10);
 
 /** Where the website has a challenge. */
 export const challengePage = (name: string): string => `challenges/${name}.html`;

@@ -5,7 +5,7 @@ import type { Step } from '../cluster/step.ts';
 import type { World } from '../cluster/world.ts';
 import type { NodeId, NodeState } from '../node/contract.ts';
 import { logOf } from '../node/log.ts';
-import { leadersIn } from '../story/moment/reach.ts';
+import { leadersIn } from '../presentation/moment/reach.ts';
 import type { Goal } from './challenge.ts';
 import { aCommit, aLaterLeader } from './needs.ts';
 

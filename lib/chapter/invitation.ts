@@ -3,7 +3,7 @@
 
 import { differences } from '../node/canonical.ts';
 import type { Part } from '../rules/node.ts';
-import type { Moment } from '../story/moment/moment.ts';
+import type { Moment } from '../presentation/moment/moment.ts';
 import type { Outcome } from '../trace/trace.ts';
 
 /** An experiment, from the step at which the figure opens. */
@@ -36,7 +36,7 @@ export type Invitations = Readonly<Record<string, Invitation>>;
 export type Switches = Readonly<Record<string, RuleSwitch>>;
 
 /** Whether the nodes have the fields of an outcome. */
-export const hasFieldsOf = ({ nodes }: Outcome, { world }: Moment): boolean =>
+export const hasOutcomeFields = ({ nodes }: Outcome, { world }: Moment): boolean =>
   Object.entries(nodes).every(
     ([node, fields]) => differences(fields, world.states[node] ?? {}).length === 0,
   );

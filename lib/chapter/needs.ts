@@ -5,24 +5,24 @@ import { successOf } from '../meaning/messages.ts';
 import type { NodeId, NodeState, Snapshot } from '../node/contract.ts';
 import { noOp } from '../node/key-value.ts';
 import { logOf } from '../node/log.ts';
-import { list } from '../trace/words.ts';
-import type { Placed, ChallengePosition } from './prospects.ts';
+import { list } from '../trace/format-values.ts';
+import type { IndexedEntry, ChallengePosition } from './prospects.ts';
 import {
-  allEntries,
-  anchorOf,
+  listDistinctEntries,
+  findAnchorEntry,
   canWin,
-  entriesCarried,
-  entriesIn,
+  listEntriesInMessage,
+  listIndexedEntries,
   has,
   holdersOf,
-  idsOf,
+  nodeIdsOf,
   isSettled,
-  leaders,
-  living,
-  majorityOf,
-  pending,
+  listCurrentLeaders,
+  listAvailableNodes,
+  majoritySizeOf,
+  listRelevantMessages,
   termOf,
-  votesGiven,
+  listVotersSoFar,
 } from './prospects.ts';
 
 export type Need = (at: ChallengePosition) => string | undefined;
@@ -34,29 +34,30 @@ const who = (ids: readonly NodeId[], one: string, several: string) =>
 const areDown = ({ world }: ChallengePosition) =>
   `${who([...world.down], 'is', 'are')} down for good`;
 
-const named = ({ command, term }: Placed) =>
+const named = ({ command, term }: IndexedEntry) =>
   `${command === noOp ? 'the no-op' : command} from term ${term}`;
 
-const theyStore = (at: ChallengePosition, entry: Placed) =>
-  `${who(idsOf(holdersOf(at, entry)), 'stores', 'store')} ${named(entry)}`;
+const theyStore = (at: ChallengePosition, entry: IndexedEntry) =>
+  `${who(nodeIdsOf(holdersOf(at, entry)), 'stores', 'store')} ${named(entry)}`;
 
 /** Why an entry is settled. */
-function onlyTheyWin(at: ChallengePosition, entry: Placed): string {
+function onlyTheyWin(at: ChallengePosition, entry: IndexedEntry): string {
   const { nodes, down } = at.world;
   const holders = holdersOf(at, entry).length;
   if (holders === nodes.length) return `every node stores ${named(entry)}`;
-  const isMinority = holders < majorityOf(nodes) && down.size > 0;
+  const isMinority = holders < majoritySizeOf(nodes) && down.size > 0;
   const also = isMinority ? ` with ${list([...down].sort())} down,` : '';
   return `${theyStore(at, entry)}, and${also} no node without it can win an election`;
 }
 
-const withCommand = (entries: readonly Placed[], command: string) =>
+const withCommand = (entries: readonly IndexedEntry[], command: string) =>
   entries.filter((entry) => entry.command === command);
 
-const isLiving = (at: ChallengePosition, node: NodeId) => idsOf(living(at)).includes(node);
+const isLiving = (at: ChallengePosition, node: NodeId) =>
+  nodeIdsOf(listAvailableNodes(at)).includes(node);
 
 const canElect = (at: ChallengePosition) =>
-  living(at).some((state) => canWin(at, state, living(at)));
+  listAvailableNodes(at).some((state) => canWin(at, state, listAvailableNodes(at)));
 
 const noElection = (at: ChallengePosition) =>
   `${areDown(at)}, so nobody can get votes from a majority anymore.`;
@@ -71,7 +72,8 @@ export const running =
 export const aMessageTo =
   (node: NodeId): Need =>
   (at) =>
-    living(at).some(({ id }) => id !== node) || pending(at).some(({ to }) => to === node)
+    listAvailableNodes(at).some(({ id }) => id !== node) ||
+    listRelevantMessages(at).some(({ to }) => to === node)
       ? undefined
       : `${areDown(at)}, so ${node} will never hear from a leader again.`;
 
@@ -79,13 +81,16 @@ export const aMessageTo =
 export const anElection: Need = (at) => (canElect(at) ? undefined : noElection(at));
 
 /** Somebody has to lead: a node that does so now, or the winner of an election. */
-export const aLeader: Need = (at) => (leaders(at).length > 0 ? undefined : anElection(at));
+export const aLeader: Need = (at) =>
+  listCurrentLeaders(at).length > 0 ? undefined : anElection(at);
 
 /** Somebody has to lead a later term than another leader. Without a new election, both are among the leaders so far. */
 export const aLaterLeader: Need = (at) => {
   const sofar = at.steps.flatMap(({ after }) => (after?.role === 'leader' ? [after] : []));
-  const first = Math.min(...[...sofar, ...leaders(at)].map(termOf));
-  return leaders(at).some((leader) => termOf(leader) > first) ? undefined : anElection(at);
+  const first = Math.min(...[...sofar, ...listCurrentLeaders(at)].map(termOf));
+  return listCurrentLeaders(at).some((leader) => termOf(leader) > first)
+    ? undefined
+    : anElection(at);
 };
 
 /** A leader has to commit. A node that is down counts only for a leader that it has already sent an acknowledgment. */
@@ -94,12 +99,14 @@ export const aCommit: Need = (at) => {
   const countsFor = (leader: NodeState) => (id: NodeId) =>
     isLiving(at, id) ||
     (leader.matchIndex?.[id] ?? 0) > 0 ||
-    pending(at).some((reply) => successOf(reply) && reply.from === id && reply.to === leader.id);
+    listRelevantMessages(at).some(
+      (reply) => successOf(reply) && reply.from === id && reply.to === leader.id,
+    );
   const most = Math.max(
-    living(at).length,
-    ...leaders(at).map((leader) => nodes.filter(countsFor(leader)).length),
+    listAvailableNodes(at).length,
+    ...listCurrentLeaders(at).map((leader) => nodes.filter(countsFor(leader)).length),
   );
-  if (most >= majorityOf(nodes)) return undefined;
+  if (most >= majoritySizeOf(nodes)) return undefined;
   return `${areDown(at)}, so no leader can get a majority to acknowledge an entry.`;
 };
 
@@ -108,11 +115,11 @@ export const aCommit: Need = (at) => {
  * that stores the entry then includes a node that is down, so the entry is in its log already.
  */
 export const aNodeLeftOut: Need = (at) => {
-  const up = living(at);
+  const up = listAvailableNodes(at);
   const ofDown = Object.values(at.world.states)
     .filter(({ id }) => !isLiving(at, id))
-    .flatMap(entriesIn);
-  if (up.length > majorityOf(at.world.nodes)) return undefined;
+    .flatMap(listIndexedEntries);
+  if (up.length > majoritySizeOf(at.world.nodes)) return undefined;
   if (ofDown.some((entry) => up.some((state) => !has(state, entry)))) return undefined;
   return `${areDown(at)}, so every entry that gets committed is on all the nodes that still run.`;
 };
@@ -122,13 +129,16 @@ export const aNodeLeftOut: Need = (at) => {
  * of all, so it has the longest log. If everything else is a part of that log, it stays that way. Voters must compare logs.
  */
 export const aConflict: Need = (at) => {
-  const up = living(at);
-  if (up.length > majorityOf(at.world.nodes)) return undefined;
-  if (leaders(at).length > 1 || up.some((each) => votesGiven(at, each).length > 0))
+  const up = listAvailableNodes(at);
+  if (up.length > majoritySizeOf(at.world.nodes)) return undefined;
+  if (listCurrentLeaders(at).length > 1 || up.some((each) => listVotersSoFar(at, each).length > 0))
     return undefined;
   const [longest] = up.toSorted((one, other) => logOf(other).lastIndex - logOf(one).lastIndex);
-  const source = leaders(at)[0] ?? longest;
-  const entries = [...up.flatMap(entriesIn), ...pending(at).flatMap(entriesCarried)];
+  const source = listCurrentLeaders(at)[0] ?? longest;
+  const entries = [
+    ...up.flatMap(listIndexedEntries),
+    ...listRelevantMessages(at).flatMap(listEntriesInMessage),
+  ];
   if (!source) return `${areDown(at)}.`;
   if (!entries.every((entry) => has(source, entry))) return undefined;
   return `${areDown(at)}, and no conflict can arise among the rest, so no log will be cut short.`;
@@ -139,7 +149,8 @@ export const noCopyOutOfReach =
   (command: string): Need =>
   (at) => {
     const keeper = Object.values(at.world.states).find(
-      (state) => !isLiving(at, state.id) && withCommand(entriesIn(state), command).length > 0,
+      (state) =>
+        !isLiving(at, state.id) && withCommand(listIndexedEntries(state), command).length > 0,
     );
     return (
       keeper && `${keeper.id} is down for good, so nothing can remove ${command} from its log.`
@@ -153,10 +164,11 @@ export const noCopyOutOfReach =
 export const anOverwrite =
   (command: string): Need =>
   (at) => {
-    const [entry, ...others] = withCommand(allEntries(at), command);
-    const anchor = entry && anchorOf(at, entry);
+    const [entry, ...others] = withCommand(listDistinctEntries(at), command);
+    const anchor = entry && findAnchorEntry(at, entry);
     if (!anchor) return undefined;
-    const hasAll = (other: Placed) => holdersOf(at, other).every((state) => has(state, entry));
+    const hasAll = (other: IndexedEntry) =>
+      holdersOf(at, other).every((state) => has(state, entry));
     if (!others.every(hasAll)) return undefined;
     return `Nothing can overwrite ${command} anymore: ${onlyTheyWin(at, anchor)}.`;
   };
@@ -168,7 +180,7 @@ export const anOverwrite =
 export const aRivalCommit =
   (command: string): Need =>
   (at) => {
-    const [entry] = withCommand(allEntries(at), command);
+    const [entry] = withCommand(listDistinctEntries(at), command);
     const [holder] = entry ? holdersOf(at, entry) : [];
     if (!entry || !holder) return undefined;
     const isRival = (state: NodeState) => {
@@ -181,13 +193,16 @@ export const aRivalCommit =
 
 /** The oldest entry with a command that is in a log or in flight. */
 const firstEntry = (at: ChallengePosition, command: string) =>
-  withCommand([...allEntries(at), ...pending(at).flatMap(entriesCarried)], command)
+  withCommand(
+    [...listDistinctEntries(at), ...listRelevantMessages(at).flatMap(listEntriesInMessage)],
+    command,
+  )
     .sort((one, other) => one.term - other.term)
     .at(0);
 
 /** The settled entries that can never be in one log with this one: the terms in a log never decrease. */
-const settledAgainst = (at: ChallengePosition, entry: Placed) =>
-  allEntries(at).filter(
+const settledAgainst = (at: ChallengePosition, entry: IndexedEntry) =>
+  listDistinctEntries(at).filter(
     (rival) =>
       (rival.index >= entry.index || rival.term > entry.term) &&
       holdersOf(at, rival).every((state) => !has(state, entry)) &&
@@ -203,8 +218,11 @@ export const aLeaderWith =
   (at) => {
     const entry = firstEntry(at, command);
     if (!entry) return `No log has ${command} anymore.`;
-    if (leaders(at).some((leader) => has(leader, entry))) return undefined;
-    const copies = [...living(at).flatMap(entriesIn), ...pending(at).flatMap(entriesCarried)];
+    if (listCurrentLeaders(at).some((leader) => has(leader, entry))) return undefined;
+    const copies = [
+      ...listAvailableNodes(at).flatMap(listIndexedEntries),
+      ...listRelevantMessages(at).flatMap(listEntriesInMessage),
+    ];
     if (!copies.some(({ index, term }) => index === entry.index && term === entry.term))
       return `No running node has ${named(entry)}, and no message can bring it anymore.`;
     const [rival] = settledAgainst(at, entry);
@@ -222,8 +240,10 @@ export const aMajorityWith =
       (state) =>
         has(state, entry) || (isLiving(at, state.id) && !rivals.some((each) => has(state, each))),
     );
-    const isSpreading = pending(at).some((each) => withCommand(entriesCarried(each), command)[0]);
-    if (able.length >= majorityOf(at.world.nodes))
+    const isSpreading = listRelevantMessages(at).some(
+      (each) => withCommand(listEntriesInMessage(each), command)[0],
+    );
+    if (able.length >= majoritySizeOf(at.world.nodes))
       return isSpreading ? undefined : aLeaderWith(command)(at);
     const why = rivals[0] ? onlyTheyWin(at, rivals[0]) : areDown(at);
     return `No majority will ever store ${command}: ${why}.`;
@@ -235,18 +255,18 @@ export const aMajorityWith =
  * does only if its own log is empty.
  */
 export const everyLogInStep: Need = (at) => {
-  const [first, rival] = allEntries(at).filter(({ index }) => index === 1);
+  const [first, rival] = listDistinctEntries(at).filter(({ index }) => index === 1);
   if (!first) return undefined;
   if (rival)
     return `At index 1, ${theyStore(at, first)} and ${theyStore(at, rival)}, and these nodes can't delete entries yet.`;
-  const behind = living(at).find((state) => {
+  const behind = listAvailableNodes(at).find((state) => {
     const { id } = state;
     const isServedBy = (leader: NodeState) =>
       termOf(leader) >= termOf(state) && (leader.id === id || leader.nextIndex?.[id] === 1);
     return (
       !has(state, first) &&
-      !leaders(at).some(isServedBy) &&
-      !pending(at).some(({ to, prevLogIndex }) => to === id && prevLogIndex === 0)
+      !listCurrentLeaders(at).some(isServedBy) &&
+      !listRelevantMessages(at).some(({ to, prevLogIndex }) => to === id && prevLogIndex === 0)
     );
   });
   if (!behind || !isSettled(at, first)) return undefined;
@@ -276,16 +296,16 @@ export const aLeaderBehind =
     const { index, behind } = found;
     const mayLead = (state: NodeState) =>
       state.role === 'leader' ||
-      votesGiven(at, state).length > 0 ||
-      withCommand(entriesIn(state), command).length > 0 ||
-      pending(at).some(
+      listVotersSoFar(at, state).length > 0 ||
+      withCommand(listIndexedEntries(state), command).length > 0 ||
+      listRelevantMessages(at).some(
         ({ to, entries = [], leaderCommit = 0 }) =>
           to === state.id && leaderCommit < index && entries.some((e) => e.command === command),
       );
     if (behind.some(mayLead)) return undefined;
     return behind.length === 0
       ? `Every node has applied ${command}, so nobody has the old value anymore.`
-      : `Only ${who(idsOf(behind), 'has', 'have')} the old value, and can't lead without getting ${command} and applying it.`;
+      : `Only ${who(nodeIdsOf(behind), 'has', 'have')} the old value, and can't lead without getting ${command} and applying it.`;
   };
 
 /**
@@ -311,7 +331,10 @@ export const anOldSnapshot =
       !state.snapshot ||
       !isNewer(state.snapshot) ||
       ('sending' in state && Object.keys(state.sending ?? {}).length > 0);
-    if (living(at).some(maySend) || pending(at).some(({ type }) => type === 'InstallSnapshot'))
+    if (
+      listAvailableNodes(at).some(maySend) ||
+      listRelevantMessages(at).some(({ type }) => type === 'InstallSnapshot')
+    )
       return undefined;
     return 'Every node has a newer snapshot by now, and no copy of the old one is on its way.';
   };
@@ -322,15 +345,19 @@ export const anOldSnapshot =
  */
 export const aLeaderOfAnyVoters: Need = (at) => {
   const sources = [
-    ...Object.values(at.world.states).flatMap((state) => [state.snapshot, ...entriesIn(state)]),
-    ...pending(at).flatMap(entriesCarried),
+    ...Object.values(at.world.states).flatMap((state) => [
+      state.snapshot,
+      ...listIndexedEntries(state),
+    ]),
+    ...listRelevantMessages(at).flatMap(listEntriesInMessage),
   ];
   const electorates = sources.flatMap((each) => each?.configuration ?? []);
   const mayWin = (state: NodeState) =>
-    electorates.some((voters) => canWin(at, state, living(at), voters));
+    electorates.some((voters) => canWin(at, state, listAvailableNodes(at), voters));
   const isOpen =
-    leaders(at).length > 0 || pending(at).some(({ type }) => type === 'InstallSnapshot');
-  return isOpen || living(at).some(mayWin) ? undefined : noElection(at);
+    listCurrentLeaders(at).length > 0 ||
+    listRelevantMessages(at).some(({ type }) => type === 'InstallSnapshot');
+  return isOpen || listAvailableNodes(at).some(mayWin) ? undefined : noElection(at);
 };
 
 /**
@@ -339,7 +366,7 @@ export const aLeaderOfAnyVoters: Need = (at) => {
  * count, even in a term that its receiver has forgotten.
  */
 export const aLeaderWithout =
-  (entry: Placed, forgetful: NodeId): Need =>
+  (entry: IndexedEntry, forgetful: NodeId): Need =>
   (at) => {
     const { states, inFlight } = at.world;
     const others = Object.values(states).filter(({ id }) => id !== forgetful);
@@ -348,14 +375,14 @@ export const aLeaderWithout =
       ({ message: { type, to } }) => type === 'RequestVoteReply' && to === forgetful,
     );
     if (hasLed || hasVote || !others.every((state) => has(state, entry))) return undefined;
-    return `${list(idsOf(others))} both store ${entry.command} and keep their disks, so no node without it can win an election.`;
+    return `${list(nodeIdsOf(others))} both store ${entry.command} and keep their disks, so no node without it can win an election.`;
   };
 
 /** The anchor of a change of the voters, whichever voters a candidate counts by. */
 const settledChange = (at: ChallengePosition, electorates: (readonly NodeId[])[]) =>
-  allEntries(at)
+  listDistinctEntries(at)
     .filter(({ configuration }) => configuration)
-    .map((change) => anchorOf(at, change, electorates))
+    .map((change) => findAnchorEntry(at, change, electorates))
     .find((anchor) => anchor);
 
 /** A leader has to count by the old voters, where only one change can be asked for. Once that has an anchor, none does. */
@@ -364,7 +391,7 @@ export const aLeaderOfTheOldVoters =
   (at) => {
     const anchor = settledChange(at, [old, voters]);
     if (!anchor) return undefined;
-    return `Nobody can win with the old voters anymore: ${list(idsOf(holdersOf(at, anchor)))} store the change, and won't vote for a node that lacks it.`;
+    return `Nobody can win with the old voters anymore: ${list(nodeIdsOf(holdersOf(at, anchor)))} store the change, and won't vote for a node that lacks it.`;
   };
 
 /**
@@ -377,10 +404,10 @@ export const aWinAfterRemoval =
     const state = at.world.states[node];
     const anchor = settledChange(at, [at.world.nodes, voters]);
     const isServed =
-      leaders(at).some(({ id, nextIndex = {} }) => id === node || node in nextIndex) ||
-      pending(at).some(({ to, entries = [] }) => to === node && entries.length > 0);
+      listCurrentLeaders(at).some(({ id, nextIndex = {} }) => id === node || node in nextIndex) ||
+      listRelevantMessages(at).some(({ to, entries = [] }) => to === node && entries.length > 0);
     if (!state || !anchor || isServed) return undefined;
-    const missed = allEntries(at).find(
+    const missed = listDistinctEntries(at).find(
       (entry) => !has(state, entry) && isSettled(at, entry, [voters]),
     );
     return (

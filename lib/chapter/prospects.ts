@@ -8,7 +8,7 @@ import type { World } from '../cluster/world.ts';
 import type { Message, NodeId, NodeState } from '../node/contract.ts';
 import type { Entry } from '../node/log.ts';
 import { logOf } from '../node/log.ts';
-import { leadersIn } from '../story/moment/reach.ts';
+import { leadersIn } from '../presentation/moment/reach.ts';
 
 /** A challenge between two moves. */
 export interface ChallengePosition {
@@ -19,7 +19,7 @@ export interface ChallengePosition {
 }
 
 /** An entry with its place. By Log Matching, it also stands for all entries before it (§5.3). */
-export interface Placed extends Entry {
+export interface IndexedEntry extends Entry {
   readonly index: number;
 }
 
@@ -33,43 +33,46 @@ interface Rpc extends Message {
 
 export const termOf = ({ currentTerm = 0 }: NodeState): number => currentTerm;
 
-export const idsOf = (states: readonly NodeState[]): NodeId[] => states.map(({ id }) => id);
+export const nodeIdsOf = (states: readonly NodeState[]): NodeId[] => states.map(({ id }) => id);
 
-export const majorityOf = (voters: readonly NodeId[]): number => Math.floor(voters.length / 2) + 1;
+export const majoritySizeOf = (voters: readonly NodeId[]): number =>
+  Math.floor(voters.length / 2) + 1;
 
-export const entriesIn = (state: NodeState): Placed[] =>
+export const listIndexedEntries = (state: NodeState): IndexedEntry[] =>
   logOf(state)
     .entriesFrom(1)
     .map((entry, place) => ({ ...entry, index: logOf(state).lastIncludedIndex + 1 + place }));
 
-export const entriesCarried = ({ prevLogIndex = 0, entries = [] }: Rpc): Placed[] =>
+export const listEntriesInMessage = ({ prevLogIndex = 0, entries = [] }: Rpc): IndexedEntry[] =>
   entries.map((entry, place) => ({ ...entry, index: prevLogIndex + 1 + place }));
 
-export const has = (state: NodeState, { index, term }: Placed): boolean =>
+export const has = (state: NodeState, { index, term }: IndexedEntry): boolean =>
   logOf(state).mayHold(index, term);
 
-export const holdersOf = ({ world }: ChallengePosition, entry: Placed): NodeState[] =>
+export const holdersOf = ({ world }: ChallengePosition, entry: IndexedEntry): NodeState[] =>
   Object.values(world.states).filter((state) => has(state, entry));
 
 /** The nodes that run, or can be restarted. A partition is ignored, because whoever can cut can also heal. */
-export const living = ({ world, powers }: ChallengePosition): NodeState[] =>
+export const listAvailableNodes = ({ world, powers }: ChallengePosition): NodeState[] =>
   Object.values(world.states).filter(({ id }) => powers.restart || !world.down.has(id));
 
-export const leaders = ({ world }: ChallengePosition): NodeState[] => leadersIn(world);
+export const listCurrentLeaders = ({ world }: ChallengePosition): NodeState[] => leadersIn(world);
 
 /** The messages in flight that can still count: their receiver lives, and is in no newer term. Their sender may be down. */
-export const pending = (at: ChallengePosition): Rpc[] =>
+export const listRelevantMessages = (at: ChallengePosition): Rpc[] =>
   at.world.inFlight
     .map(({ message }): Rpc => message)
     .filter(({ to, term = Infinity }) =>
-      living(at).some((state) => state.id === to && termOf(state) <= term),
+      listAvailableNodes(at).some((state) => state.id === to && termOf(state) <= term),
     );
 
 /** The others that have voted for a candidate in its term. Such a vote counts whatever has become of the voter. */
-export function votesGiven(at: ChallengePosition, candidate: NodeState): NodeId[] {
+export function listVotersSoFar(at: ChallengePosition, candidate: NodeState): NodeId[] {
   if (candidate.role !== 'candidate') return [];
   const counted: unknown = 'votesGranted' in candidate && candidate.votesGranted;
-  const replies = pending(at).filter((reply) => isGrantedVote(reply) && reply.to === candidate.id);
+  const replies = listRelevantMessages(at).filter(
+    (reply) => isGrantedVote(reply) && reply.to === candidate.id,
+  );
   return at.world.nodes.filter(
     (id) =>
       id !== candidate.id &&
@@ -84,23 +87,23 @@ export function canWin(
   willing: readonly NodeState[],
   voters = at.world.nodes,
 ): boolean {
-  const votes = [candidate.id, ...idsOf(willing), ...votesGiven(at, candidate)];
-  return voters.filter((id) => votes.includes(id)).length >= majorityOf(voters);
+  const votes = [candidate.id, ...nodeIdsOf(willing), ...listVotersSoFar(at, candidate)];
+  return voters.filter((id) => votes.includes(id)).length >= majoritySizeOf(voters);
 }
 
 /** The terms of the leaders, and of the messages in flight, that could put something else in the place of an entry. */
-function rivalTerms(at: ChallengePosition, entry: Placed): number[] {
+function rivalTerms(at: ChallengePosition, entry: IndexedEntry): number[] {
   const holders = holdersOf(at, entry);
   const isRival = (message: Rpc) => {
-    const last = entriesCarried(message).at(-1);
+    const last = listEntriesInMessage(message).at(-1);
     if (!last) return message.type === 'InstallSnapshot';
     return !holders.some((state) => logOf(state).termAt(last.index) === last.term);
   };
   return [
-    ...leaders(at)
+    ...listCurrentLeaders(at)
       .filter((leader) => !has(leader, entry))
       .map(termOf),
-    ...pending(at)
+    ...listRelevantMessages(at)
       .filter(isRival)
       .map(({ term = Infinity }) => term),
   ];
@@ -119,31 +122,31 @@ function rivalTerms(at: ChallengePosition, entry: Placed): number[] {
  */
 export function isSettled(
   at: ChallengePosition,
-  entry: Placed,
+  entry: IndexedEntry,
   electorates = [at.world.nodes],
 ): boolean {
   if (rivalTerms(at, entry).some((term) => term > entry.term)) return false;
-  const without = living(at).filter((state) => !has(state, entry));
+  const without = listAvailableNodes(at).filter((state) => !has(state, entry));
   return !without.some((candidate) => {
-    const willing = logOf(candidate).lastTerm > entry.term ? living(at) : without;
+    const willing = logOf(candidate).lastTerm > entry.term ? listAvailableNodes(at) : without;
     return electorates.some((voters) => canWin(at, candidate, willing, voters));
   });
 }
 
 /** The entries of all logs, each once, by index. */
-export function allEntries({ world }: ChallengePosition): Placed[] {
-  const all = Object.values(world.states).flatMap(entriesIn);
+export function listDistinctEntries({ world }: ChallengePosition): IndexedEntry[] {
+  const all = Object.values(world.states).flatMap(listIndexedEntries);
   const distinct = new Map(all.map((entry) => [`${entry.index} ${entry.term}`, entry]));
   return [...distinct.values()].sort((one, other) => one.index - other.index);
 }
 
 /** A settled entry that is this one or follows it in a log, and that no leader and no message in flight contradicts. */
-export const anchorOf = (
+export const findAnchorEntry = (
   at: ChallengePosition,
-  entry: Placed,
+  entry: IndexedEntry,
   electorates = [at.world.nodes],
-): Placed | undefined =>
-  allEntries(at).find(
+): IndexedEntry | undefined =>
+  listDistinctEntries(at).find(
     (anchor) =>
       anchor.index >= entry.index &&
       holdersOf(at, anchor).every((state) => has(state, entry)) &&

@@ -6,9 +6,9 @@ import type { FieldDifference } from '../node/canonical.ts';
 import { differences } from '../node/canonical.ts';
 import type { RaftNode } from '../node/contract.ts';
 import type { Trace, TraceStep } from '../trace/trace.ts';
-import { statesOf } from '../trace/trace.ts';
+import { computeStatesByStep } from '../trace/trace.ts';
 import type { Mismatch } from '../trace/mismatch.ts';
-import { mismatchIn } from '../trace/mismatch.ts';
+import { findValueMismatch } from '../trace/mismatch.ts';
 import type { ClusterOptions } from '../cluster/cluster.ts';
 import { recordRun } from './scenario.ts';
 
@@ -21,7 +21,7 @@ interface Behavior {
 }
 
 /** The cluster in which a recorded run began. */
-export const clusterOf = ({
+export const clusterOptionsOf = ({
   nodes,
   given,
   initial,
@@ -41,7 +41,7 @@ export function replayBehavior(
   implementation: RaftNode,
   properties: readonly Property[],
 ): Behavior {
-  const run = new Run(implementation, { ...clusterOf(header), properties });
+  const run = new Run(implementation, { ...clusterOptionsOf(header), properties });
   const skipped = steps.filter(({ act }) => !run.attempt(act));
   const unreached = () =>
     Object.entries(header.outcome.nodes).flatMap(([node, fields]) =>
@@ -66,15 +66,15 @@ function repeat(run: Run): void {
  * Gives a node the acts of a trace, and finds the first node, message, state, or effect that is not as recorded. Times, notes, and the names of
  * rules are not compared, because they are not what a node does.
  */
-export function firstMismatch(trace: Trace, node: RaftNode): Mismatch | undefined {
+export function findReplayMismatch(trace: Trace, node: RaftNode): Mismatch | undefined {
   const { header, steps } = trace;
-  const states = statesOf(trace);
+  const states = computeStatesByStep(trace);
   // A step that throws is recorded as one that does nothing, so a recorded failure may hide an error.
   const mayThrow = (header.violation ?? header.findings ?? header.outcome.violates) !== undefined;
   let step = 0;
   try {
-    const { trace: replay, run } = recordRun(header, node, clusterOf(header), () => {});
-    const atStart = mismatchIn(0, header.initial, replay.header.initial, 'initial');
+    const { trace: replay, run } = recordRun(header, node, clusterOptionsOf(header), () => {});
+    const atStart = findValueMismatch(0, header.initial, replay.header.initial, 'initial');
     if (atStart) return atStart;
     for (const recorded of steps) {
       const before = states[step++]?.[recorded.node ?? ''];
@@ -88,7 +88,7 @@ export function firstMismatch(trace: Trace, node: RaftNode): Mismatch | undefine
         copy: taken.copy,
         others: taken.others,
       });
-      const mismatch = mismatchIn(step, did(recorded), did(replay.steps.at(-1)));
+      const mismatch = findValueMismatch(step, did(recorded), did(replay.steps.at(-1)));
       if (error !== undefined && (mismatch || !mayThrow)) throw new Error(error);
       if (mismatch) return mismatch;
     }
@@ -100,5 +100,5 @@ export function firstMismatch(trace: Trace, node: RaftNode): Mismatch | undefine
 }
 
 /** The number of that step; 0 if a node already starts differently. */
-export const differsAt = (trace: Trace, node: RaftNode): number | undefined =>
-  firstMismatch(trace, node)?.step;
+export const findMismatchStep = (trace: Trace, node: RaftNode): number | undefined =>
+  findReplayMismatch(trace, node)?.step;

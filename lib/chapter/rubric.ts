@@ -67,11 +67,13 @@ export const gradedBy = (rubric: Rubric) => ({
 });
 
 /** What every node must keep to be safe. */
-export const safetyOf = ({ checks }: Rubric): readonly Property[] =>
+export const listSafetyProperties = ({ checks }: Rubric): readonly Property[] =>
   checks
     .filter((check) => isAboutSafety(check) && !check.appliesTo)
     .map(({ property }) => property);
 
 /** What is at stake if a node violates the property of that name. Undefined if the rubric does not check it. */
-export const harmOf = ({ checks }: Rubric, name: string | undefined): string | undefined =>
-  checks.find(({ property }) => property.name === name)?.harm;
+export const findPropertyHarm = (
+  { checks }: Rubric,
+  name: string | undefined,
+): string | undefined => checks.find(({ property }) => property.name === name)?.harm;

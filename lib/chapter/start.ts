@@ -29,7 +29,7 @@ export function startAfter(
 }
 
 /** The node, in clusters that start with these fields on their disks. */
-export function startingFrom(start: Start | undefined, node: RaftNode): RaftNode {
+export function withStartOnDisk(start: Start | undefined, node: RaftNode): RaftNode {
   if (!start) return node;
   return {
     init: (id, peers, saved) =>
@@ -39,7 +39,7 @@ export function startingFrom(start: Start | undefined, node: RaftNode): RaftNode
 }
 
 /** Whether any node can start like this, because all of it is on its disk. */
-export const isOnDisk = (start: Start): boolean =>
+export const isStartPersistent = (start: Start): boolean =>
   Object.values(start).every((fields) =>
     Object.keys(fields).every((field) => field in diskOf(fields).synced),
   );

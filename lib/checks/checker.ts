@@ -5,14 +5,14 @@ import { isFromLeader } from './steps.ts';
 import type { LeaderContact, NodeStep, Property, MessageOrigin, Violation } from './property.ts';
 
 /** Checks one step after another, and returns each step's first violation. */
-export type Checker = (now: NodeStep) => Violation | undefined;
+export type PropertyChecker = (now: NodeStep) => Violation | undefined;
 
 /** `report` gets every violation, even several in one step. With `onError`, a property that throws doesn't stop the others. */
 export function createChecker(
   properties: readonly Property[],
   report?: (violation: Violation, property: Property) => void,
   onError?: (error: unknown, property: Property) => void,
-): Checker {
+): PropertyChecker {
   const watches = properties.map((property) => ({ property, watch: property.watch() }));
   const latestSteps = new Map<NodeId, NodeStep>();
   const withHistory = properties.some((property) => property.needsHistory)

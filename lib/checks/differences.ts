@@ -1,7 +1,7 @@
 // Puts into words only what differs between two records, such as two state machines, which may have hundreds of keys.
 
 import { isRecord, sameContent } from '../node/canonical.ts';
-import { list, sayValue } from '../trace/words.ts';
+import { list, formatValue } from '../trace/format-values.ts';
 import type { Claim } from './property.ts';
 
 type Values = Readonly<Record<string, unknown>>;
@@ -9,7 +9,7 @@ type Values = Readonly<Record<string, unknown>>;
 const maxKeysNamed = 3;
 
 /** What each record has for the keys that differ: `x=1 and y=2`, and `x=3 and no y`. */
-export function sayDifferingKeys(
+export function formatDifferingKeys(
   keys: readonly string[],
   one: Values,
   other: Values,
@@ -18,7 +18,7 @@ export function sayDifferingKeys(
   const say = (values: Values) =>
     list(
       named.map((key) =>
-        values[key] === undefined ? `no ${key}` : `${key}=${sayValue(values[key])}`,
+        values[key] === undefined ? `no ${key}` : `${key}=${formatValue(values[key])}`,
       ),
     );
   const count = keys.length > named.length ? ` (${keys.length} keys differ)` : '';
@@ -31,7 +31,7 @@ export interface ValueClaim extends Claim {
 }
 
 /** Completes the sentences of two claims with the difference of their values. */
-export function contrastValues(known: ValueClaim, claim: ValueClaim): [string, string] {
+export function contrastValueClaims(known: ValueClaim, claim: ValueClaim): [string, string] {
   const [earlier, later] = sayDifference(known.value, claim.value);
   return [`${known.says} ${earlier}`, `${claim.says} ${later}`];
 }
@@ -39,11 +39,11 @@ export function contrastValues(known: ValueClaim, claim: ValueClaim): [string, s
 function sayDifference(one: unknown, other: unknown): [string, string] {
   if (Array.isArray(one) && Array.isArray(other))
     return sayDifference(byIndex(one), byIndex(other));
-  if (!isRecord(one) || !isRecord(other)) return [sayValue(one), sayValue(other)];
+  if (!isRecord(one) || !isRecord(other)) return [formatValue(one), formatValue(other)];
   const keys = Object.keys({ ...one, ...other }).filter(
     (key) => !sameContent(one[key], other[key]),
   );
-  return sayDifferingKeys(keys, one, other);
+  return formatDifferingKeys(keys, one, other);
 }
 
 const byIndex = (items: readonly unknown[]): Values =>

@@ -3,12 +3,12 @@
 import type { Effect, Message, NodeState, Saved } from '../node/contract.ts';
 import { afterWrite } from '../node/disk.ts';
 import { logOf } from '../node/log.ts';
-import { sayMessage } from '../trace/words.ts';
-import { operationIdOf, requestIn } from './operation.ts';
+import { formatMessage } from '../trace/format-values.ts';
+import { operationIdOf, clientRequestIn } from './operation.ts';
 import type { NodeStep, Watch } from './property.ts';
 
 /** The messages that a node sends, in order. This is a hot path, and a plain loop is fastest. */
-export function messagesIn(effects: readonly Effect[] = []): Message[] {
+export function listSentMessages(effects: readonly Effect[] = []): Message[] {
   const messages: Message[] = [];
   for (const effect of effects) if (effect.type === 'send') messages.push(effect.message);
   return messages;
@@ -21,7 +21,7 @@ export const resetsElectionTimer = (effects: readonly Effect[] = []): boolean =>
  * Checks that what a message relies on is durable before it is sent. It replays the step's effects in order, so a later or
  * unsynced write doesn't count. `missing` describes what the disk holds instead, or returns undefined if all is there.
  */
-export const writtenBeforeSent =
+export const watchWritesBeforeSends =
   (
     missing: (
       message: Message,
@@ -41,7 +41,7 @@ export const writtenBeforeSent =
       const { message } = effect;
       return [
         `${node} has ${diskContents} on its disk`,
-        `${node} sends ${sayMessage(message)} to ${message.to}`,
+        `${node} sends ${formatMessage(message)} to ${message.to}`,
       ];
     }
     return undefined;
@@ -54,7 +54,7 @@ export const writtenBeforeSent =
 export function trackNewLeaseReads(): (now: NodeStep) => string | undefined {
   const seen = new Set<string>();
   return ({ node, event }) => {
-    const request = requestIn(event);
+    const request = clientRequestIn(event);
     if (request?.read !== 'lease') return undefined;
     const id = operationIdOf(request);
     if (seen.has(`${node} ${id}`)) return undefined;
@@ -76,7 +76,7 @@ export function trackLoggedCommands(): (now: NodeStep, before?: NodeStep) => Rea
     const newEntries = log.entriesFrom(oldLog?.firstDifference(log) ?? log.lastIncludedIndex + 1);
     for (const entry of newEntries) ids.add(operationIdOf(entry));
     // A sole voter may discard an entry in the step that appends it, so take the ID from the request.
-    const request = requestIn(interrupted);
+    const request = clientRequestIn(interrupted);
     if (request && oldLog && log.lastIncludedIndex > oldLog.lastIndex)
       ids.add(operationIdOf(request));
     if (!before) {

@@ -2,7 +2,7 @@
 
 import type { ClientCommand, NodeEvent } from '../node/contract.ts';
 import { isRead, keyOf } from '../node/key-value.ts';
-import { sayValue } from '../trace/words.ts';
+import { formatValue } from '../trace/format-values.ts';
 
 /** One operation of a client. Times are positions in the run: its step numbers. */
 export interface Operation {
@@ -35,19 +35,21 @@ export const operationIdOf = ({ client, sequence }: Partial<ClientCommand>): str
   `${client} #${sequence}`;
 
 /** The key that a command reads or writes. A command that the store does not understand has a key of its own. */
-export const keyIn = (command: string): string => keyOf(command) ?? command;
+export const historyKeyOf = (command: string): string => keyOf(command) ?? command;
 
 /** Describes a result, to follow the client's name: `read x = 1`. */
-export function sayClientOutcome(command: string, result: string | null): string {
+export function describeClientOutcome(command: string, result: string | null): string {
   if (isRead(command)) {
     const key = command.slice(0, -1);
-    return result === null ? `read that ${key} has no value` : `read ${key} = ${sayValue(result)}`;
+    return result === null
+      ? `read that ${key} has no value`
+      : `read ${key} = ${formatValue(result)}`;
   }
   const prefix = `was told that ${command} is`;
-  if (command.includes('+=')) return `${prefix} done and gave ${sayValue(result)}`;
+  if (command.includes('+=')) return `${prefix} done and gave ${formatValue(result)}`;
   return `${prefix} ${result === 'no' ? 'refused' : 'done'}`;
 }
 
 /** The client request in an event; undefined for any other event. */
-export const requestIn = (event: NodeEvent | undefined): ClientCommand | undefined =>
+export const clientRequestIn = (event: NodeEvent | undefined): ClientCommand | undefined =>
   event?.type === 'ClientRequest' && 'command' in event ? event : undefined;

@@ -193,15 +193,15 @@ export const unlessCrashed =
     before && (now.restarted || now.event) ? judge(now, before.state) : undefined;
 
 /** The facts that contradict each other, without the earlier one if the later one repeats it. */
-export const factsOf = ({ earlier, later }: Violation) =>
+export const listViolationFacts = ({ earlier, later }: Violation) =>
   later.says.includes(earlier.says) ? [later] : [earlier, later];
 
 /** The facts of a violation as sentences, worded as if the violating step were now. */
-export function sayViolation(violation: Violation): string {
+export function describeViolationFacts(violation: Violation): string {
   const { earlier, later } = violation;
   const when = earlier.step === 0 ? 'At the start' : `In step ${earlier.step}`;
   const says =
-    factsOf(violation).length === 1
+    listViolationFacts(violation).length === 1
       ? later.says
       : earlier.step === later.step
         ? `${earlier.says}, but ${later.says}`
@@ -213,6 +213,6 @@ export function sayViolation(violation: Violation): string {
 /** A violation as two or three lines for a person. */
 export function describeViolation(violation: Violation): string {
   const { property, paper, later } = violation;
-  const facts = factsOf(violation).map(({ step, says }) => `\n  step ${step}: ${says}`);
+  const facts = listViolationFacts(violation).map(({ step, says }) => `\n  step ${step}: ${says}`);
   return `${property} (${paper}) is violated at step ${later.step}:${facts.join('')}`;
 }

@@ -1,7 +1,7 @@
 // Quorum arithmetic for the checks. A quorum is a majority of the voters; during joint consensus, of each of the two groups.
 
 import { configurationOf } from '../meaning/fields.ts';
-import { list, sayVoters } from '../trace/words.ts';
+import { list, formatVoters } from '../trace/format-values.ts';
 import type { Configuration } from '../node/log.ts';
 import { logOf } from '../node/log.ts';
 import type { NodeId, NodeState } from '../node/contract.ts';
@@ -26,7 +26,7 @@ export const intersectsEveryQuorum = (groups: Configuration, nodes: ReadonlySet<
  * Says how many of the voters are among `nodes`: `of 3 nodes, 1`, or
  * `in the joint configuration, of the nodes A B C, 1, and of A D E, 2`.
  */
-export function sayVoterCount(
+export function describeVoterCount(
   groups: Configuration,
   what: string,
   nodes: ReadonlySet<NodeId>,
@@ -34,7 +34,7 @@ export function sayVoterCount(
   const [group = [], other] = groups;
   const count = countIn(group, nodes);
   return other
-    ? `in the joint configuration, of the ${what} ${sayVoters([group])}, ${count}, and of ${sayVoters([other])}, ${countIn(other, nodes)}`
+    ? `in the joint configuration, of the ${what} ${formatVoters([group])}, ${count}, and of ${formatVoters([other])}, ${countIn(other, nodes)}`
     : `of ${group.length} ${group.length === 1 ? what.replace(/s$/, '') : what}, ${count}`;
 }
 
@@ -62,7 +62,7 @@ export function isSafeTransition(before: Configuration, next: Configuration): bo
  * So a sole voter that adds a node may commit the joint configuration alone. §6 asks for both majorities, but this is safe,
  * because no quorum of the old or the joint configuration can do without that voter.
  */
-export function configurationsIn({ state }: NodeStep, before?: NodeStep): Configuration[] {
+export function listStepConfigurations({ state }: NodeStep, before?: NodeStep): Configuration[] {
   const oldState = before?.state ?? state;
   const log = logOf(state);
   const next = logOf(oldState).lastIndex + 1;
@@ -79,7 +79,7 @@ export const isQuorumInStep = (
   nodes: ReadonlySet<NodeId>,
   now: NodeStep,
   before?: NodeStep,
-): boolean => configurationsIn(now, before).some((groups) => isMajority(groups, nodes));
+): boolean => listStepConfigurations(now, before).some((groups) => isMajority(groups, nodes));
 
 /** Joins node IDs with "or". It is created on first use, because that is slow, and a correct node never needs it. */
 let orListFormat: Intl.ListFormat | undefined;
@@ -99,7 +99,7 @@ export function reportMissingQuorum(
   const group = groups.find((each) => !isMajority([each], nodes))?.toSorted() ?? [];
   if (group.length === 0)
     return [`${state.id} has an empty group of voters`, `${state.id} ${does}`];
-  const needs = `${group.length === 1 ? 'the only voter,' : 'a majority of'} ${sayVoters([group])}`;
+  const needs = `${group.length === 1 ? 'the only voter,' : 'a majority of'} ${formatVoters([group])}`;
   const joint = groups.length > 1 ? ' (one group of its joint configuration)' : '';
   orListFormat ??= new Intl.ListFormat('en-US', { type: 'disjunction' });
   const others = orListFormat.format(group.filter((voter) => !nodes.has(voter)));

@@ -41,10 +41,11 @@ export const isAboutSafety = ({ stake }: Pick<Check, 'stake'>): boolean =>
   stake === 'guarantee' || stake === 'unsafe';
 
 /** The name of the stored run that shows the consequence of violating a property. */
-export const harmRunOf = ({ name }: Property): string =>
+export const harmRunNameOf = ({ name }: Property): string =>
   name
     .toLowerCase()
     .replace(/[^a-z0-9 -]/g, '')
     .replaceAll(' ', '-');
 
-export const harmPageOf = (property: Property): string => `traces/harm/${harmRunOf(property)}.md`;
+export const harmPagePathOf = (property: Property): string =>
+  `traces/harm/${harmRunNameOf(property)}.md`;

@@ -1,6 +1,6 @@
 // Helpers with which checks read a step: terms, votes, whose log is more up to date, and leadership transfers.
 
-import { field, isPreVote, voteGrantedOf } from '../meaning/messages.ts';
+import { messageField, isPreVote, voteGrantedOf } from '../meaning/messages.ts';
 import type { Effect, Message, NodeId, NodeState } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
 import type { Log } from '../node/log.ts';
@@ -27,7 +27,7 @@ export const hasResigned = (
   configuration?.flat().includes(id) === false;
 
 /** ` in term 2`, or nothing for a node that has no terms. */
-export const inTerm = ({ currentTerm }: NodeState): string =>
+export const formatInTerm = ({ currentTerm }: NodeState): string =>
   currentTerm === undefined ? '' : ` in term ${currentTerm}`;
 
 /** Whether the node handles a message from a leader. A heartbeat may have a type of its own, as in etcd. */
@@ -57,21 +57,21 @@ export const howLogsCompare =
   'The term of the last entry decides first, and the length only if those terms are equal.';
 
 /** Describes the end of a log: `3 with term 2`. The index alone would make two different logs read the same. */
-export const sayLogEnd = ({ lastIndex, lastTerm }: Log) => `${lastIndex} with term ${lastTerm}`;
+export const formatLogEnd = ({ lastIndex, lastTerm }: Log) => `${lastIndex} with term ${lastTerm}`;
 
-export const sayLog = (state: NodeState) =>
-  `the log of ${state.id} ends at ${sayLogEnd(logOf(state))}`;
+export const describeNodeLogEnd = (state: NodeState) =>
+  `the log of ${state.id} ends at ${formatLogEnd(logOf(state))}`;
 
 /** Describes the two logs that a voter compares. `candidate` is its state when it asked, since its log may have changed. */
-export const sayComparison = (candidate: NodeState, voter: NodeState): string =>
-  `the log of ${candidate.id} ended at ${sayLogEnd(logOf(candidate))} when it asked, and ${sayLog(voter)}`;
+export const describeLogComparison = (candidate: NodeState, voter: NodeState): string =>
+  `the log of ${candidate.id} ended at ${formatLogEnd(logOf(candidate))} when it asked, and ${describeNodeLogEnd(voter)}`;
 
-/** `sayComparison` in parentheses, or nothing for nodes that have no logs yet. */
-export const sayLogs = (candidate: NodeState, voter: NodeState): string =>
-  voter.log ? ` (${sayComparison(candidate, voter)})` : '';
+/** `describeLogComparison` in parentheses, or nothing for nodes that have no logs yet. */
+export const formatLogComparisonSuffix = (candidate: NodeState, voter: NodeState): string =>
+  voter.log ? ` (${describeLogComparison(candidate, voter)})` : '';
 
 /** Whether the node granted a vote or a pre-vote; undefined if it did not reply. */
-export const voteGrantedIn = (
+export const findVoteGranted = (
   effects: readonly Effect[] = [],
   type: string,
 ): boolean | undefined => {
@@ -80,16 +80,20 @@ export const voteGrantedIn = (
 };
 
 /** A message's term, or its sender's if the message has none. */
-export const termIn = (message: Message, sender: NodeState): number =>
-  Number(field(message, 'term') ?? termOf(sender));
+export const messageTermOf = (message: Message, sender: NodeState): number =>
+  Number(messageField(message, 'term') ?? termOf(sender));
 
 /**
  * Describes a vote: `A votes for B in term 2`. If a faulty voter's message names another term, it says so, because the vote counts
  * in the message's term.
  */
-export function saySentVote(message: Message, voter: NodeState, candidate = message.to): string {
+export function describeSentVote(
+  message: Message,
+  voter: NodeState,
+  candidate = message.to,
+): string {
   const says = `${voter.id} votes for ${candidate} in term ${termOf(voter)}`;
-  const term = termIn(message, voter);
+  const term = messageTermOf(message, voter);
   return term === termOf(voter) ? says : `${says}, with a ${message.type} that says term ${term}`;
 }
 
@@ -104,7 +108,7 @@ export class TransferTargets {
   see(now: NodeStep, before: NodeStep | undefined): void {
     const { node, state: after, lost: state = after, event, interrupted = event } = now;
     if (interrupted?.type === 'TimeoutNow' && isMessage(interrupted))
-      this.targets.add(`${node} ${termIn(interrupted, before?.state ?? state)}`);
+      this.targets.add(`${node} ${messageTermOf(interrupted, before?.state ?? state)}`);
     // Record the target at the request, too, because a design may use another message than TimeoutNow.
     const isTransferRequest = interrupted?.type === 'TransferLeadership' && 'target' in interrupted;
     if (isTransferRequest && state.role === 'leader')

@@ -7,33 +7,33 @@ import { keyOf } from '../node/key-value.ts';
 import type { ClientAnswer, ClientCommand, NodeId } from '../node/contract.ts';
 
 /** The workload of a client. All times are virtual milliseconds. */
-export interface Habits {
+export interface ClientWorkload {
   /** The keys that it reads and writes. */
   readonly keys: readonly string[];
   /** How it may read without the log; it also reads through the log. */
   readonly reads: readonly ('index' | 'lease')[];
   /** The longest pause between an answer and its next command. */
-  readonly pause: number;
+  readonly maxPauseMs: number;
   /** The longest timeout before a retry. Each timeout is drawn between a third of this and all of it. */
-  readonly patience: number;
+  readonly maxRetryTimeoutMs: number;
   /** How long it waits before it follows a redirect. */
-  readonly redirect: number;
+  readonly redirectDelayMs: number;
   /** The chance, from 0 to 1, that an answer is lost on its way to it. */
-  readonly deaf: number;
+  readonly answerLossChance: number;
   /** The chance that a delayed duplicate of an old command arrives before a request. */
-  readonly late: number;
+  readonly lateDuplicateChance: number;
   /** If true, it only sets keys, and sends no client name or sequence number, as before chapter 9. */
   readonly isAnonymous: boolean;
 }
 
-const defaultHabits: Habits = {
+const defaultHabits: ClientWorkload = {
   keys: ['x', 'y'],
   reads: ['index', 'lease'],
-  pause: 40,
-  patience: 300,
-  redirect: 1,
-  deaf: 0,
-  late: 0,
+  maxPauseMs: 40,
+  maxRetryTimeoutMs: 300,
+  redirectDelayMs: 1,
+  answerLossChance: 0,
+  lateDuplicateChance: 0,
   isAnonymous: false,
 };
 
@@ -44,7 +44,7 @@ class Client {
   /** When it last got the result of a command. */
   answeredAt = 0;
   private readonly random: Random;
-  private readonly habits: Habits;
+  private readonly habits: ClientWorkload;
   private sequence = 0;
   /** Its outstanding request. */
   private waiting: ClientCommand;
@@ -55,23 +55,23 @@ class Client {
   /** The last value that it saw for each key, which a compare-and-set then expects. */
   private readonly lastSeen = new Map<string, string>();
 
-  constructor(name: string, random: Random, habits: Habits) {
+  constructor(name: string, random: Random, habits: ClientWorkload) {
     this.name = name;
     this.random = random;
     this.habits = habits;
     this.waiting = this.nextCommand();
-    this.dueAt = random.between(1, habits.pause);
+    this.dueAt = random.between(1, habits.maxPauseMs);
   }
 
   ask(cluster: Cluster): Act | undefined {
-    const { patience } = this.habits;
+    const { maxRetryTimeoutMs: patience } = this.habits;
     this.dueAt = cluster.now + this.random.between(Math.ceil(patience / 3), patience);
     const up = cluster.nodes.filter((id) => cluster.isUp(id));
     if (up.length === 0) return undefined;
     const { leader } = this;
     const node = leader !== null && up.includes(leader) ? leader : this.random.pick(up);
     const [old, last] = this.done;
-    if (old && last && this.random.chance(this.habits.late)) {
+    if (old && last && this.random.chance(this.habits.lateDuplicateChance)) {
       this.dueAt = cluster.now + 1;
       return { type: 'request', node, ...old };
     }
@@ -83,7 +83,7 @@ class Client {
   see({ node, effects = [], time }: Step): void {
     for (const effect of effects) {
       if (effect.type !== 'answer' || node === undefined || !this.waitsFor(effect)) continue;
-      const isLost = this.random.chance(this.habits.deaf);
+      const isLost = this.random.chance(this.habits.answerLossChance);
       if (!isLost) this.hear(effect, node, time);
     }
   }
@@ -108,7 +108,8 @@ class Client {
     this.leader = applied ? node : leaderId;
     if (!applied) {
       // Back off if the node knows no leader: an election may be under way.
-      this.dueAt = time + (leaderId === null ? this.random.between(10, 50) : this.habits.redirect);
+      this.dueAt =
+        time + (leaderId === null ? this.random.between(10, 50) : this.habits.redirectDelayMs);
       return;
     }
     const { command } = this.waiting;
@@ -118,7 +119,7 @@ class Client {
     this.answeredAt = time;
     this.done = [...this.done.slice(-1), this.waiting];
     this.waiting = this.nextCommand();
-    this.dueAt = time + this.random.between(1, this.habits.pause);
+    this.dueAt = time + this.random.between(1, this.habits.maxPauseMs);
   }
 
   private nextCommand(): ClientCommand {
@@ -143,7 +144,7 @@ class Client {
 export class Clients {
   private readonly clients: readonly Client[];
 
-  constructor(names: readonly string[], random: Random, habits: Partial<Habits> = {}) {
+  constructor(names: readonly string[], random: Random, habits: Partial<ClientWorkload> = {}) {
     this.clients = names.map((name) => new Client(name, random, { ...defaultHabits, ...habits }));
   }
 

@@ -1,7 +1,7 @@
 // A Cluster deterministically simulates nodes, their disks, messages in flight, timers, a virtual clock, and every fault. It
 // does nothing on its own: its caller decides what happens next, one act at a time.
 
-import { effectsOf } from '../meaning/fields.ts';
+import { normalizeEffects } from '../meaning/fields.ts';
 import type {
   Effect,
   LocalEvent,
@@ -16,7 +16,7 @@ import type {
 import { timeoutEvent } from '../node/contract.ts';
 import type { Disk } from '../node/disk.ts';
 import { afterCrash, afterWrites, asOnlyVoter, diskOf, leftByCrash } from '../node/disk.ts';
-import { expectReceivers, ImpossibleAct, Network } from './network.ts';
+import { assertReceiversExist, ImpossibleAct, SimulatedNetwork } from './network.ts';
 import type { ClockRates, Timing } from './random.ts';
 import type { Act, Address, Envelope, NodeAct, Step } from './step.ts';
 
@@ -60,7 +60,7 @@ export class Cluster {
   private readonly start: Start;
   private readonly servers = new Map<NodeId, Server>();
   private readonly sentObjects = new WeakSet<Message>();
-  private readonly network = new Network();
+  private readonly network = new SimulatedNetwork();
 
   /**
    * Starts a node for each name, with its election timer running (§5.2), the heartbeat timer of a leader, and the contact timer of
@@ -115,7 +115,7 @@ export class Cluster {
   ask(state: NodeState, event: NodeEvent): StepResult<NodeState> | undefined {
     let result: StepResult<NodeState> | undefined;
     errorIn(() => (result = this.node.step(state, event)));
-    return result && { ...result, effects: effectsOf(result) };
+    return result && { ...result, effects: normalizeEffects(result) };
   }
 
   /** Tells whether the link from one node to the other carries messages. */
@@ -283,8 +283,10 @@ export class Cluster {
     let effects = nothing;
     const error = errorIn(() => {
       const found = this.node.step(before, event);
-      const carriedOut = crashes ? effectsOf(found).slice(0, crashAfter) : effectsOf(found);
-      expectReceivers(carriedOut, this.nodes);
+      const carriedOut = crashes
+        ? normalizeEffects(found).slice(0, crashAfter)
+        : normalizeEffects(found);
+      assertReceiversExist(carriedOut, this.nodes);
       server.disk = afterWrites(diskBefore, carriedOut);
       result = found;
       effects = carriedOut.map(this.withOwnMessage);

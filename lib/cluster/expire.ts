@@ -14,12 +14,12 @@ const maxWaitingSteps = 300;
 /** A crashed leader's last heartbeat may have reached the others a little later. They would still refuse the pre-vote. */
 const marginMs = 10;
 
-export const isExpiry = (act: Act): act is Extract<Act, { type: 'timeout' }> =>
+export const isLoneTimeout = (act: Act): act is Extract<Act, { type: 'timeout' }> =>
   act.type === 'timeout' && act.alone === true;
 
 /** If the act times out a node that hears from a leader, runs the cluster until that timer is due, and loses the node's messages. */
-export function leadUpTo(run: Run, act: Act): void {
-  if (!isExpiry(act) || !run.stateOf(act.node).hearsLeader) return;
+export function advanceToLoneTimeout(run: Run, act: Act): void {
+  if (!isLoneTimeout(act) || !run.stateOf(act.node).hearsLeader) return;
   const untilMs = (run.cluster.timerDue(act.node, 'election') ?? -Infinity) + marginMs;
   for (let count = 0; count < maxWaitingSteps; count++) {
     const next = nextActWhileWaiting(run.cluster, run.random, act.node, untilMs);

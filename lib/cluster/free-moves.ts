@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../node/contract.ts';
 import { isRead } from '../node/key-value.ts';
-import { list } from '../trace/words.ts';
-import { link } from './network.ts';
+import { list } from '../trace/format-values.ts';
+import { linkKey } from './network.ts';
 import type { Act } from './step.ts';
 import type { World } from './world.ts';
 
@@ -18,7 +18,7 @@ export type FreeVerb = 'split' | 'cut' | 'ask';
  * Reads `split A B | C D E`, `cut A B` (one direction), `cut A B both`, `ask A x=5`, or `ask A x? by index` (or `by lease`).
  * Undefined if the move is not allowed, or not possible now.
  */
-export function freeMove(
+export function parseFreeMove(
   world: World,
   allowed: readonly FreeVerb[],
   name: string,
@@ -28,7 +28,7 @@ export function freeMove(
   return verb && { split, cut, ask }[verb](world, words);
 }
 
-export const splitOf = (sides: readonly (readonly NodeId[])[]): string =>
+export const formatSplitMove = (sides: readonly (readonly NodeId[])[]): string =>
   `split ${sides.map((side) => side.join(' ')).join(' | ')}`;
 
 function split({ nodes }: World, words: readonly string[]): FreeMove | undefined {
@@ -45,11 +45,11 @@ function split({ nodes }: World, words: readonly string[]): FreeMove | undefined
 
 function cut(world: World, [from = '', to = '', ...rest]: readonly string[]): FreeMove | undefined {
   const isLink = from !== to && world.nodes.includes(from) && world.nodes.includes(to);
-  if (!isLink || world.cut.has(link(from, to))) return undefined;
+  if (!isLink || world.cut.has(linkKey(from, to))) return undefined;
   const there: Act = { type: 'cut', from, to };
   if (rest.length === 0)
     return { says: `Cut the link from ${from} to ${to}, one way`, acts: [there] };
-  if (rest.join(' ') !== 'both' || world.cut.has(link(to, from))) return undefined;
+  if (rest.join(' ') !== 'both' || world.cut.has(linkKey(to, from))) return undefined;
   const back: Act = { type: 'cut', from: to, to: from };
   return { says: `Cut the link between ${from} and ${to}, both ways`, acts: [there, back] };
 }

@@ -6,7 +6,7 @@ import type { Address, Envelope } from './step.ts';
 /** Thrown for an act that is impossible in the current state. Its message says why. */
 export class ImpossibleAct extends Error {}
 
-export class Network {
+export class SimulatedNetwork {
   /** Messages sent and neither delivered nor lost, oldest first. */
   readonly flight: Envelope[] = [];
   /** As `A>B`. */
@@ -15,11 +15,11 @@ export class Network {
 
   /** False while a message from one node to the other would be lost. */
   connected(from: NodeId, to: NodeId): boolean {
-    return !this.cutLinks.has(link(from, to));
+    return !this.cutLinks.has(linkKey(from, to));
   }
 
   cut(from: NodeId, to: NodeId): void {
-    this.cutLinks.add(link(from, to));
+    this.cutLinks.add(linkKey(from, to));
   }
 
   /** Cuts every link between nodes of different groups, and no other. Throws when a node is in no group. */
@@ -78,13 +78,13 @@ export class Network {
   }
 }
 
-export const link = (from: NodeId, to: NodeId) => `${from}>${to}`;
+export const linkKey = (from: NodeId, to: NodeId) => `${from}>${to}`;
 
 const sameRoute = (message: Message, route: Address) =>
   message.type === route.type && message.from === route.from && message.to === route.to;
 
 /** Throws when something is sent to a node that does not exist. */
-export function expectReceivers(effects: readonly Effect[], nodes: readonly NodeId[]): void {
+export function assertReceiversExist(effects: readonly Effect[], nodes: readonly NodeId[]): void {
   for (const effect of effects) {
     if (effect.type !== 'send') continue;
     const { to } = effect.message;

@@ -14,7 +14,7 @@ export const yes = ['Yes', 'No'];
 export const no = ['No', 'Yes'];
 
 /** A trace has no choices, but an answer in it may begin with one. */
-export function yesOrNo(answer: string): readonly string[] {
+export function inferYesNoChoices(answer: string): readonly string[] {
   if (/^Yes[.,]/.test(answer)) return yes;
   return /^No[.,]/.test(answer) ? no : [];
 }
@@ -23,7 +23,7 @@ export function yesOrNo(answer: string): readonly string[] {
 const lastChoices = [...yes, 'Both', 'Neither', noNode];
 
 /** An order that says nothing about which choice is right. */
-export const inShownOrder = (choices: readonly string[]): string[] =>
+export const sortChoicesForDisplay = (choices: readonly string[]): string[] =>
   [...choices].sort(
     (one, other) =>
       lastChoices.indexOf(one) - lastChoices.indexOf(other) ||
@@ -34,7 +34,7 @@ export const inShownOrder = (choices: readonly string[]): string[] =>
 export type WhyNot = readonly Readonly<Record<string, string>>[];
 
 /** The reason against a choice in the latest question of these steps, if it has one of its own. */
-export function reasonAgainst(
+export function findReasonAgainstChoice(
   choice: string | undefined,
   steps: readonly Pick<Narration, 'question'>[],
   whyNot: WhyNot = [],
@@ -44,19 +44,19 @@ export function reasonAgainst(
 }
 
 /** Reads the right choice from the states after the step that a question is about. Undefined stands for no node. */
-export type Reading = (states: ReadonlyMap<NodeId, NodeState>) => string | number | undefined;
+export type ChoiceReader = (states: ReadonlyMap<NodeId, NodeState>) => string | number | undefined;
 
 export const fieldOf =
-  (node: NodeId, field: 'role' | 'currentTerm' | 'votedFor' | 'commitIndex'): Reading =>
+  (node: NodeId, field: 'role' | 'currentTerm' | 'votedFor' | 'commitIndex'): ChoiceReader =>
   (states) =>
     states.get(node)?.[field] ?? undefined;
 
 export const hasVotedFor =
-  (voter: NodeId, candidate: NodeId): Reading =>
+  (voter: NodeId, candidate: NodeId): ChoiceReader =>
   (states) =>
     states.get(voter)?.votedFor === candidate ? 'Yes' : 'No';
 
 export const leaderOfTerm =
-  (term: number): Reading =>
+  (term: number): ChoiceReader =>
   (states) =>
     [...states].find(([, { role, currentTerm }]) => role === 'leader' && currentTerm === term)?.[0];

@@ -41,23 +41,23 @@ export interface Timing {
 export type ClockRates = Readonly<Record<NodeId, number>>;
 
 /** The election timeouts that the paper suggests (§5.2, §9.3). */
-export const electionTimeout = { low: 150, high: 300 };
+export const electionTimeoutRangeMs = { low: 150, high: 300 };
 export const heartbeatInterval = 50;
 
 /** The timing of a scripted run: the shortest times, so that a clock reading stays plausible. */
 export const scriptedTiming: Timing = {
   latency: () => 10,
-  election: () => electionTimeout.low,
+  election: () => electionTimeoutRangeMs.low,
   heartbeat: () => heartbeatInterval,
-  contact: () => electionTimeout.low,
+  contact: () => electionTimeoutRangeMs.low,
 };
 
 /** The timing of a seeded run: randomized election timeouts (§5.2) and varying latency. */
-export function seededTiming(random: Random, latency = { low: 5, high: 15 }): Timing {
+export function createSeededTiming(random: Random, latency = { low: 5, high: 15 }): Timing {
   return {
     latency: () => random.between(latency.low, latency.high),
-    election: () => random.between(electionTimeout.low, electionTimeout.high),
+    election: () => random.between(electionTimeoutRangeMs.low, electionTimeoutRangeMs.high),
     heartbeat: () => heartbeatInterval,
-    contact: () => electionTimeout.low,
+    contact: () => electionTimeoutRangeMs.low,
   };
 }

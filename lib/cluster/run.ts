@@ -1,7 +1,7 @@
 // A Run drives a cluster one act at a time, and checks every property after each step. Scenarios, random schedules, replays,
 // searches, and people at a terminal all drive a cluster through this class.
 
-import type { Checker } from '../checks/checker.ts';
+import type { PropertyChecker } from '../checks/checker.ts';
 import { createChecker } from '../checks/checker.ts';
 import type { NodeStep, Property, Violation } from '../checks/property.ts';
 import { differences } from '../node/canonical.ts';
@@ -10,12 +10,12 @@ import type { TurningPoint } from '../trace/trace.gen.ts';
 import type { ClusterOptions } from './cluster.ts';
 import { Cluster } from './cluster.ts';
 import { ImpossibleAct } from './network.ts';
-import type { Reading } from './questions.ts';
-import { noNode, yesOrNo } from './questions.ts';
+import type { ChoiceReader } from './questions.ts';
+import { noNode, inferYesNoChoices } from './questions.ts';
 import type { Random, Timing } from './random.ts';
-import { randomFrom, scriptedTiming, seededTiming } from './random.ts';
+import { randomFrom, scriptedTiming, createSeededTiming } from './random.ts';
 import type { Faults, Load } from './schedule.ts';
-import { isNodeAct, runFor } from './schedule.ts';
+import { isNodeAct, runRandomSchedule } from './schedule.ts';
 import type { Act, Address, Envelope, Narration, Step } from './step.ts';
 
 export interface RunOptions extends ClusterOptions {
@@ -45,13 +45,13 @@ export class Run {
   readonly turningPoints: TurningPoint[] = [];
   readonly random: Random;
   private readonly listeners: ((step: Step) => void)[] = [];
-  private readonly check: Checker;
+  private readonly check: PropertyChecker;
   private crashNext: number | undefined;
   private narration: Narration = {};
   /** Notes that wait until the nodes reach the states that they describe. */
   private notes: { readonly note: string; readonly once: Fields }[] = [];
   /** Confirms the right choice of the question about the next step. */
-  private reading: Reading | undefined;
+  private reading: ChoiceReader | undefined;
   /** Questions whose right choice is not what happened. */
   private readonly refuted: string[] = [];
   private inPrologue = false;
@@ -59,7 +59,8 @@ export class Run {
 
   constructor(node: RaftNode, options: RunOptions) {
     const { nodes, properties = [], seed } = options;
-    const usual = (random: Random) => (seed === undefined ? scriptedTiming : seededTiming(random));
+    const usual = (random: Random) =>
+      seed === undefined ? scriptedTiming : createSeededTiming(random);
     const { timing = usual } = options;
     this.random = randomFrom(seed ?? 0);
     this.cluster = new Cluster(node, timing(this.random, seed ?? 0), options);
@@ -106,7 +107,12 @@ export class Run {
 
   /** Lets the cluster run by itself for a while on the virtual clock, or until something goes wrong. */
   runFor(milliseconds: number, during: Faults & Load = {}): void {
-    runFor(this, this.random, milliseconds, this.load ? { ...this.load, ...during } : during);
+    runRandomSchedule(
+      this,
+      this.random,
+      milliseconds,
+      this.load ? { ...this.load, ...during } : during,
+    );
   }
 
   /** Calls `play`, and applies this load, such as clients' writes, during each `runFor` inside it. */
@@ -280,13 +286,18 @@ export class Run {
   }
 
   /** Asks the reader a question before the next step is shown. The right choice comes first, and `reading` confirms it. */
-  ask(asks: string, answer: string, choices = yesOrNo(answer), reading?: Reading): void {
+  ask(
+    asks: string,
+    answer: string,
+    choices = inferYesNoChoices(answer),
+    reading?: ChoiceReader,
+  ): void {
     this.narration = { ...this.narration, question: { asks, answer }, choices };
     this.reading = reading;
   }
 
   /** Asks the reader to point at a node, or at none. */
-  askWhich(asks: string, answer: string, right: NodeId, reading?: Reading): void {
+  askWhich(asks: string, answer: string, right: NodeId, reading?: ChoiceReader): void {
     this.ask(asks, answer, [...new Set([right, ...this.cluster.nodes, noNode])], reading);
   }
 
@@ -309,7 +320,7 @@ export class Run {
     this.notes = this.notes.filter((each) => !now.includes(each));
   }
 
-  private confirm({ question, choices = [] }: Step, reading: Reading): void {
+  private confirm({ question, choices = [] }: Step, reading: ChoiceReader): void {
     this.reading = undefined;
     const found = reading(new Map(this.cluster.nodes.map((id) => [id, this.stateOf(id)])));
     const shown = String(found ?? noNode);

@@ -61,7 +61,7 @@ interface ScheduledRun {
 }
 
 /** Lets a cluster run for a while on its virtual clock, or until something goes wrong. */
-export function runFor(
+export function runRandomSchedule(
   run: ScheduledRun,
   random: Random,
   milliseconds: number,

@@ -3,9 +3,9 @@
 import type { Message, NodeId, NodeState, Saved, TimerName } from '../node/contract.ts';
 import { timerNames } from '../node/contract.ts';
 import type { Cluster } from './cluster.ts';
-import { link } from './network.ts';
+import { linkKey } from './network.ts';
 
-export interface Flying {
+export interface InFlightMessage {
   readonly id: number;
   readonly message: Message;
 }
@@ -23,7 +23,7 @@ export interface World {
   /** What is durable on each disk. Absent if the disks can't be observed. */
   readonly disks?: Readonly<Record<NodeId, Saved>>;
   /** Oldest first. */
-  readonly inFlight: readonly Flying[];
+  readonly inFlight: readonly InFlightMessage[];
 }
 
 export function worldOf(cluster: Cluster): World {
@@ -36,7 +36,7 @@ export function worldOf(cluster: Cluster): World {
       return due === undefined ? [] : [[timer, due] as const];
     });
   const cutFrom = (from: NodeId) =>
-    nodes.filter((to) => !cluster.connected(from, to)).map((to) => link(from, to));
+    nodes.filter((to) => !cluster.connected(from, to)).map((to) => linkKey(from, to));
   return {
     nodes,
     time: cluster.now,
@@ -57,7 +57,7 @@ export function islandsOf({ nodes, cut }: Pick<World, 'nodes' | 'cut'>): NodeId[
     const reached = new Set([first]);
     for (const one of reached) {
       for (const other of nodes) {
-        if (!cut.has(link(one, other)) || !cut.has(link(other, one))) reached.add(other);
+        if (!cut.has(linkKey(one, other)) || !cut.has(linkKey(other, one))) reached.add(other);
       }
     }
     islands.push(nodes.filter((node) => reached.has(node)));

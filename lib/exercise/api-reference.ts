@@ -2,7 +2,7 @@
 // first sentence of its doc comment. All of that comes from the source, through the compiler.
 
 import ts from 'typescript';
-import { findEventParameter } from './syntax.ts';
+import { findEventParameter } from './typescript-ast.ts';
 
 export interface ApiEntry {
   /** The name as a rule would write it, with its type: `me.log.termAt(index: number): number | undefined`. */

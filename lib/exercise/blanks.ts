@@ -4,40 +4,45 @@ import ts from 'typescript';
 import type { ExerciseTask } from '../chapter/task.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 import { copyEarlierStatements } from './earlier-action.ts';
-import type { SourceText } from './syntax.ts';
-import { findEventParameter, namesDeclared, namesUsed, parse } from './syntax.ts';
+import type { SourceText } from './typescript-ast.ts';
+import {
+  findEventParameter,
+  listDeclaredNames,
+  collectUsedNames,
+  parseTypeScript,
+} from './typescript-ast.ts';
 
 /** What an exercise has around the gaps of a rule. */
 export interface GapContext {
   /** The comment to put above a rule. */
   readonly comment: (rule: RuleInfo, code: string) => string;
   /** The statements that an action of the rule, such as `then`, replaces. */
-  readonly earlier: (rule: RuleInfo, action: string) => readonly ts.Statement[];
+  readonly earlierStatements: (rule: RuleInfo, action: string) => readonly ts.Statement[];
   /** Tasks by rule name. If a rule has none, the student writes all of its functions and the helpers that it uses. */
   readonly tasks: Readonly<Record<string, ExerciseTask>>;
   /** The comment above a condition or a statement that comes ready-made, by its name or its code. Undefined if it is to be written. */
-  readonly readyMade?: (rule: RuleInfo, line: string) => string | undefined;
+  readonly readyMadeComment?: (rule: RuleInfo, line: string) => string | undefined;
 }
 
 /** Turns a solution into an exercise, with todos for the student. `rules` is keyed by export name. */
 export function replaceWithTodos(
   file: SourceText,
   rules: ReadonlyMap<string, RuleInfo>,
-  { comment, earlier, tasks, readyMade }: GapContext,
+  { comment, earlierStatements: earlier, tasks, readyMadeComment: readyMade }: GapContext,
 ): SourceText {
-  const { statements } = parse(file);
-  const ruleIn = (statement: ts.Statement) => rules.get(namesDeclared(statement)[0] ?? '');
+  const { statements } = parseTypeScript(file);
+  const ruleIn = (statement: ts.Statement) => rules.get(listDeclaredNames(statement)[0] ?? '');
   const gaps = new Map<string, string>();
   for (const statement of statements) {
     const rule = ruleIn(statement);
     if (!rule) continue;
     const task = tasks[rule.name];
-    for (const name of task ? (task.writes ?? []) : namesUsed(statement))
+    for (const name of task ? (task.writes ?? []) : collectUsedNames(statement))
       gaps.set(name, gaps.get(name) ?? rule.name);
   }
   const texts = statements.map((statement) => {
     const rule = ruleIn(statement);
-    const gap = rule?.name ?? gaps.get(namesDeclared(statement)[0] ?? '');
+    const gap = rule?.name ?? gaps.get(listDeclaredNames(statement)[0] ?? '');
     if (gap === undefined) return statement.getFullText();
     const blank = blankFor(
       gap,
@@ -111,7 +116,7 @@ function inlineConstant(value: ts.Expression): ts.Expression | undefined {
   return value
     .getSourceFile()
     .statements.filter(ts.isVariableStatement)
-    .find((each) => namesDeclared(each).includes(value.text))?.declarationList.declarations[0]
+    .find((each) => listDeclaredNames(each).includes(value.text))?.declarationList.declarations[0]
     ?.initializer;
 }
 
@@ -119,7 +124,7 @@ function inlineConstant(value: ts.Expression): ts.Expression | undefined {
 function asTask(statement: ts.Statement, gap: string, task: ExerciseTask, blank: Blank): string {
   const { purpose, when = {}, writes = [] } = task;
   const parameters = ['me', findEventParameter(statement) ?? []].flat().join(', ');
-  const unused = new Set([...Object.values(when).flat(), ...writes.filter(isAction)]);
+  const unused = new Set([...Object.values(when).flat(), ...writes.filter(isActionName)]);
   const conditionOf = (condition: ts.ObjectLiteralElementLike) => {
     const key = keyOf(condition) ?? '';
     const [name, ours] = Object.entries(when).find(([, each]) => each.includes(key)) ?? [];
@@ -131,7 +136,7 @@ function asTask(statement: ts.Statement, gap: string, task: ExerciseTask, blank:
     const value = ts.isPropertyAssignment(field) ? inlineConstant(field.initializer) : undefined;
     if (key === 'when' && value && ts.isObjectLiteralExpression(value))
       return `when: {\n${value.properties.flatMap(conditionOf).join(',\n')}\n}`;
-    return isAction(key) && unused.delete(key) ? blank(field) : withoutComments(field);
+    return isActionName(key) && unused.delete(key) ? blank(field) : withoutComments(field);
   };
   const text = rewrite(statement, (node) => {
     if (!ts.isObjectLiteralExpression(node)) return undefined;
@@ -149,4 +154,4 @@ function asTask(statement: ts.Statement, gap: string, task: ExerciseTask, blank:
   return text;
 }
 
-export const isAction = (name: string): boolean => /^(then|also|otherwise)$/.test(name);
+export const isActionName = (name: string): boolean => /^(then|also|otherwise)$/.test(name);

@@ -1,7 +1,7 @@
 // Writes the action that a rule replaces into its exercise, so that a student types only what is new.
 
 import ts from 'typescript';
-import { namesUsed } from './syntax.ts';
+import { collectUsedNames } from './typescript-ast.ts';
 
 /** The statements of an action, such as `then`, in the declaration of a rule. Undefined if it has no such action. */
 export function findActionBody(rule: ts.Node, name: string): readonly ts.Statement[] | undefined {
@@ -24,14 +24,14 @@ export function copyEarlierStatements(
   const ours = action.body?.statements.map(codeOf) ?? [];
   const stays = (statement: ts.Statement) => ours.includes(codeOf(statement));
   const known = new Set([
-    ...namesUsed(action),
+    ...collectUsedNames(action),
     ...action.parameters.map(({ name }) => name.getText()),
   ]);
   // A reply or broadcast that differs from ours no longer fits, because its message has gained fields.
   const stillFits = (statement: ts.Statement) =>
     earlier.some(stays) &&
     !/\bact\.(reply|broadcast)\(/.test(statement.getText()) &&
-    [...namesUsed(statement)].every(
+    [...collectUsedNames(statement)].every(
       (name) =>
         known.has(name) || name in globalThis || statement.getText().includes(`(${name}) =>`),
     );

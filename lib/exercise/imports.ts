@@ -1,28 +1,28 @@
 // Decides where an import in an exercise goes, also if it builds on the student's earlier exercises. A place is a path from the
 // root without its ending, such as `chapters/03-voting/exercise`.
 
-import { outlineOf } from './outline.ts';
+import { parseModuleOutline } from './module-outline.ts';
 
-export interface NamedText {
+export interface NamedSourceFile {
   /** The file's path as its author knows it, for messages. */
   readonly name: string;
   readonly text: string;
   /** What the student wrote, if it is an earlier exercise. Its `text` has our rules wherever a todo is left. */
   readonly written?: string;
   /** True for a file of our chapters. */
-  readonly isOurs?: boolean;
+  readonly isPackageFile?: boolean;
 }
 
 /** An earlier exercise that later chapters get in place of our solution. */
-export interface CarriedExercise extends NamedText {
+export interface EarlierExerciseSource extends NamedSourceFile {
   readonly written: string;
   readonly chapter: string;
   /** The student's files that it imports, by their places. */
-  readonly files?: ReadonlyMap<string, NamedText>;
+  readonly files?: ReadonlyMap<string, NamedSourceFile>;
 }
 
 /** Matches a source file's extension, even as editors and mail programs mangle it: `.ts.txt` or `.ts.ts`. */
-export const sourceExtension = /(\.[cm]?[jt]sx?)+(\.txt)?$/i;
+export const sourceExtensionPattern = /(\.[cm]?[jt]sx?)+(\.txt)?$/i;
 
 /** A bridge stands beside a file of our solution. It exports what the student's exercise does, and ours for the rest. */
 const bridgeEnding = '.own';
@@ -32,7 +32,7 @@ const bridgeEnding = '.own';
  * gets a place of its own, because our `replication.ts` still needs our `storing.ts`. The capital
  * letter keeps any other file from having that place: see `resolveImportPath`.
  */
-export const namesakeOf = (place: string): string => `${place}.Namesake`;
+export const toNamesakePath = (place: string): string => `${place}.Namesake`;
 
 function normalize(path: string): string {
   const names: string[] = [];
@@ -44,7 +44,7 @@ function normalize(path: string): string {
 }
 
 /** The path from the root that an import of the package means; undefined for any other import. */
-export function pathInPackage(path: string): string | undefined {
+export function resolvePackageImport(path: string): string | undefined {
   if (path === 'raft-notebook') return 'apps/api/node.ts';
   return path.startsWith('raft-notebook/')
     ? normalize(path.slice('raft-notebook/'.length))
@@ -57,10 +57,12 @@ const inChapter = (place: string) => /^chapters\/([^/]+)\/([^/]+)$/.exec(place)?
 export function resolveImportPath(
   path: string,
   importer: string,
-  carried: readonly CarriedExercise[] = [],
+  carried: readonly EarlierExerciseSource[] = [],
 ): string | undefined {
-  const target = path.startsWith('.') ? normalize(`${importer}/../${path}`) : pathInPackage(path);
-  const place = target?.replace(sourceExtension, '').toLowerCase();
+  const target = path.startsWith('.')
+    ? normalize(`${importer}/../${path}`)
+    : resolvePackageImport(path);
+  const place = target?.replace(sourceExtensionPattern, '').toLowerCase();
   const [chapter, file = ''] = inChapter(place ?? '');
   const isReplaced =
     carried.some((each) => each.chapter === chapter) && !['exercise', 'state'].includes(file);
@@ -69,27 +71,27 @@ export function resolveImportPath(
 }
 
 /** The names that an exercise exports, also with `export *` from the student's other files. An earlier exercise is none of those. */
-function exportsOf({ chapter, text, files }: CarriedExercise): string[] {
+function exportsOf({ chapter, text, files }: EarlierExerciseSource): string[] {
   const texts = new Map([[`chapters/${chapter}/exercise`, text]]);
   for (const [importer, each] of texts) {
-    for (const path of outlineOf(each).exportsAllOf) {
+    for (const path of parseModuleOutline(each).exportsAllOf) {
       const target = resolveImportPath(path, importer);
       if (target === undefined || inChapter(target)[1] === 'exercise') continue;
-      const places = [target, `${target}/index`].flatMap((each) => [each, namesakeOf(each)]);
+      const places = [target, `${target}/index`].flatMap((each) => [each, toNamesakePath(each)]);
       const place = places.find((each) => files?.has(each)) ?? target;
       const file = files?.get(place);
       if (file) texts.set(place, file.text);
     }
   }
-  const names = [...texts.values()].flatMap((each) => [...outlineOf(each).exports.keys()]);
+  const names = [...texts.values()].flatMap((each) => [...parseModuleOutline(each).exports.keys()]);
   return [...new Set(names)].filter((name) => name !== 'default');
 }
 
 /** The earlier exercise or the bridge at a place, if there is one. */
-export function findCarriedFile(
+export function findEarlierExerciseFile(
   place: string,
-  carried: readonly CarriedExercise[],
-): NamedText | undefined {
+  carried: readonly EarlierExerciseSource[],
+): NamedSourceFile | undefined {
   const [chapter, file = ''] = inChapter(place);
   const exercise = carried.find((each) => each.chapter === chapter);
   if (!exercise || file === 'exercise') return exercise;

@@ -1,11 +1,11 @@
 // Finds the actions of a student's earlier exercise that no longer run, because a later chapter has its own.
 
-import type { StudentSource } from './carry.ts';
-import { findRuleSource } from './carry.ts';
+import type { StudentSource } from './earlier-exercises.ts';
+import { findRuleSource } from './earlier-exercises.ts';
 import type { Problem } from './problem.ts';
-import type { Excerpt, Module, RuleSource } from './rule-source.ts';
-import { actionsOf, ruleNamed } from './rule-source.ts';
-import { flattenTree, lineAt, parseTree } from './tree.ts';
+import type { Excerpt, SourceModule, RuleSource } from './rule-source.ts';
+import { actionsOf, findRuleInModule } from './rule-source.ts';
+import { flattenTree, lineAtOffset, parseSyntaxTree } from './lezer-tree.ts';
 
 const isAmong = (parts: readonly Excerpt[], { file, line }: Excerpt) =>
   parts.some((each) => each.file === file && each.line === line);
@@ -15,18 +15,21 @@ export const findReplacedActions = (rule: RuleSource, later: RuleSource | undefi
   actionsOf(rule).filter((action) => !later || !isAmong(actionsOf(later), action));
 
 /** The line of the first `if` in an action. */
-export const findGuardLine = ({ line, lines }: Excerpt, { text }: Module): number | undefined =>
-  flattenTree(parseTree(text))
+export const findGuardLine = (
+  { line, lines }: Excerpt,
+  { text }: SourceModule,
+): number | undefined =>
+  flattenTree(parseSyntaxTree(text))
     .filter(({ kind }) => kind === 'IfStatement')
-    .map(({ start }) => lineAt(start, text))
+    .map(({ start }) => lineAtOffset(start, text))
     .find((at) => at >= line && at < line + lines.length);
 
 /** If the rule at fault has lost a guard of the exercise in `file`, the problem begins with that. The student still sees the guard there. */
-export function withLostGuard(problem: Problem, source: StudentSource, file: string): Problem {
+export function explainLostGuard(problem: Problem, source: StudentSource, file: string): Problem {
   const exercise = source.earlier.find((each) => each.file === file);
   if (!exercise) return problem;
   for (const name of problem.rules ?? []) {
-    const [rule, later] = [ruleNamed(name, exercise), findRuleSource(name, source)];
+    const [rule, later] = [findRuleInModule(name, exercise), findRuleSource(name, source)];
     if (!rule || !later) continue;
     for (const action of findReplacedActions(rule, later)) {
       const isOwnThen = action.file === file && action !== rule.otherwise;

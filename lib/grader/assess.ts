@@ -5,15 +5,15 @@ import type { Assignment } from '../chapter/assignment.ts';
 import type { RaftNode } from '../node/contract.ts';
 import { diagnoseContractBreach } from './diagnose/contract-breach.ts';
 import type { Diagnosis } from './diagnose/diagnose.ts';
-import { diagnose } from './diagnose/diagnose.ts';
+import { diagnoseWorstFailure } from './diagnose/diagnose.ts';
 import type { AttackOutcome } from './judge/attacks.ts';
 import { judgeAttacks } from './judge/attacks.ts';
 import type { JudgeOptions } from './judge/judge.ts';
-import { judge } from './judge/judge.ts';
-import { worstFailure } from './judge/verdict.ts';
+import { computeVerdict } from './judge/judge.ts';
+import { findWorstFailure } from './judge/verdict.ts';
 import type { AttackContext } from './report/attack-results.ts';
-import { withAttacks } from './report/attack-results.ts';
-import { withFindingsBeforeTimeout } from './report/before-timeout.ts';
+import { addAttackResults } from './report/attack-results.ts';
+import { addFindingsBeforeTimeout } from './report/before-timeout.ts';
 import type { UnscoredResult } from './report/manifest.ts';
 import type { ResultContext } from './report/results.ts';
 import { buildTestResults } from './report/results.ts';
@@ -21,7 +21,7 @@ import { JsonNode } from './sandbox/json-node.ts';
 
 export interface AssessOptions extends JudgeOptions, AttackContext, Pick<ResultContext, 'waived'> {
   /**
-   * The outcomes of the attacks, if the caller has played them already. Otherwise `assess` plays them, unless `plans` selects only
+   * The outcomes of the attacks, if the caller has played them already. Otherwise `assessNode` plays them, unless `plans` selects only
    * some runs: those can't show that a node is safe.
    */
   readonly attacks?: readonly AttackOutcome[] | undefined;
@@ -41,7 +41,7 @@ const mutationNote =
   'A step changes the state or the event that it is given. The grader gives it copies, but the stepper does not.';
 
 /** Judges a node, which settles its points. Call `explained` last, because shrinking can use up the node's limits. */
-export function assess(
+export function assessNode(
   assignment: Assignment,
   node: RaftNode,
   seed: number,
@@ -49,7 +49,7 @@ export function assess(
 ) {
   const { plans, source } = options;
   const attacks = options.attacks ?? (plans ? [] : judgeAttacks(assignment, node, source?.text));
-  const verdict = judge(assignment, node, seed, options);
+  const verdict = computeVerdict(assignment, node, seed, options);
   // A node that runs as a process breaches the contract if it answers too slowly.
   const hasTimedOut = node instanceof JsonNode && node.wasTooSlow && verdict.contract !== undefined;
   const causeOfContract = diagnoseContractBreach(assignment, node, verdict);
@@ -60,9 +60,9 @@ export function assess(
     const all = { ...options, ...context, node, notes, causeOfContract };
     const built = buildTestResults(assignment, verdict, all);
     const ofRubric = hasTimedOut
-      ? withFindingsBeforeTimeout(assignment, built, verdict, node.crash)
+      ? addFindingsBeforeTimeout(assignment, built, verdict, node.crash)
       : built;
-    const results = withAttacks(assignment, node, ofRubric, attacks, options);
+    const results = addAttackResults(assignment, node, ofRubric, attacks, options);
     return { diagnosis: context.diagnosis, results };
   }
 
@@ -72,8 +72,8 @@ export function assess(
     // crash is remembered, and it is not asked again.
     const traced = node instanceof JsonNode && node.wasTooSlow && !node.crash ? undefined : given;
     // A node that loops has often used up its limits by now, but its traced copy has fresh ones.
-    const needsCopy = worstFailure(verdict)?.kind === 'limit' && traced instanceof JsonNode;
-    const diagnosis = diagnose(assignment, needsCopy ? traced : node, verdict);
+    const needsCopy = findWorstFailure(verdict)?.kind === 'limit' && traced instanceof JsonNode;
+    const diagnosis = diagnoseWorstFailure(assignment, needsCopy ? traced : node, verdict);
     return report({ diagnosis, traced, shown: diagnosis && show?.(diagnosis) });
   }
 

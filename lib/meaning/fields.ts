@@ -5,7 +5,7 @@ import type { ClientAnswer, Effect, NodeId, NodeState, StepResult } from '../nod
 import type { Configuration } from '../node/log.ts';
 
 /** Whether a value is the zero value of its type. */
-export const isEmpty = (value: unknown): boolean =>
+export const isZeroValue = (value: unknown): boolean =>
   !value || (typeof value === 'object' && Object.keys(value).length === 0);
 
 /** The candidate for which a node has voted, in memory or on disk. */
@@ -20,7 +20,7 @@ export const clientOf = ({ client }: { readonly client?: string }): string | und
 export const configurationOf = (
   record: { readonly configuration?: Configuration } | null | undefined,
 ): Configuration | undefined =>
-  isEmpty(record?.configuration) ? undefined : record?.configuration;
+  isZeroValue(record?.configuration) ? undefined : record?.configuration;
 
 /** A node's snapshot. One at index 0 is none, unless it holds the first voters of the cluster. */
 export const snapshotOf = ({ snapshot }: Pick<NodeState, 'snapshot'>) =>
@@ -33,7 +33,9 @@ export const nextIndexesOf = ({ id, nextIndex }: NodeState): [NodeId, number][] 
   Object.entries(nextIndex ?? {}).filter(([peer]) => peer !== id);
 
 /** A step's effects, with each answer in its usual form. What is malformed stays, so that the grader can say what is wrong. */
-export function effectsOf({ effects }: Pick<StepResult<unknown>, 'effects'>): readonly Effect[] {
+export function normalizeEffects({
+  effects,
+}: Pick<StepResult<unknown>, 'effects'>): readonly Effect[] {
   if (effects === null) return [];
   const given: unknown = effects;
   if (!Array.isArray(given) || !effects.some(isUnusualAnswer)) return effects;

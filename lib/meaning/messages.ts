@@ -2,7 +2,7 @@
 // `voteGranted: false`. In Raft's own messages, a field therefore counts only where it belongs.
 
 import { isReply } from '../node/contract.ts';
-import { isEmpty } from './fields.ts';
+import { isZeroValue } from './fields.ts';
 
 /** A message or any other event, from a run or from a trace. */
 interface Typed {
@@ -25,12 +25,12 @@ const fieldsByType = new Map<string, readonly string[]>([
 ]);
 
 /** A field as the node wrote it. */
-export const field = (message: Typed, name: string): unknown => Reflect.get(message, name);
+export const messageField = (message: Typed, name: string): unknown => Reflect.get(message, name);
 
 const belongsIn = ({ type }: Typed, name: string) => fieldsByType.get(type)?.includes(name) ?? true;
 
 function flagIn(message: Typed, name: string): boolean | undefined {
-  const value = field(message, name);
+  const value = messageField(message, name);
   return typeof value === 'boolean' && belongsIn(message, name) ? value : undefined;
 }
 
@@ -40,7 +40,7 @@ export const voteGrantedOf = (message: Typed) => flagIn(message, 'voteGranted');
 /** Whether a message accepts what a leader sent. Undefined if it doesn't say. */
 export const successOf = (message: Typed) => flagIn(message, 'success');
 
-export const isYes = (message: Typed): boolean =>
+export const isPositiveReply = (message: Typed): boolean =>
   voteGrantedOf(message) === true || successOf(message) === true;
 
 /** True for a reply that says no. In a type of the node's own, the name tells which field holds the answer. */
@@ -62,7 +62,7 @@ export const mayBeRejection = (message: Typed): boolean =>
 export function mayBeRefusal(message: Typed): boolean {
   if (message.type === 'RequestVoteReply') return !voteGrantedOf(message);
   if (message.type === 'InstallSnapshotReply')
-    return (successOf(message) ?? field(message, 'voteGranted')) === false;
+    return (successOf(message) ?? messageField(message, 'voteGranted')) === false;
   return mayBeRejection(message) || voteGrantedOf(message) === false;
 }
 
@@ -74,28 +74,30 @@ export const isVoteReply = (message: Typed): boolean =>
 export function isPreVote(message: Typed): boolean {
   const { type } = message;
   if (type.endsWith('PreVote')) return true;
-  return field(message, 'preVote') === true && (type.includes('Vote') || !fieldsByType.has(type));
+  return (
+    messageField(message, 'preVote') === true && (type.includes('Vote') || !fieldsByType.has(type))
+  );
 }
 
 export const isPreVoteReply = (message: Typed): boolean =>
   message.type.endsWith('PreVoteReply') || (isReply(message) && isPreVote(message));
 
 export const isGrantedVote = (message: Typed): boolean =>
-  message.type === 'RequestVoteReply' && !isPreVote(message) && isYes(message);
+  message.type === 'RequestVoteReply' && !isPreVote(message) && isPositiveReply(message);
 
 /**
  * A message's term. Undefined if it has none, or if it may be a term that has not begun (thesis §9.6): that of a request for a
  * pre-vote, of its grant, and of a reply with the flag `preVote`, which may echo the request.
  */
 export function startedTermOf(message: Typed): number | undefined {
-  const term = field(message, 'term');
+  const term = messageField(message, 'term');
   const isAboutNextTerm = isPreVote(message) || (isPreVoteReply(message) && voteGrantedOf(message));
   return typeof term === 'number' && !isAboutNextTerm ? term : undefined;
 }
 
 /** The entries that a message carries. Go writes an empty list as null. Undefined if the message has no such list. */
-export function entriesOf(message: Typed): readonly unknown[] | undefined {
-  const entries = field(message, 'entries');
+export function messageEntriesOf(message: Typed): readonly unknown[] | undefined {
+  const entries = messageField(message, 'entries');
   if (entries === null) return [];
   return Array.isArray(entries) ? entries : undefined;
 }
@@ -115,7 +117,7 @@ export function withoutUnusedFields<Shown extends Typed>(message: Shown): Shown 
     fieldsByType.get(message.type)?.some((name) => !(name in message));
   const isUnused = (name: string, value: unknown) =>
     name !== 'term' &&
-    isEmpty(value) &&
+    isZeroValue(value) &&
     isForeign(name) &&
     (usualFields.has(name) || !needsOwnFields);
   const used = Object.entries(message).filter(([name, value]) => !isUnused(name, value));

@@ -7,15 +7,15 @@ import type { Act } from '../cluster/step.ts';
 import type { NodeId } from '../node/contract.ts';
 import type { Part, RuleNode } from '../rules/node.ts';
 import { lacking, partsOf } from '../rules/node.ts';
-import { chapterNumber } from '../chapter/files.ts';
-import { record, allScenarios, mustHold } from '../chapter/scenario.ts';
+import { parseChapterNumber } from '../chapter/files.ts';
+import { recordScenario, listAllScenarios, listChapterProperties } from '../chapter/scenario.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import type { Trial } from '../trials/trial.ts';
-import { nodesNamed, playTrial } from '../trials/trial.ts';
+import { firstNodeIds, playTrial } from '../trials/trial.ts';
 import { searchInPasses } from './exhaustive/passes.ts';
-import { finish } from './finish.ts';
+import { runSearchToEnd } from './run-to-end.ts';
 import { searchRandomly } from './random.ts';
-import { runActs, shorten } from './shorten.ts';
+import { runActs, shortenViolatingRun } from './shorten.ts';
 
 interface Missing extends Part {
   /** Another rule that is also as the chapter before had it, because both were changed together. */
@@ -53,14 +53,17 @@ const randomRuns = 500;
 const trialSeeds = 25;
 
 /** The node without the part, and the node to compare it with. */
-export function nodesFor({ node }: Chapter, missing: Missing): { node: RuleNode; whole: RuleNode } {
+export function buildNodesForMissingPart(
+  { node }: Chapter,
+  missing: Missing,
+): { node: RuleNode; whole: RuleNode } {
   const { besides: rule } = missing;
   const whole = rule === undefined ? node : lacking(node, { rule, asBefore: true });
   return { node: lacking(whole, missing), whole };
 }
 
 /** `without the rule`, `without “is a candidate”`, `with the rule as it was before chapter 4`. */
-export function sayMissing(
+export function describeMissingPart(
   { name: chapter }: Chapter,
   { condition, asBefore, besides }: MissingPartResult,
 ): string {
@@ -68,15 +71,20 @@ export function sayMissing(
   if (!asBefore) return 'without the rule';
   const rules =
     besides === undefined ? 'the rule as it was' : `the rule and ${besides} as they were`;
-  return `with ${rules} before chapter ${chapterNumber(chapter)}`;
+  return `with ${rules} before chapter ${parseChapterNumber(chapter)}`;
 }
 
 /** The properties by which a run is judged: the safety properties of the chapter, and the one that it violates. */
-export const propertiesFor = (chapter: Chapter, violates: string): readonly Property[] =>
-  mustHold(chapter).filter((each) => chapter.properties.includes(each) || each.name === violates);
+export const listPropertiesForViolation = (
+  chapter: Chapter,
+  violates: string,
+): readonly Property[] =>
+  listChapterProperties(chapter).filter(
+    (each) => chapter.properties.includes(each) || each.name === violates,
+  );
 
 /** The parts of the rules that a chapter adds or changes. */
-export function newPartsOf(chapters: readonly Chapter[], chapter: Chapter): Part[] {
+export function listNewParts(chapters: readonly Chapter[], chapter: Chapter): Part[] {
   const { node, beside } = chapter;
   const earlier = beside ? [] : chapters.slice(0, chapters.indexOf(chapter));
   const known = new Set(earlier.flatMap((each) => each.node.rules));
@@ -100,7 +108,7 @@ function isComparable(node: RuleNode, earlier: RuleNode): boolean {
 /** The types of the messages that nodes send in a long run, each with its fields. */
 function messagesOf(node: RuleNode): ReadonlySet<string> {
   const messages = new Set<string>();
-  const run = new Run(node, { nodes: nodesNamed(3), seed: 1 });
+  const run = new Run(node, { nodes: firstNodeIds(3), seed: 1 });
   run.listen(({ sent = [] }) => {
     for (const { message } of sent) messages.add(Object.keys(message).sort().join() + message.type);
   });
@@ -109,7 +117,7 @@ function messagesOf(node: RuleNode): ReadonlySet<string> {
 }
 
 /** Checks what is known about a part. Searches only if nothing is known, or if it no longer holds. */
-export function findingFor(
+export function investigateMissingPart(
   chapter: Chapter,
   part: Part,
   known?: MissingPartResult,
@@ -126,7 +134,7 @@ class Search {
 
   constructor(chapter: Chapter, missing: Missing) {
     this.chapter = chapter;
-    const { node, whole } = nodesFor(chapter, missing);
+    const { node, whole } = buildNodesForMissingPart(chapter, missing);
     this.node = node;
     this.whole = whole;
   }
@@ -134,7 +142,8 @@ class Search {
   /** What is known, as it is now; undefined if it no longer holds. */
   check(known: MissingPartResult): ViolatingRun | FailedTrial | Nothing | undefined {
     if ('searched' in known) return { searched: known.searched };
-    if ('acts' in known) return this.shortRun(known, propertiesFor(this.chapter, known.violates));
+    if ('acts' in known)
+      return this.shortRun(known, listPropertiesForViolation(this.chapter, known.violates));
     const trial = this.chapter.trials.find(({ name }) => name === known.trial);
     return (trial && this.failed(trial, known.seed)) ?? this.inTrials();
   }
@@ -149,7 +158,7 @@ class Search {
       this.inScenarios() ??
       this.atRandom(properties) ??
       this.inTrials() ??
-      this.atRandom(mustHold(this.chapter)) ??
+      this.atRandom(listChapterProperties(this.chapter)) ??
       this.onTheWayToGoals() ?? { searched }
     );
   }
@@ -166,16 +175,18 @@ class Search {
       changes: changes ? 1 : 0,
       depth: Infinity,
     };
-    const nodes = nodesNamed(3);
-    const results = finish(searchInPasses({ node, nodes, properties, bounds, limit: states }));
+    const nodes = firstNodeIds(3);
+    const results = runSearchToEnd(
+      searchInPasses({ node, nodes, properties, bounds, limit: states }),
+    );
     const { acts } = results.at(-1)?.counterexample ?? {};
     return acts && this.shortRun({ nodes, acts });
   }
 
   /** Carries out the acts of the chapter's scenarios. */
   private inScenarios(): ViolatingRun | undefined {
-    for (const scenario of allScenarios(this.chapter)) {
-      const acts = record(this.chapter, scenario).trace.steps.map(({ act }) => act);
+    for (const scenario of listAllScenarios(this.chapter)) {
+      const acts = recordScenario(this.chapter, scenario).trace.steps.map(({ act }) => act);
       const found = this.shortRun({ ...scenario, acts });
       if (found) return found;
     }
@@ -191,7 +202,7 @@ class Search {
       runs: randomRuns,
       abilities: this.chapter.rubric.abilities,
     };
-    const { best } = finish(searchRandomly(search));
+    const { best } = runSearchToEnd(searchRandomly(search));
     return best && this.shortRun(best, properties);
   }
 
@@ -210,7 +221,7 @@ class Search {
   /** Some obligations are broken only in situations that a trial brings about. */
   private onTheWayToGoals(): ViolatingRun | undefined {
     const { trials, rubric } = this.chapter;
-    const properties = mustHold(this.chapter);
+    const properties = listChapterProperties(this.chapter);
     for (const trial of trials) {
       const { run } = playTrial(trial, this.node, 0, properties, rubric.abilities);
       const found = this.shortRun({ nodes: run.cluster.nodes, acts: run.acts }, properties);
@@ -241,7 +252,7 @@ class Search {
     if (!violation) return undefined;
     const { property } = violation;
     const isShort = property === violates && steps === acts.length;
-    const short = isShort ? { nodes, acts } : shorten(setting, acts, property);
+    const short = isShort ? { nodes, acts } : shortenViolatingRun(setting, acts, property);
     if (runActs({ ...setting, ...short, node: this.whole }, short.acts).violation) return undefined;
     return { violates: property, nodes: short.nodes, ...(start && { start }), acts: short.acts };
   }

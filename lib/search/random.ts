@@ -5,11 +5,11 @@ import type { Run } from '../cluster/run.ts';
 import type { RaftNode } from '../node/contract.ts';
 import { extremeTiming } from '../trials/safety/extreme-timing.ts';
 import type { Abilities } from '../trials/trial.ts';
-import { nodesNamed, playTrial } from '../trials/trial.ts';
-import type { FailingRun } from './shorten.ts';
-import { shorten } from './shorten.ts';
+import { firstNodeIds, playTrial } from '../trials/trial.ts';
+import type { ViolatingSchedule } from './shorten.ts';
+import { shortenViolatingRun } from './shorten.ts';
 
-export interface RandomSearch {
+export interface RandomSearchOptions {
   readonly abilities: Abilities;
   readonly node: RaftNode;
   readonly properties: readonly Property[];
@@ -24,7 +24,7 @@ export interface RandomSearch {
 const enoughViolations = 20;
 
 /** A run that goes wrong, shortened. */
-interface Found extends FailingRun {
+interface Found extends ViolatingSchedule {
   readonly seed: number;
 }
 
@@ -37,9 +37,9 @@ interface RandomProgress {
 }
 
 /** The run of one seed. */
-function randomRun({ node, properties, nodes, abilities }: RandomSearch, seed: number): Run {
+function randomRun({ node, properties, nodes, abilities }: RandomSearchOptions, seed: number): Run {
   const sized =
-    nodes === undefined ? extremeTiming : { ...extremeTiming, nodes: () => nodesNamed(nodes) };
+    nodes === undefined ? extremeTiming : { ...extremeTiming, nodes: () => firstNodeIds(nodes) };
   return playTrial(sized, node, seed, properties, abilities).run;
 }
 
@@ -48,7 +48,7 @@ function randomRun({ node, properties, nodes, abilities }: RandomSearch, seed: n
  * violates the same property. Yields its progress after each seed; answer with true to stop the search.
  */
 export function* searchRandomly(
-  search: RandomSearch,
+  search: RandomSearchOptions,
 ): Generator<RandomProgress, RandomProgress, boolean | void> {
   const { node, properties, firstSeed } = search;
   let progress: RandomProgress = { runs: 0, failures: 0, best: undefined };
@@ -61,7 +61,10 @@ export function* searchRandomly(
     if (fails) {
       if (!best) end = Math.min(search.runs, 2 * progress.runs + 300);
       const { nodes } = cluster;
-      const found = { ...shorten({ node, nodes, properties }, acts, violation.property), seed };
+      const found = {
+        ...shortenViolatingRun({ node, nodes, properties }, acts, violation.property),
+        seed,
+      };
       if (!best || found.acts.length < best.acts.length) best = found;
     }
     progress = {

@@ -5,8 +5,8 @@ import type { Run } from '../cluster/run.ts';
 import type { Act, Step } from '../cluster/step.ts';
 import type { RaftNode } from '../node/contract.ts';
 import { changedFields } from '../rules/step.ts';
-import type { Expectation, Missed } from '../trials/trial.ts';
-import { expect, missedIn } from '../trials/trial.ts';
+import type { Expectation, MissedGoalError } from '../trials/trial.ts';
+import { expectGoal, catchMissedGoal } from '../trials/trial.ts';
 
 /** Each attempt waits until the deadline, so shortening ends after this many steps, with what it has reached by then. */
 const mostSteps = 20_000;
@@ -15,7 +15,7 @@ export interface MissedRun {
   readonly acts: readonly Act[];
   /** The number of acts before the wait. */
   readonly after: number;
-  readonly missed: Missed;
+  readonly missed: MissedGoalError;
 }
 
 interface Setting {
@@ -29,7 +29,7 @@ interface Setting {
 }
 
 /** Fewer acts after which the node misses the same expectation; undefined if none are found. */
-export function shortenMiss(
+export function shortenMissedRun(
   { start, node, correct, isSpent = () => false }: Setting,
   acts: readonly Act[],
   { symptom, after, check }: Expectation,
@@ -49,10 +49,10 @@ export function shortenMiss(
     const run = played(node, some);
     const before = [...run.acts];
     const isFair = faultsIn(run.cluster) === faults;
-    const missed = isFair ? missedIn(() => expect(run, symptom, check)) : undefined;
+    const missed = isFair ? catchMissedGoal(() => expectGoal(run, symptom, check)) : undefined;
     steps += run.steps;
     if (missed?.symptom !== symptom || run.violation) return false;
-    if (missedIn(() => check(played(correct, before))) || isSpent()) return false;
+    if (catchMissedGoal(() => check(played(correct, before))) || isSpent()) return false;
     [kept, best] = [before, { acts: run.acts, after: before.length, missed }];
     return true;
   };
@@ -82,7 +82,7 @@ const faultsIn = (cluster: Cluster): string =>
     .join();
 
 /** How many of these acts it takes until nothing new happens any more, and the first repetitions show. */
-export function actsUntilRepeat(run: Run, acts: readonly Act[], after: number): number {
+export function countActsUntilRepeat(run: Run, acts: readonly Act[], after: number): number {
   const seen = new Set<string>();
   let last = after;
   run.listen((step) => {

@@ -9,7 +9,7 @@ import type { Act, Step } from '../cluster/step.ts';
 import type { NodeId, RaftNode } from '../node/contract.ts';
 
 /** Which nodes act, from which states, and what must hold. */
-export interface Setting extends Pick<RunOptions, 'nodes' | 'start' | 'properties'> {
+export interface ReplaySetup extends Pick<RunOptions, 'nodes' | 'start' | 'properties'> {
   readonly node: RaftNode;
   /** A correct node, which must not go wrong in the shortened run. */
   readonly correct?: RaftNode;
@@ -24,7 +24,7 @@ export interface Schedule {
   readonly acts: readonly Act[];
 }
 
-export interface FailingRun extends Schedule {
+export interface ViolatingSchedule extends Schedule {
   readonly violation: Violation;
 }
 
@@ -47,7 +47,7 @@ const mostActs = 300_000;
 const longestForPairs = 40;
 
 /** Carries out the acts that are possible, up to the first violation. */
-export function runActs(setting: Setting, acts: readonly Act[]): Run {
+export function runActs(setting: ReplaySetup, acts: readonly Act[]): Run {
   const run = new Run(setting.node, setting);
   for (const act of acts) {
     run.attempt(act);
@@ -57,13 +57,17 @@ export function runActs(setting: Setting, acts: readonly Act[]): Run {
 }
 
 /** The run without the acts and the nodes that it does not need. Throws if these acts do not violate the property. */
-export function shorten(setting: Setting, acts: readonly Act[], property: string): FailingRun {
+export function shortenViolatingRun(
+  setting: ReplaySetup,
+  acts: readonly Act[],
+  property: string,
+): ViolatingSchedule {
   return new Shortening(setting, acts, property).run();
 }
 
 /** Carries out the moves that are possible, up to the first violation. Each message of the result has its source. */
 function follow(
-  setting: Setting,
+  setting: ReplaySetup,
   moves: readonly TracedAct[],
 ): { moves: TracedAct[]; violation?: Violation } {
   const run = new Run(setting.node, setting);
@@ -99,13 +103,13 @@ function follow(
 }
 
 class Shortening {
-  private setting: Setting;
+  private setting: ReplaySetup;
   private moves: readonly TracedAct[] = [];
   private violation: Violation | undefined;
   private acts = 0;
   private readonly property: string;
 
-  constructor(setting: Setting, acts: readonly Act[], property: string) {
+  constructor(setting: ReplaySetup, acts: readonly Act[], property: string) {
     this.setting = setting;
     this.property = property;
     if (!this.accept(setting, literally(acts))) {
@@ -113,7 +117,7 @@ class Shortening {
     }
   }
 
-  run(): FailingRun {
+  run(): ViolatingSchedule {
     this.dropPieces();
     if (!this.setting.start) this.dropNodes();
     do this.dropSingles();
@@ -128,7 +132,7 @@ class Shortening {
   }
 
   /** Keeps the moves if they still violate the property. Returns whether they do. */
-  private accept(setting: Setting, moves: readonly TracedAct[]): boolean {
+  private accept(setting: ReplaySetup, moves: readonly TracedAct[]): boolean {
     try {
       return !this.isOver && this.attempt(setting, moves);
     } catch (error) {
@@ -138,7 +142,7 @@ class Shortening {
     }
   }
 
-  private attempt(setting: Setting, moves: readonly TracedAct[]): boolean {
+  private attempt(setting: ReplaySetup, moves: readonly TracedAct[]): boolean {
     this.acts += moves.length;
     // Most attempts fail, and that one property is checked in a third of the time that all of them take.
     const properties = setting.properties?.filter(({ name }) => name === this.property) ?? [];

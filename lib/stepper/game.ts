@@ -1,86 +1,94 @@
 // A challenge as a stage of the stepper, and what there is to read of it: goals, hints, and the lesson.
 
-import { attempt } from '../chapter/game/attempt.ts';
+import { playAttempt } from '../chapter/game/attempt.ts';
 import type { Challenge } from '../chapter/challenge.ts';
-import { flawOf } from '../chapter/challenge.ts';
+import { findChallengeFlaw } from '../chapter/challenge.ts';
 import { lessonFile } from '../chapter/files.ts';
-import { hintsFor } from '../chapter/game/hints.ts';
-import { sayMoves } from '../chapter/game/move-words.ts';
+import { listChallengeHints } from '../chapter/game/hints.ts';
+import { describeAttemptMoves } from '../chapter/game/describe-moves.ts';
 import type { Prevention } from '../chapter/game/prevention.ts';
-import { preventionIn, sayRealOutcome } from '../chapter/game/prevention.ts';
-import { sayRefusalsInTalk } from '../chapter/game/refusals.ts';
-import { refusesForLog } from '../story/narrator/refusals.ts';
+import { findPrevention, describeOutcomeWithRealRules } from '../chapter/game/prevention.ts';
+import { describeRefusalsInTalk } from '../chapter/game/refusals.ts';
+import { refusesForLog } from '../presentation/narrator/refusals.ts';
 import type { Chapter } from '../chapter/scenario.ts';
-import { findingOf } from '../chapter/game/win.ts';
-import { beside, styled, wrap } from '../terminal/text.ts';
+import { findWinEvidence } from '../chapter/game/win.ts';
+import { wrapBesideLabel, applyStyle, wrapToColumns } from '../terminal/text.ts';
 import type { Trace, TurningPoint } from '../trace/trace.ts';
-import { blocks } from '../trace/words.ts';
-import type { Scene } from './scene.ts';
-import { block, labeled, labelWidth } from './moment.ts';
-import { sceneOf } from './scene.ts';
-import type { Game, StepperStage, Turn } from './stage.ts';
+import { joinLineBlocks } from '../trace/format-values.ts';
+import type { LoadedRun } from './loaded-run.ts';
+import { labelParagraph, labelLines, labelWidth } from './stop-text.ts';
+import { buildLoadedRun } from './loaded-run.ts';
+import type { StepperGame, InteractiveRun, PlayerTurn } from './interactive-run.ts';
 
-export const isWon = ({ played, shows }: Game): boolean =>
+export const isWon = ({ played, shows }: StepperGame): boolean =>
   shows === 'own run' && played.wonAt !== undefined;
 
-const namesIn = (moves: Game['played']['moves']) => moves.map(({ name }) => name);
+const namesIn = (moves: StepperGame['played']['moves']) => moves.map(({ name }) => name);
 
 /** A challenge after these moves. */
-export function gameStage(
+export function buildChallengeRun(
   chapter: Chapter,
   challenge: Challenge,
   names: string[] = [],
-): StepperStage {
-  const played = attempt(chapter, challenge, names);
-  const game: Game = { challenge, played, shows: 'own run' };
-  const turnAt = (inView: number): Turn | string => {
+): InteractiveRun {
+  const played = playAttempt(chapter, challenge, names);
+  const game: StepperGame = { challenge, played, shows: 'own run' };
+  const turnAt = (inView: number): PlayerTurn | string => {
     // The setup cannot be changed, and a talk is one move.
     const kept = played.moves.filter(({ ends }) => ends <= inView);
-    const step = kept.at(-1)?.ends ?? played.begins;
+    const step = kept.at(-1)?.ends ?? played.setupStepCount;
     const world = played.worlds[step];
     if (!world || step >= (played.wonAt ?? Infinity)) return 'You have won. u undoes a move.';
-    const make = (name: string) => gameStage(chapter, challenge, [...namesIn(kept), name]);
+    const make = (name: string) => buildChallengeRun(chapter, challenge, [...namesIn(kept), name]);
     return { step, world, powers: challenge.powers, make };
   };
   return { scene: sceneWith(chapter, played.trace), turnAt, game };
 }
 
 /** The same moves, made against nodes that lack nothing. */
-export function realStage(chapter: Chapter, { challenge, played: flawed }: Game): StepperStage {
-  const played = attempt(chapter, challenge, namesIn(flawed.moves), true);
-  const prevention = preventionIn(chapter, challenge, played);
-  const game: Game = { challenge, played, shows: 'real rules', prevention };
+export function buildRealRulesRun(
+  chapter: Chapter,
+  { challenge, played: flawed }: StepperGame,
+): InteractiveRun {
+  const played = playAttempt(chapter, challenge, namesIn(flawed.moves), true);
+  const prevention = findPrevention(chapter, challenge, played);
+  const game: StepperGame = { challenge, played, shows: 'real rules', prevention };
   const turnAt = () => 'These are your moves against the real rules. r goes back to your run.';
   return { scene: sceneWith(chapter, played.trace), turnAt, game };
 }
 
 /** The known solution, with a turning point at the last step of each move. */
-export function solutionStage(chapter: Chapter, challenge: Challenge): StepperStage {
-  const played = attempt(chapter, challenge, challenge.solution);
-  const words = sayMoves(played);
+export function buildSolutionRun(chapter: Chapter, challenge: Challenge): InteractiveRun {
+  const played = playAttempt(chapter, challenge, challenge.solution);
+  const words = describeAttemptMoves(played);
   const points = played.moves.map(({ name, ends }, move) => ({
     step: ends,
     title: words[move] ?? name,
     says: `To make this move, type ${name}`,
   }));
-  const start = { step: played.begins, title: 'At the start', says: challenge.about };
-  const game: Game = { challenge, played, shows: 'solution' };
+  const start = { step: played.setupStepCount, title: 'At the start', says: challenge.about };
+  const game: StepperGame = { challenge, played, shows: 'solution' };
   const turnAt = () => 'This is a solution to watch. v goes back to your run.';
   return { scene: sceneWith(chapter, played.trace, [start, ...points]), turnAt, game };
 }
 
-export const sayPrevention = ({ says, because }: Prevention): string => `${says} ${because}`;
+export const describePrevention = ({ says, because }: Prevention): string => `${says} ${because}`;
 
 /** The lines of the goals say what the nodes lack and how it ends, so the steps don't. */
-function sceneWith(chapter: Chapter, trace: Trace, points: TurningPoint[] = []): Scene {
+function sceneWith(chapter: Chapter, trace: Trace, points: TurningPoint[] = []): LoadedRun {
   const { header, steps } = trace;
   const { without: _, variant: __, ...rest } = header;
   // The player decides who times out, so timers would explain nothing.
-  const scene = sceneOf(chapter, trace, points, []);
+  const scene = buildLoadedRun(chapter, trace, points, []);
 
   // Logs with only no-ops are usually left out, but a no-op can cost a candidate a vote.
-  const topics = { ...scene.setting.topics, ...(steps.some(refusesForLog) && { logs: true }) };
-  const setting = { ...scene.setting, topics, showsEveryMessage: true, hasSteadyFrames: true };
+  const topics = { ...scene.setting.features, ...(steps.some(refusesForLog) && { logs: true }) };
+  const setting = {
+    ...scene.setting,
+    features: topics,
+    showsEveryMessage: true,
+    hasSteadyFrames: true,
+  };
   return {
     ...scene,
     setting,
@@ -89,54 +97,63 @@ function sceneWith(chapter: Chapter, trace: Trace, points: TurningPoint[] = []):
 }
 
 /** `2 moves · par 3` */
-export function sayScore({ challenge, played, shows }: Game): string {
+export function formatChallengeScore({ challenge, played, shows }: StepperGame): string {
   const count = played.moves.length;
   if (shows === 'solution') return `a solution in ${count} moves`;
   return `${count} ${count === 1 ? 'move' : 'moves'} · par ${challenge.solution.length}`;
 }
 
 /** The checklist after a step, and what matters most at that step. */
-export function goalLines({ edits }: Chapter, game: Game, step: number, width: number): string[] {
+export function goalLines(
+  { edits }: Chapter,
+  game: StepperGame,
+  step: number,
+  width: number,
+): string[] {
   const isLost = lossAt(game, step) !== undefined;
   const goals = game.challenge.goals.flatMap(({ says }, index) => {
     const isReached = (game.played.reachedAt[index] ?? Infinity) <= step;
     const [done, open] = isLost
-      ? ['[-] ', styled('bad', '[✗] ')]
-      : [styled('good', '[✓] '), '[ ] '];
+      ? ['[-] ', applyStyle('bad', '[✗] ')]
+      : [applyStyle('good', '[✓] '), '[ ] '];
     const text = isLost && isReached ? `${says} (done, but in vain)` : says;
-    return beside(isReached ? done : open, text, width - labelWidth);
+    return wrapBesideLabel(isReached ? done : open, text, width - labelWidth);
   });
   const news = newsAt(game, step);
   const told = news.length > 0 ? news : [flawWords(game)];
-  const refusals = sayRefusalsInTalk(game.played, step);
+  const refusals = describeRefusalsInTalk(game.played, step);
   if (refusals) told.push(['Refused', refusals]);
   if (edits) told.push(['Edited', 'Your edit applies here, also to the “real” rules.']);
-  return [...labeled('Goal', goals), ...told.flatMap((words) => block(...words, width))];
+  return [
+    ...labelLines('Goal', goals),
+    ...told.flatMap((words) => labelParagraph(...words, width)),
+  ];
 }
 
 type Labeled = [label: string, text: string];
 
-const lossAt = ({ played: { lost, moves } }: Game, step: number) =>
+const lossAt = ({ played: { lost, moves } }: StepperGame, step: number) =>
   lost && step >= (moves[lost.afterMove]?.ends ?? 0) ? lost : undefined;
 
-function newsAt(game: Game, step: number): Labeled[] {
+function newsAt(game: StepperGame, step: number): Labeled[] {
   const { played, shows, prevention } = game;
   const news: Labeled[] = [];
   const lost = lossAt(game, step);
-  const finding = step >= (played.wonAt ?? Infinity) && findingOf(played);
+  const finding = step >= (played.wonAt ?? Infinity) && findWinEvidence(played);
   if (lost) {
     const says = `You can no longer win. ${lost.says} Go back to before move ${lost.afterMove + 1}.`;
-    news.push(['Lost', styled('bad', says)]);
+    news.push(['Lost', applyStyle('bad', says)]);
   }
-  if (finding) news.push(['Result', styled('accent', finding.says)]);
-  if (prevention?.step === step) news.push(['Saved', styled('good', sayPrevention(prevention))]);
+  if (finding) news.push(['Result', applyStyle('accent', finding.says)]);
+  if (prevention?.step === step)
+    news.push(['Saved', applyStyle('good', describePrevention(prevention))]);
   if (shows === 'real rules' && step === played.trace.steps.length)
-    news.push(['Outcome', sayRealOutcome(played)]);
+    news.push(['Outcome', describeOutcomeWithRealRules(played)]);
   return news;
 }
 
-function flawWords({ challenge, shows }: Game): Labeled {
-  const flaw = flawOf(challenge);
+function flawWords({ challenge, shows }: StepperGame): Labeled {
+  const flaw = findChallengeFlaw(challenge);
   if (!flaw || shows === 'real rules')
     return ['Missing', 'Nothing. These are the real rules of this chapter.'];
   const { rule, condition, asBefore } = flaw;
@@ -146,37 +163,47 @@ function flawWords({ challenge, shows }: Game): Labeled {
   return ['Missing', `The condition “${condition}” of ${rule}`];
 }
 
-export const hintsIn = (chapter: Chapter, { challenge, played }: Game): readonly string[] =>
-  hintsFor(chapter, challenge, namesIn(played.moves));
+export const listGameHints = (
+  chapter: Chapter,
+  { challenge, played }: StepperGame,
+): readonly string[] => listChallengeHints(chapter, challenge, namesIn(played.moves));
 
 /** The situation, and the first hints. */
-export function hintLines(chapter: Chapter, game: Game, count: number, width: number) {
-  const hints = hintsIn(chapter, game);
+export function hintLines(chapter: Chapter, game: StepperGame, count: number, width: number) {
+  const hints = listGameHints(chapter, game);
   const shown = hints.slice(0, count);
-  return blocks(
-    wrap(game.challenge.about, width),
-    shown.flatMap((hint, index) => block(`Hint ${index + 1}/${hints.length}`, hint, width)),
+  return joinLineBlocks(
+    wrapToColumns(game.challenge.about, width),
+    shown.flatMap((hint, index) =>
+      labelParagraph(`Hint ${index + 1}/${hints.length}`, hint, width),
+    ),
   );
 }
 
 /** What a win shows. `open` says how to get to the next challenge of the chapter, and `afterLast` where to go if there is none. */
 export function lessonLines(
   chapter: Chapter,
-  game: Game,
+  game: StepperGame,
   width: number,
   open: (next: Challenge) => string,
   afterLast = 'For more, open another chapter with --challenge.',
 ): string[] {
   const { challenge } = game;
   const { challenges = [], node } = chapter;
-  const rule = node.rules.find(({ name }) => name === flawOf(challenge)?.rule);
+  const rule = node.rules.find(({ name }) => name === findChallengeFlaw(challenge)?.rule);
   const next = challenges[challenges.indexOf(challenge) + 1];
   const onward = next
     ? `${next.title}. ${open(next)}`
     : `This was the last challenge of the chapter. ${afterLast}`;
-  return blocks(
-    [styled('good', `You won! ${sayScore(game)}`), ...wrap(challenge.lesson, width)],
-    block('Real rule', rule && `${rule.name} (${rule.paper}): ${rule.says}`, width),
-    [...block('Read on', lessonFile(chapter.name), width), ...block('Next', onward, width)],
+  return joinLineBlocks(
+    [
+      applyStyle('good', `You won! ${formatChallengeScore(game)}`),
+      ...wrapToColumns(challenge.lesson, width),
+    ],
+    labelParagraph('Real rule', rule && `${rule.name} (${rule.paper}): ${rule.says}`, width),
+    [
+      ...labelParagraph('Read on', lessonFile(chapter.name), width),
+      ...labelParagraph('Next', onward, width),
+    ],
   );
 }

@@ -1,11 +1,11 @@
 // Leads a reader through the book: from a chapter's problem through its runs to its challenges, and on to the next chapter.
 
-import { chapterNumber, exerciseFile } from '../chapter/files.ts';
+import { parseChapterNumber, exerciseFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
-import { styled, wrap } from '../terminal/text.ts';
-import { typed } from '../terminal/typed.ts';
-import { blocks } from '../trace/words.ts';
-import type { Scene } from './scene.ts';
+import { applyStyle, wrapToColumns } from '../terminal/text.ts';
+import { formatCommand } from '../terminal/format-command.ts';
+import { joinLineBlocks } from '../trace/format-values.ts';
+import type { LoadedRun } from './loaded-run.ts';
 
 /** The book that a chapter was opened from. */
 export interface Book {
@@ -13,16 +13,16 @@ export interface Book {
 }
 
 /** Another part of the book, which takes over the terminal. */
-export interface Exit {
+export interface BookExit {
   /** Short enough for the line of keys: `challenges`, `chapter 4`. */
   readonly name: string;
   readonly open: () => Promise<void>;
 }
 
 /** The ways out of a chapter's runs, or out of its challenges. */
-export interface Exits {
-  readonly next?: Exit | undefined;
-  readonly previous?: Exit | undefined;
+export interface BookExits {
+  readonly next?: BookExit | undefined;
+  readonly previous?: BookExit | undefined;
   /** What stays on the screen when the reader quits. */
   readonly farewell?: string | undefined;
 }
@@ -34,19 +34,19 @@ interface PartFlags {
   readonly trace?: string;
 }
 
-export function exitsOf(
+export function buildBookExits(
   chapter: Chapter,
   flags: PartFlags,
   book: Book | undefined,
   openPart: (flags: PartFlags) => Promise<void>,
-): Exits {
+): BookExits {
   if (!book || flags.trace !== undefined) return {};
   const { name, scenarios, challenges = [], rulesFrom } = chapter;
-  const farewell = [!rulesFrom && sayExercise(chapter), chapter.edits?.warning]
+  const farewell = [!rulesFrom && describeExerciseToDo(chapter), chapter.edits?.warning]
     .filter(Boolean)
     .join('\n\n');
   const open = book.openNextChapter;
-  const nextChapter = open && { name: `chapter ${chapterNumber(name) + 1}`, open };
+  const nextChapter = open && { name: `chapter ${parseChapterNumber(name) + 1}`, open };
   if (flags.challenge === undefined) {
     const toChallenges = { name: 'challenges', open: () => openPart({ challenge: true }) };
     return { next: challenges.length > 0 ? toChallenges : nextChapter, farewell };
@@ -57,39 +57,52 @@ export function exitsOf(
 }
 
 /** Whether the stepper has all the runs of the chapter, and not just one from a file. */
-const isInLesson = ({ chapter: { scenarios }, trace }: Scene, place: number, count: number) =>
+const isInLesson = ({ chapter: { scenarios }, trace }: LoadedRun, place: number, count: number) =>
   scenarios.length === count && scenarios[place]?.name === trace.header.scenario;
 
 /** The warning takes several lines, so a screen has it only in a chapter's first run. */
-export function editLines({ edits }: Chapter, width: number, place = 0): string[] {
-  const texts = [edits?.changes && styled('strong', edits.changes), place === 0 && edits?.warning];
-  return texts.flatMap((text) => (text ? wrap(text, width) : []));
+export function editNoticeLines({ edits }: Chapter, width: number, place = 0): string[] {
+  const texts = [
+    edits?.changes && applyStyle('strong', edits.changes),
+    place === 0 && edits?.warning,
+  ];
+  return texts.flatMap((text) => (text ? wrapToColumns(text, width) : []));
 }
 
-export function problemLines(scene: Scene, place: number, count: number, width: number): string[] {
+export function chapterProblemLines(
+  scene: LoadedRun,
+  place: number,
+  count: number,
+  width: number,
+): string[] {
   const { problem } = scene.chapter;
   if (problem === undefined || place > 0 || !isInLesson(scene, place, count)) return [];
-  return wrap(`${styled('strong', 'The problem:')} ${problem}`, width);
+  return wrapToColumns(`${applyStyle('strong', 'The problem:')} ${problem}`, width);
 }
 
-export function endLines(scene: Scene, place: number, count: number, width: number): string[] {
+export function runEndLines(
+  scene: LoadedRun,
+  place: number,
+  count: number,
+  width: number,
+): string[] {
   const { chapter, trace } = scene;
   const { outcome, story } = trace.header;
   const section = (title: string, ...texts: (string | undefined)[]) => [
-    styled('accent', title),
-    ...blocks(...texts.map((text) => (text ? wrap(text, width) : []))),
+    applyStyle('accent', title),
+    ...joinLineBlocks(...texts.map((text) => (text ? wrapToColumns(text, width) : []))),
   ];
   const broken =
-    outcome.violates && styled('bad', `${outcome.violates} does not hold in this run.`);
+    outcome.violates && applyStyle('bad', `${outcome.violates} does not hold in this run.`);
   const shown = section('What this run showed', outcome.says, broken, story?.teaches);
   if (!isInLesson(scene, place, count)) return shown;
   const next = chapter.scenarios[place + 1];
-  if (next) return blocks(shown, section(`Next, with →: ${next.title}`, next.about));
-  return blocks(shown, section('That was the last run', sayExercise(chapter)));
+  if (next) return joinLineBlocks(shown, section(`Next, with →: ${next.title}`, next.about));
+  return joinLineBlocks(shown, section('That was the last run', describeExerciseToDo(chapter)));
 }
 
 /** Its command is on a line of its own. */
-export const sayExercise = (chapter: Chapter): string =>
+export const describeExerciseToDo = (chapter: Chapter): string =>
   chapter.rulesFrom
     ? 'This chapter adds no rules, so it has no exercise.'
-    : `Now write the rules yourself, in ${exerciseFile(chapter)}. This checks each save:\n${typed('watch')} ${chapterNumber(chapter.name)}`;
+    : `Now write the rules yourself, in ${exerciseFile(chapter)}. This checks each save:\n${formatCommand('watch')} ${parseChapterNumber(chapter.name)}`;

@@ -1,10 +1,10 @@
 // What the keys do: a pure function from where the reader is and a key to where the reader is next.
 
-import type { Moment } from './scene.ts';
-import { momentOfStep, startOf } from './scene.ts';
+import type { StepperStop } from './loaded-run.ts';
+import { findStopOfStep, findOpeningStop } from './loaded-run.ts';
 
 /** Where the reader is. */
-export interface View {
+export interface StepperView {
   readonly scene: number;
   /** An index among the scene's moments; undefined where the run opens. */
   readonly moment: number | undefined;
@@ -18,13 +18,13 @@ export interface View {
 }
 
 /** What the keys can reach from a view. */
-export interface Reach {
+export interface NavigationBounds {
   /** Counts one more if another part of the book follows the last scene. */
-  readonly scenes: number;
+  readonly runCount: number;
   /** Whether another part of the book comes before the first scene, as scene -1. */
   readonly hasPrevious?: boolean;
   /** Of the scene in view. */
-  readonly moments: readonly Moment[];
+  readonly moments: readonly StepperStop[];
   /** Whether a page after the last step says what the run showed. A run that the reader plays has none. */
   readonly hasEnd?: boolean;
   /** How far the screen in view scrolls. */
@@ -33,20 +33,20 @@ export interface Reach {
   readonly pageLines?: number;
 }
 
-export interface KeyWords {
+export interface KeyHelp {
   /** How the help names the keys, and what they do. */
   readonly help?: readonly [keys: string, does: string];
   /** How the last line of every screen names the key, and what it does. */
   readonly hint?: readonly [key: string, does: string];
 }
 
-interface Binding extends KeyWords {
+interface Binding extends KeyHelp {
   readonly keys: readonly string[];
-  readonly press: (view: View, reach: Reach) => View;
+  readonly press: (view: StepperView, reach: NavigationBounds) => StepperView;
 }
 
 /** The first view of a scene, or that of one of its moments. */
-export const viewOf = (scene = 0, moment?: number): View => ({
+export const createStepperView = (scene = 0, moment?: number): StepperView => ({
   scene,
   moment,
   panel: 'step',
@@ -54,24 +54,26 @@ export const viewOf = (scene = 0, moment?: number): View => ({
 });
 
 /** Where a view is among the moments of its scene. */
-export const placeOf = ({ moment }: View, moments: readonly Moment[]): number =>
-  moment ?? startOf(moments);
+export const currentStopPosition = (
+  { moment }: StepperView,
+  moments: readonly StepperStop[],
+): number => moment ?? findOpeningStop(moments);
 
 export const forwardKeys: readonly string[] = ['right', 'n', ' ', 'return'];
 
-export const bindings: readonly Binding[] = [
+export const navigationBindings: readonly Binding[] = [
   {
     keys: forwardKeys,
     help: ['→ n Enter', 'forward, as does space; a question comes before its answer'],
     hint: ['→', 'step'],
-    press: (view, reach) => goTo(view, reach, placeOf(view, reach.moments) + 1),
+    press: (view, reach) => goTo(view, reach, currentStopPosition(view, reach.moments) + 1),
   },
   {
     keys: ['left', 'p'],
     help: ['← p', 'back'],
     hint: ['←', 'back'],
     press: (view, reach) =>
-      goTo(view, reach, placeOf(view, reach.moments) - (view.panel === 'end' ? 0 : 1)),
+      goTo(view, reach, currentStopPosition(view, reach.moments) - (view.panel === 'end' ? 0 : 1)),
   },
   {
     keys: ['N'],
@@ -83,7 +85,7 @@ export const bindings: readonly Binding[] = [
   {
     keys: ['home'],
     help: ['Home End', 'to where the run opens, and to its last step'],
-    press: (view, reach) => jumpTo(view, reach, startOf(reach.moments)),
+    press: (view, reach) => jumpTo(view, reach, findOpeningStop(reach.moments)),
   },
   { keys: ['end'], press: (view, reach) => jumpTo(view, reach, reach.moments.length - 1) },
   {
@@ -94,7 +96,7 @@ export const bindings: readonly Binding[] = [
     ],
     hint: ['w', 'why?'],
     press: (view, { moments }) =>
-      moments[placeOf(view, moments)]?.kind === 'question'
+      moments[currentStopPosition(view, moments)]?.kind === 'question'
         ? { ...view, notice: '→ takes the step that answers the question, and then w explains it.' }
         : toggle(view, 'why'),
   },
@@ -138,30 +140,34 @@ export const bindings: readonly Binding[] = [
 ];
 
 /** The view after a key. */
-export function press(view: View, key: string, reach: Reach): View {
+export function pressNavigationKey(
+  view: StepperView,
+  key: string,
+  reach: NavigationBounds,
+): StepperView {
   const { typed, scene, moment, panel, scroll } = view;
-  const clear: View = { scene, moment, panel, scroll };
+  const clear: StepperView = { scene, moment, panel, scroll };
   if (typed !== undefined) {
     if (/^[0-9]$/.test(key)) return { ...clear, typed: (typed + key).slice(0, 6) };
     if (key === 'backspace') return { ...clear, typed: typed.slice(0, -1) };
     if (key === 'return') return goToStep(clear, reach, typed);
     if (key === 'escape') return clear;
   }
-  const binding = bindings.find(({ keys }) => keys.includes(key));
+  const binding = navigationBindings.find(({ keys }) => keys.includes(key));
   return binding ? binding.press(clear, reach) : { ...clear, notice: sayUnknown(key) };
 }
 
 const sayUnknown = (key: string): string =>
   `That key does nothing here.${/^[A-Z]$/.test(key) ? ' Is Caps Lock on?' : ''} Press ? for help.`;
 
-function jumpTo(view: View, reach: Reach, moment: number): View {
+function jumpTo(view: StepperView, reach: NavigationBounds, moment: number): StepperView {
   const next = goTo(view, reach, moment);
-  const stays = moment === placeOf(view, reach.moments) && next.panel === view.panel;
+  const stays = moment === currentStopPosition(view, reach.moments) && next.panel === view.panel;
   return stays ? { ...next, notice: 'You are already at that step.' } : next;
 }
 
-function goTo(view: View, reach: Reach, moment: number): View {
-  const { moments, scenes, hasEnd } = reach;
+function goTo(view: StepperView, reach: NavigationBounds, moment: number): StepperView {
+  const { moments, runCount: scenes, hasEnd } = reach;
   if (moment < 0) return { ...view, notice: 'This is the start of the run.' };
   if (moment >= moments.length) {
     if (view.panel === 'end') return goToScene(view, reach, view.scene + 1);
@@ -169,18 +175,18 @@ function goTo(view: View, reach: Reach, moment: number): View {
     const next = view.scene + 1 < scenes ? 's skips to what comes next.' : 'q quits.';
     return { ...view, notice: `This is the end of the run. m makes a move, and ${next}` };
   }
-  return viewAt(view, moment);
+  return moveViewToStop(view, moment);
 }
 
 /** The view of another moment of its scene. The panels that explain a step stay open. */
-export function viewAt(view: View, moment: number): View {
+export function moveViewToStop(view: StepperView, moment: number): StepperView {
   const stays = view.panel === 'why' || view.panel === 'fields';
   return { ...view, moment, panel: stays ? view.panel : 'step', scroll: 0 };
 }
 
-function goToPoint(view: View, reach: Reach, direction: 1 | -1): View {
+function goToPoint(view: StepperView, reach: NavigationBounds, direction: 1 | -1): StepperView {
   const { moments } = reach;
-  const here = view.panel === 'end' ? moments.length : placeOf(view, moments);
+  const here = view.panel === 'end' ? moments.length : currentStopPosition(view, moments);
   // A second start has the turning point of the step before it.
   const stops = moments.flatMap(({ kind, point }, index) =>
     kind === 'question' || (point && point !== moments[index + 1]?.point) ? [index] : [],
@@ -192,20 +198,24 @@ function goToPoint(view: View, reach: Reach, direction: 1 | -1): View {
   return { ...view, notice: `There is no ${direction === 1 ? 'later' : 'earlier'} turning point.` };
 }
 
-function goToStep(view: View, reach: Reach, typed: string): View {
-  const moment = typed === '' ? -1 : momentOfStep(reach.moments, Number(typed));
+function goToStep(view: StepperView, reach: NavigationBounds, typed: string): StepperView {
+  const moment = typed === '' ? -1 : findStopOfStep(reach.moments, Number(typed));
   const last = reach.moments.at(-1)?.step ?? 0;
   return moment < 0
     ? { ...view, notice: `The steps are numbered from 0 to ${last}.` }
     : goTo(view, reach, moment);
 }
 
-function goToScene(view: View, { scenes, hasPrevious }: Reach, scene: number): View {
+function goToScene(
+  view: StepperView,
+  { runCount: scenes, hasPrevious }: NavigationBounds,
+  scene: number,
+): StepperView {
   if (scene < 0 && !hasPrevious) return { ...view, notice: 'This is the first run.' };
-  return scene < scenes ? viewOf(scene) : { ...view, notice: 'This is the last run.' };
+  return scene < scenes ? createStepperView(scene) : { ...view, notice: 'This is the last run.' };
 }
 
-function scrollBy(view: View, { maxScroll }: Reach, lines: number): View {
+function scrollBy(view: StepperView, { maxScroll }: NavigationBounds, lines: number): StepperView {
   // The screen may have become larger since.
   const top = Math.min(view.scroll, maxScroll);
   const scroll = Math.max(0, Math.min(top + lines, maxScroll));
@@ -213,7 +223,7 @@ function scrollBy(view: View, { maxScroll }: Reach, lines: number): View {
   return { ...view, notice: `This is the ${lines > 0 ? 'bottom' : 'top'} of the page.` };
 }
 
-const toggle = (view: View, panel: View['panel']): View => ({
+const toggle = (view: StepperView, panel: StepperView['panel']): StepperView => ({
   ...view,
   panel: view.panel === panel ? 'step' : panel,
   scroll: 0,

@@ -1,11 +1,11 @@
 // Finds the moves that a reader means by ordinary words: `kill a`, `partition a b`, or `x=5`.
 
-import { freeMove, splitOf } from '../cluster/free-moves.ts';
+import { parseFreeMove, formatSplitMove } from '../cluster/free-moves.ts';
 import type { World } from '../cluster/world.ts';
 import { islandsOf } from '../cluster/world.ts';
 import type { NodeId } from '../node/contract.ts';
 import { isRead, keyOf } from '../node/key-value.ts';
-import type { Turn } from './stage.ts';
+import type { PlayerTurn } from './interactive-run.ts';
 
 export interface MoveChoice {
   readonly name: string;
@@ -38,12 +38,12 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The words for a move that puts a node on another side, where it may be alone. */
-export const wordsForCut = (isAlone: boolean): string[] => [
+export const keywordsForCut = (isAlone: boolean): string[] => [
   ...splitting,
   ...(isAlone ? isolating : []),
 ];
 
-export const wordsForCommand = (command: string): string[] =>
+export const keywordsForCommand = (command: string): string[] =>
   isRead(command) ? reading : ['write', 'set', 'put'];
 
 /** After the first word, these are no part of a move's name: `cut the link from a to b`. */
@@ -81,13 +81,13 @@ function partsOf(typed: string): Part[] {
 }
 
 /** The words of a move, without regard to case or to the order of those who talk. */
-export const wordsOf = (name: string): string[] => partsOf(name).map(({ part }) => part);
+export const tokenizeMove = (name: string): string[] => partsOf(name).map(({ part }) => part);
 
 /** Each further node doubles the number of groups. */
 const mostForGroups = 9;
 
 /** Every group that has some of the nodes but not all, the smallest first. */
-export function groupsOf(nodes: readonly NodeId[]): NodeId[][] {
+export function listNodeSubsets(nodes: readonly NodeId[]): NodeId[][] {
   if (nodes.length > mostForGroups) return [];
   const groups = nodes.reduce<NodeId[][]>(
     (some, node) => [...some, ...some.map((group) => [...group, node])],
@@ -111,7 +111,11 @@ function withoutArticles(world: World, text: string): string {
 }
 
 /** What the typed words can mean, the likeliest first: some of the listed choices, and moves that are in no list. */
-export function search(turn: Turn, listed: readonly MoveChoice[], text: string): MoveChoice[] {
+export function searchMoves(
+  turn: PlayerTurn,
+  listed: readonly MoveChoice[],
+  text: string,
+): MoveChoice[] {
   const { world } = turn;
   const typed = withoutArticles(world, text);
   if (typed === '') return [...listed];
@@ -128,7 +132,7 @@ export function search(turn: Turn, listed: readonly MoveChoice[], text: string):
     ...(keyOf(command ?? '') === undefined ? [] : asked),
     ...fitting(world, [...listed, ...unlisted], parts),
     ...asked,
-    ...splitsFor(world, typed).flatMap((sides) => offer(turn, splitOf(sides))),
+    ...splitsFor(world, typed).flatMap((sides) => offer(turn, formatSplitMove(sides))),
   ];
   return [...new Map(found.map((choice) => [choice.name, choice])).values()];
 }
@@ -150,7 +154,7 @@ function fitting(
     return { part, isNode, fits, end: isNode || inRole.length > 0 ? end : undefined };
   });
   const ranked = choices.flatMap((choice) => {
-    const words = wordsOf(choice.name);
+    const words = tokenizeMove(choice.name);
     const [verb = ''] = words;
     const otherVerbs = [verb, ...(synonyms[verb] ?? []), ...(choice.also ?? [])];
     let next = 0;
@@ -175,12 +179,16 @@ function fitting(
     .map(({ choice }) => choice);
 }
 
-function offer({ world, powers }: Turn, name: string, also: readonly string[] = []): MoveChoice[] {
-  const move = freeMove(world, powers.free ?? [], name);
+function offer(
+  { world, powers }: PlayerTurn,
+  name: string,
+  also: readonly string[] = [],
+): MoveChoice[] {
+  const move = parseFreeMove(world, powers.free ?? [], name);
   return move ? [{ name, says: move.says, also }] : [];
 }
 
-function linkCuts(turn: Turn): MoveChoice[] {
+function linkCuts(turn: PlayerTurn): MoveChoice[] {
   const { nodes } = turn.world;
   return nodes
     .flatMap((from) => nodes.flatMap((to) => [`cut ${from} ${to}`, `cut ${from} ${to} both`]))
@@ -210,7 +218,7 @@ function commandIn(world: World, typed: string): { command?: string; others: str
 }
 
 /** A command to each node, the leaders first. */
-function requests(turn: Turn, command: string): MoveChoice[] {
+function requests(turn: PlayerTurn, command: string): MoveChoice[] {
   const { nodes, states } = turn.world;
   const leads = (node: NodeId) => Number(states[node]?.role === 'leader');
   const waysAt = (node: NodeId) => {
@@ -223,12 +231,12 @@ function requests(turn: Turn, command: string): MoveChoice[] {
   return [...nodes]
     .sort((a, b) => leads(b) - leads(a))
     .flatMap((node) => waysAt(node).map((way) => `ask ${node} ${command}${way}`))
-    .flatMap((name) => offer(turn, name, wordsForCommand(command)));
+    .flatMap((name) => offer(turn, name, keywordsForCommand(command)));
 }
 
 /** The sides for `split a b`, `split a b | c`, `split ab cd`, or `isolate a`. Without nodes, every split in two. */
 function splitsFor(world: World, typed: string): NodeId[][][] {
-  const [verb = '', ...words] = wordsOf(typed.replace(/ (from|vs|against) /gi, ' | '));
+  const [verb = '', ...words] = tokenizeMove(typed.replace(/ (from|vs|against) /gi, ' | '));
   const { nodes } = world;
   const isolates = begins(verb, isolating);
   if (!isolates && !begins(verb, splitting)) return [];
@@ -241,7 +249,7 @@ function splitsFor(world: World, typed: string): NodeId[][][] {
   if (words.length > 0) return [withRest(sidesIn(world, words))];
   if (isolates) return nodes.map((node) => withRest([[node]]));
   const half = nodes.length / 2;
-  return groupsOf(nodes)
+  return listNodeSubsets(nodes)
     .filter((side) => side.length < half || (side.length === half && side[0] === nodes[0]))
     .map((side) => withRest([side]));
 }

@@ -1,78 +1,81 @@
 // Opens a challenge of a chapter, after the moves that the command line names: to play on a terminal, or as plain text.
 
-import { flawOf } from '../chapter/challenge.ts';
-import { sayRealOutcome } from '../chapter/game/prevention.ts';
+import { findChallengeFlaw } from '../chapter/challenge.ts';
+import { describeOutcomeWithRealRules } from '../chapter/game/prevention.ts';
 import type { Chapter } from '../chapter/scenario.ts';
-import { named, nearestTo, UsageError } from '../terminal/flags.ts';
-import { wrap } from '../terminal/text.ts';
+import { requireByName, findNearestName, UsageError } from '../terminal/flags.ts';
+import { wrapToColumns } from '../terminal/text.ts';
 import {
-  gameStage,
+  buildChallengeRun,
   goalLines,
   isWon,
   lessonLines,
-  realStage,
-  sayPrevention,
-  sayScore,
+  buildRealRulesRun,
+  describePrevention,
+  formatChallengeScore,
 } from './game.ts';
-import { viewOf } from './keys.ts';
-import { choiceLines, choicesOf, isNamed, matching } from './menu.ts';
-import { chapterHeading } from './moment.ts';
-import type { Scene } from './scene.ts';
-import { printMoment, textOf, textWidth } from './print.ts';
-import type { Session } from './session.ts';
-import { afterMove, sessionOf } from './session.ts';
-import type { Game, StepperStage, Stages } from './stage.ts';
+import { createStepperView } from './keys.ts';
+import { moveChoiceLines, listMoveChoices, matchesMoveName, listMatchingMoves } from './menu.ts';
+import { chapterHeading } from './stop-text.ts';
+import type { LoadedRun } from './loaded-run.ts';
+import { formatStopAsText, joinPlainParagraphs, plainTextWidth } from './print.ts';
+import type { StepperSession } from './session.ts';
+import { makeMoveInSession, createStepperSession } from './session.ts';
+import type { StepperGame, InteractiveRun, InteractiveRuns } from './interactive-run.ts';
 
 /** Without a name, the chapter's first challenge. Throws UsageError if the name or a move is wrong. */
 export function openChallenge(
   chapter: Chapter,
   name: string | true,
   moves = '',
-): { stages: Stages; session: Session } {
+): { stages: InteractiveRuns; session: StepperSession } {
   const { challenges = [] } = chapter;
   const [first] = challenges;
   const { edits } = chapter;
   if (edits?.brokenChallenges?.some((each) => !first || each === name))
     throw new UsageError(`That challenge is not available. ${edits.changes}\n${edits.warning}`);
   if (!first) throw new UsageError(`There are no challenges in ${chapterHeading(chapter)}.`);
-  const chosen = name === true ? first : named(name, challenges, 'challenge');
-  const at = (index: number) => gameStage(chapter, challenges[index] ?? first);
+  const chosen = name === true ? first : requireByName(name, challenges, 'challenge');
+  const at = (index: number) => buildChallengeRun(chapter, challenges[index] ?? first);
   const stages = { count: challenges.length, at };
   const session = moves
     .split(',')
     .map((move) => move.trim())
     .filter((move) => move !== '')
-    .reduce(afterTyped, sessionOf(stages, viewOf(challenges.indexOf(chosen))));
+    .reduce(
+      afterTyped,
+      createStepperSession(stages, createStepperView(challenges.indexOf(chosen))),
+    );
   return { stages, session };
 }
 
-const lastTurn = ({ turnAt, scene }: StepperStage) => turnAt(scene.trace.steps.length);
+const lastTurn = ({ turnAt, scene }: InteractiveRun) => turnAt(scene.trace.steps.length);
 
-function afterTyped(session: Session, typed: string, index: number): Session {
+function afterTyped(session: StepperSession, typed: string, index: number): StepperSession {
   const which = `Move ${index + 1}, '${typed}',`;
   const turn = lastTurn(session.stage);
   if (typeof turn === 'string') throw new UsageError(`${which} comes after the win. Leave it out.`);
-  const choices = choicesOf(turn);
-  const found = matching({ turn, typed }).map(({ name }) => name);
+  const choices = listMoveChoices(turn);
+  const found = listMatchingMoves({ turn, input: typed }).map(({ name }) => name);
   // The words of a name may be there, but with `to` and `from` the other way around.
-  const choice = choices.find((each) => isNamed(typed, each) && found.includes(each.name));
-  if (choice) return afterMove(session, turn, choice.name);
+  const choice = choices.find((each) => matchesMoveName(typed, each) && found.includes(each.name));
+  if (choice) return makeMoveInSession(session, turn, choice.name);
   const names = choices.map(({ name }) => name);
   const [meant] = found;
   const hint =
-    names.length > 0 ? `Did you mean '${meant ?? nearestTo(typed, names)}'?` : 'No move is.';
+    names.length > 0 ? `Did you mean '${meant ?? findNearestName(typed, names)}'?` : 'No move is.';
   throw new UsageError(`${which} is not possible at that point. ${hint}`);
 }
 
-function sayReal({ played, prevention }: Game): string {
+function sayReal({ played, prevention }: StepperGame): string {
   const saved = prevention
-    ? ` Raft saves you at step ${prevention.step}: ${sayPrevention(prevention)}`
+    ? ` Raft saves you at step ${prevention.step}: ${describePrevention(prevention)}`
     : '';
-  return sayRealOutcome(played) + saved;
+  return describeOutcomeWithRealRules(played) + saved;
 }
 
 /** The scene of a challenge with what a walkthrough tells: the goal, the moves, and whether they win. */
-export function toldScene({ scene, game }: StepperStage): Scene {
+export function addChallengeStory({ scene, game }: InteractiveRun): LoadedRun {
   if (!game) return scene;
   const { challenge, played } = game;
   const { moves, lost, wonAt, reachedAt, run } = played;
@@ -85,7 +88,7 @@ export function toldScene({ scene, game }: StepperStage): Scene {
     ? lost
       ? `The challenge is lost. ${lost.says}`
       : `The challenge is not won yet. The next goal is “${open.says}”.`
-    : `The challenge is won (${sayScore(game)}).`;
+    : `The challenge is won (${formatChallengeScore(game)}).`;
   const { header, steps } = scene.trace;
   const story = {
     stake: `${challenge.about} ${made}`,
@@ -104,23 +107,27 @@ export function toldScene({ scene, game }: StepperStage): Scene {
 }
 
 /** The last moment of a challenge, the goals, and the possible moves or the lesson. */
-export function printChallenge(stage: StepperStage): string {
+export function formatChallenge(stage: InteractiveRun): string {
   const { scene, game } = stage;
   const moment = scene.moments.at(-1);
   if (!game || !moment) throw new Error('the stage has no challenge');
   const turn = lastTurn(stage);
-  const goals = goalLines(scene.chapter, game, moment.step, textWidth);
+  const goals = goalLines(scene.chapter, game, moment.step, plainTextWidth);
   const soFar = [...game.played.moves.map(({ name }) => name), 'MOVE'].join(', ');
-  const real = isWon(game) && flawOf(game.challenge) && realStage(scene.chapter, game).game;
+  const real =
+    isWon(game) && findChallengeFlaw(game.challenge) && buildRealRulesRun(scene.chapter, game).game;
   const rest =
     typeof turn === 'string'
       ? [
-          lessonLines(scene.chapter, game, textWidth, ({ name }) => `Use --challenge ${name}`),
-          real ? wrap(sayReal(real), textWidth) : [],
+          lessonLines(scene.chapter, game, plainTextWidth, ({ name }) => `Use --challenge ${name}`),
+          real ? wrapToColumns(sayReal(real), plainTextWidth) : [],
         ]
       : [
-          [`What happens next? (${sayScore(game)})`, ...choiceLines(choicesOf(turn))],
+          [
+            `What happens next? (${formatChallengeScore(game)})`,
+            ...moveChoiceLines(listMoveChoices(turn)),
+          ],
           [`To go on: --challenge ${game.challenge.name} --moves '${soFar}'`],
         ];
-  return `${printMoment(scene, moment)}\n${textOf([goals, ...rest])}`;
+  return `${formatStopAsText(scene, moment)}\n${joinPlainParagraphs([goals, ...rest])}`;
 }

@@ -1,11 +1,15 @@
 // Lets the cluster run by itself after a reader's move: for one step, or until something new happens.
 
 import { logOf } from '../node/log.ts';
-import type { Moment } from '../story/moment/moment.ts';
-import { nextChangeOfStanding, sayStandingFor, standingTitle } from '../story/narrator/standing.ts';
-import { isUneventful } from '../story/narrator/turning-points.ts';
-import type { Scene } from './scene.ts';
-import type { Continuation, StepperStage } from './stage.ts';
+import type { Moment } from '../presentation/moment/moment.ts';
+import {
+  findNextStatusChange,
+  describeLastingStatus,
+  clusterStatusTitle,
+} from '../presentation/narrator/cluster-status.ts';
+import { isUneventful } from '../presentation/narrator/turning-points.ts';
+import type { LoadedRun } from './loaded-run.ts';
+import type { Continuation, InteractiveRun } from './interactive-run.ts';
 
 /** Every key replays the whole run, so a run must not grow without end. */
 const maxStepsAfterMove = 500;
@@ -14,12 +18,12 @@ const stepsToLookAhead = 200;
 
 interface PlayedOn {
   /** Undefined if the run stays as it is. The notice then says why. */
-  readonly stage?: StepperStage;
+  readonly stage?: InteractiveRun;
   readonly notice?: string | undefined;
 }
 
 export function playOn(
-  { trace }: Scene,
+  { trace }: LoadedRun,
   { movedAt, play }: Continuation,
   until: 'next step' | 'news',
 ): PlayedOn {
@@ -39,7 +43,7 @@ export function playOn(
     };
   const stop =
     until === 'news'
-      ? (findNews(scene, movedAt, last) ?? nextChangeOfStanding(scene.known, last))
+      ? (findNews(scene, movedAt, last) ?? findNextStatusChange(scene.known, last))
       : end;
   if (stop === undefined && !ahead.thrown)
     return {
@@ -51,7 +55,11 @@ export function playOn(
 }
 
 /** The step of the next turning point, or else of the next thing that a node has not yet done since the move. */
-function findNews({ moments, known }: Scene, movedAt: number, last: number): number | undefined {
+function findNews(
+  { moments, known }: LoadedRun,
+  movedAt: number,
+  last: number,
+): number | undefined {
   const starred = moments.find(({ step, point }) => step > last && point);
   if (starred) return starred.step;
   const seen = new Set(
@@ -67,7 +75,7 @@ function findNews({ moments, known }: Scene, movedAt: number, last: number): num
 const isNotable = (moment: Moment) => !isUneventful(moment);
 
 /** Equal for steps that repeat each other. It leaves out the term, because a node that is cut off may run for one term after another. */
-function repetitionKey({ happened, world }: Moment): string {
+function repetitionKey({ lastStep: happened, world }: Moment): string {
   const { node = '', event, effects = [] } = happened ?? {};
   const { role, log, commitIndex } = world.states[node] ?? {};
   return [
@@ -81,18 +89,18 @@ function repetitionKey({ happened, world }: Moment): string {
 }
 
 /** A notice has only one line, so the last step becomes a turning point that says where the cluster stands. */
-function withStanding(stage: StepperStage, stepsAhead: number): StepperStage {
+function withStanding(stage: InteractiveRun, stepsAhead: number): InteractiveRun {
   const { moments, known } = stage.scene;
   const [moment, now] = [moments.at(-1), known.at(-1)];
   if (!moment || !now) return stage;
-  const { step, point = { step, title: standingTitle, says: '' } } = moment;
-  const says = `${point.says} ${sayStandingFor(now.world, stepsAhead)}`.trim();
+  const { step, point = { step, title: clusterStatusTitle, says: '' } } = moment;
+  const says = `${point.says} ${describeLastingStatus(now.world, stepsAhead)}`.trim();
   const told = moments.with(-1, { ...moment, point: { ...point, says } });
   return { ...stage, scene: { ...stage.scene, moments: told } };
 }
 
 /** Only a script holds back a node whose disk stalls, so the write finishes once the cluster runs by itself. */
-function sayStallEnds({ known }: Scene, last: number): string | undefined {
+function sayStallEnds({ known }: LoadedRun, last: number): string | undefined {
   const [node] =
     Object.entries(known[last]?.diskFaults ?? {}).find(
       ([id, { type }]) => type === 'stalls' && !known.at(-1)?.diskFaults[id],

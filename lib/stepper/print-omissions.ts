@@ -2,16 +2,16 @@
 
 import { heartbeatInterval } from '../cluster/random.ts';
 import { isMessage } from '../node/contract.ts';
-import { gistOf } from '../story/narrator/messages.ts';
-import { tell } from '../story/narrator/narrator.ts';
-import { saySetup } from '../story/narrator/setup.ts';
+import { formatShortLabel } from '../presentation/narrator/messages.ts';
+import { narrateStep } from '../presentation/narrator/narrator.ts';
+import { describeSetupSteps } from '../presentation/narrator/setup.ts';
 import type { TraceStep } from '../trace/trace.ts';
-import { sayNumbers, sayTime } from '../trace/words.ts';
-import { printsAt } from './moment.ts';
-import type { Scene } from './scene.ts';
+import { formatNumberList, formatStepTime } from '../trace/format-values.ts';
+import { listPrintedLines } from './stop-text.ts';
+import type { LoadedRun } from './loaded-run.ts';
 
 /** Whether an author tells the run in turning points. Any other run may be evidence, so it is printed in full. */
-export const isTold = ({ trace: { header } }: Scene): boolean =>
+export const hasAuthoredStory = ({ trace: { header } }: LoadedRun): boolean =>
   header.story !== undefined && header.turningPoints !== undefined;
 
 /** Fewer are as quick to read as the line that would replace them. */
@@ -25,24 +25,27 @@ interface Fold {
 }
 
 /** The prologue, and routine steps that repeat earlier ones. The first step of each fold has its line, and the others have none. */
-export function foldedSteps(scene: Scene): ReadonlyMap<number, string> {
+export function summarizeFoldedSteps(scene: LoadedRun): ReadonlyMap<number, string> {
   const { trace, known } = scene;
   const lines = new Map<number, string>();
-  for (const { kind, steps, like } of isTold(scene) ? foldsOf(scene) : []) {
+  for (const { kind, steps, like } of hasAuthoredStory(scene) ? foldsOf(scene) : []) {
     if (steps.length < fewestFolded) continue;
     const numbers = steps.map(({ step }) => step);
-    const until = sayTime(trace.header, steps.at(-1)?.time ?? 0);
+    const until = formatStepTime(trace.header, steps.at(-1)?.time ?? 0);
     const says =
       kind === 'setup'
-        ? saySetup(steps, known)
-        : `More steps like ${sayNumbers([...like].sort((one, other) => one - other))}.`;
+        ? describeSetupSteps(steps, known)
+        : `More steps like ${formatNumberList([...like].sort((one, other) => one - other))}.`;
     for (const [place, step] of numbers.entries())
-      lines.set(step, place > 0 ? '' : `Steps ${sayNumbers(numbers)}, until ${until}: ${says}`);
+      lines.set(
+        step,
+        place > 0 ? '' : `Steps ${formatNumberList(numbers)}, until ${until}: ${says}`,
+      );
   }
   return lines;
 }
 
-function foldsOf(scene: Scene): Fold[] {
+function foldsOf(scene: LoadedRun): Fold[] {
   const { trace, known, moments } = scene;
   const folds: Fold[] = [];
   const firstSteps = new Map<string, number>();
@@ -50,14 +53,17 @@ function foldsOf(scene: Scene): Fold[] {
     const now = known[moment.step];
     if (moment.kind !== 'step' || !now) continue;
     const { step, event, prologue, question } = moment.record;
-    const { what, isRoutine } = tell(now);
+    const { what, isRoutine } = narrateStep(now);
     // A fault is news every time.
     const canRecur = isRoutine && event !== undefined && !prologue;
-    const routine = canRecur && `${what} ${isMessage(event) ? gistOf(event) : ''}`;
+    const routine = canRecur && `${what} ${isMessage(event) ? formatShortLabel(event) : ''}`;
     const like = routine ? firstSteps.get(routine) : undefined;
     if (routine && like === undefined) firstSteps.set(routine, step);
     const standsAlone =
-      moment.point || question || step === trace.steps.length || printsAt(scene, moment).length > 0;
+      moment.point ||
+      question ||
+      step === trace.steps.length ||
+      listPrintedLines(scene, moment).length > 0;
     if (standsAlone || (!prologue && like === undefined)) continue;
     const kind = prologue ? 'setup' : 'again';
     const last = folds.at(-1);
@@ -73,8 +79,8 @@ function foldsOf(scene: Scene): Fold[] {
  * A script fires only the timers that its story needs, so the clock may pass a leader's next heartbeat. Without a word about that,
  * a reader would take the leader for late. Finds the first step after the prologue by which a whole round is missing.
  */
-export function skippedHeartbeat(scene: Scene): { step: number; says: string } | undefined {
-  if (!isTold(scene)) return undefined;
+export function findSkippedHeartbeat(scene: LoadedRun): { step: number; says: string } | undefined {
+  if (!hasAuthoredStory(scene)) return undefined;
   const { header, steps } = scene.trace;
   const dueAfter = (node: string, timeMs: number) =>
     timeMs + heartbeatInterval / (header.clockRates?.[node] ?? 1);
@@ -88,7 +94,7 @@ export function skippedHeartbeat(scene: Scene): { step: number; says: string } |
     for (const [id, dueMs] of due) {
       const leads = before?.states[id]?.role === 'leader' && !before.down.has(id);
       if (leads && time >= dueAfter(id, dueMs) && !prologue && !stalled.has(id)) {
-        const example = `${id}'s at ${sayTime(header, Math.round(dueMs))}`;
+        const example = `${id}'s at ${formatStepTime(header, Math.round(dueMs))}`;
         return { step, says: `(This run skips some heartbeats, such as ${example}.)` };
       }
     }

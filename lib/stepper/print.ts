@@ -1,34 +1,34 @@
 // A run or a whole chapter as plain text: for a pipe, for a file, and for a terminal that cannot draw screens.
 
-import { chapterNumber } from '../chapter/files.ts';
+import { parseChapterNumber } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
-import { beside, packed, plainText, wrap } from '../terminal/text.ts';
-import { typed } from '../terminal/typed.ts';
-import { blocks, sayTime } from '../trace/words.ts';
-import { drawCluster } from './drawing/cluster.ts';
-import { problemLines, sayExercise } from './guide.ts';
+import { wrapBesideLabel, packIntoLines, stripStyles, wrapToColumns } from '../terminal/text.ts';
+import { formatCommand } from '../terminal/format-command.ts';
+import { joinLineBlocks, formatStepTime } from '../trace/format-values.ts';
+import { drawClusterAsText } from './drawing/cluster.ts';
+import { chapterProblemLines, describeExerciseToDo } from './guide.ts';
 import {
   chapterHeading,
-  sceneHeading,
-  everything,
-  headline,
-  labeled,
+  runHeading,
+  allFieldsLines,
+  formatStopHeadline,
+  labelLines,
   labelWidth,
-  otherRules,
+  ruleVariantLines,
   outcomeLines,
-  pointLines,
-} from './moment.ts';
-import { foldedSteps, isTold, skippedHeartbeat } from './print-omissions.ts';
-import { hanging, printStep } from './print-step.ts';
-import type { Moment, Scene } from './scene.ts';
-import { pictureAt } from './scene.ts';
+  turningPointLines,
+} from './stop-text.ts';
+import { summarizeFoldedSteps, hasAuthoredStory, findSkippedHeartbeat } from './print-omissions.ts';
+import { wrapWithHangingIndent, printedStepLines } from './print-step.ts';
+import type { StepperStop, LoadedRun } from './loaded-run.ts';
+import { buildSceneAtStop } from './loaded-run.ts';
 
 /** The width of plain text. */
-export const textWidth = 80;
+export const plainTextWidth = 80;
 
 /** A whole run as a story, by itself. */
-export function printRun(scene: Scene): string {
-  const problem = problemLines(scene, 0, scene.chapter.scenarios.length, textWidth);
+export function formatRunAsText(scene: LoadedRun): string {
+  const problem = chapterProblemLines(scene, 0, scene.chapter.scenarios.length, plainTextWidth);
   return printStory(scene, [...title(scene), ...problem], new Set());
 }
 
@@ -36,16 +36,24 @@ export function printRun(scene: Scene): string {
  * The problem, a list of the runs, their stories, and the commands to go on with. `nodeFlags` have chosen a student's node, so that
  * student has started the exercise already.
  */
-export function printChapter(chapter: Chapter, scenes: readonly Scene[], nodeFlags = ''): string {
+export function formatChapterAsText(
+  chapter: Chapter,
+  scenes: readonly LoadedRun[],
+  nodeFlags = '',
+): string {
   const { name, scenarios } = chapter;
   const numberWidth = String(scenarios.length).length;
-  const opening = textOf([
-    [chapterHeading(chapter), '═'.repeat(textWidth)].concat(
-      scenes[0] ? problemLines(scenes[0], 0, scenes.length, textWidth) : [],
+  const opening = joinPlainParagraphs([
+    [chapterHeading(chapter), '═'.repeat(plainTextWidth)].concat(
+      scenes[0] ? chapterProblemLines(scenes[0], 0, scenes.length, plainTextWidth) : [],
     ),
     ['The runs:'].concat(
       scenarios.flatMap((each, place) =>
-        beside(`  ${String(place + 1).padStart(numberWidth)}. `, each.title, textWidth),
+        wrapBesideLabel(
+          `  ${String(place + 1).padStart(numberWidth)}. `,
+          each.title,
+          plainTextWidth,
+        ),
       ),
     ),
   ]);
@@ -53,14 +61,20 @@ export function printChapter(chapter: Chapter, scenes: readonly Scene[], nodeFla
   const stories = scenes.map((scene, place) =>
     printStory(scene, underlined(`Run ${place + 1}: ${nameOf(scene)}`), explained),
   );
-  const command = [typed('run'), chapterNumber(name), nodeFlags, '--scenario', scenarios[0]?.name];
-  const ending = textOf([
+  const command = [
+    formatCommand('run'),
+    parseChapterNumber(name),
+    nodeFlags,
+    '--scenario',
+    scenarios[0]?.name,
+  ];
+  const ending = joinPlainParagraphs([
     [
       ...underlined('What to do next'),
       'To step through a run in a terminal, give the name from its heading:',
       command.filter(Boolean).join(' '),
     ],
-    nodeFlags ? [] : wrap(sayExercise(chapter), textWidth),
+    nodeFlags ? [] : wrapToColumns(describeExerciseToDo(chapter), plainTextWidth),
   ]);
   return [opening, ...stories, ending].join('\n\n');
 }
@@ -69,79 +83,89 @@ export function printChapter(chapter: Chapter, scenes: readonly Scene[], nodeFla
  * The steps, the outcome, and the lesson. The start, each turning point, and the end are drawn.
  * `explained` collects the marks that a key has explained, so that runs printed together explain each only once.
  */
-function printStory(scene: Scene, heading: readonly string[], explained: Set<string>): string {
+function printStory(scene: LoadedRun, heading: readonly string[], explained: Set<string>): string {
   const { header, steps } = scene.trace;
   // A step asks its own question, and the second start only repeats the last step of the setup.
   const moments = scene.moments.filter(({ kind }, place) => kind === 'step' || place === 0);
-  const folded = foldedSteps(scene);
-  const skipped = skippedHeartbeat(scene);
+  const folded = summarizeFoldedSteps(scene);
+  const skipped = findSkippedHeartbeat(scene);
   const paragraphs = [
-    [...heading, ...wrap(header.about, textWidth), ...otherRules(scene, textWidth)],
+    [
+      ...heading,
+      ...wrapToColumns(header.about, plainTextWidth),
+      ...ruleVariantLines(scene, plainTextWidth),
+    ],
   ];
   for (const moment of moments) {
-    if (moment.step === skipped?.step) paragraphs.at(-1)?.push(...wrap(skipped.says, textWidth));
+    if (moment.step === skipped?.step)
+      paragraphs.at(-1)?.push(...wrapToColumns(skipped.says, plainTextWidth));
     const fold = folded.get(moment.step);
-    if (fold) paragraphs.at(-1)?.push(...hanging(fold, textWidth));
+    if (fold) paragraphs.at(-1)?.push(...wrapWithHangingIndent(fold, plainTextWidth));
     if (fold !== undefined) continue;
     if (moment.point) paragraphs.push([]);
-    paragraphs.at(-1)?.push(...printStep(scene, moment, textWidth));
+    paragraphs.at(-1)?.push(...printedStepLines(scene, moment, plainTextWidth));
     if (!moment.point && moment.step > 0 && moment.step < steps.length) continue;
-    const { nodes, captions, marks } = drawCluster(pictureAt(scene, moment), textWidth);
-    const legend = packed(
+    const { nodes, captions, marks } = drawClusterAsText(
+      buildSceneAtStop(scene, moment),
+      plainTextWidth,
+    );
+    const legend = packIntoLines(
       marks.filter((mark) => !explained.has(mark)),
-      textWidth - labelWidth,
+      plainTextWidth - labelWidth,
     );
     for (const mark of marks) explained.add(mark);
-    paragraphs.push([...nodes, ...captions, ...labeled('Key', legend)], []);
+    paragraphs.push([...nodes, ...captions, ...labelLines('Key', legend)], []);
   }
   const { says, violates = '' } = header.outcome;
   // Only an author's lesson: the text that ends a challenge or a test's run may repeat the outcome.
-  const teaches = isTold(scene) && header.story?.teaches;
-  return textOf([
+  const teaches = hasAuthoredStory(scene) && header.story?.teaches;
+  return joinPlainParagraphs([
     ...paragraphs,
-    outcomeLines(says.includes(violates) ? { says } : header.outcome, textWidth),
-    teaches ? ['What this run teaches', ...wrap(teaches, textWidth)] : [],
+    outcomeLines(says.includes(violates) ? { says } : header.outcome, plainTextWidth),
+    teaches ? ['What this run teaches', ...wrapToColumns(teaches, plainTextWidth)] : [],
   ]);
 }
 
 /** One moment of a run, with the states and the messages in flight. */
-export const printMoment = (scene: Scene, moment: Moment): string =>
-  textOf([
+export const formatStopAsText = (scene: LoadedRun, moment: StepperStop): string =>
+  joinPlainParagraphs([
     title(scene),
     head(scene, moment),
     drawing(scene, moment),
-    everything(scene, moment, textWidth),
+    allFieldsLines(scene, moment, plainTextWidth),
   ]);
 
-const nameOf = ({ trace: { header } }: Scene): string => `${header.title} (${header.scenario})`;
+const nameOf = ({ trace: { header } }: LoadedRun): string => `${header.title} (${header.scenario})`;
 
 const underlined = (heading: string): string[] => [
-  ...wrap(heading, textWidth),
-  '─'.repeat(textWidth),
+  ...wrapToColumns(heading, plainTextWidth),
+  '─'.repeat(plainTextWidth),
 ];
 
-const title = (scene: Scene): string[] => [sceneHeading(scene), ...underlined(nameOf(scene))];
+const title = (scene: LoadedRun): string[] => [runHeading(scene), ...underlined(nameOf(scene))];
 
-function head(scene: Scene, moment: Moment): string[] {
+function head(scene: LoadedRun, moment: StepperStop): string[] {
   const when =
     moment.kind === 'step'
-      ? `Step ${moment.step}, ${sayTime(scene.trace.header, moment.record.time)}: `
+      ? `Step ${moment.step}, ${formatStepTime(scene.trace.header, moment.record.time)}: `
       : '';
-  const says = wrap(when + headline(scene, moment), textWidth);
+  const says = wrapToColumns(when + formatStopHeadline(scene, moment), plainTextWidth);
   const { point } = moment;
   if (!point) return says;
   // Words that no author has written would repeat the headline.
-  if (!headline(scene, moment).includes(point.says))
-    return [...says, ...pointLines(point, textWidth)];
-  return moment.kind === 'start' ? says : [...says, ...wrap(`★ ${point.title}`, textWidth)];
+  if (!formatStopHeadline(scene, moment).includes(point.says))
+    return [...says, ...turningPointLines(point, plainTextWidth)];
+  return moment.kind === 'start'
+    ? says
+    : [...says, ...wrapToColumns(`★ ${point.title}`, plainTextWidth)];
 }
 
-function drawing(scene: Scene, moment: Moment): string[] {
-  const { nodes, captions } = drawCluster(pictureAt(scene, moment), textWidth);
+function drawing(scene: LoadedRun, moment: StepperStop): string[] {
+  const { nodes, captions } = drawClusterAsText(buildSceneAtStop(scene, moment), plainTextWidth);
   return [...nodes, ...captions];
 }
 
-export const textOf = (groups: readonly (readonly string[])[]): string =>
-  blocks(...groups)
-    .map((line) => `${plainText(line)}\n`)
+export const joinPlainParagraphs = (groups: readonly (readonly string[])[]): string =>
+  joinLineBlocks(...groups)
+    .map((line) => `${stripStyles(line)}\n`)
     .join('');

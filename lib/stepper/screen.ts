@@ -1,19 +1,26 @@
 // Arranges a screen of the stepper: a header, one page that may scroll, and a line of keys.
 
 import { latestRevision } from '../../compat/revisions.ts';
-import { blocks, sayTime } from '../trace/words.ts';
-import { editLines, endLines, problemLines } from './guide.ts';
-import type { View } from './keys.ts';
-import { bindings, placeOf } from './keys.ts';
-import { everything, headline, sceneHeading } from './moment.ts';
-import type { Moment, Scene } from './scene.ts';
-import { startOf } from './scene.ts';
-import { stepPage } from './step-page.ts';
+import { joinLineBlocks, formatStepTime } from '../trace/format-values.ts';
+import { editNoticeLines, runEndLines, chapterProblemLines } from './guide.ts';
+import type { StepperView } from './keys.ts';
+import { navigationBindings, currentStopPosition } from './keys.ts';
+import { allFieldsLines, formatStopHeadline, runHeading } from './stop-text.ts';
+import type { StepperStop, LoadedRun } from './loaded-run.ts';
+import { findOpeningStop } from './loaded-run.ts';
+import { drawStepPage } from './step-page.ts';
 import { whyLines } from './why.ts';
-import type { Size } from '../terminal/full-screen.ts';
-import { beside, fitted, padded, styled, widthOf, wrap } from '../terminal/text.ts';
+import type { TerminalSize } from '../terminal/full-screen.ts';
+import {
+  wrapBesideLabel,
+  fitToWidth,
+  padToWidth,
+  applyStyle,
+  displayWidthOf,
+  wrapToColumns,
+} from '../terminal/text.ts';
 
-export interface Screen {
+export interface StepperScreen {
   /** As many lines as the screen has rows, none wider than its columns. */
   readonly lines: readonly string[];
   /** How many lines of the panel are below the last one that fits. */
@@ -23,7 +30,7 @@ export interface Screen {
 type Named = readonly [name: string, means: string];
 
 /** What playing adds to a screen. */
-export interface Additions {
+export interface ScreenAdditions {
   /** Takes the place of the run's name once the reader plays. */
   readonly played?: string | undefined;
   /** Lines before the step or the panel. */
@@ -37,26 +44,26 @@ export interface Additions {
 }
 
 /** Nothing useful fits a smaller terminal. */
-const smallest: Size = { columns: 40, rows: 12 };
+const smallest: TerminalSize = { columns: 40, rows: 12 };
 
 /** A lower terminal, such as an editor's panel, needs the rows of the title and the ruler for the nodes. */
 const leastRowsForTitle = 16;
 
 /** Draws a view of a scene; `scenes` is how many there are. */
-export function screenOf(
-  scene: Scene,
-  view: View,
+export function drawStepperScreen(
+  scene: LoadedRun,
+  view: StepperView,
   scenes: number,
-  size: Size,
-  additions: Additions = {},
-): Screen {
+  size: TerminalSize,
+  additions: ScreenAdditions = {},
+): StepperScreen {
   const { columns, rows } = size;
   if (columns < smallest.columns || rows < smallest.rows) {
     const needs = `The stepper needs ${smallest.columns} columns and ${smallest.rows} rows.`;
     const text = `${needs} This terminal has ${columns} and ${rows}. q quits.`;
-    return { lines: wrap(text, columns).slice(0, rows), maxScroll: 0 };
+    return { lines: wrapToColumns(text, columns).slice(0, rows), maxScroll: 0 };
   }
-  const moment = scene.moments[placeOf(view, scene.moments)];
+  const moment = scene.moments[currentStopPosition(view, scene.moments)];
   if (!moment) throw new Error(`the scene has no moment ${view.moment}`);
   const isLow = rows < leastRowsForTitle;
   const room = rows - (isLow ? 2 : 4);
@@ -75,7 +82,7 @@ export function screenOf(
     placeLine(
       scene,
       moment,
-      isLow && hidden ? styled('accent', hidden) : styled('quiet', ` ${name}`),
+      isLow && hidden ? applyStyle('accent', hidden) : applyStyle('quiet', ` ${name}`),
       columns,
     ),
     ...visible,
@@ -83,21 +90,21 @@ export function screenOf(
     ...(isLow ? [] : [ruler(columns, hidden)]),
     additions.footer ?? footer(view, columns, additions),
   ];
-  return { lines: lines.map((each) => fitted(each, columns)), maxScroll };
+  return { lines: lines.map((each) => fitToWidth(each, columns)), maxScroll };
 }
 
 /** A name such as `leader-steps-down` tells how the run ends, so it waits until no question is left. */
-const nameAt = ({ trace: { header, steps } }: Scene, { step }: Moment): string =>
+const nameAt = ({ trace: { header, steps } }: LoadedRun, { step }: StepperStop): string =>
   steps.slice(step).some(({ question }) => question) ? '' : `${header.scenario} · `;
 
 /** A title tells only the situation, but even that can hint at an answer. */
-const titleAt = (scene: Scene, { kind }: Moment): string =>
-  styled(
+const titleAt = (scene: LoadedRun, { kind }: StepperStop): string =>
+  applyStyle(
     'strong',
-    sceneHeading(scene) + (kind === 'question' ? '' : ` · ${scene.trace.header.title}`),
+    runHeading(scene) + (kind === 'question' ? '' : ` · ${scene.trace.header.title}`),
   );
 
-function placeLine(scene: Scene, moment: Moment, right: string, width: number) {
+function placeLine(scene: LoadedRun, moment: StepperStop, right: string, width: number) {
   const { header, steps } = scene.trace;
   const time = steps[moment.step - 1]?.time ?? 0;
   const count = steps.length;
@@ -105,54 +112,57 @@ function placeLine(scene: Scene, moment: Moment, right: string, width: number) {
   // A challenge has no further steps until the first move.
   const ahead = moment.step < count ? ` of ${count} ${count === 1 ? 'step' : 'steps'}` : '';
   const place = moment.kind === 'start' ? start + ahead : `Step ${moment.step} of ${count}`;
-  const left = `${place} · ${sayTime(header, time)}`;
-  const space = '─'.repeat(Math.max(1, width - widthOf(left) - widthOf(right) - 1));
-  return `${left} ${styled('quiet', space)}${right}`;
+  const left = `${place} · ${formatStepTime(header, time)}`;
+  const space = '─'.repeat(Math.max(1, width - displayWidthOf(left) - displayWidthOf(right) - 1));
+  return `${left} ${applyStyle('quiet', space)}${right}`;
 }
 
 /** A line across the screen, with a text at its end. */
 const ruler = (width: number, text = ''): string =>
-  styled('quiet', '─'.repeat(width - widthOf(text))) + styled('accent', text);
+  applyStyle('quiet', '─'.repeat(width - displayWidthOf(text))) + applyStyle('accent', text);
 
 /** The lines of the panel, before scrolling. */
 function panelOf(
-  scene: Scene,
-  moment: Moment,
-  view: View,
+  scene: LoadedRun,
+  moment: StepperStop,
+  view: StepperView,
   scenes: number,
   width: number,
   room: number,
-  { played, above = [], panel, help = [] }: Additions,
+  { played, above = [], panel, help = [] }: ScreenAdditions,
 ): string[] {
-  if (panel) return blocks(above, panel(room - (above.length > 0 ? above.length + 1 : 0)));
+  if (panel) return joinLineBlocks(above, panel(room - (above.length > 0 ? above.length + 1 : 0)));
   if (view.panel === 'help') {
     // The address leads to the recorded run, which has none of the reader's moves.
-    return blocks(helpLines(width, help), played ? [] : browserLines(scene, moment, width));
+    return joinLineBlocks(helpLines(width, help), played ? [] : browserLines(scene, moment, width));
   }
   // A question comes before its step, so there are no rules to explain yet.
   if (view.panel === 'why' && moment.kind !== 'question') return whyLines(scene, moment, width);
   if (view.panel === 'fields')
-    return blocks(wrap(headline(scene, moment), width), everything(scene, moment, width));
-  if (view.panel === 'end') return endLines(scene, view.scene, scenes, width);
-  const isFirst = !played && moment === scene.moments[startOf(scene.moments)];
-  const edits = editLines(scene.chapter, width, view.scene);
-  const opening = edits.length > 0 ? edits : problemLines(scene, view.scene, scenes, width);
-  return stepPage(scene, moment, [...(isFirst ? opening : []), ...above], width, room);
+    return joinLineBlocks(
+      wrapToColumns(formatStopHeadline(scene, moment), width),
+      allFieldsLines(scene, moment, width),
+    );
+  if (view.panel === 'end') return runEndLines(scene, view.scene, scenes, width);
+  const isFirst = !played && moment === scene.moments[findOpeningStop(scene.moments)];
+  const edits = editNoticeLines(scene.chapter, width, view.scene);
+  const opening = edits.length > 0 ? edits : chapterProblemLines(scene, view.scene, scenes, width);
+  return drawStepPage(scene, moment, [...(isFirst ? opening : []), ...above], width, room);
 }
 
 /** What is typed, or why a key did nothing, or as many keys as fit. */
-function footer({ typed, notice }: View, width: number, { hints }: Additions): string {
+function footer({ typed, notice }: StepperView, width: number, { hints }: ScreenAdditions): string {
   if (typed !== undefined) {
-    return `${styled('accent', `Go to step: ${typed}_`)}  Enter goes there, Esc stays here`;
+    return `${applyStyle('accent', `Go to step: ${typed}_`)}  Enter goes there, Esc stays here`;
   }
-  if (notice !== undefined) return styled('accent', notice);
-  const keys = hints ?? bindings.flatMap(({ hint }) => (hint ? [hint] : []));
+  if (notice !== undefined) return applyStyle('accent', notice);
+  const keys = hints ?? navigationBindings.flatMap(({ hint }) => (hint ? [hint] : []));
   const say = (count: number) =>
     [...keys.slice(0, count), ['?', 'help'], ['q', 'quit']]
-      .map(([key = '', does]) => `${styled('strong', key)} ${does}`)
+      .map(([key = '', does]) => `${applyStyle('strong', key)} ${does}`)
       .join('  ');
   let count = keys.length;
-  while (count > 0 && widthOf(say(count)) > width) count--;
+  while (count > 0 && displayWidthOf(say(count)) > width) count--;
   return say(count);
 }
 
@@ -174,24 +184,33 @@ const marks: readonly Named[] = [
 /** What the keys do and what the marks mean. */
 function helpLines(width: number, more: readonly Named[]): string[] {
   const list = (items: readonly Named[]) =>
-    items.flatMap(([name, text]) => beside(styled('accent', padded(name, 11)), text, width));
+    items.flatMap(([name, text]) =>
+      wrapBesideLabel(applyStyle('accent', padToWidth(name, 11)), text, width),
+    );
   return [
-    styled('strong', 'Keys'),
+    applyStyle('strong', 'Keys'),
     ...list(more),
-    ...list(bindings.flatMap(({ help }) => (help ? [help] : []))),
+    ...list(navigationBindings.flatMap(({ help }) => (help ? [help] : []))),
     ...list([['q Ctrl-C', 'quit']]),
     '',
-    styled('strong', 'Marks'),
+    applyStyle('strong', 'Marks'),
     ...list(marks),
   ];
 }
 
 /** Where the notebook in the browser shows the same moment. */
-function browserLines({ chapter, trace }: Scene, { step }: Moment, width: number): string[] {
+function browserLines(
+  { chapter, trace }: LoadedRun,
+  { step }: StepperStop,
+  width: number,
+): string[] {
   const address = `http://localhost:8000/chapters/${chapter.name}/#run=${trace.header.scenario}&step=${step}&rules=${latestRevision}`;
   return [
-    styled('strong', 'In the browser'),
-    ...wrap('Run npx raft-notebook notebook in another terminal. This moment is then at:', width),
-    styled('accent', address),
+    applyStyle('strong', 'In the browser'),
+    ...wrapToColumns(
+      'Run npx raft-notebook notebook in another terminal. This moment is then at:',
+      width,
+    ),
+    applyStyle('accent', address),
   ];
 }

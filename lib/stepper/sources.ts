@@ -3,20 +3,20 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, posix, relative } from 'node:path';
-import type { Module, RuleSource } from '../exercise/rule-source.ts';
+import type { SourceModule, RuleSource } from '../exercise/rule-source.ts';
 import { findExportedRule } from '../exercise/rule-source.ts';
 import { isRecord } from '../node/canonical.ts';
-import { root, textOf } from '../root.ts';
+import { packageRoot, readPackageFile } from '../root.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 
 const { cache } = createRequire(__filename);
-const modules = new Map<string, Module>();
+const modules = new Map<string, SourceModule>();
 
 /** A source file of the package, by its path from the root. */
-export function ourModule(file: string): Module | undefined {
-  if (!modules.has(file) && file.endsWith('.ts') && existsSync(join(root, file))) {
-    const imported = (path: string) => ourModule(posix.join(file, '..', path));
-    modules.set(file, { file, text: textOf(file), imported });
+export function readPackageModule(file: string): SourceModule | undefined {
+  if (!modules.has(file) && file.endsWith('.ts') && existsSync(join(packageRoot, file))) {
+    const imported = (path: string) => readPackageModule(posix.join(file, '..', path));
+    modules.set(file, { file, text: readPackageFile(file), findImportedModule: imported });
   }
   return modules.get(file);
 }
@@ -24,7 +24,7 @@ export function ourModule(file: string): Module | undefined {
 const sources = new WeakMap<RuleInfo, RuleSource | undefined>();
 
 /** A rule whose action a variant has wrapped or replaced comes without actions. */
-export function ourSource(rule: RuleInfo): RuleSource | undefined {
+export function findPackageRuleSource(rule: RuleInfo): RuleSource | undefined {
   if (!sources.has(rule)) sources.set(rule, searchFor(rule));
   return sources.get(rule);
 }
@@ -46,8 +46,8 @@ function exportedSource(isWanted: (value: unknown) => boolean): RuleSource | und
     if (!isRecord(exported)) continue;
     const name = Object.keys(exported).find((key) => isWanted(exported[key]));
     if (name === undefined) continue;
-    const file = relative(root, path).replaceAll('\\', '/');
-    const module = ourModule(file.replace(/^dist\/(.*)\.js$/, '$1.ts'));
+    const file = relative(packageRoot, path).replaceAll('\\', '/');
+    const module = readPackageModule(file.replace(/^dist\/(.*)\.js$/, '$1.ts'));
     const found = module && findExportedRule(name, module);
     if (found) return found;
   }

@@ -2,7 +2,7 @@
 
 import type { Key } from 'node:readline';
 import { emitKeypressEvents } from 'node:readline';
-import { plainText } from './text.ts';
+import { stripStyles } from './text.ts';
 
 const escape = '\u001b[';
 /** Switches to the other screen, hides the cursor, and has the terminal mark pasted text. */
@@ -12,7 +12,7 @@ const leave = `${escape}?2004l${escape}?25h${escape}?1049l`;
 const begin = `${escape}?2026h`;
 const end = `${escape}?2026l`;
 
-export interface Size {
+export interface TerminalSize {
   readonly columns: number;
   readonly rows: number;
 }
@@ -26,8 +26,8 @@ export const hasTerminal = (): boolean =>
   process.stdin.isTTY && process.stdout.isTTY && process.env.TERM !== 'dumb';
 
 /** `linesFor` returns a line for every row. The end of the input arrives as the key `ctrl-d`. Pasted text does not count as keys. */
-export function fullScreen(
-  linesFor: (size: Size) => readonly string[],
+export function openFullScreen(
+  linesFor: (size: TerminalSize) => readonly string[],
   onKey: (name: string) => void,
   onPaste?: (text: string) => void,
 ): FullScreen {
@@ -36,7 +36,7 @@ export function fullScreen(
   const draw = (clear = '') => {
     // Some terminals do not know their size, and say 0.
     const drawn = linesFor({ columns: output.columns || 80, rows: output.rows || 24 }).map(
-      (each, index) => `${escape}${index + 1};1H${escape}2K${hasColors ? each : plainText(each)}`,
+      (each, index) => `${escape}${index + 1};1H${escape}2K${hasColors ? each : stripStyles(each)}`,
     );
     output.write(begin + clear + drawn.join('') + end);
   };

@@ -1,15 +1,15 @@
 // Reads a JSON file that a person edits.
 
 import type * as Jsonc from 'jsonc-parser';
-import { savedText } from '../saved-text.ts';
-import { FileTooLarge, readWhole } from '../whole-file.ts';
+import { decodeSavedText } from '../saved-text.ts';
+import { FileTooLarge, readFileWithLimit } from '../read-with-limit.ts';
 import { UsageError } from './flags.ts';
 
 /** This leaves room for the stored results of a large class. */
 const maxBytes = 100_000_000;
 
 /** Its value. It may have comments and trailing commas. Throws UsageError with the line of a syntax error. */
-export function readJson(path: string, shownAs = path): unknown {
+export function readLenientJson(path: string, shownAs = path): unknown {
   const text = readText(path, shownAs);
   try {
     return JSON.parse(text);
@@ -20,7 +20,7 @@ export function readJson(path: string, shownAs = path): unknown {
 
 function readText(path: string, shownAs: string): string {
   try {
-    return savedText(readWhole(path, maxBytes));
+    return decodeSavedText(readFileWithLimit(path, maxBytes));
   } catch (error) {
     throw error instanceof FileTooLarge ? new UsageError(`${shownAs}: ${error.message}.`) : error;
   }

@@ -1,16 +1,16 @@
 // A part of a summary, as `check-log` and `stress` print it and put it into pages.
 
 /** Lines under a heading, each with a label before it. */
-export interface Section {
+export interface SummarySection {
   readonly heading: string;
   readonly isBad?: true;
   readonly lines: readonly LabeledLine[];
 }
 
-export type LabeledLine = readonly [label: string, text: string, onPage?: OnPage];
+export type LabeledLine = readonly [label: string, text: string, onPage?: LinePageOptions];
 
 /** How a page treats a line differently from the terminal. */
-export interface OnPage {
+export interface LinePageOptions {
   /** The page has a diagram that says the same. */
   readonly isDrawn?: true;
   /** The text is an address, and this is what its link says. */

@@ -5,8 +5,8 @@ import { mkdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { isGzipped } from '../lines.ts';
-import { savedText, sayTooLarge } from '../saved-text.ts';
-import { FileTooLarge, readWhole } from '../whole-file.ts';
+import { decodeSavedText, describeFileTooLarge } from '../saved-text.ts';
+import { FileTooLarge, readFileWithLimit } from '../read-with-limit.ts';
 import { formatTrace, maxTraceBytes, parseTrace } from './format.ts';
 import type { Trace } from './trace.ts';
 import { TraceError } from './trace.ts';
@@ -14,12 +14,12 @@ import { TraceError } from './trace.ts';
 /** Reads a trace file, gzipped or not. Throws TraceError, with the line, when it is no trace. */
 export function readTrace(file: string): Trace {
   const bytes = readBytes(file);
-  return parseTrace(savedText(isGzipped(bytes) ? unpack(bytes, file) : bytes), file);
+  return parseTrace(decodeSavedText(isGzipped(bytes) ? unpack(bytes, file) : bytes), file);
 }
 
 function readBytes(file: string): Buffer {
   try {
-    return readWhole(file, maxTraceBytes);
+    return readFileWithLimit(file, maxTraceBytes);
   } catch (error) {
     if (error instanceof FileTooLarge) throw new TraceError(file, undefined, error.message);
     throw new TraceError(file, undefined, 'expected a trace file, found none that can be read');
@@ -31,7 +31,11 @@ function unpack(bytes: Buffer, file: string): Buffer {
     return gunzipSync(bytes, { maxOutputLength: maxTraceBytes });
   } catch (error) {
     if (error instanceof RangeError)
-      throw new TraceError(file, undefined, `${sayTooLarge(maxTraceBytes)} after unpacking it`);
+      throw new TraceError(
+        file,
+        undefined,
+        `${describeFileTooLarge(maxTraceBytes)} after unpacking it`,
+      );
     throw new TraceError(
       file,
       undefined,
@@ -44,7 +48,7 @@ function unpack(bytes: Buffer, file: string): Buffer {
 export function writeTrace(trace: Trace, file: string): void {
   const text = formatTrace(trace, file);
   mkdirSync(dirname(file), { recursive: true });
-  writeWhole(file, text);
+  writeAtomically(file, text);
 }
 
 /** True for a device or a pipe, and for `/dev/stdout` and the like even if they lead to a file. */
@@ -55,7 +59,7 @@ export function isStream(file: string): boolean {
 }
 
 /** Replaces a file by this text at one instant, so that nobody ever reads half of it. Throws when it cannot, and then the file is what it was. */
-export function writeWhole(file: string, text: string | Uint8Array): void {
+export function writeAtomically(file: string, text: string | Uint8Array): void {
   if (isStream(file)) return writeFileSync(file, text, { flag: 'a' });
   const beside = join(dirname(file), `.${basename(file)}.${randomUUID()}`);
   try {

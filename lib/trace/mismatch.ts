@@ -2,7 +2,7 @@
 
 import { sameContent } from '../node/canonical.ts';
 import type { Trace } from './trace.ts';
-import { sayActBriefly } from './words.ts';
+import { describeActBriefly } from './format-values.ts';
 
 export interface Mismatch {
   /** From 1; 0 for the header, which has the states in which the nodes start. */
@@ -16,7 +16,7 @@ export interface Mismatch {
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
 /** The innermost value that differs. */
-export function mismatchIn(
+export function findValueMismatch(
   step: number,
   recorded: unknown,
   replayed: unknown,
@@ -29,7 +29,12 @@ export function mismatchIn(
   if (Reflect.get(recorded, 'type') !== Reflect.get(replayed, 'type')) return whole;
   for (const key of Object.keys({ ...recorded, ...replayed })) {
     const path = Array.isArray(recorded) ? `${field}[${key}]` : field ? `${field}.${key}` : key;
-    const inner = mismatchIn(step, Reflect.get(recorded, key), Reflect.get(replayed, key), path);
+    const inner = findValueMismatch(
+      step,
+      Reflect.get(recorded, key),
+      Reflect.get(replayed, key),
+      path,
+    );
     if (inner) return inner;
   }
   return whole;
@@ -43,11 +48,11 @@ function sayJson(value: unknown): string {
 }
 
 /** Three lines: where the runs differ, and both values. */
-export function sayMismatch({ steps }: Trace, mismatch: Mismatch): string {
+export function describeReplayMismatch({ steps }: Trace, mismatch: Mismatch): string {
   const { step, field, recorded, replayed } = mismatch;
   const taken = steps[step - 1];
   const when =
-    step === 0 ? 'The start' : `Step ${step}${taken ? ` (${sayActBriefly(taken)})` : ''}`;
+    step === 0 ? 'The start' : `Step ${step}${taken ? ` (${describeActBriefly(taken)})` : ''}`;
   return [
     `${when} differs${field && ` in ${field}`}:`,
     `  recorded: ${sayJson(recorded)}`,

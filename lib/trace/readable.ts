@@ -6,7 +6,7 @@ import { isRecord } from '../node/canonical.ts';
 import type { NodeEvent } from '../node/contract.ts';
 import { noOp } from '../node/key-value.ts';
 import type { EffectRecord, Trace, TraceStep } from './trace.ts';
-import { onceForEach } from './trace.ts';
+import { memoizePerTrace } from './trace.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -141,7 +141,7 @@ const stepForms = {
 };
 
 /** The same trace if it has only the usual forms, as ours do. */
-export const readable = onceForEach((trace): Trace => {
+export const normalizeTrace = memoizePerTrace((trace): Trace => {
   const header = inForms(trace.header, { initial: tableOf(within(stateForms)) });
   const steps = eachIn<TraceStep>(trace.steps, (step) => inForms(step, stepForms));
   return header === trace.header && steps === trace.steps ? trace : { header, steps };

@@ -4,7 +4,7 @@ import type { Effect } from '../node/contract.ts';
 
 type Unsent = Exclude<Effect, { type: 'send' }>;
 
-export function recordable(effect: Unsent): Unsent {
+export function toRecordableEffect(effect: Unsent): Unsent {
   switch (effect.type) {
     case 'persist':
       return { type: effect.type, fields: effect.fields, ...(effect.lazily && { lazily: true }) };

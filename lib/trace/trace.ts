@@ -31,10 +31,10 @@ export interface Trace {
 }
 
 /** The state of every node, by name. */
-export type States = Readonly<Record<string, NodeRecord>>;
+export type StatesByNode = Readonly<Record<string, NodeRecord>>;
 
 /** Finds something in a trace only once, because the pages and the stepper ask for it again and again. */
-export function onceForEach<T>(find: (trace: Trace) => T): (trace: Trace) => T {
+export function memoizePerTrace<T>(find: (trace: Trace) => T): (trace: Trace) => T {
   const known = new WeakMap<Trace, { readonly length: number; readonly found: T }>();
   return (trace) => {
     // A run that goes on adds steps to its trace.
@@ -48,12 +48,12 @@ export function onceForEach<T>(find: (trace: Trace) => T): (trace: Trace) => T {
 }
 
 /**
- * The states before the first step, then after each step: `statesOf(trace)[n]` is after step n.
+ * The states before the first step, then after each step: `computeStatesByStep(trace)[n]` is after step n.
  * A state that did not change is the same object.
  */
-export const statesOf = onceForEach(({ header, steps }): readonly States[] => {
+export const computeStatesByStep = memoizePerTrace(({ header, steps }): readonly StatesByNode[] => {
   // Without a prototype, a field named `constructor` is a field like any other.
-  let now: States = Object.fromEntries(
+  let now: StatesByNode = Object.fromEntries(
     Object.entries(header.initial).map(([node, state]) => [node, { __proto__: null, ...state }]),
   );
   const all = [now];
@@ -71,33 +71,33 @@ export const statesOf = onceForEach(({ header, steps }): readonly States[] => {
 });
 
 /** How many steps only lead up to the point of a run. After them, it gets interesting. */
-export const prologueOf = ({ steps }: Pick<Trace, 'steps'>): number =>
+export const countPrologueSteps = ({ steps }: Pick<Trace, 'steps'>): number =>
   Math.max(
     0,
     steps.findIndex(({ prologue }) => !prologue),
   );
 
 /** The nodes that are down, before the first step and then after each step. */
-export function downOf({ steps }: Trace): ReadonlySet<string>[] {
+export function computeDownNodesByStep({ steps }: Trace): ReadonlySet<string>[] {
   let now: ReadonlySet<string> = new Set();
   const all = [now];
   for (const step of steps) {
     const { act } = step;
     const node = 'node' in act ? act.node : step.node;
     if (act.type === 'restart') now = new Set([...now].filter((each) => each !== node));
-    else if (node !== undefined && crashesIn(step)) now = new Set([...now, node]);
+    else if (node !== undefined && endsInCrash(step)) now = new Set([...now, node]);
     all.push(now);
   }
   return all;
 }
 
 /** The disk of every node, by name. */
-export type Disks = Readonly<Record<string, Disk>>;
+export type DisksByNode = Readonly<Record<string, Disk>>;
 
 /** What is on the disks before the first step, then after each step. Throws if a step writes what cannot be written. */
-export const disksOf = onceForEach((trace): Disks[] => {
+export const computeDisksByStep = memoizePerTrace((trace): DisksByNode[] => {
   const { header, steps } = trace;
-  let now: Disks = Object.fromEntries(
+  let now: DisksByNode = Object.fromEntries(
     header.nodes.map((node) => [node, diskOf(header.initial[node] ?? {})]),
   );
   const all = [now];
@@ -105,10 +105,13 @@ export const disksOf = onceForEach((trace): Disks[] => {
     const { act, node, effects = [] } = step;
     const before = node === undefined ? undefined : now[node];
     if (act.type === 'restart' && act.disk) {
-      now = { ...now, [act.node]: diskOf(statesOf(trace)[all.length]?.[act.node] ?? {}) };
+      now = {
+        ...now,
+        [act.node]: diskOf(computeStatesByStep(trace)[all.length]?.[act.node] ?? {}),
+      };
     } else if (node !== undefined && before) {
-      const written = afterWrites(before, effects.map(effectOf));
-      const after = crashesIn(step) ? afterCrash(written) : written;
+      const written = afterWrites(before, effects.map(effectFromRecord));
+      const after = endsInCrash(step) ? afterCrash(written) : written;
       if (after !== before) now = { ...now, [node]: after };
     }
     all.push(now);
@@ -120,7 +123,7 @@ export const disksOf = onceForEach((trace): Disks[] => {
 export const hasDisks = ({ steps }: Trace): boolean =>
   steps.some(({ effects = [] }) => effects.some(({ type }) => type === 'persist'));
 
-export interface InFlight {
+export interface InFlightRecord {
   readonly id: number;
   readonly message: MessageRecord;
   /** The step that sent it, or duplicated it. */
@@ -128,8 +131,8 @@ export interface InFlight {
 }
 
 /** The messages in flight before the first step and then after each step, oldest first. */
-export function inFlightOf({ steps }: Trace): (readonly InFlight[])[] {
-  let now: readonly InFlight[] = [];
+export function computeInFlightByStep({ steps }: Trace): (readonly InFlightRecord[])[] {
+  let now: readonly InFlightRecord[] = [];
   const all = [now];
   for (const { step, act, message: id, copy, effects = [] } of steps) {
     const found = now.find((each) => each.id === id);
@@ -148,7 +151,7 @@ export function inFlightOf({ steps }: Trace): (readonly InFlight[])[] {
 }
 
 /** The steps that cut the links that are still cut after `count` steps. Healing or a new partition undoes earlier cuts. */
-export function cutsAfter({ steps }: Trace, count: number): TraceStep[] {
+export function listActiveCutSteps({ steps }: Trace, count: number): TraceStep[] {
   const past = steps.slice(0, count);
   const last = past.findLastIndex(({ act }) => act.type === 'heal' || act.type === 'partition');
   return past
@@ -157,15 +160,15 @@ export function cutsAfter({ steps }: Trace, count: number): TraceStep[] {
 }
 
 /** True for a step in the middle of which its node crashed. */
-export const crashesWithin = ({ act }: Pick<TraceStep, 'act'>): boolean =>
+export const crashesMidStep = ({ act }: Pick<TraceStep, 'act'>): boolean =>
   'crashAfter' in act && act.crashAfter !== undefined;
 
 /** True for a step after which its node is down: it crashed on the way, or that was all it did. */
-export const crashesIn = (step: Pick<TraceStep, 'act'>): boolean =>
-  step.act.type === 'crash' || crashesWithin(step);
+export const endsInCrash = (step: Pick<TraceStep, 'act'>): boolean =>
+  step.act.type === 'crash' || crashesMidStep(step);
 
 /** The effect that a record tells of, without what the network made of it. */
-export const effectOf = (record: EffectRecord): Effect =>
+export const effectFromRecord = (record: EffectRecord): Effect =>
   record.type === 'send' ? { type: 'send', message: record.message } : record;
 
 /** Says where a file is no trace, and what was expected there. */
@@ -210,12 +213,12 @@ export interface LogRow {
 type NodeStates = Readonly<Record<NodeId, NodeState>>;
 
 /** A row for each node that has a log. `before` is the moment with which to compare. */
-export function logRows(
+export function buildLogRows(
   states: NodeStates,
   before: NodeStates = states,
   down: ReadonlySet<NodeId> = new Set(),
 ): LogRow[] {
-  const leader = leaderIn(states, down);
+  const leader = findNewestLeader(states, down);
   return Object.entries(states).flatMap(([node, state]) => {
     if (state.log === undefined) return [];
     const { currentTerm } = state;
@@ -246,7 +249,10 @@ export function logRows(
 }
 
 /** The leader of the newest term, if there is one. */
-export function leaderIn(states: NodeStates, down: ReadonlySet<NodeId>): NodeState | undefined {
+export function findNewestLeader(
+  states: NodeStates,
+  down: ReadonlySet<NodeId>,
+): NodeState | undefined {
   const leaders = Object.values(states).filter(
     ({ id, role }) => role === 'leader' && !down.has(id),
   );

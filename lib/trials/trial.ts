@@ -79,26 +79,26 @@ export interface Expectation {
 }
 
 /** A liveness failure: something did not happen in time. The message says what. */
-export class Missed extends Error {
+export class MissedGoalError extends Error {
   symptom: Symptom = symptoms.noProgress;
   expectation: Expectation | undefined;
 }
 
-/** Throws Missed. Pass a symptom only outside of `expect`, which sets its own. */
-export function miss(says: string, symptom?: Symptom): never {
-  throw Object.assign(new Missed(says), symptom && { symptom });
+/** Throws Missed. Pass a symptom only outside of `expectGoal`, which sets its own. */
+export function missGoal(says: string, symptom?: Symptom): never {
+  throw Object.assign(new MissedGoalError(says), symptom && { symptom });
 }
 
 /**
- * Runs a liveness check, which calls `miss` if it times out. `check` must use only the run that it is given, because the
+ * Runs a liveness check, which calls `missGoal` if it times out. `check` must use only the run that it is given, because the
  * shrinker calls it with other runs.
  */
-export function expect<T>(run: Run, symptom: Symptom, check: (run: Run) => T): T {
+export function expectGoal<T>(run: Run, symptom: Symptom, check: (run: Run) => T): T {
   const after = run.steps;
   try {
     return check(run);
   } catch (error) {
-    if (error instanceof Missed && !error.expectation) {
+    if (error instanceof MissedGoalError && !error.expectation) {
       Object.assign(error, { symptom, expectation: { symptom, after, check } });
     }
     throw error;
@@ -106,18 +106,18 @@ export function expect<T>(run: Run, symptom: Symptom, check: (run: Run) => T): T
 }
 
 /** Calls `play`, and returns the Missed that it throws, if any. */
-export function missedIn(play: () => unknown): Missed | undefined {
+export function catchMissedGoal(play: () => unknown): MissedGoalError | undefined {
   try {
     play();
     return undefined;
   } catch (error) {
-    if (error instanceof Missed) return error;
+    if (error instanceof MissedGoalError) return error;
     throw error;
   }
 }
 
 /** A new run with the nodes and the timing of a trial, before its first act. */
-export function emptyRunOf(
+export function createTrialRun(
   trial: ShortRun,
   node: RaftNode,
   seed: number,
@@ -127,22 +127,22 @@ export function emptyRunOf(
 }
 
 /** A run with more steps counts as a message flood. The longest run of our own nodes has about a third as many. */
-export const maxSteps = 12_000;
+export const maxTrialSteps = 12_000;
 
-/** More messages in flight also count as a flood. Each step scans them all, so reaching `maxSteps` would take minutes. */
+/** More messages in flight also count as a flood. Each step scans them all, so reaching `maxTrialSteps` would take minutes. */
 export const maxInFlight = 3000;
 
 const floodMessage = (when: string) =>
   `the nodes send more and more messages, so the run is stopped ${when}`;
 
 /** Says which limit on messages or steps a run has exceeded; undefined if it may go on. */
-export function floodReason({ steps, cluster }: Run): string | undefined {
-  if (steps > maxSteps) return tooManyStepsMessage();
+export function findFloodReason({ steps, cluster }: Run): string | undefined {
+  if (steps > maxTrialSteps) return describeTooManySteps();
   if (cluster.inFlight.length <= maxInFlight) return undefined;
   return floodMessage(`with more than ${maxInFlight.toLocaleString('en-US')} in flight`);
 }
 
-export const tooManyStepsMessage = (limit = maxSteps): string =>
+export const describeTooManySteps = (limit = maxTrialSteps): string =>
   floodMessage(`after ${limit.toLocaleString('en-US')} steps`);
 
 /** Plays one run of a trial, the same for the same seed. `problem` describes a violated property, or else a missed goal. */
@@ -153,21 +153,21 @@ export function playTrial(
   properties: readonly Property[],
   abilities: Abilities,
 ): { readonly run: Run; readonly problem: string | undefined; readonly harm?: string } {
-  const run = emptyRunOf(trial, node, seed, properties);
+  const run = createTrialRun(trial, node, seed, properties);
   run.listen(() => {
-    const flood = floodReason(run);
-    if (flood !== undefined) miss(flood, symptoms.flood);
+    const flood = findFloodReason(run);
+    if (flood !== undefined) missGoal(flood, symptoms.flood);
   });
-  const missed = missedIn(() => trial.play(run, seed, abilities));
+  const missed = catchMissedGoal(() => trial.play(run, seed, abilities));
   if (run.violation) return { run, problem: describeViolation(run.violation) };
   return { run, problem: missed?.message, ...(missed && { harm: missed.symptom.harm }) };
 }
 
 /** The first `count` node ids: A, B, C, and so on. */
-export const nodesNamed = (count: number): readonly NodeId[] =>
+export const firstNodeIds = (count: number): readonly NodeId[] =>
   ['A', 'B', 'C', 'D', 'E', 'F', 'G'].slice(0, count);
 
-export const others = ({ cluster }: Run, ...ids: readonly NodeId[]): NodeId[] =>
+export const nodesExcept = ({ cluster }: Run, ...ids: readonly NodeId[]): NodeId[] =>
   cluster.nodes.filter((id) => !ids.includes(id));
 
 export const leads = (run: Run, ...ids: NodeId[]): boolean =>
@@ -176,7 +176,7 @@ export const leads = (run: Run, ...ids: NodeId[]): boolean =>
 export const logAt = (run: Run, id: NodeId): Log => logOf(run.stateOf(id));
 
 /** Cuts one node off from all others, which still hear each other. */
-export const isolate = (run: Run, id: NodeId): Step => run.partition([id], others(run, id));
+export const isolate = (run: Run, id: NodeId): Step => run.partition([id], nodesExcept(run, id));
 
 export function restartAll(run: Run): void {
   for (const node of run.cluster.nodes) run.attempt({ type: 'restart', node });
@@ -186,11 +186,12 @@ export function restartAll(run: Run): void {
 export function oneRunOfEach(
   ...scripts: readonly { readonly size: number; readonly play: (run: Run) => void }[]
 ): Pick<Trial, 'runs' | 'ignoresAbilities' | 'nodes' | 'play'> {
-  const scriptOf = (seed: number) => scripts[seed % scripts.length] ?? miss('there is no script');
+  const scriptOf = (seed: number) =>
+    scripts[seed % scripts.length] ?? missGoal('there is no script');
   return {
     runs: scripts.length,
     ignoresAbilities: true,
-    nodes: (seed) => nodesNamed(scriptOf(seed).size),
+    nodes: (seed) => firstNodeIds(scriptOf(seed).size),
     play: (run, seed) => scriptOf(seed).play(run),
   };
 }

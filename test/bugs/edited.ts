@@ -1,10 +1,10 @@
 // Faulty exercises as a student would hand them in, each kept as a few edits of our solution.
 
-import { submittedText } from '../../apps/grader/intake/imports.ts';
-import { solutionText } from '../../apps/grader/exercises/exercises.ts';
+import { buildSubmittedFromText } from '../../apps/grader/intake/imports.ts';
+import { readMergedSolution } from '../../apps/grader/exercises/exercises.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { DirectNode } from '../../lib/grader/sandbox/direct-node.ts';
-import { bundleSubmission } from '../../lib/grader/sandbox/program.ts';
+import { bundleSubmission } from '../../lib/grader/sandbox/bundle.ts';
 import { chapterNamed } from '../support.ts';
 
 export type Edit = readonly [correct: string, instead: string];
@@ -18,11 +18,11 @@ export function withEdits(text: string, edits: readonly Edit[]): string {
 
 /** The node of an exercise with this text, outside the sandbox. */
 export const loadExercise = async (chapter: Chapter, text: string) =>
-  DirectNode.load(await bundleSubmission(submittedText(chapter, text)), (call) => call());
+  DirectNode.load(await bundleSubmission(buildSubmittedFromText(chapter, text)), (call) => call());
 
 function exerciseWith(name: string, ...edits: Edit[]) {
   const chapter = chapterNamed(name);
-  return loadExercise(chapter, withEdits(solutionText(chapter), edits));
+  return loadExercise(chapter, withEdits(readMergedSolution(chapter), edits));
 }
 
 export const grantedPreVoteResetsTimer = () =>

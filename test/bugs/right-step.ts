@@ -2,7 +2,7 @@
 
 import type { Diagnosis } from '../../lib/grader/diagnose/diagnose.ts';
 import { replaySteps } from '../../lib/grader/diagnose/evidence.ts';
-import { findSuspects } from '../../lib/grader/diagnose/recorded-steps.ts';
+import { findSuspectSteps } from '../../lib/grader/diagnose/recorded-steps.ts';
 import { sameContent } from '../../lib/node/canonical.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 
@@ -22,7 +22,7 @@ export function marksRightStep(
   faulty: RaftNode,
   correct: RaftNode,
 ): boolean | null {
-  const marks = findSuspects(shortest, cause);
+  const marks = findSuspectSteps(shortest, cause);
   if (marks.length === 0) return null;
   const { starts, steps } = replaySteps(faulty, shortest);
   const differsIn = (number: number, call: Call) =>

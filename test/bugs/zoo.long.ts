@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import test from 'tape';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { root } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/root.ts';
 import { bugFile } from '../../lib/chapter/files.ts';
 import { costOf, graded, resultOf, resultOfVariant } from '../../tools/zoo.ts';
 import { bugs } from './bugs.ts';
@@ -39,7 +39,9 @@ test('correct variants get full marks, and the notes that the results say', (t) 
 
 test('in a chapter that has no mistake in the zoo, its bug.ts costs points', (t) => {
   for (const chapter of chapters.filter(({ name }) => !bugs.some((bug) => bug.chapter === name))) {
-    const node = Object.values(require(join(root, bugFile(chapter)))).find((each) => each.step);
+    const node = Object.values(require(join(packageRoot, bugFile(chapter)))).find(
+      (each) => each.step,
+    );
     const { verdict, points, maxPoints } = graded({ chapter: chapter.name, node });
     t.equal(verdict.contract ?? verdict.threw?.harm, undefined, 'it can be judged');
     t.ok(points < maxPoints, `${chapter.name}: ${points} of ${maxPoints}`);

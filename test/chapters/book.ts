@@ -2,9 +2,14 @@
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
-import { chapterNumber } from '../../lib/chapter/files.ts';
+import { parseChapterNumber } from '../../lib/chapter/files.ts';
 import { replayBehavior } from '../../lib/chapter/replay.ts';
-import { allScenarios, mustHold, nodeOf, propertyNamed } from '../../lib/chapter/scenario.ts';
+import {
+  listAllScenarios,
+  listChapterProperties,
+  resolveChapterNode,
+  getPropertyByName,
+} from '../../lib/chapter/scenario.ts';
 import { playTrial } from '../../lib/trials/trial.ts';
 import { replayFolder, sayShare } from '../stored-traces.ts';
 import { chapterNamed, frozen, runNamed } from '../support.ts';
@@ -17,19 +22,21 @@ export function testChapter(name: string): void {
   test(`the stored traces of ${name} replay through today's rules`, async (t) => {
     const runs = scenarios.map((scenario) => ({
       name: scenario.name,
-      node: nodeOf(chapter, scenario),
+      node: resolveChapterNode(chapter, scenario),
       again: () => runNamed(name, scenario.name).trace,
     }));
     replayed = replayFolder(t, `traces/${name}`, runs, 'npm run walkthroughs');
   });
 
-  for (const scenario of allScenarios(chapter))
+  for (const scenario of listAllScenarios(chapter))
     test(`the run ${name}/${scenario.name} ends as it says`, async (t) => {
       const { violates } = scenario.outcome;
       const { violation, unreached, skipped } = replayBehavior(
         runNamed(name, scenario.name).trace,
-        frozen(nodeOf(chapter, scenario)),
-        violates === undefined ? mustHold(chapter) : [propertyNamed(violates, chapters)],
+        frozen(resolveChapterNode(chapter, scenario)),
+        violates === undefined
+          ? listChapterProperties(chapter)
+          : [getPropertyByName(violates, chapters)],
       );
       t.equal(violation?.property, violates, 'it violates only what it says');
       t.deepEqual([...unreached, ...skipped], [], 'it reaches its outcome');
@@ -38,12 +45,18 @@ export function testChapter(name: string): void {
   test(`the node of ${name} reaches its goals`, async (t) => {
     // A chapter without rules of its own has no goals of its own.
     const reached = (rulesFrom ? [] : trials).filter((trial) => {
-      const { problem } = playTrial(trial, node, 7, mustHold(chapter), rubric.abilities);
+      const { problem } = playTrial(
+        trial,
+        node,
+        7,
+        listChapterProperties(chapter),
+        rubric.abilities,
+      );
       t.equal(problem, undefined, trial.name);
       return problem === undefined;
     });
     const traces = `${sayShare(replayed, scenarios.length, 'trace')} replayed`;
     const goals = rulesFrom ? '' : `, ${sayShare(reached.length, trials.length, 'goal')} reached`;
-    t.comment(`${chapterNumber(name)} ${title}: ${traces}${goals}`);
+    t.comment(`${parseChapterNumber(name)} ${title}: ${traces}${goals}`);
   });
 }

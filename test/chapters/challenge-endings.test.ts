@@ -1,18 +1,18 @@
 // What each challenge says about a win, and about the step at which the real rules prevent it.
 
 import test from 'tape';
-import { attempt } from '../../lib/chapter/game/attempt.ts';
-import { flawOf } from '../../lib/chapter/challenge.ts';
-import { preventionIn, sayRealOutcome } from '../../lib/chapter/game/prevention.ts';
-import { findingOf } from '../../lib/chapter/game/win.ts';
+import { playAttempt } from '../../lib/chapter/game/attempt.ts';
+import { findChallengeFlaw } from '../../lib/chapter/challenge.ts';
+import { findPrevention, describeOutcomeWithRealRules } from '../../lib/chapter/game/prevention.ts';
+import { findWinEvidence } from '../../lib/chapter/game/win.ts';
 import { gameNamed, games } from './challenges-search.ts';
 import { longTest } from '../tiers.ts';
 
 function endingOf(name: string, moves?: readonly string[]) {
   const { chapter, challenge } = gameNamed(name);
-  const won = attempt(chapter, challenge, moves ?? challenge.solution);
-  const real = attempt(chapter, challenge, moves ?? challenge.solution, true);
-  return { won, real, prevention: preventionIn(chapter, challenge, real) };
+  const won = playAttempt(chapter, challenge, moves ?? challenge.solution);
+  const real = playAttempt(chapter, challenge, moves ?? challenge.solution, true);
+  return { won, real, prevention: findPrevention(chapter, challenge, real) };
 }
 
 /** The step, what the node does, and the condition that is not met, if one decides. */
@@ -75,11 +75,11 @@ const preventions = {
 longTest(
   'in each challenge with a flaw, the real rules say where and how they prevent the win',
   (t) => {
-    for (const { challenge } of games.filter((each) => flawOf(each.challenge))) {
+    for (const { challenge } of games.filter((each) => findChallengeFlaw(each.challenge))) {
       const { step, says, because } = endingOf(challenge.name).prevention;
       const condition = /has the condition “(.*)”/.exec(because)?.slice(1) ?? [];
       t.same([step, says, ...condition], preventions[challenge.name], challenge.name);
-      t.ok(because.startsWith(`The rule ${flawOf(challenge).rule} `));
+      t.ok(because.startsWith(`The rule ${findChallengeFlaw(challenge).rule} `));
     }
     t.end();
   },
@@ -97,11 +97,11 @@ test('a difference that has no part in the win is not where Raft saves you', (t)
 
 test('an overwritten entry is called fine only if it was never committed', (t) => {
   t.match(
-    sayRealOutcome(endingOf('figure-8').real),
+    describeOutcomeWithRealRules(endingOf('figure-8').real),
     /x=1 and x=2 are overwritten.*fine.*never committed/,
   );
   const { won } = endingOf('figure-8');
-  t.doesNotMatch(sayRealOutcome({ ...won, wonAt: undefined }), /fine/);
+  t.doesNotMatch(describeOutcomeWithRealRules({ ...won, wonAt: undefined }), /fine/);
   t.end();
 });
 
@@ -142,10 +142,13 @@ const findings = {
 
 longTest('a win marks the entries or nodes that contradict each other, and says how', (t) => {
   for (const { challenge } of games) {
-    const found = findingOf(endingOf(challenge.name).won);
+    const found = findWinEvidence(endingOf(challenge.name).won);
     const marks = found?.marks.map(({ node, index = '' }) => `${node}${index}`).join(' ');
     t.equal(found && `${marks}: ${found.says}`, findings[challenge.name], challenge.name);
   }
-  t.notOk(findingOf(endingOf('figure-8', ['timeout A']).won), 'nothing is marked before a win');
+  t.notOk(
+    findWinEvidence(endingOf('figure-8', ['timeout A']).won),
+    'nothing is marked before a win',
+  );
   t.end();
 });

@@ -1,22 +1,25 @@
 // What a challenge shows and says when a player leaves the path of our solution.
 
 import test from 'tape';
-import { stageFor } from '../../apps/website/browser/challenges/setting.ts';
+import { buildChallengeSetting } from '../../apps/website/browser/challenges/setting.ts';
 import { chapters } from '../../chapters/chapters.ts';
-import { attempt, momentsOfAttempt } from '../../lib/chapter/game/attempt.ts';
-import { sayFailedCondition, sayRefusalsInTalk } from '../../lib/chapter/game/refusals.ts';
-import { movesIn } from '../../lib/cluster/moves.ts';
-import { gameStage } from '../../lib/stepper/game.ts';
-import { printChallenge } from '../../lib/stepper/open-challenge.ts';
-import { groupingOf } from '../../lib/story/picture/groups.ts';
-import { restingParcels } from '../../lib/story/picture/parcels.ts';
+import { playAttempt, listAttemptMoments } from '../../lib/chapter/game/attempt.ts';
+import {
+  describeRefusalCondition,
+  describeRefusalsInTalk,
+} from '../../lib/chapter/game/refusals.ts';
+import { listPossibleMoves } from '../../lib/cluster/moves.ts';
+import { buildChallengeRun } from '../../lib/stepper/game.ts';
+import { formatChallenge } from '../../lib/stepper/open-challenge.ts';
+import { computeNodeGrouping } from '../../lib/presentation/picture/groups.ts';
+import { listStillMessageGroups } from '../../lib/presentation/picture/message-groups.ts';
 
 /** Plays these moves, or else the solution. */
 function play(name: string, moves?: string[]) {
   const chapter = chapters.find(({ challenges }) => challenges?.some((each) => each.name === name));
   const challenge = chapter.challenges.find((each) => each.name === name);
-  const played = attempt(chapter, challenge, moves ?? challenge.solution);
-  return { chapter, challenge, played, moment: momentsOfAttempt(played).at(-1) };
+  const played = playAttempt(chapter, challenge, moves ?? challenge.solution);
+  return { chapter, challenge, played, moment: listAttemptMoments(played).at(-1) };
 }
 
 const restartWithNoOp = ['talk A B', 'crash B', 'restart B'];
@@ -24,7 +27,9 @@ const restartWithNoOp = ['talk A B', 'crash B', 'restart B'];
 test('the terminal says who has refused a vote in a talk, and which condition has failed', (t) => {
   const { chapter, challenge } = play('vote-twice', []);
 
-  const printed = printChallenge(gameStage(chapter, challenge, [...restartWithNoOp, 'talk B C']));
+  const printed = formatChallenge(
+    buildChallengeRun(chapter, challenge, [...restartWithNoOp, 'talk B C']),
+  );
 
   t.match(
     printed.replaceAll(/\s+/g, ' '),
@@ -37,7 +42,7 @@ test('a single delivery that is refused names the condition', (t) => {
   const { moment } = play('vote-twice', [...restartWithNoOp, 'deliver RequestVote C B']);
 
   t.equal(
-    sayFailedCondition(moment),
+    describeRefusalCondition(moment),
     "The condition “the candidate's log is at least as up to date” of grant-vote is not met.",
   );
   t.end();
@@ -47,7 +52,7 @@ test('nodes that refuse a pre-vote for the same reason share one explanation', (
   const { played, moment } = play('comeback', ['heal', 'timeout C', 'talk A B C']);
 
   t.match(
-    sayRefusalsInTalk(played, moment.step),
+    describeRefusalsInTalk(played, moment.step),
     /^A would not vote for C: .* of grant-pre-vote is not met\. B refuses, too\.$/,
   );
   t.end();
@@ -57,7 +62,7 @@ test('a talk does not mention a refused vote that the winner did not need', (t) 
   const { played, moment } = play('vote-twice', ['talk A B C']);
 
   t.equal(moment.world.states.A.role, 'leader');
-  t.doesNotMatch(sayRefusalsInTalk(played, moment.step), /vote for A/);
+  t.doesNotMatch(describeRefusalsInTalk(played, moment.step), /vote for A/);
   t.end();
 });
 
@@ -66,7 +71,7 @@ test('a talk does not mention a refusal whose reason has ceased to hold', (t) =>
   for (const name of ['vanishing-write', 'tie', 'figure-8']) {
     const { played } = play(name);
 
-    t.equal(sayRefusalsInTalk(played, played.wonAt), '', name);
+    t.equal(describeRefusalsInTalk(played, played.wonAt), '', name);
   }
   t.end();
 });
@@ -75,14 +80,19 @@ test('a talk mentions a refused vote even if the voter has adopted a term', (t) 
   const moves = ['talk A B', 'timeout C', 'talk B C'];
   const { played, moment } = play('vanishing-write', moves);
 
-  t.match(sayRefusalsInTalk(played, moment.step), /^B refuses to vote for C: its own log is more/);
+  t.match(
+    describeRefusalsInTalk(played, moment.step),
+    /^B refuses to vote for C: its own log is more/,
+  );
   t.end();
 });
 
 test('the terminal draws the no-op that has cost a candidate a vote', (t) => {
   const { chapter, challenge } = play('vote-twice', []);
 
-  const printed = printChallenge(gameStage(chapter, challenge, [...restartWithNoOp, 'talk B C']));
+  const printed = formatChallenge(
+    buildChallengeRun(chapter, challenge, [...restartWithNoOp, 'talk B C']),
+  );
 
   t.match(printed, /B +follower.*1:no-op/);
   t.end();
@@ -92,7 +102,11 @@ test('the labels of a link account for every message that a player can deliver',
   const moves = ['heartbeat A', 'ask A x=1', 'ask A x=1'];
   const { moment } = play('late-eraser', moves);
 
-  const parcels = restingParcels({ moment, topics: { logs: true }, showsEveryMessage: true });
+  const parcels = listStillMessageGroups({
+    moment,
+    features: { logs: true },
+    showsEveryMessage: true,
+  });
 
   const toB = parcels.filter(({ shown }) => shown.to === 'B');
   t.deepEqual(
@@ -105,7 +119,9 @@ test('the labels of a link account for every message that a player can deliver',
 test('the terminal draws an old heartbeat beside a newer entry', (t) => {
   const { chapter, challenge } = play('late-eraser', []);
 
-  const printed = printChallenge(gameStage(chapter, challenge, ['heartbeat A', 'ask A x=1']));
+  const printed = formatChallenge(
+    buildChallengeRun(chapter, challenge, ['heartbeat A', 'ask A x=1']),
+  );
 
   t.match(printed, /◁╌ heartbeat/);
   t.end();
@@ -126,7 +142,7 @@ test('Ann gets the answer of a node that does not name its client', (t) => {
 test('the label of an append says what it does, and its name stays as links store it', (t) => {
   const { challenge, moment } = play('execute-twice', []);
 
-  const move = movesIn(moment.world, challenge.powers).find(
+  const move = listPossibleMoves(moment.world, challenge.powers).find(
     ({ name }) => name === 'ask B Ann x+=0',
   );
 
@@ -137,7 +153,7 @@ test('the label of an append says what it does, and its name stays as links stor
 test('in the bug of 2015, A stays on the left, and the frame of B keeps its color', (t) => {
   const { chapter, challenge } = play('bug-of-2015', []);
 
-  const groupings = stageFor(chapter, challenge).scenes.map(groupingOf);
+  const groupings = buildChallengeSetting(chapter, challenge).scenes.map(computeNodeGrouping);
 
   const framesOfB = groupings.flatMap(({ outlines }) =>
     outlines.filter(({ label }) => label === 'B’s voters'),

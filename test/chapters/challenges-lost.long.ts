@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { randomFrom } from '../../lib/cluster/random.ts';
-import { attempt } from '../../lib/chapter/game/attempt.ts';
+import { playAttempt } from '../../lib/chapter/game/attempt.ts';
 import { games, randomGame, winFrom } from './challenges-search.ts';
 
 const count = Number(process.env.CHALLENGE_GAMES ?? 6);
@@ -17,7 +17,7 @@ test('the search finds no win after a losing move, though it finds wins before s
     for (let round = 0; round < count; round++) {
       const { made, isWon } = randomGame(game, random);
       // A win would clear the loss, so the winning move is left out.
-      const { lost } = attempt(chapter, challenge, isWon ? made.slice(0, -1) : made);
+      const { lost } = playAttempt(chapter, challenge, isWon ? made.slice(0, -1) : made);
       if (!lost) continue;
       losses++;
       const win = isWon ? made : winFrom(game, made.slice(0, lost.afterMove + 1), random, playouts);

@@ -1,8 +1,8 @@
 // A challenge announces its dead ends at once, and its hints fit the position.
 
 import test from 'tape';
-import { attempt } from '../../lib/chapter/game/attempt.ts';
-import { hintsFor } from '../../lib/chapter/game/hints.ts';
+import { playAttempt } from '../../lib/chapter/game/attempt.ts';
+import { listChallengeHints } from '../../lib/chapter/game/hints.ts';
 import { gameNamed, games } from './challenges-search.ts';
 import { longTest } from '../tiers.ts';
 
@@ -10,12 +10,12 @@ const split = (moves) => (moves === '' ? [] : moves.split(', '));
 
 function play(name, moves, realRules = false) {
   const { chapter, challenge } = gameNamed(name);
-  return attempt(chapter, challenge, split(moves), realRules);
+  return playAttempt(chapter, challenge, split(moves), realRules);
 }
 
 function hints(name, moves) {
   const { chapter, challenge } = gameNamed(name);
-  return hintsFor(chapter, challenge, split(moves));
+  return listChallengeHints(chapter, challenge, split(moves));
 }
 
 const deadEnds = [
@@ -69,7 +69,7 @@ test('a goal that comes true in the losing move is not called unreached', (t) =>
 
 test('no position on the way of a solution is called lost', (t) => {
   for (const { chapter, challenge } of games) {
-    const { lost } = attempt(chapter, challenge, challenge.solution.slice(0, -1));
+    const { lost } = playAttempt(chapter, challenge, challenge.solution.slice(0, -1));
     t.equal(lost, undefined, challenge.name);
   }
   t.end();

@@ -1,10 +1,10 @@
 // Random play in a challenge, and a bounded search for a win that knows nothing about dead ends.
 
 import { chapters } from '../../chapters/chapters.ts';
-import { makeMove, movesIn, talkOf } from '../../lib/cluster/moves.ts';
+import { makeMove, listPossibleMoves, formatTalkMove } from '../../lib/cluster/moves.ts';
 import { worldOf } from '../../lib/cluster/world.ts';
-import { attempt } from '../../lib/chapter/game/attempt.ts';
-import { restOfSolution } from '../../lib/chapter/game/hints.ts';
+import { playAttempt } from '../../lib/chapter/game/attempt.ts';
+import { findRestOfSolution } from '../../lib/chapter/game/hints.ts';
 
 export const games = chapters.flatMap((chapter) =>
   (chapter.challenges ?? []).map((challenge) => ({ chapter, challenge })),
@@ -20,8 +20,8 @@ const blind = (challenge) => ({
 /** Picks the kind of move first, so that many messages in flight don't crowd out the rest. */
 function randomMove(run, { powers, nodes, solution }, random, crashChance) {
   if (random.chance(0.15)) return random.pick(solution);
-  if (random.chance(0.35)) return talkOf(nodes.filter(() => random.chance(0.7)));
-  const names = movesIn(worldOf(run.cluster), powers).map(({ name }) => name);
+  if (random.chance(0.35)) return formatTalkMove(nodes.filter(() => random.chance(0.7)));
+  const names = listPossibleMoves(worldOf(run.cluster), powers).map(({ name }) => name);
   const verbOf = (name) => name.split(' ')[0];
   const verbs = [...new Set(names.map(verbOf))].filter(
     (verb) => !['crash', 'cut', 'drop'].includes(verb) || random.chance(crashChance),
@@ -34,7 +34,7 @@ function randomMove(run, { powers, nodes, solution }, random, crashChance) {
 /** Goes on from some moves at random, until the challenge is won or the tries are used up. */
 export function playOn({ chapter, challenge }, names, random, tries, crashChance = 0.4) {
   // The attempt keeps watching its run, so `reachedAt` grows with these moves.
-  const { run, reachedAt } = attempt(chapter, blind(challenge), names);
+  const { run, reachedAt } = playAttempt(chapter, blind(challenge), names);
   const isWon = () => reachedAt.length === challenge.goals.length;
   const made = [...names];
   for (let count = 0; count < tries && !isWon(); count++) {
@@ -55,7 +55,7 @@ export function randomGame(game, random) {
 export function winFrom(game, names, random, playouts) {
   const { chapter, challenge } = game;
   const { solution } = challenge;
-  const rest = restOfSolution(chapter, blind(challenge), names);
+  const rest = findRestOfSolution(chapter, blind(challenge), names);
   if (rest) return [...names, ...rest];
   for (let count = 0; count < playouts; count++) {
     const isShort = count % 2 === 0;
@@ -64,7 +64,7 @@ export function winFrom(game, names, random, playouts) {
     if (isWon) return made;
     if (!isShort) continue;
     const all = [...made, ...solution.slice(random.between(0, solution.length - 1))];
-    if (attempt(chapter, blind(challenge), all).wonAt !== undefined) return all;
+    if (playAttempt(chapter, blind(challenge), all).wonAt !== undefined) return all;
   }
   return undefined;
 }

@@ -2,20 +2,20 @@
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
-import { attempt } from '../../lib/chapter/game/attempt.ts';
-import { flawOf } from '../../lib/chapter/challenge.ts';
+import { playAttempt } from '../../lib/chapter/game/attempt.ts';
+import { findChallengeFlaw } from '../../lib/chapter/challenge.ts';
 import { games } from './challenges-search.ts';
 import { longTest } from '../tiers.ts';
 
 longTest('the solution of each challenge wins with its last move, and needs every move', (t) => {
   for (const { chapter, challenge } of games) {
     const { name, solution } = challenge;
-    const { moves, wonAt } = attempt(chapter, challenge, solution);
+    const { moves, wonAt } = playAttempt(chapter, challenge, solution);
     const made = moves.filter(({ isPossible }) => isPossible).map((move) => move.name);
     t.deepEqual(made, solution, `${name}: every move is possible`);
     t.ok(wonAt, `${name}: it wins`);
     const needless = solution.filter(
-      (_, place) => attempt(chapter, challenge, solution.toSpliced(place, 1)).wonAt,
+      (_, place) => playAttempt(chapter, challenge, solution.toSpliced(place, 1)).wonAt,
     );
     t.deepEqual(needless, [], `${name}: no move can be left out`);
   }
@@ -23,8 +23,10 @@ longTest('the solution of each challenge wins with its last move, and needs ever
 });
 
 longTest('where the nodes lack something, the same moves fail against the real rules', (t) => {
-  for (const { chapter, challenge } of games.filter(({ challenge }) => flawOf(challenge))) {
-    const { wonAt } = attempt(chapter, challenge, challenge.solution, true);
+  for (const { chapter, challenge } of games.filter(({ challenge }) =>
+    findChallengeFlaw(challenge),
+  )) {
+    const { wonAt } = playAttempt(chapter, challenge, challenge.solution, true);
     t.equal(wonAt, undefined, challenge.name);
   }
   t.end();

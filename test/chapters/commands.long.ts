@@ -3,8 +3,8 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'tape';
-import { pageFiles } from '../../apps/website/markdown/files.ts';
-import { root, textOf } from '../../lib/root.ts';
+import { listMarkdownPages } from '../../apps/website/markdown/files.ts';
+import { packageRoot, readPackageFile } from '../../lib/root.ts';
 import { typedIn } from '../apps/cli/short-gradings.ts';
 import { solutionText } from '../apps/cli/solutions.ts';
 import { port } from '../apps/database/clusters.ts';
@@ -24,12 +24,12 @@ const commandsIn = (text: string): string[] =>
 
 const wordsOf = (args: string) => args.match(/"[^"]*"|\S+/g).map((word) => word.replace(/"/g, ''));
 
-const pagesIn = (folder: string) => pageFiles().filter((file) => file.startsWith(folder));
+const pagesIn = (folder: string) => listMarkdownPages().filter((file) => file.startsWith(folder));
 
 /** One generator writes the commands of a folder, so its last one stands for all. */
 function ofWalkthroughs(): string[] {
   const all = pagesIn('traces/').flatMap((file) =>
-    commandsIn(textOf(file))
+    commandsIn(readPackageFile(file))
       .filter((args) => args.startsWith('run '))
       .map((args) => [isNightly ? args : dirname(file), args] as const),
   );
@@ -44,7 +44,7 @@ async function tryCommands(t: test.Test, cwd: string, solution: string): Promise
   );
   writeFileSync(join(cwd, 'chapters/08-persistence/exercise.ts'), solution);
   cpSync(join(cwd, 'capstone/raft.ts'), join(cwd, 'attempt.ts'));
-  const ofLessons = pagesIn('chapters/').map(textOf).flatMap(commandsIn);
+  const ofLessons = pagesIn('chapters/').map(readPackageFile).flatMap(commandsIn);
   t.ok(ofLessons.includes('run 01-roles'));
   for (const args of new Set([...ofLessons, ...headers.flatMap(commandsIn), ...ofWalkthroughs()])) {
     const words = wordsOf(args);
@@ -73,7 +73,7 @@ test('the commands of the lessons and the walkthroughs work in a checkout', asyn
   const checkout = holding({});
   // The commands write into it, so this is a copy of what they read there.
   for (const part of ['package.json', 'chapters', 'lib'])
-    cpSync(join(root, part), join(checkout, part), { recursive: true });
+    cpSync(join(packageRoot, part), join(checkout, part), { recursive: true });
   await tryCommands(t, checkout, solution);
 });
 

@@ -2,10 +2,10 @@
 
 import { SaxesParser } from 'saxes';
 import test from 'tape';
-import { pageFiles } from '../../apps/website/markdown/files.ts';
+import { listMarkdownPages } from '../../apps/website/markdown/files.ts';
 import { chapters } from '../../chapters/chapters.ts';
 import { Run } from '../../lib/cluster/run.ts';
-import { textOf } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/root.ts';
 import { chapterNamed } from '../support.ts';
 import { longTest } from '../tiers.ts';
 
@@ -22,7 +22,7 @@ function readDrawing(name) {
     if (tag === 'desc') drawing.description = label;
     if (from) drawing.arrows.push({ from, to, rules, label, isNew: attributes.class === 'new' });
   });
-  parser.write(textOf(`chapters/drawings/${name}.svg`)).close();
+  parser.write(readPackageFile(`chapters/drawings/${name}.svg`)).close();
   return drawing;
 }
 
@@ -87,9 +87,11 @@ for (const [name, chapter, earlier] of [
 }
 
 test("a drawing's alternative text is its description", (t) => {
-  const images = pageFiles()
+  const images = listMarkdownPages()
     .filter((file) => file.startsWith('chapters/'))
-    .flatMap((file) => [...textOf(file).matchAll(/!\[(.*)\]\(\.\.\/drawings\/(.+)\.svg\)/g)]);
+    .flatMap((file) => [
+      ...readPackageFile(file).matchAll(/!\[(.*)\]\(\.\.\/drawings\/(.+)\.svg\)/g),
+    ]);
   t.ok(images.length > 0);
   for (const [, text, name] of images) t.equal(text, readDrawing(name).description, name);
   t.end();

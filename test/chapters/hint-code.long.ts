@@ -2,11 +2,11 @@
 
 import test from 'tape';
 import ts from 'typescript';
-import { submittedText } from '../../apps/grader/intake/imports.ts';
+import { buildSubmittedFromText } from '../../apps/grader/intake/imports.ts';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
-import { typeMistakes } from '../../lib/grader/sandbox/type-mistakes.ts';
-import { textOf } from '../../lib/root.ts';
+import { findTypeMistakes } from '../../lib/grader/sandbox/type-mistakes.ts';
+import { readPackageFile } from '../../lib/root.ts';
 
 const isWholeCode = (code: string) =>
   /[(=<>]/.test(code) &&
@@ -34,12 +34,15 @@ for (const chapter of gradedChapters) {
 
   test(`the code in the hints of ${chapter.name} compiles at a todo of its rule`, (t) => {
     // Each todo gets a line for each snippet of its rule, so that one compilation checks them all.
-    const text = textOf(exerciseFile(chapter)).replace(/todo\('([\w-]+)'\)/g, (todo, rule) => {
-      const lines = snippets.filter((each) => each.rule === rule).map(({ line }) => line);
-      return `[() => {\n${lines.join('\n')}\n}].length ? ${todo} : ${todo}`;
-    });
+    const text = readPackageFile(exerciseFile(chapter)).replace(
+      /todo\('([\w-]+)'\)/g,
+      (todo, rule) => {
+        const lines = snippets.filter((each) => each.rule === rule).map(({ line }) => line);
+        return `[() => {\n${lines.join('\n')}\n}].length ? ${todo} : ${todo}`;
+      },
+    );
 
-    const mistakes = typeMistakes(submittedText(chapter, text));
+    const mistakes = findTypeMistakes(buildSubmittedFromText(chapter, text));
 
     // After a syntax error, no types would be checked.
     t.false(mistakes.some(({ kind }) => kind === 'syntax'));

@@ -3,8 +3,8 @@
 import test from 'tape';
 import { chapters, gradedChapters } from '../../chapters/chapters.ts';
 import { correctedSince, latestRulesRevision, partsSince } from '../../compat/revisions.ts';
-import { gapsOf } from '../../lib/exercise/gaps.ts';
-import { textOf } from '../../lib/root.ts';
+import { listGaps } from '../../lib/exercise/gaps.ts';
+import { readPackageFile } from '../../lib/root.ts';
 import { lacking, partName, partsOf } from '../../lib/rules/node.ts';
 import { lessonFile } from '../../lib/chapter/files.ts';
 import { filesOf } from '../released/files.ts';
@@ -52,9 +52,9 @@ test('latestRulesRevision is that of the last addition or correction', (t) => {
 
 test('a lesson shows each rule that its exercise asks for', (t) => {
   for (const chapter of gradedChapters) {
-    const markers = textOf(lessonFile(chapter.name)).match(/<!-- rules: .*/g) ?? [];
+    const markers = readPackageFile(lessonFile(chapter.name)).match(/<!-- rules: .*/g) ?? [];
     const shown = markers.join(' ').split(/[ ,]+/);
-    const missing = gapsOf(chapter)
+    const missing = listGaps(chapter)
       .map(({ rule }) => rule.name)
       .filter((name) => !shown.includes(name));
     t.deepEqual(missing, [], chapter.name);

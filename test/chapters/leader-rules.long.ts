@@ -2,12 +2,12 @@
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
-import { statesOf } from '../../lib/trace/trace.ts';
+import { computeStatesByStep } from '../../lib/trace/trace.ts';
 import { ownRuns } from '../support.ts';
 
 const repliesToLeaders = (chapter) =>
   ownRuns(chapter).flatMap((trace) => {
-    const states = statesOf(trace);
+    const states = computeStatesByStep(trace);
     return trace.steps.flatMap(({ step, node, event }) => {
       const leader = states[step - 1][node];
       const isReply = ['AppendEntriesReply', 'InstallSnapshotReply'].includes(event?.type);

@@ -3,7 +3,7 @@
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
 import { lessonFile } from '../../lib/chapter/files.ts';
-import { textOf } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/root.ts';
 
 test('each chapter states its problem in at most 140 characters', (t) => {
   for (const { name, problem = '' } of chapters) t.match(problem, /^.{1,139}[.?]$/, name);
@@ -13,7 +13,7 @@ test('each chapter states its problem in at most 140 characters', (t) => {
 test('a chapter begins with the runs that its lesson shows or links to, in that order', (t) => {
   for (const { name, scenarios } of chapters) {
     const runs = scenarios.map((scenario) => scenario.name);
-    const links = textOf(lessonFile(name)).matchAll(
+    const links = readPackageFile(lessonFile(name)).matchAll(
       new RegExp(`traces/${name}/([\\w-]+)\\.md`, 'g'),
     );
     const shown = new Set([...links].map(([, run]) => run).filter((run) => runs.includes(run)));
@@ -25,9 +25,9 @@ test('a chapter begins with the runs that its lesson shows or links to, in that 
 test('no run or challenge speaks of what only the browser shows', (t) => {
   const drawn =
     /\b(rings?|crowns?|colou?r(s|ed)?|cells?|dashed|hollow|click\w*|drag|hover|buttons?|slider|pictures?|on the (left|right))\b/gi;
-  t.ok(textOf(lessonFile('01-roles')).match(drawn), 'a lesson does');
+  t.ok(readPackageFile(lessonFile('01-roles')).match(drawn), 'a lesson does');
   for (const { name, scenarios, challenges = [] } of chapters) {
-    const runs = scenarios.map((run) => textOf(`traces/${name}/${run.name}.trace.jsonl`));
+    const runs = scenarios.map((run) => readPackageFile(`traces/${name}/${run.name}.trace.jsonl`));
     const games = challenges.map(({ about, goals, hints, lesson }) => [
       about,
       goals,
@@ -43,7 +43,7 @@ test('a lesson has its exercise, then its solution, and ends on what is still br
   const ending = 'What is still broken';
   const order = ['Write the rules', 'Solution: the code', ending];
   for (const { name, beside } of chapters) {
-    const headings = [...textOf(lessonFile(name)).matchAll(/^## (?:<a .*<\/a>)?(.*)/gm)]
+    const headings = [...readPackageFile(lessonFile(name)).matchAll(/^## (?:<a .*<\/a>)?(.*)/gm)]
       .map(([, heading]) => heading)
       // A recap may follow, and "More" is an appendix of links and folds.
       .filter((heading) => heading !== 'Raft so far' && heading !== 'More');

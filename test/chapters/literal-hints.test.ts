@@ -2,8 +2,8 @@
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
-import { attempt } from '../../lib/chapter/game/attempt.ts';
-import { hintsFor } from '../../lib/chapter/game/hints.ts';
+import { playAttempt } from '../../lib/chapter/game/attempt.ts';
+import { listChallengeHints } from '../../lib/chapter/game/hints.ts';
 
 const roundTripWithC = 'deliver AppendEntries A C, deliver AppendEntriesReply C A';
 
@@ -40,7 +40,7 @@ test('the moves that the hints spell out win, and each of them is possible', (t)
   for (const [name, reading] of Object.entries(literalReadings)) {
     const { chapter, challenge } = all.find((each) => each.challenge.name === name);
 
-    const { wonAt, moves } = attempt(chapter, challenge, reading.split(', '));
+    const { wonAt, moves } = playAttempt(chapter, challenge, reading.split(', '));
 
     t.notEqual(wonAt, undefined, `${name} is won`);
     const impossible = moves.filter(({ isPossible }) => !isPossible).map((move) => move.name);
@@ -52,7 +52,7 @@ test('the moves that the hints spell out win, and each of them is possible', (t)
 test('a hint that names several steps stays until the player has taken the last one', (t) => {
   const { chapter, challenge } = all.find((each) => each.challenge.name === 'counted-twice');
 
-  const hints = hintsFor(chapter, challenge, ['timeout C', 'talk C D E']);
+  const hints = listChallengeHints(chapter, challenge, ['timeout C', 'talk C D E']);
 
   t.match(hints.join('\n'), /Let A time out, copy its request to B/);
   t.end();

@@ -4,16 +4,16 @@ import test from 'tape';
 import { foundedBy } from '../../chapters/11-membership/state.ts';
 import { elect } from '../../chapters/08-persistence/scenarios/lead.ts';
 import { compacted } from '../../chapters/13-database/scenarios/rare.ts';
-import { databaseAt, earlierDatabase } from '../../apps/database/limits.ts';
-import { seededTiming } from '../../lib/cluster/random.ts';
+import { buildDatabaseAtRevision, legacyDatabase } from '../../apps/database/limits.ts';
+import { createSeededTiming } from '../../lib/cluster/random.ts';
 import { Run } from '../../lib/cluster/run.ts';
-import { mustHold } from '../../lib/chapter/scenario.ts';
-import { nodesNamed } from '../../lib/trials/trial.ts';
+import { listChapterProperties } from '../../lib/chapter/scenario.ts';
+import { firstNodeIds } from '../../lib/trials/trial.ts';
 import { chapterNamed } from '../support.ts';
 import { longTest } from '../tiers.ts';
 
 function ledByA(node, size, options = {}) {
-  const run = new Run(node, { nodes: nodesNamed(size), seed: 1, ...options });
+  const run = new Run(node, { nodes: firstNodeIds(size), seed: 1, ...options });
   run.timeout('A');
   run.settle();
   run.runFor(60);
@@ -52,7 +52,7 @@ longTest(
       t.ok(thirdSecondOf(repeats, true).messages > 1.5 * messages, `${name} without the condition`);
     }
     const [then, now] = [3, 4].map(
-      (revision) => thirdSecondOf(databaseAt(revision), true).messages,
+      (revision) => thirdSecondOf(buildDatabaseAtRevision(revision), true).messages,
     );
     t.ok(then > 1.5 * now, 'a record of revision 3 is replayed without it');
     t.end();
@@ -115,11 +115,11 @@ test('a leader compacts its log in the end, even if a follower crashes during a 
 test('a distant node becomes a voter while clients keep reading', (t) => {
   const joins = (node) => {
     const timing = (random) => ({
-      ...seededTiming(random),
+      ...createSeededTiming(random),
       latency: ({ from, to }) => (from === 'D' || to === 'D' ? 40 : random.between(5, 15)),
     });
-    const run = ledByA(node, 4, { timing, start: foundedBy(nodesNamed(3), nodesNamed(4)) });
-    run.change('A', ...nodesNamed(4));
+    const run = ledByA(node, 4, { timing, start: foundedBy(firstNodeIds(3), firstNodeIds(4)) });
+    run.change('A', ...firstNodeIds(4));
     for (let count = 0; count < 100; count++) {
       run.request('A', { command: 'k0?', read: 'index' });
       write(run, 1, 10);
@@ -127,15 +127,15 @@ test('a distant node becomes a voter while clients keep reading', (t) => {
     return run.stateOf('A').configuration.flat().includes('D');
   };
   t.ok(joins(chapterNamed('13-database').node));
-  t.notOk(joins(earlierDatabase), 'it did not while rounds of messages were the only clock');
+  t.notOk(joins(legacyDatabase), 'it did not while rounds of messages were the only clock');
   t.end();
 });
 
 test('the only voter answers a read in the same step, even if it has a learner', (t) => {
   const isAnswered = (node, size) => {
-    const start = size > 1 ? foundedBy(['A'], nodesNamed(size)) : {};
+    const start = size > 1 ? foundedBy(['A'], firstNodeIds(size)) : {};
     const run = ledByA(node, size, { start });
-    if (size > 1) run.change('A', ...nodesNamed(size));
+    if (size > 1) run.change('A', ...firstNodeIds(size));
     const { effects } = run.request('A', { command: 'x?', read: 'index' });
     return effects.some(({ type, applied }) => type === 'answer' && applied);
   };
@@ -153,7 +153,7 @@ test('the only voter answers a read in the same step, even if it has a learner',
 
 test('the only voter may read at once, even after it has told a former member to take over', (t) => {
   const chapter = chapterNamed('11-membership');
-  const run = ledByA(chapter.node, 2, { properties: mustHold(chapter) });
+  const run = ledByA(chapter.node, 2, { properties: listChapterProperties(chapter) });
   run.settle();
   run.transfer('A', 'B');
   run.drop('TimeoutNow', 'A', 'B');

@@ -1,9 +1,9 @@
 // What a solution needs is imported in its exercise, and described there in words that a student knows.
 
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { needsIn } from '../../apps/grader/exercises/rule-needs.ts';
-import { namesDeclared, parse } from '../../lib/exercise/syntax.ts';
-import { textOf } from '../../lib/root.ts';
+import { listExerciseApiEntries } from '../../apps/grader/exercises/exercise-api.ts';
+import { listDeclaredNames, parseTypeScript } from '../../lib/exercise/typescript-ast.ts';
+import { readPackageFile } from '../../lib/root.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
 import { chapterNamed } from '../support.ts';
 import { longTest } from '../tiers.ts';
@@ -12,14 +12,17 @@ longTest(
   'each thing that a gap needs has a signature without our inner types, a sentence, and an import',
   (t) => {
     for (const chapter of chapters) {
-      const [needs, text] = [needsIn(chapter), textOf(exerciseFile(chapter))];
-      const { statements } = parse({ file: 'exercise.ts', text });
+      const [needs, text] = [
+        listExerciseApiEntries(chapter),
+        readPackageFile(exerciseFile(chapter)),
+      ];
+      const { statements } = parseTypeScript({ file: 'exercise.ts', text });
       const imported = text
         .match(/^import [^;]*;$/gm)
         .join(' ')
         .split(/\W+/);
       const prose = text.replace(/\n +\* /g, ' ');
-      const inScope = [...imported, ...statements.flatMap(namesDeclared)];
+      const inScope = [...imported, ...statements.flatMap(listDeclaredNames)];
       const faults = needs.filter(({ signature, says }) => {
         const types =
           signature.replace(/'[^']*'/g, '').match(/\b[A-Z]\w*|\bany\b|__|\.\.\./g) ?? [];
@@ -40,12 +43,15 @@ longTest(
 );
 
 longTest('the list has each thing once, and no function that is the answer', (t) => {
-  const signatures = needsIn(chapterNamed('03-voting')).map(({ signature }) => signature);
+  const signatures = listExerciseApiEntries(chapterNamed('03-voting')).map(
+    ({ signature }) => signature,
+  );
   t.deepEqual(signatures, [...new Set(signatures)]);
   t.match(signatures.join('\n'), /^me\.currentTerm: number$[^]*^reply\.term: number$/m);
-  const listOf = (name: string) => needsIn(chapterNamed(name)).map(({ signature }) => signature);
+  const listOf = (name: string) =>
+    listExerciseApiEntries(chapterNamed(name)).map(({ signature }) => signature);
   const offers = (name: string) =>
-    textOf(exerciseFile(chapterNamed(name))).includes('//   isUpToDate(');
+    readPackageFile(exerciseFile(chapterNamed(name))).includes('//   isUpToDate(');
   t.notOk(offers('04-replication'), 'the student writes it here');
   t.ok(offers('07-prevote'), 'and may call it later');
   const bare = chapters.flatMap(({ name }) => listOf(name));

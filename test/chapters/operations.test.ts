@@ -5,11 +5,15 @@ import { ledByA } from '../../chapters/11-membership/scenarios/lead.ts';
 import { ImpossibleAct } from '../../lib/cluster/network.ts';
 import { Run } from '../../lib/cluster/run.ts';
 import { canonical } from '../../lib/node/canonical.ts';
-import { attempt } from '../../lib/chapter/game/attempt.ts';
-import { record } from '../../lib/chapter/scenario.ts';
-import { disksOf } from '../../lib/trace/trace.ts';
+import { playAttempt } from '../../lib/chapter/game/attempt.ts';
+import { recordScenario } from '../../lib/chapter/scenario.ts';
+import { computeDisksByStep } from '../../lib/trace/trace.ts';
 import { Simulation } from '../../apps/website/browser/playground/simulation.ts';
-import { addressOf, open, setupOf } from '../../apps/website/browser/playground/address.ts';
+import {
+  formatPlaygroundAddress,
+  openPlaygroundLink,
+  buildSimulationSetup,
+} from '../../apps/website/browser/playground/address.ts';
 import { chapterNamed } from '../support.ts';
 
 const chapter = chapterNamed('14-operations');
@@ -27,8 +31,8 @@ test('a node that has lost its disk knows only the founders, also after the next
 
 test('a trace tells what is on a disk that was lost or forced', (t) => {
   for (const scenario of chapter.scenarios) {
-    const { trace, run } = record(chapter, scenario);
-    const disks = disksOf(trace).at(-1);
+    const { trace, run } = recordScenario(chapter, scenario);
+    const disks = computeDisksByStep(trace).at(-1);
     for (const node of trace.header.nodes)
       t.equal(
         canonical(disks[node]),
@@ -49,11 +53,12 @@ test('a new cluster cannot be forced on a node whose voters never change', (t) =
 test('the playground loses disks once nodes have them, and its links keep that', (t) => {
   const wiped = (name) => {
     const options = { chapter: chapterNamed(name), size: 3, without: [] };
-    const simulation = new Simulation(setupOf(options));
+    const simulation = new Simulation(buildSimulationSetup(options));
     simulation.advance(600);
     simulation.make('crash B');
     simulation.make('wipe B');
-    return open(addressOf(options, simulation)).shared.simulation.latest;
+    return openPlaygroundLink(formatPlaygroundAddress(options, simulation)).shared.simulation
+      .latestStepText;
   };
   t.equal(wiped('07-prevote'), 'B crashes.');
   t.equal(wiped('08-persistence'), 'B restarts with an empty disk.');
@@ -61,7 +66,7 @@ test('the playground loses disks once nodes have them, and its links keep that',
 });
 
 test('the playground goes on after a lost disk, until it does harm', (t) => {
-  const simulation = new Simulation(setupOf({ chapter, size: 3, without: [] }));
+  const simulation = new Simulation(buildSimulationSetup({ chapter, size: 3, without: [] }));
   simulation.advance(600);
   for (const node of 'ABC') simulation.make(`crash ${node}`);
   for (const node of 'ABC') simulation.make(`wipe ${node}`);
@@ -73,7 +78,7 @@ test('the playground goes on after a lost disk, until it does harm', (t) => {
 
 test('the challenges say when they are lost', (t) => {
   const [lose, replace] = chapter.challenges;
-  t.match(attempt(chapter, lose, ['talk A C']).lost.says, /^A and C both store x=1/);
-  t.match(attempt(chapter, replace, ['crash A']).lost.says, /are down for good/);
+  t.match(playAttempt(chapter, lose, ['talk A C']).lost.says, /^A and C both store x=1/);
+  t.match(playAttempt(chapter, replace, ['crash A']).lost.says, /are down for good/);
   t.end();
 });

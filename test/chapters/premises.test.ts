@@ -3,8 +3,8 @@
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
 import { Run } from '../../lib/cluster/run.ts';
-import { nodeOf } from '../../lib/chapter/scenario.ts';
-import { possibilityOf } from '../../lib/logs/past.ts';
+import { resolveChapterNode } from '../../lib/chapter/scenario.ts';
+import { decidePossibility } from '../../lib/log-puzzles/find-history.ts';
 import { logOf } from '../../lib/node/log.ts';
 import { runNamed } from '../support.ts';
 import { longTest } from '../tiers.ts';
@@ -12,12 +12,12 @@ import { longTest } from '../tiers.ts';
 longTest('no run with a page starts from logs that Raft cannot have produced by that term', (t) => {
   for (const chapter of chapters) {
     for (const scenario of chapter.scenarios.filter(({ start }) => start)) {
-      const run = new Run(nodeOf(chapter, scenario), scenario);
+      const run = new Run(resolveChapterNode(chapter, scenario), scenario);
       const logs = scenario.nodes.map((node) => logOf(run.stateOf(node)).toJSON());
       // A snapshot hides the terms of its entries.
       if (!logs.every((log) => Array.isArray(log))) continue;
       const terms = logs.map((log) => log.map(({ term }) => term));
-      const found = possibilityOf(terms, 50_000);
+      const found = decidePossibility(terms, 50_000);
       const reached = Math.max(...scenario.nodes.map((node) => run.stateOf(node).currentTerm ?? 0));
       t.ok(
         found.answer === 'possible' &&

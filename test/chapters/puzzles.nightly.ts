@@ -7,12 +7,15 @@ import { join } from 'node:path';
 import test from 'tape';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { plantedBugs } from '../../chapters/teaching/exercises/planted-bugs.ts';
-import { courseAt } from '../../apps/grader/course/course.ts';
-import { grade } from '../../apps/grader/grade.ts';
-import { submissionAt, withOurRules } from '../../apps/grader/submission/submissions.ts';
+import { loadCourse } from '../../apps/grader/course/course.ts';
+import { gradeSubmission } from '../../apps/grader/grade.ts';
+import {
+  openSubmissionAtPath,
+  allowReferenceRuleImports,
+} from '../../apps/grader/submission/submissions.ts';
 import { Workers } from '../../apps/grader/jobs/workers.ts';
 import { isPassed } from '../../lib/grader/report/report.ts';
-import { textOf } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/root.ts';
 import { bugFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 
@@ -27,11 +30,13 @@ test.onFinish(() => {
 async function outcomeOf(chapter: Chapter, text: string) {
   const file = join(folder, 'node.ts');
   writeFileSync(file, text);
-  const submission = withOurRules(await submissionAt(file, { chapters: [chapter] }));
-  const course = await courseAt(undefined, [chapter]);
+  const submission = allowReferenceRuleImports(
+    await openSubmissionAtPath(file, { chapters: [chapter] }),
+  );
+  const course = await loadCourse(undefined, [chapter]);
   const runs = { folder: join(folder, 'runs') };
   const options = { course, workers, seed: 1, runs, skipsSandbox: true, skipTypes: true };
-  const { tests } = await grade(submission, options);
+  const { tests } = await gradeSubmission(submission, options);
   return {
     passes: tests.every(isPassed),
     blamed: tests.find(({ finding }) => finding)?.finding?.rule,
@@ -44,7 +49,7 @@ const camelCase = (name: string) =>
 for (const chapter of chapters) {
   test(`the bug of ${chapter.name} fails in one of the rules that it shows, and passes once it is fixed`, async (t) => {
     const { rules = [], right = '', wrong = '' } = plantedBugs[chapter.name] ?? {};
-    const text = textOf(bugFile(chapter));
+    const text = readPackageFile(bugFile(chapter));
     const { passes, blamed = '' } = await outcomeOf(chapter, text);
     t.notOk(passes);
     t.ok(rules.includes(camelCase(blamed)), `the verdict blames ${blamed}`);

@@ -2,13 +2,17 @@
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
-import { inShownOrder, noNode, reasonAgainst } from '../../lib/cluster/questions.ts';
+import {
+  sortChoicesForDisplay,
+  noNode,
+  findReasonAgainstChoice,
+} from '../../lib/cluster/questions.ts';
 import { Run } from '../../lib/cluster/run.ts';
-import { nodeOf } from '../../lib/chapter/scenario.ts';
+import { resolveChapterNode } from '../../lib/chapter/scenario.ts';
 
 const runs = chapters.flatMap((chapter) =>
   chapter.scenarios.map((scenario) => {
-    const run = new Run(nodeOf(chapter, scenario), scenario);
+    const run = new Run(resolveChapterNode(chapter, scenario), scenario);
     const asked: { answer: string; choices: readonly string[] }[] = [];
     run.listen(({ question, choices = [] }) => question && asked.push({ ...question, choices }));
     scenario.script(run);
@@ -19,8 +23,12 @@ const questions = runs.flatMap(({ asked }) => asked);
 
 /** The share of questions in which a guess is right, among those that offer it. */
 function successOf(guess: (shown: string[]) => string | undefined): number {
-  const offered = questions.filter(({ choices }) => guess(inShownOrder(choices)) !== undefined);
-  const right = offered.filter(({ choices }) => guess(inShownOrder(choices)) === choices[0]);
+  const offered = questions.filter(
+    ({ choices }) => guess(sortChoicesForDisplay(choices)) !== undefined,
+  );
+  const right = offered.filter(
+    ({ choices }) => guess(sortChoicesForDisplay(choices)) === choices[0],
+  );
   return right.length / offered.length;
 }
 
@@ -41,7 +49,8 @@ test('each reason of a run is given for a wrong choice of its own question', (t)
       choices
         .slice(1)
         .flatMap(
-          (choice) => reasonAgainst(choice, steps.slice(0, 2 * place + 2), scenario.whyNot) ?? [],
+          (choice) =>
+            findReasonAgainstChoice(choice, steps.slice(0, 2 * place + 2), scenario.whyNot) ?? [],
         ),
     );
     if (scenario.whyNot)

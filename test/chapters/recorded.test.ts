@@ -2,12 +2,16 @@
 
 import { readdirSync } from 'node:fs';
 import test from 'tape';
-import { root, textOf } from '../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../lib/root.ts';
 import { chapters, gradedChapters } from '../../chapters/chapters.ts';
-import { electionTimeout } from '../../lib/cluster/random.ts';
+import { electionTimeoutRangeMs } from '../../lib/cluster/random.ts';
 import { Run } from '../../lib/cluster/run.ts';
-import { differsAt } from '../../lib/chapter/replay.ts';
-import { allScenarios, nodeOf, record } from '../../lib/chapter/scenario.ts';
+import { findMismatchStep } from '../../lib/chapter/replay.ts';
+import {
+  listAllScenarios,
+  resolveChapterNode,
+  recordScenario,
+} from '../../lib/chapter/scenario.ts';
 import { formatTrace } from '../../lib/trace/format.ts';
 import { ownRuns, runsOf, shownRuns } from '../support.ts';
 import { longTest } from '../tiers.ts';
@@ -15,9 +19,12 @@ import { longTest } from '../tiers.ts';
 test('every chapter has the tests that replay its stored traces, and no other folder of traces looks like a chapter', (t) => {
   const names = chapters.map(({ name }) => name);
   for (const name of names)
-    t.ok(textOf(`test/chapters/${name}/chapter.test.ts`).includes(`testChapter('${name}')`), name);
+    t.ok(
+      readPackageFile(`test/chapters/${name}/chapter.test.ts`).includes(`testChapter('${name}')`),
+      name,
+    );
   t.deepEqual(
-    readdirSync(`${root}/traces`).filter((name) => /^\d/.test(name)),
+    readdirSync(`${packageRoot}/traces`).filter((name) => /^\d/.test(name)),
     names,
   );
   t.end();
@@ -27,22 +34,30 @@ longTest('a run that only the tests need can be stored and replayed, too', (t) =
   for (const { chapter, scenario, trace } of chapters.flatMap(runsOf)) {
     if (chapter.scenarios.includes(scenario)) continue;
     formatTrace(trace, scenario.name);
-    t.equal(differsAt(trace, nodeOf(chapter, scenario)), undefined, scenario.name);
+    t.equal(
+      findMismatchStep(trace, resolveChapterNode(chapter, scenario)),
+      undefined,
+      scenario.name,
+    );
   }
   t.end();
 });
 
 test('everything that a run wants to tell happens in it', (t) => {
   for (const chapter of chapters) {
-    for (const scenario of allScenarios(chapter))
-      t.deepEqual(record(chapter, scenario).run.untold, [], `${chapter.name}/${scenario.name}`);
+    for (const scenario of listAllScenarios(chapter))
+      t.deepEqual(
+        recordScenario(chapter, scenario).run.untold,
+        [],
+        `${chapter.name}/${scenario.name}`,
+      );
   }
   t.end();
 });
 
 test('every question of a run with a page has at least two choices, and no choice twice', (t) => {
   for (const { chapter, scenario } of chapters.flatMap(shownRuns)) {
-    const run = new Run(nodeOf(chapter, scenario), scenario);
+    const run = new Run(resolveChapterNode(chapter, scenario), scenario);
     const lacking: string[] = [];
     run.listen(({ question, choices = [] }) => {
       if (!question) return;
@@ -77,10 +92,13 @@ const oneAtATime = ['figure-7', 'figure-7-one-by-one'];
 const stalledLeader = 'slow-leader';
 
 test('in every run with a page, leaders send their heartbeats, and nobody waits much longer than a timeout', (t) => {
-  const latest = { heartbeat: 100, election: electionTimeout.high - electionTimeout.low + 50 };
+  const latest = {
+    heartbeat: 100,
+    election: electionTimeoutRangeMs.high - electionTimeoutRangeMs.low + 50,
+  };
   for (const { chapter, scenario } of chapters.flatMap(shownRuns)) {
     if (oneAtATime.includes(scenario.name) || scenario.name === stalledLeader) continue;
-    const run = new Run(nodeOf(chapter, scenario), scenario);
+    const run = new Run(resolveChapterNode(chapter, scenario), scenario);
     const { cluster } = run;
     const late = new Set<string>();
     run.listen(() => {
@@ -131,7 +149,7 @@ test('all messages of one type carry the same fields within a chapter', (t) => {
 
 test('the runs of a chapter have unique names', (t) => {
   for (const chapter of chapters) {
-    const names = allScenarios(chapter).map(({ name }) => name);
+    const names = listAllScenarios(chapter).map(({ name }) => name);
     t.equal(new Set(names).size, names.length, chapter.name);
   }
   t.end();

@@ -3,17 +3,17 @@
 import test from 'tape';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
-import { gapsOf } from '../../lib/exercise/gaps.ts';
-import { textOf } from '../../lib/root.ts';
+import { listGaps } from '../../lib/exercise/gaps.ts';
+import { readPackageFile } from '../../lib/root.ts';
 
 const inOneLine = (text: string) => text.replace(/\s+/g, ' ').replaceAll("\\'", "'");
 
 for (const chapter of gradedChapters.filter(({ tasks }) => tasks)) {
   const { name, tasks } = chapter;
-  const exercise = textOf(exerciseFile(chapter));
+  const exercise = readPackageFile(exerciseFile(chapter));
   test(`the exercise of ${name} recites neither the rules of its tasks nor their conditions`, (t) => {
     const words = inOneLine(exercise.replace(/^\s*(\/\/|\/?\*+)/gm, ''));
-    const ofPlainGaps = gapsOf(chapter)
+    const ofPlainGaps = listGaps(chapter)
       .flatMap(({ rule }) => (rule.name in tasks ? [] : rule.conditions))
       .map((condition) => condition.name);
     for (const [rule, { when = {} }] of Object.entries(tasks)) {

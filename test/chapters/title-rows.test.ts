@@ -1,7 +1,7 @@
 // In the diagram of a run, a title is on the row of the event that it names.
 
 import test from 'tape';
-import { outlineOf } from '../../lib/story/diagram/outline.ts';
+import { buildDiagramOutline } from '../../lib/presentation/diagram/outline.ts';
 import { runNamed } from '../support.ts';
 
 const rows = [
@@ -19,7 +19,7 @@ const rows = [
 
 test('a title stays on its event when other events follow in the same scene', (t) => {
   for (const [chapter, scenario, title, step] of rows) {
-    const { points } = outlineOf(runNamed(chapter, scenario).trace, []);
+    const { points } = buildDiagramOutline(runNamed(chapter, scenario).trace, []);
     t.equal(points.find((point) => point.title === title)?.step, step, title);
   }
   t.end();

@@ -5,9 +5,9 @@ import { chapters } from '../../chapters/chapters.ts';
 import { commandsOf, lostWriteIn } from '../../chapters/tour/play.ts';
 import { labelOf, Visit } from '../../chapters/tour/stop.ts';
 import { stops } from '../../chapters/tour/stops.ts';
-import { termColor } from '../../lib/story/picture/colors.ts';
-import { pictureOf } from '../../lib/story/picture/picture.ts';
-import { sceneOf } from '../../apps/website/browser/tour/scene.ts';
+import { termColor } from '../../lib/presentation/picture/colors.ts';
+import { drawScenePicture } from '../../lib/presentation/picture/picture.ts';
+import { buildTourScene } from '../../apps/website/browser/tour/scene.ts';
 import { longTest } from '../tiers.ts';
 
 const labelsIn = (visit) => visit.choices.filter(({ isOff }) => !isOff).map(labelOf);
@@ -243,7 +243,9 @@ longTest(
             visit.choose(label);
             const frames = visit.play.takeFrames();
             const pictures = [...frames.map(({ moment }) => moment), visit.play.moment].map(
-              (moment) => pictureOf({ ...sceneOf(visit, moment), wayOf: () => 0.5 }, 900).shape,
+              (moment) =>
+                drawScenePicture({ ...buildTourScene(visit, moment), progressOf: () => 0.5 }, 900)
+                  .shape,
             );
             return [
               label,
@@ -283,7 +285,10 @@ longTest('until terms have their name, nothing has the color of a later one', (t
     visit.showMe();
     const pictures = visit.play
       .takeFrames()
-      .map(({ moment }) => pictureOf({ ...sceneOf(visit, moment), wayOf: () => 0.5 }, 900).shape);
+      .map(
+        ({ moment }) =>
+          drawScenePicture({ ...buildTourScene(visit, moment), progressOf: () => 0.5 }, 900).shape,
+      );
     t.ok(stringsIn(pictures).includes(termColor(1)), name);
     t.notOk(stringsIn(pictures).includes(termColor(2)), name);
   }

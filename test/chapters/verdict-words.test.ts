@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { gradedChapters } from '../../chapters/chapters.ts';
-import { chapterNumber } from '../../lib/chapter/files.ts';
+import { parseChapterNumber } from '../../lib/chapter/files.ts';
 
 /** By the chapter that introduces them. */
 const words = {
@@ -23,7 +23,7 @@ test('no check or goal uses the words of a later chapter', (t) => {
       ...rubric.goals.flatMap(({ title, says }) => [title, says]),
     ];
     const later = Object.entries(words).filter(
-      ([chapter]) => Number(chapter) > chapterNumber(name),
+      ([chapter]) => Number(chapter) > parseChapterNumber(name),
     );
     t.deepEqual(
       texts.filter((text) => later.some(([, word]) => text.match(word))),

@@ -3,9 +3,9 @@
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
 import { additions } from '../../compat/revisions.ts';
-import { textOf } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/root.ts';
 import { partName, partsOf } from '../../lib/rules/node.ts';
-import { reasons } from '../../lib/story/narrator/refusals.ts';
+import { refusalReasons } from '../../lib/presentation/narrator/refusals.ts';
 import { variantMyths } from '../../myths/myths.ts';
 
 const withEarlier = (rule) => (rule ? [rule, ...withEarlier(rule.refines ?? rule.earlier)] : []);
@@ -18,7 +18,7 @@ const partNames = new Set(parts.map(partName));
 const findMissing = (names) => names.filter((name) => !partNames.has(name));
 
 test('each released sentence still names a condition of its rule', (t) => {
-  const released = textOf('test/released/conditions.txt').trim().split('\n');
+  const released = readPackageFile('test/released/conditions.txt').trim().split('\n');
   t.deepEqual(findMissing(released), [], 'a released sentence is a public name');
   t.end();
 });
@@ -26,7 +26,7 @@ test('each released sentence still names a condition of its rule', (t) => {
 test('the tables name only rules and conditions that exist', (t) => {
   const known = new Set(parts.map(({ rule, condition }) => condition ?? rule));
   const findUnknown = (names) => names.filter((name) => !known.has(name));
-  t.deepEqual(findUnknown(Object.keys(reasons)), [], "the narrator's reasons");
+  t.deepEqual(findUnknown(Object.keys(refusalReasons)), [], "the narrator's reasons");
   t.deepEqual(findMissing(Object.keys(additions)), [], 'the revisions');
   const toParts = (rule, conditions) => conditions.map((condition) => ({ rule, condition }));
   for (const { name, node, tasks = {}, challenges = [] } of chapters) {

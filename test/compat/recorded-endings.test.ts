@@ -2,8 +2,8 @@
 
 import test from 'tape';
 import { judgeRecording } from '../../apps/stress/judge/groups.ts';
-import { headerOf } from '../../apps/stress/judge/recording.ts';
-import { endingOfCrash } from '../../apps/stress/virtual/endings.ts';
+import { readRecordingHeader } from '../../apps/stress/judge/recording.ts';
+import { diagnoseLabCrash } from '../../apps/stress/virtual/end-events.ts';
 import { sourceOf } from '../apps/etcd-logs/logs.ts';
 import { Tape } from '../apps/stress/report/moments.ts';
 
@@ -11,15 +11,15 @@ async function judged(ending) {
   const tape = new Tape();
   tape.see({ type: 'end', ...ending });
   const source = sourceOf('recording.jsonl', tape.lines);
-  return judgeRecording(source, await headerOf(source));
+  return judgeRecording(source, await readRecordingHeader(source));
 }
 
 test('only a deadlock that Go has found is a proof without an assumption', async (t) => {
   const assumed = async (more) => (await judged({ reason: 'deadlock', ...more })).finding.assumes;
   t.match(await assumed({ says: 'Any words.' }), /^A wait this long never ends/);
   const frames = [{ name: 'lab/raft.(*Raft).ticker', file: 'lab/raft/raft.go', line: 1 }];
-  const found = endingOfCrash({
-    ...{ message: 'fatal error: all goroutines are asleep - deadlock!', ms: 0, isWhole: true },
+  const found = diagnoseLabCrash({
+    ...{ message: 'fatal error: all goroutines are asleep - deadlock!', ms: 0, isComplete: true },
     goroutines: [{ id: 1, state: 'chan receive', frames }],
   });
   t.equal(found.reason, 'deadlock');

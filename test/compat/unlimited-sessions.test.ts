@@ -4,9 +4,14 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { executeOnce } from '../../chapters/09-clients/clients.ts';
-import { useLimits } from '../../apps/database/commands.ts';
-import { lineOf, migrated, readDisk, version } from '../../apps/database/disk-format.ts';
-import { Store } from '../../apps/database/store.ts';
+import { useLimitsCommand } from '../../apps/database/commands.ts';
+import {
+  formatDiskLine,
+  migrateHeaderlessDisk,
+  parseDiskFile,
+  diskFormatVersion,
+} from '../../apps/database/disk-format.ts';
+import { LimitedStore } from '../../apps/database/store.ts';
 import { withSessionsKept } from '../../compat/unlimited-sessions.ts';
 import { withCluster } from '../apps/database/clusters.ts';
 import { emptyFolder } from '../apps/database/folders.ts';
@@ -30,16 +35,17 @@ function diskCompactedAt(index) {
   const log = { ...last, from: index + 1, entries: entries.slice(index) };
   // Before the first compaction, a snapshot of no entries names the founders.
   const snapshot = { ...last, ...state, configuration: [['A', 'B', 'C']] };
-  return lineOf([1, { currentTerm: 1, votedFor: null, snapshot, log }]);
+  return formatDiskLine([1, { currentTerm: 1, votedFor: null, snapshot, log }]);
 }
 
-const header = lineOf({ version, node: 'A', cluster: 'ours', first: 1 });
-const opened = (text) => migrated(readDisk(Buffer.from(text), 'disk.log'), withSessionsKept);
+const header = formatDiskLine({ version: diskFormatVersion, node: 'A', cluster: 'ours', first: 1 });
+const opened = (text) =>
+  migrateHeaderlessDisk(parseDiskFile(Buffer.from(text), 'disk.log'), withSessionsKept);
 
 function stateFrom({ saved: { snapshot, log } }) {
-  const store = new Store(snapshot ?? { machine: {}, sessions: {} });
+  const store = new LimitedStore(snapshot ?? { machine: {}, sessions: {} });
   for (const entry of log.entriesFrom(log.lastIncludedIndex + 1)) store.executeOnce(entry);
-  store.executeOnce({ command: useLimits });
+  store.executeOnce({ command: useLimitsCommand });
   return { x: store.machine.x, sessions: JSON.stringify(store.sessions.since()) };
 }
 

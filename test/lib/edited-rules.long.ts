@@ -5,8 +5,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import { checksumsFile, warnOfEdits } from '../../lib/edited-rules.ts';
-import { textOf } from '../../lib/root.ts';
+import { ruleChecksumsFile, formatEditWarning } from '../../lib/edited-rules.ts';
+import { readPackageFile } from '../../lib/root.ts';
 import { outsideNpm } from '../apps/cli/command.ts';
 import { solutionText } from '../apps/cli/solutions.ts';
 import { inShell } from '../pseudo-terminal.ts';
@@ -24,7 +24,7 @@ const type = (command) =>
   spawnSync(command, { cwd: copy, env: outsideNpm, shell: true, encoding: 'utf8' });
 
 test("lesson 3's experiment says which runs change, where, and what breaks", async (t) => {
-  const [command] = textOf('chapters/03-voting/README.md').match(/npx [^`]* --exercise/);
+  const [command] = readPackageFile('chapters/03-voting/README.md').match(/npx [^`]* --exercise/);
   const solution = solutionText(chapterNamed('03-voting'));
   save(exercise, solution);
   t.match(type(command).stdout, /^Your rules change no run of this chapter\.\n\nChapter 3/);
@@ -38,16 +38,16 @@ test("lesson 3's experiment says which runs change, where, and what breaks", asy
 });
 
 test("a suite tests today's source", async (t) => {
-  save(rules, textOf(rules).replace(vote, ''));
+  save(rules, readPackageFile(rules).replace(vote, ''));
   t.match(type('npx tsx suites/03-voting.ts').stdout, /^not ok .*A vote counts for one candidate/m);
-  save(rules, textOf(rules));
+  save(rules, readPackageFile(rules));
 });
 
 test('after an edit to our rules, commands name the file, and their advice undoes it', async (t) => {
   type(
     `git init && git add ${rules} && git -c user.name=a -c user.email=a@example.com commit -m a`,
   );
-  save(rules, textOf(rules).replace(vote, ''));
+  save(rules, readPackageFile(rules).replace(vote, ''));
   const generated = type('npm run --silent generate');
   t.same([generated.status, generated.stdout], [2, ''], 'the generator writes nothing');
   t.match(generated.stderr, /^The run 03-voting\/\S+ does not go as its story says.*\n.*\n.*\n$/);
@@ -57,20 +57,20 @@ test('after an edit to our rules, commands name the file, and their advice undoe
   );
   await shows(/edited our rules: chapters\S*voting\.ts/);
   terminal.write('q');
-  save(rules, `${textOf(rules)}countVotez;`);
+  save(rules, `${readPackageFile(rules)}countVotez;`);
   const misspelled = type('node bin/raft-notebook.js run 5');
   t.same([misspelled.status, /countVotez is not defined/.test(misspelled.stderr)], [2, true]);
-  save(rules, textOf(rules).replace(vote, 'if ('));
+  save(rules, readPackageFile(rules).replace(vote, 'if ('));
   const { status, stderr } = type('node bin/raft-notebook.js run 5');
   t.same([status, /^ +at /m.test(stderr)], [2, false]);
   t.match(stderr, /voting\.ts:\d+[^]*You have edited our rules.*\n.*\n$/);
   type(stderr.match(/^git .*/m)[0]);
-  t.equal(readFileSync(join(copy, rules), 'utf8'), textOf(rules));
+  t.equal(readFileSync(join(copy, rules), 'utf8'), readPackageFile(rules));
 });
 
 test('if an edit derails one of our scripts, grading points to the edit', async (t) => {
   // With this edit, two of three votes elect nobody, so a script waits in vain for a leader.
-  save(rules, textOf(rules).replace('>= majority(me)', '> majority(me)'));
+  save(rules, readPackageFile(rules).replace('>= majority(me)', '> majority(me)'));
   mkdirSync(join(copy, 'class'));
   save('class/ada.ts', solutionText(chapterNamed('04-replication')));
 
@@ -89,7 +89,7 @@ test('if an edit derails one of our scripts, grading points to the edit', async 
 
 test('an edit that keeps our rules from loading is no failure of ours', async (t) => {
   for (const added of ['countVotez;', "import './no-such-file.ts';"]) {
-    save(rules, `${textOf(rules)}${added}\n`);
+    save(rules, `${readPackageFile(rules)}${added}\n`);
 
     const { status, stderr } = type('node bin/raft-notebook.js progress');
 
@@ -100,36 +100,36 @@ test('an edit that keeps our rules from loading is no failure of ours', async (t
 
 test('a comment is no edit, and an edit does not hide a missing package', async (t) => {
   const crashing = 'chapters/03-voting/teaching/chapter.ts';
-  save(crashing, `require('no-such-package');${textOf(crashing)}`);
+  save(crashing, `require('no-such-package');${readPackageFile(crashing)}`);
   for (const [added, warns] of [
     ['// My note', false],
     ['export const mine = 1;', true],
   ]) {
-    save(rules, `${textOf(rules)}${added}\n`);
+    save(rules, `${readPackageFile(rules)}${added}\n`);
     const { status, stderr } = type('node bin/raft-notebook.js run 3 --print');
     t.match(stderr, /^Cannot find module 'no-such-package'. Run npm install first/);
     t.same([status, stderr.includes('You have edited')], [3, warns], added);
   }
-  save(crashing, textOf(crashing));
+  save(crashing, readPackageFile(crashing));
 });
 
 test('with every file edited, the screen of watch still has its verdict', async (t) => {
-  const files = Object.keys(JSON.parse(textOf(checksumsFile)));
-  for (const file of files) save(file, `${textOf(file)}export const mine = 1;\n`);
+  const files = Object.keys(JSON.parse(readPackageFile(ruleChecksumsFile)));
+  for (const file of files) save(file, `${readPackageFile(file)}export const mine = 1;\n`);
   const { shows, terminal } = inShell(
     t,
     `cd '${copy}' && node bin/raft-notebook.js watch 1 2>/dev/null`,
   );
   await shows(/edited our rules: \S+ and \d+ more[^]*→ /);
   terminal.write('q');
-  t.match(warnOfEdits(files), /To undo 3 of \d+ edits/);
-  for (const file of files) save(file, textOf(file));
+  t.match(formatEditWarning(files), /To undo 3 of \d+ edits/);
+  for (const file of files) save(file, readPackageFile(file));
 });
 
 test('an installed package says that its runs ignore an edit', async (t) => {
   const run = 'node bin/raft-notebook.js run 3 --print';
   t.match(type(run).stdout, /^Chapter 3/);
   rmSync(join(copy, 'tools'), { recursive: true });
-  save(rules, textOf(rules).replace(vote, ''));
+  save(rules, readPackageFile(rules).replace(vote, ''));
   t.match(type(run).stdout, /^These runs ignore your edit/);
 });

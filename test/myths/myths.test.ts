@@ -5,15 +5,15 @@ import test from 'tape';
 import type { Act } from '../../lib/cluster/step.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import { replayBehavior } from '../../lib/chapter/replay.ts';
-import { statesOf } from '../../lib/trace/trace.ts';
+import { computeStatesByStep } from '../../lib/trace/trace.ts';
 import { replacing } from '../../lib/rules/node.ts';
 import { runActs } from '../../lib/search/shorten.ts';
 import type { UnsafeMyth } from '../../myths/myth.ts';
 import { isSearched, isUnsafe } from '../../myths/myth.ts';
 import { myths, searchedMyths, variantMyths } from '../../myths/myths.ts';
 import { measure, paperProperties, refutingTrace } from '../../myths/runs.ts';
-import { committedTrace, realNode } from '../../apps/website/markdown/myth-pages.ts';
-import { mythTrace } from '../../apps/website/markdown/myth-traces.ts';
+import { readMythTrace, baselineNodeOf } from '../../apps/website/markdown/myth-pages.ts';
+import { recordMythTrace } from '../../apps/website/markdown/myth-traces.ts';
 import { ownTermOnly } from '../../myths/commit-rules.ts';
 import { costs } from '../../myths/costs.ts';
 import { replayFolder, sayShare } from '../stored-traces.ts';
@@ -23,7 +23,7 @@ import { longTest } from '../tiers.ts';
 const brokenBy = (node: RaftNode, nodes: readonly string[], acts: readonly Act[]) =>
   runActs({ node, nodes, properties: paperProperties }, acts).violation?.property;
 
-const actsOf = (myth: UnsafeMyth) => committedTrace(myth).steps.map(({ act }) => act);
+const actsOf = (myth: UnsafeMyth) => readMythTrace(myth).steps.map(({ act }) => act);
 
 /** The searches that take a tenth of a second. For the others, the stored acts stand in. */
 const quick = ['lowest-id-is-promoted', 'single-node-mode'];
@@ -34,7 +34,7 @@ test("the stored traces of the myths replay through today's rules", (t) => {
     again: () =>
       isSearched(myth) && !quick.includes(myth.name)
         ? refutingTrace(myth, actsOf(myth))
-        : mythTrace(myth),
+        : recordMythTrace(myth),
   }));
   const replayed = replayFolder(t, 'traces/myths', runs, 'npm run generate -- myths pages');
   t.comment(`Myths: ${sayShare(replayed, runs.length, 'trace')} replayed`);
@@ -43,12 +43,15 @@ test("the stored traces of the myths replay through today's rules", (t) => {
 
 test('each myth violates its property at the last step of its run, and the real rules do not', (t) => {
   for (const myth of variantMyths.filter(isUnsafe)) {
-    const trace = committedTrace(myth);
+    const trace = readMythTrace(myth);
     const { nodes } = trace.header;
     const acts = actsOf(myth);
     t.equal(brokenBy(myth.node, nodes, acts), myth.breaks, myth.name);
     t.equal(brokenBy(myth.node, nodes, acts.slice(0, -1)), undefined, 'and no step before does');
-    t.notOk(replayBehavior(trace, realNode(myth), paperProperties).violation, 'the real rules');
+    t.notOk(
+      replayBehavior(trace, baselineNodeOf(myth), paperProperties).violation,
+      'the real rules',
+    );
   }
   t.end();
 });
@@ -72,15 +75,15 @@ test('no step of a counterexample that a search has found can be left out', (t) 
 const mythNamed = (name: string) => variantMyths.find((each) => each.name === name);
 
 test('the node that wins by the length of its log has the longest one', (t) => {
-  const { A, B, C } = statesOf(committedTrace(mythNamed('longest-log-leads'))).at(-1);
+  const { A, B, C } = computeStatesByStep(readMythTrace(mythNamed('longest-log-leads'))).at(-1);
   t.equal(A.role, 'leader');
   t.ok(A.log.length > Math.max(B.log.length, C.log.length));
   t.end();
 });
 
 test('in the myth about partitions, each side of a partition commits a write', (t) => {
-  const trace = committedTrace(mythNamed('minority-goes-on-writing'));
-  const { A, B } = statesOf(trace).at(-1);
+  const trace = readMythTrace(mythNamed('minority-goes-on-writing'));
+  const { A, B } = computeStatesByStep(trace).at(-1);
   t.deepEqual(
     trace.steps.flatMap(({ act }) => act.groups ?? []),
     [['A'], ['B', 'C']],
@@ -97,7 +100,7 @@ test("the run with a guessed matchIndex also needs chapter 5's flaw, as its page
 
 test('every note is about an existing step', (t) => {
   for (const myth of variantMyths) {
-    const { steps } = committedTrace(myth);
+    const { steps } = readMythTrace(myth);
     const told = steps.flatMap(({ step, note }) => (note === undefined ? [] : [[step, note]]));
     const written = Object.entries(myth.notes ?? {}).map(([step, note]) => [Number(step), note]);
     t.deepEqual(told, written, myth.name);
@@ -107,7 +110,7 @@ test('every note is about an existing step', (t) => {
 
 test('the run of each myth has its turning points, in order, and its page tells each once', (t) => {
   for (const myth of variantMyths) {
-    const { header, steps } = committedTrace(myth);
+    const { header, steps } = readMythTrace(myth);
     const { name, turningPoints, happens } = myth;
     const at = turningPoints.map(({ step }) => step);
     const page = readFileSync(`traces/myths/${name}.md`, 'utf8').replace(
@@ -131,7 +134,7 @@ test('the names of myths are unique', (t) => {
 
 const both = (name: string) => {
   const myth = { ...costs.find((each) => each.name === name), seeds: 5 };
-  return { claimed: measure(myth, myth.node), real: measure(myth, realNode(myth)) };
+  return { claimed: measure(myth, myth.node), real: measure(myth, baselineNodeOf(myth)) };
 };
 
 longTest('if only followers send heartbeats, leaders are replaced again and again', (t) => {

@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
-import { diagnose } from '../../lib/grader/diagnose/diagnose.ts';
+import { diagnoseWorstFailure } from '../../lib/grader/diagnose/diagnose.ts';
 import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';
 import { graded } from '../../tools/zoo.ts';
 import type { Edit } from '../bugs/edited.ts';
@@ -80,7 +80,7 @@ function verdictOn(edits: Edit[], seed: number) {
   );
   try {
     const { assignment, verdict, failed } = graded({ chapter: '07-prevote', node }, seed);
-    return { failed, blamed: diagnose(assignment, node, verdict)?.cause?.rule };
+    return { failed, blamed: diagnoseWorstFailure(assignment, node, verdict)?.cause?.rule };
   } finally {
     node.stop();
   }

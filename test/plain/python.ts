@@ -1,13 +1,13 @@
 // Plants mistakes in a correct Python node, so that no test needs a copy of it.
 
-import { textOf } from '../../lib/root.ts';
-import type { Program } from '../../lib/grader/sandbox/process-node.ts';
+import { readPackageFile } from '../../lib/root.ts';
+import type { ExternalProgram } from '../../lib/grader/sandbox/process-node.ts';
 import { holding } from '../apps/grader/handed-in.ts';
 import type { Edit } from '../bugs/edited.ts';
 import { withEdits } from '../bugs/edited.ts';
 
 /** The file at this path from the root, after these edits, as raft.py in a new folder. */
-export function pythonWith(file: string, edits: readonly Edit[]): Program {
-  const folder = holding({ 'raft.py': withEdits(textOf(file), edits) });
+export function pythonWith(file: string, edits: readonly Edit[]): ExternalProgram {
+  const folder = holding({ 'raft.py': withEdits(readPackageFile(file), edits) });
   return { command: 'python3 raft.py', folder };
 }

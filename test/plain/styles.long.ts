@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
-import { judge } from '../../lib/grader/judge/judge.ts';
+import { computeVerdict } from '../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../lib/grader/judge/plans.ts';
 import { bugs } from '../bugs/bugs.ts';
 import { recordOf } from '../bugs/results.ts';
@@ -15,7 +15,9 @@ import { inStyle, styles } from './styles.ts';
 
 function failuresOf(assignment, node, isPlayed) {
   const plans = planRuns(assignment, 1).filter(isPlayed);
-  const { contract, exhausted, unsafe, missed, departures } = judge(assignment, node, 1, { plans });
+  const { contract, exhausted, unsafe, missed, departures } = computeVerdict(assignment, node, 1, {
+    plans,
+  });
   const broken = [unsafe, ...departures].map((each) => each?.violation?.property ?? each?.harm);
   return [contract, exhausted, ...broken, ...[...missed.keys()].map(({ name }) => name)].filter(
     Boolean,

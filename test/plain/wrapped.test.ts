@@ -4,12 +4,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { record, render, writeWalkthrough } from '../../apps/api/traces.ts';
-import { writeRun } from '../../apps/grader/debug/write-run.ts';
+import { writeRunTrace } from '../../apps/grader/debug/write-run.ts';
 import type { NodeOutput } from '../../lib/grader/sandbox/json-node.ts';
 import { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
 import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';
 import { parseTrace } from '../../lib/trace/format.ts';
-import { statesOf } from '../../lib/trace/trace.ts';
+import { computeStatesByStep } from '../../lib/trace/trace.ts';
 import { emptyFolder } from '../apps/database/folders.ts';
 import { wrappedPython } from './wrapped.ts';
 import { longTest } from '../tiers.ts';
@@ -32,7 +32,7 @@ longTest(
   'a history is in the trace, but not in the stepper, the diagram, or the walkthrough',
   (t) => {
     const trace = parseTrace(render(runWith(t), 'jsonl'), 'run');
-    t.match(statesOf(trace).at(-1).A.$private, /"ElectionTimeout"[^]*"x=1"/);
+    t.match(computeStatesByStep(trace).at(-1).A.$private, /"ElectionTimeout"[^]*"x=1"/);
     const files = writeWalkthrough(trace, join(emptyFolder(t), 'run.md'));
     const pages = files.map((file) => readFileSync(file, 'utf8'));
     t.match(render(trace, 'text'), /x=1/);
@@ -47,7 +47,7 @@ longTest(
   (t) => {
     const padded = 'history = json.dumps(request["init"]) + " " * 280_000';
     const trace = runWith(t, [['history = json.dumps(request["init"])', padded]]);
-    const written = writeRun(trace, { folder: emptyFolder(t) });
+    const written = writeRunTrace(trace, { folder: emptyFolder(t) });
     t.equal(parseTrace(written.trace, 'run').steps.length, trace.steps.length);
     t.doesNotMatch(written.trace, /private/);
     t.end();
@@ -73,7 +73,7 @@ class Large extends JsonNode {
   }
 
   protected ask(): NodeOutput {
-    return this.answerIn(this.answer);
+    return this.parseGuestAnswer(this.answer);
   }
 
   answers(count: number): void {

@@ -1,7 +1,7 @@
 // Correct nodes whose state is hidden in an object, wrapped as docs/protocol.md says under "A library with private state".
 
-import { textOf } from '../../lib/root.ts';
-import type { Program } from '../../lib/grader/sandbox/process-node.ts';
+import { readPackageFile } from '../../lib/root.ts';
+import type { ExternalProgram } from '../../lib/grader/sandbox/process-node.ts';
 import type { Edit } from '../bugs/edited.ts';
 import { withEdits } from '../bugs/edited.ts';
 import { pythonWith } from './python.ts';
@@ -22,10 +22,10 @@ const adapter = `class Adapter:
 `;
 
 /** Its main loop is the one in the manual. */
-export function wrappedPython(edits: readonly Edit[] = []): Program {
+export function wrappedPython(edits: readonly Edit[] = []): ExternalProgram {
   const [, recipe] =
-    /private state\n[^]*?```python\n([^]*?)```/.exec(textOf('docs/protocol.md')) ?? [];
-  const [loop = ''] = /for line in sys.stdin:[^]*/.exec(textOf(python)) ?? [];
+    /private state\n[^]*?```python\n([^]*?)```/.exec(readPackageFile('docs/protocol.md')) ?? [];
+  const [loop = ''] = /for line in sys.stdin:[^]*/.exec(readPackageFile(python)) ?? [];
   return pythonWith(python, [[loop, `${adapter}${recipe}`], ...edits]);
 }
 
@@ -66,4 +66,4 @@ export default {
 };`;
 
 export const wrappedTypeScript = (): string =>
-  withEdits(textOf('test/plain/figure-2.ts'), [['export default figure2;', wrapper]]);
+  withEdits(readPackageFile('test/plain/figure-2.ts'), [['export default figure2;', wrapper]]);

@@ -3,16 +3,16 @@
 import { join } from 'node:path';
 import test from 'tape';
 import '../../bin/refresh.js';
-import { placeIn } from '../../apps/website/browser/run/address.ts';
-import { play } from '../../apps/website/browser/run/live-run.ts';
-import { mythRunIn } from '../../apps/website/browser/run/myth.ts';
-import { runIn } from '../../apps/website/browser/run/open-trace.ts';
+import { parseRunAddress } from '../../apps/website/browser/run/address.ts';
+import { playLiveRun } from '../../apps/website/browser/run/live-run.ts';
+import { parseMythRun } from '../../apps/website/browser/run/myth.ts';
+import { parseLiveRun } from '../../apps/website/browser/run/open-trace.ts';
 import { mythTraceFile } from '../../apps/website/markdown/myth-pages.ts';
 import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
 import { chapters } from '../../chapters/chapters.ts';
-import { passingResult } from '../../lib/grader/report/results.ts';
-import { testsOf } from '../../lib/grader/score/score.ts';
-import { root, textOf } from '../../lib/root.ts';
+import { buildPassingResult } from '../../lib/grader/report/results.ts';
+import { listGradedTests } from '../../lib/grader/score/score.ts';
+import { packageRoot, readPackageFile } from '../../lib/root.ts';
 import { variantMyths } from '../../myths/myths.ts';
 import { graded } from '../apps/cli/short-gradings.ts';
 import { releasedFolder } from '../apps/database/folders.ts';
@@ -35,8 +35,8 @@ test('an old link to any scenario of a chapter leads to the same acts', (t) => {
   for (const [chapterName, digests] of Object.entries(scenarioActs.chapters)) {
     const chapter = chapterNamed(chapterName);
     for (const [name, digest] of Object.entries(digests)) {
-      const { live } = placeIn(`run=${name}&rules=4`, chapter);
-      t.equal(digestOfActs(play(live).trace.steps), digest, `${chapterName}/${name}`);
+      const { live } = parseRunAddress(`run=${name}&rules=4`, chapter);
+      t.equal(digestOfActs(playLiveRun(live).trace.steps), digest, `${chapterName}/${name}`);
     }
   }
   t.end();
@@ -45,9 +45,9 @@ test('an old link to any scenario of a chapter leads to the same acts', (t) => {
 test('an old link to the run of any myth leads to the same acts', (t) => {
   for (const [name, digest] of Object.entries(scenarioActs.myths)) {
     const myth = variantMyths.find((each) => each.name === name);
-    const { chapter } = mythRunIn(textOf(mythTraceFile(myth)), myth);
-    const { live } = placeIn(`run=${name}&rules=4`, chapter);
-    t.equal(digestOfActs(play(live).trace.steps), digest, name);
+    const { chapter } = parseMythRun(readPackageFile(mythTraceFile(myth)), myth);
+    const { live } = parseRunAddress(`run=${name}&rules=4`, chapter);
+    t.equal(digestOfActs(playLiveRun(live).trace.steps), digest, name);
   }
   t.end();
 });
@@ -55,7 +55,7 @@ test('an old link to the run of any myth leads to the same acts', (t) => {
 test('every graded test keeps its id and its name', (t) => {
   for (const [against, tests] of Object.entries(storedJson('graded-tests.json.gz'))) {
     const assignment = assignmentNamed(against);
-    const now = testsOf(assignment).map((each) => passingResult(assignment, each));
+    const now = listGradedTests(assignment).map((each) => buildPassingResult(assignment, each));
     for (const { id, name } of tests) t.equal(now.find((each) => each.id === id)?.name, name, id);
   }
   t.end();
@@ -63,7 +63,7 @@ test('every graded test keeps its id and its name', (t) => {
 
 test('a course grades the capstone with its points and its own test', async (t) => {
   const course = releasedFolder(t, '0f9dca37/course');
-  const file = join(root, 'test/plain/figure-2.ts');
+  const file = join(packageRoot, 'test/plain/figure-2.ts');
   const { text } = await graded(file, '--chapter', 'capstone', '--course', course, '--skip-types');
   t.match(text, /✓ .*A command survives a power failure/);
 });
@@ -71,7 +71,7 @@ test('a course grades the capstone with its points and its own test', async (t) 
 for (const name of ['default-chapter', 'other-rules', 'lease', 'violation']) {
   test(`the trace "${name}" of record() opens with all of its steps`, (t) => {
     const file = `recorded/${name}.trace.jsonl.gz`;
-    hasStepsOf(t, play(runIn(stored(file), file, chapters)).trace, file);
+    hasStepsOf(t, playLiveRun(parseLiveRun(stored(file), file, chapters)).trace, file);
     const path = join(releasedFolder(t, '0f9dca37/recorded'), `${name}.trace.jsonl`);
     const { stdout, stderr } = typed('run', path, '--print');
     t.equal(stderr, '');

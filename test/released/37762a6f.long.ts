@@ -5,7 +5,7 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import '../../bin/refresh.js';
-import { root } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/root.ts';
 import { parseTrace } from '../../lib/trace/format.ts';
 import { outsideNpm } from '../apps/cli/command.ts';
 import { releasedFolder } from '../apps/database/folders.ts';
@@ -28,7 +28,7 @@ test('a trace with a turning point about an earlier step opens whole', (t) => {
 test("a project's run.ts opens the scenarios of its chapter", (t) => {
   const project = releasedFolder(t, '37762a6f/project');
   mkdirSync(join(project, 'node_modules'));
-  symlinkSync(root, join(project, 'node_modules/raft-notebook'), 'junction');
+  symlinkSync(packageRoot, join(project, 'node_modules/raft-notebook'), 'junction');
   const tsx = require.resolve('tsx/cli');
   const { status, stdout, stderr } = runNode(project, tsx, 'chapters/01-roles/run.ts', '--list');
   t.equal(status, 0, stderr);
@@ -39,7 +39,10 @@ test("a project's run.ts opens the scenarios of its chapter", (t) => {
 test("the debug.cjs of a failing run takes a step with the student's own rules", (t) => {
   const folder = releasedFolder(t, '37762a6f/debug');
   // The release wrote the absolute path of its package here.
-  const text = stored('debug/debug.cjs.gz').replace('<package>', JSON.stringify(root).slice(1, -1));
+  const text = stored('debug/debug.cjs.gz').replace(
+    '<package>',
+    JSON.stringify(packageRoot).slice(1, -1),
+  );
   writeFileSync(join(folder, 'debug.cjs'), text);
   // With --inspect, it leaves the debugging to an editor. None attaches, so it runs to its end.
   const args = ['--inspect=0', 'debug.cjs', 'exercise.ts', '1.json'];

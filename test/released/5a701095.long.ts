@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import test from 'tape';
 import '../../bin/refresh.js';
-import { placeIn } from '../../apps/website/browser/run/address.ts';
-import { play } from '../../apps/website/browser/run/live-run.ts';
-import { logsIn } from '../../apps/website/browser/logs/link.tsx';
+import { parseRunAddress } from '../../apps/website/browser/run/address.ts';
+import { playLiveRun } from '../../apps/website/browser/run/live-run.ts';
+import { parseLogsAddress } from '../../apps/website/browser/logs/link.tsx';
 import { releasedFolder } from '../apps/database/folders.ts';
 import { chapterNamed } from '../support.ts';
 import { filesOf, typed } from './files.ts';
@@ -15,7 +15,7 @@ const { hasStepsOf, stored, storedJson } = filesOf('5a701095');
 
 test('a link to a grid leads to the same logs, names, and indexes', (t) => {
   for (const { hash, ...then } of storedJson('links/logs.json').grids) {
-    const { logs, names, skipped } = logsIn(new URLSearchParams(hash));
+    const { logs, names, skipped } = parseLogsAddress(new URLSearchParams(hash));
     t.deepEqual({ logs, names, skipped }, then, hash);
   }
   t.end();
@@ -34,7 +34,7 @@ for (const name of ['stalled', 'longest-log-leads']) {
 }
 
 test('a link to a run that has been revised since leads to the same steps', (t) => {
-  const { live } = placeIn('run=stalled&step=21&rules=4', chapterNamed('07-prevote'));
-  hasStepsOf(t, play(live).trace, 'revised/stalled.trace.jsonl.gz');
+  const { live } = parseRunAddress('run=stalled&step=21&rules=4', chapterNamed('07-prevote'));
+  hasStepsOf(t, playLiveRun(live).trace, 'revised/stalled.trace.jsonl.gz');
   t.end();
 });

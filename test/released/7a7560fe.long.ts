@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { textOf } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/root.ts';
 import { releasedFolder } from '../apps/database/folders.ts';
 import { holding } from '../apps/grader/handed-in.ts';
 import { filesOf, typed } from './files.ts';
@@ -13,8 +13,8 @@ const { stored } = filesOf('7a7560fe');
 test('the failing run of a node with its own spellings replays against that node', (t) => {
   const folder = holding({
     'safety.trace.jsonl': stored('own-spelling.trace.jsonl.gz'),
-    'raft.ts': textOf('test/released/own-spelling.ts').replace('../plain/', './'),
-    'figure-2.ts': textOf('test/plain/figure-2.ts'),
+    'raft.ts': readPackageFile('test/released/own-spelling.ts').replace('../plain/', './'),
+    'figure-2.ts': readPackageFile('test/plain/figure-2.ts'),
   });
   const trace = join(folder, 'safety.trace.jsonl');
   const { status, stdout, stderr } = typed('test', trace, join(folder, 'raft.ts'));

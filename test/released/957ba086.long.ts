@@ -2,9 +2,9 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { logsIn } from '../../apps/website/browser/logs/link.tsx';
-import { gridOf } from '../../lib/logs/grid.ts';
-import { problemFrom } from '../../lib/logs/practice.ts';
+import { parseLogsAddress } from '../../apps/website/browser/logs/link.tsx';
+import { buildLogGrid } from '../../lib/log-puzzles/grid.ts';
+import { generatePracticeProblem } from '../../lib/log-puzzles/practice.ts';
 import { emptyFolder } from '../apps/database/folders.ts';
 import { holding } from '../apps/grader/handed-in.ts';
 import { filesOf, typed } from './files.ts';
@@ -14,13 +14,13 @@ const { grids, problems } = storedJson('links/logs.json');
 
 test('a link to a grid leads to the same logs', (t) => {
   for (const { hash, logs } of grids)
-    t.deepEqual(logsIn(new URLSearchParams(hash)), gridOf(logs), hash);
+    t.deepEqual(parseLogsAddress(new URLSearchParams(hash)), buildLogGrid(logs), hash);
   t.end();
 });
 
 test('the seed in a link to a practice problem leads to the same problem', (t) => {
   for (const then of problems) {
-    const { seed, kind, logs } = problemFrom(then.seed);
+    const { seed, kind, logs } = generatePracticeProblem(then.seed);
     t.deepEqual({ seed, kind, logs }, then);
   }
   t.end();

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import test from 'tape';
 import ts from 'typescript';
 import '../../bin/refresh.js';
-import { parse } from '../../lib/exercise/syntax.ts';
-import { root } from '../../lib/root.ts';
+import { parseTypeScript } from '../../lib/exercise/typescript-ast.ts';
+import { packageRoot } from '../../lib/root.ts';
 import { outsideNpm, typedIn } from '../apps/cli/command.ts';
 import { releasedFolder } from '../apps/database/folders.ts';
 import { holding } from '../apps/grader/handed-in.ts';
@@ -27,8 +27,12 @@ const fileWith = (text: string) => join(holding({ 'exercise.ts': text }), 'exerc
 function installed(t: test.Test, name: string): string {
   const folder = releasedFolder(t, `c97c0d0e/${name}`);
   mkdirSync(join(folder, 'node_modules'));
-  symlinkSync(root, join(folder, 'node_modules/raft-notebook'), 'junction');
-  symlinkSync(join(root, 'node_modules/tape'), join(folder, 'node_modules/tape'), 'junction');
+  symlinkSync(packageRoot, join(folder, 'node_modules/raft-notebook'), 'junction');
+  symlinkSync(
+    join(packageRoot, 'node_modules/tape'),
+    join(folder, 'node_modules/tape'),
+    'junction',
+  );
   return folder;
 }
 
@@ -37,7 +41,7 @@ test("a chapter's finished.ts exports all that it did", (t) => {
   t.equal(chapters.length, 10);
   for (const chapter of chapters) {
     const text = stored(`checkout/chapters/${chapter}/finished.ts.gz`);
-    const names = parse({ file: 'finished.ts', text })
+    const names = parseTypeScript({ file: 'finished.ts', text })
       .statements.filter(ts.isExportDeclaration)
       .flatMap(({ exportClause }) => exportClause.elements.map(({ name }) => name.text));
     const now = require(`raft-notebook/chapters/${chapter}/finished.ts`);

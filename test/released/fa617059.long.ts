@@ -8,10 +8,10 @@ import test from 'tape';
 import ts from 'typescript';
 import '../../bin/refresh.js';
 import { Run } from '../../apps/api/index.ts';
-import { attempt } from '../../lib/chapter/game/attempt.ts';
+import { playAttempt } from '../../lib/chapter/game/attempt.ts';
 import { loadTrusted } from '../../lib/grader/sandbox/trusted.ts';
 import { nodeIn } from '../../lib/node/exports.ts';
-import { root } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/root.ts';
 import { parseTrace } from '../../lib/trace/format.ts';
 import { outsideNpm, typedIn } from '../apps/cli/command.ts';
 import { graded } from '../apps/cli/short-gradings.ts';
@@ -43,8 +43,12 @@ function install(t: test.Test, name: string, files: Record<string, string>): str
     writeFileSync(join(folder, file), text);
   }
   mkdirSync(join(folder, 'node_modules'));
-  symlinkSync(root, join(folder, 'node_modules/raft-notebook'), 'junction');
-  symlinkSync(join(root, 'node_modules/tape'), join(folder, 'node_modules/tape'), 'junction');
+  symlinkSync(packageRoot, join(folder, 'node_modules/raft-notebook'), 'junction');
+  symlinkSync(
+    join(packageRoot, 'node_modules/tape'),
+    join(folder, 'node_modules/tape'),
+    'junction',
+  );
   return folder;
 }
 
@@ -210,7 +214,7 @@ test('the moves that won each challenge still win the challenge of that name', (
   const notWon = released.filter(([name, { chapter: chapterName, moves }]) => {
     const chapter = chapterNamed(chapterName);
     const challenge = chapter.challenges.find((each) => each.name === name);
-    return !challenge || attempt(chapter, challenge, moves).wonAt === undefined;
+    return !challenge || playAttempt(chapter, challenge, moves).wonAt === undefined;
   });
 
   t.equal(released.length, 34);

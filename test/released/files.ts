@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { Test } from 'tape';
-import { filesUnder } from '../../apps/website/markdown/files.ts';
+import { listFilesRecursively } from '../../apps/website/markdown/files.ts';
 import { sameContent } from '../../lib/node/canonical.ts';
-import { root } from '../../lib/root.ts';
-import { traceText } from '../../lib/trace/format.ts';
+import { packageRoot } from '../../lib/root.ts';
+import { formatTraceUnchecked } from '../../lib/trace/format.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
 import { typedIn } from '../apps/cli/command.ts';
 import { happenedIn } from './steps.ts';
@@ -24,11 +24,11 @@ export function filesOf(release: string) {
     storedJson: (name: string) => JSON.parse(stored(name)),
     /** The chapters that had an exercise. */
     chapterNames: () =>
-      filesUnder(pathOf('steps'))
+      listFilesRecursively(pathOf('steps'))
         .map((file) => basename(file, '.json.gz'))
         .sort(),
     hasStepsOf(t: Test, trace: Trace, file: string): void {
-      const [now, then] = [traceText(trace), stored(file)].map(happenedIn);
+      const [now, then] = [formatTraceUnchecked(trace), stored(file)].map(happenedIn);
       const at = then.findIndex((step, place) => !sameContent(step, now[place]));
       if (at >= 0) t.deepEqual(now[at], then[at], `${file} first differs at step ${at + 1}`);
       else t.equal(now.length, then.length, file);
@@ -36,4 +36,4 @@ export function filesOf(release: string) {
   };
 }
 
-export const typed = (...args: string[]) => typedIn(root, args);
+export const typed = (...args: string[]) => typedIn(packageRoot, args);

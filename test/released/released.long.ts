@@ -15,27 +15,27 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import test from 'tape';
 import '../../bin/refresh.js';
-import { root, textOf } from '../../lib/root.ts';
-import { parseTrace, traceText } from '../../lib/trace/format.ts';
-import { placeIn } from '../../apps/website/browser/run/address.ts';
-import { play } from '../../apps/website/browser/run/live-run.ts';
+import { packageRoot, readPackageFile } from '../../lib/root.ts';
+import { parseTrace, formatTraceUnchecked } from '../../lib/trace/format.ts';
+import { parseRunAddress } from '../../apps/website/browser/run/address.ts';
+import { playLiveRun } from '../../apps/website/browser/run/live-run.ts';
 import { chapterNamed } from '../support.ts';
 import { typed } from './files.ts';
 
 const stored = (name: string) => readFileSync(join(__dirname, name), 'utf8');
-const node = (args: string[], cwd = root) =>
+const node = (args: string[], cwd = packageRoot) =>
   promisify(execFile)(process.execPath, args, { cwd, env: { ...process.env, INIT_CWD: cwd } });
 
 test("an exercise gets full marks with a course's own test and its points, in the course's copy of the notebook", async (t) => {
   const copy = mkdtempSync(join(tmpdir(), 'raft-released-'));
   t.teardown(() => rmSync(copy, { recursive: true }));
   for (const part of ['apps/api', 'bin', 'chapters', 'compat', 'dist', 'lib', 'package.json']) {
-    cpSync(join(root, part), join(copy, part), {
+    cpSync(join(packageRoot, part), join(copy, part), {
       recursive: true,
       filter: (path) => !/dist.site|\.\d+$/.test(path),
     });
   }
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
+  symlinkSync(join(packageRoot, 'node_modules'), join(copy, 'node_modules'), 'junction');
   const points = JSON.parse(stored('points.json'));
   Object.assign(points['04-replication'], { 'elects-one-of-five': 10, successor: 1 });
   writeFileSync(join(copy, 'chapters/points.json'), JSON.stringify(points));
@@ -61,20 +61,20 @@ test('a trace opens, also with the command of its time', async (t) => {
 });
 
 test('a share link leads to the same run', (t) => {
-  const place = placeIn(stored('share-link.txt').trim(), chapterNamed('03-voting'));
+  const place = parseRunAddress(stored('share-link.txt').trim(), chapterNamed('03-voting'));
   t.equal(place?.step, 10);
-  const { header, steps } = play(place.live).trace;
+  const { header, steps } = playLiveRun(place.live).trace;
   // These only say how to tell and draw the run.
   const { story: _story, shows: _shows, turningPoints: _points, ...run } = header;
   t.equal(
-    traceText({ header: run, steps }),
-    traceText(parseTrace(stored('share-link.trace.jsonl'), 'share-link')),
+    formatTraceUnchecked({ header: run, steps }),
+    formatTraceUnchecked(parseTrace(stored('share-link.trace.jsonl'), 'share-link')),
   );
   t.end();
 });
 
 test('every npm script is there, with all of its flags', async (t) => {
-  const { scripts } = JSON.parse(textOf('package.json'));
+  const { scripts } = JSON.parse(readPackageFile('package.json'));
   for (const [script, flags] of Object.entries<string[]>(JSON.parse(stored('commands.json')))) {
     t.ok(scripts[script], script);
     if (flags.length === 0) continue;
@@ -91,7 +91,7 @@ test('every npm script is there, with all of its flags', async (t) => {
 test('a script that is typed in a subfolder finds a path from the root, and one from there', async (t) => {
   for (const file of ['docs/etcd-logs/two-leaders.ndjson.gz', 'etcd-logs/two-leaders.ndjson.gz']) {
     const { code, stdout } = await promisify(execFile)('npm', ['run', 'check-log', '--', file], {
-      cwd: join(root, 'docs'),
+      cwd: join(packageRoot, 'docs'),
     }).catch((error) => error);
     t.equal(code, 1, `${file} is judged: ${stdout}`);
   }

@@ -3,9 +3,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import test from 'tape';
 import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
-import { safetyOf } from '../../lib/chapter/rubric.ts';
+import { listSafetyProperties } from '../../lib/chapter/rubric.ts';
 import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';
-import { textOf } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/root.ts';
 import { powerFailure } from '../../lib/trials/liveness/restarts.ts';
 import { playTrial } from '../../lib/trials/trial.ts';
 import { holding } from '../apps/grader/handed-in.ts';
@@ -33,7 +33,7 @@ for (const [release, file, tool, command, solution, loopStart] of [
   const skip = spawnSync(tool, ['--help']).error !== undefined;
   test(`a node with the main loop of ${release}'s ${file} survives restarts`, { skip }, (t) => {
     const [blank, loop] = filesOf(release).stored(`starters/${file}.gz`).split(loopStart);
-    const [code, ownLoop] = textOf(solution).split(loopStart);
+    const [code, ownLoop] = readPackageFile(solution).split(loopStart);
     t.ok(ownLoop, `the loop of ${solution} is replaced`);
     // Python's loop calls a helper of the starter. The solution's init and step replace the blank ones.
     const helpers = tool === 'python3' ? blank : '';
@@ -42,7 +42,13 @@ for (const [release, file, tool, command, solution, loopStart] of [
     const node = new ProcessNode({ command, folder });
     t.teardown(() => node.stop());
     const { rubric } = assignmentNamed('capstone-restart');
-    const { run, problem } = playTrial(powerFailure, node, 1, safetyOf(rubric), rubric.abilities);
+    const { run, problem } = playTrial(
+      powerFailure,
+      node,
+      1,
+      listSafetyProperties(rubric),
+      rubric.abilities,
+    );
     t.equal(problem, undefined);
     t.ok(run.acts.some(({ type }) => type === 'restart'));
     t.end();

@@ -4,10 +4,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import '../../bin/refresh.js';
-import { suiteFileAt } from '../../apps/grader/course/suite-file.ts';
+import { compileSuiteFile } from '../../apps/grader/course/suite-file.ts';
 import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
 import { runSuite } from '../../lib/grader/suite.ts';
-import { textOf } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/root.ts';
 import { briefly } from '../apps/cli/short-gradings.ts';
 import { releasedFolder } from '../apps/database/folders.ts';
 import { isNightly } from '../tiers.ts';
@@ -33,12 +33,14 @@ for (const release of [
       if (!existsSync(pathOf(`suites/${chapter}.ts.gz`))) continue;
       const text = stored(`suites/${chapter}.ts.gz`);
       // test/suites.long.ts runs those that have at most gained tests.
-      if (textOf(`suites/${chapter}.ts`).includes(text.slice(text.indexOf('= underTest(')))) {
+      if (
+        readPackageFile(`suites/${chapter}.ts`).includes(text.slice(text.indexOf('= underTest(')))
+      ) {
         t.skip(`${chapter} is a part of today's suite`);
         continue;
       }
       const assignment = assignmentNamed(chapter);
-      const suite = await suiteFileAt(join(folder, `${chapter}.ts`));
+      const suite = await compileSuiteFile(join(folder, `${chapter}.ts`));
       // What can break here is a name in the suite. test/suites.long.ts plays all runs with this node.
       const results = await briefly(() => runSuite(assignment, suite, assignment.node, 1));
       const failed = results.filter(({ status }) => status !== 'passed');

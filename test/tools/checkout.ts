@@ -2,14 +2,17 @@
 
 import { cpSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/root.ts';
 
 /** What is large, or what scripts have left behind. Other tests may be writing there. */
 const leftOut = /^(\.git|node_modules|site(\.part)?|graded|found|data|raft-stress)$/;
 
 export function copyCheckout(copy: string): void {
   // With their times, the files in dist/ need not be compiled again.
-  for (const name of readdirSync(root).filter((each) => !leftOut.test(each)))
-    cpSync(join(root, name), join(copy, name), { recursive: true, preserveTimestamps: true });
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
+  for (const name of readdirSync(packageRoot).filter((each) => !leftOut.test(each)))
+    cpSync(join(packageRoot, name), join(copy, name), {
+      recursive: true,
+      preserveTimestamps: true,
+    });
+  symlinkSync(join(packageRoot, 'node_modules'), join(copy, 'node_modules'), 'junction');
 }

@@ -3,13 +3,13 @@
 import fs, { readFileSync, renameSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { root, textOf } from '../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../lib/root.ts';
 import { holding } from '../apps/grader/handed-in.ts';
 
 function compiledCheckout() {
   const home = holding({
-    'tools/compile.js': textOf('tools/compile.js'),
-    'tools/transform.js': `module.exports = require(${JSON.stringify(join(root, 'tools/transform.js'))});`,
+    'tools/compile.js': readPackageFile('tools/compile.js'),
+    'tools/transform.js': `module.exports = require(${JSON.stringify(join(packageRoot, 'tools/transform.js'))});`,
     'lib/rule.ts': "export const rule = 'wrong';",
     'lib/._rule.ts': '\0\x05\x16\x07',
     backup: "export const rule = 'right';",

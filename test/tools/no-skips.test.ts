@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
-import { root } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/root.ts';
 import { hasBrowser } from '../../tools/browser.ts';
 import { withNewGo } from '../apps/stress/virtual/new-go.ts';
 
@@ -18,7 +18,7 @@ test('looking for a tool that is missing prints nothing', (t) => {
   const script = `require('./tools/browser.ts').hasBrowser();
     console.log(require('./test/apps/stress/virtual/new-go.ts').withNewGo.skip);`;
   const { stdout } = spawnSync(process.execPath, ['-r', './tools/register.js', '-e', script], {
-    cwd: root,
+    cwd: packageRoot,
     env: { PATH: '' },
   });
   t.equal(String(stdout), 'true\n');

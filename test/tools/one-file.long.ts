@@ -4,15 +4,20 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { command as init } from '../../apps/cli/init/init.ts';
-import { filesUnder } from '../../apps/website/markdown/files.ts';
-import { diffFile, hasOneFile, oneFile, protocolFile } from '../../apps/website/markdown/links.ts';
+import { listFilesRecursively } from '../../apps/website/markdown/files.ts';
+import {
+  raftDiffFile,
+  hasSingleFileRaft,
+  singleFileRaftPath,
+  protocolFile,
+} from '../../apps/website/markdown/links.ts';
 import { chapters } from '../../chapters/chapters.ts';
 import { lessonFile } from '../../lib/chapter/files.ts';
-import { firstMismatch } from '../../lib/chapter/replay.ts';
+import { findReplayMismatch } from '../../lib/chapter/replay.ts';
 import { Run } from '../../lib/cluster/run.ts';
 import { sameContent } from '../../lib/node/canonical.ts';
-import { root, textOf } from '../../lib/root.ts';
-import { run as runCommand } from '../../lib/terminal/flags.ts';
+import { packageRoot, readPackageFile } from '../../lib/root.ts';
+import { parseAndRunCommand as runCommand } from '../../lib/terminal/flags.ts';
 import { graded, gradedInSandbox } from '../apps/cli/in-process.ts';
 import { emptyFolder } from '../apps/database/folders.ts';
 import { frozen, ownRuns } from '../support.ts';
@@ -85,18 +90,18 @@ function handIn(t, text: string, chapter: number): string[] {
   return [join(folder, 'raft.ts'), '--chapter', `${chapter}`, '--runs', join(folder, 'runs')];
 }
 
-for (const [index, chapter] of chapters.filter(({ name }) => hasOneFile(name)).entries()) {
-  const file = oneFile(chapter.name);
-  const node = require(join(root, file)).default;
-  const lines = textOf(file).split('\n');
+for (const [index, chapter] of chapters.filter(({ name }) => hasSingleFileRaft(name)).entries()) {
+  const file = singleFileRaftPath(chapter.name);
+  const node = require(join(packageRoot, file)).default;
+  const lines = readPackageFile(file).split('\n');
   const solution =
-    textOf(lessonFile(chapter.name))
+    readPackageFile(lessonFile(chapter.name))
       .split(/^## /m)
       .find((section) => section.startsWith('Solution: the code')) ?? '';
 
   test(`${file} replays the traces of its chapter`, (t) => {
     for (const trace of ownRuns(chapter))
-      t.equal(firstMismatch(trace, frozen(node)), undefined, trace.header.scenario);
+      t.equal(findReplayMismatch(trace, frozen(node)), undefined, trace.header.scenario);
     t.end();
   });
 
@@ -114,12 +119,12 @@ for (const [index, chapter] of chapters.filter(({ name }) => hasOneFile(name)).e
   });
 
   test(`${file} gets full marks`, async (t) => {
-    const { text } = await graded(...handIn(t, textOf(file), index + 1));
+    const { text } = await graded(...handIn(t, readPackageFile(file), index + 1));
     t.match(text, /\b(\d+) of \1 points: \d+ passed/);
   });
 
   test(`the protocol links each rule to its line in ${file}`, (t) => {
-    const links = textOf(protocolFile(chapter.name)).matchAll(
+    const links = readPackageFile(protocolFile(chapter.name)).matchAll(
       /id="code-([\w-]+)".*\(raft\.ts#L(\d+)\)/g,
     );
     const linked = [...links].map(([, name, line]) => {
@@ -141,15 +146,15 @@ for (const [index, chapter] of chapters.filter(({ name }) => hasOneFile(name)).e
     const listings = [...solution.matchAll(/^```ts\n(.*?)^```/gms)].map(([, code]) => code);
     t.ok(listings.length >= 2);
     for (const part of listings.flatMap((code) => code.split('\n\n')))
-      t.ok(textOf(file).includes(part), part.split('\n')[0]);
+      t.ok(readPackageFile(file).includes(part), part.split('\n')[0]);
     t.end();
   });
 
   if (index === 0) continue;
   test(`the lesson links to a diff that turns the file before into ${file}`, (t) => {
-    t.ok(solution.includes(`(../../${diffFile(chapter.name)})`));
-    const patched = textOf(oneFile(chapters[index - 1].name)).split('\n');
-    const hunks = textOf(diffFile(chapter.name)).matchAll(
+    t.ok(solution.includes(`(../../${raftDiffFile(chapter.name)})`));
+    const patched = readPackageFile(singleFileRaftPath(chapters[index - 1].name)).split('\n');
+    const hunks = readPackageFile(raftDiffFile(chapter.name)).matchAll(
       /^@@ -\d+,(\d+) \+(\d+).*\n((?:[ +-].*\n)+)/gm,
     );
     for (const [, length, start, body] of hunks)
@@ -161,7 +166,7 @@ for (const [index, chapter] of chapters.filter(({ name }) => hasOneFile(name)).e
 
 test('a submission cannot import a raft.ts', async (t) => {
   for (const from of ['../..', 'raft-notebook']) {
-    const borrowed = `export { default } from '${from}/${oneFile('03-voting')}';`;
+    const borrowed = `export { default } from '${from}/${singleFileRaftPath('03-voting')}';`;
     const { text } = await gradedInSandbox(...handIn(t, borrowed, 3));
     t.match(text, /raft\.ts\s+cannot\s+be\s+imported/);
     t.match(text, /\b0 of 30 points/);
@@ -172,7 +177,7 @@ test("init copies no raft.ts but the capstone's blank", async (t) => {
   const folder = emptyFolder(t);
   await runCommand(init, [folder, '--from', 'https://example.com/raft.tgz']);
   t.deepEqual(
-    filesUnder(folder).filter((file) => /raft(\.ts|-diff)/.test(file)),
+    listFilesRecursively(folder).filter((file) => /raft(\.ts|-diff)/.test(file)),
     ['capstone/raft.ts'],
   );
 });

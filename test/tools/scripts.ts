@@ -6,11 +6,11 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Test } from 'tape';
-import { filesUnder, pageFiles } from '../../apps/website/markdown/files.ts';
+import { listFilesRecursively, listMarkdownPages } from '../../apps/website/markdown/files.ts';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
-import { newCluster } from '../../apps/cli/database/cluster.ts';
+import { createClusterConfig } from '../../apps/cli/database/cluster.ts';
 import { Client } from '../../apps/database/client.ts';
-import { root, textOf } from '../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../lib/root.ts';
 import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
 import { kinds } from '../../tools/generate.ts';
 import { resultsFile, rowOf } from '../../tools/zoo-results.ts';
@@ -64,9 +64,11 @@ function staleFiles(copy: string): string[] {
   const read = (path: string) =>
     fs.statSync(path, { throwIfNoEntry: false })?.isFile() && fs.readFileSync(path, 'utf8');
   const within = (top: string) =>
-    generatedFolders.flatMap((name) => filesUnder(join(top, name)).map((file) => join(name, file)));
-  return [...new Set([...pageFiles(), ...within(root), ...within(copy)])].filter(
-    (file) => (read(join(root, file)) || '') !== (read(join(copy, file)) || ''),
+    generatedFolders.flatMap((name) =>
+      listFilesRecursively(join(top, name)).map((file) => join(name, file)),
+    );
+  return [...new Set([...listMarkdownPages(), ...within(packageRoot), ...within(copy)])].filter(
+    (file) => (read(join(packageRoot, file)) || '') !== (read(join(copy, file)) || ''),
   );
 }
 
@@ -92,7 +94,8 @@ export const triedElsewhere = {
 /** Each is given a copy of the checkout, in which it may write. */
 export const tries: Record<string, (t: Test, copy: string) => Promise<unknown>> = {
   // The linter needs the checkout itself, and writes nothing.
-  check: (t) => run(t, root, ['check', 'lib/node/table.test'], /^[1-9]\d* passed, 0 failed$/m),
+  check: (t) =>
+    run(t, packageRoot, ['check', 'lib/node/table.test'], /^[1-9]\d* passed, 0 failed$/m),
 
   async format(t, copy) {
     const file = join(copy, 'untidy.ts');
@@ -123,12 +126,19 @@ export const tries: Record<string, (t: Test, copy: string) => Promise<unknown>> 
     const [bug] = quickMistakes;
     const results = join(copy, resultsFile);
     const stale = JSON.stringify({ ...recordOf(bug), points: -1 });
-    fs.writeFileSync(results, textOf(resultsFile).replace(JSON.stringify(recordOf(bug)), stale));
-    t.notEqual(fs.readFileSync(results, 'utf8'), textOf(resultsFile));
+    fs.writeFileSync(
+      results,
+      readPackageFile(resultsFile).replace(JSON.stringify(recordOf(bug)), stale),
+    );
+    t.notEqual(fs.readFileSync(results, 'utf8'), readPackageFile(resultsFile));
     const output = await run(t, copy, ['zoo', bug.name, 'as-written-in-01'], /\| 20 of 20 \|/);
     t.ok(output.includes(rowOf(recordOf(bug))), output);
-    t.equal(fs.readFileSync(results, 'utf8'), textOf(resultsFile), 'only that result is replaced');
-    t.equal(fs.readFileSync(join(copy, 'docs/zoo.md'), 'utf8'), textOf('docs/zoo.md'));
+    t.equal(
+      fs.readFileSync(results, 'utf8'),
+      readPackageFile(resultsFile),
+      'only that result is replaced',
+    );
+    t.equal(fs.readFileSync(join(copy, 'docs/zoo.md'), 'utf8'), readPackageFile('docs/zoo.md'));
   },
 
   bench: (t, copy) =>
@@ -184,7 +194,7 @@ export const tries: Record<string, (t: Test, copy: string) => Promise<unknown>> 
   },
 
   async node(t, copy) {
-    const [data, cluster] = [join(copy, 'one-node'), newCluster(1, port + 125)];
+    const [data, cluster] = [join(copy, 'one-node'), createClusterConfig(1, port + 125)];
     fs.mkdirSync(data);
     fs.writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
     await serve(t, copy, 'node', 'A', '--data', data).says(/A leads term/);

@@ -1,7 +1,7 @@
 // Shards and parts lose no test, and long files start first.
 
 import test from 'tape';
-import { textOf } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/root.ts';
 import {
   inShard,
   jobsFor,
@@ -37,7 +37,7 @@ test('a file is split only in the nightly tier, and only if it picks its cases b
   t.equal(jobsFor(files, 'long').length, files.length);
   for (const file of split) {
     t.equal(jobsFor([file], 'nightly').length, nightlyParts[file]);
-    t.match(textOf(file), /inThisPart\(/, file);
+    t.match(readPackageFile(file), /inThisPart\(/, file);
   }
   t.end();
 });

@@ -144,14 +144,14 @@ longTest('the parts of a file run each of its cases once, also in one process', 
 
 longTest('--shard runs its share of the files, and --times gives their wall time', async (t) => {
   const inShard = (shard) =>
-    spawnSync(`npm test --silent -- node/table.test lib/recent.test --times --shard ${shard}`, {
+    spawnSync(`npm test --silent -- node/table.test lib/lru-cache.test --times --shard ${shard}`, {
       shell: true,
       encoding: 'utf8',
     });
   const timed = ['1/2', '2/2'].flatMap((each) =>
     inShard(each).stdout.match(/(?<=^ +[\d.]+ s: ).*/gm),
   );
-  t.deepEqual(timed.toSorted(), ['test/lib/node/table.test.ts', 'test/lib/recent.test.ts']);
+  t.deepEqual(timed.toSorted(), ['test/lib/node/table.test.ts', 'test/lib/lru-cache.test.ts']);
   const { status, stderr } = inShard('3/3');
   t.deepEqual([status, stderr], [2, 'There are too few test files for that shard.\n']);
 });

@@ -8,9 +8,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Client } from '../../apps/database/client.ts';
-import { Processes } from '../../apps/database/processes.ts';
+import { ClusterProcesses } from '../../apps/database/processes.ts';
 import { maxStoreBytes } from '../../apps/database/store.ts';
-import { newCluster } from '../../apps/cli/database/cluster.ts';
+import { createClusterConfig } from '../../apps/cli/database/cluster.ts';
 
 const nodes = ['A', 'B', 'C'];
 const loadMs = 5000;
@@ -66,12 +66,14 @@ async function load({ put, port }: Target, clients: number): Promise<Measured> {
 }
 
 /** Runs our cluster, and gives the test the port of the leader. */
-async function withOurs<T>(use: (target: Target, processes: Processes) => Promise<T>): Promise<T> {
+async function withOurs<T>(
+  use: (target: Target, processes: ClusterProcesses) => Promise<T>,
+): Promise<T> {
   const data = mkdtempSync(join(tmpdir(), 'bench-'));
-  const cluster = newCluster(3, 16_000);
+  const cluster = createClusterConfig(3, 16_000);
   writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
   const program = [join(__dirname, '../../bin/raft-notebook.js'), 'node', '--data', data];
-  const processes = new Processes(cluster, program, () => undefined);
+  const processes = new ClusterProcesses(cluster, program, () => undefined);
   try {
     for (const id of nodes) processes.start(id);
     const { id } = await processes.leader(60_000);
@@ -149,7 +151,7 @@ interface Status {
   readonly receivedBytes: number;
 }
 
-const statusOf = async (processes: Processes, id: string) =>
+const statusOf = async (processes: ClusterProcesses, id: string) =>
   (await (await fetch(processes.urlOf(id))).json()) as Status;
 
 /** The most memory that a process has had. Only Linux tells it. */

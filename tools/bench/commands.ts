@@ -3,9 +3,9 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { chapterFrom } from '../../apps/cli/common/choose-chapter.ts';
-import { solutionText } from '../../apps/grader/exercises/exercises.ts';
-import { root, textOf } from '../../lib/root.ts';
+import { parseChapterArgument } from '../../apps/cli/common/choose-chapter.ts';
+import { readMergedSolution } from '../../apps/grader/exercises/exercises.ts';
+import { packageRoot, readPackageFile } from '../../lib/root.ts';
 import { nodeAfter } from '../../test/chapters/capstone/partial.ts';
 import type { Cost } from './process.ts';
 import { costOf } from './process.ts';
@@ -26,16 +26,16 @@ interface Part {
 const correct = (chapter: string): Part => ({
   title: `Grading a correct chapter ${chapter}`,
   line: `grade exercise.ts --chapter ${chapter} --seed 1 --format tap --out out/results.tap`,
-  files: () => ({ 'exercise.ts': solutionText(chapterFrom(chapter)) }),
+  files: () => ({ 'exercise.ts': readMergedSolution(parseChapterArgument(chapter)) }),
   exitCode: 0,
 });
 
 function classOfTwelve(): Record<string, string> {
-  const solution = solutionText(chapterFrom('3'));
+  const solution = readMergedSolution(parseChapterArgument('3'));
   const texts = [
     ...Array.from({ length: 8 }, () => solution),
     solution.replace('me.votedFor === null', 'true'),
-    textOf('chapters/03-voting/exercise.ts'),
+    readPackageFile('chapters/03-voting/exercise.ts'),
     solution.replace('me.votedFor = me.id', 'me.votedFor = null'),
     `${solution}\nexport const typeError: number = 'one';\n`,
   ];
@@ -61,7 +61,7 @@ const parts = {
     title: 'Grading a class of 200 in chapter 1',
     line: 'grade class --all --chapter 1 --seed 1 --out out',
     files() {
-      const solution = solutionText(chapterFrom('1'));
+      const solution = readMergedSolution(parseChapterArgument('1'));
       return Object.fromEntries(
         Array.from({ length: 200 }, (_, place) => [
           `class/student_${4000 + place}_${90_000 + place}_exercise.ts`,
@@ -110,8 +110,8 @@ async function measure(
 ): Promise<void> {
   const rounds = isContinued ? 1 : wanted;
   console.log(`\n${title}, ${rounds === 1 ? 'one round' : `median of ${rounds} rounds`}:`);
-  execFileSync(process.execPath, [join(root, 'bin/refresh.js')]);
-  const args = [join(root, 'bin/raft-notebook.js'), ...line.split(' ')];
+  execFileSync(process.execPath, [join(packageRoot, 'bin/refresh.js')]);
+  const args = [join(packageRoot, 'bin/raft-notebook.js'), ...line.split(' ')];
   const costs: Cost[] = [];
   while (costs.length < rounds) {
     await inScratchFolder(async (folder) => {

@@ -2,9 +2,9 @@
 
 import type { Random } from '../../lib/cluster/random.ts';
 import { randomFrom } from '../../lib/cluster/random.ts';
-import type { Analysis } from '../../lib/logs/analyze.ts';
-import { analyze } from '../../lib/logs/analyze.ts';
-import type { Logs, Terms } from '../../lib/logs/logs.ts';
+import type { LogAnalysis } from '../../lib/log-puzzles/analyze.ts';
+import { analyzeLogPuzzle } from '../../lib/log-puzzles/analyze.ts';
+import type { Logs, Terms } from '../../lib/log-puzzles/logs.ts';
 import { median } from './support.ts';
 
 /** Logs in which each term continues one earlier log. Arbitrary numbers would nearly always be refuted at a glance. */
@@ -21,7 +21,7 @@ export function sampleLogs(random: Random, nodes: number, entries: number, terms
   return Array.from({ length: nodes }, pick);
 }
 
-export const isUndecided = ({ possible, entries }: Analysis): boolean =>
+export const isUndecided = ({ possible, entries }: LogAnalysis): boolean =>
   possible.answer === 'undecided' || entries.some(({ safety }) => safety.answer === 'undecided');
 
 export const figure7: Logs = [
@@ -38,7 +38,7 @@ function report(what: string, grids: readonly Logs[]): void {
   let undecided = 0;
   const ms = grids.map((logs) => {
     const begun = performance.now();
-    if (isUndecided(analyze(logs))) undecided++;
+    if (isUndecided(analyzeLogPuzzle(logs))) undecided++;
     return performance.now() - begun;
   });
   console.log(

@@ -6,8 +6,8 @@ import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { chapter as voting } from '../../chapters/03-voting/teaching/chapter.ts';
 import { startBrowser } from '../browser.ts';
-import { fillingOf } from '../../apps/grader/exercises/exercises.ts';
-import { serve } from '../../apps/cli/notebook.ts';
+import { buildReferenceRuleSource } from '../../apps/grader/exercises/exercises.ts';
+import { serveSiteFolder } from '../../apps/cli/notebook.ts';
 import { buildSite } from '../../apps/website/html/site.ts';
 import { inScratchFolder, median } from './support.ts';
 
@@ -38,7 +38,7 @@ async function benchIn(folder: string): Promise<void> {
   const begun = performance.now();
   await buildSite(folder);
   const built = (performance.now() - begun) / 1000;
-  const server = await serve(folder);
+  const server = await serveSiteFolder(folder);
   const browser = await startBrowser();
   console.log(`\nThe notebook in Chromium ${browser.version()}, median of ${rounds} rounds:`);
   say('building the website', built, 's');
@@ -85,7 +85,7 @@ async function benchIn(folder: string): Promise<void> {
   const frames = await medianOf(() => framesPerSecond(page));
   say('seven nodes in the playground', frames, 'frames per second');
 
-  const { text } = fillingOf(voting);
+  const { text } = buildReferenceRuleSource(voting);
   const solution = JSON.stringify(['exercise:03-voting', text]);
   await page.evaluate(`localStorage.setItem(...${solution})`);
   await page.goto(`${server.address}chapters/03-voting/exercise.ts.html`);

@@ -1,12 +1,12 @@
 // Measures how long the stepper takes from a key to its next screen, at each turning point of the chapters' runs.
 
 import { chapters } from '../../chapters/chapters.ts';
-import { record } from '../../lib/chapter/scenario.ts';
-import { viewOf } from '../../lib/stepper/keys.ts';
-import { sceneOf } from '../../lib/stepper/scene.ts';
-import { pressIn, sessionOf } from '../../lib/stepper/session.ts';
-import { sessionScreen } from '../../lib/stepper/session-screen.ts';
-import { stageOf } from '../../lib/stepper/stage.ts';
+import { recordScenario } from '../../lib/chapter/scenario.ts';
+import { createStepperView } from '../../lib/stepper/keys.ts';
+import { buildLoadedRun } from '../../lib/stepper/loaded-run.ts';
+import { pressInSession, createStepperSession } from '../../lib/stepper/session.ts';
+import { drawSessionScreen } from '../../lib/stepper/session-screen.ts';
+import { makeRunInteractive } from '../../lib/stepper/interactive-run.ts';
 
 /** They step, show the code and the fields, and make a move. */
 const keys = ['right', 'left', 'w', 'f', 'm', 'c', 'return'];
@@ -16,20 +16,21 @@ export function benchStepper(chapterCount = chapters.length): void {
   const msByKey = new Map(['s', ...keys].map((key) => [key, Array<number>()]));
   for (const chapter of chapters.slice(0, chapterCount)) {
     for (const scenario of chapter.scenarios) {
-      const at = () => stageOf(sceneOf(chapter, record(chapter, scenario).trace));
+      const at = () =>
+        makeRunInteractive(buildLoadedRun(chapter, recordScenario(chapter, scenario).trace));
       const stages = { count: 1, at };
-      const timed = (key: string, press: () => ReturnType<typeof pressIn>) => {
+      const timed = (key: string, press: () => ReturnType<typeof pressInSession>) => {
         const begunMs = performance.now();
         const session = press();
-        sessionScreen(session, stages, { columns: 80, rows: 24 });
+        drawSessionScreen(session, stages, { columns: 80, rows: 24 });
         msByKey.get(key)?.push(performance.now() - begunMs);
         return session;
       };
-      const opened = timed('s', () => sessionOf(stages, viewOf()));
+      const opened = timed('s', () => createStepperSession(stages, createStepperView()));
       for (const [place, { point }] of opened.stage.scene.moments.entries()) {
-        let session = { ...opened, view: viewOf(0, place) };
+        let session = { ...opened, view: createStepperView(0, place) };
         for (const key of point ? keys : [])
-          session = timed(key, () => pressIn(session, key, stages, 0));
+          session = timed(key, () => pressInSession(session, key, stages, 0));
       }
     }
   }

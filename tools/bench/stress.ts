@@ -1,13 +1,13 @@
 // Measures how fast the recording of a stress run is judged, beside how fast it can be read at all.
 
 import { join } from 'node:path';
-import { sourceOf } from '../../apps/cli/common/log-files.ts';
+import { openLogSource } from '../../apps/cli/common/log-files.ts';
 import type * as Judging from '../../apps/stress/judge/groups.ts';
 import type * as Recording from '../../apps/stress/judge/recording.ts';
-import { root } from '../../lib/root.ts';
-import { quoted } from '../../lib/terminal/typed.ts';
+import { packageRoot } from '../../lib/root.ts';
+import { quoteForShell } from '../../lib/terminal/format-command.ts';
 import { allFaults } from '../../apps/stress/faults.ts';
-import { stress } from '../../apps/stress/run.ts';
+import { runRealTimeStress } from '../../apps/stress/run.ts';
 import { inScratchFolder, median } from './support.ts';
 
 const rounds = 7;
@@ -27,10 +27,10 @@ export async function benchStress(): Promise<void> {
     require('../../dist/apps/stress/judge/recording.js') as typeof Recording;
   await inScratchFolder(async (folder) => {
     const recording = join(folder, 'recording.jsonl.gz');
-    const command = `node ${quoted(join(root, 'test/apps/stress/maelstrom/raft.js'))} --snapshots`;
+    const command = `node ${quoteForShell(join(packageRoot, 'test/apps/stress/maelstrom/raft.js'))} --snapshots`;
     const settings = { command, program: command, nodes: 5, seconds, seed: 1, faults: allFaults };
-    const { header, messages, elections } = await stress({ ...settings, recording });
-    const source = await sourceOf(recording, 'recording');
+    const { header, messages, elections } = await runRealTimeStress({ ...settings, recording });
+    const source = await openLogSource(recording, 'recording');
     const times: (readonly [judging: number, reading: number])[] = [];
     for (let round = 0; round < rounds; round++) {
       const judging = await msOf(() => judgeRecording(source, header));

@@ -3,8 +3,8 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isInstalled } from '../../apps/grader/submission/toolchains.ts';
-import { root, textOf } from '../../lib/root.ts';
+import { isCommandInstalled } from '../../apps/grader/submission/toolchains.ts';
+import { packageRoot, readPackageFile } from '../../lib/root.ts';
 import { withEdits } from '../../test/bugs/edited.ts';
 import { inScratchFolder, median } from './support.ts';
 
@@ -27,7 +27,7 @@ print(os.times().children_user + os.times().children_system)`;
 
 const grade = [
   process.execPath,
-  join(root, 'bin/raft-notebook.js'),
+  join(packageRoot, 'bin/raft-notebook.js'),
   ...'grade capstone elect --seed 1'.split(' '),
 ];
 
@@ -47,13 +47,17 @@ const cpuSecondsFor = (ending: string, text: string, exitCode: number) =>
 
 export async function benchTypos(rounds: number): Promise<void> {
   console.log('\nThe CPU time of grading Elect, without and with a typo:');
-  execFileSync(process.execPath, [join(root, 'bin/refresh.js')]);
+  execFileSync(process.execPath, [join(packageRoot, 'bin/refresh.js')]);
   for (const { tool, ending, head, edit } of typos) {
-    if (process.platform !== 'linux' || !isInstalled('python3') || !isInstalled(tool)) {
+    if (
+      process.platform !== 'linux' ||
+      !isCommandInstalled('python3') ||
+      !isCommandInstalled(tool)
+    ) {
       console.log(`  raft.${ending}: not measured; that takes Linux, Python, and its language`);
       continue;
     }
-    const text = head + textOf(`test/cases/capstone/correct.${ending}`);
+    const text = head + readPackageFile(`test/cases/capstone/correct.${ending}`);
     // The first grading isn't counted, because it may compile Go's standard packages.
     await cpuSecondsFor(ending, text, 0);
     const correct: number[] = [];

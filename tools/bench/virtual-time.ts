@@ -3,27 +3,35 @@
 import { spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { usualRuns, usualSeconds } from '../../apps/cli/stress/flags.ts';
-import { root } from '../../lib/root.ts';
+import { defaultStressRuns, defaultStressSeconds } from '../../apps/cli/stress/flags.ts';
+import { packageRoot } from '../../lib/root.ts';
 import { costOf } from './process.ts';
 import { inScratchFolder } from './support.ts';
 
 export async function benchVirtualTime(): Promise<void> {
-  const lab = join(root, 'test/apps/stress/lab');
+  const lab = join(packageRoot, 'test/apps/stress/lab');
   await inScratchFolder(async (out) => {
-    const stress = [join(root, 'bin/raft-notebook.js'), 'stress', lab, '--seed', '1', '--out', out];
+    const stress = [
+      join(packageRoot, 'bin/raft-notebook.js'),
+      'stress',
+      lab,
+      '--seed',
+      '1',
+      '--out',
+      out,
+    ];
     // This also fills Go's cache.
     const first = spawnSync(process.execPath, [...stress, '--seconds', '1'], { encoding: 'utf8' });
     if (first.status !== 0 || !first.stdout.includes('(in virtual time)'))
       return console.log(`virtual time: not measured\n${first.stdout}${first.stderr}`);
-    const cost = await costOf([...stress, '--runs', String(usualRuns)], out, 0);
+    const cost = await costOf([...stress, '--runs', String(defaultStressRuns)], out, 0);
     const { seconds, cpuSeconds, megabytes } = cost;
     console.log(
-      `virtual time: ${usualRuns} runs of ${usualSeconds} s take ${seconds.toFixed(1)} s, with building and judging`,
+      `virtual time: ${defaultStressRuns} runs of ${defaultStressSeconds} s take ${seconds.toFixed(1)} s, with building and judging`,
     );
     if (megabytes === 0) return;
     console.log(
-      `times as fast as real time, on each core: ${Math.round((usualRuns * usualSeconds) / cpuSeconds)}`,
+      `times as fast as real time, on each core: ${Math.round((defaultStressRuns * defaultStressSeconds) / cpuSeconds)}`,
     );
     console.log(`most memory, on ${availableParallelism()} cores: ${Math.round(megabytes)} MB`);
   });

@@ -5,9 +5,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Browser } from 'playwright-core';
-import { chapterFrom } from '../../apps/cli/common/choose-chapter.ts';
-import { fillingOf, solutionText } from '../../apps/grader/exercises/exercises.ts';
-import { root } from '../../lib/root.ts';
+import { parseChapterArgument } from '../../apps/cli/common/choose-chapter.ts';
+import {
+  buildReferenceRuleSource,
+  readMergedSolution,
+} from '../../apps/grader/exercises/exercises.ts';
+import { packageRoot } from '../../lib/root.ts';
 import { nodeAfter } from '../../test/chapters/capstone/partial.ts';
 import { startBrowser } from '../browser.ts';
 import { costOf } from './process.ts';
@@ -24,12 +27,12 @@ export async function benchWaits(other: string | undefined, rounds = 3): Promise
   const serving = new AbortController();
   try {
     const checkouts: Checkout[] = [];
-    for (const folder of other === undefined ? [root] : [root, other])
+    for (const folder of other === undefined ? [packageRoot] : [packageRoot, other])
       checkouts.push(await serveNotebook(folder, serving.signal));
     const waits: Record<string, (checkout: Checkout) => Promise<number>> = {
       'grade capstone': (each) => secondsToGrade(each, nodeAfter(5), 'capstone raft.ts'),
       'a cold grading of chapter 3': (each) =>
-        secondsToGrade(each, solutionText(chapterFrom('3')), 'raft.ts --chapter 3'),
+        secondsToGrade(each, readMergedSolution(parseChapterArgument('3')), 'raft.ts --chapter 3'),
       'the workshop of chapter 4, until "solved"': (each) => secondsUntilSolved(each, browser),
     };
     console.log(`\nWhat a student with a correct answer waits for, median of ${rounds} rounds:`);
@@ -67,10 +70,10 @@ const secondsToGrade = ({ bin }: Checkout, text: string, line: string): Promise<
   });
 
 async function secondsUntilSolved({ address }: Checkout, browser: Browser): Promise<number> {
-  const chapter = chapterFrom('4');
+  const chapter = parseChapterArgument('4');
   // Without a GPU, the animation would take more CPU time than the grading.
   const page = await browser.newPage({ reducedMotion: 'reduce' });
-  const work = JSON.stringify([`exercise:${chapter.name}`, fillingOf(chapter).text]);
+  const work = JSON.stringify([`exercise:${chapter.name}`, buildReferenceRuleSource(chapter).text]);
   await page.addInitScript(`localStorage.setItem(...${work})`);
   const begunMs = performance.now();
   await page.goto(`${address}chapters/${chapter.name}/exercise.ts.html`);

@@ -4,15 +4,15 @@ import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { chapterFrom } from '../../apps/cli/common/choose-chapter.ts';
-import { solutionText } from '../../apps/grader/exercises/exercises.ts';
-import { root } from '../../lib/root.ts';
+import { parseChapterArgument } from '../../apps/cli/common/choose-chapter.ts';
+import { readMergedSolution } from '../../apps/grader/exercises/exercises.ts';
+import { packageRoot } from '../../lib/root.ts';
 import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
 import { writeExercise } from '../../test/chapters/attacks/student.ts';
 import { studentOf } from '../../test/chapters/attacks/student-of.ts';
 import { inScratchFolder, median } from './support.ts';
 
-const bin = join(root, 'bin/raft-notebook.js');
+const bin = join(packageRoot, 'bin/raft-notebook.js');
 
 /** With npm's variables, the command would take itself for a script of this checkout, and watch the files here. */
 const env = Object.fromEntries(
@@ -40,7 +40,7 @@ export async function benchWatch({ isShort = false } = {}): Promise<void> {
     execFileSync(process.execPath, [bin, 'init', project, '--from', '0.0.0'], { env });
     console.log(`\nFrom a save to a lost attack, warm, median of ${saves} saves:`);
     for (const number of isShort ? [3] : [...withBugs, 12, 13]) {
-      const chapter = chapterFrom(String(number));
+      const chapter = parseChapterArgument(String(number));
       const file = exerciseFile(chapter);
       const student = await studentOf(chapter);
       writeFileSync(
@@ -58,7 +58,7 @@ export async function benchWatch({ isShort = false } = {}): Promise<void> {
     console.log(`\nFrom a save to the verdict on bug.ts, warm, median of ${saves} saves:`);
     const all: number[] = [];
     for (const number of withBugs) {
-      const chapter = chapterFrom(String(number));
+      const chapter = parseChapterArgument(String(number));
       const args = [String(number), '--bug'];
       const seconds = await secondsAfterSave(project, args, bugFile(chapter), sign.failure, saves);
       row(chapter.name, seconds);
@@ -66,9 +66,9 @@ export async function benchWatch({ isShort = false } = {}): Promise<void> {
     }
     row('median', median(all));
     console.log('\nFrom a save to "nothing wrong so far" for a correct exercise:');
-    const chapter = chapterFrom(String(correct));
+    const chapter = parseChapterArgument(String(correct));
     const file = exerciseFile(chapter);
-    writeFileSync(join(project, file), solutionText(chapter));
+    writeFileSync(join(project, file), readMergedSolution(chapter));
     row(
       chapter.name,
       await secondsAfterSave(project, [String(correct)], file, sign.nothingWrong, saves),

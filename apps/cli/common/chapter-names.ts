@@ -1,8 +1,8 @@
 // Finds the chapter that a person means on a command line, without loading the others.
 
-import { chapterNumber } from '../../../lib/chapter/files.ts';
+import { parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { nearestTo, UsageError } from '../../../lib/terminal/flags.ts';
+import { findNearestName, UsageError } from '../../../lib/terminal/flags.ts';
 
 const loaders = {
   '01-roles': () => import('../../../chapters/01-roles/teaching/chapter.ts'),
@@ -26,16 +26,16 @@ type ChapterName = keyof typeof loaders;
 export const chapterNames = Object.keys(loaders) as ChapterName[];
 
 /** The name of the chapter that is called `3`, `03`, `voting`, or `03-voting`. */
-export const nameMeantBy = (typed: string): ChapterName | undefined =>
+export const findChapterName = (typed: string): ChapterName | undefined =>
   chapterNames.find((name) =>
     /^\d+$/.test(typed)
-      ? chapterNumber(name) === Number(typed)
+      ? parseChapterNumber(name) === Number(typed)
       : [name, name.slice(3)].includes(typed.toLowerCase()),
   );
 
 /** The same, but throws UsageError if there is none. */
-export function chapterNameFrom(typed: string): ChapterName {
-  const found = nameMeantBy(typed);
+export function parseChapterName(typed: string): ChapterName {
+  const found = findChapterName(typed);
   if (found) return found;
   if (/^caps/i.test(typed))
     throw new UsageError(
@@ -43,16 +43,16 @@ export function chapterNameFrom(typed: string): ChapterName {
     );
   const hint = /^\d+$/.test(typed)
     ? `Expected 1 to ${chapterNames.length}.`
-    : `Did you mean ${nearestTo(typed, chapterNames)}?`;
+    : `Did you mean ${findNearestName(typed, chapterNames)}?`;
   throw new UsageError(`There is no chapter '${typed}'. ${hint}`);
 }
 
-export const chapterNamed = async (name: ChapterName): Promise<Chapter> =>
+export const loadChapterByName = async (name: ChapterName): Promise<Chapter> =>
   (await loaders[name]()).chapter;
 
 /** For a command that needs the chapter's exercise. Throws UsageError if it has none. */
-export function withExercise(chapter: Chapter): Chapter {
+export function requireChapterExercise(chapter: Chapter): Chapter {
   if (!chapter.rulesFrom) return chapter;
-  const number = chapterNumber(chapter.name);
+  const number = parseChapterNumber(chapter.name);
   throw new UsageError(`Chapter ${number} has no exercise, because it adds no rules.`);
 }

@@ -5,22 +5,23 @@ import { isFeatureName, withFeatures } from '../../../chapters/teaching/features
 import { featureNames } from '../../../chapters/teaching/feature-names.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { named, UsageError } from '../../../lib/terminal/flags.ts';
-import { list } from '../../../lib/trace/words.ts';
-import { chapterNameFrom, withExercise } from './chapter-names.ts';
+import { requireByName, UsageError } from '../../../lib/terminal/flags.ts';
+import { list } from '../../../lib/trace/format-values.ts';
+import { parseChapterName, requireChapterExercise } from './chapter-names.ts';
 
 /** What every command says about its chapter. */
-export const aboutChapter = 'its number or name, such as 3 or voting';
+export const chapterArgumentHelp = 'its number or name, such as 3 or voting';
 
 /** The chapter that is called `3`, `03`, `voting`, or `03-voting`. Throws UsageError if there is none. */
-export const chapterFrom = (typed: string): Chapter =>
-  named(chapterNameFrom(typed), chapters, 'chapter');
+export const parseChapterArgument = (typed: string): Chapter =>
+  requireByName(parseChapterName(typed), chapters, 'chapter');
 
 /** The same, for a command that needs its exercise. */
-export const gradedChapterFrom = (typed: string): Chapter => withExercise(chapterFrom(typed));
+export const parseGradedChapter = (typed: string): Chapter =>
+  requireChapterExercise(parseChapterArgument(typed));
 
 /** Figure 2 with the features in a list such as `prevote,snapshots`. Throws UsageError if one is unknown. */
-export function featuresFrom(text: string): Assignment {
+export function parseFeatureList(text: string): Assignment {
   const names = text
     .toLowerCase()
     .split(/[\s,+]+/)

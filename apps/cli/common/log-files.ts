@@ -6,14 +6,14 @@ import { basename, dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import { constants, createGunzip } from 'node:zlib';
-import type { Source } from '../../../lib/lines.ts';
+import type { LineSource } from '../../../lib/lines.ts';
 import { isGzipped, readLineBatches } from '../../../lib/lines.ts';
-import type { Section } from '../../../lib/terminal/section.ts';
+import type { SummarySection } from '../../../lib/terminal/section.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { beside, padded, styled } from '../../../lib/terminal/text.ts';
+import { wrapBesideLabel, padToWidth, applyStyle } from '../../../lib/terminal/text.ts';
 
 /** The files that a name with `*` or `?` stands for. The shells of Windows leave that to the program. */
-export function filesMatching(pattern: string): string[] {
+export function expandFilePattern(pattern: string): string[] {
   const files = expanded(pattern);
   if (files.length === 0) throw new UsageError(`No file matches ${pattern}.`);
   return files;
@@ -40,7 +40,7 @@ function expanded(pattern: string): string[] {
 }
 
 /** Opens a file, or the standard input for `-`. */
-export async function sourceOf(file: string, name: string): Promise<Source> {
+export async function openLogSource(file: string, name: string): Promise<LineSource> {
   if (file === '-' || file === '/dev/stdin') return pipeSource(name, process.stdin);
   if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
   const stats = await stat(file);
@@ -56,7 +56,7 @@ export async function sourceOf(file: string, name: string): Promise<Source> {
 }
 
 /** A pipe can be read only once, so its bytes are kept. They are read only when needed, so that an endless line is refused. */
-async function pipeSource(name: string, pipe: AsyncIterable<Uint8Array>): Promise<Source> {
+async function pipeSource(name: string, pipe: AsyncIterable<Uint8Array>): Promise<LineSource> {
   const reader = pipe[Symbol.asyncIterator]();
   const kept: Promise<IteratorResult<Uint8Array>>[] = [];
   async function* chunks(): AsyncGenerator<Uint8Array> {
@@ -74,7 +74,7 @@ async function pipeSource(name: string, pipe: AsyncIterable<Uint8Array>): Promis
 const chunkSize = 1 << 16;
 
 /** Reads bytes, gzipped or not. If they were cut off, what is there is read. */
-const sourceFrom = (name: string, start: Uint8Array, read: () => Readable): Source => ({
+const sourceFrom = (name: string, start: Uint8Array, read: () => Readable): LineSource => ({
   name,
   async *lines() {
     const bytes = read();
@@ -91,10 +91,10 @@ const sourceFrom = (name: string, start: Uint8Array, read: () => Readable): Sour
   },
 });
 
-export interface Summary {
+export interface PrintableSummary {
   /** Without one, it continues another summary. */
   readonly title?: string;
-  readonly summary: readonly Section[];
+  readonly summary: readonly SummarySection[];
 }
 
 const minLabelWidth = 10;
@@ -106,28 +106,30 @@ const harmless = (text: string) => stripVTControlCharacters(text).replace(/[^\P{
 const isToCopy = (text: string) => /^(np[mx] |gzip |\S+$)/.test(text);
 
 /** The summary of logs for a terminal. */
-export function print({ title, summary }: Summary, width: number): string {
+export function formatTerminalSummary({ title, summary }: PrintableSummary, width: number): string {
   const sections = summary.map(({ heading, isBad, lines }) => {
     const labelWidth = lines.reduce(
       (most, [label]) => Math.max(most, label.length + 1),
       minLabelWidth,
     );
     return [
-      styled(isBad ? 'bad' : 'strong', heading),
+      applyStyle(isBad ? 'bad' : 'strong', heading),
       ...lines.flatMap(([label, text]) => {
-        const start = `  ${padded(harmless(label), labelWidth)}`;
-        return isToCopy(text) ? start + harmless(text) : beside(start, harmless(text), width);
+        const start = `  ${padToWidth(harmless(label), labelWidth)}`;
+        return isToCopy(text)
+          ? start + harmless(text)
+          : wrapBesideLabel(start, harmless(text), width);
       }),
     ];
   });
-  return [title === undefined ? [] : [styled('strong', harmless(title))], ...sections]
+  return [title === undefined ? [] : [applyStyle('strong', harmless(title))], ...sections]
     .map((lines) => lines.map((line) => `${line}\n`).join(''))
     .join('\n');
 }
 
-export function printSummary(summary: Summary): void {
+export function printSummary(summary: PrintableSummary): void {
   const { columns, isTTY } = process.stdout;
-  const text = print(summary, Math.min(columns || 100, 120));
+  const text = formatTerminalSummary(summary, Math.min(columns || 100, 120));
   const isColored = isTTY && process.env.NO_COLOR === undefined;
   process.stdout.write(isColored ? text : stripVTControlCharacters(text));
 }

@@ -3,14 +3,14 @@
 import type { Command } from 'commander';
 import type { LogsFlags } from '../../../chapters/06-partitions/teaching/logs-flag.ts';
 import { openWithLogs, withLogsFlag } from '../../../chapters/06-partitions/teaching/logs-flag.ts';
-import { chapterNumber, exerciseFile } from '../../../lib/chapter/files.ts';
+import { parseChapterNumber, exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { Book } from '../../../lib/stepper/guide.ts';
-import { open } from '../../../lib/stepper/open.ts';
+import { openStepper } from '../../../lib/stepper/open.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { quoted } from '../../../lib/terminal/typed.ts';
-import { chapterNamed, chapterNames, withExercise } from './chapter-names.ts';
-import { ownWork } from './project.ts';
+import { quoteForShell } from '../../../lib/terminal/format-command.ts';
+import { loadChapterByName, chapterNames, requireChapterExercise } from './chapter-names.ts';
+import { requireProjectPath } from './project.ts';
 
 export interface ChapterFlags extends LogsFlags {
   readonly exercise?: string | true;
@@ -29,23 +29,27 @@ export function refuseChallengeAndLogs(flags: LogsFlags, other: string): void {
 }
 
 function bookAt({ name }: Chapter): Book {
-  const next = chapterNames.find((each) => chapterNumber(each) === chapterNumber(name) + 1);
-  return { openNextChapter: next && (async () => openWithFlags(await chapterNamed(next), {})) };
+  const next = chapterNames.find(
+    (each) => parseChapterNumber(each) === parseChapterNumber(name) + 1,
+  );
+  return {
+    openNextChapter: next && (async () => openChapterWithFlags(await loadChapterByName(next), {})),
+  };
 }
 
-export async function openWithFlags(
+export async function openChapterWithFlags(
   chapter: Chapter,
   { own, exercise = own, ...flags }: ChapterFlags,
 ): Promise<void> {
   if (!exercise) return openWithLogs(chapter, flags, bookAt(chapter));
   refuseChallengeAndLogs(flags, own ? '--own' : '--exercise');
-  withExercise(chapter);
-  const { openingFor } = await import('../../grader/own-runs.ts');
-  const file = exercise === true ? ownWork(exerciseFile(chapter)) : exercise;
+  requireChapterExercise(chapter);
+  const { loadOpeningFromFile: openingFor } = await import('../../grader/student-runs.ts');
+  const file = exercise === true ? requireProjectPath(exerciseFile(chapter)) : exercise;
   const nodeFlags = [
     own && '--own',
-    exercise === true ? !own && '--exercise' : `--exercise ${quoted(exercise)}`,
+    exercise === true ? !own && '--exercise' : `--exercise ${quoteForShell(exercise)}`,
   ];
   const opening = await openingFor(chapter, file, { own: own ?? false });
-  return open(chapter, flags, opening, nodeFlags.filter(Boolean).join(' '));
+  return openStepper(chapter, flags, opening, nodeFlags.filter(Boolean).join(' '));
 }

@@ -2,9 +2,9 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { isScript, typed } from '../../../lib/terminal/typed.ts';
+import { isRunByNpmScript, formatCommand } from '../../../lib/terminal/format-command.ts';
 
 function hasExercises(folder: string): boolean {
   const chapters = join(folder, 'chapters');
@@ -17,7 +17,7 @@ function hasExercises(folder: string): boolean {
 
 /** The nearest folder around the current one that has exercises. Those of an installed package are nobody's work. */
 function projectFolder(): string | undefined {
-  if (isScript()) return root;
+  if (isRunByNpmScript()) return packageRoot;
   for (let folder = process.cwd(); ; folder = dirname(folder)) {
     if (hasExercises(folder) && !folder.endsWith(join('node_modules', 'raft-notebook')))
       return folder;
@@ -26,12 +26,13 @@ function projectFolder(): string | undefined {
 }
 
 /** Where something goes if no path is given: into the project, or else into the current folder. */
-export const inProject = (path: string): string => relative('', join(projectFolder() ?? '', path));
+export const resolveInProject = (path: string): string =>
+  relative('', join(projectFolder() ?? '', path));
 
 /** A path in the project. Throws UsageError if there is no project. */
-export function ownWork(path: string): string {
-  if (projectFolder() !== undefined) return inProject(path) || '.';
+export function requireProjectPath(path: string): string {
+  if (projectFolder() !== undefined) return resolveInProject(path) || '.';
   throw new UsageError(
-    `There are no exercises in this folder. Name a file, or make them with: ${typed('init')} my-raft`,
+    `There are no exercises in this folder. Name a file, or make them with: ${formatCommand('init')} my-raft`,
   );
 }

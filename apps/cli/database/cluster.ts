@@ -9,22 +9,22 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 import { Option } from 'commander';
-import { fixedMembers } from '../../database/abilities.ts';
-import type { Address, ClusterFile } from '../../database/cluster-file.ts';
-import { readCluster, writeCluster } from '../../database/cluster-file.ts';
-import { makeFolder } from '../../database/files.ts';
-import { lockFolder } from '../../database/folder.ts';
+import { fixedMembersMessage } from '../../database/abilities.ts';
+import type { NetworkAddress, ClusterFile } from '../../database/cluster-file.ts';
+import { readClusterFile, writeClusterFile } from '../../database/cluster-file.ts';
+import { makeFolderDurably } from '../../database/files.ts';
+import { lockNodeFolder } from '../../database/folder.ts';
 import { tryLock } from '../../database/lock.ts';
-import { sayOutlook } from '../../database/outlook.ts';
-import { Processes } from '../../database/processes.ts';
-import { objectionTo, plainText } from '../../database/websites.ts';
-import { typed } from '../../../lib/terminal/typed.ts';
-import { root } from '../../../lib/root.ts';
-import { inProject } from '../common/project.ts';
-import { subcommand, UsageError, wholeNumber } from '../../../lib/terminal/flags.ts';
+import { describeClusterAvailability } from '../../database/cluster-status.ts';
+import { ClusterProcesses } from '../../database/processes.ts';
+import { findCrossOriginProblem, plainTextHeaders } from '../../database/cross-origin.ts';
+import { formatCommand } from '../../../lib/terminal/format-command.ts';
+import { packageRoot } from '../../../lib/root.ts';
+import { resolveInProject } from '../common/project.ts';
+import { createSubcommand, UsageError, positiveIntegerUpTo } from '../../../lib/terminal/flags.ts';
 import { Client } from '../../database/client.ts';
 import type { NodeFlags } from './node.ts';
-import { chosenNode, execOption, nodeOption } from './own-node.ts';
+import { loadChosenNode, execOption, nodeOption } from './custom-node.ts';
 
 const names = ['A', 'B', 'C', 'D', 'E', 'F', 'G'];
 
@@ -50,20 +50,24 @@ interface Flags extends NodeFlags {
   readonly own?: true;
 }
 
-export const command = subcommand('cluster', 'Runs a database on this computer.')
+export const command = createSubcommand('cluster', 'Runs a database on this computer.')
   .argument('[order...]', 'what a cluster that is already running should do, such as: crash B')
-  .option('--nodes <number>', 'how many nodes it starts with', wholeNumber(names.length), 3)
-  .option('--data <folder>', 'the folder for everything that the nodes write', inProject('data'))
+  .option('--nodes <number>', 'how many nodes it starts with', positiveIntegerUpTo(names.length), 3)
+  .option(
+    '--data <folder>',
+    'the folder for everything that the nodes write',
+    resolveInProject('data'),
+  )
   .option(
     '--port <number>',
     `the base of its ports: A has this plus 1, B plus 2, and orders go to this plus ${orderPort(0)}`,
-    wholeNumber(60_000),
+    positiveIntegerUpTo(60_000),
     8000,
   )
   .addOption(
     new Option('--own', 'your exercises, once chapter 8 is solved; --data is then data/own')
       .conflicts(['node', 'exec'])
-      .implies({ data: inProject('data/own') }),
+      .implies({ data: resolveInProject('data/own') }),
   )
   .addOption(nodeOption())
   .addOption(execOption())
@@ -75,14 +79,14 @@ export const command = subcommand('cluster', 'Runs a database on this computer.'
 /** Checks the node before anything is written. Otherwise, each process would report the same mistake. */
 async function prepare(flags: Flags) {
   if (!flags.own) {
-    const { canChangeMembers, stop } = await chosenNode(flags);
+    const { canChangeMembers, stop } = await loadChosenNode(flags);
     stop();
     return { ...(await open(flags)), canChangeMembers, node: flags.node };
   }
-  const save = await (await import('./own-raft.ts')).ownRaftFor(flags.data);
+  const save = await (await import('./student-raft.ts')).prepareStudentRaft(flags.data);
   const opened = await open(flags);
   const node = save();
-  const { canChangeMembers } = await chosenNode({ node });
+  const { canChangeMembers } = await loadChosenNode({ node });
   return { ...opened, canChangeMembers, node };
 }
 
@@ -90,7 +94,7 @@ async function launch(flags: Flags): Promise<void> {
   const { port, data, exec, losesUnsynced } = flags;
   const { cluster, members, canChangeMembers, node } = await prepare(flags);
   const program = [
-    join(root, 'bin/raft-notebook.js'),
+    join(packageRoot, 'bin/raft-notebook.js'),
     'node',
     '--data',
     data,
@@ -98,7 +102,7 @@ async function launch(flags: Flags): Promise<void> {
     ...(exec === undefined ? [] : ['--exec', exec]),
     ...(losesUnsynced ? ['--loses-unsynced'] : []),
   ];
-  const processes = new Processes(cluster, program, (text) => console.log(text));
+  const processes = new ClusterProcesses(cluster, program, (text) => console.log(text));
   const running = { processes, client: new Client(() => processes.urls()), canChangeMembers };
   const end = () => void processes.stop().then(() => process.exit());
   process.on('SIGINT', end).on('SIGTERM', end).on('SIGHUP', end);
@@ -112,7 +116,7 @@ async function launch(flags: Flags): Promise<void> {
     .on('error', ({ message }) => console.log(`Orders can only be typed here: ${message}`))
     .listen(orderPort(port), 'localhost');
   for (const id of leader?.voters ?? members) console.log(`${id}  ${processes.urlOf(id)}`);
-  const outlook = async () => sayOutlook(await processes.statuses());
+  const outlook = async () => describeClusterAvailability(await processes.statuses());
   const url = leader && `${processes.urlOf(leader.id)}x`;
   console.log(
     url ? `\nTry: curl -X PUT ${url} -d 1\n     curl ${url}\n` : `\n${await outlook()}\n`,
@@ -136,14 +140,14 @@ async function open(flags: Flags): Promise<{ cluster: ClusterFile; members: read
   const hasFolder = existsSync(data);
   if (hasFolder) await lockCluster(data);
   const isNew = !existsSync(file);
-  const cluster = isNew ? newCluster(nodes, port) : readCluster(file);
+  const cluster = isNew ? createClusterConfig(nodes, port) : readClusterFile(file);
   // The founders may all have been removed since. Only the logs say who votes now, so every node that has one starts.
   const members = Object.entries(cluster.nodes).filter(
     ([id]) => cluster.voters.includes(id) || existsSync(join(data, id)),
   );
   for (const [id] of members.filter(([each]) => existsSync(join(data, each)))) {
     // It may have been started on its own. Each node takes its lock itself.
-    const unlock = await lockFolder(data, id);
+    const unlock = await lockNodeFolder(data, id);
     unlock();
   }
   for (const address of members.flatMap(([, { clients, peers }]) => [clients, peers])) {
@@ -159,11 +163,11 @@ async function open(flags: Flags): Promise<{ cluster: ClusterFile; members: read
       `The nodes and their ports stay as in ${file}. For a new cluster, choose another --data.`,
     );
   if (!hasFolder) {
-    makeFolder(data);
+    makeFolderDurably(data);
     // Now it can be locked. Another cluster may have been faster.
     return open(flags);
   }
-  if (isNew) writeCluster(file, cluster);
+  if (isNew) writeClusterFile(file, cluster);
   return { cluster, members: members.map(([id]) => id) };
 }
 
@@ -175,7 +179,7 @@ async function lockCluster(data: string): Promise<void> {
 }
 
 /** Throws UsageError if another program has the port. A node reports any other trouble with its address itself. */
-function expectFree({ host, port }: Address, advice: string): Promise<void> {
+function expectFree({ host, port }: NetworkAddress, advice: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const server = createServer().on('error', ({ code }: NodeJS.ErrnoException) => {
       if (code !== 'EADDRINUSE') return resolve();
@@ -190,7 +194,7 @@ function expectFree({ host, port }: Address, advice: string): Promise<void> {
 }
 
 interface Running {
-  readonly processes: Processes;
+  readonly processes: ClusterProcesses;
   readonly client: Client;
   readonly canChangeMembers: boolean;
 }
@@ -198,21 +202,21 @@ interface Running {
 /** Shows the nodes to a notebook on this computer, and takes orders from other terminals. */
 async function serve(running: Running, request: IncomingMessage, response: ServerResponse) {
   const { method, headers } = request;
-  const objection = objectionTo(headers, running.processes.cluster);
-  if (objection) return response.writeHead(403, plainText).end(objection);
+  const objection = findCrossOriginProblem(headers, running.processes.cluster);
+  if (objection) return response.writeHead(403, plainTextHeaders).end(objection);
   if (method === 'GET') {
     if (headers.origin) response.setHeader('Access-Control-Allow-Origin', headers.origin);
     const states = JSON.stringify(await running.processes.states());
-    return response.writeHead(200, plainText).end(states);
+    return response.writeHead(200, plainTextHeaders).end(states);
   }
   // Only a browser says where a request comes from, and no page may give orders.
   if (headers.origin !== undefined) {
-    return response.writeHead(400, plainText).end('Expected an order from a terminal.');
+    return response.writeHead(400, plainTextHeaders).end('Expected an order from a terminal.');
   }
   const body = await text(request);
   const words = body.startsWith('[') ? (JSON.parse(body) as unknown[]).map(String) : wordsOf(body);
   const { ok, says } = await obey(running, words);
-  return response.writeHead(ok ? 200 : 400, plainText).end(says);
+  return response.writeHead(ok ? 200 : 400, plainTextHeaders).end(says);
 }
 
 /** The value of `set` is the rest of the line, with the spaces in it. */
@@ -226,7 +230,7 @@ async function tell(port: number, order: readonly string[]): Promise<void> {
   const body = order.length > 1 ? JSON.stringify(order) : order.join('');
   const response = await fetch(address, { method: 'POST', body }).catch(() => {
     throw new UsageError(
-      `No cluster takes orders at ${address}. Start one with ${typed('cluster').replace(/ --$/, '')}.`,
+      `No cluster takes orders at ${address}. Start one with ${formatCommand('cluster').replace(/ --$/, '')}.`,
     );
   });
   const says = Buffer.from(await response.arrayBuffer()).toString();
@@ -235,7 +239,7 @@ async function tell(port: number, order: readonly string[]): Promise<void> {
 }
 
 /** The addresses of all nodes that it may ever have. Clients use one port of each, and the other nodes use another. */
-export const newCluster = (nodes: number, port: number): ClusterFile => ({
+export const createClusterConfig = (nodes: number, port: number): ClusterFile => ({
   voters: names.slice(0, nodes),
   nodes: Object.fromEntries(
     names.map((name, place) => [
@@ -262,7 +266,7 @@ async function carryOut(
   { processes, client, canChangeMembers }: Running,
   [verb = '', id = '', ...others]: readonly string[],
 ): Promise<string | void> {
-  if (!canChangeMembers && ['add', 'remove'].includes(verb)) throw new Error(fixedMembers);
+  if (!canChangeMembers && ['add', 'remove'].includes(verb)) throw new Error(fixedMembersMessage);
   switch (verb) {
     case 'set':
       return client.set(id, others.join(' '));

@@ -2,35 +2,35 @@
 
 import { join } from 'node:path';
 import { foundedBy } from '../../../chapters/11-membership/state.ts';
-import { fixedMembers } from '../../database/abilities.ts';
-import { readCluster } from '../../database/cluster-file.ts';
-import { startNode } from '../../database/start.ts';
-import { subcommand, UsageError } from '../../../lib/terminal/flags.ts';
-import type { OwnFlags } from './own-node.ts';
-import { chosenNode, execOption, nodeOption } from './own-node.ts';
-import { inProject } from '../common/project.ts';
+import { fixedMembersMessage } from '../../database/abilities.ts';
+import { readClusterFile } from '../../database/cluster-file.ts';
+import { startDatabaseNode } from '../../database/start.ts';
+import { createSubcommand, UsageError } from '../../../lib/terminal/flags.ts';
+import type { CustomNodeFlags } from './custom-node.ts';
+import { loadChosenNode, execOption, nodeOption } from './custom-node.ts';
+import { resolveInProject } from '../common/project.ts';
 
-export interface NodeFlags extends OwnFlags {
+export interface NodeFlags extends CustomNodeFlags {
   readonly data: string;
   readonly losesUnsynced?: true;
 }
 
-export const command = subcommand('node', 'Runs a single node of a cluster.')
+export const command = createSubcommand('node', 'Runs a single node of a cluster.')
   .argument('<name>', 'its name in the file of the cluster, such as A')
   .option(
     '--data <folder>',
     'the folder with cluster.json, and with what the nodes write',
-    inProject('data'),
+    resolveInProject('data'),
   )
   .addOption(nodeOption())
   .addOption(execOption())
   .option('--loses-unsynced', 'make a crash undo the last second of writes, like a power failure')
   .action(async (name: string, flags: NodeFlags) => {
-    const cluster = readCluster(join(flags.data, 'cluster.json'));
-    const { rules, canChangeMembers } = await chosenNode(flags);
+    const cluster = readClusterFile(join(flags.data, 'cluster.json'));
+    const { rules, canChangeMembers } = await loadChosenNode(flags);
     // It would take itself for a voter, and disturb the others with elections.
     if (!canChangeMembers && !cluster.voters.includes(name))
-      throw new UsageError(`${name} is not a voter. ${fixedMembers}`);
+      throw new UsageError(`${name} is not a voter. ${fixedMembersMessage}`);
     // A node that cannot write, for example because its disk is full, must not go on. This is a crash like any other.
     const stop = (error: Error) => {
       console.error(`${name} stops: ${error.message}`);
@@ -40,7 +40,7 @@ export const command = subcommand('node', 'Runs a single node of a cluster.')
     process.prependListener('uncaughtException', stop);
     // If it was started by `cluster`, it ends with it.
     process.on('disconnect', () => process.exit());
-    await startNode(rules, name, {
+    await startDatabaseNode(rules, name, {
       cluster,
       data: flags.data,
       ...(!cluster.voters.includes(name) && {

@@ -5,12 +5,12 @@ import { chapter as persistence } from '../../../chapters/08-persistence/teachin
 import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
 import { foundedBy } from '../../../chapters/11-membership/state.ts';
 import { isAdapted } from '../../database/adapter.ts';
-import { readCluster } from '../../database/cluster-file.ts';
-import { forReaders } from '../../database/commands.ts';
-import { databaseAt, limitedDatabase } from '../../database/limits.ts';
+import { readClusterFile } from '../../database/cluster-file.ts';
+import { unescapingReviver } from '../../database/commands.ts';
+import { buildDatabaseAtRevision, limitedDatabase } from '../../database/limits.ts';
 import type { StartRecord } from '../../database/record.ts';
 import { readRecords } from '../../database/read-records.ts';
-import { recordedTiming, Replay } from '../../database/replay.ts';
+import { recordedTiming, ClusterReplay } from '../../database/replay.ts';
 import {
   answersMatchFirstExecution,
   linearizability,
@@ -19,13 +19,13 @@ import {
 import type { Fact } from '../../../lib/checks/property.ts';
 import { describeViolation } from '../../../lib/checks/property.ts';
 import { Run } from '../../../lib/cluster/run.ts';
-import { explainedOnlyIfSame } from '../../../lib/grader/render/trace.ts';
+import { dropFiredRulesIfDifferent } from '../../../lib/grader/render/trace.ts';
 import type { NodeId, RaftNode } from '../../../lib/node/contract.ts';
-import { faultsOf, recordRun } from '../../../lib/chapter/scenario.ts';
-import type { OwnFlags } from './own-node.ts';
-import { chosenNode, execOption, nodeOption } from './own-node.ts';
-import { inProject } from '../common/project.ts';
-import { subcommand, UsageError } from '../../../lib/terminal/flags.ts';
+import { listFaultProperties, recordRun } from '../../../lib/chapter/scenario.ts';
+import type { CustomNodeFlags } from './custom-node.ts';
+import { loadChosenNode, execOption, nodeOption } from './custom-node.ts';
+import { resolveInProject } from '../common/project.ts';
+import { createSubcommand, UsageError } from '../../../lib/terminal/flags.ts';
 import { openTrace } from '../../../lib/stepper/open.ts';
 import { writeTrace } from '../../../lib/trace/files.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
@@ -41,14 +41,14 @@ const ofUnlimitedStore = [linearizability, machineFollowsLog, answersMatchFirstE
  * were, and a trace that begins at a step or shortly before it. Without a step, it begins at the start, or before what is wrong.
  */
 export function replayRecords(data: string, from?: number, rules: RaftNode = limitedDatabase) {
-  const { voters, nodes: known } = readCluster(join(data, 'cluster.json'));
+  const { voters, nodes: known } = readClusterFile(join(data, 'cluster.json'));
   const records = readRecords(data, Object.keys(known));
   const nodes = [...new Set([...voters, ...records.nodes])].sort();
   const runsOwnNode = rules !== limitedDatabase;
   // An upgrade may come between two lives of a node.
   const rulesOf = new Map<NodeId, RaftNode>();
   const onStart = (id: NodeId, start: StartRecord) =>
-    rulesOf.set(id, runsOwnNode ? rules : databaseAt(start.rules));
+    rulesOf.set(id, runsOwnNode ? rules : buildDatabaseAtRevision(start.rules));
   // Like a real node, it is told only of the first voters.
   const node: RaftNode = {
     init: (id, _, saved) =>
@@ -64,14 +64,14 @@ export function replayRecords(data: string, from?: number, rules: RaftNode = lim
   // An own node may be from an earlier chapter, so it owes us only the guarantees.
   // Without sessions, it may execute a retry twice.
   const owed = isAdapted(rules.init('A', ['B', 'C'])) ? persistence : chapter;
-  const properties = runsOwnNode ? owed.properties : faultsOf(chapter);
+  const properties = runsOwnNode ? owed.properties : listFaultProperties(chapter);
   const run = new Run(node, { ...options, properties });
   // A trace can only begin when no message is in flight.
   const begins = [0];
   run.listen(() => {
     if (run.cluster.inFlight.length === 0) begins.push(run.steps);
   });
-  const ending = new Replay(run, node, records, runsOwnNode, onStart).play();
+  const ending = new ClusterReplay(run, node, records, runsOwnNode, onStart).play();
   const isExcused =
     ofUnlimitedStore.some(({ name }) => name === run.violation?.property) &&
     nodes.some((id) => 'hasEnforced' in run.stateOf(id));
@@ -84,7 +84,7 @@ export function replayRecords(data: string, from?: number, rules: RaftNode = lim
   const begin = begins.findLast((step) => step <= wanted) ?? 0;
 
   const before = new Run(node, options);
-  const replay = new Replay(before, node, records, runsOwnNode, onStart);
+  const replay = new ClusterReplay(before, node, records, runsOwnNode, onStart);
   replay.play(begin);
   const start = Object.fromEntries(nodes.map((id) => [id, before.stateOf(id)]));
   const about = {
@@ -97,7 +97,7 @@ export function replayRecords(data: string, from?: number, rules: RaftNode = lim
   };
   const down = nodes.filter((id) => !before.cluster.isUp(id));
   // Another node may have rules with the names of ours.
-  const shownNode = runsOwnNode ? explainedOnlyIfSame(node, chapter.node) : node;
+  const shownNode = runsOwnNode ? dropFiredRulesIfDifferent(node, chapter.node) : node;
   const { trace } = recordRun(about, shownNode, { ...options, start }, (shown) => {
     for (const id of down) shown.crash(id);
     replay.continueIn(shown).play(maxShown);
@@ -116,20 +116,20 @@ export function replayRecords(data: string, from?: number, rules: RaftNode = lim
   return { problem, gap, steps: run.steps, trace: { ...trace, header } };
 }
 
-interface Flags extends OwnFlags {
+interface Flags extends CustomNodeFlags {
   readonly data: string;
   readonly from?: number;
   readonly print?: true;
 }
 
-export const command = subcommand('replay', "Replays a real cluster's run on the pure rules.")
-  .option('--data <folder>', 'the folder of the cluster', inProject('data'))
+export const command = createSubcommand('replay', "Replays a real cluster's run on the pure rules.")
+  .option('--data <folder>', 'the folder of the cluster', resolveInProject('data'))
   .option('--from <step>', `the step from which to open it; ${maxShown} steps fit`, Number)
   .addOption(nodeOption())
   .addOption(execOption())
   .option('--print', 'only say whether the rules do the same')
   .action(async ({ data, from, print, ...own }: Flags) => {
-    const { rules: node } = await chosenNode(own);
+    const { rules: node } = await loadChosenNode(own);
     const { problem, gap, steps, trace } = replayRecords(data, from, node);
     if (gap !== undefined && steps === 0) throw new UsageError(`Nothing can be replayed: ${gap}.`);
     const which = gap === undefined ? 'all' : 'the first';
@@ -145,6 +145,6 @@ export const command = subcommand('replay', "Replays a real cluster's run on the
     if (print || node !== limitedDatabase) return;
     await openTrace(
       { ...chapter, node: limitedDatabase },
-      JSON.parse(JSON.stringify(trace), forReaders) as Trace,
+      JSON.parse(JSON.stringify(trace), unescapingReviver) as Trace,
     );
   });

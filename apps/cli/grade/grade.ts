@@ -2,18 +2,18 @@
 
 import { Option } from 'commander';
 import { featureNames, milestoneNames } from '../../../chapters/teaching/feature-names.ts';
-import { formatNames } from '../../../lib/grader/report/formats.ts';
-import { seedFrom, subcommand } from '../../../lib/terminal/flags.ts';
+import { reportFormatNames } from '../../../lib/grader/report/formats.ts';
+import { parseSeedFlag, createSubcommand } from '../../../lib/terminal/flags.ts';
 import type { GradingOutcome } from '../../grader/gradebook/grade-all.ts';
 import type { Workers } from '../../grader/jobs/workers.ts';
-import type { TypedFlags } from './grade-at.ts';
+import type { RawGradeFlags } from './run-grade.ts';
 
-export const aboutUnsandboxed =
+export const allowUnsandboxedHelp =
   'run a Python or Go program that is found in a submission, with all your rights';
 
 /** The command line; `tell` is given what it leads to. It uses threads of its own, unless they are `borrowed`. */
-export const gradeCommand = (tell: (outcome: GradingOutcome) => void, borrowed?: Workers) =>
-  subcommand(
+export const createGradeCommand = (tell: (outcome: GradingOutcome) => void, borrowed?: Workers) =>
+  createSubcommand(
     'grade',
     'Grades exercises. The exit code is 0 if every test passed, 1 if one failed, 2 if the command line or the course is wrong, and 3 if the grader itself failed.',
   )
@@ -28,7 +28,7 @@ export const gradeCommand = (tell: (outcome: GradingOutcome) => void, borrowed?:
     .option(
       '--chapter <chapter>',
       `grade only this chapter, the capstone, or this milestone of it (${milestoneNames.join(', ')}); may be repeated`,
-      (text, others: TypedFlags['chapter'] = []) => [...others, text],
+      (text, others: RawGradeFlags['chapter'] = []) => [...others, text],
     )
     .option(
       '--features <names>',
@@ -41,12 +41,12 @@ export const gradeCommand = (tell: (outcome: GradingOutcome) => void, borrowed?:
         'grade our solution instead of a file, to rehearse a grade',
       ).conflicts(['all', 'continue', 'exec', 'build', 'allowUnsandboxed']),
     )
-    .option('--allow-unsandboxed', aboutUnsandboxed)
+    .option('--allow-unsandboxed', allowUnsandboxedHelp)
     .option('--exec <command>', 'grade a program in any language, which this starts in the folder')
     .option('--build <command>', 'compile the program first')
     .addOption(
       new Option('--format <name>', 'the format of the result')
-        .choices(formatNames)
+        .choices(reportFormatNames)
         .default('text'),
     )
     .option('--out <file>', 'write the result there; with --all, a folder for all results')
@@ -56,15 +56,15 @@ export const gradeCommand = (tell: (outcome: GradingOutcome) => void, borrowed?:
       '--continue',
       'with --all, reuse the results that are up to date, and keep students who are in no download',
     )
-    .option('--seed <number>', 'repeat a grading with the number in its result', seedFrom)
+    .option('--seed <number>', 'repeat a grading with the number in its result', parseSeedFlag)
     .option('--skip-types', 'do not type-check')
-    .action(async (first: string | undefined, more: string[], flags: TypedFlags) => {
+    .action(async (first: string | undefined, more: string[], flags: RawGradeFlags) => {
       if (!borrowed) (await import('../../grader/jobs/workers.ts')).startThreadEarly();
-      const { gradeAsTyped } = await import('./grade-at.ts');
+      const { runGradeCommand: gradeAsTyped } = await import('./run-grade.ts');
       tell(await gradeAsTyped(first === undefined ? [] : [first, ...more], flags, borrowed));
     });
 
-export const command = gradeCommand(({ text, ok, isIncomplete }) => {
+export const command = createGradeCommand(({ text, ok, isIncomplete }) => {
   process.stdout.write(text);
   process.exitCode = isIncomplete ? 3 : Number(!ok);
 });

@@ -2,7 +2,7 @@
 
 import { isSuiteArgument } from '../../api/ignored-submission.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { quoted, typed } from '../../../lib/terminal/typed.ts';
+import { quoteForShell, formatCommand } from '../../../lib/terminal/format-command.ts';
 
 /** `paths` are the arguments without the flags, and `words` is all that was typed after `test`. */
 export function refuseSeveralSuites(paths: readonly string[], words: readonly string[]): void {
@@ -11,9 +11,9 @@ export function refuseSeveralSuites(paths: readonly string[], words: readonly st
   const rest = [...words];
   for (const suite of suites) rest.splice(rest.indexOf(suite), 1);
   // Unlike `&&`, xargs goes on after a failure, and unlike a loop, it fails in the end. tape would not take our flags.
-  const each = [typed('test'), '{}', ...rest.map(quoted)].join(' ');
+  const each = [formatCommand('test'), '{}', ...rest.map(quoteForShell)].join(' ');
   throw new UsageError(
     `This command runs one suite, but got ${suites.length}. To run them all:\n` +
-      `  printf '%s\\0' ${suites.map(quoted).join(' ')} | xargs -0 -I {} ${each}`,
+      `  printf '%s\\0' ${suites.map(quoteForShell).join(' ')} | xargs -0 -I {} ${each}`,
   );
 }

@@ -2,22 +2,22 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
-import { firstMismatch } from '../../../lib/chapter/replay.ts';
+import { findReplayMismatch } from '../../../lib/chapter/replay.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { nodeOf } from '../../../lib/chapter/scenario.ts';
-import { isBlank } from '../../../lib/exercise/carry.ts';
-import { cleanLine } from '../../../lib/grader/report/clean.ts';
-import { formatYamlCause, yamlBlock } from '../../../lib/grader/report/tap.ts';
+import { resolveChapterNode } from '../../../lib/chapter/scenario.ts';
+import { isBlankExercise } from '../../../lib/exercise/earlier-exercises.ts';
+import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
+import { formatYamlCause, formatYamlBlock } from '../../../lib/grader/report/tap.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { partName } from '../../../lib/rules/node.ts';
-import { isForStudent } from '../../../lib/stepper/exercise.ts';
+import { mayBeStudentRun } from '../../../lib/stepper/exercise.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { quoted, typed } from '../../../lib/terminal/typed.ts';
+import { quoteForShell, formatCommand } from '../../../lib/terminal/format-command.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
-import { sayMismatch } from '../../../lib/trace/mismatch.ts';
+import { describeReplayMismatch } from '../../../lib/trace/mismatch.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 import { chapterIn } from '../../../myths/myths.ts';
-import { inProject } from '../common/project.ts';
+import { resolveInProject } from '../common/project.ts';
 
 /** A node that replays a trace, and what to call it. */
 export interface Replayer {
@@ -34,7 +34,7 @@ interface StoredRun {
 }
 
 /** Throws if the file is no trace, or one that can't be replayed. */
-export function storedRunAt(file: string): StoredRun {
+export function readReplayableRun(file: string): StoredRun {
   const trace = readTrace(file);
   const { header } = trace;
   const { log, myth, variant, without } = header;
@@ -47,7 +47,10 @@ export function storedRunAt(file: string): StoredRun {
   ];
   try {
     const chapter = chapterIn(header);
-    const rules = { node: nodeOf(chapter, header), title: title.filter(Boolean).join(', ') };
+    const rules = {
+      node: resolveChapterNode(chapter, header),
+      title: title.filter(Boolean).join(', '),
+    };
     return { file, trace, chapter, rules };
   } catch (error) {
     throw new UsageError(`${file}: ${error instanceof Error ? error.message : String(error)}.`);
@@ -56,39 +59,39 @@ export function storedRunAt(file: string): StoredRun {
 
 /** A trace doesn't name the file that has recorded it, so the command is only an offer. */
 function offerOtherNode({ file, trace, chapter }: StoredRun): string {
-  const command = `${typed('test')} ${quoted(file)}`;
-  const exercise = inProject(exerciseFile(chapter));
-  const isBegun = existsSync(exercise) && !isBlank(chapter, readFileSync(exercise, 'utf8'));
-  return isBegun && isForStudent(chapter, trace.header)
-    ? `If your exercise recorded this run, replay it with that: ${command} ${quoted(exercise)}`
+  const command = `${formatCommand('test')} ${quoteForShell(file)}`;
+  const exercise = resolveInProject(exerciseFile(chapter));
+  const isBegun = existsSync(exercise) && !isBlankExercise(chapter, readFileSync(exercise, 'utf8'));
+  return isBegun && mayBeStudentRun(chapter, trace.header)
+    ? `If your exercise recorded this run, replay it with that: ${command} ${quoteForShell(exercise)}`
     : `If another node recorded this run, replay it with that node's file: ${command} FILE`;
 }
 
 /** Prints TAP, and returns whether the run repeats. */
-export function testTrace(stored: StoredRun, { node, title } = stored.rules): boolean {
+export function replayTraceAsTest(stored: StoredRun, { node, title } = stored.rules): boolean {
   const { file, trace, rules } = stored;
-  const mismatch = firstMismatch(trace, node);
+  const mismatch = findReplayMismatch(trace, node);
   const { steps, violation, outcome } = trace.header;
   const broken = violation?.property ?? outcome.violates;
   const notes = mismatch
     ? [
-        ...sayMismatch(trace, mismatch).split('\n'),
-        `See the recorded step: ${typed('run')} ${quoted(file)} --step ${mismatch.step}`,
+        ...describeReplayMismatch(trace, mismatch).split('\n'),
+        `See the recorded step: ${formatCommand('run')} ${quoteForShell(file)} --step ${mismatch.step}`,
         'A correct node of another design may differ, too.',
         node === rules.node
           ? offerOtherNode(stored)
-          : `To find out whether a node is correct, use ${typed('grade')}.`,
+          : `To find out whether a node is correct, use ${formatCommand('grade')}.`,
       ]
     : [
         `${steps} ${steps === 1 ? 'step' : 'steps'} replayed, with the same states and effects. A replay doesn't check safety; a suite does.`,
         ...(broken === undefined ? [] : [`The recording says that this run breaks "${broken}".`]),
       ];
   // In the name of a test, `# TODO` would turn a failure into a pass.
-  const name = cleanLine(`${file} repeats with ${title}`).replace(/[\\#]/g, '\\$&');
+  const name = sanitizeLine(`${file} repeats with ${title}`).replace(/[\\#]/g, '\\$&');
   const lines = notes.map((note) => note.replace(/\p{Cc}/gu, ' '));
   // tap-spec crashes at a failure that has no comment as its heading.
   const result = mismatch
-    ? ['# Replay', `not ok 1 - ${name}`, ...yamlBlock(formatYamlCause(lines.join('\n')))]
+    ? ['# Replay', `not ok 1 - ${name}`, ...formatYamlBlock(formatYamlCause(lines.join('\n')))]
     : [`ok 1 - ${name}`, ...lines.map((line) => `# ${line}`)];
   console.log(['TAP version 13', ...result, '1..1'].join('\n'));
   return !mismatch;

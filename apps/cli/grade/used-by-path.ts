@@ -4,7 +4,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, relative, resolve, sep } from 'node:path';
 import { gradedPaths } from '../../api/grade.ts';
 import { listImportedFiles } from '../../../lib/grader/sandbox/trusted.ts';
-import { root, runningFile } from '../../../lib/root.ts';
+import { packageRoot, resolveRuntimeFile } from '../../../lib/root.ts';
 
 const canonical = (path: string) => (existsSync(path) ? realpathSync.native(path) : resolve(path));
 
@@ -16,7 +16,7 @@ export async function watchUseByPath(
   const imported = await listImportedFiles(suite);
   const wanted = paths.map(canonical);
   // A suite gets one of our own files in its compiled form.
-  wanted.push(...wanted.map((path) => runningFile(relative(root, path))));
+  wanted.push(...wanted.map((path) => resolveRuntimeFile(relative(packageRoot, path))));
   // A suite may test only a helper in the submission's own folder. Beside an `ada.ts`, or with the suite, it may be anybody's.
   const folders = wanted
     .map((path) => (/^(exercise|raft)\./.test(basename(path)) ? dirname(path) : path) + sep)

@@ -2,14 +2,14 @@
 
 import { randomInt } from 'node:crypto';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
-import { settingsFile } from '../../grader/course/course.ts';
-import { pointsFor } from '../../grader/course/points.ts';
+import { courseSettingsFile } from '../../grader/course/course.ts';
+import { resolveAssignmentPoints } from '../../grader/course/points.ts';
 
 const json = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
 
 /** `source` is where npm gets raft-notebook. */
-export function courseFiles(source: string): Record<string, string> {
-  const points = [...pointsFor(milestones).chapters].map(([name, tests]) => [
+export function buildCourseFiles(source: string): Record<string, string> {
+  const points = [...resolveAssignmentPoints(milestones).chapters].map(([name, tests]) => [
     name,
     {
       ...Object.fromEntries(tests),
@@ -19,7 +19,7 @@ export function courseFiles(source: string): Record<string, string> {
     },
   ]);
   return {
-    [settingsFile]: json({ seed: randomInt(1_000_000), hidden: [] }),
+    [courseSettingsFile]: json({ seed: randomInt(1_000_000), hidden: [] }),
     'points.json': json(Object.fromEntries(points) as object),
     '03-voting/course.ts': example,
     'capstone-restart/course.ts': capstoneExample,
@@ -56,7 +56,7 @@ This folder has your course's settings for the Raft notebook. Keep it private, b
 
 | file | what it holds |
 |---|---|
-| \`${settingsFile}\` | the seed for grading, and the list of hidden tests |
+| \`${courseSettingsFile}\` | the seed for grading, and the list of hidden tests |
 | \`points.json\` | what each test is worth |
 | \`03-voting/course.ts\`, \`capstone-restart/course.ts\` | examples of your own tests |
 

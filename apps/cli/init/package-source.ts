@@ -13,9 +13,9 @@ import {
 } from 'node:fs';
 import { basename, extname, isAbsolute, join, relative, resolve } from 'node:path';
 import { create } from 'tar';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { quoted } from '../../../lib/terminal/typed.ts';
+import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 
 /** A project's folder for its tarball. The grader skips hidden folders, so it never takes our exercises for the student's. */
 export const vendorFolder = '.vendor';
@@ -24,8 +24,8 @@ export const vendorFolder = '.vendor';
  * What the project asks npm for: what it asks for already, or else `from`. A path on this computer would lead nowhere in a clone,
  * so for a path, this puts a tarball into the project.
  */
-export function sourceFor(folder: string, from = root): string {
-  if (existsSync(join(folder, 'package.json'))) return dependencyIn(folder) ?? from;
+export function preparePackageSource(folder: string, from = packageRoot): string {
+  if (existsSync(join(folder, 'package.json'))) return readDependencySpec(folder) ?? from;
   const path = pathIn(from);
   if (path === undefined || !existsSync(path)) return from;
   const isPacked = statSync(path).isFile();
@@ -45,7 +45,7 @@ export function sourceFor(folder: string, from = root): string {
 
 function packCheckout(checkout: string, destination: string): void {
   console.log('Building the package for your project. This can take a few minutes.');
-  const line = `npm pack --ignore-scripts=false --loglevel=error --pack-destination ${quoted(destination)}`;
+  const line = `npm pack --ignore-scripts=false --loglevel=error --pack-destination ${quoteForShell(destination)}`;
   const { status } = spawnSync(line, {
     cwd: checkout,
     shell: true,
@@ -93,13 +93,13 @@ function versionIn(folder: string): string {
   throw new UsageError(`${folder} is not a copy of raft-notebook.`);
 }
 
-export function dependencyIn(folder: string, name = 'raft-notebook'): string | undefined {
+export function readDependencySpec(folder: string, name = 'raft-notebook'): string | undefined {
   const { dependencies, devDependencies } = manifestIn(folder);
   return { ...devDependencies, ...dependencies }[name];
 }
 
 /** The version that we test with. It shares our esbuild, so a project doesn't install a second one. */
-export const tsxVersion = (): string => dependencyIn(root, 'tsx') ?? '^4';
+export const readTsxVersion = (): string => readDependencySpec(packageRoot, 'tsx') ?? '^4';
 
 /** Whether the project has installed a release from before its run.ts files could work. */
 export function lacksRunExport(folder: string): boolean {
@@ -114,14 +114,14 @@ function pathIn(source: string): string | undefined {
 }
 
 /** The path outside of the project that it gets the package from, if it names one. */
-export function outsidePath(folder: string): string | undefined {
-  const path = pathIn(dependencyIn(folder) ?? '');
+export function findExternalPackagePath(folder: string): string | undefined {
+  const path = pathIn(readDependencySpec(folder) ?? '');
   if (path === undefined) return undefined;
   const way = relative(folder, resolve(folder, path));
   return /^(\.\.|~)([/\\]|$)/.test(way) || isAbsolute(way) || isAbsolute(path) ? path : undefined;
 }
 
-export const pnpmSettings = {
+export const pnpmSettingsFiles = {
   'pnpm-workspace.yaml': `# pnpm fails unless it is told whether to run each install script. esbuild works without its script.
 packages: []
 allowBuilds:
@@ -130,13 +130,13 @@ allowBuilds:
 };
 
 /** The project's `.npmrc`, if a plain `npm install` needs one for this source. */
-export function npmSettings(source: string): Record<string, string> {
+export function buildNpmrcFiles(source: string): Record<string, string> {
   const lines = settingFor(source);
   return lines === undefined ? {} : { '.npmrc': `${lines}\n` };
 }
 
 /** Those of these settings that the project's own `.npmrc` doesn't mention. */
-export function missingSettings(folder: string, source: string): string[] {
+export function listMissingNpmSettings(folder: string, source: string): string[] {
   const file = join(folder, '.npmrc');
   const own = statSync(file, { throwIfNoEntry: false })?.isFile() ? readFileSync(file, 'utf8') : '';
   const nameOf = (line: string) => line.split('=')[0]?.trim();

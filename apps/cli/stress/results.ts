@@ -11,28 +11,29 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { placeOf } from '../../stress/report/lessons.ts';
-import type { Section } from '../../../lib/terminal/section.ts';
-import type { Judge } from '../../stress/judge/judge.ts';
-import { momentIn } from '../../stress/report/moment.ts';
+import { findLessonHeading } from '../../stress/report/lessons.ts';
+import type { SummarySection } from '../../../lib/terminal/section.ts';
+import type { StressJudge } from '../../stress/judge/judge.ts';
+import { readRecordingExcerpt } from '../../stress/report/excerpt.ts';
 import { lacksOnlyEntries } from '../../stress/report/elections-only.ts';
-import { namesDraft } from '../../stress/report/names-draft.ts';
-import { namesIn } from '../../stress/judge/names.ts';
-import { momentPage } from '../../stress/report/page.ts';
-import type { LessonOf } from '../../stress/report/lessons.ts';
-import { summarizeStressRun, verdictOf } from '../../stress/report/summary.ts';
-import { readJson } from '../../../lib/terminal/json-file.ts';
-import { quoted, typed } from '../../../lib/terminal/typed.ts';
-import { mustBeReplaceable } from '../../../lib/terminal/output.ts';
-import { addressOf, commandFor } from '../common/lesson-links.ts';
-import { printSummary, sourceOf } from '../common/log-files.ts';
+import { draftNamesFile } from '../../stress/report/names-draft.ts';
+import { parseNameMapping } from '../../stress/judge/names.ts';
+import { renderExcerptPage } from '../../stress/report/page.ts';
+import type { LessonLinker } from '../../stress/report/lessons.ts';
+import { summarizeStressRun, computeStressVerdict } from '../../stress/report/summary.ts';
+import { readLenientJson } from '../../../lib/terminal/json-file.ts';
+import { quoteForShell, formatCommand } from '../../../lib/terminal/format-command.ts';
+import { assertReplaceable } from '../../../lib/terminal/overwrite-guard.ts';
+import { buildLessonFileUrl, formatLessonCommand } from '../common/lesson-links.ts';
+import { printSummary, openLogSource } from '../common/log-files.ts';
 
-export const exitCodes = { holds: 0, broken: 1, undecided: 2 };
+export const stressExitCodes = { holds: 0, broken: 1, undecided: 2 };
 
 /** For a terminal. */
-export const lessonCommand: LessonOf = (topic) => commandFor(...placeOf(topic));
+export const formatStressLessonCommand: LessonLinker = (topic) =>
+  formatLessonCommand(...findLessonHeading(topic));
 
-const lessonOf: LessonOf = (topic) => addressOf(...placeOf(topic));
+const lessonOf: LessonLinker = (topic) => buildLessonFileUrl(...findLessonHeading(topic));
 
 interface Flags {
   readonly out?: string;
@@ -40,7 +41,7 @@ interface Flags {
 }
 
 /** Makes the folder for the results. For a lab, it is a temporary one, because the current folder may be the student's. */
-export function newRecording(out: string | undefined, isLab: boolean): string {
+export function prepareRecordingPath(out: string | undefined, isLab: boolean): string {
   mkdirSync(out ?? (isLab ? tmpdir() : 'raft-stress'), { recursive: true });
   const time = new Date().toLocaleString('sv').replace(/[ :]/g, '-');
   const start = isLab ? join(tmpdir(), `raft-stress-${time}-`) : join('raft-stress', `${time}-`);
@@ -48,40 +49,47 @@ export function newRecording(out: string | undefined, isLab: boolean): string {
 }
 
 /** Prints the result of a single run, and sets the exit code. */
-export async function report(judge: Judge, recording: string, flags: Flags): Promise<void> {
+export async function reportStressRun(
+  judge: StressJudge,
+  recording: string,
+  flags: Flags,
+): Promise<void> {
   // The verdict comes first, because the page of a long run takes a while.
-  printSummary({ title: judge.header.program, summary: summarizeStressRun(judge, lessonCommand) });
-  process.exitCode = exitCodes[verdictOf(judge)];
-  printSummary({ summary: [await lookCloser(judge, recording, flags)] });
+  printSummary({
+    title: judge.header.program,
+    summary: summarizeStressRun(judge, formatStressLessonCommand),
+  });
+  process.exitCode = stressExitCodes[computeStressVerdict(judge)];
+  printSummary({ summary: [await prepareLookCloserSection(judge, recording, flags)] });
 }
 
 /** Writes the page, and says where everything is, with `more` commands. A page that cannot be written must not cost the verdict. */
-export async function lookCloser(
-  judge: Judge,
+export async function prepareLookCloserSection(
+  judge: StressJudge,
   recording: string,
   flags: Flags,
-  more: Section['lines'] = [],
-): Promise<Section> {
-  const names = flags.names === undefined ? undefined : readJson(flags.names);
+  more: SummarySection['lines'] = [],
+): Promise<SummarySection> {
+  const names = flags.names === undefined ? undefined : readLenientJson(flags.names);
   const isRecorded =
     JSON.stringify(names ?? judge.header.names) === JSON.stringify(judge.header.names);
-  const given = `${quoted(recording)}${isRecorded ? '' : ` --names ${quoted(flags.names ?? '')}`}`;
+  const given = `${quoteForShell(recording)}${isRecorded ? '' : ` --names ${quoteForShell(flags.names ?? '')}`}`;
   const heading = 'Look closer';
   const commands = [
     ...more,
-    ['notebook', `${typed('notebook')} ${given}`],
-    ['recording', `${typed('stress')} ${given}`],
+    ['notebook', `${formatCommand('notebook')} ${given}`],
+    ['recording', `${formatCommand('stress')} ${given}`],
   ] as const;
   const madeFolder = () => {
     const folder = flags.out ?? dirname(realpathSync(recording));
     mkdirSync(folder, { recursive: true });
     return folder;
   };
-  const draftLines = (): Section['lines'] => {
+  const draftLines = (): SummarySection['lines'] => {
     const draft =
       judge.finding || lacksOnlyEntries(judge)
         ? undefined
-        : namesDraft(judge, namesIn(names ?? judge.header.names));
+        : draftNamesFile(judge, parseNameMapping(names ?? judge.header.names));
     if (draft === undefined || !statSync(recording).isFile()) return [];
     try {
       const file = writeDraft(madeFolder(), draft);
@@ -90,7 +98,10 @@ export async function lookCloser(
           'names',
           `${file} is a draft. A line with a question mark is not used: check it against your code, and remove the mark or put in the right name. Then run:`,
         ],
-        ['', `${typed('stress')} ${quoted(recording)} --names ${quoted(file)}`],
+        [
+          '',
+          `${formatCommand('stress')} ${quoteForShell(recording)} --names ${quoteForShell(file)}`,
+        ],
       ];
     } catch (error) {
       return [['names', notWritten(error)]];
@@ -98,11 +109,16 @@ export async function lookCloser(
   };
   const write = async () => {
     if (!statSync(recording).isFile()) throw new Error('a pipe can be read only once');
-    const source = await sourceOf(recording, basename(recording));
-    const moment = await momentIn(source, judge, lessonOf, namesIn(names ?? judge.header.names));
+    const source = await openLogSource(recording, basename(recording));
+    const moment = await readRecordingExcerpt(
+      source,
+      judge,
+      lessonOf,
+      parseNameMapping(names ?? judge.header.names),
+    );
     const page = join(madeFolder(), 'moment.html');
-    mustBeReplaceable(page, 'page');
-    writeFileSync(page, momentPage(moment, [{ heading, lines: commands }]));
+    assertReplaceable(page, 'page');
+    writeFileSync(page, renderExcerptPage(moment, [{ heading, lines: commands }]));
     return page;
   };
   const diagram = await write().catch(notWritten);

@@ -2,30 +2,30 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { subcommand, UsageError, wholeNumber } from '../../../lib/terminal/flags.ts';
-import { mustBeReplaceable } from '../../../lib/terminal/output.ts';
-import { readJson } from '../../../lib/terminal/json-file.ts';
-import { pageCommand } from '../../../lib/terminal/typed.ts';
+import { createSubcommand, UsageError, positiveIntegerUpTo } from '../../../lib/terminal/flags.ts';
+import { assertReplaceable } from '../../../lib/terminal/overwrite-guard.ts';
+import { readLenientJson } from '../../../lib/terminal/json-file.ts';
+import { formatPageCommand } from '../../../lib/terminal/format-command.ts';
 import { allFaults } from '../../stress/faults.ts';
 import { judgeRecording } from '../../stress/judge/groups.ts';
-import { namesIn } from '../../stress/judge/names.ts';
-import { headerOf } from '../../stress/judge/recording.ts';
-import { findLab, sayChoice } from '../../stress/lab/find.ts';
-import { NoVirtualTime } from '../../stress/virtual/toolchain.ts';
-import { sourceOf } from '../common/log-files.ts';
-import type { Flags } from './flags.ts';
+import { parseNameMapping } from '../../stress/judge/names.ts';
+import { readRecordingHeader } from '../../stress/judge/recording.ts';
+import { findLab, describeChosenLab } from '../../stress/lab/find.ts';
+import { NoVirtualTimeError } from '../../stress/virtual/toolchain.ts';
+import { openLogSource } from '../common/log-files.ts';
+import type { StressFlags } from './flags.ts';
 import {
   checkFlagsOfRun,
   checkFlagsOfService,
-  refuse,
-  usualNodes,
-  usualRuns,
-  usualSeconds,
+  refuseStressFlags,
+  defaultStressNodes,
+  defaultStressRuns,
+  defaultStressSeconds,
 } from './flags.ts';
-import { inRealTime } from './real.ts';
-import { report } from './results.ts';
-import { runCourseTests } from './tests.ts';
-import { inVirtualTime } from './virtual.ts';
+import { stressInRealTime } from './real-time.ts';
+import { reportStressRun } from './results.ts';
+import { runCourseTests } from './course-tests.ts';
+import { stressInVirtualTime } from './virtual-time.ts';
 
 /** A second signal ends the command at once. But `timeout` sends each twice, and `npx` passes on another copy. */
 const echoMs = 500;
@@ -35,7 +35,7 @@ function firstNodeIn(name: string): number {
   throw new UsageError(`--first-node expects n0 or n1, found '${name}'.`);
 }
 
-export const command = subcommand(
+export const command = createSubcommand(
   'stress',
   "Runs a program for Maelstrom's lin-kv workload, or a lab of MIT 6.5840, under faults, and names the first rule of Raft that it breaks. " +
     'A lab runs in virtual time, with many seeds, and each failure repeats. ' +
@@ -46,17 +46,21 @@ export const command = subcommand(
     'the folder of a 6.5840 lab, that of a later lab such as src/kvraft, or a recording to judge again',
   )
   .option('--exec <command>', "starts one node, such as 'ruby raft.rb'")
-  .option('--nodes <number>', `how many nodes (default: ${usualNodes})`, wholeNumber(9))
+  .option(
+    '--nodes <number>',
+    `how many nodes (default: ${defaultStressNodes})`,
+    positiveIntegerUpTo(9),
+  )
   .option('--first-node <name>', 'n0 to name the nodes from n0 (default: n1)', firstNodeIn)
   .option(
     '--seconds <number>',
-    `how long the faults last in each run (default: ${usualSeconds})`,
-    wholeNumber(3600),
+    `how long the faults last in each run (default: ${defaultStressSeconds})`,
+    positiveIntegerUpTo(3600),
   )
   .option(
     '--runs <number>',
-    `how many seeds to try on a lab (default: ${usualRuns}, fewer for the course's tests, or 1 with --seed)`,
-    wholeNumber(1_000_000),
+    `how many seeds to try on a lab (default: ${defaultStressRuns}, fewer for the course's tests, or 1 with --seed)`,
+    positiveIntegerUpTo(1_000_000),
   )
   .option(
     '--seed <number>',
@@ -75,28 +79,28 @@ export const command = subcommand(
   )
   .action(act);
 
-async function act(path: string | undefined, flags: Flags): Promise<void> {
+async function act(path: string | undefined, flags: StressFlags): Promise<void> {
   if ((path === undefined) === !flags.exec?.trim())
     throw new UsageError(
-      `Give one of these: --exec 'ruby raft.rb', the folder of a 6.5840 lab, or a recording. See: ${pageCommand('stress')}`,
+      `Give one of these: --exec 'ruby raft.rb', the folder of a 6.5840 lab, or a recording. See: ${formatPageCommand('stress')}`,
     );
   if (path !== undefined && !existsSync(path))
     throw new UsageError(`There is no file or folder ${path}.`);
-  const names = flags.names === undefined ? undefined : readJson(flags.names);
-  namesIn(names, flags.names);
-  if (flags.out !== undefined) mustBeReplaceable(join(flags.out, 'moment.html'), 'page');
+  const names = flags.names === undefined ? undefined : readLenientJson(flags.names);
+  parseNameMapping(names, flags.names);
+  if (flags.out !== undefined) assertReplaceable(join(flags.out, 'moment.html'), 'page');
   const isRecording = path !== undefined && !statSync(path).isDirectory();
   await (isRecording ? judgeAgain(path, flags, names) : run(path, flags, names));
 }
 
-async function judgeAgain(file: string, flags: Flags, names: unknown): Promise<void> {
-  refuse(
+async function judgeAgain(file: string, flags: StressFlags, names: unknown): Promise<void> {
+  refuseStressFlags(
     flags,
     ['firstNode', 'nodes', 'seconds', 'seed', 'faults', 'runs', 'tests', 'realTime'],
     `is for a new run, but ${file} is a recording.`,
   );
-  const source = await sourceOf(file, basename(file));
-  const header = await headerOf(source);
+  const source = await openLogSource(file, basename(file));
+  const header = await readRecordingHeader(source);
   if (!header)
     throw new UsageError(
       `${file} is no recording of a stress run. To run a program, use --exec. For a lab, name its folder.`,
@@ -104,12 +108,12 @@ async function judgeAgain(file: string, flags: Flags, names: unknown): Promise<v
   const judge = await judgeRecording(
     source,
     header,
-    names === undefined ? undefined : namesIn(names),
+    names === undefined ? undefined : parseNameMapping(names),
   );
-  await report(judge, file, flags);
+  await reportStressRun(judge, file, flags);
 }
 
-async function run(folder: string | undefined, flags: Flags, names: unknown): Promise<void> {
+async function run(folder: string | undefined, flags: StressFlags, names: unknown): Promise<void> {
   if (process.platform === 'win32')
     throw new UsageError('stress needs Linux or macOS. On Windows, use WSL.');
   checkFlagsOfRun(flags);
@@ -118,8 +122,8 @@ async function run(folder: string | undefined, flags: Flags, names: unknown): Pr
   const runsTests = flags.tests !== undefined || lab?.service !== undefined;
   // Prints can be any text, so only their recording shows that they are ours.
   if (runsTests && flags.out !== undefined && !existsSync(join(flags.out, 'recording.jsonl.gz')))
-    mustBeReplaceable(join(flags.out, 'prints.txt'), 'result');
-  if (lab) console.log(`${sayChoice(lab)}\n`);
+    assertReplaceable(join(flags.out, 'prints.txt'), 'result');
+  if (lab) console.log(`${describeChosenLab(lab)}\n`);
   const interruption = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
     const interrupt = () => {
@@ -129,19 +133,19 @@ async function run(folder: string | undefined, flags: Flags, names: unknown): Pr
     process.on(name, interrupt);
   }
   const { signal } = interruption;
-  if (!lab || flags.realTime) return inRealTime(lab, flags, names, signal);
+  if (!lab || flags.realTime) return stressInRealTime(lab, flags, names, signal);
   const instead = (why: string) => {
     console.log(`${why} This is a single run in real time.\n`);
-    return inRealTime(lab, flags, names, signal);
+    return stressInRealTime(lab, flags, names, signal);
   };
   if (flags.firstNode === 0) return instead('Virtual time names the nodes from n1.');
   try {
-    await (runsTests ? runCourseTests : inVirtualTime)(lab, flags, names, signal);
+    await (runsTests ? runCourseTests : stressInVirtualTime)(lab, flags, names, signal);
   } catch (error) {
     // Ctrl-C also ends Go, which then seems to have failed.
-    if (signal.aborted && (error instanceof NoVirtualTime || error instanceof UsageError))
+    if (signal.aborted && (error instanceof NoVirtualTimeError || error instanceof UsageError))
       throw new UsageError('The build was interrupted.');
-    if (!(error instanceof NoVirtualTime)) throw error;
+    if (!(error instanceof NoVirtualTimeError)) throw error;
     if (runsTests)
       throw new UsageError(`${error.message} Without it, use go test for the course's tests.`);
     await instead(error.message);

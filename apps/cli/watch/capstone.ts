@@ -7,86 +7,92 @@ import { isFlawless, isReached, nextOf } from '../../../chapters/capstone/teachi
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import {
   formatScore,
-  mainFailureOf,
+  findMainFailure,
   redactHiddenTests,
 } from '../../../lib/grader/report/report.ts';
-import { writeText } from '../../../lib/grader/report/text.ts';
+import { formatTextReport } from '../../../lib/grader/report/text.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { styled } from '../../../lib/terminal/text.ts';
-import { list } from '../../../lib/trace/words.ts';
-import { gradeStages } from '../../grader/capstone.ts';
+import { applyStyle } from '../../../lib/terminal/text.ts';
+import { list } from '../../../lib/trace/format-values.ts';
+import { gradeCapstoneStages } from '../../grader/capstone.ts';
 import type { Workers } from '../../grader/jobs/workers.ts';
 import type { ProgramFlags } from '../../grader/submission/programs.ts';
-import { afterCapstone } from '../common/choose-milestone.ts';
+import { parsePathOrMilestone } from '../common/choose-milestone.ts';
 import {
-  capstoneFolder,
-  ownGrading,
-  sayDone,
-  sayLesson,
-  sayStage,
-  stagesFor,
-  taskOf,
-  testsIn,
-  titleOf,
+  requireCapstoneFolder,
+  buildLocalCapstoneGrading,
+  describeAllStagesPassed,
+  formatCapstoneLessonLine,
+  describeReachedStage,
+  selectCapstoneStages,
+  describeStageTask,
+  listStageTests,
+  formatStageTitle,
 } from '../grade/capstone.ts';
-import type { Answer, AnswerBody, Checked, Watched } from './answer.ts';
+import type { WatchAnswer, WatchAnswerBody, CheckedSave, WatchTarget } from './answer.ts';
 import {
-  aboutFailure,
-  compilerErrorIn,
-  problemOf,
-  progressBar,
-  saying,
-  withCompilerError,
-  withSample,
+  buildFailureAnswer,
+  findBlockingCompilerError,
+  buildTestProblem,
+  formatProgressDots,
+  buildPlainProblem,
+  gradeWithDiagnostics,
+  withPrintedSample,
   withTypeNotes,
 } from './answer.ts';
-import { followCourse } from './inputs.ts';
-import { withSources } from './source.ts';
+import { createCourseReloader } from './inputs.ts';
+import { attachProgramSources } from './source.ts';
 
 /** The failure in the stage to work on. */
-function findingIn(stages: readonly Assignment[], checked: Checked): AnswerBody {
+function findingIn(stages: readonly Assignment[], checked: CheckedSave): WatchAnswerBody {
   const { report, typeCheckerCrash } = checked;
   const next = nextOf(stages, report.tests);
-  const test = next && mainFailureOf(testsIn(next, report));
+  const test = next && findMainFailure(listStageTests(next, report));
   if (!test && typeCheckerCrash) return { kind: 'wrong', problem: typeCheckerCrash };
   if (!test)
-    return withSample(
-      { kind: 'solved', problem: saying(sayDone(stages, report), sayLesson()) },
+    return withPrintedSample(
+      {
+        kind: 'solved',
+        problem: buildPlainProblem(
+          describeAllStagesPassed(stages, report),
+          formatCapstoneLessonLine(),
+        ),
+      },
       report,
     );
-  const failure = aboutFailure(test);
+  const failure = buildFailureAnswer(test);
   // A node without a failing run or a faulty line has hardly begun this stage, so its author needs the task.
   return test.isMain || test.line !== undefined
     ? failure
-    : { ...failure, problem: { ...problemOf(test), background: taskOf(next) } };
+    : { ...failure, problem: { ...buildTestProblem(test), background: describeStageTask(next) } };
 }
 
-function answerTo(stages: readonly Assignment[], checked: Checked): Answer {
+function answerTo(stages: readonly Assignment[], checked: CheckedSave): WatchAnswer {
   const { report } = checked;
   const next = nextOf(stages, report.tests);
   const finding = findingIn(stages, checked);
-  const error = compilerErrorIn(checked, next && finding.problem);
+  const error = findBlockingCompilerError(checked, next && finding.problem);
   const reached = stages.filter((stage) => isReached(stage, report.tests));
-  const bar = `${progressBar(reached.length, stages.length)} reached`;
-  const score = next && formatScore(testsIn(next, report));
+  const bar = `${formatProgressDots(reached.length, stages.length)} reached`;
+  const score = next && formatScore(listStageTests(next, report));
   // A full bar would look like success.
   const progress =
     next && reached.includes(next)
       ? [
-          `${styled('bad', `${next.title} fails a test`)}: ${score}`,
+          `${applyStyle('bad', `${next.title} fails a test`)}: ${score}`,
           `${reached.length} of ${stages.length} reached`,
         ]
-      : [bar, ...(next ? [`${titleOf(next)}: ${score}`] : [])];
+      : [bar, ...(next ? [`${formatStageTitle(next)}: ${score}`] : [])];
   const losses = reached
     .filter((stage) => stage !== next && !isFlawless(stage, report.tests))
-    .map((stage) => `${stage.title} (${formatScore(testsIn(stage, report))})`);
+    .map((stage) => `${stage.title} (${formatScore(listStageTests(stage, report))})`);
   return {
     ...(!error && losses.length > 0 && { note: `A test still fails in ${list(losses)}.` }),
     ...(error ?? withTypeNotes(finding, checked)),
-    progress: [styled('strong', 'Capstone'), ...(error ? [] : progress)].join(' · '),
+    progress: [applyStyle('strong', 'Capstone'), ...(error ? [] : progress)].join(' · '),
     tests:
-      reached.map((stage) => sayStage(stage, report)).join('') +
-      writeText(redactHiddenTests(report), {
+      reached.map((stage) => describeReachedStage(stage, report)).join('') +
+      formatTextReport(redactHiddenTests(report), {
         color: true,
         isList: true,
         ...(next && { only: next.name }),
@@ -95,31 +101,31 @@ function answerTo(stages: readonly Assignment[], checked: Checked): Answer {
   };
 }
 
-export async function watchedCapstone(
+export async function createCapstoneWatchTarget(
   given: string | undefined,
   { features, ...flags }: ProgramFlags & { readonly features?: Assignment },
   workers: Workers,
-): Promise<Watched> {
-  const { path = capstoneFolder(), milestone } = afterCapstone(given);
+): Promise<WatchTarget> {
+  const { path = requireCapstoneFolder(), milestone } = parsePathOrMilestone(given);
   if (!existsSync(path)) throw new UsageError(`There is no file ${path}.`);
   const folder = statSync(path).isDirectory() ? path : dirname(path);
-  const stages = stagesFor(milestone ? [milestone] : [], features);
-  const currentCourse = await followCourse(stages);
+  const stages = selectCapstoneStages(milestone ? [milestone] : [], features);
+  const currentCourse = await createCourseReloader(stages);
   const seed = randomInt(1_000_000);
   /** The most stages that a save has passed. */
   let best: number | undefined;
-  const check: Watched['check'] = async (listener) => {
-    const grading = await ownGrading(stages, workers, await currentCourse());
+  const check: WatchTarget['check'] = async (listener) => {
+    const grading = await buildLocalCapstoneGrading(stages, workers, await currentCourse());
     const options = { ...grading, seed, skipTypes: false };
     const work = { path, ...flags, offersDebugger: true };
-    const checked = await withCompilerError(listener, (told) =>
-      gradeStages(work, stages, { ...options, ...told }, ({ title }) =>
+    const checked = await gradeWithDiagnostics(listener, (told) =>
+      gradeCapstoneStages(work, stages, { ...options, ...told }, ({ title }) =>
         told.onMilestone?.(title),
-      ).then((graded) => withSources(graded, folder)),
+      ).then((graded) => attachProgramSources(graded, folder)),
     );
     const { report } = checked;
     // The stage that this save has passed has no failing run.
-    const error = compilerErrorIn(checked, undefined);
+    const error = findBlockingCompilerError(checked, undefined);
     const next = nextOf(stages, report.tests);
     const count = next
       ? stages.findIndex((stage) => !isFlawless(stage, report.tests))
@@ -131,12 +137,12 @@ export async function watchedCapstone(
     best = Math.max(best ?? 0, count);
     if (!passed || !next) return answer;
     // For the save that passes a stage, it is no news that the next one fails.
-    const news: Answer = {
-      progress: `${styled('strong', 'Capstone')} · ${progressBar(count, stages.length)} reached`,
-      ...withSample(
+    const news: WatchAnswer = {
+      progress: `${applyStyle('strong', 'Capstone')} · ${formatProgressDots(count, stages.length)} reached`,
+      ...withPrintedSample(
         {
           kind: 'solved',
-          problem: saying(
+          problem: buildPlainProblem(
             `Your node passes ${passed.title}.`,
             `Next is ${next.title}. ${next.adds}`,
           ),

@@ -4,20 +4,24 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, posix, relative, resolve } from 'node:path';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
-import { pathInPackage } from '../../../lib/exercise/imports.ts';
-import { importedPaths } from '../../../lib/exercise/outline.ts';
-import { Recent } from '../../../lib/recent.ts';
-import { root } from '../../../lib/root.ts';
-import { maxSourceCharacters, savedText } from '../../../lib/saved-text.ts';
+import { resolvePackageImport } from '../../../lib/exercise/imports.ts';
+import { listImportedPaths } from '../../../lib/exercise/module-outline.ts';
+import { LruCache } from '../../../lib/lru-cache.ts';
+import { packageRoot } from '../../../lib/root.ts';
+import { maxSourceCharacters, decodeSavedText } from '../../../lib/saved-text.ts';
 import type { Course } from '../../grader/course/course.ts';
-import { courseAt, fileIn, settingsFile } from '../../grader/course/course.ts';
-import { isOurs } from '../../grader/intake/imports.ts';
-import { isSource, originalStemOf, stemOf } from '../../grader/intake/sources.ts';
-import { ifPossible, stampOf } from './saves.ts';
+import {
+  loadCourse,
+  resolveFileIgnoringCase,
+  courseSettingsFile,
+} from '../../grader/course/course.ts';
+import { isPackageModule } from '../../grader/intake/imports.ts';
+import { isScriptFileName, originalStemOf, stemOf } from '../../grader/intake/sources.ts';
+import { tryOrUndefined, readFileStamp } from './saves.ts';
 
 /** In a checkout, a student can also edit the points, and our code that exercises build on. */
 const ourFolders = (): string[] =>
-  existsSync(join(root, 'tools'))
+  existsSync(join(packageRoot, 'tools'))
     ? ['lib/node', 'lib/rules', 'chapters', ...gradedChapters.map(({ name }) => `chapters/${name}`)]
     : [];
 
@@ -25,56 +29,57 @@ const ourFolders = (): string[] =>
  * The folders of these scripts and of all that they import, directly or not. A folder is listed even if the imported file is missing,
  * because creating that file changes the verdict, too.
  */
-export function inputFolders(scripts: readonly string[]): string[] {
-  const folders = new Set(ourFolders().map((folder) => join(root, folder)));
+export function listScriptInputFolders(scripts: readonly string[]): string[] {
+  const folders = new Set(ourFolders().map((folder) => join(packageRoot, folder)));
   const files = new Set<string>();
   const add = (folder: string, name: string) => {
     folders.add(folder);
-    for (const each of ifPossible(() => readdirSync(folder)) ?? [])
-      if (isSource(each) && [stemOf(each), originalStemOf(each)].includes(stemOf(name)))
+    for (const each of tryOrUndefined(() => readdirSync(folder)) ?? [])
+      if (isScriptFileName(each) && [stemOf(each), originalStemOf(each)].includes(stemOf(name)))
         files.add(join(folder, each));
   };
   for (const script of scripts) add(resolve(script, '..'), basename(script));
   const project = resolve(scripts[0] ?? '', '../../..');
   for (const file of files) {
-    for (const path of ifPossible(() => importsIn(file)) ?? []) {
-      const inProject = pathInPackage(path);
-      if (inProject === undefined ? !path.startsWith('.') : isOurs(stemOf(inProject))) continue;
+    for (const path of tryOrUndefined(() => importsIn(file)) ?? []) {
+      const inProject = resolvePackageImport(path);
+      if (inProject === undefined ? !path.startsWith('.') : isPackageModule(stemOf(inProject)))
+        continue;
       const target = pathIn(inProject === undefined ? dirname(file) : project, inProject ?? path);
       add(dirname(target), basename(target));
-      if (!isSource(basename(target))) add(target, 'index');
+      if (!isScriptFileName(basename(target))) add(target, 'index');
     }
   }
   return [...folders];
 }
 
 /** The folders with Python or Go, from this one down. It enters only those that the code above them names, so a virtual environment costs nothing. */
-export function packageFolders(folder: string, codeAbove = ''): string[] {
-  const items = ifPossible(() => readdirSync(folder, { withFileTypes: true })) ?? [];
+export function listProgramFolders(folder: string, codeAbove = ''): string[] {
+  const items = tryOrUndefined(() => readdirSync(folder, { withFileTypes: true })) ?? [];
   const sources = items.filter(({ name }) => /\.(py|go)$/.test(name));
   const code =
     codeAbove +
     sources
-      .map(({ name }) => ifPossible(() => readFileSync(join(folder, name), 'utf8')))
+      .map(({ name }) => tryOrUndefined(() => readFileSync(join(folder, name), 'utf8')))
       .join('\n');
   const below = items
     // Each check writes a debug.py into graded.
     .filter((item) => item.isDirectory() && item.name !== 'graded' && code.includes(item.name))
-    .flatMap(({ name }) => packageFolders(join(folder, name), code));
+    .flatMap(({ name }) => listProgramFolders(join(folder, name), code));
   return sources.length > 0 ? [folder, ...below] : below;
 }
 
 /** By each file's stamp, so that a save doesn't parse all earlier exercises again. */
-const knownImports = new Recent<string[]>(200);
+const knownImports = new LruCache<string[]>(200);
 
 /** Our own files are not parsed, because that would delay each verdict, and `ourFolders` has what they import. */
 function importsIn(file: string): string[] {
-  if (isOurs(stemOf(relative(root, file).replaceAll('\\', '/')))) return [];
-  const stamp = stampOf(file);
+  if (isPackageModule(stemOf(relative(packageRoot, file).replaceAll('\\', '/')))) return [];
+  const stamp = readFileStamp(file);
   if (stamp === undefined) return [];
   const paths =
     knownImports.get(stamp) ??
-    importedPaths(savedText(readFileSync(file)).slice(0, maxSourceCharacters));
+    listImportedPaths(decodeSavedText(readFileSync(file)).slice(0, maxSourceCharacters));
   knownImports.set(stamp, paths);
   return paths;
 }
@@ -85,18 +90,19 @@ const pathIn = (folder: string, path: string): string =>
     .normalize(path)
     .split('/')
     .reduce((at, name) => {
-      const found = ifPossible(() => fileIn(at, name.toLowerCase()));
+      const found = tryOrUndefined(() => resolveFileIgnoringCase(at, name.toLowerCase()));
       return found !== undefined && existsSync(found) ? found : join(at, name);
     }, folder);
 
 /** Returns a function that gives the course as it is saved now. Reading a course runs its tests, so that is only done after a change. */
-export async function followCourse(
+export async function createCourseReloader(
   counting: readonly Assignment[],
 ): Promise<() => Promise<Course>> {
   const suites = counting.flatMap(({ name }) => [`${name}/course.ts`, `${name}/course.js`]);
-  const files = ['points.json', settingsFile, ...suites];
-  const stamps = () => files.map((file) => stampOf(pathIn(root, `chapters/${file}`))).join();
-  const read = async () => ({ stamps: stamps(), course: await courseAt(undefined, counting) });
+  const files = ['points.json', courseSettingsFile, ...suites];
+  const stamps = () =>
+    files.map((file) => readFileStamp(pathIn(packageRoot, `chapters/${file}`))).join();
+  const read = async () => ({ stamps: stamps(), course: await loadCourse(undefined, counting) });
   let latest = await read();
   return async () => {
     if (stamps() !== latest.stamps) latest = await read();

@@ -2,11 +2,11 @@
 
 import { drawEndOfRun } from '../../../lib/stepper/drawing/compact.ts';
 import type { NextChapterFailure } from '../../grader/next-chapter.ts';
-import type { AnswerBody } from './answer.ts';
-import { parseIfValid } from './answer.ts';
+import type { WatchAnswerBody } from './answer.ts';
+import { parseTraceIfValid } from './answer.ts';
 
-export function aboutNextChapter({ run, ...problem }: NextChapterFailure): AnswerBody {
-  const trace = run && parseIfValid(run.trace);
+export function buildNextChapterAnswer({ run, ...problem }: NextChapterFailure): WatchAnswerBody {
+  const trace = run && parseTraceIfValid(run.trace);
   if (!run || !trace) return { kind: 'wrong', problem };
   const step = run.step ?? trace.steps.length;
   return {
@@ -14,7 +14,8 @@ export function aboutNextChapter({ run, ...problem }: NextChapterFailure): Answe
     problem,
     draw: (columns) => drawEndOfRun(trace, step, columns),
     async openRun() {
-      const { openTrace, withFinding } = await import('./stepper.ts');
+      const { openTraceInStepper: openTrace, withProblemAsFinding: withFinding } =
+        await import('./stepper.ts');
       await openTrace(withFinding(problem, trace, step), step, await run.exercise());
     },
   };

@@ -11,7 +11,7 @@ const isSource = (name: string) => /^[^.].*\.\w+$/.test(name) && !byproduct.test
 
 /** True if our own output goes to this file, whatever it is called. */
 const isOutput = (file: string) =>
-  ifPossible(() => {
+  tryOrUndefined(() => {
     const { dev, ino } = statSync(file, { bigint: true });
     return [process.stdout, process.stderr]
       .map(({ fd }) => fstatSync(fd, { bigint: true }))
@@ -19,7 +19,7 @@ const isOutput = (file: string) =>
   });
 
 /** A file or a folder may vanish at any moment. That is a change like any other, and no error. */
-export function ifPossible<T>(act: () => T): T | undefined {
+export function tryOrUndefined<T>(act: () => T): T | undefined {
   try {
     return act();
   } catch {
@@ -28,8 +28,8 @@ export function ifPossible<T>(act: () => T): T | undefined {
 }
 
 /** Changes whenever the file is saved. Undefined if it is missing, or holds our output. */
-export function stampOf(file: string): string | undefined {
-  const stats = ifPossible(() => statSync(file));
+export function readFileStamp(file: string): string | undefined {
+  const stats = tryOrUndefined(() => statSync(file));
   return stats?.isFile() && !isOutput(file)
     ? [file, stats.size, stats.mtimeMs, stats.ctimeMs].join()
     : undefined;
@@ -38,10 +38,10 @@ export function stampOf(file: string): string | undefined {
 /** The names, sizes, and times of the sources. It never enters a subfolder, so node_modules or .venv costs nothing. */
 function snapshotOf(folders: readonly string[]): string {
   const stampsIn = (folder: string) =>
-    ifPossible(() => readdirSync(folder))
+    tryOrUndefined(() => readdirSync(folder))
       ?.filter(isSource)
       .toSorted()
-      .flatMap((name) => stampOf(join(folder, name)) ?? []);
+      .flatMap((name) => readFileStamp(join(folder, name)) ?? []);
   return JSON.stringify(folders.map(stampsIn));
 }
 
@@ -81,7 +81,7 @@ function watchSaves(listFolders: () => readonly string[], onSave: () => void): (
     watch(folder, (_, name) => {
       if (name === null || (isSource(name) && !isOutput(join(folder, name)))) lookIn(quietMs);
     }).on('error', () => lookIn(pollMs, saved));
-  const openWatchers = () => folders.map((folder) => ifPossible(() => openWatcher(folder)));
+  const openWatchers = () => folders.map((folder) => tryOrUndefined(() => openWatcher(folder)));
   const closeWatchers = () => watchers.forEach((watcher) => watcher?.close());
   let watchers = openWatchers();
   lookIn(pollMs, saved);
@@ -106,7 +106,7 @@ export function checkEachSave(
     const cwd = process.cwd();
     const begin = () => {
       // If our working folder was replaced, relative paths would still lead into the old one.
-      ifPossible(() => process.chdir(cwd));
+      tryOrUndefined(() => process.chdir(cwd));
       latest.abort();
       latest = new AbortController();
       const { signal } = latest;

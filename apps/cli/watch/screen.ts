@@ -2,22 +2,22 @@
 
 import type { ShownHint } from '../../../lib/exercise/hints.ts';
 import { layOutProblem } from '../../../lib/grader/render/screen.ts';
-import { cleanLine } from '../../../lib/grader/report/clean.ts';
-import type { Size } from '../../../lib/terminal/full-screen.ts';
+import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
+import type { TerminalSize } from '../../../lib/terminal/full-screen.ts';
 import {
-  beside,
-  fitted,
-  packed,
-  plainText,
-  styled,
-  widthOf,
-  wrap,
+  wrapBesideLabel,
+  fitToWidth,
+  packIntoLines,
+  stripStyles,
+  applyStyle,
+  displayWidthOf,
+  wrapToColumns,
 } from '../../../lib/terminal/text.ts';
-import type { Answer } from './answer.ts';
+import type { WatchAnswer } from './answer.ts';
 import { withoutBlame } from './answer.ts';
 
 /** What the student has asked to see. */
-export interface View {
+export interface WatchViewState {
   /** From 1, or 0 for none. */
   readonly hint: number;
   /** How many lines of the list of tests are scrolled away. Undefined while the problem is shown. */
@@ -29,32 +29,32 @@ const maxNoteCharacters = 400;
 
 const marks = {
   waiting: '·',
-  wrong: styled('bad', '✗'),
-  task: styled('accent', '→'),
-  solved: styled('good', '✓'),
+  wrong: applyStyle('bad', '✗'),
+  task: applyStyle('accent', '→'),
+  solved: applyStyle('good', '✓'),
 };
 
-const problemLines = ({ problem, kind, draw }: Answer, size: Size): string[] =>
+const problemLines = ({ problem, kind, draw }: WatchAnswer, size: TerminalSize): string[] =>
   problem ? layOutProblem(marks[kind], problem, size, draw?.(size.columns - 2)) : [];
 
-const noteLines = ({ typeNotes = [] }: Answer, columns: number): string[] =>
+const noteLines = ({ typeNotes = [] }: WatchAnswer, columns: number): string[] =>
   typeNotes.length > 0
-    ? wrap(`Note: ${cleanLine(typeNotes.join(' '), maxNoteCharacters)}`, columns)
+    ? wrapToColumns(`Note: ${sanitizeLine(typeNotes.join(' '), maxNoteCharacters)}`, columns)
     : [];
 
-const headLines = ({ progress, status, news = [], note }: Answer, columns: number) => [
+const headLines = ({ progress, status, news = [], note }: WatchAnswer, columns: number) => [
   [progress, status].filter(Boolean).join('   '),
-  ...[...news, ...(note ? [note] : [])].flatMap((each) => wrap(each, columns)),
+  ...[...news, ...(note ? [note] : [])].flatMap((each) => wrapToColumns(each, columns)),
 ];
 
 /** An answer quotes the values of a student's node, which must not control the terminal. */
 function formatHint({ heading, text, answer }: ShownHint): string {
   const lines = [text, ...answer].flatMap((each) => each.split('\n'));
-  return `${styled('accent', heading)} ${lines.map(plainText).join('\n')}`;
+  return `${applyStyle('accent', heading)} ${lines.map(stripStyles).join('\n')}`;
 }
 
 /** Only the keys that do something now. */
-function keysOf(answer: Answer, { hint, scroll }: View): string[] {
+function keysOf(answer: WatchAnswer, { hint, scroll }: WatchViewState): string[] {
   const { hints = [], openRun, tests, nextChapter, nextMilestone } = answer;
   const isList = scroll !== undefined;
   const keys = {
@@ -66,30 +66,41 @@ function keysOf(answer: Answer, { hint, scroll }: View): string[] {
     q: 'quit',
   };
   return Object.entries(keys).flatMap(([key, does]) =>
-    does ? `${styled('accent', key)} ${does}` : [],
+    does ? `${applyStyle('accent', key)} ${does}` : [],
   );
 }
 
 /** A line for every row, and how far the list of tests can scroll. */
-export function screenOf(answer: Answer, view: View, { columns, rows }: Size) {
-  const { news = [], problem, tests = '', inFull = '', hints = [], commands = [] } = answer;
+export function layOutWatchScreen(
+  answer: WatchAnswer,
+  view: WatchViewState,
+  { columns, rows }: TerminalSize,
+) {
+  const {
+    news = [],
+    problem,
+    tests = '',
+    fullVerdict: inFull = '',
+    hints = [],
+    commands = [],
+  } = answer;
   // The second hint tells the answer, or in a bug hunt the line. Nothing else may tell it earlier.
   const isTold = view.hint >= Math.min(2, hints.length);
   const hidesBlame = answer.isBugHunt && view.hint < 2;
   const shown = problem && hidesBlame ? { ...answer, problem: withoutBlame(problem) } : answer;
-  const keys = packed(keysOf(answer, view), columns, 3);
+  const keys = packIntoLines(keysOf(answer, view), columns, 3);
   // News takes the place of the blank line, unless the problem leaves room for both.
   const head = [...headLines(answer, columns), ...(news.length > 0 ? [] : [''])];
   const room = Math.max(0, rows - keys.length - head.length);
   const list = `${tests}\n${isTold ? inFull : commands.join('\n')}`
     .trimEnd()
     .split('\n')
-    .flatMap((line) => (widthOf(line) > columns ? wrap(line, columns) : line));
+    .flatMap((line) => (displayWidthOf(line) > columns ? wrapToColumns(line, columns) : line));
   const maxScroll = Math.max(0, list.length - room);
   const asked = hints[view.hint - 1];
   // A note gives way to a hint. In a bug hunt, it would tell where the failing code is.
   const note = hidesBlame && answer.kind === 'wrong' ? [] : noteLines(answer, columns);
-  const added = asked ? wrap(formatHint(asked), columns) : note;
+  const added = asked ? wrapToColumns(formatHint(asked), columns) : note;
   const below = added.length > 0 ? ['', ...added] : [];
   const body =
     view.scroll === undefined
@@ -98,18 +109,18 @@ export function screenOf(answer: Answer, view: View, { columns, rows }: Size) {
   if (news.length > 0 && body.length < room) body.unshift('');
   const filled = Array.from({ length: room }, (_, row) => body[row] ?? '');
   const lines = [...head, ...filled, ...keys].slice(-rows);
-  return { lines: lines.map((line) => fitted(line, columns)), maxScroll };
+  return { lines: lines.map((line) => fitToWidth(line, columns)), maxScroll };
 }
 
 /** Text can scroll, so no code is cut. */
 const roomOfText = { columns: 80, rows: Infinity };
 
 /** The problem comes last, where it cannot scroll away. There is no key for a hint, so nothing is held back. */
-export function answerText(answer: Answer, hasColors: boolean): string {
+export function formatWatchAnswer(answer: WatchAnswer, hasColors: boolean): string {
   const { tests, commands = [] } = answer;
   const head = headLines(answer, roomOfText.columns).filter(Boolean);
   const heldBack = (answer.problem?.answer ?? []).flatMap((each) =>
-    beside('  ', plainText(each), roomOfText.columns),
+    wrapBesideLabel('  ', stripStyles(each), roomOfText.columns),
   );
   return [
     tests?.trimEnd().split('\n') ?? [],
@@ -120,6 +131,6 @@ export function answerText(answer: Answer, hasColors: boolean): string {
     commands,
   ]
     .filter((lines) => lines.length > 0)
-    .map((lines) => lines.map((line) => `${hasColors ? line : plainText(line)}\n`).join(''))
+    .map((lines) => lines.map((line) => `${hasColors ? line : stripStyles(line)}\n`).join(''))
     .join('\n');
 }

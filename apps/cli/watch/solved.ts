@@ -5,15 +5,15 @@ import {
   offersAfter,
   survivedHeading,
 } from '../../../chapters/teaching/exercises/after-solving.ts';
-import { chapterNumber, exerciseFile } from '../../../lib/chapter/files.ts';
+import { parseChapterNumber, exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { AttackResult } from '../../../lib/exercise/attack-progress.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
-import { packed, wrap } from '../../../lib/terminal/text.ts';
-import { pageCommand, typed } from '../../../lib/terminal/typed.ts';
-import { inProject } from '../common/project.ts';
-import type { AnswerBody } from './answer.ts';
-import { saying } from './answer.ts';
+import { packIntoLines, wrapToColumns } from '../../../lib/terminal/text.ts';
+import { formatPageCommand, formatCommand } from '../../../lib/terminal/format-command.ts';
+import { resolveInProject } from '../common/project.ts';
+import type { WatchAnswerBody } from './answer.ts';
+import { buildPlainProblem } from './answer.ts';
 
 interface Solved {
   readonly chapter: Chapter;
@@ -23,39 +23,51 @@ interface Solved {
   readonly report: Report;
 }
 
-export function solved({ chapter, next, isBugHunt, attacks, report }: Solved): AnswerBody {
-  if (isBugHunt) return { kind: 'solved', problem: saying('You fixed the bug.') };
+export function buildSolvedAnswer({
+  chapter,
+  next,
+  isBugHunt,
+  attacks,
+  report,
+}: Solved): WatchAnswerBody {
+  if (isBugHunt) return { kind: 'solved', problem: buildPlainProblem('You fixed the bug.') };
   const survived = attacks.flatMap(({ name, status }) =>
     status === 'survived' ? `• ${name}` : [],
   );
   const notes = report.tests.flatMap((test) => test.notes ?? []);
-  const isInProject = resolve(report.submission) === resolve(inProject(exerciseFile(chapter)));
+  const isInProject =
+    resolve(report.submission) === resolve(resolveInProject(exerciseFile(chapter)));
   const says = [
-    `Chapter ${chapterNumber(chapter.name)} is solved.`,
+    `Chapter ${parseChapterNumber(chapter.name)} is solved.`,
     ...(next ? [] : ['It has the last exercise.']),
     ...(survived.length > 0 ? [survivedHeading] : []),
   ].join(' ');
   const facts = [
     ...notes.map((note) => `Note, at no cost in points: ${note}`),
     ...offersAfter(chapter, isInProject).map(({ says, command: [subcommand, args] }) =>
-      withCommand(says, `${typed(subcommand)} ${args}`),
+      withCommand(says, `${formatCommand(subcommand)} ${args}`),
     ),
-    withCommand('Find a planted bug', `${typed('watch')} ${chapterNumber(chapter.name)} --bug`),
+    withCommand(
+      'Find a planted bug',
+      `${formatCommand('watch')} ${parseChapterNumber(chapter.name)} --bug`,
+    ),
     ...(next
       ? [
-          `Next: chapter ${chapterNumber(next.name)}, ${next.title}.`,
-          `The lesson: ${pageCommand(chapterNumber(next.name))}`,
+          `Next: chapter ${parseChapterNumber(next.name)}, ${next.title}.`,
+          `The lesson: ${formatPageCommand(parseChapterNumber(next.name))}`,
         ]
       : []),
   ];
   const rows = [says, ...survived, ...facts]
     .flatMap((text) => text.split('\n'))
-    .flatMap((line) => wrap(line, usualColumns));
-  const bullets = rows.length > usualRows ? packed(survived, usualColumns) : survived;
+    .flatMap((line) => wrapToColumns(line, usualColumns));
+  const bullets = rows.length > usualRows ? packIntoLines(survived, usualColumns) : survived;
   return {
     kind: 'solved',
-    problem: saying(says, ...bullets, ...facts),
-    ...(next && { commands: [`The exercise: ${typed('watch')} ${chapterNumber(next.name)}`] }),
+    problem: buildPlainProblem(says, ...bullets, ...facts),
+    ...(next && {
+      commands: [`The exercise: ${formatCommand('watch')} ${parseChapterNumber(next.name)}`],
+    }),
   };
 }
 

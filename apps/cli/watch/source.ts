@@ -2,12 +2,12 @@
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { buildProblemAtLine } from '../../../lib/grader/compiler-errors/in-source.ts';
+import { buildProblemAtLine } from '../../../lib/grader/compiler-errors/problem-at-line.ts';
 import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
-import { problemOf } from './answer.ts';
+import { buildTestProblem } from './answer.ts';
 
 /** Such a program names its files from the folder in which it runs, and an editor needs them from the current one. */
-export const withSources = (report: Report, folder: string): Report => ({
+export const attachProgramSources = (report: Report, folder: string): Report => ({
   ...report,
   tests: report.tests.map((test) => withSource(test, folder)),
 });
@@ -21,5 +21,5 @@ function withSource(test: TestResult, folder: string): TestResult {
   const file = relative('', resolve(folder, name));
   if (!existsSync(file) || !statSync(file).isFile()) return test;
   const { code } = buildProblemAtLine('', { file, text: readFileSync(file, 'utf8') }, line);
-  return { ...test, problem: { ...problemOf(test), code } };
+  return { ...test, problem: { ...buildTestProblem(test), code } };
 }

@@ -3,40 +3,54 @@
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { Lineup } from '../../../lib/exercise/attack-progress.ts';
 import type { Problem } from '../../../lib/exercise/problem.ts';
-import { asSentence } from '../../../lib/grader/describe/sentences.ts';
-import { lineUp } from '../../../lib/grader/judge/lineup.ts';
-import { explainedOnlyIfSame } from '../../../lib/grader/render/trace.ts';
+import { clauseToSentence } from '../../../lib/grader/describe/sentences.ts';
+import { buildLineupNode } from '../../../lib/grader/judge/lineup.ts';
+import { dropFiredRulesIfDifferent } from '../../../lib/grader/render/trace.ts';
 import type { ExerciseView } from '../../../lib/stepper/exercise.ts';
-import { forExercise, unsolved } from '../../../lib/stepper/exercise.ts';
-import { viewOf } from '../../../lib/stepper/keys.ts';
-import { momentOfStep, sceneOf } from '../../../lib/stepper/scene.ts';
-import { stageOf } from '../../../lib/stepper/stage.ts';
+import { hideExerciseSpoilers, buildUnsolvedView } from '../../../lib/stepper/exercise.ts';
+import { createStepperView } from '../../../lib/stepper/keys.ts';
+import { findStopOfStep, buildLoadedRun } from '../../../lib/stepper/loaded-run.ts';
+import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
 import { stepThrough } from '../../../lib/stepper/terminal.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
-import { chapterNamed, chapterNameFrom } from '../common/chapter-names.ts';
+import { loadChapterByName, parseChapterName } from '../common/chapter-names.ts';
 
 /** Without a step, it opens at the last one. */
-export async function openFailure(
+export async function openFailureInStepper(
   text: string,
   problem: Problem,
   step = Infinity,
   own?: ExerciseView,
 ): Promise<void> {
   const trace = parseTrace(text, 'the failing run');
-  await openTrace(problem.answer ? withFinding(problem, trace, step) : trace, step, own);
+  await openTraceInStepper(
+    problem.answer ? withProblemAsFinding(problem, trace, step) : trace,
+    step,
+    own,
+  );
 }
 
-export async function openTrace(trace: Trace, step: number, own?: ExerciseView): Promise<void> {
-  const chapter = await chapterNamed(chapterNameFrom(trace.header.chapter));
-  const scene = forExercise(sceneOf(chapter, trace), own ?? unsolved(chapter));
-  const view = viewOf(0, momentOfStep(scene.moments, Math.min(step, trace.header.steps)));
-  const at = () => stageOf(scene);
+export async function openTraceInStepper(
+  trace: Trace,
+  step: number,
+  own?: ExerciseView,
+): Promise<void> {
+  const chapter = await loadChapterByName(parseChapterName(trace.header.chapter));
+  const scene = hideExerciseSpoilers(
+    buildLoadedRun(chapter, trace),
+    own ?? buildUnsolvedView(chapter),
+  );
+  const view = createStepperView(
+    0,
+    findStopOfStep(scene.moments, Math.min(step, trace.header.steps)),
+  );
+  const at = () => makeRunInteractive(scene);
   await stepThrough({ count: 1, at }, { stage: at(), view, hints: 0 });
 }
 
 /** A move after an attack has to go on with the attack's mix of rules. The student's whole node would take other steps. */
-export function inAttack(
+export function withAttackLineup(
   view: ExerciseView,
   chapter: Chapter,
   name: string,
@@ -45,14 +59,14 @@ export function inAttack(
   const { own } = view;
   const attack = chapter.attacks?.find((each) => each.name === name);
   if (!own?.byRule || !attack) return view;
-  const { node } = lineUp(chapter, attack, lineup, { node: own.node, rules: own.byRule });
-  return { ...view, own: { ...own, node: explainedOnlyIfSame(node, chapter.node) } };
+  const { node } = buildLineupNode(chapter, attack, lineup, { node: own.node, rules: own.byRule });
+  return { ...view, own: { ...own, node: dropFiredRulesIfDifferent(node, chapter.node) } };
 }
 
 /** A trace has the full verdict. This puts in its place what the screen of `watch` has said. */
-export function withFinding({ says, facts }: Problem, trace: Trace, step: number): Trace {
+export function withProblemAsFinding({ says, facts }: Problem, trace: Trace, step: number): Trace {
   const { story, steps } = trace.header;
-  const told = [says, ...facts.map((fact) => asSentence(fact.replace(/\.$/, '')))].join(' ');
+  const told = [says, ...facts.map((fact) => clauseToSentence(fact.replace(/\.$/, '')))].join(' ');
   const findings = [
     { step: Math.min(step, steps), title: 'What the grader has found', says: told },
   ];

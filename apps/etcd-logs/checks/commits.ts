@@ -7,29 +7,29 @@ import {
   leaderCompleteness,
   stateMachineSafety,
 } from '../../../lib/checks/properties/log.ts';
-import { isMajority, sayVoterCount } from '../../../lib/checks/quorums.ts';
+import { isMajority, describeVoterCount } from '../../../lib/checks/quorums.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { LogCheck } from '../check.ts';
-import { onlyTerms } from '../check.ts';
-import type { Leader, Leaders } from '../leaders.ts';
-import { termAt } from '../log-terms.ts';
+import { onlyTermsLimitation } from '../check.ts';
+import type { ObservedLeader, ObservedLeaders } from '../leaders.ts';
+import { knownTermAt } from '../log-terms.ts';
 import type { LogMessage, Observation } from '../observation.ts';
-import { differences, unknown } from '../parts.ts';
-import { firstWhere } from '../search.ts';
+import { listDifferingRangeStarts, unknownTermRange } from '../term-ranges.ts';
+import { binarySearchFirst } from '../binary-search.ts';
 
 /** The leader that has raised its commitIndex since the observation before, if its election was seen. */
 function committer(
   { node, role, currentTerm = 0, commitIndex = 0 }: Observation,
   before: Observation | undefined,
-  leaders: Leaders,
-): Leader | undefined {
+  leaders: ObservedLeaders,
+): ObservedLeader | undefined {
   if (role !== 'leader' || before?.role !== 'leader') return undefined;
   if (commitIndex <= (before.commitIndex ?? commitIndex)) return undefined;
   const leader = leaders.of(currentTerm);
-  return leader?.node === node && leader.after !== undefined ? leader : undefined;
+  return leader?.node === node && leader.lastIndexAtElection !== undefined ? leader : undefined;
 }
 
-const sayCommits = ({ node, committed, term }: Leader) =>
+const sayCommits = ({ node, committed, term }: ObservedLeader) =>
   `${node} commits up to ${committed} in term ${term}`;
 
 const storedByMajority: LogCheck = {
@@ -39,13 +39,13 @@ const storedByMajority: LogCheck = {
     (now, before, { leaders }) => {
       const leader = committer(now, before, leaders);
       const { configuration } = now;
-      if (!leader || !configuration || leader.committed <= leader.unsure) return undefined;
+      if (!leader || !configuration || leader.committed <= leader.unsureUpToIndex) return undefined;
       const { node, committed, stored } = leader;
       const storers = new Set([...stored].flatMap(([id, upTo]) => (upTo >= committed ? [id] : [])));
       // A leader may have counted just before it changed the configuration.
       const groups = [configuration, before?.configuration ?? configuration];
       if (groups.some((each) => isMajority(each, storers))) return undefined;
-      const share = sayVoterCount(configuration, 'nodes', storers);
+      const share = describeVoterCount(configuration, 'nodes', storers);
       const says = `${share} have told ${node} that they store the entry at ${committed}`;
       return [{ step: before?.line ?? now.line, says }, sayCommits(leader)];
     },
@@ -57,8 +57,12 @@ const ofOwnTerm: LogCheck = {
     () =>
     (now, before, { leaders }) => {
       const leader = committer(now, before, leaders);
-      if (leader?.after === undefined || leader.committed > leader.after) return undefined;
-      const begins = `the entries of term ${leader.term} begin after ${leader.after}`;
+      if (
+        leader?.lastIndexAtElection === undefined ||
+        leader.committed > leader.lastIndexAtElection
+      )
+        return undefined;
+      const begins = `the entries of term ${leader.term} begin after ${leader.lastIndexAtElection}`;
       return [{ step: leader.line, says: begins }, sayCommits(leader)];
     },
 };
@@ -72,8 +76,9 @@ const followersLearn: LogCheck = {
       if (event === 'send' && message?.type === 'Heartbeat') {
         const leader = leaders.of(currentTerm ?? 0);
         const stored = leader?.stored.get(message.to) ?? 0;
-        const isSure = message.leaderCommit > Math.max(stored, leader?.unsure ?? 0);
-        if (leader?.after === undefined || leader.node !== node || !isSure) return undefined;
+        const isSure = message.leaderCommit > Math.max(stored, leader?.unsureUpToIndex ?? 0);
+        if (leader?.lastIndexAtElection === undefined || leader.node !== node || !isSure)
+          return undefined;
         return [
           `${node} knows that ${message.to} stores its log up to ${stored}`,
           `${node} tells ${message.to} to commit up to ${message.leaderCommit}`,
@@ -81,7 +86,7 @@ const followersLearn: LogCheck = {
       }
       const known = before?.commitIndex;
       if (role === 'leader' || before?.role === 'leader' || known === undefined) return undefined;
-      const cause = logs.causeOf(node);
+      const cause = logs.lastReceivedBy(node);
       // A node that founds its cluster commits the first configuration without any message.
       if (commitIndex <= known || !cause) return undefined;
       const allowed = committedIn(cause.message);
@@ -114,33 +119,34 @@ const neverForgotten: LogCheck = {
 };
 
 /** What is wrong with the log of a leader, if an earlier one has committed an entry that it does not have. */
-function lacks(leader: Leader, earlier: Leader): string | undefined {
-  const { committed: index, after: old = Infinity, term } = earlier;
-  if (leader.after === undefined) return undefined;
+function lacks(leader: ObservedLeader, earlier: ObservedLeader): string | undefined {
+  const { committed: index, lastIndexAtElection: old = Infinity, term } = earlier;
+  if (leader.lastIndexAtElection === undefined) return undefined;
   const leads = `${leader.node} leads term ${leader.term}`;
-  if (leader.after < index) return `${leads} with a log that ends at ${leader.after}`;
-  const found = termAt({ parts: leader.parts, lastIndex: leader.after }, index);
+  if (leader.lastIndexAtElection < index)
+    return `${leads} with a log that ends at ${leader.lastIndexAtElection}`;
+  const found = knownTermAt({ parts: leader.parts, lastIndex: leader.lastIndexAtElection }, index);
   if (index <= old || found === undefined || found === term) return undefined;
   return `${leads} with an entry of term ${found} at ${index}`;
 }
 
 /** Remembers whose commits the log of the last leader had, so that the next one is asked only about what has changed. */
 class Commits {
-  private readonly open = new Set<Leader>();
+  private readonly open = new Set<ObservedLeader>();
   /** In the order of their indexes. */
-  private readonly found: { readonly index: number; readonly by: Leader }[] = [];
-  private parts = unknown;
+  private readonly found: { readonly index: number; readonly by: ObservedLeader }[] = [];
+  private parts = unknownTermRange;
 
-  note(leader: Leader): void {
+  note(leader: ObservedLeader): void {
     this.open.add(leader);
   }
 
   /** The leaders of earlier terms whose commits a new leader may lack. From now on, it is taken to have them. */
-  toCheck({ term, after, parts }: Leader): Leader[] {
+  toCheck({ term, lastIndexAtElection: after, parts }: ObservedLeader): ObservedLeader[] {
     if (after === undefined) return [];
-    const changed = Math.min(after + 1, differences(this.parts, parts)[0] ?? Infinity);
+    const changed = Math.min(after + 1, listDifferingRangeStarts(this.parts, parts)[0] ?? Infinity);
     this.parts = parts;
-    const placeOf = (from: number) => firstWhere(this.found, ({ index }) => index >= from);
+    const placeOf = (from: number) => binarySearchFirst(this.found, ({ index }) => index >= from);
     for (const { by } of this.found.splice(placeOf(changed))) this.open.add(by);
     const earlier = [...this.open]
       .filter((each) => each.term < term)
@@ -155,7 +161,7 @@ class Commits {
 
 const complete: LogCheck = {
   property: leaderCompleteness,
-  hidden: onlyTerms,
+  limitation: onlyTermsLimitation,
   watch() {
     const commits = new Commits();
     return (now, before, { leaders }) => {
@@ -169,7 +175,7 @@ const complete: LogCheck = {
           return [{ step: earlier.committedLine, says: sayCommits(earlier) }, says];
       }
       if (all.at(-1) === leader || !committer(now, before, leaders)) return undefined;
-      for (const later of all.slice(firstWhere(all, ({ term }) => term > leader.term))) {
+      for (const later of all.slice(binarySearchFirst(all, ({ term }) => term > leader.term))) {
         const says = lacks(later, leader);
         if (says !== undefined) return [{ step: later.line, says }, sayCommits(leader)];
       }
@@ -181,15 +187,15 @@ const complete: LogCheck = {
 /** The terms of committed entries; who knew of each of them first is in the record of its leader. */
 const sameEntries: LogCheck = {
   property: stateMachineSafety,
-  hidden: onlyTerms,
+  limitation: onlyTermsLimitation,
   watch:
     () =>
     (now, before, { leaders, logs }) => {
       const { node, commitIndex = 0, currentTerm = 0 } = now;
       const log = logs.of(node);
       if (!log || commitIndex <= (before?.commitIndex ?? commitIndex)) return undefined;
-      const term = termAt(log, commitIndex);
-      const first = leaders.whoCommitted(commitIndex, currentTerm);
+      const term = knownTermAt(log, commitIndex);
+      const first = leaders.findCommitter(commitIndex, currentTerm);
       if (!first || term === undefined || first.term === term) return undefined;
       const says = (who: NodeId, of: number) =>
         `${who} commits an entry of term ${of} at ${commitIndex}`;

@@ -8,7 +8,7 @@ import {
   termsNeverDecrease,
   voteIsKept,
 } from '../../../lib/checks/properties/election.ts';
-import { isMajority, sayVoterCount } from '../../../lib/checks/quorums.ts';
+import { isMajority, describeVoterCount } from '../../../lib/checks/quorums.ts';
 import {
   staleLeadersChangeNothing,
   timeoutsStartElections,
@@ -17,7 +17,7 @@ import {
 import { leadersAreElected } from '../../../lib/checks/properties/vote-counting.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { LogCheck } from '../check.ts';
-import { betweenRestarts, stepOf } from '../check.ts';
+import { checkBetweenRestarts, toObservedNodeStep } from '../check.ts';
 import { isFromLeader } from '../observation.ts';
 
 /** Who leads is in the state of a node, and in each message that only leaders send. */
@@ -29,7 +29,7 @@ const oneLeader: LogCheck = {
     const leads = (node: NodeId, currentTerm: number, line: number) => {
       if (latest.get(node) === currentTerm) return undefined;
       latest.set(node, currentTerm);
-      return watch(stepOf({ line, node, role: 'leader', currentTerm }), undefined);
+      return watch(toObservedNodeStep({ line, node, role: 'leader', currentTerm }), undefined);
     };
     return ({ line, node, role, currentTerm, message }) =>
       (role === 'leader' && currentTerm !== undefined
@@ -46,7 +46,7 @@ const oneLeader: LogCheck = {
 const oneVote: LogCheck = {
   property: oneVotePerTerm,
   watch() {
-    const own = betweenRestarts(oneVotePerTerm).watch();
+    const own = checkBetweenRestarts(oneVotePerTerm).watch();
     const heard = oneVotePerTerm.watch();
     const given = new Map<
       NodeId,
@@ -59,7 +59,10 @@ const oneVote: LogCheck = {
       if (wrong || message?.type !== 'RequestVoteReply' || !message.voteGranted) return wrong;
       const { from, to, term } = message;
       if (event === 'receive') {
-        return heard(stepOf({ line, node: from, votedFor: to, currentTerm: term }), undefined);
+        return heard(
+          toObservedNodeStep({ line, node: from, votedFor: to, currentTerm: term }),
+          undefined,
+        );
       }
       const last = given.get(node);
       given.set(node, { to, term, line });
@@ -99,7 +102,7 @@ const elected: LogCheck = {
       }
       const candidacy = leaders.candidacyOf(node);
       if (!candidacy || !groups || isMajority(groups, candidacy.voters)) return undefined;
-      const share = sayVoterCount(groups, 'nodes', candidacy.voters);
+      const share = describeVoterCount(groups, 'nodes', candidacy.voters);
       return [{ step: candidacy.line, says: `${share} voted for ${node} in term ${term}` }, leads];
     },
 };
@@ -156,9 +159,9 @@ export const electionChecks: readonly LogCheck[] = [
   inNewTerm,
   oneVote,
   noVoteForOldTerms,
-  betweenRestarts(voteIsKept),
-  betweenRestarts(candidateVotesForItself),
-  betweenRestarts(termsNeverDecrease),
+  checkBetweenRestarts(voteIsKept),
+  checkBetweenRestarts(candidateVotesForItself),
+  checkBetweenRestarts(termsNeverDecrease),
   adopted,
   oldLeadersIgnored,
 ];

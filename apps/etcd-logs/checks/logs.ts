@@ -6,18 +6,18 @@ import { changesOverlap } from '../../../lib/checks/properties/membership.ts';
 import { startsFromDisk } from '../../../lib/checks/properties/persistence.ts';
 import type { Contradiction } from '../../../lib/checks/property.ts';
 import { isSafeTransition, isSameConfiguration } from '../../../lib/checks/quorums.ts';
-import { sayVoters } from '../../../lib/trace/words.ts';
+import { formatVoters } from '../../../lib/trace/format-values.ts';
 import { electionRestriction } from '../../../lib/checks/properties/rpc-handling.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { LogCheck } from '../check.ts';
-import { onlyTerms } from '../check.ts';
-import type { LogTerms } from '../log-terms.ts';
-import { termAt } from '../log-terms.ts';
+import { onlyTermsLimitation } from '../check.ts';
+import type { LogTermTracker } from '../log-terms.ts';
+import { knownTermAt } from '../log-terms.ts';
 import type { LogMessage, Observation } from '../observation.ts';
 
 const appendOnly: LogCheck = {
   property: leaderAppendOnly,
-  hidden: 'It sees only how long the log of a leader is.',
+  limitation: 'It sees only how long the log of a leader is.',
   watch: () => (now, before) => {
     const { node, role, currentTerm: term, lastIndex } = now;
     if (role !== 'leader' || before?.role !== 'leader' || before.currentTerm !== term)
@@ -33,7 +33,7 @@ const appendOnly: LogCheck = {
 
 const matching: LogCheck = {
   property: logMatching,
-  hidden: onlyTerms,
+  limitation: onlyTermsLimitation,
   watch:
     () =>
     ({ node, event, message }, _before, { logs, leaders }) => {
@@ -49,13 +49,14 @@ const matching: LogCheck = {
       if (!said || !log) return undefined;
       const { index, term } = said;
       const says = `${node} says that its entry at ${index} is of term ${term}`;
-      const known = termAt(log, index);
+      const known = knownTermAt(log, index);
       if (known !== undefined && known !== term)
         return [`${node} stores an entry of term ${known} at ${index}`, says];
       // An entry can only be where the leader of its term has created it.
-      const creator = index > leaders.begun ? leaders.of(term) : undefined;
-      if (creator?.after === undefined || index > creator.after) return undefined;
-      const begins = `the entries of term ${term} begin after ${creator.after}`;
+      const creator = index > leaders.initialLastIndex ? leaders.of(term) : undefined;
+      if (creator?.lastIndexAtElection === undefined || index > creator.lastIndexAtElection)
+        return undefined;
+      const begins = `the entries of term ${term} begin after ${creator.lastIndexAtElection}`;
       return [{ step: creator.line, says: begins }, says];
     },
 };
@@ -64,9 +65,9 @@ const matching: LogCheck = {
 function accepted(
   node: NodeId,
   reply: LogMessage & { readonly type: 'AppendEntriesReply' },
-  logs: LogTerms,
+  logs: LogTermTracker,
 ): Contradiction | undefined {
-  const cause = logs.causeOf(node);
+  const cause = logs.lastReceivedBy(node);
   const log = logs.before;
   if (cause?.message.type !== 'AppendEntries' || cause.message.term !== reply.term)
     return undefined;
@@ -75,7 +76,7 @@ function accepted(
   if (!log || !reply.success || reply.matchIndex !== index + entries) return undefined;
   const accepts = `${node} accepts entries that follow one of term ${term} at ${index}`;
   if (index > log.lastIndex) return [`the log of ${node} ends at ${log.lastIndex}`, accepts];
-  const known = termAt(log, index);
+  const known = knownTermAt(log, index);
   if (known === undefined || known === term) return undefined;
   return [`${node} stores an entry of term ${known} at ${index}`, accepts];
 }
@@ -120,11 +121,11 @@ const votesGoToGood: LogCheck = {
     ({ node, event, message, lastIndex }, _before, { logs }) => {
       if (event !== 'send' || message?.type !== 'RequestVoteReply' || !message.voteGranted)
         return undefined;
-      const cause = logs.causeOf(node);
+      const cause = logs.lastReceivedBy(node);
       const log = logs.of(node);
       if (cause?.message.type !== 'RequestVote' || cause.message.from !== message.to)
         return undefined;
-      const own = log && lastIndex !== undefined ? termAt(log, lastIndex) : undefined;
+      const own = log && lastIndex !== undefined ? knownTermAt(log, lastIndex) : undefined;
       const { lastLogIndex: index, lastLogTerm: term } = cause.message;
       if (own === undefined || lastIndex === undefined) return undefined;
       if (term > own || (term === own && index >= lastIndex)) return undefined;
@@ -157,7 +158,7 @@ function removedBy({ configuration }: Observation, before: Observation | undefin
 
 const fromDisk: LogCheck = {
   property: startsFromDisk,
-  hidden: 'It sees only what the node has told others before the crash.',
+  limitation: 'It sees only what the node has told others before the crash.',
   watch() {
     const promises = new Map<NodeId, Promised>();
     const terms = new Map<NodeId, number>();
@@ -229,17 +230,17 @@ const overlapping: LogCheck = {
       const was = before?.configuration;
       if (!was || !configuration || was === configuration) return undefined;
       // A snapshot skips the changes before it.
-      if (logs.causeOf(node)?.message.type === 'InstallSnapshot') return undefined;
+      if (logs.lastReceivedBy(node)?.message.type === 'InstallSnapshot') return undefined;
       if (isSameConfiguration(was, configuration) || isSafeTransition(was, configuration))
         return undefined;
       return [
-        { step: before.line, says: `the voters of ${node} are ${sayVoters(was)}` },
-        `the voters of ${node} are ${sayVoters(configuration)}`,
+        { step: before.line, says: `the voters of ${node} are ${formatVoters(was)}` },
+        `the voters of ${node} are ${formatVoters(configuration)}`,
       ];
     },
 };
 
-export const logChecks: readonly LogCheck[] = [
+export const logReplicationChecks: readonly LogCheck[] = [
   appendOnly,
   matching,
   toldTruly,

@@ -5,7 +5,7 @@ import { basename, dirname } from 'node:path';
 import type { SuiteFile } from '../../../lib/grader/suite.ts';
 import { compileTrusted } from '../../../lib/grader/sandbox/trusted.ts';
 
-export async function suiteFileAt(given: string): Promise<SuiteFile> {
+export async function compileSuiteFile(given: string): Promise<SuiteFile> {
   const path = realpathSync(given);
   const run = await compileTrusted(path);
   return {

@@ -7,33 +7,38 @@ import { gradedChapters } from '../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { findTodoLines } from '../../../lib/exercise/gaps.ts';
 import { resolveImportPath } from '../../../lib/exercise/imports.ts';
-import { restoreLineNumbers } from '../../../lib/grader/sandbox/own-lines.ts';
-import type { Submitted } from '../../../lib/grader/sandbox/submitted.ts';
-import { fileAt, resolveImport, withExerciseText } from '../../../lib/grader/sandbox/submitted.ts';
+import { restoreLineNumbers } from '../../../lib/grader/sandbox/restore-line-numbers.ts';
+import type { SubmittedProgram } from '../../../lib/grader/sandbox/submitted.ts';
+import {
+  requireSubmissionFile,
+  resolveSubmissionImport,
+  withExerciseText,
+} from '../../../lib/grader/sandbox/submitted.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { nodeIn } from '../../../lib/node/exports.ts';
-import { root, runningFile } from '../../../lib/root.ts';
+import { packageRoot, resolveRuntimeFile } from '../../../lib/root.ts';
 import type { ProtocolNode } from '../../../lib/rules/node.ts';
 import { nodeFromRules } from '../../../lib/rules/node.ts';
 import type { Protocol } from '../../../lib/rules/rule.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
-import { filledInExercise } from '../exercises/exercises.ts';
-import { submissionAt, withOurRules } from '../submission/submissions.ts';
+import { fillInExercise } from '../exercises/exercises.ts';
+import { openSubmissionAtPath, allowReferenceRuleImports } from '../submission/submissions.ts';
 
 type Stops = Record<keyof RaftNode, unknown[]>;
 
 /** Reads the file anew, so that a fix can be tried on the same step. Throws if it cannot be loaded. */
-export async function debuggedAt(path: string, place: string | undefined) {
+export async function loadForDebugger(path: string, place: string | undefined) {
   const chapter = gradedChapters.find((each) => exerciseFile(each) === `${place}.ts`);
-  const found = chapter && withOurRules(await submissionAt(path, { chapters: [chapter] }));
+  const found =
+    chapter && allowReferenceRuleImports(await openSubmissionAtPath(path, { chapters: [chapter] }));
   const submitted = chapter && found?.exercises.get(chapter)?.submitted;
   if (!submitted || 'command' in submitted) throw new Error('grade it again first');
   const stops: Stops = { init: [], step: [] };
   const node = loaded(submitted, resolve(path), noting(stops));
-  const { text: written } = fileAt(submitted, submitted.place);
+  const { text: written } = requireSubmissionFile(submitted, submitted.place);
   if (!hasRules(node) || findTodoLines(written).size === 0) return { node, stops };
   // Our rules stand in for the unwritten ones, as in the run. They come from a second copy, so that no stop shows a solution.
-  const { text, unwritten } = filledInExercise(chapter, written);
+  const { text, unwritten } = fillInExercise(chapter, written);
   const filledIn =
     unwritten.length > 0 ? loaded(withExerciseText(submitted, text), 'our rules', {}) : node;
   const ours = hasRules(filledIn)
@@ -66,20 +71,20 @@ function noting(stops: Stops) {
 }
 
 /** Each file is compiled by itself, so that it keeps its name and its lines. */
-function loaded(submitted: Submitted, mainName: string, standIns: object): RaftNode {
+function loaded(submitted: SubmittedProgram, mainName: string, standIns: object): RaftNode {
   const modules = new Map<string, { exports: unknown }>();
   const imported = (path: string, importer: string): unknown => {
-    const meant = resolveImport(submitted, path, importer);
+    const meant = resolveSubmissionImport(submitted, path, importer);
     if ('own' in meant) return exportsAt(meant.own);
     const isBuiltIn = resolveImportPath(path, importer) === undefined;
     if (isBuiltIn) return require(path);
-    return { ...require(runningFile(relative(root, meant.ours))), ...standIns };
+    return { ...require(resolveRuntimeFile(relative(packageRoot, meant.ours))), ...standIns };
   };
   const exportsAt = (place: string): unknown => {
     if (modules.has(place)) return modules.get(place)?.exports;
     const module = { exports: {} };
     modules.set(place, module);
-    const { name, text } = fileAt(submitted, place);
+    const { name, text } = requireSubmissionFile(submitted, place);
     const filename = place === submitted.place ? mainName : resolve(name);
     const { code } = transformSync(text, {
       loader: 'ts',

@@ -3,18 +3,18 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
-import { diagramOf } from '../../../lib/story/diagram/diagram.ts';
+import { renderDiagramSvg } from '../../../lib/presentation/diagram/diagram.ts';
 import type { TestResult } from '../../../lib/grader/report/report.ts';
-import { writeWhole } from '../../../lib/trace/files.ts';
-import { formatTrace, parseTrace, traceText } from '../../../lib/trace/format.ts';
-import { readable } from '../../../lib/trace/readable.ts';
+import { writeAtomically } from '../../../lib/trace/files.ts';
+import { formatTrace, parseTrace, formatTraceUnchecked } from '../../../lib/trace/format.ts';
+import { normalizeTrace } from '../../../lib/trace/readable.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
-import { quoted, typed } from '../../../lib/terminal/typed.ts';
+import { quoteForShell, formatCommand } from '../../../lib/terminal/format-command.ts';
 
 /** A longer trace is not put into a page. */
 const maxCharactersInPage = 2_000_000;
 
-export interface Runs {
+export interface RunOutputOptions {
   /** The commands in a result have it as it is written here. */
   readonly folder: string;
   /** Where the caller will move that folder. Then the commands have this path instead. */
@@ -26,15 +26,15 @@ export interface Runs {
 }
 
 /** The folder for the runs of what was graded: `03-voting`, `restart`, or `figure-2+prevote`. */
-export const subfolderOf = ({ name }: Assignment): string => name.replace(/^capstone-/, '');
+export const runsSubfolderOf = ({ name }: Assignment): string => name.replace(/^capstone-/, '');
 
 /**
  * Writes `03-voting/safety.trace.jsonl` into a folder. Returns the command that opens it at a step, a picture as SVG, and its text.
  * A node may do what the format of a trace or a picture has no place for. Then its result goes without them.
  */
-export function writeRun(
+export function writeRunTrace(
   trace: Trace,
-  { folder, finalFolder = folder }: Runs,
+  { folder, finalFolder = folder }: RunOutputOptions,
   step?: number,
   subfolder = trace.header.chapter,
 ): Pick<TestResult, 'command' | 'picture' | 'trace' | 'notes'> {
@@ -50,28 +50,33 @@ export function writeRun(
   // Scripts written against 0.4.0 or earlier look for every run under the chapter whose stepper shows it.
   for (const each of new Set([subfolder, chapter])) {
     mkdirSync(join(folder, each), { recursive: true });
-    writeWhole(join(folder, each, file), text);
+    writeAtomically(join(folder, each, file), text);
   }
   const at = step === undefined ? '' : ` --step ${Math.min(step, steps)}`;
   // A path that begins with a dash would be taken for a flag.
   const path = join(finalFolder, name).replace(/^-/, './-');
   // Most of a long trace may be `$private`, which a page does not need.
-  const inPage = text.length <= maxCharactersInPage ? text : traceText(readable(trace));
+  const inPage =
+    text.length <= maxCharactersInPage ? text : formatTraceUnchecked(normalizeTrace(trace));
   return {
-    command: `${typed('run')} ${quoted(path)}${at}`,
+    command: `${formatCommand('run')} ${quoteForShell(path)}${at}`,
     ...(inPage.length <= maxCharactersInPage && { ...pictureOf(trace, step), trace: inPage }),
   };
 }
 
 /** The same for the text of a trace. */
-export function writeRunText(text: string, runs: Runs, step: number): ReturnType<typeof writeRun> {
+export function writeRunTraceText(
+  text: string,
+  runs: RunOutputOptions,
+  step: number,
+): ReturnType<typeof writeRunTrace> {
   let trace: Trace;
   try {
     trace = parseTrace(text, 'the run');
   } catch (error) {
     return cannotShow(error);
   }
-  return writeRun(trace, runs, step);
+  return writeRunTrace(trace, runs, step);
 }
 
 function cannotShow(error: unknown) {
@@ -88,7 +93,7 @@ function pictureOf(trace: Trace, step?: number): Pick<TestResult, 'picture'> {
     ...(each.step === step && { note: 'The mistake shows here.' }),
   }));
   try {
-    return { picture: diagramOf({ ...trace, steps: shown }, facts) };
+    return { picture: renderDiagramSvg({ ...trace, steps: shown }, facts) };
   } catch {
     return {};
   }

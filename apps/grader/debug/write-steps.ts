@@ -4,22 +4,22 @@ import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { extname, join, relative } from 'node:path';
 import type { NodeEvent, NodeId, NodeState, RaftNode, Saved } from '../../../lib/node/contract.ts';
 import type { TestResult } from '../../../lib/grader/report/report.ts';
-import { runningFile, textOf } from '../../../lib/root.ts';
+import { resolveRuntimeFile, readPackageFile } from '../../../lib/root.ts';
 import type { JsonNode } from '../../../lib/grader/sandbox/json-node.ts';
-import { quoted } from '../../../lib/terminal/typed.ts';
-import { filesToBuild, offlineGo } from '../submission/go-files.ts';
-import { pythonNames } from '../submission/toolchains.ts';
-import type { Runs } from './write-run.ts';
+import { quoteForShell } from '../../../lib/terminal/format-command.ts';
+import { chooseFilesToBuild, offlineGoEnv } from '../submission/go-files.ts';
+import { pythonCommandNames } from '../submission/toolchains.ts';
+import type { RunOutputOptions } from './write-run.ts';
 
 /** What debug.cjs remembers of the grading. */
-export interface Graded {
+export interface DebugStepOptions {
   /** Where the grader has put the file, which decides what its imports mean. */
   readonly place: string | undefined;
   readonly asksFirst: boolean | undefined;
 }
 
 /** A node that notes its requests. A trace can't tell them: it lacks the fields that a node deletes, and the form of its log. */
-export class Requests implements RaftNode {
+export class RequestRecorder implements RaftNode {
   /** A step in which no node runs, such as a crash, has none. */
   readonly byStep = new Map<number, string>();
   private readonly node: JsonNode;
@@ -35,7 +35,7 @@ export class Requests implements RaftNode {
   }
 
   step(state: NodeState, event: NodeEvent) {
-    this.latest = this.node.requestFor(state, event);
+    this.latest = this.node.formatStepRequest(state, event);
     return this.node.step(state, event);
   }
 
@@ -48,14 +48,14 @@ export class Requests implements RaftNode {
 interface Debugger {
   /** The file that makes it stop in the student's function. */
   readonly name: string;
-  readonly text: (graded: Graded) => string;
+  readonly text: (graded: DebugStepOptions) => string;
   readonly command: (starter: string, program: string, request: string) => string;
 }
 
 const pdb: Debugger = {
   name: 'debug.py',
-  text: () => textOf('lib/grader/sandbox/debug-step.py'),
-  command: (...paths) => [pythonNames()[0], ...paths].join(' '),
+  text: () => readPackageFile('lib/grader/sandbox/debug-step.py'),
+  command: (...paths) => [pythonCommandNames()[0], ...paths].join(' '),
 };
 
 const delve: Debugger = {
@@ -68,22 +68,22 @@ const delve: Debugger = {
 const inspector: Debugger = {
   name: 'debug.cjs',
   text: (graded) =>
-    `require(${JSON.stringify(runningFile('apps/grader/debug-step.ts'))}).debugStep(${JSON.stringify(graded)});\n`,
+    `require(${JSON.stringify(resolveRuntimeFile('apps/grader/debug-step.ts'))}).debugStep(${JSON.stringify(graded)});\n`,
   command: (...paths) => ['node', ...paths].join(' '),
 };
 
 const debuggers: Readonly<Record<string, Debugger>> = { '.py': pdb, '.go': delve };
 
 /** A path that begins with a dash would be taken for a flag. */
-const asWord = (path: string) => quoted(relative('', path).replace(/^-/, './-'));
+const asWord = (path: string) => quoteForShell(relative('', path).replace(/^-/, './-'));
 
 /** Writes `03-voting/steps/7.json` and so on. Each command is for the last step up to a wanted one in which a node runs. */
-export function writeSteps(
+export function writeDebugSteps(
   requests: ReadonlyMap<number, string>,
-  { folder, program, asksFirst }: Runs,
+  { folder, program, asksFirst }: RunOutputOptions,
   subfolder: string,
   wanted: readonly number[],
-  place?: Graded['place'],
+  place?: DebugStepOptions['place'],
 ): Pick<TestResult, 'debug'> {
   const [step, other] = wanted.map((last) => [...requests.keys()].findLast((each) => each <= last));
   if (program === undefined || step === undefined) return {};
@@ -95,7 +95,7 @@ export function writeSteps(
   for (const file of readdirSync(steps)) if (/^\d+\.json$/.test(file)) rmSync(join(steps, file));
   for (const [number, request] of requests) writeFileSync(fileOf(number), `${request}\n`);
   writeFileSync(join(steps, name), text({ place, asksFirst }));
-  const sources = filesToBuild(program, offlineGo).map(asWord).join(' ');
+  const sources = chooseFilesToBuild(program, offlineGoEnv).map(asWord).join(' ');
   const debugging = (number: number) => ({
     step: number,
     command: command(asWord(join(steps, name)), sources, asWord(fileOf(number))),

@@ -3,28 +3,28 @@
 import { posix } from 'node:path';
 import { exercisePlans } from '../../../chapters/teaching/exercises/exercise-plans.ts';
 import type { ApiEntry } from '../../../lib/exercise/api-reference.ts';
-import type { SourceText } from '../../../lib/exercise/syntax.ts';
+import type { SourceText } from '../../../lib/exercise/typescript-ast.ts';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
-import { chapterNumber } from '../../../lib/chapter/files.ts';
+import { parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { list } from '../../../lib/trace/words.ts';
-import type { Inherited } from './inherited.ts';
+import { list } from '../../../lib/trace/format-values.ts';
+import type { InheritedRuleCode } from './inherited.ts';
 
 /** `files` are those of the solution. */
-export function aboutExercise(chapter: Chapter, files: readonly SourceText[]): string {
-  const number = chapterNumber(chapter.name);
+export function formatExerciseHeader(chapter: Chapter, files: readonly SourceText[]): string {
+  const number = parseChapterNumber(chapter.name);
   const solution = files.map(({ file }) => posix.basename(file));
   const task = chapter.tasks
     ? 'Replace each todo with the simplest code that could work, and save. If the network beats it, work out why. You may add conditions under any name.'
     : 'Replace each todo with your code, and save.';
   return [
-    comment(`Chapter ${number}, ${chapter.title}. ${task}`),
+    wrapAsComment(`Chapter ${number}, ${chapter.title}. ${task}`),
     '//',
     `//   npx raft-notebook watch ${number}          checks each save, and has hints`,
     `//   npx raft-notebook watch ${number} --bug    afterward: bug.ts has a mistake to find`,
     '//',
     '// To start over, delete this file and run: npm run generate -- exercises',
-    comment(
+    wrapAsComment(
       `You may import from lib/node/, lib/rules/, and earlier chapters, but not from ${list(solution)}, the solution.`,
     ),
     '// The end of this file lists the fields and functions that you can use.',
@@ -32,7 +32,7 @@ export function aboutExercise(chapter: Chapter, files: readonly SourceText[]): s
 }
 
 /** The comment lines below the code. They leave out what `files` declare, because the exercise has that, with its comments. */
-export const formatReference = (
+export const formatApiReferenceComment = (
   files: readonly SourceText[],
   needs: readonly ApiEntry[],
 ): string[] => [
@@ -41,25 +41,25 @@ export const formatReference = (
 ];
 
 /** What stands above a rule: what else the grader requires, and what it has from the rule that it refines. */
-export function aboutRule(
+export function formatRuleComment(
   chapter: Chapter,
   { name, says }: RuleInfo,
   code: string,
-  inherited: Inherited | undefined,
+  inherited: InheritedRuleCode | undefined,
 ): string {
-  const note = noteOf(chapter, name);
+  const note = findRuleNote(chapter, name);
   const { lines = [], task } = inherited ?? {};
   return [
-    ...(code.includes('says: ') ? [] : [comment(says)]),
-    ...(note === undefined ? [] : [comment(note)]),
+    ...(code.includes('says: ') ? [] : [wrapAsComment(says)]),
+    ...(note === undefined ? [] : [wrapAsComment(note)]),
     ...(lines.length === 0 ? [] : ['// The rule already has this code:']),
     ...lines.map((line) => `//   ${line}`),
-    ...(task === undefined ? [] : [comment(task)]),
+    ...(task === undefined ? [] : [wrapAsComment(task)]),
   ].join('\n');
 }
 
 /** What stands above a line that comes ready-made. Undefined for any other line. */
-export function aboutReadyMade(
+export function formatReadyMadeComment(
   { name }: Chapter,
   rule: RuleInfo,
   line: string,
@@ -69,16 +69,16 @@ export function aboutReadyMade(
 }
 
 /** The lesson's note about a rule may explain a decision, so a task has its own. */
-export function noteOf({ name, tasks }: Chapter, rule: string): string | undefined {
+export function findRuleNote({ name, tasks }: Chapter, rule: string): string | undefined {
   const task = tasks?.[rule];
   return task ? task.note : exercisePlans[name]?.notes?.[rule];
 }
 
 const aboutNeed = ({ signature, says }: ApiEntry) =>
-  `//   ${signature}\n${comment(says, '//      ')}`;
+  `//   ${signature}\n${wrapAsComment(says, '//      ')}`;
 
 /** A text as comment lines no wider than the code. */
-export function comment(text: string, margin = '//'): string {
+export function wrapAsComment(text: string, margin = '//'): string {
   const lines = [margin];
   for (const word of text.split(' ')) {
     const longer = `${lines.at(-1)} ${word}`;

@@ -8,7 +8,10 @@ import type { StoredRow } from './results-folder.ts';
 const prefix = 'Raft notebook';
 
 /** While the same things are graded, the title stays, because a new one would make a second assignment. */
-export function chooseColumn(before: readonly StoredRow[], after: readonly StoredRow[]): string {
+export function chooseCanvasColumn(
+  before: readonly StoredRow[],
+  after: readonly StoredRow[],
+): string {
   const graded = sayGraded(after);
   return graded === sayGraded(before) ? (before[0]?.column ?? prefix) : `${prefix}: ${graded}`;
 }

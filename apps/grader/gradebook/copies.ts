@@ -4,9 +4,9 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import type { Submitted } from '../../../lib/grader/sandbox/submitted.ts';
-import { root, textOf } from '../../../lib/root.ts';
-import { solutionFilesOf } from '../intake/imports.ts';
+import type { SubmittedProgram } from '../../../lib/grader/sandbox/submitted.ts';
+import { packageRoot, readPackageFile } from '../../../lib/root.ts';
+import { listSolutionFiles } from '../intake/imports.ts';
 
 /**
  * Drops what moving or saving a file may change: import paths, whitespace, and everything outside ASCII. Comments stay, because
@@ -18,16 +18,21 @@ const normalize = (text: string) => text.replace(/\bfrom '[^'\n]*'|[^!-~]/g, '')
 const readSolutions = () =>
   new Map(
     gradedChapters.flatMap((chapter) =>
-      [...solutionFilesOf(chapter), `traces/${chapter.name}/raft.ts`]
-        .filter((file) => existsSync(join(root, file)))
-        .map((file) => [normalize(textOf(file)), { chapter: chapter.name, file }] as const),
+      [...listSolutionFiles(chapter), `traces/${chapter.name}/raft.ts`]
+        .filter((file) => existsSync(join(packageRoot, file)))
+        .map(
+          (file) => [normalize(readPackageFile(file)), { chapter: chapter.name, file }] as const,
+        ),
     ),
   );
 
 let solutions: ReturnType<typeof readSolutions> | undefined;
 
 /** A note for the instructor on each copy. */
-export function sayCopies(graded: Chapter, { files, place: exercise }: Submitted): string[] {
+export function describeSolutionCopies(
+  graded: Chapter,
+  { files, place: exercise }: SubmittedProgram,
+): string[] {
   return [...files].flatMap(([place, { name, text }]) => {
     const original = (solutions ??= readSolutions()).get(normalize(text));
     if (!original) return [];

@@ -3,17 +3,17 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { quoted, typed } from '../../../lib/terminal/typed.ts';
-import type { Class } from '../intake/class.ts';
-import { classAt } from '../intake/class.ts';
-import { ignoringWrites } from './program-writes.ts';
-import { originalsOf } from './work-history.ts';
+import { quoteForShell, formatCommand } from '../../../lib/terminal/format-command.ts';
+import type { ClassDownload } from '../intake/class-download.ts';
+import { openClassDownload } from '../intake/class-download.ts';
+import { ignoreProgramWrites } from './program-writes.ts';
+import { listOriginalNames } from './work-history.ts';
 
-export interface Download extends Class {
+export interface Download extends ClassDownload {
   readonly path: string;
 }
 
-/** Closes them after `use`. `out` and `classmates` are those of `classAt`. */
+/** Closes them after `use`. `out` and `classmates` are those of `openClassDownload`. */
 export async function withDownloads<Result>(
   paths: readonly string[],
   out: string,
@@ -24,14 +24,17 @@ export async function withDownloads<Result>(
   // A file name can often be read only in view of the others, and a late download may have just one.
   const names = new Set(classmates);
   for (const path of paths.length > 1 ? paths : []) {
-    const download = await classAt(path, out);
+    const download = await openClassDownload(path, out);
     download.close();
-    for (const name of originalsOf(download.handedIn)) names.add(name);
+    for (const name of listOriginalNames(download.handedIn)) names.add(name);
   }
   const downloads: Download[] = [];
   try {
     for (const path of paths)
-      downloads.push({ ...ignoringWrites(await classAt(path, out, [...names]), out), path });
+      downloads.push({
+        ...ignoreProgramWrites(await openClassDownload(path, out, [...names]), out),
+        path,
+      });
     refuseProjects(downloads, classmates);
     return await use(downloads);
   } finally {
@@ -43,7 +46,9 @@ function refuseProjects(downloads: readonly Download[], classmates: readonly str
   // In a class, even a plain `exercise.ts` is somebody's, and they may hand it in again.
   const known = new Set([
     ...(classmates.length > 1 ? classmates : []),
-    ...downloads.flatMap(({ projectWork, handedIn }) => (projectWork ? [] : originalsOf(handedIn))),
+    ...downloads.flatMap(({ projectWork, handedIn }) =>
+      projectWork ? [] : listOriginalNames(handedIn),
+    ),
   ]);
   const projects = downloads.filter(
     ({ projectWork: work }) => work && !(work.kind === 'file' && known.has(work.name)),
@@ -57,7 +62,7 @@ function refuseProjects(downloads: readonly Download[], classmates: readonly str
   );
   const paths = new Set(downloads.map(({ path }) => (dirname(path) === parent ? parent : path)));
   const advice = isWholeFolder
-    ? `Name the folder around it, and keep your other flags:\n  ${typed('grade')} ${[...paths].map(quoted).join(' ')} --all`
+    ? `Name the folder around it, and keep your other flags:\n  ${formatCommand('grade')} ${[...paths].map(quoteForShell).join(' ')} --all`
     : "Put it into a folder that has only submissions, each under its student's name, and name that folder instead. To grade it alone, leave out --all.";
   throw new UsageError(
     `${first.path} looks like one student's project, so --all would take its ${first.projectWork?.name} for a student. ${advice}`,

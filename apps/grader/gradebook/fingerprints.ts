@@ -3,24 +3,24 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { gradedChapters } from '../../../chapters/chapters.ts';
-import type { FormatName } from '../../../lib/grader/report/formats.ts';
-import { textOf } from '../../../lib/root.ts';
+import type { ReportFormatName } from '../../../lib/grader/report/formats.ts';
+import { readPackageFile } from '../../../lib/root.ts';
 import type { Course } from '../course/course.ts';
-import type { HandedIn } from '../intake/class.ts';
-import { limits } from '../intake/contents.ts';
-import type { Item } from '../intake/items.ts';
-import { isLitter } from '../intake/items.ts';
-import { pointsFor } from '../course/points.ts';
-import type { Commands } from '../submission/programs.ts';
+import type { StudentUpload } from '../intake/class-download.ts';
+import { submissionLimits } from '../intake/contents.ts';
+import type { IntakeItem } from '../intake/items.ts';
+import { isJunkFile } from '../intake/items.ts';
+import { resolveAssignmentPoints } from '../course/points.ts';
+import type { ProgramCommands } from '../submission/programs.ts';
 import type { GradingScope } from '../submission/submissions.ts';
 
 /** What is graded, and how. It is the same for the whole class. */
 export interface GradingSettings {
   readonly asked: GradingScope;
   /** How to start each submission, if they are programs in another language. */
-  readonly commands: Commands | undefined;
+  readonly commands: ProgramCommands | undefined;
   readonly course: Course;
-  readonly format: FormatName;
+  readonly format: ReportFormatName;
   readonly skipTypes: boolean;
 }
 
@@ -30,7 +30,7 @@ const sha256 = (data: string | Buffer) => createHash('sha256').update(data).dige
 export async function hashGrading(settings: GradingSettings, seed: number): Promise<string> {
   const { asked, commands, course, format, skipTypes } = settings;
   const assignments = asked.chapters.length > 0 ? asked.chapters : gradedChapters;
-  const points = pointsFor(assignments, course.points).chapters;
+  const points = resolveAssignmentPoints(assignments, course.points).chapters;
   const chapters = await Promise.all(
     assignments.map(async ({ name }) => [
       name,
@@ -39,7 +39,7 @@ export async function hashGrading(settings: GradingSettings, seed: number): Prom
       await hashSuite(course.suites.get(name)),
     ]),
   );
-  const { version } = JSON.parse(textOf('package.json')) as { version: string };
+  const { version } = JSON.parse(readPackageFile('package.json')) as { version: string };
   // The loop follows from the command, and has the path at which this package is installed.
   const started = commands && { ...commands, loop: undefined };
   const how = [asked.importsAs?.name, asked.isCapstone, started, format, skipTypes];
@@ -56,18 +56,19 @@ async function hashSuite(file: string | undefined): Promise<string[]> {
  * Hashes the names and bytes of files, so a zip file and the folder that it unpacks to have the same hash.
  * What is too large or can't be read gets a random hash, so its result is never kept.
  */
-export async function hashContent(submissions: readonly HandedIn[]): Promise<string> {
+export async function hashContent(submissions: readonly StudentUpload[]): Promise<string> {
   const hash = createHash('sha256');
-  const left = { files: limits.files, bytes: limits.unpackedBytes };
+  const left = { files: submissionLimits.files, bytes: submissionLimits.unpackedBytes };
   // An empty folder doesn't count, because zipping may drop it. So a folder waits here for its first file.
   const waiting: string[] = [];
-  const add = async (item: Item, depth: number): Promise<void> => {
+  const add = async (item: IntakeItem, depth: number): Promise<void> => {
     const bytes = item.kind === 'file' ? item.bytes : 0;
     left.bytes -= bytes;
-    if (--left.files < 0 || left.bytes < 0 || depth > limits.folderDepth) throw new RangeError();
+    if (--left.files < 0 || left.bytes < 0 || depth > submissionLimits.folderDepth)
+      throw new RangeError();
     waiting.push(JSON.stringify([depth, item.kind, item.name, bytes]));
     if (item.kind === 'folder') {
-      for (const each of item.items()) if (!isLitter(each)) await add(each, depth + 1);
+      for (const each of item.items()) if (!isJunkFile(each)) await add(each, depth + 1);
       waiting.pop();
       return;
     }

@@ -2,28 +2,33 @@
 
 import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { editedRuleFiles } from '../../../lib/edited-rules.ts';
-import { gradeHandedIn } from '../capstone.ts';
-import { NotRun } from '../submission/process-limits.ts';
-import { inClass, notesOn } from './review-flags.ts';
-import { chooseColumn } from './canvas-column.ts';
-import { doubtsOnStudent } from './doubtful-students.ts';
-import { recordWrites } from './program-writes.ts';
+import { listEditedRuleFiles } from '../../../lib/edited-rules.ts';
+import { gradeAndCloseSubmission } from '../capstone.ts';
+import { NotRunError } from '../submission/process-limits.ts';
+import { prepareReportForClass, listSubmissionReviewNotes } from './review-notes.ts';
+import { chooseCanvasColumn } from './canvas-column.ts';
+import { describeStudentAmbiguities } from './ambiguous-students.ts';
+import { recordProgramWrites } from './program-writes.ts';
 import type { Download } from './downloads.ts';
 import type { GradingSettings } from './fingerprints.ts';
-import { changesBetween, sayChanges } from './grade-changes.ts';
-import type { HandedIn } from '../intake/class.ts';
-import { byName, NoWork, Refused } from '../intake/items.ts';
-import type { Hashed } from './latest-work.ts';
-import { programIn } from '../submission/programs.ts';
+import { listGradeChanges, describeGradeChanges } from './grade-changes.ts';
+import type { StudentUpload } from '../intake/class-download.ts';
+import { byItemName, NoWorkError, SubmissionRefusedError } from '../intake/items.ts';
+import type { HashedUpload } from './latest-work.ts';
+import { openProgramInFolder } from '../submission/programs.ts';
 import type { RegradingPlan } from './regrading.ts';
 import { planRegrading } from './regrading.ts';
 import type { ResultsFolder, StoredRow } from './results-folder.ts';
-import { gradeSetAside, remindOfBetterWork, saySetAside } from './set-aside.ts';
-import { emptySubmission, submissionIn } from '../submission/submissions.ts';
+import { gradeSetAside, formatBetterWorkReminder, describeSetAsideWork } from './set-aside.ts';
+import { emptySubmission, openSubmissionInFolder } from '../submission/submissions.ts';
 import type { GradebookEntry } from './summary.ts';
-import { failedRow, rowOf, tableOf, ungradedRow } from './summary.ts';
-import { threadCount } from '../jobs/thread-count.ts';
+import {
+  buildGraderFailureRow,
+  buildGradebookRow,
+  formatGradebookTable,
+  buildUngradedRow,
+} from './summary.ts';
+import { computeThreadCount } from '../jobs/thread-count.ts';
 import type { Workers } from '../jobs/workers.ts';
 
 /** What a command line leads to. */
@@ -36,7 +41,7 @@ export interface GradingOutcome {
   readonly isIncomplete?: boolean;
 }
 
-export interface Batch extends GradingSettings {
+export interface GradingBatch extends GradingSettings {
   readonly results: ResultsFolder;
   /** Whether the submissions join the class that `results` already has, instead of replacing it. */
   readonly isContinued: boolean;
@@ -48,16 +53,16 @@ const everyMs = { save: 1000, log: 10_000 };
 
 export async function gradeAll(
   downloads: readonly Download[],
-  batch: Batch,
+  batch: GradingBatch,
 ): Promise<GradingOutcome> {
   const { results, course, isContinued } = batch;
   const plan = await planRegrading(downloads, results, batch, isContinued);
-  results.mustLoseNothing(plan.toGrade.map(({ name }) => name));
+  results.assertSafeToOverwrite(plan.toGrade.map(({ name }) => name));
   results.beginGrading();
   const stored = await withSetAside(await updateResults(plan, batch), downloads, plan, batch);
-  const column = chooseColumn(results.finishedRows, stored);
+  const column = chooseCanvasColumn(results.finishedRows, stored);
   results.saveRows(stored.map((row) => ({ ...row, column })));
-  const changes = changesBetween(results.finishedRows, stored);
+  const changes = listGradeChanges(results.finishedRows, stored);
   const previous = changes.some(({ isOtherGrade }) => isOtherGrade) && results.keepSummary();
   const lines = withWhoseItIs(stored);
   const toUpload = await results.replaceGradebooks(lines, column);
@@ -65,16 +70,20 @@ export async function gradeAll(
   const rows = lines.map(([, row]) => row);
   const leftOut = [...new Set(downloads.flatMap((each) => each.leftOut)), ...plan.superseded];
   const text = [
-    tableOf(rows, leftOut, [...saySetAside(stored), ...course.warnings, ...plan.doubts]),
+    formatGradebookTable(rows, leftOut, [
+      ...describeSetAsideWork(stored),
+      ...course.warnings,
+      ...plan.reviewNotes,
+    ]),
     isContinued || results.earlierRows.length > 0 ? sayCounts(plan) : '',
-    results.finishedRows.length > 0 ? sayChanges(changes) : '',
+    results.finishedRows.length > 0 ? describeGradeChanges(changes) : '',
     previous ? `The previous summary is now ${previous}.\n` : '',
     plan.removed.length > 0
       ? 'To get back those who were removed, name their downloads, too, oldest first.\n'
       : '',
-    results.sayKept(),
+    results.takeKeptFilesNotice(),
     toUpload,
-    remindOfBetterWork(stored),
+    formatBetterWorkReminder(stored),
   ];
   return {
     text: text.join(''),
@@ -87,14 +96,14 @@ const sayCounts = ({ kept, toGrade, removed }: RegradingPlan): string =>
   `\nResults: ${kept.length} kept, ${toGrade.length} graded, ${removed.length} removed.\n`;
 
 /** Carries out the plan, and returns the class's rows. It can be killed at any point: the saved rows say what is still to do. */
-async function updateResults(plan: RegradingPlan, batch: Batch): Promise<StoredRow[]> {
+async function updateResults(plan: RegradingPlan, batch: GradingBatch): Promise<StoredRow[]> {
   const { seed, gradingHash, kept, toGrade, removed } = plan;
   const { results } = batch;
   const rows = new Map(kept.map((row) => [row.name, row]));
-  const setRow = ({ folder: _folder, ...about }: Hashed, row: StoredRow) =>
+  const setRow = ({ folder: _folder, ...about }: HashedUpload, row: StoredRow) =>
     rows.set(row.name, { ...row, ...about });
   for (const each of toGrade)
-    setRow(each, ungradedRow(each.name, seed, 'The grading is not finished.'));
+    setRow(each, buildUngradedRow(each.name, seed, 'The grading is not finished.'));
   // These stay until the end. Those that aren't removed have a replacement under another name, which outdates them.
   const obsolete = results.earlierRows
     .filter(({ name }) => !rows.has(name))
@@ -107,18 +116,18 @@ async function updateResults(plan: RegradingPlan, batch: Batch): Promise<StoredR
   for (const row of obsolete) if (sharesFiles(row)) results.removeResult(row.name);
   await withProgress(toGrade, 'graded', save, async (each) => {
     setRow(each, { ...(await rowFor(each, batch, seed)), gradingHash });
-    if (batch.commands) await recordWrites(each, toGrade, results.path);
+    if (batch.commands) await recordProgramWrites(each, toGrade, results.path);
   });
   for (const row of obsolete) if (!sharesFiles(row)) results.removeResult(row.name);
   const inDownload = ({ name, originals }: StoredRow) => ({ name: originals?.[0] ?? name });
-  return [...rows.values()].sort((a, b) => byName(inDownload(a), inDownload(b)));
+  return [...rows.values()].sort((a, b) => byItemName(inDownload(a), inDownload(b)));
 }
 
 async function withSetAside(
   graded: readonly StoredRow[],
   downloads: readonly Download[],
   { latest }: RegradingPlan,
-  batch: Batch,
+  batch: GradingBatch,
 ): Promise<StoredRow[]> {
   const { results, isContinued } = batch;
   const comparison = {
@@ -155,7 +164,7 @@ async function withProgress<Work>(
     for (const each of waiting) await grade(each).then(() => done++);
   };
   // Enough to keep every thread busy. All of them at once would not fit into memory.
-  const outcomes = await Promise.allSettled(Array.from({ length: 2 * threadCount() }, work));
+  const outcomes = await Promise.allSettled(Array.from({ length: 2 * computeThreadCount() }, work));
   timers.forEach(clearInterval);
   save();
   for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
@@ -165,7 +174,11 @@ async function withProgress<Work>(
 const withoutWork =
   'If that is all, enter 0 on your platform. If you get the work, save it in a new folder, under the same name but for the ending, and name that folder as the last download.';
 
-async function rowFor(handedIn: HandedIn, batch: Batch, seed: number): Promise<StoredRow> {
+async function rowFor(
+  handedIn: StudentUpload,
+  batch: GradingBatch,
+  seed: number,
+): Promise<StoredRow> {
   const { asked, commands, course, results, skipTypes, workers } = batch;
   const { name, originals, folder } = handedIn;
   const [title = name] = originals;
@@ -174,41 +187,47 @@ async function rowFor(handedIn: HandedIn, batch: Batch, seed: number): Promise<S
   rmSync(scratch, { recursive: true, force: true });
   try {
     const finding = commands
-      ? programIn(title, folder, asked, commands, join(scratch, 'program'))
-      : submissionIn(title, folder, asked);
+      ? openProgramInFolder(title, folder, asked, commands, join(scratch, 'program'))
+      : openSubmissionInFolder(title, folder, asked);
     const submission = await finding.catch((error: unknown) => {
       // One empty folder is no reason to grade nobody. Its row gets no points, and the message as advice.
-      if (error instanceof NoWork)
+      if (error instanceof NoWorkError)
         return emptySubmission(title, asked, `${error.message} ${withoutWork}`);
-      if (error instanceof Refused && !(error instanceof NotRun))
+      if (error instanceof SubmissionRefusedError && !(error instanceof NotRunError))
         return emptySubmission(title, asked, error.message);
       throw error;
     });
     // Students get these results, so the path starts at the course's folder, and not at the root of this computer.
     const runs = { finalFolder: relative('', results.runsOf(name)), folder: join(scratch, 'runs') };
-    const report = await gradeHandedIn(submission, asked, {
+    const report = await gradeAndCloseSubmission(submission, asked, {
       course,
       seed,
       skipTypes,
       workers,
       runs,
     });
-    const result = await inClass(report, submission, handedIn);
+    const result = await prepareReportForClass(report, submission, handedIn);
     results.replaceResult(name, result, runs.folder);
     const program = [...submission.exercises.values()][0]?.submitted;
     const toolVersion = !commands && program && 'command' in program && program.version;
     return {
-      ...rowOf(name, seed, result, notesOn(submission, handedIn, result)),
+      ...buildGradebookRow(
+        name,
+        seed,
+        result,
+        listSubmissionReviewNotes(submission, handedIn, result),
+      ),
       ...(toolVersion && { toolVersion }),
     };
   } catch (error) {
     results.removeResult(name);
     const why = error instanceof Error ? error.message : String(error);
-    if (error instanceof NotRun) return { ...ungradedRow(name, seed, why), needsRetry: true };
+    if (error instanceof NotRunError)
+      return { ...buildUngradedRow(name, seed, why), needsRetry: true };
 
-    const [edited] = editedRuleFiles();
+    const [edited] = listEditedRuleFiles();
     const suspicion = edited === undefined ? '' : `Your edit of ${edited} may be the cause. `;
-    return { ...failedRow(name, seed, suspicion + why), needsRetry: true };
+    return { ...buildGraderFailureRow(name, seed, suspicion + why), needsRetry: true };
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }
@@ -224,7 +243,7 @@ function withWhoseItIs(rows: readonly StoredRow[]): GradebookEntry[] {
     const ids = student?.possibleIds?.join(' or ');
     const notes = [
       ...(row.notes ?? []),
-      ...doubtsOnStudent({ name: row.name, student }, rows),
+      ...describeStudentAmbiguities({ name: row.name, student }, rows),
       ...(count > 1
         ? [
             `This student has ${count} submissions. Enter the points of the one that counts on your platform.`,

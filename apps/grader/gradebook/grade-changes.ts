@@ -1,6 +1,6 @@
 // Compares a class's rows with those of the grading before, and says whose grade has changed, and why.
 
-import { cleanLine } from '../../../lib/grader/report/clean.ts';
+import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import { isSameStudent } from './work-history.ts';
 import type { StoredRow } from './results-folder.ts';
 
@@ -14,7 +14,7 @@ export interface GradeChange {
   readonly line: string;
 }
 
-export function changesBetween(
+export function listGradeChanges(
   before: readonly StoredRow[],
   after: readonly StoredRow[],
 ): GradeChange[] {
@@ -88,11 +88,11 @@ function causeOf(old: StoredRow, row: StoredRow, isNewWork: boolean): string {
     : 'although the work and the settings are the same';
 }
 
-export function sayChanges(changes: readonly GradeChange[]): string {
+export function describeGradeChanges(changes: readonly GradeChange[]): string {
   const linesOf = (isWanted: boolean) =>
     changes
       .filter(({ isOtherGrade }) => isOtherGrade === isWanted)
-      .map(({ line }) => `  ${cleanLine(line, Infinity)}\n`)
+      .map(({ line }) => `  ${sanitizeLine(line, Infinity)}\n`)
       .join('');
   const [other, same] = [linesOf(true), linesOf(false)];
   return (

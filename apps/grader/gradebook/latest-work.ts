@@ -1,40 +1,40 @@
 // Finds the work that counts for each student: that of the last download in which they have any.
 
-import { cleanLine } from '../../../lib/grader/report/clean.ts';
-import { list } from '../../../lib/trace/words.ts';
-import { NotRun } from '../submission/process-limits.ts';
+import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
+import { list } from '../../../lib/trace/format-values.ts';
+import { NotRunError } from '../submission/process-limits.ts';
 import type { Download } from './downloads.ts';
 import type { GradingSettings } from './fingerprints.ts';
 import { hashContent } from './fingerprints.ts';
-import type { HandedIn } from '../intake/class.ts';
-import { contentsOf, otherArchive } from '../intake/contents.ts';
-import { NoWork, Refused } from '../intake/items.ts';
+import type { StudentUpload } from '../intake/class-download.ts';
+import { listSubmissionContents, unsupportedArchivePattern } from '../intake/contents.ts';
+import { NoWorkError, SubmissionRefusedError } from '../intake/items.ts';
 import type { StoredRow, StudentWork } from './results-folder.ts';
-import { submissionIn } from '../submission/submissions.ts';
+import { openSubmissionInFolder } from '../submission/submissions.ts';
 import {
-  historyOf,
+  buildWorkHistory,
   isSameStudent,
-  originalsOf,
-  sayReplaced,
+  listOriginalNames,
+  describeReplacedWork,
   withoutReplacedFiles,
-  workBefore,
+  listWorkBefore,
 } from './work-history.ts';
 
 /** A submission at hand, with what its row will say about its content. */
-export type Hashed = HandedIn & Required<Pick<StoredRow, 'contentHash' | 'replaced'>>;
+export type HashedUpload = StudentUpload & Required<Pick<StoredRow, 'contentHash' | 'replaced'>>;
 
 export interface LatestWork {
-  readonly latest: readonly Hashed[];
+  readonly latest: readonly HashedUpload[];
   /** A line for each piece of work that is left out because it has been replaced. */
   readonly superseded: readonly string[];
   /** A line for each choice that the teacher should check. */
-  readonly doubts: readonly string[];
+  readonly reviewNotes: readonly string[];
 }
 
 /** All that one student has in one download. */
 interface HandIn {
   readonly path: string;
-  readonly submissions: readonly HandedIn[];
+  readonly submissions: readonly StudentUpload[];
 }
 
 /** `downloads` are oldest first. One download states no order, so then the history in the `earlier` rows says which work is old. */
@@ -46,22 +46,22 @@ export async function findLatestWork(
   const single = downloads.length === 1 ? downloads[0] : undefined;
   const filtered = single && { ...single, ...(await withoutReplacedFiles(single, earlier)) };
   const superseded = filtered?.superseded ?? [];
-  const latest: Hashed[] = [];
+  const latest: HashedUpload[] = [];
   const doubts: string[] = [];
   for (const handIns of byStudent(filtered ? [filtered] : downloads)) {
     const all = handIns.flatMap(({ submissions }) => submissions);
     const row = earlier.find((other) => all.some((each) => isSameStudent(other, each)));
-    const history = row && historyOf(row, earlier);
+    const history = row && buildWorkHistory(row, earlier);
     const graded = row && hasWork(row) ? history?.current : undefined;
     const { counting, older, warnings } = await chooseHandIn(handIns, graded, settings);
     doubts.push(...warnings);
     if (!counting) continue;
     const { contentHash, originals } = await workOf(counting);
     if (single && history?.replaced.some((work) => work.contentHash === contentHash)) {
-      superseded.push(sayReplaced(originals, history.current));
+      superseded.push(describeReplacedWork(originals, history.current));
       continue;
     }
-    const replaced = history ? workBefore(contentHash, history) : [];
+    const replaced = history ? listWorkBefore(contentHash, history) : [];
     for (const handIn of older) {
       const work = await workOf(handIn);
       if (work.contentHash === contentHash) continue;
@@ -79,7 +79,7 @@ export async function findLatestWork(
       latest.push({ ...each, student, owner, contentHash, replaced });
     }
   }
-  return { latest, superseded, doubts };
+  return { latest, superseded, reviewNotes: doubts };
 }
 
 /** Each student's hand-ins, oldest first. */
@@ -87,11 +87,12 @@ function byStudent(downloads: readonly Download[]): HandIn[][] {
   const students: HandIn[][] = [];
   for (const { path, handedIn } of downloads) {
     const known = [...students];
-    const byOwner = new Map<string, HandedIn[]>();
+    const byOwner = new Map<string, StudentUpload[]>();
     for (const each of handedIn)
       byOwner.set(each.owner, [...(byOwner.get(each.owner) ?? []), each]);
     for (const submissions of byOwner.values()) {
-      const isTheirs = (other: HandedIn) => submissions.some((each) => isSameStudent(other, each));
+      const isTheirs = (other: StudentUpload) =>
+        submissions.some((each) => isSameStudent(other, each));
       const own = known.find((handIns) => handIns.some((old) => old.submissions.some(isTheirs)));
       if (own) own.push({ path, submissions });
       else students.push([{ path, submissions }]);
@@ -115,9 +116,9 @@ async function chooseHandIn(
   const warningsFor = (originals: readonly string[]) =>
     [...reasons].map((why) => `${why} It does not replace the work in ${list(originals)}.`);
   for (const [index, { path, submissions: all }] of [...handIns.entries()].reverse()) {
-    const submissions: HandedIn[] = [];
+    const submissions: StudentUpload[] = [];
     for (const each of all) {
-      const why = await whyNoWork(each, settings);
+      const why = await explainMissingWork(each, settings);
       if (why === undefined) submissions.push(each);
       else reasons.add(handIns.length > 1 ? `In ${path}, ${why}` : why);
     }
@@ -126,11 +127,11 @@ async function chooseHandIn(
     const lastId = lastAttachmentOf({ path, submissions });
     const outdated = submissions.filter((each) => lastAttachmentIn(each) < lastId);
     const counting = { path, submissions: submissions.filter((each) => !outdated.includes(each)) };
-    const names = originalsOf(counting.submissions);
+    const names = listOriginalNames(counting.submissions);
     const warnings = warningsFor(names);
     if (outdated.length > 0)
       warnings.push(
-        `It is unclear which submission is meant. ${list(names)} has the higher attachment ID in Canvas, so it was graded, and not ${list(originalsOf(outdated))}.`,
+        `It is unclear which submission is meant. ${list(names)} has the higher attachment ID in Canvas, so it was graded, and not ${list(listOriginalNames(outdated))}.`,
       );
     return { counting, older: handIns.slice(0, index), warnings };
   }
@@ -140,14 +141,15 @@ async function chooseHandIn(
 }
 
 const workOf = async ({ submissions }: HandIn): Promise<StudentWork> => ({
-  originals: originalsOf(submissions),
+  originals: listOriginalNames(submissions),
   contentHash: await hashContent(submissions),
 });
 
-const sayHandIn = ({ path, submissions }: HandIn) => `${list(originalsOf(submissions))} in ${path}`;
+const sayHandIn = ({ path, submissions }: HandIn) =>
+  `${list(listOriginalNames(submissions))} in ${path}`;
 
 /** Canvas counts its attachments upward. Each file is one, so a submission may have several. NaN if it has none. */
-function lastAttachmentIn({ student, folder }: HandedIn): number {
+function lastAttachmentIn({ student, folder }: StudentUpload): number {
   if (student?.attachment === undefined) return NaN;
   const files = folder.items().filter((item) => item.kind === 'file');
   return Math.max(Number(student.attachment), ...files.map(({ attachment = 0 }) => attachment));
@@ -164,23 +166,27 @@ const hasWork = ({ points, needsRetry, contentHash, gradingHash }: StoredRow): b
 const documentEnding = /\.(txt|md|pdf|docx?|odt|rtf|html?|png|jpe?g)$/i;
 
 /** Undefined if there is something to grade. It runs nothing. */
-export async function whyNoWork(
-  { name, originals: [original = name], folder }: HandedIn,
+export async function explainMissingWork(
+  { name, originals: [original = name], folder }: StudentUpload,
   { asked, commands }: GradingSettings,
 ): Promise<string | undefined> {
-  const title = cleanLine(original);
+  const title = sanitizeLine(original);
   try {
-    if (!commands) await submissionIn(title, folder, { ...asked, allowsUnsandboxed: false });
+    if (!commands)
+      await openSubmissionInFolder(title, folder, { ...asked, allowsUnsandboxed: false });
     else {
-      const { files } = await contentsOf(folder);
+      const { files } = await listSubmissionContents(folder);
       const isDocument = ({ file }: (typeof files)[number]) =>
-        documentEnding.test(file.name) || otherArchive.test(file.name);
+        documentEnding.test(file.name) || unsupportedArchivePattern.test(file.name);
       if (files.every(isDocument)) return `${title} holds no program.`;
     }
     return undefined;
   } catch (error) {
     // If the fault is ours, grading it will say so.
-    if (!(error instanceof Refused) || error instanceof NotRun) return undefined;
-    return error instanceof NoWork ? error.message : `${title} cannot be graded. ${error.message}`;
+    if (!(error instanceof SubmissionRefusedError) || error instanceof NotRunError)
+      return undefined;
+    return error instanceof NoWorkError
+      ? error.message
+      : `${title} cannot be graded. ${error.message}`;
   }
 }

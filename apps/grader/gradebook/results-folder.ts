@@ -2,19 +2,24 @@
 
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { FormatName } from '../../../lib/grader/report/formats.ts';
-import { formats } from '../../../lib/grader/report/formats.ts';
+import type { ReportFormatName } from '../../../lib/grader/report/formats.ts';
+import { reportFormats } from '../../../lib/grader/report/formats.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
 import { isRecord } from '../../../lib/node/canonical.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { readJson } from '../../../lib/terminal/json-file.ts';
-import { isOfKind, mustBeReplaceable } from '../../../lib/terminal/output.ts';
-import { writeWhole } from '../../../lib/trace/files.ts';
-import type { HandedIn } from '../intake/class.ts';
+import { readLenientJson } from '../../../lib/terminal/json-file.ts';
+import { isOutputOfKind, assertReplaceable } from '../../../lib/terminal/overwrite-guard.ts';
+import { writeAtomically } from '../../../lib/trace/files.ts';
+import type { StudentUpload } from '../intake/class-download.ts';
 import type { GradebookEntry, GradebookRow } from './summary.ts';
-import { csvOf } from './summary.ts';
-import { prepareUploads, uploadsIn } from './uploads.ts';
-import { entriesIn, filesBelow, moveAside, WrittenFiles } from './written-files.ts';
+import { formatSummaryCsv } from './summary.ts';
+import { preparePlatformExports, listPlatformExportPaths } from './platform-exports.ts';
+import {
+  listFolderEntries,
+  listRegularFilesBelow,
+  moveAside,
+  WrittenFiles,
+} from './written-files.ts';
 
 /** All that one student has in a download. */
 export interface StudentWork {
@@ -24,7 +29,7 @@ export interface StudentWork {
 
 /** A row, with whose it is and what it depends on. Earlier releases stored less, so their rows are out of date. */
 export interface StoredRow
-  extends GradebookRow, Partial<Pick<HandedIn, 'originals' | 'owner' | 'student'>> {
+  extends GradebookRow, Partial<Pick<StudentUpload, 'originals' | 'owner' | 'student'>> {
   /** Missing until the student's files are written, so a row never vouches for the files of another grading. */
   readonly gradingHash?: string | undefined;
   readonly contentHash?: string;
@@ -53,9 +58,9 @@ export class ResultsFolder {
   readonly #finishedRowsFile;
 
   /** Writes nothing. Throws UsageError if the stored rows are damaged. */
-  constructor(path: string, format: FormatName) {
+  constructor(path: string, format: ReportFormatName) {
     this.path = path;
-    this.#formats = [...new Set([formats[format], formats.html])];
+    this.#formats = [...new Set([reportFormats[format], reportFormats.html])];
     this.#files = new WrittenFiles(path);
     // No result can have this name, because no submission's name begins with a dot.
     this.#rowsFile = join(path, '.rows.json');
@@ -65,13 +70,13 @@ export class ResultsFolder {
   }
 
   /** Throws UsageError if results with these names would overwrite somebody's own files. */
-  mustLoseNothing(names: readonly string[]): void {
+  assertSafeToOverwrite(names: readonly string[]): void {
     const known = new Set(this.earlierRows.map(({ name }) => name));
     for (const name of names.filter((each) => !known.has(each)))
-      for (const file of this.#pagesOf(name)) mustBeReplaceable(file, 'result');
+      for (const file of this.#pagesOf(name)) assertReplaceable(file, 'result');
     // In a folder that has had a grading, a gradebook that is not ours is kept instead.
     if (!existsSync(this.#rowsFile))
-      for (const file of this.#gradebooks()) mustBeReplaceable(file, 'gradebook');
+      for (const file of this.#gradebooks()) assertReplaceable(file, 'gradebook');
   }
 
   hasResult(name: string): boolean {
@@ -81,7 +86,7 @@ export class ResultsFolder {
   /** Comes before any other change, so that a grading that is interrupted and continued still knows which grades it has changed. */
   beginGrading(): void {
     mkdirSync(this.path, { recursive: true });
-    writeWhole(this.#finishedRowsFile, `${JSON.stringify(this.finishedRows)}\n`);
+    writeAtomically(this.#finishedRowsFile, `${JSON.stringify(this.finishedRows)}\n`);
     if (!this.#files.hadList) this.#claimByRows();
   }
 
@@ -90,11 +95,15 @@ export class ResultsFolder {
    * The rows don't tell the format, and anybody's JSON, TAP, or XML can look like ours, so those are never claimed.
    */
   #claimByRows(): void {
-    const written = this.#formats.filter((each) => each === formats.html || each === formats.text);
+    const written = this.#formats.filter(
+      (each) => each === reportFormats.html || each === reportFormats.text,
+    );
     for (const { name } of this.finishedRows) {
-      const pages = this.#pagesOf(name, written).filter((file) => isOfKind(file, 'result'));
-      const chapterFolders = entriesIn(this.runsOf(name));
-      const runs = chapterFolders.flatMap(filesBelow).filter((file) => isOfKind(file, 'trace'));
+      const pages = this.#pagesOf(name, written).filter((file) => isOutputOfKind(file, 'result'));
+      const chapterFolders = listFolderEntries(this.runsOf(name));
+      const runs = chapterFolders
+        .flatMap(listRegularFilesBelow)
+        .filter((file) => isOutputOfKind(file, 'trace'));
       for (const file of [...pages, ...runs]) this.#files.claim(file, readFileSync(file));
     }
   }
@@ -104,7 +113,7 @@ export class ResultsFolder {
   }
 
   saveRows(rows: readonly StoredRow[]): void {
-    writeWhole(this.#rowsFile, `${JSON.stringify(rows)}\n`);
+    writeAtomically(this.#rowsFile, `${JSON.stringify(rows)}\n`);
   }
 
   runsOf(name: string): string {
@@ -116,14 +125,14 @@ export class ResultsFolder {
     for (const { extension, write } of this.#formats)
       this.#files.write(join(this.path, `${name}.${extension}`), write(report));
     this.removeResult(name, this.#pagesOf(name));
-    for (const run of filesBelow(newRuns))
+    for (const run of listRegularFilesBelow(newRuns))
       this.#files.write(join(this.runsOf(name), relative(newRuns, run)), readFileSync(run));
   }
 
   removeResult(name: string, except: readonly string[] = []): void {
     // Under its own name, an edited page would pass for the current one.
     for (const file of this.#pagesOf(name)) this.#files.keepIfEdited(file);
-    for (const file of this.#pagesOf(name, Object.values(formats)))
+    for (const file of this.#pagesOf(name, Object.values(reportFormats)))
       if (!except.includes(file)) this.#files.remove(file);
     this.#files.remove(this.runsOf(name));
   }
@@ -137,8 +146,8 @@ export class ResultsFolder {
 
   /** Returns what to upload. */
   async replaceGradebooks(lines: readonly GradebookEntry[], column: string): Promise<string> {
-    const { files, advice } = await prepareUploads(lines, this.path, column);
-    files.set(join(this.path, 'summary.csv'), csvOf(lines));
+    const { files, advice } = await preparePlatformExports(lines, this.path, column);
+    files.set(join(this.path, 'summary.csv'), formatSummaryCsv(lines));
     // An old gradebook that equals the new one has nothing to lose.
     for (const [file, content] of files) this.#files.claim(file, content);
     // All old ones go first, so an interruption can't leave old points beside new feedback.
@@ -151,7 +160,7 @@ export class ResultsFolder {
   }
 
   /** Tells of each edited file once. */
-  sayKept(): string {
+  takeKeptFilesNotice(): string {
     const lines = this.#files.takeKeptLines();
     return (
       lines &&
@@ -164,13 +173,13 @@ export class ResultsFolder {
   }
 
   #gradebooks(): string[] {
-    return [join(this.path, 'summary.csv'), ...uploadsIn(this.path)];
+    return [join(this.path, 'summary.csv'), ...listPlatformExportPaths(this.path)];
   }
 }
 
 function rowsIn(file: string): StoredRow[] | undefined {
   if (!existsSync(file)) return undefined;
-  const rows = readJson(file);
+  const rows = readLenientJson(file);
   if (Array.isArray(rows) && rows.every(isRow)) return rows;
   throw new UsageError(`${file} is damaged. Grade the class into a new folder.`);
 }

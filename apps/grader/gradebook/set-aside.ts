@@ -2,21 +2,21 @@
 
 import { hash } from 'node:crypto';
 import { gradedChapters } from '../../../chapters/chapters.ts';
-import { scoreOf, sumOfPoints } from '../../../lib/grader/report/report.ts';
-import { list } from '../../../lib/trace/words.ts';
-import { gradeHandedIn } from '../capstone.ts';
-import { pointsFor } from '../course/points.ts';
-import type { HandedIn } from '../intake/class.ts';
-import { contentsOf } from '../intake/contents.ts';
+import { computeScore, sumPoints } from '../../../lib/grader/report/report.ts';
+import { list } from '../../../lib/trace/format-values.ts';
+import { gradeAndCloseSubmission } from '../capstone.ts';
+import { resolveAssignmentPoints } from '../course/points.ts';
+import type { StudentUpload } from '../intake/class-download.ts';
+import { listSubmissionContents } from '../intake/contents.ts';
 import type { Workers } from '../jobs/workers.ts';
 import type { GradingScope } from '../submission/submissions.ts';
 import type { Download } from './downloads.ts';
 import type { GradingSettings } from './fingerprints.ts';
-import { whyNoWork } from './latest-work.ts';
+import { explainMissingWork } from './latest-work.ts';
 import type { StoredRow } from './results-folder.ts';
-import type { GradebookRow, SetAside } from './summary.ts';
-import type { OpenedHandIn, Version } from './versions.ts';
-import { execVersionsIn, versionsIn } from './versions.ts';
+import type { GradebookRow, SetAsideResult } from './summary.ts';
+import type { OpenedUpload, SubmissionVersion } from './versions.ts';
+import { listExecVersions, listSubmissionVersions } from './versions.ts';
 import { isSameStudent } from './work-history.ts';
 
 /** Of each chapter, so a student costs at most this many more gradings of the assignment. */
@@ -26,29 +26,34 @@ interface Comparison extends GradingSettings {
   readonly workers: Workers;
   readonly downloads: readonly Download[];
   /** The submissions that count, with the names of their rows. */
-  readonly latest: readonly HandedIn[];
+  readonly latest: readonly StudentUpload[];
   /** The rows whose gradings may be reused. */
   readonly earlier: readonly StoredRow[];
 }
 
 /** The student's other work, in the chapters in which the row lacks points. */
-export async function gradeSetAside(row: StoredRow, comparison: Comparison): Promise<SetAside[]> {
+export async function gradeSetAside(
+  row: StoredRow,
+  comparison: Comparison,
+): Promise<SetAsideResult[]> {
   const { asked, commands, course, earlier, latest } = comparison;
   const handIns = await openHandIns(row, comparison);
   const known = earlier.flatMap((each) => (isSameStudent(each, row) && each.setAside) || []);
   // If the work that counts is in none of the downloads, what was found beside it still holds.
   const all = latest.some(({ name }) => name === row.name) ? [] : [...(row.setAside ?? [])];
   const wanted = asked.chapters.length > 0 ? asked.chapters : gradedChapters;
-  const worth = pointsFor(wanted, course.points).chapters;
+  const worth = resolveAssignmentPoints(wanted, course.points).chapters;
   for (const chapters of asked.isCapstone || commands ? [wanted] : wanted.map((each) => [each])) {
     const names = chapters.map(({ name }) => name);
     const part = asked.isCapstone ? 'the capstone' : list(names);
-    const maxPoints = sumOfPoints(names.flatMap((name) => [...(worth.get(name)?.values() ?? [])]));
+    const maxPoints = sumPoints(names.flatMap((name) => [...(worth.get(name)?.values() ?? [])]));
     const countedPoints = pointsIn(row, names);
     if (countedPoints >= maxPoints) continue;
     const only = { ...asked, chapters };
-    const versions = await (commands ? execVersionsIn(handIns) : versionsIn(handIns, only));
-    const keyOf = ({ code }: Version) =>
+    const versions = await (commands
+      ? listExecVersions(handIns)
+      : listSubmissionVersions(handIns, only));
+    const keyOf = ({ code }: SubmissionVersion) =>
       hash('sha256', JSON.stringify([row.gradingHash, row.toolVersion, part, code]));
     const graded = versions.filter(({ isGraded }) => isGraded).map(keyOf);
     let gradings = 0;
@@ -71,37 +76,37 @@ export async function gradeSetAside(row: StoredRow, comparison: Comparison): Pro
 }
 
 const pointsIn = ({ byTest = {} }: GradebookRow, chapters: readonly string[]) =>
-  sumOfPoints(
+  sumPoints(
     Object.entries(byTest).flatMap(([id, points]) =>
       chapters.some((name) => id.startsWith(`${name}/`)) ? points : [],
     ),
   );
 
 /** Newest first. Another attempt that has a row of its own was not set aside. */
-async function openHandIns(row: StoredRow, comparison: Comparison): Promise<OpenedHandIn[]> {
+async function openHandIns(row: StoredRow, comparison: Comparison): Promise<OpenedUpload[]> {
   const { commands, downloads, latest } = comparison;
   const own = latest.filter((each) => isSameStudent(row, each));
   const counting = own.find(({ name }) => name === row.name);
-  const opened: OpenedHandIn[] = [];
-  const open = async (handIn: HandedIn, label: string, graded?: readonly string[]) => {
+  const opened: OpenedUpload[] = [];
+  const open = async (handIn: StudentUpload, label: string, graded?: readonly string[]) => {
     // What can't be opened is reported where a hand-in is chosen.
-    const { files } = await contentsOf(handIn.folder).catch(() => ({ files: [] }));
+    const { files } = await listSubmissionContents(handIn.folder).catch(() => ({ files: [] }));
     opened.push({ ...handIn, label, files, graded });
   };
   if (counting) await open(counting, 'the same submission', row.files ?? []);
   for (const { path, handedIn } of downloads.toReversed())
     for (const each of handedIn.filter((other) => isSameStudent(row, other))) {
       if (own.some(({ folder }) => folder === each.folder)) continue;
-      if (commands && (await whyNoWork(each, comparison)) !== undefined) continue;
+      if (commands && (await explainMissingWork(each, comparison)) !== undefined) continue;
       await open(each, `${list(each.originals)} in ${path}`);
     }
   return opened;
 }
 
-type Outcome = Pick<SetAside, 'points' | 'whyNotTried'>;
+type Outcome = Pick<SetAsideResult, 'points' | 'whyNotTried'>;
 
 async function gradeVersion(
-  { open, whyNotTried = 'With --exec, only one version is graded.' }: Version,
+  { open, whyNotTried = 'With --exec, only one version is graded.' }: SubmissionVersion,
   asked: GradingScope,
   seed: number,
   { course, workers }: Comparison,
@@ -109,7 +114,10 @@ async function gradeVersion(
   if (!open) return { whyNotTried };
   try {
     const grading = { course, workers, seed, skipTypes: true, runs: undefined };
-    return { points: scoreOf((await gradeHandedIn(await open(), asked, grading)).tests).points };
+    return {
+      points: computeScore((await gradeAndCloseSubmission(await open(), asked, grading)).tests)
+        .points,
+    };
   } catch (error) {
     // Work that doesn't count must not cost the class its gradebook.
     return { whyNotTried: error instanceof Error ? error.message : String(error) };
@@ -124,7 +132,7 @@ const betterWorkOf = ({ setAside = [] }: GradebookRow) =>
     .filter((each, _, all) => all.find(({ part }) => part === each.part) === each);
 
 /** The first lines under "Please check". */
-export function saySetAside(rows: readonly StoredRow[]): string[] {
+export function describeSetAsideWork(rows: readonly StoredRow[]): string[] {
   const better = rows.flatMap((row) =>
     betterWorkOf(row).map(({ part, label, points, countedPoints }) => {
       const counted = row.points === null ? 'has no grade' : `earns ${countedPoints}`;
@@ -151,7 +159,7 @@ export function saySetAside(rows: readonly StoredRow[]): string[] {
 }
 
 /** For the end of the output, where a teacher reads what to upload. */
-export function remindOfBetterWork(rows: readonly GradebookRow[]): string {
+export function formatBetterWorkReminder(rows: readonly GradebookRow[]): string {
   const names = rows.filter((row) => betterWorkOf(row).length > 0).map(({ name }) => name);
   return names.length > 0
     ? `Before you return the grades, see "Please check": other work earns more for ${list(names)}.\n`

@@ -1,15 +1,15 @@
 // The gradebook of a class: a row for each submission, as a spreadsheet and as a table for the terminal.
 
-import { cleanLine } from '../../../lib/grader/report/clean.ts';
+import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
 import {
   isPassed,
   listGradedFiles,
-  mainFailureIn,
-  timeLimitNotes,
-  scoreOf,
+  findMainFailureInReport,
+  listTimeLimitNotes,
+  computeScore,
 } from '../../../lib/grader/report/report.ts';
-import type { HandedIn } from '../intake/class.ts';
+import type { StudentUpload } from '../intake/class-download.ts';
 
 /** How one submission fared. */
 export interface GradebookRow {
@@ -29,11 +29,11 @@ export interface GradebookRow {
   readonly files?: readonly string[];
   readonly hasGraderFailed?: true;
   /** Only for the terminal: no file that is passed on tells of it. */
-  readonly setAside?: readonly SetAside[] | undefined;
+  readonly setAside?: readonly SetAsideResult[] | undefined;
 }
 
 /** A version of a student's work that doesn't count. */
-export interface SetAside {
+export interface SetAsideResult {
   /** A hash of all that its points depend on. */
   readonly key: string;
   readonly label: string;
@@ -45,26 +45,26 @@ export interface SetAside {
   readonly whyNotTried?: string;
 }
 
-export function rowOf(
+export function buildGradebookRow(
   name: string,
   seed: number,
   report: Report,
   notes: readonly string[],
 ): GradebookRow {
   const { error, tests } = report;
-  if (error !== undefined) return ungradedRow(name, seed, error);
+  if (error !== undefined) return buildUngradedRow(name, seed, error);
   const failed = tests.filter((test) => !isPassed(test));
-  const problem = cleanLine((mainFailureIn(report) ?? failed[0])?.verdict ?? '', 200);
+  const problem = sanitizeLine((findMainFailureInReport(report) ?? failed[0])?.verdict ?? '', 200);
   const doubts = tests.flatMap(({ doubt }) => doubt ?? []);
   const byTest = Object.fromEntries(tests.map(({ id, points }) => [id, points]));
   return {
     name,
-    ...scoreOf(tests),
+    ...computeScore(tests),
     passed: tests.length - failed.length,
     tests: tests.length,
     seed,
     problem,
-    notes: [...timeLimitNotes(tests), ...notes, ...new Set(doubts)],
+    notes: [...listTimeLimitNotes(tests), ...notes, ...new Set(doubts)],
     byTest,
     files: listGradedFiles(report),
   };
@@ -74,19 +74,19 @@ export function rowOf(
 const maxCharactersInNote = 2000;
 
 /** A row without points. `advice` says why, and what to do; it is listed under "Please check". */
-export function ungradedRow(name: string, seed: number, advice: string): GradebookRow {
+export function buildUngradedRow(name: string, seed: number, advice: string): GradebookRow {
   const nothing = { points: null, maxPoints: null, passed: null, tests: null };
-  const said = cleanLine(advice, maxCharactersInNote);
+  const said = sanitizeLine(advice, maxCharactersInNote);
   return { name, ...nothing, seed, problem: `NOT GRADED: ${said}`, notes: [said] };
 }
 
-export const failedRow = (name: string, seed: number, why: string): GradebookRow => ({
-  ...ungradedRow(name, seed, `The grader failed: ${why}`),
-  problem: `NOT GRADED, because the grader failed: ${cleanLine(why, 200)}`,
+export const buildGraderFailureRow = (name: string, seed: number, why: string): GradebookRow => ({
+  ...buildUngradedRow(name, seed, `The grader failed: ${why}`),
+  problem: `NOT GRADED, because the grader failed: ${sanitizeLine(why, 200)}`,
   hasGraderFailed: true,
 });
 
-export type GradebookEntry = readonly [Pick<HandedIn, 'originals' | 'student'>, GradebookRow];
+export type GradebookEntry = readonly [Pick<StudentUpload, 'originals' | 'student'>, GradebookRow];
 
 /** What a spreadsheet would take for a formula, or change: `=A1`, `007`, `3e5`, `1-2`, `mar-3`, `true`. */
 const notText =
@@ -97,15 +97,15 @@ type Cell = string | number | bigint | null | undefined;
 /** An apostrophe keeps such a cell text. */
 function cell(value: Cell): string {
   if (typeof value !== 'string') return String(value ?? '');
-  const text = cleanLine(value, 2000);
+  const text = sanitizeLine(value, 2000);
   return `"${notText.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
 }
 
-export const csvText = (rows: readonly (readonly Cell[])[]): string =>
+export const formatCsv = (rows: readonly (readonly Cell[])[]): string =>
   rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('');
 
 /** Without a BOM, Excel does not read it as UTF-8. */
-export function csvOf(lines: readonly GradebookEntry[]): string {
+export function formatSummaryCsv(lines: readonly GradebookEntry[]): string {
   const ids = [...new Set(lines.flatMap(([, { byTest = {} }]) => Object.keys(byTest)))];
   const head = [
     'submission',
@@ -130,11 +130,11 @@ export function csvOf(lines: readonly GradebookEntry[]): string {
     ...ids.map((id) => row.byTest?.[id]),
     row.files?.join('; '),
   ]);
-  return `\uFEFF${csvText([head, ...rows])}`;
+  return `\uFEFF${formatCsv([head, ...rows])}`;
 }
 
 /** `doubts` come before the notes of the rows. */
-export function tableOf(
+export function formatGradebookTable(
   rows: readonly GradebookRow[],
   leftOut: readonly string[],
   doubts: readonly string[] = [],
@@ -143,7 +143,9 @@ export function tableOf(
   const line = (name: string, points: string, problem: string) =>
     `${name.padEnd(width)}  ${points.padStart(11)}  ${problem.slice(0, 120)}`;
   const section = (title: string, lines: readonly string[]) =>
-    lines.length === 0 ? [] : ['', title, ...lines.map((each) => `  ${cleanLine(each, Infinity)}`)];
+    lines.length === 0
+      ? []
+      : ['', title, ...lines.map((each) => `  ${sanitizeLine(each, Infinity)}`)];
   return [
     line('submission', 'points', 'problem'),
     ...rows.map(({ name, points, maxPoints, problem }) =>

@@ -13,7 +13,7 @@ import {
   rmSync,
 } from 'node:fs';
 import { dirname, join, parse, relative, sep } from 'node:path';
-import { writeWhole } from '../../../lib/trace/files.ts';
+import { writeAtomically } from '../../../lib/trace/files.ts';
 
 export class WrittenFiles {
   /** False for the folder of an earlier release, and for a copy without the hidden files. */
@@ -45,7 +45,7 @@ export class WrittenFiles {
     this.claim(file, content);
     this.keepIfEdited(file);
     mkdirSync(dirname(file), { recursive: true });
-    writeWhole(file, content);
+    writeAtomically(file, content);
   }
 
   keepIfEdited(file: string): void {
@@ -63,9 +63,9 @@ export class WrittenFiles {
   /** Deletes our files at or below this path, and each folder that this empties. */
   remove(path: string): void {
     if (this.#isOurs(path)) return rmSync(path);
-    const inside = entriesIn(path);
+    const inside = listFolderEntries(path);
     for (const each of inside) this.remove(each);
-    if (inside.length > 0 && entriesIn(path).length === 0) rmdirSync(path);
+    if (inside.length > 0 && listFolderEntries(path).length === 0) rmdirSync(path);
   }
 
   #isOurs(file: string): boolean {
@@ -94,10 +94,10 @@ export function moveAside(file: string): string {
 const isFile = (path: string) => existsSync(path) && lstatSync(path).isFile();
 
 /** Empty for anything but a folder, so no link is followed. */
-export const entriesIn = (path: string): string[] =>
+export const listFolderEntries = (path: string): string[] =>
   existsSync(path) && lstatSync(path).isDirectory()
     ? readdirSync(path).map((name) => join(path, name))
     : [];
 
-export const filesBelow = (path: string): string[] =>
-  entriesIn(path).flatMap((each) => (isFile(each) ? each : filesBelow(each)));
+export const listRegularFilesBelow = (path: string): string[] =>
+  listFolderEntries(path).flatMap((each) => (isFile(each) ? each : listRegularFilesBelow(each)));

@@ -1,6 +1,6 @@
 // Reads the names in a download from Canvas, where both a group's name and a student's file may have numbers that look like IDs.
 
-import type { Origin } from './origin.ts';
+import type { UploadOrigin } from './origin.ts';
 
 /** One way to split a name. */
 interface Reading {
@@ -104,10 +104,10 @@ function settled(files: readonly (readonly Reading[])[]): (readonly Reading[])[]
 }
 
 /** `cs_425_3_ann.ts` looks like a name from Canvas, too. Only the other names can tell that it is none. */
-export function canvasOrigins(
+export function parseCanvasOrigins(
   names: readonly string[],
   classmates: readonly string[] = [],
-): ReadonlyMap<string, Origin> {
+): ReadonlyMap<string, UploadOrigin> {
   const inClass = settled(
     [...names, ...classmates.filter((name) => !names.includes(name))].map(readingsOf),
   );
@@ -133,25 +133,27 @@ export function canvasOrigins(
     (isSurelyCanvas || count(own.map(({ key, ownName }) => `${key}/${ownName}`)) === own.length);
   const users = new Set([...new Set(files.flat().map(sameUser))].filter(isUser));
   return new Map(
-    files.flatMap((readings): [string, Origin][] => {
+    files.flatMap((readings): [string, UploadOrigin][] => {
       const [first] = readings;
       if (!first) return [];
       const { file, key, ownName, ...student } = first;
       if (readings.length === 1)
         return users.has(sameUser(first))
-          ? [[file, { key, ownName, student: { ...student, platform: 'canvas' } }]]
+          ? [[file, { key, studentFileName: ownName, student: { ...student, platform: 'canvas' } }]]
           : [];
       const possibleIds = readings.map(({ id }) => id);
       const unknown = { name: key, id: '', platform: 'canvas', possibleIds } as const;
       // A name has no slash, so it is not put together with files whose user is known.
-      return [[file, { key: `${key}/`, ownName, student: unknown }]];
+      return [[file, { key: `${key}/`, studentFileName: ownName, student: unknown }]];
     }),
   );
 }
 
 /** The attachment ID in each name, if those from Canvas are all one student's. */
-export function attachmentsOfOneStudent(names: readonly string[]): ReadonlyMap<string, number> {
-  const origins = [...canvasOrigins(names)];
+export function parseSingleStudentAttachments(
+  names: readonly string[],
+): ReadonlyMap<string, number> {
+  const origins = [...parseCanvasOrigins(names)];
   if (count(origins.map(([, { student }]) => student?.id)) > 1) return new Map();
   return new Map(origins.map(([name, { student }]) => [name, Number(student?.attachment ?? 0)]));
 }

@@ -1,16 +1,22 @@
 // Tells the folder of a class from the project of one student, where nobody has said which it is.
 
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { importedPaths, looksLikeNode } from '../../../lib/exercise/outline.ts';
-import { isCalledExercise, maxCandidates, namedBy } from './choose.ts';
-import type { HandedIn } from './class.ts';
-import { handInsOf } from './class.ts';
-import type { Found } from './contents.ts';
-import { otherArchive } from './contents.ts';
-import type { Folder, Item } from './items.ts';
-import { isZip } from './items.ts';
-import { isCalledRaft, languageOf, looksLikeProgram } from './own-program.ts';
-import { isCopy, isSource, originalStemOf, readSource, stemOf } from './sources.ts';
+import { listImportedPaths, looksLikeNode } from '../../../lib/exercise/module-outline.ts';
+import { isCalledExercise, maxCandidateFiles, findChapterInPath } from './choose-exercise.ts';
+import type { StudentUpload } from './class-download.ts';
+import { listStudentUploads } from './class-download.ts';
+import type { LocatedFile } from './contents.ts';
+import { unsupportedArchivePattern } from './contents.ts';
+import type { IntakeFolder, IntakeItem } from './items.ts';
+import { isSupportedArchive } from './items.ts';
+import { isCalledRaft, languageOf, looksLikeProgram } from './choose-program.ts';
+import {
+  isNameOfCopy,
+  isScriptFileName,
+  originalStemOf,
+  readSubmittedFile,
+  stemOf,
+} from './sources.ts';
 
 /** Whether any project could have a file or folder with this name, so that it names no student. */
 function isUsualName(name: string): boolean {
@@ -18,17 +24,17 @@ function isUsualName(name: string): boolean {
   return (
     /^(exercise|raft|main|chapters|capstone|src|lib|dist|build|tests?|suites|vendor|graded)$/.test(
       stem,
-    ) || namedBy([stem])?.name === stem
+    ) || findChapterInPath([stem])?.name === stem
   );
 }
 
 /** The path of each student's work, if a folder around the `chosen` file has that of several. Otherwise empty. */
-export async function classmatesOf(
-  chosen: Found,
-  files: readonly Found[],
+export async function findClassmatePaths(
+  chosen: LocatedFile,
+  files: readonly LocatedFile[],
   chapters: readonly Chapter[],
 ): Promise<string[][]> {
-  for (const [depth, folder] of chosen.around.slice(-chosen.path.length).entries()) {
+  for (const [depth, folder] of chosen.enclosingFolders.slice(-chosen.path.length).entries()) {
     const above = chosen.path.slice(0, depth);
     const inside = files
       .filter(({ path }) => above.every((name, at) => path[at] === name))
@@ -39,29 +45,29 @@ export async function classmatesOf(
       inside,
       chapters,
     );
-    if (students.length > 1) return students.map((each) => [...above, nameInPath(each)]);
+    if (students.length > 1) return students.map((each) => [...above, pathSegmentOfUpload(each)]);
   }
   return [];
 }
 
 /** Several files of one student go by the name of their submission. */
-export const nameInPath = ({ name, originals }: HandedIn): string =>
+export const pathSegmentOfUpload = ({ name, originals }: StudentUpload): string =>
   originals.length > 1 ? name : (originals[0] ?? name);
 
-const mayHoldCode = (item: Item): boolean =>
+const mayHoldCode = (item: IntakeItem): boolean =>
   item.kind === 'folder' ||
   languageOf(item.name) !== undefined ||
-  otherArchive.test(item.name) ||
-  isZip(item);
+  unsupportedArchivePattern.test(item.name) ||
+  isSupportedArchive(item);
 
 /** The paths of `chosen` and `files` begin in this folder. */
 async function studentsIn(
-  folder: Folder,
-  chosen: Found,
-  files: readonly Found[],
+  folder: IntakeFolder,
+  chosen: LocatedFile,
+  files: readonly LocatedFile[],
   chapters: readonly Chapter[],
 ) {
-  const all = await handInsOf(folder);
+  const all = await listStudentUploads(folder);
   const [top = ''] = chosen.path;
   const isDownload = all.some(({ student, originals }) => student && originals.includes(top));
   // In a project, `lecture_3_2_slides.pdf` only looks like a name from Canvas.
@@ -73,19 +79,21 @@ async function studentsIn(
   const names = all.flatMap(({ originals }) => originals);
   const isOurLayout = names.some((name) => /^(chapters(\.ts)?|capstone|bug\.ts)$/.test(name));
   if (isOurLayout && isUsualName(top)) return [];
-  const { text } = await readSource(chosen.file, '');
-  const imported = importedPaths(text)
+  const { text } = await readSubmittedFile(chosen.file, '');
+  const imported = listImportedPaths(text)
     .filter((path) => path.startsWith('.'))
     .flatMap((path) => path.split('/').map(stemOf));
   const isPartOfOther = (name: string) =>
     imported.includes(stemOf(name)) ||
-    (isSource(name) && isCopy(name) && names.some((each) => stemOf(each) === originalStemOf(name)));
-  const students = new Map<string, HandedIn>();
+    (isScriptFileName(name) &&
+      isNameOfCopy(name) &&
+      names.some((each) => stemOf(each) === originalStemOf(name)));
+  const students = new Map<string, StudentUpload>();
   for (const each of all) {
     const { originals, owner } = each;
     if (known.length === 0 && originals.every(isUsualName)) continue;
     const own = files.filter(({ path: [name = ''] }) => originals.includes(name));
-    const isUnreadable = own.length === 0 && each.folder.items().some(isZip);
+    const isUnreadable = own.length === 0 && each.folder.items().some(isSupportedArchive);
     if (originals.every(isPartOfOther)) continue;
     if (originals.includes(top) || isUnreadable || (await hasWork(own, chapters)))
       students.set(owner, each);
@@ -98,18 +106,21 @@ async function studentsIn(
   );
 }
 
-async function hasWork(files: readonly Found[], chapters: readonly Chapter[]): Promise<boolean> {
-  if (files.some(({ file }) => otherArchive.test(file.name))) return true;
+async function hasWork(
+  files: readonly LocatedFile[],
+  chapters: readonly Chapter[],
+): Promise<boolean> {
+  if (files.some(({ file }) => unsupportedArchivePattern.test(file.name))) return true;
   const sources = files.filter(
     ({ file, path }) =>
       languageOf(file.name) &&
       !/[._](test|spec)\./.test(file.name) &&
       // One student may have `my-02-terms.ts` beside `my-03-voting.ts`.
-      chapters.some(({ name }) => (namedBy(path.slice(0, 1))?.name ?? name) === name),
+      chapters.some(({ name }) => (findChapterInPath(path.slice(0, 1))?.name ?? name) === name),
   );
-  for (const found of sources.slice(0, maxCandidates)) {
+  for (const found of sources.slice(0, maxCandidateFiles)) {
     if (isCalledExercise(found) || isCalledRaft(found)) return true;
-    const { text } = await readSource(found.file, '');
+    const { text } = await readSubmittedFile(found.file, '');
     const language = languageOf(found.file.name) ?? 'TypeScript';
     if ((language === 'TypeScript' ? looksLikeNode : looksLikeProgram[language])(text)) return true;
   }

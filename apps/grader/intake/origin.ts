@@ -13,10 +13,10 @@ export interface Student {
 }
 
 /** What the name of an item at the top of a download says. */
-export interface Origin {
+export interface UploadOrigin {
   /** The same for all items of one submission. */
   readonly key: string;
   readonly student?: Student;
   /** What the student has called it, if the platform has renamed it. */
-  readonly ownName?: string | undefined;
+  readonly studentFileName?: string | undefined;
 }

@@ -1,11 +1,11 @@
 // Reads who has handed in a file from the name that a platform has given it in the download of a class.
 
 import { isRecord } from '../../../lib/node/canonical.ts';
-import { savedText } from '../../../lib/saved-text.ts';
+import { decodeSavedText } from '../../../lib/saved-text.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { canvasOrigins, isFromCanvas } from './canvas.ts';
-import type { Item } from './items.ts';
-import type { Origin, Student } from './origin.ts';
+import { parseCanvasOrigins, isFromCanvas } from './canvas.ts';
+import type { IntakeItem } from './items.ts';
+import type { UploadOrigin, Student } from './origin.ts';
 
 /** `Jane Doe_1234_assignsubmission_file_`, as a folder or before the name of a file. `Default group` has no number. */
 const moodle = /^((.*?)(?:_(\d+))?)_assignsubmission_[a-z]+_?(.+)?$/su;
@@ -13,32 +13,32 @@ const moodle = /^((.*?)(?:_(\d+))?)_assignsubmission_[a-z]+_?(.+)?$/su;
 /** `Homework 3_jdoe_attempt_2026-10-01-12-00-00_exercise.ts`, and a receipt that ends with `.txt`. */
 const blackboard = /^(.+)_(attempt_\d{4}(?:-\d\d){5})(?:_(.+)|\.txt)$/su;
 
-export const gradescopeMetadata = 'submission_metadata.yml';
+export const gradescopeMetadataFile = 'submission_metadata.yml';
 
 export const isFromPlatform = (name: string): boolean =>
   isFromCanvas(name) ||
   [moodle, blackboard, /^submission_\d+$/].some((pattern) => pattern.test(name));
 
 /** Whether it is a page that Canvas or Moodle has made of what a student typed into a form. */
-export const isTypedIn = (name: string): boolean =>
+export const isOnlineTextEntry = (name: string): boolean =>
   /_(text|link)\.html$|_assignsubmission_onlinetext/.test(name);
 
 /** A function that tells the origin of each of these items. A name can often be read only in view of others, so a late one needs its `classmates`. */
-export async function originsOf(
-  items: readonly Item[],
+export async function createOriginLookup(
+  items: readonly IntakeItem[],
   classmates: readonly string[] = [],
-): Promise<(name: string) => Origin> {
+): Promise<(name: string) => UploadOrigin> {
   const submitters = await submittersIn(items);
   const names = items.map(({ name }) => name);
   const title = sharedStart(
     [...names, ...classmates].flatMap((name) => blackboard.exec(name)?.[1] ?? []),
   );
-  const inCanvas = canvasOrigins(names, classmates);
+  const inCanvas = parseCanvasOrigins(names, classmates);
   return (name) => {
     const [, attempted, attempt, attached] = blackboard.exec(name) ?? [];
     if (attempted !== undefined) {
       const id = attempted.slice(title || attempted.lastIndexOf('_') + 1);
-      return { key: `${id}_${attempt}`, student: { name: id, id }, ownName: attached };
+      return { key: `${id}_${attempt}`, student: { name: id, id }, studentFileName: attached };
     }
     const [, participant, fullName = '', number = '', uploaded] = moodle.exec(name) ?? [];
     // In Canvas, a student may have called a file anything.
@@ -46,7 +46,7 @@ export async function originsOf(
       return {
         key: participant,
         student: { name: fullName, id: number, platform: 'moodle' },
-        ownName: uploaded,
+        studentFileName: uploaded,
       };
     const student = submitters.get(name);
     return inCanvas.get(name) ?? { key: `/${name}`, ...(student && { student }) };
@@ -63,14 +63,15 @@ function sharedStart(names: readonly string[]): number {
 }
 
 /** Gradescope calls each folder `submission_123`, and lists who has handed it in beside them. */
-async function submittersIn(items: readonly Item[]): Promise<ReadonlyMap<string, Student>> {
-  const file = items.find(({ name }) => name === gradescopeMetadata);
+async function submittersIn(items: readonly IntakeItem[]): Promise<ReadonlyMap<string, Student>> {
+  const file = items.find(({ name }) => name === gradescopeMetadataFile);
   if (file?.kind !== 'file') return new Map();
   if (file.bytes > 200_000_000) throw new UsageError(`${file.name} has more than 200 MB.`);
   const { parseDocument } = await import('yaml');
   // The rest is the output of earlier gradings, which is many times as long. Every value stays text, as in `007`.
   const wanted =
-    savedText(await file.read()).match(/^\S.*:\n|^ {2}:submitters:\n(?: {2}[- ] .*\n?)*/gm) ?? [];
+    decodeSavedText(await file.read()).match(/^\S.*:\n|^ {2}:submitters:\n(?: {2}[- ] .*\n?)*/gm) ??
+    [];
   const document = parseDocument(wanted.join(''), { schema: 'failsafe' });
   const all: unknown = document.errors.length === 0 ? document.toJS() : {};
   return new Map(

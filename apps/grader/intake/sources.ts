@@ -3,22 +3,23 @@
 import {
   maxSourceBytes,
   maxSourceCharacters,
-  savedText,
-  sourceLimit,
-  unfenced,
+  decodeSavedText,
+  sourceLimitText,
+  stripMarkdownFence,
 } from '../../../lib/saved-text.ts';
-import type { OwnFile } from '../../../lib/grader/sandbox/submitted.ts';
-import { sourceExtension } from '../../../lib/exercise/imports.ts';
-import type { File } from './items.ts';
-import { Refused } from './items.ts';
+import type { SubmissionFile } from '../../../lib/grader/sandbox/submitted.ts';
+import { sourceExtensionPattern } from '../../../lib/exercise/imports.ts';
+import type { IntakeFile } from './items.ts';
+import { SubmissionRefusedError } from './items.ts';
 
-export const isSource = (name: string): boolean =>
-  (sourceExtension.test(name) && !/\.d\.ts$/i.test(name)) || /^exercise[^.]*(\.txt)?$/i.test(name);
+export const isScriptFileName = (name: string): boolean =>
+  (sourceExtensionPattern.test(name) && !/\.d\.ts$/i.test(name)) ||
+  /^exercise[^.]*(\.txt)?$/i.test(name);
 
 /** `exercise` for `Exercise.TS`. */
 export const stemOf = (name: string): string =>
   name
-    .replace(sourceExtension, '')
+    .replace(sourceExtensionPattern, '')
     .replace(/\.txt$/i, '')
     .toLowerCase();
 
@@ -29,23 +30,23 @@ export const originalStemOf = (name: string): string =>
     '',
   );
 
-export const isCopy = (name: string): boolean => stemOf(name) !== originalStemOf(name);
+export const isNameOfCopy = (name: string): boolean => stemOf(name) !== originalStemOf(name);
 
-export async function readSource(file: File, name: string): Promise<OwnFile> {
+export async function readSubmittedFile(file: IntakeFile, name: string): Promise<SubmissionFile> {
   const unusable = (problem: string) => ({ name, text: '', problem });
-  const tooLong = unusable(`${file.name} is too long: ${sourceLimit}`);
+  const tooLong = unusable(`${file.name} is too long: ${sourceLimitText}`);
   if (file.bytes > maxSourceBytes) return tooLong;
   try {
-    const text = savedText(await file.read());
+    const text = decodeSavedText(await file.read());
     if (text.length > maxSourceCharacters) return tooLong;
     if (/^(\{\\rtf|%PDF|PK\p{Cc})/u.test(text))
       return unusable(`${file.name} is a document or an archive; save the code as plain text`);
-    const code = unfenced(text);
+    const code = stripMarkdownFence(text);
     return code === undefined
       ? unusable(`${file.name} has several blocks of Markdown; save only the code`)
       : { name, text: code };
   } catch (error) {
-    if (error instanceof Refused) return unusable(error.message.replace(/\.$/, ''));
+    if (error instanceof SubmissionRefusedError) return unusable(error.message.replace(/\.$/, ''));
     throw error;
   }
 }

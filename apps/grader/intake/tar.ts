@@ -3,8 +3,13 @@
 import { createGunzip } from 'node:zlib';
 import type { ReadEntry } from 'tar';
 import { Parser } from 'tar';
-import type { Folder, Packed } from './items.ts';
-import { folderWith, isLitter, safePathSegments, Refused } from './items.ts';
+import type { IntakeFolder, ArchiveEntry } from './items.ts';
+import {
+  buildArchiveFolder,
+  isJunkFile,
+  safePathSegments,
+  SubmissionRefusedError,
+} from './items.ts';
 
 /** A tar file has no index. So files are kept while it is listed, up to this much, and each of the others takes another pass. */
 const maxKeptBytes = 50_000_000;
@@ -17,8 +22,8 @@ interface Limits {
 }
 
 /** Throws Refused. */
-export async function untar(name: string, source: Buffer, limits: Limits): Promise<Folder> {
-  const files: Packed[] = [];
+export async function untar(name: string, source: Buffer, limits: Limits): Promise<IntakeFolder> {
+  const files: ArchiveEntry[] = [];
   let keptBytes = 0;
   const readAgain = async (wanted: number) => {
     let chunks: Buffer[] = [];
@@ -34,13 +39,13 @@ export async function untar(name: string, source: Buffer, limits: Limits): Promi
     if (!fileTypes.includes(entry.type))
       return void files.push({ folders, item: { kind: 'link', name: last } });
     const isKept =
-      keptBytes + entry.size <= maxKeptBytes && !folders.some((each) => isLitter({ name: each }));
+      keptBytes + entry.size <= maxKeptBytes && !folders.some((each) => isJunkFile({ name: each }));
     if (isKept) keptBytes += entry.size;
     const kept = isKept ? chunksOf(entry) : undefined;
     const read = async () => Buffer.concat(kept ?? (await readAgain(place)));
     files.push({ folders, item: { kind: 'file', name: last, bytes: entry.size, read } });
   });
-  return folderWith(name, files);
+  return buildArchiveFolder(name, files);
 }
 
 /** The list fills as the entry is read. It holds copies, which keep no larger buffer alive. */
@@ -75,19 +80,24 @@ async function scan(
     for await (const chunk of chunks) {
       if (used.bytes === 0 && isGzip(chunk)) throw new Error('it is compressed twice');
       if ((used.bytes += chunk.length) > limits.unpackedBytes)
-        throw new Refused(`${name} unpacks to more than ${limits.unpackedBytes / 1_000_000} MB.`);
+        throw new SubmissionRefusedError(
+          `${name} unpacks to more than ${limits.unpackedBytes / 1_000_000} MB.`,
+        );
       parser.write(chunk);
       if (used.files > limits.files)
-        throw new Refused(`${name} has more than ${limits.files.toLocaleString('en')} files.`);
+        throw new SubmissionRefusedError(
+          `${name} has more than ${limits.files.toLocaleString('en')} files.`,
+        );
       if (errors.length > 0) break;
     }
     parser.end();
   } catch (error) {
-    if (error instanceof Refused) throw error;
+    if (error instanceof SubmissionRefusedError) throw error;
     errors.unshift(error);
   }
   const [error] = errors;
-  if (error instanceof Error) throw new Refused(`${name} cannot be unpacked: ${error.message}.`);
+  if (error instanceof Error)
+    throw new SubmissionRefusedError(`${name} cannot be unpacked: ${error.message}.`);
 }
 
 const isGzip = (bytes: Buffer) => bytes[0] === 0x1f && bytes[1] === 0x8b;

@@ -3,29 +3,29 @@
 import { hash } from 'node:crypto';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { Recent } from '../../../lib/recent.ts';
-import type { Job, JobResult } from './job.ts';
-import { wasTooSlow } from './job.ts';
-import type { Following } from './workers.ts';
+import { LruCache } from '../../../lib/lru-cache.ts';
+import type { GradingJob, JobResult } from './job.ts';
+import { wasJobTooSlow } from './job.ts';
+import type { JobObserver } from './workers.ts';
 import { Workers } from './workers.ts';
 
 interface Remembered {
   readonly result: JobResult;
   /** Tells a later caller what the job told before it ended. */
-  readonly interim: readonly ((following: Following) => void)[];
+  readonly interim: readonly ((following: JobObserver) => void)[];
   readonly wasFollowed: boolean;
-  readonly runs: Job['runs'];
+  readonly runs: GradingJob['runs'];
 }
 
 /** Enough to blame one of ten earlier chapters, with a few saves before that. */
 const maxResults = 50;
 
-export class RememberingWorkers extends Workers {
-  private readonly known = new Recent<Remembered>(maxResults);
+export class CachingWorkers extends Workers {
+  private readonly known = new LruCache<Remembered>(maxResults);
   /** For each chapter, the result whose failing runs are on disk. The next one writes to the same files. */
   private readonly onDisk = new Map<string, JobResult>();
 
-  override async run(job: Job, following: Following = {}): Promise<JobResult> {
+  override async run(job: GradingJob, following: JobObserver = {}): Promise<JobResult> {
     const { signal, onAttacks, onSmokeTest } = following;
     const wasFollowed = (onAttacks ?? onSmokeTest) !== undefined;
     const key = keyOf(job);
@@ -46,7 +46,7 @@ export class RememberingWorkers extends Workers {
       onSmokeTest: onSmokeTest && ((found) => relay((to) => to.onSmokeTest?.(found))),
     });
     const isRepeatable =
-      ('results' in result || 'mistakes' in result) && !wasTooSlow(result) && !signal?.aborted;
+      ('results' in result || 'mistakes' in result) && !wasJobTooSlow(result) && !signal?.aborted;
     if (job.kind === 'runs' && job.runs && (!isRepeatable || hasFailure(result)))
       this.onDisk.set(job.chapter, result);
     if (isRepeatable) this.known.set(key, { result, interim, wasFollowed, runs: job.runs });
@@ -54,7 +54,7 @@ export class RememberingWorkers extends Workers {
   }
 
   /** The commands in a failure's result must still open its own run. */
-  private hasRunsFor({ chapter, runs }: Job, known: Remembered): boolean {
+  private hasRunsFor({ chapter, runs }: GradingJob, known: Remembered): boolean {
     if (!runs || !hasFailure(known.result)) return true;
     const isSameFolder = runs.folder === known.runs?.folder && runs.program === known.runs.program;
     return isSameFolder && known.result === this.onDisk.get(chapter) && existsSync(runs.folder);
@@ -66,7 +66,7 @@ const hasFailure = (result: JobResult): boolean =>
   result.results.some(({ status, command }) => status !== 'passed' || command !== undefined);
 
 /** Undefined for a program in another language, because nobody knows which files that reads. */
-function keyOf({ kind, chapter, seed, submitted, waived, suite }: Job): string | undefined {
+function keyOf({ kind, chapter, seed, submitted, waived, suite }: GradingJob): string | undefined {
   if ('command' in submitted || suite !== undefined) return undefined;
   const { place, files, carried = [], allowed, root } = submitted;
   // In a checkout, a student can also edit the files of ours that the exercise imports.

@@ -3,25 +3,25 @@
 import { hash } from 'node:crypto';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import type { Diagnosis } from '../../../lib/grader/diagnose/diagnose.ts';
-import type { Printer } from '../../../lib/grader/diagnose/printed-output.ts';
+import type { PrintCapturer } from '../../../lib/grader/diagnose/printed-output.ts';
 import {
   Printout,
-  printerFor,
-  printerOf,
-  printsOf,
+  loadPrintCapturer,
+  createPrintCapturer,
+  collectPrintedLines,
 } from '../../../lib/grader/diagnose/printed-output.ts';
 import { DirectNode } from '../../../lib/grader/sandbox/direct-node.ts';
 import { LimitError } from '../../../lib/grader/sandbox/errors.ts';
 import type { JsonNode } from '../../../lib/grader/sandbox/json-node.ts';
 import { PrintingProcess } from '../../../lib/grader/sandbox/printing-process.ts';
-import type { Program } from '../../../lib/grader/sandbox/process-node.ts';
+import type { ExternalProgram } from '../../../lib/grader/sandbox/process-node.ts';
 import { ProcessNode } from '../../../lib/grader/sandbox/process-node.ts';
-import { bundleWithSourceMap, bundleSubmission } from '../../../lib/grader/sandbox/program.ts';
+import { bundleWithSourceMap, bundleSubmission } from '../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../lib/grader/sandbox/sandbox.ts';
-import type { Submitted } from '../../../lib/grader/sandbox/submitted.ts';
-import type { Pulse } from './job-signals.ts';
+import type { SubmittedProgram } from '../../../lib/grader/sandbox/submitted.ts';
+import type { StepWatchdog } from './step-watchdog.ts';
 
-export interface Runner {
+export interface NodeRunner {
   /** Tells the programs of one grading apart. */
   readonly fingerprint: string;
   /** Does some work with the node. If the node turns out to need the sandbox, the work is done again there. */
@@ -35,11 +35,11 @@ export interface Runner {
   /** What the node prints in the failing step, or else a sample from the latest work without the sandbox. */
   printed(diagnosis?: Diagnosis): Promise<readonly string[]>;
   /** Undefined if the node never prints. */
-  printer(): Promise<Printer | undefined>;
+  printer(): Promise<PrintCapturer | undefined>;
 }
 
 /** Starting a program takes long, so all work shares one node, and what that has answered. */
-export const processRunner = (node: JsonNode, program: Program): Runner => ({
+export const createProcessRunner = (node: JsonNode, program: ExternalProgram): NodeRunner => ({
   fingerprint: 'process',
   use: (work) => work(node),
   fresh: () => Promise.resolve(node),
@@ -51,11 +51,11 @@ export const processRunner = (node: JsonNode, program: Program): Runner => ({
 });
 
 /** The judged processes have printed in many runs, so a new one repeats the failing run. */
-function stderrIn(diagnosis: Diagnosis, program: Program): string[] {
+function stderrIn(diagnosis: Diagnosis, program: ExternalProgram): string[] {
   const printout = new Printout();
   const node = new PrintingProcess(program, printout.print);
   try {
-    return printerOf(node, printout).inFailure(diagnosis, 'step');
+    return createPrintCapturer(node, printout).inFailure(diagnosis, 'step');
   } finally {
     node.stop();
   }
@@ -63,16 +63,16 @@ function stderrIn(diagnosis: Diagnosis, program: Program): string[] {
 
 interface ScriptOptions {
   /** Given if the script may run without the sandbox. It tells another thread of a step that does not end. */
-  readonly pulse: Pulse | undefined;
+  readonly pulse: StepWatchdog | undefined;
   /** The exercise as its author wrote it, if our rules were filled in. */
   readonly written?: string;
 }
 
 /** Each piece of work gets a new node, so none changes the result of another. Throws ProgramError or LimitError. */
-export async function scriptRunner(
-  submitted: Submitted,
+export async function createScriptRunner(
+  submitted: SubmittedProgram,
   { pulse, written }: ScriptOptions,
-): Promise<Runner> {
+): Promise<NodeRunner> {
   const program = await bundleSubmission(submitted);
   const loadTraced = async () => {
     const mapped = await bundleWithSourceMap(submitted, written);
@@ -89,7 +89,7 @@ export async function scriptRunner(
     fingerprint: hash('sha256', program),
     async use(work) {
       sample = new Printout();
-      const direct = pulse && DirectNode.load(program, pulse.during, sample.print);
+      const direct = pulse && DirectNode.load(program, pulse.runStep, sample.print);
       if (direct) {
         try {
           const outcome = await work(direct);
@@ -103,8 +103,8 @@ export async function scriptRunner(
     },
     fresh,
     isolated: fresh,
-    printed: (diagnosis) => printsOf(program, diagnosis, sample.lines, 'step'),
-    printer: () => printerFor(program),
+    printed: (diagnosis) => collectPrintedLines(program, diagnosis, sample.lines, 'step'),
+    printer: () => loadPrintCapturer(program),
     traced: () => loadTraced().catch(() => undefined),
   };
 }

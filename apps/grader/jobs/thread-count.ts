@@ -23,7 +23,7 @@ function quotaInCpus(read: typeof cgroupFile): number {
   return quota > 0 && period > 0 ? quota / period : Infinity;
 }
 
-export function threadCount(
+export function computeThreadCount(
   cores = availableParallelism(),
   maxBytes = process.constrainedMemory(),
   read = cgroupFile,

@@ -2,10 +2,13 @@
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { HostMemoryError, ProgramError } from '../../../lib/grader/sandbox/errors.ts';
-import type { Interim, Job, JobResult } from './job.ts';
-import { Pulse } from './job-signals.ts';
+import type { InterimMessage, GradingJob, JobResult } from './job.ts';
+import { StepWatchdog } from './step-watchdog.ts';
 
-export async function work(job: Job, tell?: (interim: Interim) => void): Promise<JobResult> {
+export async function runGradingJob(
+  job: GradingJob,
+  tell?: (interim: InterimMessage) => void,
+): Promise<JobResult> {
   try {
     // A program in another language has no types to check here.
     if (job.kind !== 'types' || 'command' in job.submitted)
@@ -23,8 +26,8 @@ export async function work(job: Job, tell?: (interim: Interim) => void): Promise
 // If that fails, the first job tries again, and reports it.
 if (workerData === 'preload') import('./judge-job.ts').catch(() => undefined);
 
-parentPort?.on('message', (job: Job) => {
-  const tell = (message: Interim | JobResult) => parentPort?.postMessage(message);
-  new Pulse(job.pulse).begin();
-  void work(job, tell).then(tell);
+parentPort?.on('message', (job: GradingJob) => {
+  const tell = (message: InterimMessage | JobResult) => parentPort?.postMessage(message);
+  new StepWatchdog(job.pulse).begin();
+  void runGradingJob(job, tell).then(tell);
 });

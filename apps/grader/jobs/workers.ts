@@ -5,11 +5,11 @@ import { Worker } from 'node:worker_threads';
 import type { AttackResult } from '../../../lib/exercise/attack-progress.ts';
 import type { Problem } from '../../../lib/exercise/problem.ts';
 import type { SmokeTestResult } from '../../../lib/grader/report/smoke-test-result.ts';
-import { totalCpuMs, threadUsage } from '../../../lib/grader/sandbox/stopwatch.ts';
-import type { Interim, Job, JobResult } from './job.ts';
-import { Pulse } from './job-signals.ts';
-import { threadCount } from './thread-count.ts';
-import { root } from '../../../lib/root.ts';
+import { totalCpuMs, readThreadUsage } from '../../../lib/grader/sandbox/stopwatch.ts';
+import type { InterimMessage, GradingJob, JobResult } from './job.ts';
+import { StepWatchdog } from './step-watchdog.ts';
+import { computeThreadCount } from './thread-count.ts';
+import { packageRoot } from '../../../lib/root.ts';
 
 /** The CPU time that a job's thread may use. */
 const usualMaxCpuMs = 180_000;
@@ -22,7 +22,7 @@ const maxMsToCancel = 1000;
 const cancelled: JobResult = { stopped: 'it was cancelled' };
 
 /** For somebody who waits for a job. */
-export interface Following {
+export interface JobObserver {
   /** Cancels it. Then its result means nothing. */
   readonly signal?: AbortSignal | undefined;
   readonly onAttacks?: ((attacks: readonly AttackResult[]) => void) | undefined;
@@ -31,16 +31,16 @@ export interface Following {
   readonly onCrash?: ((crash: Problem) => void) | undefined;
 }
 
-interface Waiting extends Following {
-  readonly job: Job;
+interface Waiting extends JobObserver {
+  readonly job: GradingJob;
   readonly resolve: (result: JobResult) => void;
 }
 
 /** Returns a function that tells the CPU time of a job's thread since it was first asked. */
-function stopwatchOf(pulse: Pulse): () => number {
+function stopwatchOf(pulse: StepWatchdog): () => number {
   const start = { wallMs: performance.now(), usage: process.cpuUsage() };
   // This may count other jobs, but not in a job's second attempt, which runs alone.
-  if (!threadUsage())
+  if (!readThreadUsage())
     return () =>
       Math.min(performance.now() - start.wallMs, totalCpuMs(process.cpuUsage(start.usage)));
   let firstMs: number | undefined;
@@ -51,7 +51,7 @@ function stopwatchOf(pulse: Pulse): () => number {
 }
 
 const newThread = (workerData?: 'preload') =>
-  new Worker(join(root, 'dist/apps/grader/jobs/worker.js'), {
+  new Worker(join(packageRoot, 'dist/apps/grader/jobs/worker.js'), {
     execArgv: [],
     resourceLimits: { maxOldGenerationSizeMb: maxHeapMegabytes },
     workerData,
@@ -61,7 +61,7 @@ let early: Worker | undefined;
 
 /** Starts the first thread now, so that it loads the grader while the command is still loading itself. */
 export function startThreadEarly(): void {
-  if (early || threadCount() === 1) return;
+  if (early || computeThreadCount() === 1) return;
   early = newThread('preload');
   // The command may turn out not to need it.
   early.unref();
@@ -72,21 +72,21 @@ export class Workers {
   private readonly waiting: Waiting[] = [];
   private readonly all = new Set<Worker>();
   private readonly running = new Set<Waiting>();
-  private readonly lastKinds = new WeakMap<Worker, Job['kind']>();
+  private readonly lastKinds = new WeakMap<Worker, GradingJob['kind']>();
   private readonly size: number;
   private readonly maxCpuMs: number;
 
   /** Without threads, jobs run in this process. A single one is done sooner that way, because nothing is loaded twice. */
-  constructor(size = threadCount(), maxCpuMs = usualMaxCpuMs) {
+  constructor(size = computeThreadCount(), maxCpuMs = usualMaxCpuMs) {
     this.size = size;
     this.maxCpuMs = maxCpuMs;
   }
 
-  run(job: Job, following: Following = {}): Promise<JobResult> {
+  run(job: GradingJob, following: JobObserver = {}): Promise<JobResult> {
     const { onCrash } = following;
     // Without a thread, only the sandbox can end an endless loop.
     if (this.size === 0)
-      return import('./worker.ts').then(({ work }) =>
+      return import('./worker.ts').then(({ runGradingJob: work }) =>
         work({ ...job, skipsSandbox: false, tellsCrash: onCrash !== undefined }, (told) => {
           if ('crash' in told) onCrash?.(told.crash);
         }),
@@ -128,7 +128,7 @@ export class Workers {
 
   private give(worker: Worker, waiting: Waiting): void {
     const { job, resolve, signal, onAttacks, onSmokeTest, onCrash } = waiting;
-    const pulse = new Pulse();
+    const pulse = new StepWatchdog();
     let cancelling: NodeJS.Timeout | undefined;
     const cancel = () => {
       pulse.cancel();
@@ -165,7 +165,7 @@ export class Workers {
           true,
         );
     }, 200);
-    const succeed = (message: Interim | JobResult) => {
+    const succeed = (message: InterimMessage | JobResult) => {
       if ('interim' in message) judged = { results: message.interim };
       else if ('attacks' in message) onAttacks?.(message.attacks);
       else if ('smokeTest' in message) onSmokeTest?.(message.smokeTest);

@@ -4,66 +4,73 @@ import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import type { StudentSource } from '../../../lib/exercise/carry.ts';
-import { prerequisiteChapters, compatibleExercises, isBlank } from '../../../lib/exercise/carry.ts';
+import type { StudentSource } from '../../../lib/exercise/earlier-exercises.ts';
+import {
+  listPrerequisiteChapters,
+  selectCompatibleExercises,
+  isBlankExercise,
+} from '../../../lib/exercise/earlier-exercises.ts';
 import { findTodoLines } from '../../../lib/exercise/gaps.ts';
 import { resolveImportPath } from '../../../lib/exercise/imports.ts';
-import { importedPaths } from '../../../lib/exercise/outline.ts';
-import type { StudentShare } from '../../../lib/exercise/share.ts';
-import { measureStudentShare } from '../../../lib/exercise/share.ts';
+import { listImportedPaths } from '../../../lib/exercise/module-outline.ts';
+import type { Authorship } from '../../../lib/exercise/authorship.ts';
+import { measureAuthorship } from '../../../lib/exercise/authorship.ts';
 import { LimitError, ProgramError } from '../../../lib/grader/sandbox/errors.ts';
-import type { EarlierExercise, Submitted } from '../../../lib/grader/sandbox/submitted.ts';
+import type {
+  SubmittedEarlierExercise,
+  SubmittedProgram,
+} from '../../../lib/grader/sandbox/submitted.ts';
 import { linkSubmittedSource } from '../../../lib/grader/sandbox/submitted.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { Refused } from '../intake/items.ts';
-import { nodeOf } from './load.ts';
+import { SubmissionRefusedError } from '../intake/items.ts';
+import { loadSubmittedNode } from './load.ts';
 import type { Submission } from './submissions.ts';
-import { submissionAt } from './submissions.ts';
+import { openSubmissionAtPath } from './submissions.ts';
 
-export interface OwnRaft {
+export interface StudentRaft {
   readonly submission: Submission;
-  readonly share: StudentShare;
+  readonly authorship: Authorship;
   /** The earlier exercises that are part of it. */
-  readonly carried: readonly EarlierExercise[];
+  readonly earlierExercises: readonly SubmittedEarlierExercise[];
   readonly source: StudentSource;
   /** The submission on only some of them. */
-  readonly on: (some: readonly EarlierExercise[]) => Submission;
+  readonly withExercises: (some: readonly SubmittedEarlierExercise[]) => Submission;
 }
 
 /** `path` is the chapter's exercise, and the earlier ones are in the folders beside its own. Throws UsageError if it is no script. */
-export async function withEarlierWork(
+export async function buildOnEarlierExercises(
   submission: Submission,
   chapter: Chapter,
   path: string,
-): Promise<OwnRaft> {
+): Promise<StudentRaft> {
   const { submitted: alone, notes = [] } = submission.exercises.get(chapter) ?? {};
   if (!alone || 'command' in alone)
     throw new UsageError(submission.problem ?? '--own needs an exercise in TypeScript.');
   // A node that is written from scratch builds on nobody's chapters.
   const below = importsOtherChapter(alone, chapter)
-    ? prerequisiteChapters(chapter, gradedChapters)
+    ? listPrerequisiteChapters(chapter, gradedChapters)
     : [];
   const candidates = (await Promise.all(below.map((each) => workOn(each, path)))).flat();
-  const carried = await compatibleExercises(candidates, (some) =>
+  const carried = await selectCompatibleExercises(candidates, (some) =>
     loads({ ...alone, carried: some }),
   );
-  const on = (some: readonly EarlierExercise[]) => {
+  const on = (some: readonly SubmittedEarlierExercise[]) => {
     const submitted = { ...alone, carried: some };
     return { ...submission, exercises: new Map([[chapter, { submitted, notes }]]) };
   };
   const source = linkSubmittedSource({ ...alone, carried });
   return {
     submission: on(carried),
-    share: measureStudentShare(chapter, source, { below, candidates, carried }),
-    carried,
+    authorship: measureAuthorship(chapter, source, { below, candidates, carried }),
+    earlierExercises: carried,
     source,
-    on,
+    withExercises: on,
   };
 }
 
-function importsOtherChapter({ files }: Submitted, chapter: Chapter): boolean {
+function importsOtherChapter({ files }: SubmittedProgram, chapter: Chapter): boolean {
   const places = [...files].flatMap(([importer, { text }]) =>
-    importedPaths(text).flatMap((path) => resolveImportPath(path, importer) ?? []),
+    listImportedPaths(text).flatMap((path) => resolveImportPath(path, importer) ?? []),
   );
   return gradedChapters.some(
     ({ name }) =>
@@ -78,32 +85,36 @@ const exerciseNear = (later: string, { name }: Chapter) =>
     .find((each) => existsSync(each));
 
 /** The files of the exercises that the one at this path can build on. */
-export const earlierExercises = (chapter: Chapter, path: string): string[] =>
-  prerequisiteChapters(chapter, gradedChapters).flatMap((each) => exerciseNear(path, each) ?? []);
+export const listEarlierExercisePaths = (chapter: Chapter, path: string): string[] =>
+  listPrerequisiteChapters(chapter, gradedChapters).flatMap(
+    (each) => exerciseNear(path, each) ?? [],
+  );
 
 /** Empty if the exercise is missing or blank. */
-async function workOn(chapter: Chapter, later: string): Promise<EarlierExercise[]> {
+async function workOn(chapter: Chapter, later: string): Promise<SubmittedEarlierExercise[]> {
   const path = exerciseNear(later, chapter);
   if (path === undefined) return [];
-  const found = await submissionAt(path, { chapters: [chapter] }).catch((error: unknown) => {
-    if (!(error instanceof Refused)) throw error;
-  });
+  const found = await openSubmissionAtPath(path, { chapters: [chapter] }).catch(
+    (error: unknown) => {
+      if (!(error instanceof SubmissionRefusedError)) throw error;
+    },
+  );
   const submitted = found?.exercises.get(chapter)?.submitted;
   if (!submitted || 'command' in submitted) return [];
   const { files, place } = submitted;
   const written = files.get(place)?.text ?? '';
-  if (isBlank(chapter, written)) return [];
+  if (isBlankExercise(chapter, written)) return [];
   const text =
     findTodoLines(written).size > 0
-      ? (await import('../exercises/exercises.ts')).filledInExercise(chapter, written).text
+      ? (await import('../exercises/exercises.ts')).fillInExercise(chapter, written).text
       : written;
   // All exercises have the same base name, so this one keeps its folder wherever it is.
   return [{ chapter: chapter.name, name: relative('', path), text, written, files }];
 }
 
-async function loads(submitted: Submitted): Promise<boolean> {
+async function loads(submitted: SubmittedProgram): Promise<boolean> {
   try {
-    (await nodeOf(submitted)).stop();
+    (await loadSubmittedNode(submitted)).stop();
     return true;
   } catch (error) {
     if (error instanceof ProgramError || error instanceof LimitError) return false;

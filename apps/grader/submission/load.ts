@@ -1,18 +1,18 @@
 // Loads the node of a submission: into the sandbox, or as a process.
 
-import { runToEnd } from '../../../lib/grader/sandbox/command.ts';
+import { runCommandSync } from '../../../lib/grader/sandbox/command.ts';
 import { LimitError, HostMemoryError, ProgramError } from '../../../lib/grader/sandbox/errors.ts';
 import type { JsonNode } from '../../../lib/grader/sandbox/json-node.ts';
-import type { Program } from '../../../lib/grader/sandbox/process-node.ts';
+import type { ExternalProgram } from '../../../lib/grader/sandbox/process-node.ts';
 import { ProcessNode } from '../../../lib/grader/sandbox/process-node.ts';
 import { describeLimitHit } from '../../../lib/grader/sandbox/process.ts';
-import { bundleSubmission } from '../../../lib/grader/sandbox/program.ts';
+import { bundleSubmission } from '../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../lib/grader/sandbox/sandbox.ts';
-import type { Submitted } from '../../../lib/grader/sandbox/submitted.ts';
-import type { Source } from '../../../lib/grader/describe/source.ts';
+import type { SubmittedProgram } from '../../../lib/grader/sandbox/submitted.ts';
+import type { GradedSource } from '../../../lib/grader/describe/source.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { doubtAbout } from './outdated-toolchain.ts';
+import { describeOutdatedToolchain } from './outdated-toolchain.ts';
 
 export class BuildError extends ProgramError {
   /** Why our compiler may be to blame, if it may. */
@@ -25,23 +25,25 @@ export class BuildError extends ProgramError {
 }
 
 /** Throws ProgramError or LimitError if it cannot be loaded. */
-export const nodeOf = async (submitted: Submitted | Program): Promise<JsonNode> =>
+export const loadSubmittedNode = async (
+  submitted: SubmittedProgram | ExternalProgram,
+): Promise<JsonNode> =>
   'command' in submitted
     ? new ProcessNode(built(submitted))
     : Sandbox.load(await bundleSubmission(submitted));
 
 /** The same for somebody who has named it on a command line. Throws UsageError. */
-export async function namedNode(
-  submitted: Submitted | Program | undefined,
+export async function requireSubmittedNode(
+  submitted: SubmittedProgram | ExternalProgram | undefined,
   name: string,
 ): Promise<JsonNode> {
   try {
-    if (submitted) return await nodeOf(submitted);
+    if (submitted) return await loadSubmittedNode(submitted);
     throw new ProgramError('it has no exercise');
   } catch (error) {
     if (error instanceof HostMemoryError) throw new UsageError(error.message);
     if (!(error instanceof ProgramError || error instanceof LimitError)) throw error;
-    const place = error instanceof ProgramError ? error.place : undefined;
+    const place = error instanceof ProgramError ? error.location : undefined;
     throw new UsageError(
       `${place ? `${place.file}:${place.line}` : name} cannot be loaded: ${error.message}`,
     );
@@ -49,18 +51,20 @@ export async function namedNode(
 }
 
 /** The file that has the rules of a submission. A program in another language has none. */
-export function sourceOf(submitted: Submitted | Program | undefined): Source | undefined {
+export function mainSourceOf(
+  submitted: SubmittedProgram | ExternalProgram | undefined,
+): GradedSource | undefined {
   const file = submitted && 'files' in submitted ? submitted.files.get(submitted.place) : undefined;
   return file && { file: file.name, text: file.text };
 }
 
 /** The node in a file, a folder, or a zip file, for a suite. Throws UsageError. */
-export async function nodeAt(
+export async function loadNodeForSuite(
   path: string,
   assignment: Assignment,
   commandFor: (path: string) => string,
 ) {
-  const { testedAt } = await import('./tested.ts');
+  const { openTestedSubmission: testedAt } = await import('./suite-submission.ts');
   const { exercises, title, rivalsNote } = await testedAt(
     path,
     { chapters: [assignment] },
@@ -68,18 +72,18 @@ export async function nodeAt(
   );
   const submitted = exercises.get(assignment)?.submitted;
   return {
-    node: await namedNode(submitted, title),
-    source: sourceOf(submitted),
+    node: await requireSubmittedNode(submitted, title),
+    source: mainSourceOf(submitted),
     title,
     rivalsNote,
   };
 }
 
 /** The program after it was compiled. Throws BuildError if it cannot be, and LimitError if that takes too long. */
-function built(program: Program): Program {
+function built(program: ExternalProgram): ExternalProgram {
   const { build, folder, env, maxBuildSeconds, buildLimits, version } = program;
   if (build === undefined) return program;
-  const { status, stderr, error } = runToEnd(build, {
+  const { status, stderr, error } = runCommandSync(build, {
     cwd: folder,
     env,
     encoding: 'utf8',
@@ -94,6 +98,6 @@ function built(program: Program): Program {
   const says = lines.find((line) => /:\d+/.test(line)) ?? lines.at(-1) ?? '';
   throw new BuildError(
     says + describeLimitHit(stderr, buildLimits),
-    doubtAbout(version, { during: 'build', says: stderr }),
+    describeOutdatedToolchain(version, { during: 'build', says: stderr }),
   );
 }

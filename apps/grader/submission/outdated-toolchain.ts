@@ -24,15 +24,15 @@ const missesLibrary = [
 /** A newer feature of Go can look like any error in a line of code, and `go.mod` can ask for a newer release. */
 const missesInGo = /\.go:\d+|go\.mod/;
 
-export interface Failed {
+export interface ProgramFailureInfo {
   readonly during: 'build' | 'start' | 'step';
   readonly says: string;
 }
 
 /** A sentence for the student and the instructor. `version` is such as `Go 1.19.8`. Undefined if it can't be the reason. */
-export function doubtAbout(
+export function describeOutdatedToolchain(
   version: string | undefined,
-  { during, says }: Failed,
+  { during, says }: ProgramFailureInfo,
 ): string | undefined {
   if (version === undefined) return undefined;
   const mayBeWhy = version.startsWith('Go ')

@@ -7,21 +7,29 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { savedText, unfenced } from '../../../lib/saved-text.ts';
-import type { Program } from '../../../lib/grader/sandbox/process-node.ts';
-import { loopInPython, loopInShell } from '../../../lib/grader/sandbox/start-over.ts';
-import { quoted } from '../../../lib/terminal/typed.ts';
-import { buildsToTry, offlineGo } from './go-files.ts';
-import { go, python, pythonNames, versionIn } from './toolchains.ts';
-import { attachmentsOfOneStudent } from '../intake/canvas.ts';
-import { maxCandidates } from '../intake/choose.ts';
-import type { Found } from '../intake/contents.ts';
-import type { GoSource } from '../intake/go-parts.ts';
-import { filesToBuildWith } from '../intake/go-parts.ts';
-import type { File, Folder } from '../intake/items.ts';
-import { Refused } from '../intake/items.ts';
-import { languageOf } from '../intake/own-program.ts';
-import { readSource } from '../intake/sources.ts';
+import { decodeSavedText, stripMarkdownFence } from '../../../lib/saved-text.ts';
+import type { ExternalProgram } from '../../../lib/grader/sandbox/process-node.ts';
+import {
+  buildPythonRestartLoop,
+  buildShellRestartLoop,
+} from '../../../lib/grader/sandbox/start-over.ts';
+import { quoteForShell } from '../../../lib/terminal/format-command.ts';
+import { listGoBuildsToTry, offlineGoEnv } from './go-files.ts';
+import {
+  findGoToolchain,
+  findPythonCommand,
+  pythonCommandNames,
+  readToolVersion,
+} from './toolchains.ts';
+import { parseSingleStudentAttachments } from '../intake/canvas.ts';
+import { maxCandidateFiles } from '../intake/choose-exercise.ts';
+import type { LocatedFile } from '../intake/contents.ts';
+import type { GoSource } from '../intake/go-companion-files.ts';
+import { selectGoCompanionFiles } from '../intake/go-companion-files.ts';
+import type { IntakeFile, IntakeFolder } from '../intake/items.ts';
+import { SubmissionRefusedError } from '../intake/items.ts';
+import { languageOf } from '../intake/choose-program.ts';
+import { readSubmittedFile } from '../intake/sources.ts';
 
 /** For each process of a node. One needs about 10 MB, and all answers of a milestone may take 120 s together. */
 const nodeLimits = { cpuSeconds: 150, memoryMegabytes: 250, fileMegabytes: 20 };
@@ -48,21 +56,21 @@ done
 chmod -R u+rwx "$1"; rm -rf "$1"`;
 
 /** It was not run, and that is no mistake of its student. So it gets no result at all, which any format would show as 0. */
-export class NotRun extends Refused {}
+export class NotRunError extends SubmissionRefusedError {}
 
-export interface Confined {
-  readonly program: Program;
+export interface ConfinedProgram {
+  readonly program: ExternalProgram;
   /** Ends its processes, and removes its folder. */
   readonly close: () => Promise<void>;
 }
 
-/** `shown` is its name for messages. Throws NotRun if it cannot run on this computer. */
-export async function confined(found: Found, shown: string): Promise<Confined> {
+/** `shown` is its name for messages. Throws NotRunError if it cannot run on this computer. */
+export async function confineProgram(found: LocatedFile, shown: string): Promise<ConfinedProgram> {
   const isGo = languageOf(found.file.name) === 'Go';
-  const [tool, cache = '', goRoot = ''] = isGo ? go() : [python()];
+  const [tool, cache = '', goRoot = ''] = isGo ? findGoToolchain() : [findPythonCommand()];
   if (tool === undefined) {
-    const needs = isGo ? 'go' : pythonNames()[0];
-    throw new NotRun(`${shown} needs ${needs}. Install that, and grade again.`);
+    const needs = isGo ? 'go' : pythonCommandNames()[0];
+    throw new NotRunError(`${shown} needs ${needs}. Install that, and grade again.`);
   }
   const parts = isGo ? await goPartsOf(found) : [];
   const sources = await sourcesOf(found, parts);
@@ -85,12 +93,12 @@ export async function confined(found: Found, shown: string): Promise<Confined> {
   // The grader's own variables may hold secrets.
   const { PATH = '', LD_LIBRARY_PATH = '' } = process.env;
   const usual = { PATH, LD_LIBRARY_PATH, HOME: home, TMPDIR: home, [mark]: home };
-  const pathOf = (each: File) => join(folder, nameOf(each));
+  const pathOf = (each: IntakeFile) => join(folder, nameOf(each));
   const file = asWord(pathOf(found.file));
-  const about = { folder, file: shown, version: versionIn(tool) };
-  const offline = { GOROOT: goRoot, GOCACHE: cache, ...offlineGo };
+  const about = { folder, file: shown, version: readToolVersion(tool) };
+  const offline = { GOROOT: goRoot, GOCACHE: cache, ...offlineGoEnv };
   const building = (command: (files: string) => string) => {
-    const builds = buildsToTry(pathOf(found.file), parts.map(pathOf));
+    const builds = listGoBuildsToTry(pathOf(found.file), parts.map(pathOf));
     return builds
       .map((files) => command(files.map(asWord).join(' ')))
       .map((line) => (builds.length > 1 ? `(${line})` : line))
@@ -115,17 +123,17 @@ export async function confined(found: Found, shown: string): Promise<Confined> {
         ),
         maxBuildSeconds: buildLimits.cpuSeconds,
         command: limited(nodeLimits, usual, '../raft'),
-        loop: loopInShell(limited(nodeLimits, usual, '../raft')),
+        loop: buildShellRestartLoop(limited(nodeLimits, usual, '../raft')),
       }
     : {
         command: limited(nodeLimits, forPython, `${tool} ${file}`),
-        loop: limited(nodeLimits, forPython, loopInPython(tool, file)),
+        loop: limited(nodeLimits, forPython, buildPythonRestartLoop(tool, file)),
       };
   return { program: { ...commands, ...about, limits: nodeLimits, buildLimits }, close };
 }
 
 /** Starts the cleaner. The result sets it off. */
-function cleanerOf(home: string): Confined['close'] {
+function cleanerOf(home: string): ConfinedProgram['close'] {
   const child = spawn('sh', ['-c', cleaner, 'sh', home], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
@@ -142,7 +150,7 @@ function cleanerOf(home: string): Confined['close'] {
 /** The command with these limits and only these variables. A shell counts memory in KiB, and files in blocks of 512 bytes. */
 function limited(limits: typeof nodeLimits, env: Record<string, string>, command: string): string {
   const { cpuSeconds, memoryMegabytes, fileMegabytes } = limits;
-  const variables = Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`);
+  const variables = Object.entries(env).map(([name, value]) => `${name}=${quoteForShell(value)}`);
   return [
     'ulimit -c 0',
     `ulimit -t ${cpuSeconds}`,
@@ -155,43 +163,48 @@ function limited(limits: typeof nodeLimits, env: Record<string, string>, command
 }
 
 /** Go takes only a name that ends with .go. */
-const nameOf = (file: File) =>
+const nameOf = (file: IntakeFile) =>
   file.name.replace(/\.(py|go)(\.txt)?$/i, (_, ending: string) => `.${ending.toLowerCase()}`);
 
-const asWord = (path: string) => quoted(`./${basename(path)}`);
+const asWord = (path: string) => quoteForShell(`./${basename(path)}`);
 
-async function goPartsOf(found: Found): Promise<File[]> {
-  const beside = (found.around.at(-1)?.items() ?? [])
+async function goPartsOf(found: LocatedFile): Promise<IntakeFile[]> {
+  const beside = (found.enclosingFolders.at(-1)?.items() ?? [])
     .filter((item) => item.kind === 'file')
     .filter(({ name }) => languageOf(name) === 'Go' && /^[\p{L}\d][\p{L}\w .()-]*$/u.test(name));
-  const attachments = attachmentsOfOneStudent(beside.map(({ name }) => name));
-  const read = async (file: File) => ({
-    ...(await readSource(file, nameOf(file))),
+  const attachments = parseSingleStudentAttachments(beside.map(({ name }) => name));
+  const read = async (file: IntakeFile) => ({
+    ...(await readSubmittedFile(file, nameOf(file))),
     attachment: file.attachment ?? attachments.get(file.name) ?? found.file.attachment,
     file,
   });
-  const sources: (GoSource & { file: File })[] = [];
-  for (const file of beside.slice(0, maxCandidates)) sources.push(await read(file));
-  return filesToBuildWith(await read(found.file), sources).map(({ file }) => file);
+  const sources: (GoSource & { file: IntakeFile })[] = [];
+  for (const file of beside.slice(0, maxCandidateFiles)) sources.push(await read(file));
+  return selectGoCompanionFiles(await read(found.file), sources).map(({ file }) => file);
 }
 
 /** The program, the files of its language beside it, and those in folders that they name. By their paths from there. */
-async function sourcesOf(found: Found, parts: readonly File[]): Promise<Map<string, Buffer>> {
+async function sourcesOf(
+  found: LocatedFile,
+  parts: readonly IntakeFile[],
+): Promise<Map<string, Buffer>> {
   const language = languageOf(found.file.name);
   const sources = new Map<string, Buffer>();
   let bytes = 0;
   let texts = '';
-  const add = async (path: string, file: Found['file']) => {
+  const add = async (path: string, file: LocatedFile['file']) => {
     if ((bytes += file.bytes) > maxSourceBytes)
-      throw new Refused(`It is past a limit: its sources have more than ${maxSourceBytes} bytes.`);
+      throw new SubmissionRefusedError(
+        `It is past a limit: its sources have more than ${maxSourceBytes} bytes.`,
+      );
     const content = await file.read();
-    const text = savedText(content);
-    const code = unfenced(text) ?? text;
+    const text = decodeSavedText(content);
+    const code = stripMarkdownFence(text) ?? text;
     // Other files keep their bytes, because Python lets a file declare its encoding.
     sources.set(path, code === text ? content : Buffer.from(code));
     texts += content.toString();
   };
-  const visit = async (folder: Folder | undefined, path: string): Promise<void> => {
+  const visit = async (folder: IntakeFolder | undefined, path: string): Promise<void> => {
     const items = (folder?.items() ?? []).filter(({ name }) => /^\w[\w.-]*$/.test(name));
     for (const item of items) {
       const isWanted = languageOf(item.name) === language || item.name === 'go.mod';
@@ -203,6 +216,6 @@ async function sourcesOf(found: Found, parts: readonly File[]): Promise<Map<stri
         await visit(item, `${path}${item.name}/`);
   };
   for (const file of [found.file, ...parts]) await add(nameOf(file), file);
-  await visit(found.around.at(-1), '');
+  await visit(found.enclosingFolders.at(-1), '');
   return sources;
 }

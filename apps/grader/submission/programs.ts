@@ -2,23 +2,26 @@
 
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import type { Program } from '../../../lib/grader/sandbox/process-node.ts';
-import { loopInPython, loopInShell } from '../../../lib/grader/sandbox/start-over.ts';
+import type { ExternalProgram } from '../../../lib/grader/sandbox/process-node.ts';
+import {
+  buildPythonRestartLoop,
+  buildShellRestartLoop,
+} from '../../../lib/grader/sandbox/start-over.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { isInstalled, versionIn } from './toolchains.ts';
-import { contentsOf, limits } from '../intake/contents.ts';
-import type { Folder } from '../intake/items.ts';
+import { isCommandInstalled, readToolVersion } from './toolchains.ts';
+import { listSubmissionContents, submissionLimits } from '../intake/contents.ts';
+import type { IntakeFolder } from '../intake/items.ts';
 import {
   byLatestUpload,
-  folderOf,
-  isLitter,
-  isZip,
-  itemAt,
-  NoWork,
-  Refused,
+  createVirtualFolder,
+  isJunkFile,
+  isSupportedArchive,
+  openIntakeItem,
+  NoWorkError,
+  SubmissionRefusedError,
 } from '../intake/items.ts';
 import type { GradingScope, Submission } from './submissions.ts';
-import { shownPath } from './submissions.ts';
+import { formatSubmissionPath } from './submissions.ts';
 
 /** What a command line says about a program in another language. */
 export interface ProgramFlags {
@@ -26,13 +29,13 @@ export interface ProgramFlags {
   readonly build?: string;
 }
 
-export type Commands = Omit<Program, 'folder'>;
+export type ProgramCommands = Omit<ExternalProgram, 'folder'>;
 
 /** Undefined without `--exec`. Throws UsageError if the commands cannot work for anybody. */
-export function commandsFrom(
+export function parseProgramCommands(
   { exec, build }: ProgramFlags,
   asked: GradingScope,
-): Commands | undefined {
+): ProgramCommands | undefined {
   if (exec === undefined) {
     if (build !== undefined) throw new UsageError('--build can only be used with --exec.');
     return undefined;
@@ -42,12 +45,12 @@ export function commandsFrom(
   for (const line of [exec, build ?? '']) {
     // A path such as ./node is a file of the submission.
     const [name] = /^[\w+-][\w.+-]*(?= |$)/.exec(line.trim()) ?? [];
-    if (name !== undefined && !isInstalled(name))
+    if (name !== undefined && !isCommandInstalled(name))
       throw new UsageError(
         `There is no program ${name} on this computer, so '${line}' cannot run.`,
       );
   }
-  const version = versionIn(build ?? exec);
+  const version = readToolVersion(build ?? exec);
   const loop = loopFor(exec, version);
   return {
     command: exec,
@@ -60,51 +63,58 @@ export function commandsFrom(
 /** Undefined unless the command is known to start Go, or nothing but one file of Python. */
 function loopFor(exec: string, version = ''): string | undefined {
   if (process.platform === 'win32') return undefined;
-  if (version.startsWith('Go ')) return loopInShell(exec);
+  if (version.startsWith('Go ')) return buildShellRestartLoop(exec);
   const [, python, file] =
     /^('[^']*python[\d.]*'|[\w./@+-]*python[\d.]*(?: -u)?) ('[^']+\.py'|[\w./-]+\.py)$/.exec(
       exec,
     ) ?? [];
-  return python && file && version.startsWith('Python 3') ? loopInPython(python, file) : undefined;
+  return python && file && version.startsWith('Python 3')
+    ? buildPythonRestartLoop(python, file)
+    : undefined;
 }
 
 /** The program in the folder or the zip file at a path. */
-export async function programAt(
+export async function openProgramAtPath(
   path: string,
   asked: GradingScope,
-  commands: Commands,
+  commands: ProgramCommands,
   scratch: string,
 ): Promise<Submission> {
-  const title = shownPath(path);
-  const item = existsSync(path) ? itemAt(path) : undefined;
+  const title = formatSubmissionPath(path);
+  const item = existsSync(path) ? openIntakeItem(path) : undefined;
   if (item?.kind === 'folder') return submissionOf(title, path, asked, commands);
-  if (!item || !isZip(item)) throw new UsageError(`There is no folder ${title}.`);
-  return programIn(title, folderOf('', [item]), asked, commands, scratch);
+  if (!item || !isSupportedArchive(item)) throw new UsageError(`There is no folder ${title}.`);
+  return openProgramInFolder(title, createVirtualFolder('', [item]), asked, commands, scratch);
 }
 
 /** The program that a student has handed in. Unless it is a folder on disk, it is unpacked into `scratch`. */
-export async function programIn(
+export async function openProgramInFolder(
   title: string,
-  folder: Folder,
+  folder: IntakeFolder,
   asked: GradingScope,
-  commands: Commands,
+  commands: ProgramCommands,
   scratch: string,
 ): Promise<Submission> {
-  const items = folder.items().filter((item) => !isLitter(item));
-  const isPlain = items.some((item) => item.kind === 'file' && !isZip(item)) || items.length > 1;
+  const items = folder.items().filter((item) => !isJunkFile(item));
+  const isPlain =
+    items.some((item) => item.kind === 'file' && !isSupportedArchive(item)) || items.length > 1;
   if (folder.path !== undefined && isPlain)
     return submissionOf(title, folder.path, asked, commands);
-  const { files, problems } = await contentsOf(folder);
+  const { files, problems } = await listSubmissionContents(folder);
   if (files.length === 0)
-    throw problems[0] === undefined ? new NoWork('It is empty.') : new Refused(problems[0]);
-  if (files.reduce((sum, { file }) => sum + file.bytes, 0) > limits.unpackedBytes)
-    throw new Refused(`It has more than ${limits.unpackedBytes / 1_000_000} MB.`);
+    throw problems[0] === undefined
+      ? new NoWorkError('It is empty.')
+      : new SubmissionRefusedError(problems[0]);
+  if (files.reduce((sum, { file }) => sum + file.bytes, 0) > submissionLimits.unpackedBytes)
+    throw new SubmissionRefusedError(
+      `It has more than ${submissionLimits.unpackedBytes / 1_000_000} MB.`,
+    );
   // Blackboard's receipt is beside the student's zip file.
   const wanted = files.filter(({ file }) => !/_attempt_[\d-]+\.txt$/.test(file.name));
   let top = 0;
   while (
     wanted.every(({ path }) => path.length > top + 1 && path[top] === wanted[0]?.path[top]) &&
-    top < limits.folderDepth
+    top < submissionLimits.folderDepth
   )
     top++;
   rmSync(scratch, { recursive: true, force: true });
@@ -120,7 +130,7 @@ export async function programIn(
       writeFileSync(target, bytes, { mode: 0o755 });
     } catch (error) {
       if (!/EEXIST|EISDIR|ENOTDIR|ENAMETOOLONG|null bytes/.test(String(error))) throw error;
-      throw new Refused(`${file.name} cannot be unpacked under that name.`);
+      throw new SubmissionRefusedError(`${file.name} cannot be unpacked under that name.`);
     }
   }
   return submissionOf(title, scratch, asked, commands);
@@ -130,7 +140,7 @@ function submissionOf(
   title: string,
   folder: string,
   { chapters }: GradingScope,
-  commands: Commands,
+  commands: ProgramCommands,
 ): Submission {
   const exercise = { submitted: { ...commands, folder: resolve(folder) }, notes: [] };
   return { title, chapters, exercises: new Map(chapters.map((chapter) => [chapter, exercise])) };

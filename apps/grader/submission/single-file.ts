@@ -4,12 +4,12 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, join, resolve, sep } from 'node:path';
 import type { ProgramFlags } from './programs.ts';
 import type { Submission } from './submissions.ts';
-import { shownPath } from './submissions.ts';
+import { formatSubmissionPath } from './submissions.ts';
 
 const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
 /** Only if the commands do nothing but start that file. Any other argument may change what the program does. */
-export function fileStartedBy(
+export function findFileStartedBy(
   { exec = '', build }: ProgramFlags,
   folder: string,
 ): string | undefined {
@@ -22,12 +22,12 @@ export function fileStartedBy(
 }
 
 /** Undefined if several programs were found at the path, or one in an archive. */
-export function singleFileAt(
+export function findDebuggableFile(
   path: string,
   { exercises }: Submission,
   flags: ProgramFlags,
 ): string | undefined {
-  if (flags.exec !== undefined) return fileStartedBy(flags, path);
+  if (flags.exec !== undefined) return findFileStartedBy(flags, path);
   const [name, ...others] = new Set(
     [...exercises.values()].map(({ submitted }) =>
       'command' in submitted ? submitted.file : submitted.files.get(submitted.place)?.name,
@@ -41,7 +41,7 @@ export function singleFileAt(
   return [name, ...usual, join(path, name)].find(
     (file) =>
       existsSync(file) &&
-      shownPath(file) === name &&
+      formatSubmissionPath(file) === name &&
       resolve(file).startsWith(join(resolve(path), sep)),
   );
 }

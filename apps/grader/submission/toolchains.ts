@@ -3,9 +3,9 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, lstatSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { quoted } from '../../../lib/terminal/typed.ts';
+import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 
-export const executable = (name: string): string =>
+export const executableName = (name: string): string =>
   process.platform === 'win32' ? `${name}.exe` : name;
 
 const linesOf = (command: string, ...args: string[]): string[] => {
@@ -15,36 +15,36 @@ const linesOf = (command: string, ...args: string[]): string[] => {
 };
 
 /** The usual name comes first. On Windows, a virtual environment has only `python`, and the installer may add only `py`. */
-export const pythonNames = (platform = process.platform): string[] =>
+export const pythonCommandNames = (platform = process.platform): string[] =>
   platform === 'win32' ? ['python', 'py', 'python3'] : ['python3'];
 
 /**
  * Python 3 itself, as a word of a command. A grading starts hundreds of processes, and a wrapper such as pyenv's takes as long as
  * Python. Each name is tried out, because Windows comes with a `python` and a `python3` that only point to its store.
  */
-export function python(names = pythonNames()): string | undefined {
+export function findPythonCommand(names = pythonCommandNames()): string | undefined {
   for (const name of names) {
     const [file] = linesOf(
       name,
       '-c',
       'import sys; assert sys.version_info[0] > 2; print(sys.executable)',
     );
-    if (file) return quoted(file);
+    if (file) return quoteForShell(file);
   }
   return undefined;
 }
 
 /** The compiler, as a word of a command, and its cache and GOROOT, which it may not find without our variables. Empty if there is none. */
-export function go(): string[] {
+export function findGoToolchain(): string[] {
   const [home, cache = ''] = linesOf('go', 'env', 'GOROOT', 'GOCACHE');
   if (home === undefined) return [];
   // On Windows, conda keeps the compiler outside of GOROOT.
-  const file = join(home, 'bin', executable('go'));
-  return [existsSync(file) ? quoted(file) : 'go', cache, home];
+  const file = join(home, 'bin', executableName('go'));
+  return [existsSync(file) ? quoteForShell(file) : 'go', cache, home];
 }
 
 /** Such as `Go 1.19.8` or `Python 3.10.12`, if a command begins with one of these programs. */
-export function versionIn(command: string): string | undefined {
+export function readToolVersion(command: string): string | undefined {
   const [, , inQuotes, bare] = /^\s*(?:(['"])(.+?)\1|(\S+))/.exec(command) ?? [];
   const file = inQuotes ?? bare ?? '';
   const [, name] = /(?:^|[\\/])(go|py)(?:thon[\d.]*)?(?:\.exe)?$/i.exec(file) ?? [];
@@ -58,9 +58,9 @@ const commandsOfCmd =
   /^(call|cd|chdir|copy|del|echo|exit|for|if|md|mkdir|move|pushd|rem|set|type)$/i;
 
 /** Whether the shell knows a command by this name. */
-export function isInstalled(name: string, platform = process.platform): boolean {
+export function isCommandInstalled(name: string, platform = process.platform): boolean {
   if (platform !== 'win32') return spawnSync('sh', ['-c', `command -v ${name}`]).status === 0;
-  if (pythonNames(platform).includes(name)) return python([name]) !== undefined;
+  if (pythonCommandNames(platform).includes(name)) return findPythonCommand([name]) !== undefined;
   // A name such as raft.exe may be a file of the submission.
   if (commandsOfCmd.test(name) || /\.(exe|bat|cmd)$/i.test(name)) return true;
   const { PATH = '', PATHEXT = '.com;.exe;.bat;.cmd' } = process.env;

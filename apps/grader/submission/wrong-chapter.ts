@@ -3,16 +3,16 @@
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { solutions } from '../../../chapters/teaching/exercises/solutions.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
-import { chapterNumber } from '../../../lib/chapter/files.ts';
+import { parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import type { NamedText } from '../../../lib/exercise/imports.ts';
-import { outlineOf } from '../../../lib/exercise/outline.ts';
+import type { NamedSourceFile } from '../../../lib/exercise/imports.ts';
+import { parseModuleOutline } from '../../../lib/exercise/module-outline.ts';
 
 /** The chapter whose node and rules a text declares, unless it also has work on the graded chapter. */
 export function findOtherChapter(graded: Assignment, text: string): Chapter | undefined {
   // Any chapter's exercise may be graded by features.
   if (graded.standsIn) return undefined;
-  const declared = outlineOf(text).declared.map(({ name }) => name);
+  const declared = parseModuleOutline(text).declared.map(({ name }) => name);
   const declaredAmong = ({ name: chapter }: Chapter, values: readonly unknown[]) =>
     Object.entries(solutions[chapter] ?? {}).flatMap(([name, value]) =>
       values.includes(value) && declared.includes(name) ? name : [],
@@ -26,10 +26,13 @@ export function findOtherChapter(graded: Assignment, text: string): Chapter | un
   });
 }
 
-const sayChapter = ({ name, title }: Chapter) => `chapter ${chapterNumber(name)} (${title})`;
+const sayChapter = ({ name, title }: Chapter) => `chapter ${parseChapterNumber(name)} (${title})`;
 
 /** A sentence for the student and the instructor, if the file belongs to another chapter. */
-export function sayOtherChapter(graded: Assignment, { name, text }: NamedText): string | undefined {
+export function describeOtherChapter(
+  graded: Assignment,
+  { name, text }: NamedSourceFile,
+): string | undefined {
   const other = findOtherChapter(graded, text);
   return other && `${name} belongs to ${sayChapter(other)}, not to ${sayChapter(graded)}.`;
 }

@@ -13,14 +13,14 @@
 // what a server applied in an earlier life), and a snapshot that holds less than its SnapshotIndex says (2021).
 
 import type { NodeId } from '../../../lib/node/contract.ts';
-import type { Exhibit, Proof } from './checks.ts';
-import { checks } from './checks.ts';
-import type { AppendEntries, Sent } from './message.ts';
-import { sentOf } from './message.ts';
-import type { Report } from './recording.ts';
+import type { EvidenceItem, Proof } from './checks.ts';
+import { stressChecks } from './checks.ts';
+import type { ParsedAppendEntries, RecordedMessage } from './message.ts';
+import { buildRecordedMessage } from './message.ts';
+import type { NodeReport } from './recording.ts';
 
 /** A report, and its place in the recording. */
-type Placed<Type extends Report['type'] = Report['type']> = Report & {
+type Placed<Type extends NodeReport['type'] = NodeReport['type']> = NodeReport & {
   readonly type: Type;
   readonly ms: number;
   readonly line: number;
@@ -35,14 +35,14 @@ interface Service {
   last: Placed;
   hasSnapshot: boolean;
   /** The latest AppendEntries that its node got, and the highest commit index that any of them allowed. */
-  request?: Sent<AppendEntries>;
+  request?: RecordedMessage<ParsedAppendEntries>;
   mayCommit: number;
 }
 
 interface Applied {
   readonly report: Placed<'apply'>;
   /** The request whose leaderCommit covers the entry, if no request has confirmed the entry itself. */
-  readonly unconfirmedBy: Sent<AppendEntries> | undefined;
+  readonly unconfirmedBy: RecordedMessage<ParsedAppendEntries> | undefined;
 }
 
 /** Bounds the memory. An entry that is further behind the newest one is not compared. */
@@ -50,7 +50,7 @@ const maxRemembered = 50_000;
 /** Enough to tell two commands apart on one line. */
 const shownCharacters = 60;
 
-export class Applies {
+export class ApplyChecker {
   /** How many entries and snapshots have been judged. */
   entries = 0;
   snapshots = 0;
@@ -67,10 +67,10 @@ export class Applies {
     this.killed.add(node);
   }
 
-  deliver(request: Sent<AppendEntries>): void {
+  deliver(request: RecordedMessage<ParsedAppendEntries>): void {
     const service = this.services.get(request.to);
     if (!service) return;
-    const { prev, count, leaderCommit = Infinity } = request.says;
+    const { prev, count, leaderCommit = Infinity } = request.parsed;
     const lastNew = prev ? prev.index + count : Infinity;
     service.request = request;
     service.mayCommit = Math.max(service.mayCommit, Math.min(leaderCommit, lastNew));
@@ -91,7 +91,7 @@ export class Applies {
     if (takenAt !== 0) this.snapshots++;
     if (takenAt === null)
       return {
-        rule: checks.snapshotIsIntact,
+        rule: stressChecks.snapshotIsIntact,
         says: `The snapshot in ${node}'s persister is not one that a service has passed to Snapshot.`,
         exhibits: [exhibitOf(report, 'its service cannot read the snapshot')],
         ...(!isStrict && { assumes: formatAssumption }),
@@ -113,13 +113,13 @@ export class Applies {
     this.snapshots++;
     if (takenAt === null)
       return {
-        rule: checks.snapshotIsIntact,
+        rule: stressChecks.snapshotIsIntact,
         says: `${node} handed its service a snapshot that no service has passed to Snapshot.`,
         exhibits: [exhibitOf(report, 'its service cannot read the snapshot')],
       };
     if (takenAt < index || (takenAt > index && service.isStrict))
       return {
-        rule: checks.snapshotIsIntact,
+        rule: stressChecks.snapshotIsIntact,
         says: `${node} handed its service a snapshot with SnapshotIndex ${index}, but that snapshot was taken at index ${takenAt}.`,
         exhibits: [exhibitOf(report, `it holds the state after entry ${takenAt}`)],
       };
@@ -135,7 +135,7 @@ export class Applies {
     // A lab that has no snapshots yet only has to pass the tests without them.
     else if (service.hasSnapshot) return service.isStrict ? outOfOrder(service, report) : undefined;
     const { request, mayCommit } = service;
-    const isUnconfirmed = index > mayCommit && index <= (request?.says.leaderCommit ?? 0);
+    const isUnconfirmed = index > mayCommit && index <= (request?.parsed.leaderCommit ?? 0);
     return this.compare({ report, unconfirmedBy: isUnconfirmed ? request : undefined });
   }
 
@@ -146,7 +146,7 @@ export class Applies {
     if (first?.report.index !== index || first.report.command === command) return undefined;
     const other = first.report.node;
     return {
-      rule: checks.stateMachineSafety,
+      rule: stressChecks.stateMachineSafety,
       indexes: [index],
       says:
         other === node
@@ -183,7 +183,7 @@ function outOfOrder(service: Service, report: Placed<'apply'>): Proof {
   const next = service.index + 1;
   const isGap = report.index > next;
   return {
-    rule: checks.appliesInOrder,
+    rule: stressChecks.appliesInOrder,
     says: `${node} applied entry ${report.index} when entry ${next} was next. ${adviceFor(service)}`,
     exhibits: [
       exhibitOf(last, `its service now expects entry ${next}`),
@@ -196,33 +196,39 @@ function outOfOrder(service: Service, report: Placed<'apply'>): Proof {
   };
 }
 
-function unconfirmedIn({ report: { node, index }, unconfirmedBy }: Applied): Exhibit[] {
+function unconfirmedIn({ report: { node, index }, unconfirmedBy }: Applied): EvidenceItem[] {
   if (!unconfirmedBy) return [];
   const shows = `leaderCommit covers index ${index}, but this request says nothing about ${node}'s entry there; a follower commits only up to the last new entry (Fig. 2 AppendEntries 5)`;
   return [[unconfirmedBy, shows]];
 }
 
 /** A report in a proof. It stays within its node, so it has the form of a message from the node to itself. */
-export interface Handed extends Sent {
+export interface ApplyReport extends RecordedMessage {
   /** What the node does, in words that begin with its name. */
   readonly description: string;
 }
 
-export const isHanded = (sent: Sent): sent is Handed => 'description' in sent;
+export const isApplyReport = (sent: RecordedMessage): sent is ApplyReport => 'description' in sent;
 
-export function handedIn(report: Report & { readonly ms: number }, line: number): Handed {
+export function buildApplyReport(
+  report: NodeReport & { readonly ms: number },
+  line: number,
+): ApplyReport {
   const { ms, node, type } = report;
   const code = 'code' in report ? report.code : undefined;
-  const sent = sentOf({ type: 'send', ms, from: node, to: node, body: { type }, code }, line);
+  const sent = buildRecordedMessage(
+    { type: 'send', ms, from: node, to: node, body: { type }, code },
+    line,
+  );
   return { ...sent, description: `${node} ${sayReport(report)}` };
 }
 
-const exhibitOf = (report: Placed, shows: string): Exhibit => [
-  handedIn(report, report.line),
+const exhibitOf = (report: Placed, shows: string): EvidenceItem => [
+  buildApplyReport(report, report.line),
   shows,
 ];
 
-function sayReport(report: Report): string {
+function sayReport(report: NodeReport): string {
   if (report.type === 'apply') {
     const { index, command } = report;
     const rest = command.length > shownCharacters ? '…' : '';

@@ -17,10 +17,10 @@ import { electionRestriction } from '../../../lib/checks/properties/rpc-handling
 import type { Property } from '../../../lib/checks/property.ts';
 import { leadersAreElected } from '../../../lib/checks/properties/vote-counting.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
-import type { Sent } from './message.ts';
+import type { RecordedMessage } from './message.ts';
 
 /** What the judge may or may not find in a program's messages. */
-export type Need =
+export type MessageFeature =
   | 'RequestVote'
   | 'lastLogIndex and lastLogTerm'
   | 'the field voteGranted'
@@ -29,19 +29,19 @@ export type Need =
   | 'the field leaderCommit'
   | 'the field success';
 
-export interface Check {
+export interface StressCheck {
   readonly name: string;
   /** What went wrong if it is broken. It is the heading of every proof, so it must be true of each. */
   readonly wrong: string;
   readonly paper: string;
-  readonly needs: readonly Need[];
+  readonly needs: readonly MessageFeature[];
 }
 
 const rule = (
   { name, paper }: Pick<Property, 'name' | 'paper'>,
   wrong: string,
-  ...needs: Need[]
-): Check => ({
+  ...needs: MessageFeature[]
+): StressCheck => ({
   name,
   wrong,
   paper,
@@ -56,7 +56,7 @@ const [entries, lastLog, voteGranted, success, leaderCommit] = [
   'the field leaderCommit',
 ] as const;
 
-export const checks = {
+export const stressChecks = {
   oneVote: rule(oneVotePerTerm, 'A node voted twice in one term', 'RequestVote', voteGranted),
   upToDate: rule(
     electionRestriction,
@@ -158,16 +158,16 @@ export const stuckAssumption =
   'What has repeated for this long will not end by itself. Check whether your code gets out of it later. Even then, the follower stays behind in the meantime.';
 
 /** A message, and what it proves. */
-export type Exhibit = readonly [message: Sent, shows: string];
+export type EvidenceItem = readonly [message: RecordedMessage, shows: string];
 
 /** Lessons that fit some circles better than the one of their rule. */
-export type Lesson = 'circle' | 'install' | 'discarded';
+export type LivelockLesson = 'circle' | 'install' | 'discarded';
 
 export interface Proof {
-  readonly rule: Check;
+  readonly rule: StressCheck;
   /** What happened, in one sentence. */
   readonly says: string;
-  readonly exhibits: readonly Exhibit[];
+  readonly exhibits: readonly EvidenceItem[];
   /** The entries in question, numbered like prevLogIndex. The diagram shows the logs around them. */
   readonly indexes?: readonly number[];
   /** The node that has broken its word, if it could have done so by forgetting it in a restart. */
@@ -177,7 +177,7 @@ export interface Proof {
   /** Only if the run shows where to look. It takes the place of the rule's lesson. */
   readonly remedy?: string;
   /** One that teaches the remedy. */
-  readonly lesson?: Lesson;
+  readonly lesson?: LivelockLesson;
   readonly isAboutSnapshot?: true;
   /** What the finding takes for granted, if a working program may do without it, and what to do next. Then it is not called broken. */
   readonly assumes?: string;

@@ -1,34 +1,34 @@
 // Checks terms, votes, and leaders. A node has sent a message some time after it made it, so a message proves only what was true earlier.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
-import type { ReceivedRequest } from './exchanges.ts';
-import type { Reply, RequestVote, Sent } from './message.ts';
-import { is, termLedIn } from './message.ts';
-import type { Exhibit, Proof } from './checks.ts';
-import { checks } from './checks.ts';
+import type { ReceivedRequest } from './reply-matcher.ts';
+import type { ParsedReply, ParsedRequestVote, RecordedMessage } from './message.ts';
+import { hasMessageKind, leaderTermOf } from './message.ts';
+import type { EvidenceItem, Proof } from './checks.ts';
+import { stressChecks } from './checks.ts';
 
 interface Candidacy {
-  readonly request: Sent<RequestVote>;
+  readonly request: RecordedMessage<ParsedRequestVote>;
   /** The messages that it has received and that may be votes, by their senders. */
-  readonly votes: Map<NodeId, Sent>;
+  readonly votes: Map<NodeId, RecordedMessage>;
 }
 
 interface Vote {
-  readonly request: Sent;
-  readonly reply: Sent;
+  readonly request: RecordedMessage;
+  readonly reply: RecordedMessage;
 }
 
 /** A term that a node has reached, and the message that shows it. */
 interface ReachedTerm {
   readonly term: number;
-  readonly sent: Sent;
+  readonly sent: RecordedMessage;
 }
 
 const keyOf = (node: NodeId, term: number) => `${node} ${term}`;
 
-export class Elections {
+export class ElectionChecker {
   /** The first message of the leader of each term. */
-  readonly leaders = new Map<number, Sent>();
+  readonly leaders = new Map<number, RecordedMessage>();
   /** The terms in which somebody has asked for votes. */
   readonly terms = new Set<number>();
   private readonly size: number;
@@ -46,25 +46,25 @@ export class Elections {
   }
 
   /** The first request for votes of a node in a term. */
-  requestOf(node: NodeId, term: number): Sent<RequestVote> | undefined {
+  requestOf(node: NodeId, term: number): RecordedMessage<ParsedRequestVote> | undefined {
     return this.candidacies.get(keyOf(node, term))?.request;
   }
 
-  send(sent: Sent): Proof | undefined {
-    const { from, says } = sent;
+  send(sent: RecordedMessage): Proof | undefined {
+    const { from, parsed: says } = sent;
     if (says.kind === 'Unknown' && says.term !== undefined)
       this.unreadTerms.add(keyOf(from, says.term));
-    if (is(sent, 'RequestVote')) {
-      const { term } = sent.says;
+    if (hasMessageKind(sent, 'RequestVote')) {
+      const { term } = sent.parsed;
       raise(this.reached, term, sent);
       if (this.candidacies.has(keyOf(from, term))) return undefined;
-      const candidacy = { request: sent, votes: new Map<NodeId, Sent>() };
+      const candidacy = { request: sent, votes: new Map<NodeId, RecordedMessage>() };
       this.candidacies.set(keyOf(from, term), candidacy);
-      if (term > (this.latest.get(from)?.request.says.term ?? -Infinity))
+      if (term > (this.latest.get(from)?.request.parsed.term ?? -Infinity))
         this.latest.set(from, candidacy);
       this.terms.add(term);
     }
-    const term = termLedIn(sent);
+    const term = leaderTermOf(sent);
     if (term === undefined) return undefined;
     raise(this.reached, term, sent);
     const first = this.leaders.get(term);
@@ -74,29 +74,34 @@ export class Elections {
   }
 
   /** `request` is the one that the message answers, if that is known. */
-  deliver(sent: Sent, request: Sent | undefined): void {
-    const { from, to, says } = sent;
+  deliver(sent: RecordedMessage, request: RecordedMessage | undefined): void {
+    const { from, to, parsed: says } = sent;
     // A message that we do not understand may be a vote.
     const mayBeVote = says.kind === 'Unknown' || says.kind === 'Reply';
     if (!mayBeVote) return;
     if (says.kind === 'Reply') {
-      const answers = request?.says.kind ?? says.to ?? 'RequestVote';
+      const answers = request?.parsed.kind ?? says.to ?? 'RequestVote';
       if (answers !== 'RequestVote' || says.voteGranted === false) return;
     }
-    const term = request?.says.term ?? (says.kind === 'Reply' ? says.term : undefined);
+    const term = request?.parsed.term ?? (says.kind === 'Reply' ? says.term : undefined);
     const exact = term === undefined ? undefined : this.candidacies.get(keyOf(to, term));
     (exact ?? this.latest.get(to))?.votes.set(from, sent);
   }
 
-  answer({ request, line }: ReceivedRequest, reply: Sent<Reply>): Proof | undefined {
-    const { kind, term } = request.says;
+  answer(
+    { request, line }: ReceivedRequest,
+    reply: RecordedMessage<ParsedReply>,
+  ): Proof | undefined {
+    const { kind, term } = request.parsed;
     const isVote = kind === 'RequestVote';
-    if (term === undefined || (!isVote && termLedIn(request) === undefined)) return undefined;
+    if (term === undefined || (!isVote && leaderTermOf(request) === undefined)) return undefined;
     const node = reply.from;
-    const isYes = isVote ? reply.says.voteGranted : kind === 'AppendEntries' && reply.says.success;
+    const isYes = isVote
+      ? reply.parsed.voteGranted
+      : kind === 'AppendEntries' && reply.parsed.success;
     if (!isYes) {
       // Some programs only repeat the term of the request, so only a later one is known to be the node's own.
-      const { term: said = term } = reply.says;
+      const { term: said = term } = reply.parsed;
       const isOwnTerm = said > term;
       if (isOwnTerm) raise(this.reached, said, reply);
       return undefined;
@@ -107,7 +112,7 @@ export class Elections {
     if (reached && reached.term > term && cameAfter) {
       const obeys = isVote ? 'voted for' : 'accepted an AppendEntries from';
       return {
-        rule: checks.olderTerm,
+        rule: stressChecks.olderTerm,
         says: `${node} was already in term ${reached.term} when it ${obeys} ${request.from} in term ${term}.`,
         exhibits: [
           [reached.sent, `${node} is in term ${reached.term}`],
@@ -134,67 +139,76 @@ export class Elections {
     this.votes.set(keyOf(node, term), first);
     if (first.reply.to === candidate) return undefined;
     return {
-      rule: checks.oneVote,
+      rule: stressChecks.oneVote,
       says: `${node} voted for both ${first.reply.to} and ${candidate} in term ${term}.`,
       exhibits: [first, vote].flatMap(exhibitsOf),
       promiser: node,
     };
   }
 
-  private judgeLeader(sent: Sent, term: number, other: Sent | undefined): Proof | undefined {
+  private judgeLeader(
+    sent: RecordedMessage,
+    term: number,
+    other: RecordedMessage | undefined,
+  ): Proof | undefined {
     const node = sent.from;
     const candidacy = this.candidacies.get(keyOf(node, term));
-    const leads: Exhibit = [sent, `${node} acts as the leader of term ${term}`];
+    const leads: EvidenceItem = [sent, `${node} acts as the leader of term ${term}`];
     const lack = candidacy && this.judgeMajority(candidacy, leads);
     if (lack) return lack;
     const never =
       candidacy || this.terms.size === 0 ? '' : `, in which ${node} never asked for votes`;
     if (other)
       return {
-        rule: checks.electionSafety,
+        rule: stressChecks.electionSafety,
         says: `${other.from} and ${node} both acted as the leader of term ${term}${never}.`,
         exhibits: [[other, `${other.from} acts as the leader of term ${term}`], leads],
       };
     // A message that we do not understand may have been its request for votes.
     const mayHaveAsked = this.unreadTerms.has(keyOf(node, term));
     if (never === '' || mayHaveAsked) return undefined;
-    const rival = [...this.latest.values()].find(({ request }) => request.says.term === term);
-    const asks: Exhibit[] = rival ? [[rival.request, `${rival.request.from} asks for votes`]] : [];
+    const rival = [...this.latest.values()].find(({ request }) => request.parsed.term === term);
+    const asks: EvidenceItem[] = rival
+      ? [[rival.request, `${rival.request.from} asks for votes`]]
+      : [];
     return {
-      rule: checks.majority,
+      rule: stressChecks.majority,
       says: `${node} acted as the leader of term ${term}${never}.`,
       exhibits: [...asks, leads],
     };
   }
 
-  private judgeMajority({ request, votes }: Candidacy, leads: Exhibit): Proof | undefined {
+  private judgeMajority({ request, votes }: Candidacy, leads: EvidenceItem): Proof | undefined {
     const node = request.from;
-    const { term } = request.says;
+    const { term } = request.parsed;
     const needed = Math.floor(this.size / 2) + 1;
-    const asks: Exhibit = [request, `${node} votes for itself, and asks the others`];
+    const asks: EvidenceItem = [request, `${node} votes for itself, and asks the others`];
     // A candidate may give up and vote for a rival. It only must not count its own vote then.
     const given = this.votes.get(keyOf(node, term));
     if (votes.size + (given ? 0 : 1) >= needed) return undefined;
     if (given && votes.size + 1 >= needed)
       return {
-        rule: checks.oneVote,
+        rule: stressChecks.oneVote,
         says: `${node} voted for ${given.reply.to} in term ${term}, and also counted its own vote.`,
         exhibits: [asks, ...exhibitsOf(given), leads],
       };
-    const got = [...votes].map(([voter, vote]): Exhibit => [vote, `${voter} votes for ${node}`]);
+    const got = [...votes].map(([voter, vote]): EvidenceItem => [
+      vote,
+      `${voter} votes for ${node}`,
+    ]);
     return {
-      rule: checks.majority,
+      rule: stressChecks.majority,
       says: `${node} acted as the leader of term ${term} with ${votes.size + 1} of ${this.size} votes, its own included.`,
       exhibits: [asks, ...got, leads],
     };
   }
 }
 
-function raise(terms: Map<NodeId, ReachedTerm>, term: number, sent: Sent): void {
+function raise(terms: Map<NodeId, ReachedTerm>, term: number, sent: RecordedMessage): void {
   if (term > (terms.get(sent.from)?.term ?? -Infinity)) terms.set(sent.from, { term, sent });
 }
 
-const exhibitsOf = ({ request, reply }: Vote): Exhibit[] => [
+const exhibitsOf = ({ request, reply }: Vote): EvidenceItem[] => [
   [request, `${request.from} asks for the vote`],
   [reply, `${reply.from} votes for ${reply.to}`],
 ];

@@ -1,21 +1,21 @@
 // Finds the fields of Figure 2 in the body of a message, whatever the program calls them and wherever it nests them.
 
 import { isRecord } from '../../../lib/node/canonical.ts';
-import type { Field, Kind, Meaning, Names } from './names.ts';
-import { usualField, usualKind } from './names.ts';
-import type { Body } from './recording.ts';
+import type { RaftFieldName, RaftMessageKind, FieldMatch, NameMapping } from './names.ts';
+import { inferRaftField, inferMessageKind } from './names.ts';
+import type { MessageBody } from './recording.ts';
 
-export interface Fields {
+export interface MessageFields {
   /** What the program calls the message. A message in an envelope has both names: `raft/append`. */
   readonly type: string;
-  readonly kind: Kind | undefined;
-  readonly known: Partial<Record<Field, unknown>>;
+  readonly kind: RaftMessageKind | undefined;
+  readonly known: Partial<Record<RaftFieldName, unknown>>;
   /** What the program calls each known field. */
-  readonly spelled: Partial<Record<Field, string>>;
+  readonly spelled: Partial<Record<RaftFieldName, string>>;
   readonly others: readonly (readonly [name: string, value: unknown])[];
 }
 
-export const noType = '(no type)';
+export const missingTypeLabel = '(no type)';
 
 const maxEnvelopes = 3;
 /** A field such as `prev_log` has few parts. More would be the keys of a snapshot. */
@@ -43,12 +43,12 @@ function remembered<Result>(find: (name: string) => Result): (name: string) => R
 }
 
 export class FieldFinder {
-  private readonly names: Names;
+  private readonly names: NameMapping;
   private readonly hasValues: boolean;
   /** The fields that the names file compares with false or 0. */
   private readonly zeros: readonly (readonly [key: string, value: string])[];
-  private readonly usualKind = remembered(usualKind);
-  private readonly usualField = remembered(usualField);
+  private readonly usualKind = remembered(inferMessageKind);
+  private readonly usualField = remembered(inferRaftField);
   /** The types that have looked like RequestVote before there was a leader. */
   private readonly voteTypes = new Set<string>();
   /** The type of the first AppendEntries. */
@@ -60,7 +60,7 @@ export class FieldFinder {
   /** What stands before a dot or an equals sign in the names file, and its whole names. */
   private readonly paths: ReadonlySet<string>;
 
-  constructor(names: Names) {
+  constructor(names: NameMapping) {
     this.names = names;
     this.unused = new Set([...names.types.keys(), ...names.fields.keys()]);
     this.paths = new Set(
@@ -75,21 +75,21 @@ export class FieldFinder {
     });
   }
 
-  of(body: Body): Fields {
+  findFields(body: MessageBody): MessageFields {
     const fields = this.unwrapped(body);
     if (fields.kind === 'AppendEntries') this.appendType ??= fields.type;
     if (fields.kind === 'RequestVote' && !this.appendType) this.voteTypes.add(fields.type);
     return fields;
   }
 
-  private unwrapped(body: Body): Fields {
+  private unwrapped(body: MessageBody): MessageFields {
     const types: string[] = [];
     let inner = body;
     for (let depth = 0; ; depth++) {
       if (typeof inner.type === 'string') types.push(inner.type.slice(0, maxTypeLength));
       const kind = types.map((type) => this.kindOf(type)).findLast((each) => each !== undefined);
       const { known, spelled, others } = this.within(inner, types);
-      const fields = { type: types.join('/') || noType, kind, known, spelled, others };
+      const fields = { type: types.join('/') || missingTypeLabel, kind, known, spelled, others };
       const isReply = kind?.endsWith('Reply') === true || Boolean(body.in_reply_to);
       const canOpen = kind !== 'Client' && depth < maxEnvelopes;
       const opened = canOpen ? this.withPayload(inner, types, isReply) : undefined;
@@ -114,12 +114,16 @@ export class FieldFinder {
    * A body such as `{term, payload: {prevLogIndex, …}}`, made flat. If it has other fields of Figure 2 outside, or another term inside,
    * then the object is something else, such as a request that a reply repeats.
    */
-  private withPayload(body: Body, types: readonly string[], isReply: boolean): Body | undefined {
+  private withPayload(
+    body: MessageBody,
+    types: readonly string[],
+    isReply: boolean,
+  ): MessageBody | undefined {
     if (!Object.values(body).some(isRecord)) return undefined;
-    const objects = Object.entries(body).filter((each): each is [string, Body] =>
+    const objects = Object.entries(body).filter((each): each is [string, MessageBody] =>
       isRecord(each[1]),
     );
-    const fieldsIn = (part: Body) => {
+    const fieldsIn = (part: MessageBody) => {
       const { term, ignore: _ignore, ...rest } = this.within(part, types).known;
       return { term, rest };
     };
@@ -146,7 +150,7 @@ export class FieldFinder {
   }
 
   /** The fields of an object, each under its path if the names file uses that. */
-  private partsOf(types: readonly string[], key: string, value: Body): Body {
+  private partsOf(types: readonly string[], key: string, value: MessageBody): MessageBody {
     const type = types.at(-1) ?? '';
     if (!this.isNamed(type, key)) return value;
     return Object.fromEntries(
@@ -184,8 +188,8 @@ export class FieldFinder {
    * The kind of a message with a name that we don't know. A pre-vote has the shape of RequestVote, too. But if only one type has had
    * that shape when the first leader appears, it is the real one.
    */
-  private byShape({ type, known }: Fields): Kind | undefined {
-    const has = (...some: Field[]) => some.every((field) => field in known);
+  private byShape({ type, known }: MessageFields): RaftMessageKind | undefined {
+    const has = (...some: RaftFieldName[]) => some.every((field) => field in known);
     if (!has('term') || has('success') || has('voteGranted')) return undefined;
     // A later type of that shape may be a refusal that repeats its request.
     if (has('prevLogIndex', 'prevLogTerm', 'entries') && !has('lastLogIndex'))
@@ -196,12 +200,12 @@ export class FieldFinder {
     return isOnly ? 'RequestVote' : undefined;
   }
 
-  private kindOf(type: string): Kind | undefined {
+  private kindOf(type: string): RaftMessageKind | undefined {
     this.unused.delete(type);
     return this.names.types.get(type) ?? this.usualKind(type);
   }
 
-  private meaningOf(type: string, key: string): Meaning | undefined {
+  private meaningOf(type: string, key: string): FieldMatch | undefined {
     const { fields } = this.names;
     const name = fields.size > 0 && fields.has(`${type}.${key}`) ? `${type}.${key}` : key;
     const given = fields.get(name);
@@ -209,15 +213,18 @@ export class FieldFinder {
     return given ? [given, -1] : this.usualField(key);
   }
 
-  private within(body: Body, types: readonly string[]): Omit<Fields, 'type' | 'kind'> {
+  private within(
+    body: MessageBody,
+    types: readonly string[],
+  ): Omit<MessageFields, 'type' | 'kind'> {
     const type = types.at(-1) ?? '';
-    const known: Fields['known'] = {};
-    const spelled: Fields['spelled'] = {};
-    const ranks: Partial<Record<Field, number>> = {};
+    const known: MessageFields['known'] = {};
+    const spelled: MessageFields['spelled'] = {};
+    const ranks: Partial<Record<RaftFieldName, number>> = {};
     const others: [string, unknown][] = [];
     const add = (key: string, value: unknown): boolean => {
       const test = this.hasValues ? this.testOf(type, key, value) : undefined;
-      const meaning: Meaning | undefined = test ? [test.field, -1] : this.meaningOf(type, key);
+      const meaning: FieldMatch | undefined = test ? [test.field, -1] : this.meaningOf(type, key);
       if (!meaning || (isRecord(value) && !['entries', 'ignore'].includes(meaning[0])))
         return false;
       const [field, rank] = meaning;

@@ -2,23 +2,29 @@
 // it. The least is what it has acknowledged.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
-import type { ReceivedRequest, Exchanges } from './exchanges.ts';
-import type { LeaderLogs } from './leader-logs.ts';
-import type { AppendEntries, LogPosition, Reply, RequestVote, Sent } from './message.ts';
-import { endOf, is, lastIn, termLedIn } from './message.ts';
-import type { Numbering } from './numbering.ts';
-import type { Exhibit, Proof } from './checks.ts';
-import { checks } from './checks.ts';
+import type { ReceivedRequest, ReplyMatcher } from './reply-matcher.ts';
+import type { LeaderLogChecker } from './leader-logs.ts';
+import type {
+  ParsedAppendEntries,
+  IndexAndTerm,
+  ParsedReply,
+  ParsedRequestVote,
+  RecordedMessage,
+} from './message.ts';
+import { lastCoveredIndex, hasMessageKind, findLastCarriedEntry, leaderTermOf } from './message.ts';
+import type { LogNumbering } from './numbering.ts';
+import type { EvidenceItem, Proof } from './checks.ts';
+import { stressChecks } from './checks.ts';
 
 /** An entry that a node must have, and so all before it. */
-interface Held extends LogPosition {
+interface Held extends IndexAndTerm {
   /** In which it said so. */
   readonly saidIn: number;
   /** A request and its acknowledgment, or only its own request as a leader. */
-  readonly request: Sent;
-  readonly reply?: Sent;
+  readonly request: RecordedMessage;
+  readonly reply?: RecordedMessage;
   /** The first requests that may have been handled later, and may end before it. That is how most programs lose entries. */
-  readonly late?: readonly Sent[];
+  readonly late?: readonly RecordedMessage[];
 }
 
 /** The most that some requests can have put into a log. */
@@ -33,19 +39,19 @@ class UpperBound {
   /** It may have replaced the entries up to here with a snapshot of its own. */
   commitIndex = -Infinity;
 
-  add({ says }: Sent): this {
+  add({ parsed: says }: RecordedMessage): this {
     const { term = 0 } = says;
     if (says.kind === 'InstallSnapshot') {
       this.snapshotIndex = Math.max(this.snapshotIndex, says.index);
       this.commitIndex = Math.max(this.commitIndex, says.index);
       raise(this.fromLeader, term, says.index);
-    } else if (says.kind === 'AppendEntries' && says.parts) {
+    } else if (says.kind === 'AppendEntries' && says.termRanges) {
       const end = (says.prev?.index ?? -Infinity) + says.count;
-      for (const [place, part] of says.parts.entries())
-        raise(this.ofTerm, part.term, (says.parts[place + 1]?.from ?? end + 1) - 1);
+      for (const [place, part] of says.termRanges.entries())
+        raise(this.ofTerm, part.term, (says.termRanges[place + 1]?.from ?? end + 1) - 1);
       raise(this.fromLeader, term, end);
       this.commitIndex = Math.max(this.commitIndex, says.leaderCommit ?? -Infinity);
-    } else if (isHidden(says)) {
+    } else if (mayHideEntries(says)) {
       this.hiddenTerm = Math.max(this.hiddenTerm, term);
       this.commitIndex = Infinity;
       raise(this.fromLeader, term, Infinity);
@@ -54,16 +60,16 @@ class UpperBound {
     return this;
   }
 
-  mayHave({ index, term }: LogPosition): boolean {
+  mayHave({ index, term }: IndexAndTerm): boolean {
     const last = Math.max(this.ofTerm.get(term) ?? -Infinity, this.snapshotIndex);
     return index <= last || term <= this.hiddenTerm;
   }
 }
 
 /** True for a message that may carry entries or a snapshot in a form that we cannot read. */
-export const isHidden = (says: Sent['says']): boolean =>
+export const mayHideEntries = (says: RecordedMessage['parsed']): boolean =>
   says.kind === 'AppendEntries'
-    ? says.parts === undefined
+    ? says.termRanges === undefined
     : 'mayHoldEntries' in says && says.mayHoldEntries && says.term !== undefined;
 
 function raise(highest: Map<number, number>, key: number, value: number): void {
@@ -84,17 +90,17 @@ interface Log {
   heardTerm: number;
 }
 
-const sayEnd = ({ index, term }: LogPosition) => `entry ${index} of term ${term}`;
+const sayEnd = ({ index, term }: IndexAndTerm) => `entry ${index} of term ${term}`;
 
-export class FollowerLogs {
+export class FollowerLogChecker {
   private readonly logs = new Map<NodeId, Log>();
-  private readonly numbering: Numbering;
-  private readonly leaders: LeaderLogs;
-  private readonly exchanges: Exchanges;
+  private readonly numbering: LogNumbering;
+  private readonly leaders: LeaderLogChecker;
+  private readonly exchanges: ReplyMatcher;
   /** Some programs answer every heartbeat with false. */
   private acceptsHeartbeats = false;
 
-  constructor(numbering: Numbering, leaders: LeaderLogs, exchanges: Exchanges) {
+  constructor(numbering: LogNumbering, leaders: LeaderLogChecker, exchanges: ReplyMatcher) {
     this.numbering = numbering;
     this.leaders = leaders;
     this.exchanges = exchanges;
@@ -115,48 +121,52 @@ export class FollowerLogs {
   }
 
   /** Takes note of a message that its receiver may have accepted. */
-  mayHaveAccepted(sent: Sent): void {
+  mayHaveAccepted(sent: RecordedMessage): void {
     this.of(sent.to).most.add(sent);
   }
 
-  send(sent: Sent): Proof | undefined {
+  send(sent: RecordedMessage): Proof | undefined {
     const log = this.of(sent.from);
-    const led = termLedIn(sent);
+    const led = leaderTermOf(sent);
     if (led !== undefined) log.ledTerms.add(led);
-    if (is(sent, 'RequestVote')) {
+    if (hasMessageKind(sent, 'RequestVote')) {
       // It may win, take a command, and crash before it has sent anything as a leader.
-      log.ledTerms.add(sent.says.term);
+      log.ledTerms.add(sent.parsed.term);
       return this.judgeCandidate(sent, log.held);
     }
-    const last = is(sent, 'AppendEntries') && lastIn(sent.says);
+    const last = hasMessageKind(sent, 'AppendEntries') && findLastCarriedEntry(sent.parsed);
     if (last && led !== undefined)
       this.hold(log, { index: last.index, term: last.term, saidIn: led, request: sent });
     return undefined;
   }
 
-  deliver(sent: Sent): void {
-    const term = isHidden(sent.says) ? sent.says.term : termLedIn(sent);
+  deliver(sent: RecordedMessage): void {
+    const term = mayHideEntries(sent.parsed) ? sent.parsed.term : leaderTermOf(sent);
     if (term === undefined) return;
     const log = this.of(sent.to);
     log.heardTerm = Math.max(log.heardTerm, term);
     noteIfLate(log, sent);
     if (!log.held || term <= log.held.saidIn) return;
     // A later leader may replace any entry that it does not have itself.
-    const tip = this.leaders.tipOf(term);
+    const tip = this.leaders.lastShownEntry(term);
     const mayBeReplaced = !tip || this.leaders.termAt(tip, log.held.index) !== log.held.term;
     if (mayBeReplaced) log.held = undefined;
   }
 
-  answer(asked: ReceivedRequest, reply: Sent<Reply>): Proof | undefined {
+  answer(asked: ReceivedRequest, reply: RecordedMessage<ParsedReply>): Proof | undefined {
     const { request } = asked;
     const log = this.of(reply.from);
-    if (is(request, 'RequestVote'))
-      return reply.says.voteGranted ? this.judgeVote(request, reply, log.held) : undefined;
-    if (!is(request, 'AppendEntries') || reply.says.success === undefined || isHidden(request.says))
+    if (hasMessageKind(request, 'RequestVote'))
+      return reply.parsed.voteGranted ? this.judgeVote(request, reply, log.held) : undefined;
+    if (
+      !hasMessageKind(request, 'AppendEntries') ||
+      reply.parsed.success === undefined ||
+      mayHideEntries(request.parsed)
+    )
       return void log.most.add(request);
-    if (reply.says.success) return this.accept(request, reply, log);
+    if (reply.parsed.success) return this.accept(request, reply, log);
     // A follower may store entries and still say no, as when its term changes before it replies. It can't if they don't fit its log.
-    const mayHaveStored = request.says.prev && this.mayHave(reply.from, request.says.prev);
+    const mayHaveStored = request.parsed.prev && this.mayHave(reply.from, request.parsed.prev);
     if (mayHaveStored) log.refused.add(request);
     return this.judgeRefusal(request, asked.line, reply, log);
   }
@@ -168,13 +178,17 @@ export class FollowerLogs {
     if (mayBeUnwritten) log.held = undefined;
   }
 
-  private accept(request: Sent<AppendEntries>, reply: Sent<Reply>, log: Log): Proof | undefined {
+  private accept(
+    request: RecordedMessage<ParsedAppendEntries>,
+    reply: RecordedMessage<ParsedReply>,
+    log: Log,
+  ): Proof | undefined {
     const node = reply.from;
-    const { prev, term } = request.says;
-    const last = lastIn(request.says);
+    const { prev, term } = request.parsed;
+    const last = findLastCarriedEntry(request.parsed);
     if (!last) this.acceptsHeartbeats = true;
     // A follower may take only a part of a request, and say how much.
-    const isWhole = !reply.says.indexes.some(
+    const isWhole = !reply.parsed.indexes.some(
       (index) => index >= (prev?.index ?? 0) && index < (last?.index ?? 0),
     );
     if (prev && isWhole && !this.mayHave(node, prev)) {
@@ -182,7 +196,7 @@ export class FollowerLogs {
         ? ['entries that follow', 'them']
         : ['a heartbeat that follows', 'it'];
       const proof: Proof = {
-        rule: checks.previousEntry,
+        rule: stressChecks.previousEntry,
         indexes: [prev.index],
         says: `${node} accepted ${what} ${sayEnd(prev)}, although it has never received that entry.`,
         exhibits: [
@@ -192,7 +206,7 @@ export class FollowerLogs {
         ],
       };
       if (last) return proof;
-      if ((request.says.leaderCommit ?? 0) > log.most.commitIndex) log.suspicion = proof;
+      if ((request.parsed.leaderCommit ?? 0) > log.most.commitIndex) log.suspicion = proof;
     }
     // It may also say yes to a request that begins in its snapshot, and store none of it.
     const mayBeSkipped = prev !== undefined && prev.index < log.most.commitIndex;
@@ -208,27 +222,27 @@ export class FollowerLogs {
     // A thread may send its acknowledgment after a later leader has replaced the entry.
     const isOutdated = held.saidIn < log.heardTerm;
     // Programs disagree on whether a dummy or a first configuration counts as an entry.
-    const isGiven = held.index <= this.numbering.given;
+    const isGiven = held.index <= this.numbering.lastInitialIndex;
     if (isOutdated || isGiven) return;
     const isNewer = !known || held.saidIn > known.saidIn || held.index > known.index;
     if (isNewer && held.saidIn >= (known?.saidIn ?? 0)) log.held = held;
   }
 
   private judgeRefusal(
-    request: Sent<AppendEntries>,
+    request: RecordedMessage<ParsedAppendEntries>,
     deliveredAt: number,
-    reply: Sent<Reply>,
+    reply: RecordedMessage<ParsedReply>,
     { held, heardTerm }: Log,
   ): Proof | undefined {
     const node = reply.from;
-    const { prev, term, count } = request.says;
+    const { prev, term, count } = request.parsed;
     if (!prev || !held?.reply) return undefined;
     // A refusal shows that the entry is gone only if it can have no other reason.
     const otherReasons = {
       // A thread may have refused the request before the entry came.
       cameBeforeEntry: deliveredAt < held.reply.line,
       // The request is refused for its term.
-      isInOtherTerm: reply.says.term !== term,
+      isInOtherTerm: reply.parsed.term !== term,
       // The same, in a program whose replies only repeat the term of the request.
       knowsLaterLeader: heardTerm !== term,
       // Some programs answer every heartbeat with false.
@@ -244,7 +258,7 @@ export class FollowerLogs {
     };
     if (Object.values(otherReasons).includes(true)) return undefined;
     return {
-      rule: checks.entriesAreKept,
+      rule: stressChecks.entriesAreKept,
       indexes: [held.index],
       says: `${node} acknowledged ${sayEnd(held)}, and later no longer had it, although no leader had replaced it.`,
       exhibits: [
@@ -257,11 +271,15 @@ export class FollowerLogs {
     };
   }
 
-  private judgeVote(request: Sent<RequestVote>, reply: Sent, held?: Held): Proof | undefined {
-    const { last } = request.says;
+  private judgeVote(
+    request: RecordedMessage<ParsedRequestVote>,
+    reply: RecordedMessage,
+    held?: Held,
+  ): Proof | undefined {
+    const { last } = request.parsed;
     if (!held || !last || !this.isBehind(request, held)) return undefined;
     return {
-      rule: checks.upToDate,
+      rule: stressChecks.upToDate,
       indexes: [held.index],
       says: `${reply.from} had ${sayEnd(held)}, but voted for ${request.from}, whose log ended with ${sayEnd(last)}.`,
       exhibits: [
@@ -273,8 +291,11 @@ export class FollowerLogs {
     };
   }
 
-  private judgeCandidate(request: Sent<RequestVote>, held?: Held): Proof | undefined {
-    const { from: node, says } = request;
+  private judgeCandidate(
+    request: RecordedMessage<ParsedRequestVote>,
+    held?: Held,
+  ): Proof | undefined {
+    const { from: node, parsed: says } = request;
     if (!held || !says.last || !this.isBehind(request, held)) return undefined;
     // What it has only sent as a leader, it has promised to nobody.
     const isUnacknowledged = !held.reply;
@@ -282,7 +303,7 @@ export class FollowerLogs {
     const hasHeardWinner = this.heardTerm(node) >= says.term;
     if (isUnacknowledged || hasHeardWinner) return undefined;
     return {
-      rule: checks.entriesAreKept,
+      rule: stressChecks.entriesAreKept,
       indexes: [held.index],
       says: `${node} acknowledged ${sayEnd(held)}, and later asked for votes with a log that ended with ${sayEnd(says.last)}.`,
       exhibits: [
@@ -295,28 +316,36 @@ export class FollowerLogs {
   }
 
   /** True if a candidate's log is less up-to-date than one that held an entry in an earlier term (§5.4.1). */
-  private isBehind({ says: { last, term } }: Sent<RequestVote>, held: Held): boolean {
+  private isBehind(
+    { parsed: { last, term } }: RecordedMessage<ParsedRequestVote>,
+    held: Held,
+  ): boolean {
     // The vote may have been decided before the entry came.
     const mayPrecedeEntry = term <= held.saidIn;
     if (!last || mayPrecedeEntry) return false;
-    const { high } = this.numbering.endOf(last);
+    const { high } = this.numbering.estimateLogEnd(last);
     return last.term < held.term || (last.term === held.term && high < held.index);
   }
 
-  private mayHave(node: NodeId, entry: LogPosition): boolean {
+  private mayHave(node: NodeId, entry: IndexAndTerm): boolean {
     const { refused, ledTerms } = this.of(node);
     // No message brings a node the entries that it began with, or those that it made as a leader.
-    const isInitial = entry.index <= this.numbering.given || entry.term <= 0;
+    const isInitial = entry.index <= this.numbering.lastInitialIndex || entry.term <= 0;
     const isItsOwn = ledTerms.has(entry.term);
     if (isInitial || isItsOwn) return true;
     // A request that begins at this entry or later cannot have brought it.
-    const mayBring = ({ says }: Sent) =>
-      says.kind !== 'AppendEntries' || !says.parts || (says.prev?.index ?? -Infinity) < entry.index;
+    const mayBring = ({ parsed: says }: RecordedMessage) =>
+      says.kind !== 'AppendEntries' ||
+      !says.termRanges ||
+      (says.prev?.index ?? -Infinity) < entry.index;
     return [refused, ...this.allOf(node, mayBring)].some((most) => most.mayHave(entry));
   }
 
   /** What a node may have got from the requests that it has answered, and from those that it has not. */
-  private allOf(node: NodeId, counts: (request: Sent) => boolean = () => true): UpperBound[] {
+  private allOf(
+    node: NodeId,
+    counts: (request: RecordedMessage) => boolean = () => true,
+  ): UpperBound[] {
     const open = this.exchanges.openAt(node).filter(({ request }) => counts(request));
     const { most } = this.of(node);
     if (open.length === 0) return [most];
@@ -335,7 +364,7 @@ export class FollowerLogs {
   }
 }
 
-const exhibitsOf = (held: Held): Exhibit[] =>
+const exhibitsOf = (held: Held): EvidenceItem[] =>
   held.reply
     ? [
         [held.request, `${held.request.from} sends ${sayEnd(held)}`],
@@ -346,19 +375,20 @@ const exhibitsOf = (held: Held): Exhibit[] =>
 /** With more suspects than this, a proof names none: to pick some would be a guess. */
 const maxLate = 2;
 
-function noteIfLate(log: Log, sent: Sent): void {
+function noteIfLate(log: Log, sent: RecordedMessage): void {
   const { held } = log;
-  if (!held || (sent.says.term ?? -Infinity) < held.saidIn) return;
+  if (!held || (sent.parsed.term ?? -Infinity) < held.saidIn) return;
   const { late = [] } = held;
-  const mayEndBefore = isHidden(sent.says) || endOf(sent) < held.index;
+  const mayEndBefore = mayHideEntries(sent.parsed) || lastCoveredIndex(sent) < held.index;
   // One more may be the request that is refused in the proof, and another shows that there are too many.
   if (mayEndBefore && !late.includes(sent) && late.length < maxLate + 2)
     log.held = { ...held, late: [...late, sent] };
 }
 
-function lateIn({ late = [] }: Held, refused?: Sent): Exhibit[] {
+function lateIn({ late = [] }: Held, refused?: RecordedMessage): EvidenceItem[] {
   const suspects = late.filter((sent) => sent !== refused);
-  if (suspects.length > maxLate || suspects.some(({ says }) => isHidden(says))) return [];
+  if (suspects.length > maxLate || suspects.some(({ parsed: says }) => mayHideEntries(says)))
+    return [];
   return suspects.map((sent) => [
     sent,
     'this is overtaken by later entries, and must not delete them',

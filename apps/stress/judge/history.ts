@@ -2,13 +2,13 @@
 
 import { KeyHistory } from '../../../lib/checks/linearizability/history.ts';
 import type { Operation } from '../../../lib/checks/operation.ts';
-import type { Budget } from '../../../lib/checks/linearizability/search.ts';
-import { Undecided } from '../../../lib/checks/linearizability/search.ts';
+import type { LinearizationBudget } from '../../../lib/checks/linearizability/search.ts';
+import { LinearizabilityUndecided } from '../../../lib/checks/linearizability/search.ts';
 import { findCounterexample } from '../../../lib/checks/linearizability/counterexample.ts';
-import type { Sent } from './message.ts';
-import type { Body } from './recording.ts';
-import type { Exhibit, Proof } from './checks.ts';
-import { checks } from './checks.ts';
+import type { RecordedMessage } from './message.ts';
+import type { MessageBody } from './recording.ts';
+import type { EvidenceItem, Proof } from './checks.ts';
+import { stressChecks } from './checks.ts';
 
 /** The error codes that Maelstrom's protocol calls definite: the operation has not happened, and never will. */
 const definiteCodes: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30]);
@@ -16,7 +16,7 @@ const keyDoesNotExist = 20;
 const preconditionFailed = 22;
 
 /** The clients move on to ever higher keys, and come back only to this many. */
-export const maxKeys = 64;
+export const maxTrackedKeys = 64;
 
 /** For one answer. It takes about a tenth of a second. */
 const budgetSteps = 200_000;
@@ -24,9 +24,9 @@ const budgetSteps = 200_000;
 const textOf = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
 
 /** What an answer says about a request: its result, that it has not happened, or nothing. */
-export function outcomeOf(
-  request: Body,
-  answer: Body,
+export function classifyClientAnswer(
+  request: MessageBody,
+  answer: MessageBody,
 ): { readonly result: string | null } | 'refused' | 'unknown' {
   const { type } = request;
   if (answer.type === `${String(type)}_ok`) {
@@ -40,7 +40,7 @@ export function outcomeOf(
   return type === 'cas' && isNo ? { result: 'no' } : 'refused';
 }
 
-function commandOf({ type, key, value, from, to }: Body): string {
+function commandOf({ type, key, value, from, to }: MessageBody): string {
   const name = `k${textOf(key)}`;
   if (type === 'read') return `${name}?`;
   return type === 'cas'
@@ -51,9 +51,9 @@ function commandOf({ type, key, value, from, to }: Body): string {
 /** One operation, with its messages. */
 interface Call {
   readonly operation: Operation;
-  readonly body: Body;
-  readonly request: Sent;
-  answer?: readonly [Sent, Body];
+  readonly body: MessageBody;
+  readonly request: RecordedMessage;
+  answer?: readonly [RecordedMessage, MessageBody];
   isRefused?: true;
 }
 
@@ -73,7 +73,7 @@ export class ClientHistory {
   /** What each client waits for. */
   private readonly waiting = new Map<string, Call>();
 
-  request(request: Sent, body: Body): void {
+  request(request: RecordedMessage, body: MessageBody): void {
     const { from: client, line } = request;
     const operation = { client, sequence: line, command: commandOf(body), invoked: line };
     const call = { operation, body, request };
@@ -92,12 +92,12 @@ export class ClientHistory {
       if (request.line === line) this.waiting.delete(client);
   }
 
-  answer(sent: Sent, body: Body, line: number): Proof | undefined {
+  answer(sent: RecordedMessage, body: MessageBody, line: number): Proof | undefined {
     const call = this.waiting.get(sent.to);
     if (!call || call.request.id !== sent.inReplyTo) return undefined;
     this.waiting.delete(sent.to);
     const key = this.keys.get(call.body.key);
-    const outcome = outcomeOf(call.body, body);
+    const outcome = classifyClientAnswer(call.body, body);
     if (!key || outcome === 'unknown') return undefined;
     call.answer = [sent, body];
     if (outcome === 'refused') call.isRefused = true;
@@ -124,7 +124,7 @@ export class ClientHistory {
     };
     this.keys.set(name, key);
     const [oldest] = this.keys.keys();
-    if (this.keys.size > maxKeys && this.keys.delete(oldest)) this.forgotten.add(oldest);
+    if (this.keys.size > maxTrackedKeys && this.keys.delete(oldest)) this.forgotten.add(oldest);
     return key;
   }
 }
@@ -133,12 +133,12 @@ function unlessUndecided<Result>(search: () => Result): Result | undefined {
   try {
     return search();
   } catch (error) {
-    if (error instanceof Undecided) return undefined;
+    if (error instanceof LinearizabilityUndecided) return undefined;
     throw error;
   }
 }
 
-const sayAsked = ({ type, key, value, from, to }: Body) =>
+const sayAsked = ({ type, key, value, from, to }: MessageBody) =>
   type === 'read'
     ? `read key ${textOf(key)}`
     : type === 'cas'
@@ -147,8 +147,8 @@ const sayAsked = ({ type, key, value, from, to }: Body) =>
 
 const maxValueLength = 40;
 
-function sayTold(asked: Body, told: Body): string {
-  const outcome = outcomeOf(asked, told);
+function sayTold(asked: MessageBody, told: MessageBody): string {
+  const outcome = classifyClientAnswer(asked, told);
   if (typeof outcome === 'string')
     return `error ${textOf(told.code)}, which promises that it has not happened`;
   if (asked.type === 'read') return outcome.result?.slice(0, maxValueLength) ?? 'no value';
@@ -156,7 +156,7 @@ function sayTold(asked: Body, told: Body): string {
   return told.code === keyDoesNotExist ? 'the key does not exist' : 'the key has another value';
 }
 
-function proofOf({ history, calls }: Key, last: Call, budget: Budget): Proof {
+function proofOf({ history, calls }: Key, last: Call, budget: LinearizationBudget): Proof {
   const found = unlessUndecided(() => findCounterexample([...history.operations.values()], budget));
   const callOf = ({ invoked }: Operation) => calls.get(invoked) ?? [];
   const [main = last] = found ? [callOf(found.unexplained)].flat() : [];
@@ -188,9 +188,9 @@ function proofOf({ history, calls }: Key, last: Call, budget: Budget): Proof {
     ? `"${sayTold(main.body, main.answer[1])}" by ${main.answer[0].from}`
     : '';
   return {
-    rule: checks.linearizability,
+    rule: stressChecks.linearizability,
     says: `${main.request.from} asked to ${sayAsked(main.body)} and was told ${told}, ${but}.`,
-    exhibits: [...shown].flatMap(({ request, body, answer }): Exhibit[] => [
+    exhibits: [...shown].flatMap(({ request, body, answer }): EvidenceItem[] => [
       [request, `${request.from} asks to ${sayAsked(body)}`],
       ...(answer
         ? [[answer[0], `${request.from} is told: ${sayTold(body, answer[1])}`] as const]

@@ -1,14 +1,14 @@
 // What leaders show of their logs. No leader may contradict itself (Leader Append-Only) or another one (Log Matching).
 
-import type { Elections } from './elections.ts';
-import type { AppendEntries, LogPosition, Sent } from './message.ts';
-import type { Numbering } from './numbering.ts';
-import type { Exhibit, Proof } from './checks.ts';
-import { checks } from './checks.ts';
+import type { ElectionChecker } from './elections.ts';
+import type { ParsedAppendEntries, IndexAndTerm, RecordedMessage } from './message.ts';
+import type { LogNumbering } from './numbering.ts';
+import type { EvidenceItem, Proof } from './checks.ts';
+import { stressChecks } from './checks.ts';
 
 /** An entry, and a message that shows it. */
-export interface SentEntry extends LogPosition {
-  readonly sent: Sent<AppendEntries>;
+export interface SentEntry extends IndexAndTerm {
+  readonly sent: RecordedMessage<ParsedAppendEntries>;
 }
 
 /** The first and the last entry of one term that a leader has shown. */
@@ -27,56 +27,58 @@ interface Origin {
 /** The commands of this many entries are remembered. */
 const maxCommands = 20_000;
 
-const sayEntry = ({ index, term }: LogPosition) => `an entry of term ${term} at index ${index}`;
+const sayEntry = ({ index, term }: IndexAndTerm) => `an entry of term ${term} at index ${index}`;
 
-const exhibitOf = (entry: SentEntry): Exhibit => [
+const exhibitOf = (entry: SentEntry): EvidenceItem => [
   entry.sent,
   `${entry.sent.from} has ${sayEntry(entry)}`,
 ];
 
-const sayLeader = ({ from, says }: Sent) => `${from}, the leader of term ${says.term},`;
+const sayLeader = ({ from, parsed: says }: RecordedMessage) =>
+  `${from}, the leader of term ${says.term},`;
 
 /** The rule that two contradicting messages break. */
-const ruleOf = (a: Sent, b: Sent) =>
-  a !== b && a.says.term === b.says.term ? checks.appendOnly : checks.logMatching;
+const ruleOf = (a: RecordedMessage, b: RecordedMessage) =>
+  a !== b && a.parsed.term === b.parsed.term ? stressChecks.appendOnly : stressChecks.logMatching;
 
-export class LeaderLogs {
-  private readonly numbering: Numbering;
-  private readonly elections: Elections;
+export class LeaderLogChecker {
+  private readonly numbering: LogNumbering;
+  private readonly elections: ElectionChecker;
   /** By the term of the leader, and by the term of the entries. */
   private readonly spans = new Map<number, Map<number, Span>>();
   private readonly tips = new Map<number, SentEntry>();
   private readonly origins = new Map<number, Origin>();
-  private commands = new Map<string, readonly [command: string, sent: Sent]>();
+  private commands = new Map<string, readonly [command: string, sent: RecordedMessage]>();
   private olderCommands = this.commands;
 
-  constructor(numbering: Numbering, elections: Elections) {
+  constructor(numbering: LogNumbering, elections: ElectionChecker) {
     this.numbering = numbering;
     this.elections = elections;
   }
 
   /** The last entry that the leader of a term has shown. */
-  tipOf(term: number): SentEntry | undefined {
+  lastShownEntry(term: number): SentEntry | undefined {
     return this.tips.get(term);
   }
 
   /** The entry after which the leader of a term has added its own. */
-  beforeTerm(term: number): SentEntry | undefined {
+  entryBeforeTerm(term: number): SentEntry | undefined {
     return this.origins.get(term)?.before;
   }
 
   /** The leader of a term had at least this many entries when it was elected. */
-  inherited(term: number): number {
+  countInheritedEntries(term: number): number {
     const leader = this.elections.leaders.get(term)?.from ?? '';
-    const claimed = this.elections.requestOf(leader, term)?.says.last;
-    let index = claimed && claimed.term < term ? this.numbering.endOf(claimed).low : -Infinity;
+    const claimed = this.elections.requestOf(leader, term)?.parsed.last;
+    let index =
+      claimed && claimed.term < term ? this.numbering.estimateLogEnd(claimed).low : -Infinity;
     for (const { high } of this.spans.get(term)?.values() ?? [])
       if (high.term < term) index = Math.max(index, high.index);
     return index;
   }
 
   /** The term at an index of any log that has the entry `last`. By Log Matching, that entry stands for all before it. */
-  termAt(last: LogPosition, index: number): number | undefined {
+  termAt(last: IndexAndTerm, index: number): number | undefined {
     if (index > last.index) return undefined;
     if (index === last.index) return last.term;
     for (let origin = this.origins.get(last.term); origin;) {
@@ -86,8 +88,8 @@ export class LeaderLogs {
     return undefined;
   }
 
-  send(sent: Sent<AppendEntries>): Proof | undefined {
-    const { prev, parts, count } = sent.says;
+  send(sent: RecordedMessage<ParsedAppendEntries>): Proof | undefined {
+    const { prev, termRanges: parts, count } = sent.parsed;
     // A heartbeat shows nothing here, because many programs do not fill in its fields.
     const isHeartbeat = count === 0;
     if (!prev || !parts || isHeartbeat) return undefined;
@@ -107,13 +109,13 @@ export class LeaderLogs {
   /** A leader shows that it has the entries from `low` to `high`, all of one term. */
   private claim(low: SentEntry, high: SentEntry): Proof | undefined {
     const { sent, term } = high;
-    const led = sent.says.term;
+    const led = sent.parsed.term;
     // The term of a dummy, or of an entry that a program no longer has, may be any placeholder.
-    const isPlaceholder = high.index <= this.numbering.given || term <= 0;
+    const isPlaceholder = high.index <= this.numbering.lastInitialIndex || term <= 0;
     if (isPlaceholder) return undefined;
     if (term > led)
       return {
-        rule: checks.onlyLeaders,
+        rule: stressChecks.onlyLeaders,
         indexes: [high.index],
         says: `${sent.from} still acted as the leader of term ${led} when its log had an entry of term ${term}.`,
         exhibits: [exhibitOf(high)],
@@ -144,11 +146,11 @@ export class LeaderLogs {
   /** A leader shows the first entry of a term, and the one before it. */
   private begin(first: SentEntry, before: SentEntry): Proof | undefined {
     const origin = this.origins.get(first.term);
-    if (!origin || before.term > first.term || first.index <= this.numbering.given)
+    if (!origin || before.term > first.term || first.index <= this.numbering.lastInitialIndex)
       return undefined;
     const known = (origin.before ??= before);
     // What stands for "no entry" may differ from message to message.
-    const isNoEntry = known.index <= this.numbering.given;
+    const isNoEntry = known.index <= this.numbering.lastInitialIndex;
     if (known.index === before.index && known.term !== before.term && !isNoEntry)
       return {
         rule: ruleOf(known.sent, before.sent),
@@ -161,16 +163,21 @@ export class LeaderLogs {
 
   /** Checks that a new leader has kept the log with which it was elected. */
   judgeElected(term: number): Proof | undefined {
-    const before = this.beforeTerm(term);
+    const before = this.entryBeforeTerm(term);
     const request =
-      before?.sent.says.term === term && this.elections.requestOf(before.sent.from, term);
-    const claimed = request && request.says.last;
-    if (!before || !claimed || claimed.term >= term || claimed.index <= this.numbering.given)
+      before?.sent.parsed.term === term && this.elections.requestOf(before.sent.from, term);
+    const claimed = request && request.parsed.last;
+    if (
+      !before ||
+      !claimed ||
+      claimed.term >= term ||
+      claimed.index <= this.numbering.lastInitialIndex
+    )
       return undefined;
     this.numbering.compare(claimed, before);
-    if (before.index >= this.numbering.endOf(claimed).low) return undefined;
+    if (before.index >= this.numbering.estimateLogEnd(claimed).low) return undefined;
     return {
-      rule: checks.appendOnly,
+      rule: stressChecks.appendOnly,
       indexes: [before.index + 1],
       says: `${sayLeader(before.sent)} was elected with a log that ended at index ${claimed.index}, but put an entry of its own at ${before.index + 1}.`,
       exhibits: [
@@ -180,8 +187,8 @@ export class LeaderLogs {
     };
   }
 
-  private compareCommands(sent: Sent<AppendEntries>): Proof | undefined {
-    const { commands, parts } = sent.says;
+  private compareCommands(sent: RecordedMessage<ParsedAppendEntries>): Proof | undefined {
+    const { commands, termRanges: parts } = sent.parsed;
     for (const [index, command] of commands) {
       const term = parts?.findLast(({ from }) => from <= index)?.term ?? 0;
       const key = `${index} ${term}`;

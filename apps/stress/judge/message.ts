@@ -1,10 +1,10 @@
 // What a message between two nodes says in Raft's terms. Whatever is in doubt is left out, so that no rule rests on a guess.
 
 import { isRecord } from '../../../lib/node/canonical.ts';
-import type { FieldFinder, Fields } from './fields.ts';
-import type { Request } from './names.ts';
-import { answerIn, plain } from './names.ts';
-import type { Body, LabLine, Recorded } from './recording.ts';
+import type { FieldFinder, MessageFields } from './fields.ts';
+import type { RaftRequestKind } from './names.ts';
+import { inferAnswerFromType, normalizeSpelling } from './names.ts';
+import type { MessageBody, LabLine, TimedEvent } from './recording.ts';
 
 /** Entries of one term, from an index up to the next part. */
 interface Part {
@@ -13,25 +13,25 @@ interface Part {
 }
 
 /** A place in a log, and the term of the entry there. */
-export interface LogPosition {
+export interface IndexAndTerm {
   readonly index: number;
   readonly term: number;
 }
 
-export interface RequestVote {
+export interface ParsedRequestVote {
   readonly kind: 'RequestVote';
   readonly term: number;
-  readonly last: LogPosition | undefined;
+  readonly last: IndexAndTerm | undefined;
 }
 
-export interface AppendEntries {
+export interface ParsedAppendEntries {
   readonly kind: 'AppendEntries';
   readonly term: number;
-  readonly prev: LogPosition | undefined;
+  readonly prev: IndexAndTerm | undefined;
   /** The number of entries. */
   readonly count: number;
   /** Their terms; undefined if there are entries that we cannot place or read. */
-  readonly parts: readonly Part[] | undefined;
+  readonly termRanges: readonly Part[] | undefined;
   /** Some of their commands, by index. */
   readonly commands: readonly (readonly [index: number, command: string])[];
   readonly leaderCommit: number | undefined;
@@ -39,7 +39,7 @@ export interface AppendEntries {
   readonly because?: string;
 }
 
-export interface InstallSnapshot {
+export interface ParsedInstallSnapshot {
   readonly kind: 'InstallSnapshot';
   readonly term: number;
   /** The index and the term of the last entry in the snapshot. */
@@ -47,10 +47,10 @@ export interface InstallSnapshot {
   readonly lastTerm: number | undefined;
 }
 
-export interface Reply {
+export interface ParsedReply {
   readonly kind: 'Reply';
   /** What its name says that it answers. */
-  readonly to: Request | undefined;
+  readonly to: RaftRequestKind | undefined;
   readonly term: number | undefined;
   readonly voteGranted: boolean | undefined;
   readonly success: boolean | undefined;
@@ -62,11 +62,11 @@ export interface Reply {
   readonly because?: string;
 }
 
-export type Message =
-  | RequestVote
-  | AppendEntries
-  | Reply
-  | InstallSnapshot
+export type ParsedMessage =
+  | ParsedRequestVote
+  | ParsedAppendEntries
+  | ParsedReply
+  | ParsedInstallSnapshot
   | { readonly kind: 'PreVote' | 'Client'; readonly term: number | undefined }
   | {
       readonly kind: 'Unknown';
@@ -79,7 +79,7 @@ export type Message =
     };
 
 /** A message on its way. */
-export interface Sent<Says extends Message = Message> {
+export interface RecordedMessage<Says extends ParsedMessage = ParsedMessage> {
   /** Where it is in the recording. */
   readonly line: number;
   readonly ms: number;
@@ -87,42 +87,56 @@ export interface Sent<Says extends Message = Message> {
   readonly to: string;
   /** What the program calls it. */
   readonly type: string;
-  readonly says: Says;
+  readonly parsed: Says;
   readonly id: unknown;
   readonly inReplyTo: unknown;
   readonly code?: readonly LabLine[] | undefined;
 }
 
-const ofClient: Message = { kind: 'Client', term: undefined };
+const ofClient: ParsedMessage = { kind: 'Client', term: undefined };
 
 /** Without `type` and `says`, it is a message from or to a client. */
-export const sentOf = (
-  { ms, from, to, body, code }: Recorded & { readonly type: 'send' },
+export const buildRecordedMessage = (
+  { ms, from, to, body, code }: TimedEvent & { readonly type: 'send' },
   line: number,
   type = typeof body.type === 'string' ? body.type : '',
-  says: Message = ofClient,
-): Sent => ({ line, ms, from, to, type, says, id: body.msg_id, inReplyTo: body.in_reply_to, code });
+  says: ParsedMessage = ofClient,
+): RecordedMessage => ({
+  line,
+  ms,
+  from,
+  to,
+  type,
+  parsed: says,
+  id: body.msg_id,
+  inReplyTo: body.in_reply_to,
+  code,
+});
 
-export const is = <Name extends Message['kind']>(
-  sent: Sent,
+export const hasMessageKind = <Name extends ParsedMessage['kind']>(
+  sent: RecordedMessage,
   kind: Name,
-): sent is Sent<Message & { readonly kind: Name }> => sent.says.kind === kind;
+): sent is RecordedMessage<ParsedMessage & { readonly kind: Name }> => sent.parsed.kind === kind;
 
 /** The term of a message that only the leader of that term sends. */
-export const termLedIn = ({ says }: Sent): number | undefined =>
+export const leaderTermOf = ({ parsed: says }: RecordedMessage): number | undefined =>
   says.kind === 'AppendEntries' || says.kind === 'InstallSnapshot' ? says.term : undefined;
 
 /** The last entry that a request carries, if it carries any that we can read. */
-export function lastIn({ prev, count, parts }: AppendEntries): LogPosition | undefined {
+export function findLastCarriedEntry({
+  prev,
+  count,
+  termRanges: parts,
+}: ParsedAppendEntries): IndexAndTerm | undefined {
   const part = parts?.at(-1);
   return prev && part && { index: prev.index + count, term: part.term };
 }
 
 /** Up to where a follower has the leader's log if it accepts this request. For all we know, an unknown one covers everything. */
-export function endOf(request: Sent | undefined): number {
-  if (request?.says.kind === 'InstallSnapshot') return request.says.index;
-  if (request?.says.kind !== 'AppendEntries') return Infinity;
-  const { prev, count } = request.says;
+export function lastCoveredIndex(request: RecordedMessage | undefined): number {
+  if (request?.parsed.kind === 'InstallSnapshot') return request.parsed.index;
+  if (request?.parsed.kind !== 'AppendEntries') return Infinity;
+  const { prev, count } = request.parsed;
   return prev ? prev.index + count : Infinity;
 }
 
@@ -131,7 +145,7 @@ const whole = (value: unknown) =>
 
 const flag = (value: unknown) => (typeof value === 'boolean' ? value : undefined);
 
-function positionOf(index: unknown, term: unknown): LogPosition | undefined {
+function positionOf(index: unknown, term: unknown): IndexAndTerm | undefined {
   const at = whole(index);
   const of = whole(term);
   return at === undefined || of === undefined ? undefined : { index: at, term: of };
@@ -152,40 +166,45 @@ function isBlank(value: unknown, depth = 0): boolean {
   );
 }
 
-export const isData = (value: unknown): boolean =>
+export const looksLikePayload = (value: unknown): boolean =>
   typeof value === 'string'
     ? value.length >= minDataLength
     : typeof value === 'object' && !isBlank(value);
 
 /** The name of an unknown field that might hold entries or a snapshot. */
-function dataIn({ known, others }: Fields): string | undefined {
+function dataIn({ known, others }: MessageFields): string | undefined {
   // Beside the entries, a whole message of Maelstrom only says which client is waiting for them.
   const isNote = (value: unknown) =>
-    isData(known.entries) && isRecord(value) && 'src' in value && 'body' in value;
+    looksLikePayload(known.entries) && isRecord(value) && 'src' in value && 'body' in value;
   return others.find(
     ([name, value]) =>
-      (isData(value) && !isNote(value)) || (plain(name) === 'key' && Boolean(value)),
+      (looksLikePayload(value) && !isNote(value)) ||
+      (normalizeSpelling(name) === 'key' && Boolean(value)),
   )?.[0];
 }
 
-const holdsData = (fields: Fields) => dataIn(fields) !== undefined;
+const holdsData = (fields: MessageFields) => dataIn(fields) !== undefined;
 
-function indexesIn({ known, others }: Fields): number[] {
+function indexesIn({ known, others }: MessageFields): number[] {
   const indexes = [whole(known.matchIndex) ?? 0, whole(known.lastLogIndex) ?? 0];
   for (const [name, value] of others)
     indexes.push((whole(value) ?? 0) - (/next/i.test(name) ? 1 : 0));
   return indexes.filter((index) => index > 0);
 }
 
-export function messageOf(body: Body, fields: Fields, finder: FieldFinder): Message {
+export function parseRaftMessage(
+  body: MessageBody,
+  fields: MessageFields,
+  finder: FieldFinder,
+): ParsedMessage {
   const { kind, known, others } = fields;
   const term = whole(known.term);
-  const unknown = (because?: string): Message => ({
+  const unknown = (because?: string): ParsedMessage => ({
     kind: 'Unknown',
     term,
     mayHoldEntries:
       holdsData(fields) ||
-      isData(known.entries) ||
+      looksLikePayload(known.entries) ||
       'lastIncludedIndex' in known ||
       kind === 'InstallSnapshot' ||
       /snap/i.test(fields.type) ||
@@ -231,7 +250,8 @@ export function messageOf(body: Body, fields: Fields, finder: FieldFinder): Mess
   if (kind !== 'RequestVote') {
     // A follower may pass on a client's request under much the same name, with an entry in it.
     const isLeaders = 'leaderCommit' in known || 'prevLogIndex' in known;
-    const hasLeader = !isData(known.entries) && others.some(([name]) => /leader/i.test(name));
+    const hasLeader =
+      !looksLikePayload(known.entries) && others.some(([name]) => /leader/i.test(name));
     return isLeaders || hasLeader
       ? appendEntriesOf(term, fields, finder)
       : unknown('it has no field that only a leader sends');
@@ -240,25 +260,26 @@ export function messageOf(body: Body, fields: Fields, finder: FieldFinder): Mess
   const last = positionOf(known.lastLogIndex, known.lastLogTerm);
   // A plain `vote` may be the request or the answer.
   if (!last && ('voteGranted' in known || 'success' in known)) return replyOf(fields, kind);
-  if (!last && /^votes?$/.test(plain(fields.type))) return unknown('it has no lastLogIndex');
+  if (!last && /^votes?$/.test(normalizeSpelling(fields.type)))
+    return unknown('it has no lastLogIndex');
   const [doubt] = others.find(mayMarkPreVote) ?? [];
   if (doubt !== undefined) return unknown(`its field ${doubt} might mark a pre-vote`);
   return { kind, term, last };
 }
 
-const mayMarkPreVote = ([name, value]: Fields['others'][number]) =>
+const mayMarkPreVote = ([name, value]: MessageFields['others'][number]) =>
   (typeof value === 'boolean' && !/^reject/i.test(name)) ||
   /phase|stage|round|kind|mode|type|^pre(?!v(?!ot))/i.test(name);
 
 const meansYes = /^(is|log|logs)?(match|consistent|contain|append|accept|valid|found|has)/i;
 const meansNo = /conflict|mismatch|inconsisten/i;
 
-function replyOf(fields: Fields, to: Request | undefined): Reply {
+function replyOf(fields: MessageFields, to: RaftRequestKind | undefined): ParsedReply {
   const { known, others } = fields;
   const flags = others.filter(([, value]) => typeof value === 'boolean');
   // `success` may only mean that the term was right, with the real answer in a field that we do not know. And a refusal may have
   // another reason than the log.
-  const said = flag(known.success) ?? answerIn(fields.type);
+  const said = flag(known.success) ?? inferAnswerFromType(fields.type);
   const doubt = flags.find(([name, value]) =>
     said ? value !== meansYes.test(name) : value && !meansNo.test(name),
   );
@@ -271,7 +292,8 @@ function replyOf(fields: Fields, to: Request | undefined): Reply {
     success,
     matchIndex: whole(known.matchIndex),
     indexes: indexesIn(fields),
-    mayHoldEntries: !to && said === undefined && (holdsData(fields) || isData(known.entries)),
+    mayHoldEntries:
+      !to && said === undefined && (holdsData(fields) || looksLikePayload(known.entries)),
     ...(doubt &&
       said !== undefined && { because: `its field ${doubt[0]} might be the real answer` }),
   };
@@ -280,20 +302,27 @@ function replyOf(fields: Fields, to: Request | undefined): Reply {
 /** A leader may send a long log again and again. Commands are compared only this near to the ends of a message. */
 const comparedEntries = 16;
 
-function appendEntriesOf(term: number, fields: Fields, finder: FieldFinder): AppendEntries {
+function appendEntriesOf(
+  term: number,
+  fields: MessageFields,
+  finder: FieldFinder,
+): ParsedAppendEntries {
   const { known } = fields;
   const prev = positionOf(known.prevLogIndex, known.prevLogTerm);
   const given: unknown = known.entries ?? [];
   const entries: readonly unknown[] = Array.isArray(given) ? given : [given];
   const count = entries.length;
   const leaderCommit = whole(known.leaderCommit);
-  const having = (parts?: Part[], commands: AppendEntries['commands'] = []): AppendEntries => ({
+  const having = (
+    parts?: Part[],
+    commands: ParsedAppendEntries['commands'] = [],
+  ): ParsedAppendEntries => ({
     kind: 'AppendEntries',
     term,
     prev,
     count,
     leaderCommit,
-    parts,
+    termRanges: parts,
     commands,
   });
   const hasSnapshot = (whole(known.lastIncludedIndex) ?? 0) > 0;
@@ -346,10 +375,10 @@ function commandIn(value: unknown, depth = 0): string | undefined {
   return undefined;
 }
 
-const sayPosition = ({ index, term }: LogPosition) => `${index} (term ${term})`;
+const sayPosition = ({ index, term }: IndexAndTerm) => `${index} (term ${term})`;
 
 /** A message in the words of Figure 2: `term 3, prev 5 (term 2), entries 6–8, leaderCommit 5`. */
-export function sayFields(says: Message): string {
+export function formatMessageFields(says: ParsedMessage): string {
   const words = says.term === undefined ? [] : [`term ${says.term}`];
   if (says.kind === 'RequestVote' && says.last) words.push(`last entry ${sayPosition(says.last)}`);
   if (says.kind === 'InstallSnapshot') {

@@ -43,25 +43,25 @@ const fieldSpellings = {
   ),
 } as const;
 
-export type Field = keyof typeof fieldSpellings;
+export type RaftFieldName = keyof typeof fieldSpellings;
 
 const requests = ['RequestVote', 'PreVote', 'AppendEntries', 'InstallSnapshot'] as const;
 
-export type Request = (typeof requests)[number];
+export type RaftRequestKind = (typeof requests)[number];
 
 /** `Heartbeat` is for a message of the leader that is no AppendEntries. `Client` is a request or answer that a node passes on. */
-export type Kind = Request | `${Request}Reply` | 'Heartbeat' | 'Client';
+export type RaftMessageKind = RaftRequestKind | `${RaftRequestKind}Reply` | 'Heartbeat' | 'Client';
 
-const kinds: readonly Kind[] = [
+const kinds: readonly RaftMessageKind[] = [
   ...requests.flatMap((request) => [request, `${request}Reply` as const]),
   'Heartbeat',
   'Client',
 ];
 
-const fields = Object.keys(fieldSpellings).filter((name): name is Field => name !== '');
+const fields = Object.keys(fieldSpellings).filter((name): name is RaftFieldName => name !== '');
 
 /** The first one that fits counts, so a pre-vote is no vote. */
-const typeSpellings: readonly (readonly [Request, RegExp])[] = [
+const typeSpellings: readonly (readonly [RaftRequestKind, RegExp])[] = [
   ['PreVote', /prevot|preelect|prerequestvote|prereqvote/],
   ['RequestVote', /^((request|req|ask|askfor|get)?votes?|rv)$/],
   ['InstallSnapshot', /^(install|send)?snapshot$/],
@@ -71,20 +71,21 @@ const typeSpellings: readonly (readonly [Request, RegExp])[] = [
   ],
 ];
 
-export const plain = (name: string): string => name.toLowerCase().replace(/[^a-z0-9]/g, '');
+export const normalizeSpelling = (name: string): string =>
+  name.toLowerCase().replace(/[^a-z0-9]/g, '');
 
 /** A names file: what the program calls a type or a field, and what Figure 2 calls it. */
-export interface Names {
-  readonly types: ReadonlyMap<string, Kind>;
+export interface NameMapping {
+  readonly types: ReadonlyMap<string, RaftMessageKind>;
   /** By `field`, `type.field`, or `entries.field`. With `=value` after it, it says when a field of ours is true. */
-  readonly fields: ReadonlyMap<string, Field>;
+  readonly fields: ReadonlyMap<string, RaftFieldName>;
 }
 
 /** Marks a line of a names file that is not used, such as a guess in our draft: `"term?"`, or only `"?"`. */
-export const undecided = '?';
+export const undecidedMark = '?';
 
 /** Checks what a names file says. Throws UnusableLog. */
-export function namesIn(json: unknown = {}, file = 'The recording'): Names {
+export function parseNameMapping(json: unknown = {}, file = 'The recording'): NameMapping {
   const wrong = (says: string) =>
     new UnusableLog(
       `${file}: ${says} See: npx raft-notebook notebook 'stress-reference#other-names'`,
@@ -96,11 +97,12 @@ export function namesIn(json: unknown = {}, file = 'The recording'): Names {
     if (!isRecord(theirs)) throw wrong(`"${key}" must be an object.`);
     return new Map(
       Object.entries(theirs).flatMap(([name, meant]): [string, Ours][] => {
-        if (meant === undecided) return [];
+        if (meant === undecidedMark) return [];
         const ours = known.find(
-          (each) => typeof meant === 'string' && plain(each) === plain(meant),
+          (each) =>
+            typeof meant === 'string' && normalizeSpelling(each) === normalizeSpelling(meant),
         );
-        if (ours !== undefined) return String(meant).includes(undecided) ? [] : [[name, ours]];
+        if (ours !== undefined) return String(meant).includes(undecidedMark) ? [] : [[name, ours]];
         throw wrong(
           `"${name}" must map to one of ${known.join(', ')}, not ${JSON.stringify(meant)}.`,
         );
@@ -114,8 +116,8 @@ export function namesIn(json: unknown = {}, file = 'The recording'): Names {
 }
 
 /** What a type usually means. */
-export function usualKind(type: string): Kind | undefined {
-  const name = plain(type);
+export function inferMessageKind(type: string): RaftMessageKind | undefined {
+  const name = normalizeSpelling(type);
   if (/^((read|write|cas|init)(ok)?|error)$/.test(name)) return 'Client';
   const bare = name.replace(/^(raft|handle|rpc|on|msg)+|(rpc|handler|msg|message|args)+$/g, '');
   const [, stem = '', ending] =
@@ -125,12 +127,12 @@ export function usualKind(type: string): Kind | undefined {
   if (stem === 'heartbeat') return ending ? 'AppendEntriesReply' : 'Heartbeat';
   const request =
     typeSpellings.find(([, spelling]) => spelling.test(stem))?.[0] ??
-    requests.find((each) => each !== 'PreVote' && distance(plain(each), stem) <= 1);
+    requests.find((each) => each !== 'PreVote' && distance(normalizeSpelling(each), stem) <= 1);
   return request && (ending ? `${request}Reply` : request);
 }
 
 /** What the type of a reply says by itself. By Maelstrom's custom, a refusal can end with `_ok`, too. */
-export const answerIn = (type: string): boolean | undefined =>
+export const inferAnswerFromType = (type: string): boolean | undefined =>
   /(granted|accepted)$/i.test(type)
     ? true
     : /(denied|refused|rejected|nack|fail(ed|ure)?)$/i.test(type)
@@ -138,14 +140,14 @@ export const answerIn = (type: string): boolean | undefined =>
       : undefined;
 
 /** A field of ours, and how sure we are of it: the lower, the surer. */
-export type Meaning = readonly [field: Field, rank: number];
+export type FieldMatch = readonly [field: RaftFieldName, rank: number];
 
 /** What a field usually means. Longer names may have a typo. */
-export function usualField(key: string): Meaning | undefined {
-  const name = plain(key);
+export function inferRaftField(key: string): FieldMatch | undefined {
+  const name = normalizeSpelling(key);
   const maxTypos = name.length >= 11 ? 2 : name.length >= 6 ? 1 : 0;
   const meanings = fields.flatMap((field) =>
-    fieldSpellings[field].flatMap((spelling, place): Meaning[] => {
+    fieldSpellings[field].flatMap((spelling, place): FieldMatch[] => {
       const typos = distance(name, spelling);
       const isNear = typos === 0 || (typos <= maxTypos && spelling.length >= 7);
       return isNear ? [[field, 100 * typos + place]] : [];

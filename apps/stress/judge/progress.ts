@@ -1,25 +1,25 @@
 // Watches whether the cluster serves its clients, above all once the faults are over.
 
-import type { Elections } from './elections.ts';
-import type { Sent } from './message.ts';
-import type { Body } from './recording.ts';
-import type { Exhibit, Proof } from './checks.ts';
-import { checks } from './checks.ts';
+import type { ElectionChecker } from './elections.ts';
+import type { RecordedMessage } from './message.ts';
+import type { MessageBody } from './recording.ts';
+import type { EvidenceItem, Proof } from './checks.ts';
+import { stressChecks } from './checks.ts';
 
-export class Progress {
+export class ProgressChecker {
   /** The last write that succeeded. Reads don't count, because a node may serve them alone. */
-  lastWrite: Sent | undefined;
+  lastWrite: RecordedMessage | undefined;
   /** When the faults ended. */
   calmMs: number | undefined;
   /** The highest term at that time. */
   private calmTerm = 0;
-  private lastError: readonly [Sent, Body] | undefined;
-  private readonly latest = new Map<'RequestVote' | 'AppendEntries', Sent>();
+  private lastError: readonly [RecordedMessage, MessageBody] | undefined;
+  private readonly latest = new Map<'RequestVote' | 'AppendEntries', RecordedMessage>();
   /** The last message of each node that is running. */
-  private readonly lastWords = new Map<string, Sent>();
-  private readonly elections: Elections;
+  private readonly lastWords = new Map<string, RecordedMessage>();
+  private readonly elections: ElectionChecker;
 
-  constructor(elections: Elections) {
+  constructor(elections: ElectionChecker) {
     this.elections = elections;
   }
 
@@ -41,8 +41,8 @@ export class Progress {
     this.latest.clear();
   }
 
-  send(sent: Sent): void {
-    const { kind } = sent.says;
+  send(sent: RecordedMessage): void {
+    const { kind } = sent.parsed;
     this.lastWords.set(sent.from, sent);
     if (kind === 'RequestVote' || kind === 'AppendEntries') this.latest.set(kind, sent);
   }
@@ -51,7 +51,7 @@ export class Progress {
     this.lastWords.delete(node);
   }
 
-  answer(sent: Sent, body: Body): void {
+  answer(sent: RecordedMessage, body: MessageBody): void {
     if (body.type === 'write_ok' || body.type === 'cas_ok') this.lastWrite = sent;
     if (body.type === 'error') this.lastError = [sent, body];
   }
@@ -69,21 +69,24 @@ export class Progress {
       hung.length > 0
         ? `, and ${hung.map(({ from }) => from).join(' and ')} no longer answered any request, as in a deadlock`
         : leads && leads.line > (asks?.line ?? 0)
-          ? `, although ${leads.from} led term ${leads.says.term}`
+          ? `, although ${leads.from} led term ${leads.parsed.term}`
           : elections > 0
             ? `, in which time there ${elections === 1 ? 'was 1 election' : `were ${elections} elections`}`
             : this.elections.terms.size > 0
               ? ', and no node led or started an election'
               : '';
-    const exhibits: (Exhibit | undefined)[] = [
+    const exhibits: (EvidenceItem | undefined)[] = [
       this.lastWrite && [this.lastWrite, 'the last write that succeeded'],
-      ...hung.map((sent): Exhibit => [sent, `the last message of ${sent.from} to another node`]),
+      ...hung.map((sent): EvidenceItem => [
+        sent,
+        `the last message of ${sent.from} to another node`,
+      ]),
       asks && [asks, 'the last request for a vote'],
       leads && [leads, 'the last message of a leader'],
       this.lastError && [this.lastError[0], `the last answer: ${this.error}`],
     ];
     return {
-      rule: checks.progress,
+      rule: stressChecks.progress,
       says: `No write succeeded in the ${Math.round((ms - this.calmMs) / 1000)} s after the last fault${why}.`,
       exhibits: exhibits.filter((each) => each !== undefined),
       assumes:

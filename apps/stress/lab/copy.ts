@@ -2,16 +2,16 @@
 
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import type { Lab } from './find.ts';
-import { folderOf, withImports } from './imports.ts';
-import { withMarks } from './marks.ts';
+import { resolveGoImport, rewriteGoImports } from './imports.ts';
+import { instrumentGoSource } from './instrument.ts';
 import type { GoFile } from './source.ts';
-import { goFilesIn, hasPersister, isFolder, isHarness } from './source.ts';
+import { readGoFiles, hasPersister, isFolder, isHarnessFile } from './source.ts';
 
 /** The paths of the packages that the student's files get to import. */
-export interface Imports {
+export interface LabImports {
   readonly labrpc: string;
   readonly sync: string;
   /** Go starts an imported package first, so this one has taken standard output before anyone prints. */
@@ -19,21 +19,21 @@ export interface Imports {
   readonly isVirtual?: true;
   /** Only for the course's tests: those of its files that are kept, with the text that they get. Then the network is the course's, too. */
   readonly course?: readonly GoFile[];
-  /** Only for the tester of 2026: the programs that it starts. Each is one file, and becomes the package `programImport`. */
+  /** Only for the tester of 2026: the programs that it starts. Each is one file, and becomes the package `programImportPath`. */
   readonly programs?: readonly GoFile[];
 }
 
 const placeOfProgram = ({ path }: GoFile) => `adapter/programs/${basename(path, '.go')}`;
 
-export const programImport = (program: GoFile): string => `lab/${placeOfProgram(program)}`;
+export const programImportPath = (program: GoFile): string => `lab/${placeOfProgram(program)}`;
 
-const realTimeImports: Imports = {
+const realTimeImports: LabImports = {
   labrpc: 'lab/adapter/labrpc',
   sync: 'sync',
   first: 'lab/adapter/wire',
 };
 
-export const virtualTimeImports = (labrpc: string): Imports => ({
+export const virtualTimeImports = (labrpc: string): LabImports => ({
   labrpc,
   sync: 'lab/adapter/virtual/sync',
   first: 'lab/adapter/virtual/sim',
@@ -45,7 +45,7 @@ const firstWithGenerics = 18;
 
 /** Fills the empty folder `into` with a module for Go 1.`minor`. Returns the path by which to import the service, or else Raft. Throws UsageError. */
 export function copyLab(lab: Lab, into: string, minor: number, imports = realTimeImports): string {
-  cpSync(join(root, 'apps/stress/adapter'), join(into, 'adapter'), {
+  cpSync(join(packageRoot, 'apps/stress/adapter'), join(into, 'adapter'), {
     recursive: true,
     filter: (path) => basename(path) !== 'go.mod',
   });
@@ -59,14 +59,14 @@ export function copyLab(lab: Lab, into: string, minor: number, imports = realTim
 function copyPackages(
   lab: Lab,
   into: string,
-  imports: Imports,
+  imports: LabImports,
 ): { labImport: string; needsLibraries: boolean } {
   const copied = new Map<string, string>();
   let needsLibraries = false;
 
   const newImport = (path: string, file: string): string => {
     if (/(^|\/)labrpc$/.test(path) && !imports.course) return imports.labrpc;
-    const folder = folderOf(path, dirname(file), lab);
+    const folder = resolveGoImport(path, dirname(file), lab);
     if (folder === undefined) {
       needsLibraries ||= /^[^/]*\./.test(path);
       return path;
@@ -85,7 +85,9 @@ function copyPackages(
     const isTester =
       basename(folder) === 'tester1' && !kept.some(({ path }) => path.endsWith('annotation.go'));
     if (isTester)
-      cpSync(join(root, 'apps/stress/adapter/tester'), join(into, place), { recursive: true });
+      cpSync(join(packageRoot, 'apps/stress/adapter/tester'), join(into, place), {
+        recursive: true,
+      });
     for (const file of kept) {
       writeFileSync(
         join(into, place, basename(file.path).replace(/_test\.go$/, '_tests.go')),
@@ -94,13 +96,13 @@ function copyPackages(
         ),
       );
     }
-    for (const file of goFilesIn(folder).filter((each) => !isTester || hasPersister(each))) {
+    for (const file of readGoFiles(folder).filter((each) => !isTester || hasPersister(each))) {
       if (kept.some(({ path }) => path === file.path)) continue;
       writeFileSync(
         join(into, place, basename(file.path)),
-        isHarness(file)
+        isHarnessFile(file)
           ? restOfHarness(file)
-          : withMarks(
+          : instrumentGoSource(
               adapted(file, imports, (path) => newImport(path, file.path)),
               imports.isVirtual ?? false,
             ),
@@ -128,11 +130,11 @@ func (ps *Persister) AdapterAccess(use func(state, snapshot *[]byte)) {
 	use(&ps.raftstate, &ps.snapshot)
 }`;
 
-const adapted = (file: GoFile, imports: Imports, newImport: (path: string) => string): string =>
+const adapted = (file: GoFile, imports: LabImports, newImport: (path: string) => string): string =>
   [
     // With this directive, the compiler and stack traces name the student's own file and line.
     `//line ${file.path}:1:1`,
-    withImports(file.text, (path) =>
+    rewriteGoImports(file.text, (path) =>
       // The persister keeps Go's own lock, so that a print of its size can't change a run.
       path === 'sync' && !hasPersister(file) ? imports.sync : newImport(path),
     ).replace(/^package \w+/gm, `$&; import _ "${imports.first}"`),

@@ -3,12 +3,12 @@
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import type { Module } from './imports.ts';
-import { packagesOf } from './imports.ts';
+import type { GoModule } from './imports.ts';
+import { listImportedPackages } from './imports.ts';
 import type { GoFile } from './source.ts';
-import { clusterTestsIn, goFilesIn, hasRaft, isFolder, isHarness } from './source.ts';
+import { readClusterTests, readGoFiles, hasRaft, isFolder, isHarnessFile } from './source.ts';
 
-export interface Lab extends Module {
+export interface Lab extends GoModule {
   /** The folder of the package with `Make`. */
   readonly raft: string;
   /** Only if a lab that builds on Raft was named, such as kvraft: the folder with its tests. */
@@ -49,12 +49,12 @@ export function findLab(folder: string): Lab {
 /** A later lab has tests that start a cluster, and a Raft that is elsewhere. */
 function serviceIn(service: string): Lab | undefined {
   try {
-    const own = goFilesIn(service);
-    const tests = clusterTestsIn(service);
+    const own = readGoFiles(service);
+    const tests = readClusterTests(service);
     if (tests.length === 0 || own.some(hasRaft)) return undefined;
     const module = moduleOf(service);
-    const raft = packagesOf([...own, ...tests], module).find((each) =>
-      goFilesIn(each).some(hasRaft),
+    const raft = listImportedPackages([...own, ...tests], module).find((each) =>
+      readGoFiles(each).some(hasRaft),
     );
     return raft === undefined ? undefined : { raft, service, others: [], ...module };
   } catch {
@@ -63,13 +63,13 @@ function serviceIn(service: string): Lab | undefined {
   }
 }
 
-function moduleOf(folder: string): Module {
+function moduleOf(folder: string): GoModule {
   const goMod = goModAbove(folder);
   return { goMod, module: /^module\s+"?([^\s"]+)/m.exec(goMod?.text ?? '')?.[1] };
 }
 
 /** Says which Raft is tested, and how to test another. */
-export function sayChoice({ raft, service, others }: Lab): string {
+export function describeChosenLab({ raft, service, others }: Lab): string {
   if (service !== undefined) return `Testing the service in ${service}\non the Raft in ${raft}`;
   if (others.length === 0) return `Testing the Raft in ${raft}`;
   return [
@@ -81,7 +81,7 @@ export function sayChoice({ raft, service, others }: Lab): string {
 
 function raftsIn(folder: string, depth: number): string[] {
   try {
-    const isRaft = goFilesIn(folder).some(hasRaft);
+    const isRaft = readGoFiles(folder).some(hasRaft);
     const below = readdirSync(folder, { withFileTypes: true })
       .filter(
         (each) => depth > 0 && each.isDirectory() && !/^(\.|node_modules$|vendor$)/.test(each.name),
@@ -96,8 +96,8 @@ function raftsIn(folder: string, depth: number): string[] {
 
 function bestFirst(rafts: readonly string[], top: string): string[] {
   const ranked = rafts.map((raft) => {
-    const code = goFilesIn(raft)
-      .filter((file) => !isHarness(file))
+    const code = readGoFiles(raft)
+      .filter((file) => !isHarnessFile(file))
       // The skeleton's comments have examples of what is to be written.
       .map(({ text }) => text.replace(/\/\/.*|\/\*[^]*?\*\//g, '').replace(/\s+/g, ' '))
       .join('');

@@ -13,8 +13,8 @@ export interface GoVersions {
 }
 
 /** Throws UsageError. */
-export async function goVersions(lab: Lab, into: string): Promise<GoVersions> {
-  const version = await go(into, 'version');
+export async function readGoVersions(lab: Lab, into: string): Promise<GoVersions> {
+  const version = await runGo(into, 'version');
   if (!version.ok) throw new UsageError(`Go does not run: ${version.output.trim()}`);
   const installed = Number(/go1\.(\d+)/.exec(version.output)?.[1] ?? 22);
   // Without a go.mod, Go gives a program the language of 1.21.
@@ -23,7 +23,7 @@ export async function goVersions(lab: Lab, into: string): Promise<GoVersions> {
 }
 
 /** Builds main.go in the folder `into`, and returns the path of the program. Throws UsageError. */
-export async function compile(
+export async function compileLab(
   lab: Lab,
   into: string,
   { installed, wanted }: GoVersions,
@@ -31,7 +31,7 @@ export async function compile(
 ): Promise<string> {
   const program = resolve(into, process.platform === 'win32' ? 'node.exe' : 'node');
   // Given a file, not a package, Go doesn't ask Git about the folders above.
-  const built = await go(into, 'build', ...flags, '-o', program, 'main.go');
+  const built = await runGo(into, 'build', ...flags, '-o', program, 'main.go');
   if (!built.ok) {
     refuseMissingModules(built.output, into);
     const advice =
@@ -71,7 +71,7 @@ function refuseMissingModules(output: string, into: string): void {
  * on this, but then its goroutines share them, and we would blame a correct Raft for the result.
  */
 async function refuseSharedLoopVariables(into: string, installed: number): Promise<void> {
-  const { output } = await go(into, 'build', '-gcflags=lab/student/...=-m', './student/...');
+  const { output } = await runGo(into, 'build', '-gcflags=lab/student/...=-m', './student/...');
   for (const [, file = '', line, name] of output.matchAll(
     /^(.+?):(\d+):\d+: moved to heap: (\w+)/gm,
   )) {
@@ -94,7 +94,7 @@ const firstLines = (output: string, into: string): string =>
     .map((line) => `  ${line.replace(/^\.\.[^:]*/, (path) => resolve(realpathSync(into), path))}`)
     .join('\n');
 
-export function go(cwd: string, ...args: string[]): Promise<{ ok: boolean; output: string }> {
+export function runGo(cwd: string, ...args: string[]): Promise<{ ok: boolean; output: string }> {
   const env = {
     ...process.env,
     GO111MODULE: 'on',

@@ -8,7 +8,7 @@ export interface GoFile {
   readonly text: string;
 }
 
-export const goFilesIn = (folder: string): GoFile[] => filesIn(folder, /^[^._].*(?<!_test)\.go$/);
+export const readGoFiles = (folder: string): GoFile[] => filesIn(folder, /^[^._].*(?<!_test)\.go$/);
 
 const testFilesIn = (folder: string): GoFile[] => filesIn(folder, /^[^._].*_test\.go$/);
 
@@ -22,7 +22,7 @@ const filesIn = (folder: string, names: RegExp): GoFile[] =>
 export const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 
 /** The course's tests keep these files in the student's package, without `_test` in their names. */
-export const isHarness = ({ path, text }: GoFile): boolean =>
+export const isHarnessFile = ({ path, text }: GoFile): boolean =>
   /^(config|test|server|proxy)\.go$/.test(basename(path)) &&
   /^(func make_?[cC]onfig\(|func [mM]akeTest\(|type (rfsrv|Rfproxy|rsmSrv) struct)/m.test(text);
 
@@ -30,9 +30,11 @@ export const hasPersister = ({ text }: GoFile): boolean => /^type Persister stru
 
 export const hasRaft = ({ text }: GoFile): boolean => /^func Make\([^)]*\bClientEnd\b/m.test(text);
 
-export const codeOf = (files: readonly GoFile[]): string =>
+export const joinWithoutComments = (files: readonly GoFile[]): string =>
   files.map(({ text }) => text.replace(/\/\/.*|\/\*[^]*?\*\//g, '')).join('\n');
 
 /** The student's own unit tests may need libraries, and have no cluster to watch. */
-export const clusterTestsIn = (folder: string): GoFile[] =>
-  testFilesIn(folder).filter((file) => /\b(make_?[cC]onfig|[mM]akeTest\w*)\(/.test(codeOf([file])));
+export const readClusterTests = (folder: string): GoFile[] =>
+  testFilesIn(folder).filter((file) =>
+    /\b(make_?[cC]onfig|[mM]akeTest\w*)\(/.test(joinWithoutComments([file])),
+  );

@@ -1,14 +1,14 @@
 // Says how much of what the nodes apply was checked.
 
-import type { Applies } from '../judge/applies.ts';
-import { plural } from './words.ts';
+import type { ApplyChecker } from '../judge/applies.ts';
+import { formatGroupedCount } from './format.ts';
 
-export function sayApplied({
+export function describeApplyCoverage({
   isShown,
   entries,
   snapshots,
-}: Pick<Applies, 'isShown' | 'entries' | 'snapshots'>): string {
+}: Pick<ApplyChecker, 'isShown' | 'entries' | 'snapshots'>): string {
   if (!isShown)
     return 'not checked, because this run does not show what the nodes apply (State Machine Safety, the order of applying, and snapshots)';
-  return `${plural(entries, 'entry', 'entries')} checked for State Machine Safety and their order, and ${plural(snapshots, 'snapshot')}`;
+  return `${formatGroupedCount(entries, 'entry', 'entries')} checked for State Machine Safety and their order, and ${formatGroupedCount(snapshots, 'snapshot')}`;
 }

@@ -1,17 +1,22 @@
 // Says how many rules a run could check, so that a result claims no more than that.
 
-import type { Check } from '../judge/checks.ts';
-import { checks } from '../judge/checks.ts';
-import type { Judge } from '../judge/judge.ts';
+import type { StressCheck } from '../judge/checks.ts';
+import { stressChecks } from '../judge/checks.ts';
+import type { StressJudge } from '../judge/judge.ts';
 
 /** The rules that are off unless the messages are understood. */
-export const messageRules = Object.values(checks).filter(({ needs }) => needs.length > 0);
+export const messageRules = Object.values(stressChecks).filter(({ needs }) => needs.length > 0);
 
-export const rulesCheckedBy = ({ vocabulary }: Judge): Check[] =>
-  messageRules.filter((rule) => vocabulary.lacks(rule).length === 0);
+export const listCheckedRules = ({ messageCoverage: vocabulary }: StressJudge): StressCheck[] =>
+  messageRules.filter((rule) => vocabulary.listMissingFeatures(rule).length === 0);
 
-const topics: Readonly<Record<string, readonly Check[]>> = {
-  elections: [checks.oneVote, checks.upToDate, checks.majority, checks.electionSafety],
+const topics: Readonly<Record<string, readonly StressCheck[]>> = {
+  elections: [
+    stressChecks.oneVote,
+    stressChecks.upToDate,
+    stressChecks.majority,
+    stressChecks.electionSafety,
+  ],
   logs: messageRules.filter(({ needs }) => needs.includes('entries with their place and term')),
 };
 
@@ -19,8 +24,8 @@ const topics: Readonly<Record<string, readonly Check[]>> = {
  * A sentence about a run without a proof. It begins with `claim`, such as "Nothing is broken", unless no rule for elections or none
  * for logs was checked: then it means little that nothing was found.
  */
-export function sayCoverage(judge: Judge, claim: string): string {
-  const on = rulesCheckedBy(judge);
+export function describeRuleCoverage(judge: StressJudge, claim: string): string {
+  const on = listCheckedRules(judge);
   const all = `${messageRules.length} rules for messages`;
   if (on.length === messageRules.length) return `${claim}, and all ${all} were checked`;
   if (on.length === 0) return `None of the ${all} could be checked`;

@@ -1,17 +1,20 @@
 // Tells the author of a lab that has only elections what was checked, and what was not.
 
-import type { Section } from '../../../lib/terminal/section.ts';
-import { checks } from '../judge/checks.ts';
-import type { Judge } from '../judge/judge.ts';
-import { rulesCheckedBy } from './coverage.ts';
+import type { SummarySection } from '../../../lib/terminal/section.ts';
+import { stressChecks } from '../judge/checks.ts';
+import type { StressJudge } from '../judge/judge.ts';
+import { listCheckedRules } from './coverage.ts';
 
 /** True for a lab that has sent no entry, and whose votes we can read. A names file would turn on no more rules. */
-export const lacksOnlyEntries = ({ electionsOnly, vocabulary }: Judge): boolean =>
-  electionsOnly.isPossible && vocabulary.lacks(checks.oneVote).length === 0;
+export const lacksOnlyEntries = ({
+  electionsOnly,
+  messageCoverage: vocabulary,
+}: StressJudge): boolean =>
+  electionsOnly.isPossible && vocabulary.listMissingFeatures(stressChecks.oneVote).length === 0;
 
-export function electionsOnlySection(judge: Judge): Section {
+export function buildElectionsOnlySection(judge: StressJudge): SummarySection {
   const { finding, ending } = judge;
-  const on = rulesCheckedBy(judge).map(({ name }) => name);
+  const on = listCheckedRules(judge).map(({ name }) => name);
   const isClean = !finding && ending?.reason === 'done';
   return {
     heading: `This lab has only elections so far${isClean ? `, and breaks none of the ${on.length} rules that could be checked` : ''}`,

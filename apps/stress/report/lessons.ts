@@ -1,41 +1,46 @@
 // Where the lessons teach each rule that `stress` checks.
 
 import type { LabeledLine } from '../../../lib/terminal/section.ts';
-import type { Check, Lesson } from '../judge/checks.ts';
-import { checks } from '../judge/checks.ts';
-import type { Delay } from '../judge/slowness/advice.ts';
+import type { StressCheck, LivelockLesson } from '../judge/checks.ts';
+import { stressChecks } from '../judge/checks.ts';
+import type { SlownessTopic } from '../judge/slowness/advice.ts';
 
 /** A rule, a kind of slowness, or what a restart or a snapshot must not lose. */
-export type Topic = Check | Delay | Lesson | 'restart' | 'snapshot';
+export type StressLessonTopic =
+  | StressCheck
+  | SlownessTopic
+  | LivelockLesson
+  | 'restart'
+  | 'snapshot';
 
 /** Where our lessons teach a rule. After a restart, the lesson on persistence may matter more. */
-export type LessonOf = (topic: Topic) => string;
+export type LessonLinker = (topic: StressLessonTopic) => string;
 
 /** A chapter, and a heading of its lesson. */
 export type LessonHeading = readonly [chapter: string, anchor: string];
 
-const places = new Map<Topic, LessonHeading>([
-  [checks.oneVote, ['03-voting', 'vote']],
-  [checks.upToDate, ['04-replication', 'the-election-restriction']],
-  [checks.majority, ['03-voting', 'count-the-votes']],
-  [checks.electionSafety, ['03-voting', 'quorums-and-election-safety']],
-  [checks.olderTerm, ['02-terms', 'compare-terms']],
-  [checks.previousEntry, ['04-replication', 'log-matching']],
-  [checks.entriesAreKept, ['05-conflict-backoff', 'delete-only-what-conflicts']],
-  [checks.onlyLeaders, ['02-terms', 'compare-terms']],
-  [checks.appendOnly, ['04-replication', 'leader-append-only']],
-  [checks.logMatching, ['04-replication', 'log-matching']],
-  [checks.completeness, ['05-conflict-backoff', 'leader-completeness']],
-  [checks.commitMajority, ['04-replication', 'committed-entries']],
-  [checks.commitOwnTerm, ['06-partitions', 'figure-8-entries-from-older-terms']],
-  [checks.stateMachineSafety, ['04-replication', 'state-machine-safety']],
-  [checks.appliesInOrder, ['04-replication', 'state-machine-safety']],
-  [checks.snapshotIsIntact, ['10-snapshots', 'send-a-snapshot']],
-  [checks.conflictIsDiscarded, ['10-snapshots', 'what-the-follower-keeps']],
-  [checks.linearizability, ['09-clients', 'linearizability']],
-  [checks.progress, ['03-voting', 'safety-and-liveness']],
-  [checks.backsUp, ['05-conflict-backoff', 'the-idea']],
-  [checks.catchesUp, ['05-conflict-backoff', 'the-idea']],
+const places = new Map<StressLessonTopic, LessonHeading>([
+  [stressChecks.oneVote, ['03-voting', 'vote']],
+  [stressChecks.upToDate, ['04-replication', 'the-election-restriction']],
+  [stressChecks.majority, ['03-voting', 'count-the-votes']],
+  [stressChecks.electionSafety, ['03-voting', 'quorums-and-election-safety']],
+  [stressChecks.olderTerm, ['02-terms', 'compare-terms']],
+  [stressChecks.previousEntry, ['04-replication', 'log-matching']],
+  [stressChecks.entriesAreKept, ['05-conflict-backoff', 'delete-only-what-conflicts']],
+  [stressChecks.onlyLeaders, ['02-terms', 'compare-terms']],
+  [stressChecks.appendOnly, ['04-replication', 'leader-append-only']],
+  [stressChecks.logMatching, ['04-replication', 'log-matching']],
+  [stressChecks.completeness, ['05-conflict-backoff', 'leader-completeness']],
+  [stressChecks.commitMajority, ['04-replication', 'committed-entries']],
+  [stressChecks.commitOwnTerm, ['06-partitions', 'figure-8-entries-from-older-terms']],
+  [stressChecks.stateMachineSafety, ['04-replication', 'state-machine-safety']],
+  [stressChecks.appliesInOrder, ['04-replication', 'state-machine-safety']],
+  [stressChecks.snapshotIsIntact, ['10-snapshots', 'send-a-snapshot']],
+  [stressChecks.conflictIsDiscarded, ['10-snapshots', 'what-the-follower-keeps']],
+  [stressChecks.linearizability, ['09-clients', 'linearizability']],
+  [stressChecks.progress, ['03-voting', 'safety-and-liveness']],
+  [stressChecks.backsUp, ['05-conflict-backoff', 'the-idea']],
+  [stressChecks.catchesUp, ['05-conflict-backoff', 'the-idea']],
   ['circle', ['05-conflict-backoff', 'the-idea']],
   ['install', ['10-snapshots', 'send-a-snapshot']],
   ['discarded', ['10-snapshots', 'optional-entries-that-the-follower-has-discarded']],
@@ -47,26 +52,26 @@ const places = new Map<Topic, LessonHeading>([
   ['restart', ['08-persistence', 'the-idea']],
 ]);
 
-export function placeOf(topic: Topic): LessonHeading {
+export function findLessonHeading(topic: StressLessonTopic): LessonHeading {
   const place = places.get(topic);
   if (!place) throw new Error('expected a lesson for every rule');
   return place;
 }
 
 /** `Chapter 4 (replication): log matching` */
-function sayLesson(topic: Topic): string {
-  const [chapter, anchor] = placeOf(topic);
+function sayLesson(topic: StressLessonTopic): string {
+  const [chapter, anchor] = findLessonHeading(topic);
   const [number, ...words] = chapter.split('-');
   return `Chapter ${Number(number)} (${words.join(' ')}): ${anchor.replaceAll('-', ' ')}`;
 }
 
 /** The same as an address, from the root of the website. */
-export function lessonOnSite(topic: Topic): string {
-  const [chapter, anchor] = placeOf(topic);
+export function buildLessonSitePath(topic: StressLessonTopic): string {
+  const [chapter, anchor] = findLessonHeading(topic);
   return `chapters/${chapter}/index.html#${anchor}`;
 }
 
-export const lessonLine = (topic: Topic, lessonOf: LessonOf): LabeledLine => [
+export const buildLessonLine = (topic: StressLessonTopic, lessonOf: LessonLinker): LabeledLine => [
   'lesson',
   lessonOf(topic),
   { linkText: sayLesson(topic) },

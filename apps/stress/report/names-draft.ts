@@ -1,18 +1,18 @@
 // Drafts a names file for what keeps rules off. Each new line has a question mark, so no guess counts until the user has confirmed it.
 
 import { isRecord } from '../../../lib/node/canonical.ts';
-import type { Need } from '../judge/checks.ts';
-import { noType } from '../judge/fields.ts';
-import type { Judge } from '../judge/judge.ts';
-import { isData } from '../judge/message.ts';
-import type { Field, Kind, Names } from '../judge/names.ts';
-import { undecided, usualField, usualKind } from '../judge/names.ts';
-import type { Word } from '../judge/vocabulary.ts';
-import { isConstant } from '../judge/vocabulary.ts';
+import type { MessageFeature } from '../judge/checks.ts';
+import { missingTypeLabel } from '../judge/fields.ts';
+import type { StressJudge } from '../judge/judge.ts';
+import { looksLikePayload } from '../judge/message.ts';
+import type { RaftFieldName, RaftMessageKind, NameMapping } from '../judge/names.ts';
+import { undecidedMark, inferRaftField, inferMessageKind } from '../judge/names.ts';
+import type { MessageTypeStats } from '../judge/message-coverage.ts';
+import { looksLikeEnumValue } from '../judge/message-coverage.ts';
 import { messageRules } from './coverage.ts';
 
 /** The messages that would have shown each thing. */
-const shownBy: Partial<Record<Need, string>> = {
+const shownBy: Partial<Record<MessageFeature, string>> = {
   'lastLogIndex and lastLogTerm': 'RequestVote',
   'the field voteGranted': 'the reply to RequestVote',
   'entries with their place and term': 'AppendEntries',
@@ -25,16 +25,18 @@ const namesNode =
   /^(from|to|src|dest|((leader|candidate|sender|follower|node|server)[_-]?)?(id)?)$/i;
 
 /** An object that was always empty keeps nothing off. */
-const unreadIn = ({ unread }: Word) =>
+const unreadIn = ({ unread }: MessageTypeStats) =>
   [...unread].filter(
-    ([name, value]) => !namesNode.test(name) && (!isRecord(value) || isData(value)),
+    ([name, value]) => !namesNode.test(name) && (!isRecord(value) || looksLikePayload(value)),
   );
 
 /** The types of message in which something is not read that might turn a rule on. */
-export function suspectsOf({ vocabulary }: Judge): Word[] {
-  const lacks = messageRules.flatMap((rule) => vocabulary.lacks(rule));
+export function listUnreadMessageTypes({
+  messageCoverage: vocabulary,
+}: StressJudge): MessageTypeStats[] {
+  const lacks = messageRules.flatMap((rule) => vocabulary.listMissingFeatures(rule));
   if (lacks.length === 0) return [];
-  return [...vocabulary.words.values()].filter(
+  return [...vocabulary.messageTypes.values()].filter(
     (word) =>
       word.means === undefined ||
       (lacks.some((need) => shownBy[need] === word.means) &&
@@ -43,7 +45,7 @@ export function suspectsOf({ vocabulary }: Judge): Word[] {
 }
 
 /** What keeps rules off in one type of message, for a reader. */
-export function saySuspect(word: Word): string {
+export function describeUnreadMessageType(word: MessageTypeStats): string {
   const { type, means, because } = word;
   const names = unreadIn(word).map(([name]) => name);
   const fault = means ? 'is read only in part' : 'is not understood';
@@ -51,7 +53,7 @@ export function saySuspect(word: Word): string {
   return `${type} ${fault}${because ? `, because ${because}` : ''}.${rest}`;
 }
 
-function guessKind(type: string): Kind | undefined {
+function guessKind(type: string): RaftMessageKind | undefined {
   const request = /pre.?vote/i.test(type)
     ? 'PreVote'
     : /vote|elect/i.test(type)
@@ -65,17 +67,17 @@ function guessKind(type: string): Kind | undefined {
 }
 
 /** A line for a field: its name, perhaps with a value, and what it might mean. */
-function guessField(name: string, value: unknown, kind = ''): [string, Field | undefined] {
+function guessField(name: string, value: unknown, kind = ''): [string, RaftFieldName | undefined] {
   const isVote = kind.includes('Vote');
   if (name.startsWith('entries.')) return [name, /term|epoch/i.test(name) ? 'term' : undefined];
   if (/reply/i.test(kind)) {
     const answer = isVote ? 'voteGranted' : 'success';
-    const isAnswer = ['voteGranted', 'success'].includes(usualField(name)?.[0] ?? '');
-    if (isAnswer && isConstant(value)) return [`${name}=${value}`, answer];
+    const isAnswer = ['voteGranted', 'success'].includes(inferRaftField(name)?.[0] ?? '');
+    if (isAnswer && looksLikeEnumValue(value)) return [`${name}=${value}`, answer];
     if (typeof value !== 'boolean') return [name, undefined];
     return [/reject|den[iy]|refus|fail/i.test(name) ? `${name}=false` : name, answer];
   }
-  if (isData(value) && kind === 'AppendEntries')
+  if (looksLikePayload(value) && kind === 'AppendEntries')
     return [name, Array.isArray(value) ? 'entries' : 'ignore'];
   if (typeof value !== 'number' || value === 0 || !(isVote || kind === 'AppendEntries'))
     return [name, undefined];
@@ -86,20 +88,20 @@ function guessField(name: string, value: unknown, kind = ''): [string, Field | u
 }
 
 /** True if another field of the message already has this meaning. */
-const isTaken = ({ read }: Word, guess = '') => guess !== 'ignore' && read.has(guess);
+const isTaken = ({ read }: MessageTypeStats, guess = '') => guess !== 'ignore' && read.has(guess);
 
 /** The text of the draft, which keeps the names that were `given`. Undefined if there is nothing to ask. */
-export function namesDraft(judge: Judge, given: Names): string | undefined {
+export function draftNamesFile(judge: StressJudge, given: NameMapping): string | undefined {
   const types = new Map<string, string>(given.types);
   const fields = new Map<string, string>(given.fields);
   const ask = (section: Map<string, string>, name: string, guess = '') => {
-    if (!section.has(name)) section.set(name, `${guess}${undecided}`);
+    if (!section.has(name)) section.set(name, `${guess}${undecidedMark}`);
   };
-  for (const word of suspectsOf(judge)) {
+  for (const word of listUnreadMessageTypes(judge)) {
     // A names file has the innermost type of a message in an envelope.
     const type = word.type.slice(word.type.lastIndexOf('/') + 1);
-    const known = word.means ?? given.types.get(type) ?? usualKind(type);
-    const hasType = type !== noType;
+    const known = word.means ?? given.types.get(type) ?? inferMessageKind(type);
+    const hasType = type !== missingTypeLabel;
     if (!known && hasType) ask(types, type, guessKind(type));
     for (const [name, value] of unreadIn(word)) {
       const [key, guess] = guessField(name, value, known ?? guessKind(type));

@@ -1,16 +1,16 @@
 // Draws a moment as a space-time diagram in HTML. Arrows span rows of a grid, so text can wrap and open without a script.
 
-import { markup } from '../../../lib/story/diagram/markup.ts';
-import type { StressMoment } from './moment.ts';
-import type { Output, MomentRow, DrawnMessage } from './moment-rows.ts';
-import { firstLines } from './moment-rows.ts';
-import { serverOf } from './servers.ts';
-import { plural, saySeconds } from './words.ts';
+import { escapeMarkup } from '../../../lib/presentation/diagram/markup.ts';
+import type { RecordingExcerpt } from './excerpt.ts';
+import type { StderrExcerpt, ExcerptRow, DrawnMessage } from './excerpt-rows.ts';
+import { leadingStderrLines } from './excerpt-rows.ts';
+import { formatLabServerName } from './servers.ts';
+import { formatGroupedCount, formatMsAsSeconds } from './format.ts';
 
 /** All clients share one lane, the last. */
 const clients = 'client';
 
-export function diagramOf(moment: StressMoment): string {
+export function renderExcerptDiagram(moment: RecordingExcerpt): string {
   const { nodes, rows } = moment;
   const hasClients = rows.some(
     ({ message }) => message && !(nodes.includes(message.from) && nodes.includes(message.to)),
@@ -21,8 +21,8 @@ export function diagramOf(moment: StressMoment): string {
   const hasStderr = rows.some(({ stderr }) => stderr.length > 0);
   const names = lanes
     .map((lane) => {
-      const server = serverOf(moment, lane);
-      return `<span><b>${markup(lane)}</b>${server ? `<small>${server}</small>` : ''}</span>`;
+      const server = formatLabServerName(moment, lane);
+      return `<span><b>${escapeMarkup(lane)}</b>${server ? `<small>${server}</small>` : ''}</span>`;
     })
     .join('');
   const head = (kind: string) =>
@@ -40,7 +40,7 @@ A lane is thick while the node's latest messages are a leader's, dashed while it
 × is a lost message, and a dashed arrow is still on its way. ${hasStderr ? 'Standard error has its own pipe, so a line may be a little early or late.' : 'No node wrote to standard error.'}</p>`;
 }
 
-function rowOf(row: MomentRow, place: number, lanes: readonly string[]): string {
+function rowOf(row: ExcerptRow, place: number, lanes: readonly string[]): string {
   const { kind, ms, says, message, faults, seen, stderr } = row;
   const lifelines = lanes.map((lane) => {
     const state = faults.down.includes(lane)
@@ -54,13 +54,14 @@ function rowOf(row: MomentRow, place: number, lanes: readonly string[]): string 
     return `<i class="${state}${sides.length === 1 ? ` side-${sides[0]}` : ''}"></i>`;
   });
   const number = message?.exhibit ? `<b class="number">${message.exhibit.number}</b> ` : '';
-  const what = kind === 'send' && message ? sending(says, message, number) : number + markup(says);
+  const what =
+    kind === 'send' && message ? sending(says, message, number) : number + escapeMarkup(says);
   const outputs = stderr.map(outputOf).join('');
   const written =
     kind === 'start' && outputs
       ? `<details><summary class="quiet">Earlier lines</summary>${outputs}</details>`
       : outputs;
-  return `<div class="row is-${kind}${number && ' proof'}" role="listitem" style="grid-row:${place + 1}"><span class="time">${kind === 'fold' ? '' : saySeconds(ms)}</span><span class="lanes">${lifelines.join('')}</span><div class="what">${what}</div><div class="stderr">${written}</div></div>`;
+  return `<div class="row is-${kind}${number && ' proof'}" role="listitem" style="grid-row:${place + 1}"><span class="time">${kind === 'fold' ? '' : formatMsAsSeconds(ms)}</span><span class="lanes">${lifelines.join('')}</span><div class="what">${what}</div><div class="stderr">${written}</div></div>`;
 }
 
 function sending(
@@ -68,36 +69,39 @@ function sending(
   { fields, json, code, line, exhibit }: DrawnMessage,
   number: string,
 ): string {
-  const shows = exhibit ? `<p>${number}<b>${markup(exhibit.shows)}</b></p>` : '';
-  const places = code ? `<samp>${markup(code)}</samp>` : '';
+  const shows = exhibit ? `<p>${number}<b>${escapeMarkup(exhibit.shows)}</b></p>` : '';
+  const places = code ? `<samp>${escapeMarkup(code)}</samp>` : '';
   // The lines of the context would bury those of the proof.
   const [folded, open] = exhibit ? ['', places] : [places, ''];
-  return `${shows}<details><summary>${markup(says)}${fields && `: ${markup(fields)}`}</summary>${folded}<code>${markup(json)}</code><span class="quiet">Line ${line} of the recording</span></details>${open}`;
+  return `${shows}<details><summary>${escapeMarkup(says)}${fields && `: ${escapeMarkup(fields)}`}</summary>${folded}<code>${escapeMarkup(json)}</code><span class="quiet">Line ${line} of the recording</span></details>${open}`;
 }
 
 /** A node's lines, with the place where some are left out. */
-export const linesIn = ({ lines, leftOut }: Output): { time: string; text: string }[] =>
+export const listStderrLines = ({
+  lines,
+  leftOut,
+}: StderrExcerpt): { time: string; text: string }[] =>
   lines.flatMap(({ ms, text }, place) => [
-    ...(place === firstLines && leftOut > 0
+    ...(place === leadingStderrLines && leftOut > 0
       ? [{ time: '', text: `… ${leftOut.toLocaleString('en-US')} more in the recording …` }]
       : []),
-    { time: saySeconds(ms), text },
+    { time: formatMsAsSeconds(ms), text },
   ]);
 
-function outputOf(output: Output): string {
+function outputOf(output: StderrExcerpt): string {
   const { node, lines, leftOut } = output;
-  const name = `<b>${markup(node)}</b>`;
-  const all = linesIn(output).map(
+  const name = `<b>${escapeMarkup(node)}</b>`;
+  const all = listStderrLines(output).map(
     ({ time, text }) =>
-      `<samp>${name} <span class="quiet">${time}</span> ${text.split(' ').map(markup).join(' ')}</samp>`,
+      `<samp>${name} <span class="quiet">${time}</span> ${text.split(' ').map(escapeMarkup).join(' ')}</samp>`,
   );
   if (lines.length <= 4 && lines.every(({ text }) => text.length <= 80)) return all.join('');
-  return `<details><summary>${name} <span class="quiet">${plural(lines.length + leftOut, 'line')}</span> ${markup(lines[0]?.text.slice(0, 100) ?? '')}</summary>${all.join('')}</details>`;
+  return `<details><summary>${name} <span class="quiet">${formatGroupedCount(lines.length + leftOut, 'line')}</span> ${escapeMarkup(lines[0]?.text.slice(0, 100) ?? '')}</summary>${all.join('')}</details>`;
 }
 
 /** An arrow for each copy of the message that a row sends. */
 function arrowsFrom(
-  rows: readonly MomentRow[],
+  rows: readonly ExcerptRow[],
   place: number,
   xOf: (name: string) => number,
   laneWidth: number,

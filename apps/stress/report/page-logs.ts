@@ -1,21 +1,21 @@
 // Draws the logs of a moment as a table in HTML, with a legend for the kinds of cell that it has.
 
-import { markup } from '../../../lib/story/diagram/markup.ts';
-import type { Cell, KnownLog } from './moment-logs.ts';
-import type { StressMoment } from './moment.ts';
-import { serverOf } from './servers.ts';
-import { saySeconds } from './words.ts';
+import { escapeMarkup } from '../../../lib/presentation/diagram/markup.ts';
+import type { KnownLogCell, KnownLog } from './excerpt-logs.ts';
+import type { RecordingExcerpt } from './excerpt.ts';
+import { formatLabServerName } from './servers.ts';
+import { formatMsAsSeconds } from './format.ts';
 
 /** The style has this many colors for terms. */
 const colors = 4;
 
-function cellOf(cell: Cell): string {
+function cellOf(cell: KnownLogCell): string {
   const color = cell.kind === 'entry' ? ` term-${Math.abs(cell.term) % colors}` : '';
   const sign = { entry: '', lacks: '≠', 'past-end': '–', unknown: '?' }[cell.kind];
   return `<span class="log-cell is-${cell.kind}${color}" title="${meaningOf(cell)}">${sign}${'term' in cell ? cell.term : ''}</span>`;
 }
 
-function meaningOf(cell: Cell): string {
+function meaningOf(cell: KnownLogCell): string {
   if (cell.kind === 'entry') return `an entry of term ${cell.term}`;
   if (cell.kind === 'lacks') return `no entry of term ${cell.term}, but maybe another one`;
   return cell.kind === 'past-end'
@@ -23,7 +23,7 @@ function meaningOf(cell: Cell): string {
     : 'unknown: there may or may not be an entry';
 }
 
-export function logsOf(moment: StressMoment): string {
+export function renderExcerptLogs(moment: RecordingExcerpt): string {
   if (!moment.logs) return '';
   const { indexes, marked, logs } = moment.logs;
   const columns = (tag: string, contentAt: (place: number) => string) =>
@@ -43,14 +43,14 @@ export function logsOf(moment: StressMoment): string {
       const isRival = other?.kind === 'entry' && other.term === cell.term;
       return isRival && (other.command ?? cell.command) !== cell.command;
     });
-    return differs ? `<small>${markup(cell.command)}</small>` : '';
+    return differs ? `<small>${escapeMarkup(cell.command)}</small>` : '';
   };
   const rows = logs.map((log, place) => {
     const { node, cells } = log;
     const when =
       logs[place + 1]?.node === node ? ' before' : logs[place - 1]?.node === node ? ' after' : '';
-    const server = serverOf(moment, node);
-    const name = `<b>${markup(node)}</b>${when}${server ? ` <small class="quiet">${server}</small>` : ''}`;
+    const server = formatLabServerName(moment, node);
+    const name = `<b>${escapeMarkup(node)}</b>${when}${server ? ` <small class="quiet">${server}</small>` : ''}`;
     const drawn = columns(
       'td',
       (at) => cellOf(cells[at] ?? { kind: 'unknown' }) + commandIn(log, at),
@@ -71,9 +71,9 @@ ${rows.join('\n')}
 <p class="quiet key">The proof is about the framed ${marked.length === 1 ? 'index' : 'indexes'}. A row has what a node sent as a leader, acknowledged as a follower, or called its last entry as a candidate. Its log may have changed since, and an acknowledgment may not have reached the leader.</p>`;
 }
 
-function sourceOf({ source }: KnownLog, { rows }: StressMoment): string {
+function sourceOf({ source }: KnownLog, { rows }: RecordingExcerpt): string {
   if (!source) return '';
   const exhibit = rows.find(({ message }) => message?.line === source.line)?.message?.exhibit;
   const number = exhibit ? ` <b class="number">${exhibit.number}</b>` : '';
-  return `${saySeconds(source.ms)}, as ${source.as} in term ${source.term}${number}`;
+  return `${formatMsAsSeconds(source.ms)}, as ${source.as} in term ${source.term}${number}`;
 }

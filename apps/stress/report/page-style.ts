@@ -1,6 +1,6 @@
 // How a moment looks, on its own page and in the notebook, in light and dark mode.
 
-export const momentStyle = `
+export const excerptCss = `
 .moment { --paper: light-dark(#fff, #0f141b); --ink: light-dark(#1f2328, #e6ebf1); --dim: light-dark(#59636e, #a3adb8);
   --rule: light-dark(#aab3bd, #56616d); --shade: light-dark(#f3f5f8, #1a212a); --proof: light-dark(#b81f1f, #ff8a80);
   --lead: light-dark(#0a55b5, #79b8ff); background: var(--paper); color: var(--ink); overflow-wrap: anywhere; }

@@ -1,13 +1,16 @@
 // Writes what a lab has printed in a run as plain text, each line with its time and its server.
 
-import type { Source } from '../../../lib/lines.ts';
+import type { LineSource } from '../../../lib/lines.ts';
 import { readRecording } from '../judge/recording.ts';
-import { saySeconds } from './words.ts';
+import { formatMsAsSeconds } from './format.ts';
 
 /** Ends with all of the tester's words, if the test has failed. */
-export async function readPrints(source: Source, write: (line: string) => void): Promise<void> {
+export async function exportLabPrints(
+  source: LineSource,
+  write: (line: string) => void,
+): Promise<void> {
   const line = (ms: number, who: string, text: string) =>
-    write(`${saySeconds(ms).padStart(9)}  ${who}: ${text}\n`);
+    write(`${formatMsAsSeconds(ms).padStart(9)}  ${who}: ${text}\n`);
   await readRecording(source, (event) => {
     if (event.type === 'stderr') {
       const { ms, node, group, text } = event;

@@ -1,18 +1,18 @@
 // Says what many runs in virtual time have shown together.
 
-import type { LabeledLine, Section } from '../../../lib/terminal/section.ts';
-import type { Judge } from '../judge/judge.ts';
-import type { Tried } from '../virtual/scenario-run.ts';
-import type { Tally } from '../virtual/search.ts';
-import { sayApplied } from './applied.ts';
-import { messageRules, sayCoverage } from './coverage.ts';
-import { adviceSections } from './slowness.ts';
-import type { LessonOf } from './lessons.ts';
-import { messageSections, summarizeStressRun, verdictOf } from './summary.ts';
-import { plural, saySeconds } from './words.ts';
+import type { LabeledLine, SummarySection } from '../../../lib/terminal/section.ts';
+import type { StressJudge } from '../judge/judge.ts';
+import type { ScenarioOutcome } from '../virtual/scenario-run.ts';
+import type { SeedSearchTally } from '../virtual/search.ts';
+import { describeApplyCoverage } from './applied.ts';
+import { messageRules, describeRuleCoverage } from './coverage.ts';
+import { buildAdviceSections } from './slowness.ts';
+import type { LessonLinker } from './lessons.ts';
+import { buildMessageSections, summarizeStressRun, computeStressVerdict } from './summary.ts';
+import { formatGroupedCount, formatMsAsSeconds } from './format.ts';
 
 /** `45 s`, `12 min`, or `3.5 h` */
-export function sayDuration(ms: number): string {
+export function formatCoarseDuration(ms: number): string {
   const seconds = Math.round(ms / 1000);
   if (seconds < 120) return `${seconds} s`;
   return seconds < 7200 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3600).toFixed(1)} h`;
@@ -26,29 +26,29 @@ const uncheckedLine: LabeledLine = [
 /** In a few runs, a stall in Start makes writes wait. A lab that waits for its heartbeat does so in most. */
 const minShareOfSlowCommands = 0.25;
 
-export const lastingAdvice = ({ advice, runs }: Pick<Tally, 'advice' | 'runs'>) =>
+export const listRecurringAdvice = ({ advice, runs }: Pick<SeedSearchTally, 'advice' | 'runs'>) =>
   [...advice.values()].filter(
     (each) => each.first.topic !== 'commands' || each.runs >= minShareOfSlowCommands * runs,
   );
 
-const interruptionLines = ({ isInterrupted, runs, planned }: Tally): LabeledLine[] =>
+const interruptionLines = ({ isInterrupted, runs, planned }: SeedSearchTally): LabeledLine[] =>
   isInterrupted
     ? [
         [
           'stopped',
-          `The search was interrupted after ${runs.toLocaleString('en-US')} of ${plural(planned, 'run')}, so the exit code is 2. With --runs, it makes fewer.`,
+          `The search was interrupted after ${runs.toLocaleString('en-US')} of ${formatGroupedCount(planned, 'run')}, so the exit code is 2. With --runs, it makes fewer.`,
         ],
       ]
     : [];
 
 /** One run that can't be judged must not hide what the others have shown. */
-function partlySections(tally: Tally): Section[] {
+function partlySections(tally: SeedSearchTally): SummarySection[] {
   const { runs, undecided, firstUndecided, failure } = tally;
   if (failure || !firstUndecided || undecided === runs) return [];
   const which = undecided === 1 ? 'that run' : 'the first of them';
   return [
     {
-      heading: `${undecided.toLocaleString('en-US')} of ${plural(runs, 'run')} could not be judged to the end, and no broken rule was found`,
+      heading: `${undecided.toLocaleString('en-US')} of ${formatGroupedCount(runs, 'run')} could not be judged to the end, and no broken rule was found`,
       lines: [
         ['', `Below is ${which}, with seed ${firstUndecided.seed}.`],
         ...interruptionLines(tally),
@@ -58,58 +58,72 @@ function partlySections(tally: Tally): Section[] {
 }
 
 /** `judge` has seen the run that is shown. A clean one stands for all runs; any other is reported as it is. */
-export function searchSummary(tally: Tally, judge: Judge, lessonOf: LessonOf): Section[] {
-  const isClean = verdictOf(judge) === 'holds';
+export function summarizeSeedSearch(
+  tally: SeedSearchTally,
+  judge: StressJudge,
+  lessonOf: LessonLinker,
+): SummarySection[] {
+  const isClean = computeStressVerdict(judge) === 'holds';
   if (judge.finding) return summarizeStressRun(judge, lessonOf);
   if (tally.planned === 1) {
     const note = isClean ? [{ heading: 'In virtual time', lines: [uncheckedLine] }] : [];
     return [...summarizeStressRun(judge, lessonOf), ...note];
   }
   if (!isClean || tally.undecided > 0 || tally.failure)
-    return [...partlySections(tally), ...summarizeStressRun(judge, lessonOf), runsSection(tally)];
-  const advice = lastingAdvice(tally).map(({ first, seed, runs }) => ({
+    return [
+      ...partlySections(tally),
+      ...summarizeStressRun(judge, lessonOf),
+      buildAllRunsSection(tally),
+    ];
+  const advice = listRecurringAdvice(tally).map(({ first, seed, runs }) => ({
     ...first,
-    says: `In ${runs.toLocaleString('en-US')} of ${plural(tally.runs, 'run')}, first with seed ${seed}: ${first.says}`,
+    says: `In ${runs.toLocaleString('en-US')} of ${formatGroupedCount(tally.runs, 'run')}, first with seed ${seed}: ${first.says}`,
   }));
   return [
     {
-      heading: sayCoverage(judge, `Nothing is broken in ${plural(tally.runs, 'run')}`),
+      heading: describeRuleCoverage(
+        judge,
+        `Nothing is broken in ${formatGroupedCount(tally.runs, 'run')}`,
+      ),
       lines: [
         ['', 'The answers are linearizable, and the cluster serves at the end of each run.'],
         ...interruptionLines(tally),
         uncheckedLine,
       ],
     },
-    ...adviceSections(advice, judge, lessonOf),
-    runsSection(tally),
-    ...messageSections(judge).map((each) => ({
+    ...buildAdviceSections(advice, judge, lessonOf),
+    buildAllRunsSection(tally),
+    ...buildMessageSections(judge).map((each) => ({
       ...each,
       heading: `${each.heading}, in the last run`,
     })),
   ];
 }
 
-export function runsSection(tally: Tally): Section {
+export function buildAllRunsSection(tally: SeedSearchTally): SummarySection {
   const { runs, sums, first, last, undecided, runsByRules } = tally;
   const rules = [...runsByRules]
     .sort(([a], [b]) => b - a)
-    .map(([count, times]) => `${count} in ${plural(times, 'run')}`);
+    .map(([count, times]) => `${count} in ${formatGroupedCount(times, 'run')}`);
   const gaveUp = tally.isHopeless
     ? '. The search has stopped, because several in a row could not go on'
     : '';
   const lines: (LabeledLine | false)[] = [
     [
       'runs',
-      `${plural(runs, 'run')} with ${plural(first?.plan.nodes ?? 0, 'node')}, seeds ${first?.seed} to ${last?.seed}`,
+      `${formatGroupedCount(runs, 'run')} with ${formatGroupedCount(first?.plan.nodes ?? 0, 'node')}, seeds ${first?.seed} to ${last?.seed}`,
     ],
-    undecided > 0 && ['undecided', `${plural(undecided, 'run')}${gaveUp}`],
-    ['time', `${sayDuration(sums.ms)} of virtual time`],
-    ['elections', `${plural(sums.elections, 'election')}, ${plural(sums.leaders, 'leader')}`],
+    undecided > 0 && ['undecided', `${formatGroupedCount(undecided, 'run')}${gaveUp}`],
+    ['time', `${formatCoarseDuration(sums.ms)} of virtual time`],
+    [
+      'elections',
+      `${formatGroupedCount(sums.elections, 'election')}, ${formatGroupedCount(sums.leaders, 'leader')}`,
+    ],
     [
       'traffic',
-      `${plural(sums.messages, 'message')}, ${plural(sums.answered, 'answered operation')}`,
+      `${formatGroupedCount(sums.messages, 'message')}, ${formatGroupedCount(sums.answered, 'answered operation')}`,
     ],
-    ['applied', sayApplied({ isShown: true, ...sums })],
+    ['applied', describeApplyCoverage({ isShown: true, ...sums })],
     ['faults', first?.plan.faults.join(', ') || 'none'],
     rules.length > 1 && [
       'rules',
@@ -120,17 +134,23 @@ export function runsSection(tally: Tally): Section {
 }
 
 /** How the search came to the failure that is shown. */
-export function sayFound({ runs, failure }: Tally, shown: Tried): string {
+export function describeHowFound(
+  { runs, failure }: SeedSearchTally,
+  shown: ScenarioOutcome,
+): string {
   const found = `in run ${runs.toLocaleString('en-US')}, with seed ${failure?.seed}`;
   return failure && failure !== shown
-    ? `${found}, after ${saySeconds(failure.ms)}. The run above is a simpler one that fails in the same way.`
+    ? `${found}, after ${formatMsAsSeconds(failure.ms)}. The run above is a simpler one that fails in the same way.`
     : found;
 }
 
 /** There is none if the two runs of one plan agree. */
-export function unrepeatedSections(first: Tried, second: Tried): Section[] {
-  const say = ({ wrong, verdict, ms, messages }: Tried) =>
-    `${wrong ?? (verdict === 'holds' ? 'Nothing was broken' : 'It could not be judged')}, after ${saySeconds(ms)} and ${plural(messages, 'message')}.`;
+export function buildNondeterminismSections(
+  first: ScenarioOutcome,
+  second: ScenarioOutcome,
+): SummarySection[] {
+  const say = ({ wrong, verdict, ms, messages }: ScenarioOutcome) =>
+    `${wrong ?? (verdict === 'holds' ? 'Nothing was broken' : 'It could not be judged')}, after ${formatMsAsSeconds(ms)} and ${formatGroupedCount(messages, 'message')}.`;
   // The first run keeps its last events in a buffer. If it is cut off, they are lost, and even a proof may be among them.
   const isWhole = ['done', 'proof', 'no-service'].includes(first.ending?.reason ?? '');
   const isSame = isWhole

@@ -1,20 +1,23 @@
 // Says what a lab calls our nodes, so that students can match a proof with their own prints.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
-import type { Header } from '../judge/recording.ts';
+import type { RecordingHeader } from '../judge/recording.ts';
 
-type Cluster = Pick<Header, 'nodes' | 'firstServer'>;
+type Cluster = Pick<RecordingHeader, 'nodes' | 'firstServer'>;
 
 /** `server 0`; undefined for a client, and if the recording doesn't tell. */
-export const serverOf = ({ nodes, firstServer }: Cluster, node: NodeId): string | undefined =>
+export const formatLabServerName = (
+  { nodes, firstServer }: Cluster,
+  node: NodeId,
+): string | undefined =>
   firstServer !== undefined && nodes.includes(node)
     ? `server ${firstServer + nodes.indexOf(node)}`
     : undefined;
 
 /** `n1 is server 0, n2 is server 1`, as a line of a summary, or no line. */
-export function serverLines(cluster: Cluster): (readonly [string, string])[] {
+export function buildServerNameLines(cluster: Cluster): (readonly [string, string])[] {
   const all = cluster.nodes.flatMap((node) => {
-    const server = serverOf(cluster, node);
+    const server = formatLabServerName(cluster, node);
     return server ? `${node} is ${server}` : [];
   });
   return all.length > 0 ? [['your lab', all.join(', ')]] : [];

@@ -1,37 +1,40 @@
 // Says where the time went in a slow run: what the messages show, the usual remedy, and the lesson.
 
-import type { LabeledLine, Section } from '../../../lib/terminal/section.ts';
-import { checks } from '../judge/checks.ts';
-import { crashes } from '../judge/crashes.ts';
-import type { Judge } from '../judge/judge.ts';
-import type { Advice } from '../judge/slowness/advice.ts';
-import type { LessonOf } from './lessons.ts';
-import { lessonLine } from './lessons.ts';
-import { serverLines } from './servers.ts';
-import { exhibitLine } from './words.ts';
+import type { LabeledLine, SummarySection } from '../../../lib/terminal/section.ts';
+import { stressChecks } from '../judge/checks.ts';
+import { crashChecks } from '../judge/crashes.ts';
+import type { StressJudge } from '../judge/judge.ts';
+import type { SlownessAdvice } from '../judge/slowness/advice.ts';
+import type { LessonLinker } from './lessons.ts';
+import { buildLessonLine } from './lessons.ts';
+import { buildServerNameLines } from './servers.ts';
+import { buildEvidenceLine } from './format.ts';
 
 /** There is no section for a healthy program, and none beside a proof, which matters more. */
-export function slownessSections(judge: Judge, lessonOf: LessonOf): Section[] {
+export function buildSlownessSections(
+  judge: StressJudge,
+  lessonOf: LessonLinker,
+): SummarySection[] {
   const { finding, slowness } = judge;
-  const isDown = finding?.rule === checks.progress;
-  if (finding && !isDown && finding.rule !== crashes.spin) return [];
+  const isDown = finding?.rule === stressChecks.progress;
+  if (finding && !isDown && finding.rule !== crashChecks.spin) return [];
   // Of all advice, only a circle can keep a lab busy.
   const advice = slowness
     .advice(isDown)
-    .filter(({ topic }) => topic === 'circle' || finding?.rule !== crashes.spin);
-  return adviceSections(advice, judge, lessonOf);
+    .filter(({ topic }) => topic === 'circle' || finding?.rule !== crashChecks.spin);
+  return buildAdviceSections(advice, judge, lessonOf);
 }
 
-export function adviceSections(
-  advice: readonly Advice[],
-  { finding, header }: Judge,
-  lessonOf: LessonOf,
-): Section[] {
+export function buildAdviceSections(
+  advice: readonly SlownessAdvice[],
+  { finding, header }: StressJudge,
+  lessonOf: LessonLinker,
+): SummarySection[] {
   const lines = advice.flatMap(
     ({ topic, says, exhibits, remedy, lesson = topic }): LabeledLine[] => [
       [topic, says],
-      ...exhibits.map(exhibitLine),
-      ...(remedy ? [['remedy', remedy] as const, lessonLine(lesson, lessonOf)] : []),
+      ...exhibits.map(buildEvidenceLine),
+      ...(remedy ? [['remedy', remedy] as const, buildLessonLine(lesson, lessonOf)] : []),
     ],
   );
   if (lines.length === 0) return [];
@@ -39,7 +42,7 @@ export function adviceSections(
   return [
     {
       heading: 'Where the time went',
-      lines: [note, ...(finding ? [] : serverLines(header)), ...lines],
+      lines: [note, ...(finding ? [] : buildServerNameLines(header)), ...lines],
     },
   ];
 }

@@ -1,29 +1,34 @@
 // Says what a stress run has shown: the broken rule and its proof, how hard the run was, and what the judge has understood.
 
-import type { LabeledLine, Section } from '../../../lib/terminal/section.ts';
-import type { Accusation, Judge } from '../judge/judge.ts';
-import type { FaultEvent, Recorded } from '../judge/recording.ts';
-import { slownessSections } from './slowness.ts';
-import { messageRules, sayCoverage } from './coverage.ts';
-import { saySuspect, suspectsOf } from './names-draft.ts';
-import { groupSections, headingOf, inGroup, silenceLines } from './groups.ts';
-import type { LessonOf } from './lessons.ts';
-import { lessonLine } from './lessons.ts';
-import { serverLines } from './servers.ts';
-import { crashSection, stackSections } from './stacks.ts';
-import { isCrash } from '../judge/crashes.ts';
-import { testerSections } from './tester.ts';
-import { sayApplied } from './applied.ts';
-import { electionsOnlySection, lacksOnlyEntries } from './elections-only.ts';
-import { exhibitLine, plural, saySeconds } from './words.ts';
+import type { LabeledLine, SummarySection } from '../../../lib/terminal/section.ts';
+import type { StressFinding, StressJudge } from '../judge/judge.ts';
+import type { FaultEvent, TimedEvent } from '../judge/recording.ts';
+import { buildSlownessSections } from './slowness.ts';
+import { messageRules, describeRuleCoverage } from './coverage.ts';
+import { describeUnreadMessageType, listUnreadMessageTypes } from './names-draft.ts';
+import {
+  buildGroupSections,
+  formatProofHeading,
+  formatGroupSuffix,
+  buildNoFindingLines,
+} from './groups.ts';
+import type { LessonLinker } from './lessons.ts';
+import { buildLessonLine } from './lessons.ts';
+import { buildServerNameLines } from './servers.ts';
+import { buildCrashSection, buildStackSections } from './stacks.ts';
+import { isCrashCheck } from '../judge/crashes.ts';
+import { buildTesterSections } from './tester.ts';
+import { describeApplyCoverage } from './applied.ts';
+import { buildElectionsOnlySection, lacksOnlyEntries } from './elections-only.ts';
+import { buildEvidenceLine, formatGroupedCount, formatMsAsSeconds } from './format.ts';
 
-export type RunResult = 'holds' | 'broken' | 'undecided';
+export type StressVerdict = 'holds' | 'broken' | 'undecided';
 
 /** With fewer leaders than this, most bugs have had no chance to show. */
 const fewLeaders = 10;
 
 /** Why the run can't be called clean, although nothing is proven. */
-function doubtOf({ header, ending, history }: Judge): string | undefined {
+function doubtOf({ header, ending, history }: StressJudge): string | undefined {
   if (!ending) return 'The recording stops before the end of the run.';
   if (ending.reason === 'trouble') return ending.says ?? 'The run could not go on.';
   if (ending.reason === 'proof')
@@ -32,11 +37,11 @@ function doubtOf({ header, ending, history }: Judge): string | undefined {
   if (history.answered === 0)
     return 'No answer came before its client had given up, so linearizability is undecided.';
   if (history.undecided > 0)
-    return `Linearizability is undecided for ${plural(history.undecided, 'key')}, because too many operations overlapped.`;
+    return `Linearizability is undecided for ${formatGroupedCount(history.undecided, 'key')}, because too many operations overlapped.`;
   return undefined;
 }
 
-export const verdictOf = (judge: Judge): RunResult =>
+export const computeStressVerdict = (judge: StressJudge): StressVerdict =>
   judge.finding || judge.ending?.failure
     ? 'broken'
     : doubtOf(judge) === undefined
@@ -44,74 +49,80 @@ export const verdictOf = (judge: Judge): RunResult =>
       : 'undecided';
 
 /** The most important part comes first. */
-export function summarizeStressRun(judge: Judge, lessonOf: LessonOf): Section[] {
+export function summarizeStressRun(judge: StressJudge, lessonOf: LessonLinker): SummarySection[] {
   const { finding, ending, electionsOnly } = judge;
   const result = finding ? findingSection(judge, finding, lessonOf) : cleanSection(judge);
   const rest = [
-    ...stackSections(judge),
-    ...groupSections(judge),
-    ...slownessSections(judge, lessonOf),
+    ...buildStackSections(judge),
+    ...buildGroupSections(judge),
+    ...buildSlownessSections(judge, lessonOf),
     runSection(judge),
-    ...messageSections(judge),
+    ...buildMessageSections(judge),
   ];
   if (!electionsOnly.isShown) {
-    const tester = testerSections(judge);
+    const tester = buildTesterSections(judge);
     const isPassed = ending?.reason === 'done' && !ending.failure;
     return finding && isPassed ? [result, ...tester, ...rest] : [...tester, result, ...rest];
   }
   return [
     ...(finding || ending?.reason !== 'done' ? [result] : []),
-    electionsOnlySection(judge),
+    buildElectionsOnlySection(judge),
     ...rest,
   ];
 }
 
-function findingSection(judge: Judge, finding: Accusation, lessonOf: LessonOf): Section {
-  if (isCrash(finding.rule)) return crashSection(judge, finding);
+function findingSection(
+  judge: StressJudge,
+  finding: StressFinding,
+  lessonOf: LessonLinker,
+): SummarySection {
+  if (isCrashCheck(finding.rule)) return buildCrashSection(judge, finding);
   const { header } = judge;
   const { rule, says, exhibits, promiser, restartMs, remedy, assumes } = finding;
   const usual = finding.isAboutSnapshot ? 'snapshot' : rule;
   const topic = remedy === undefined ? usual : finding.lesson;
-  const restart = `${promiser} was restarted in between, at ${saySeconds(restartMs ?? 0)}. Check that it writes its term, its vote, and its log before it replies, and reads them back (Fig. 2 Persistent state).`;
+  const restart = `${promiser} was restarted in between, at ${formatMsAsSeconds(restartMs ?? 0)}. Check that it writes its term, its vote, and its log before it replies, and reads them back (Fig. 2 Persistent state).`;
   return {
-    heading: headingOf(finding, inGroup(judge)),
+    heading: formatProofHeading(finding, formatGroupSuffix(judge)),
     isBad: true,
     lines: [
       ['rule', rule.name],
       ['', says],
-      ...exhibits.map((exhibit): LabeledLine => [...exhibitLine(exhibit), { isDrawn: true }]),
-      ...serverLines(header),
+      ...exhibits.map((exhibit): LabeledLine => [...buildEvidenceLine(exhibit), { isDrawn: true }]),
+      ...buildServerNameLines(header),
       ...(restartMs === undefined ? [] : [['restart', restart] as const]),
       ...(assumes === undefined ? [] : [['assumes', assumes] as const]),
       ...(remedy === undefined ? [] : [['remedy', remedy] as const]),
-      ...(topic ? [['paper', rule.paper] as const, lessonLine(topic, lessonOf)] : []),
-      ...(restartMs === undefined ? [] : [lessonLine('restart', lessonOf)]),
+      ...(topic ? [['paper', rule.paper] as const, buildLessonLine(topic, lessonOf)] : []),
+      ...(restartMs === undefined ? [] : [buildLessonLine('restart', lessonOf)]),
     ],
   };
 }
 
-function cleanSection(judge: Judge): Section {
+function cleanSection(judge: StressJudge): SummarySection {
   const doubt = doubtOf(judge);
   if (doubt !== undefined) {
     const lines = [
-      ['', `${doubt} ${sayCoverage(judge, 'Up to there, nothing is broken')}.`],
+      ['', `${doubt} ${describeRuleCoverage(judge, 'Up to there, nothing is broken')}.`],
     ] as const;
     return { heading: 'Could not judge', isBad: true, lines };
   }
   if (judge.header.test !== undefined)
     return {
-      heading: sayCoverage(judge, 'The judge has found no broken rule') + inGroup(judge),
-      lines: silenceLines(judge),
+      heading:
+        describeRuleCoverage(judge, 'The judge has found no broken rule') +
+        formatGroupSuffix(judge),
+      lines: buildNoFindingLines(judge),
     };
   return {
-    heading: sayCoverage(judge, 'Nothing is broken in this run'),
+    heading: describeRuleCoverage(judge, 'Nothing is broken in this run'),
     lines: [['', 'The answers are linearizable, and the cluster serves at the end.']],
   };
 }
 
-function runSection(judge: Judge): Section {
+function runSection(judge: StressJudge): SummarySection {
   const { header, elections, history, faults, messages, ms } = judge;
-  const count = (type: Recorded['type']) => faults.get(type) ?? 0;
+  const count = (type: TimedEvent['type']) => faults.get(type) ?? 0;
   const tally: Record<FaultEvent['type'] | 'drop' | 'copy', readonly [number, string] | undefined> =
     {
       partition: [count('partition'), 'partition'],
@@ -125,28 +136,34 @@ function runSection(judge: Judge): Section {
       calm: undefined,
     };
   const counts = Object.values(tally).flatMap((each) =>
-    each && each[0] > 0 ? plural(...each) : [],
+    each && each[0] > 0 ? formatGroupedCount(...each) : [],
   );
   const { terms, leaders } = elections;
-  const isFew = verdictOf(judge) === 'holds' && terms.size > 0 && leaders.size < fewLeaders;
+  const isFew =
+    computeStressVerdict(judge) === 'holds' && terms.size > 0 && leaders.size < fewLeaders;
   const advice =
     isFew && header.test === undefined
       ? '. That is few: run it longer, or shorten the election timeout.'
       : '';
-  const seen = `${plural(terms.size, 'election')}, ${plural(leaders.size, 'leader')}${advice}`;
-  const answered = `, ${plural(history.answered, 'answered operation')}`;
+  const seen = `${formatGroupedCount(terms.size, 'election')}, ${formatGroupedCount(leaders.size, 'leader')}${advice}`;
+  const answered = `, ${formatGroupedCount(history.answered, 'answered operation')}`;
   const isBlind = messages > 0 && terms.size + leaders.size === 0;
   return {
     heading: 'The run',
     lines: [
       [
         'time',
-        `${(ms / 1000).toFixed(1)} s with ${plural(header.nodes.length, 'node')}, seed ${header.seed}`,
+        `${(ms / 1000).toFixed(1)} s with ${formatGroupedCount(header.nodes.length, 'node')}, seed ${header.seed}`,
       ],
       ['elections', isBlind ? 'unknown, because the messages are not understood' : seen],
-      ['traffic', `${plural(messages, 'message')}${header.test === undefined ? answered : ''}`],
+      [
+        'traffic',
+        `${formatGroupedCount(messages, 'message')}${header.test === undefined ? answered : ''}`,
+      ],
       // In a later lab, the verdict says already that this is not watched.
-      ...(header.group === undefined ? [['applied', sayApplied(judge.applies)] as const] : []),
+      ...(header.group === undefined
+        ? [['applied', describeApplyCoverage(judge.applies)] as const]
+        : []),
       ['faults', counts.join(', ') || 'none'],
     ],
   };
@@ -156,15 +173,17 @@ function runSection(judge: Judge): Section {
 const seeNames = ['', "See: npx raft-notebook notebook 'stress-reference#other-names'"] as const;
 const namesAdvice = [['', 'Say what these mean with --names.'], seeNames] as const;
 
-export function messageSections(judge: Judge): Section[] {
-  const { vocabulary, finder, finding, messages } = judge;
+export function buildMessageSections(judge: StressJudge): SummarySection[] {
+  const { messageCoverage: vocabulary, finder, finding, messages } = judge;
   if (messages === 0 || lacksOnlyEntries(judge)) return [];
   const off = new Map<string, string[]>();
   for (const rule of messageRules) {
-    const [lack] = vocabulary.lacks(rule);
+    const [lack] = vocabulary.listMissingFeatures(rule);
     if (lack !== undefined) off.set(lack, [...(off.get(lack) ?? []), rule.name]);
   }
-  const words = [...vocabulary.words.values()].sort((a, b) => a.type.localeCompare(b.type, 'en'));
+  const words = [...vocabulary.messageTypes.values()].sort((a, b) =>
+    a.type.localeCompare(b.type, 'en'),
+  );
   const passedOn = words.filter(({ isPassedOn }) => isPassedOn).map(({ type }) => type);
   const lines: (readonly [string, string])[] = words
     .filter(({ isPassedOn }) => !isPassedOn)
@@ -191,7 +210,7 @@ export function messageSections(judge: Judge): Section[] {
   if (off.size === 0 && !finding?.rule.needs.length && judge.header.group !== undefined) return [];
   // After a proof, there is a bug to fix first. And the run may not have come to some messages.
   if (off.size === 0 || finding) return [understood];
-  const suspects = suspectsOf(judge);
+  const suspects = listUnreadMessageTypes(judge);
   return [
     understood,
     {
@@ -201,7 +220,7 @@ export function messageSections(judge: Judge): Section[] {
           ([lack, names]) =>
             ['', `No message showed ${lack}, which these need: ${names.join('; ')}.`] as const,
         ),
-        ...suspects.map((word) => ['cause', saySuspect(word)] as const),
+        ...suspects.map((word) => ['cause', describeUnreadMessageType(word)] as const),
         ...(suspects.length > 0 ? namesAdvice : []),
       ],
     },

@@ -1,7 +1,7 @@
 // Says what the course's tester made of a run. The judge has a verdict of its own.
 
-import type { Section } from '../../../lib/terminal/section.ts';
-import type { Judge } from '../judge/judge.ts';
+import type { SummarySection } from '../../../lib/terminal/section.ts';
+import type { StressJudge } from '../judge/judge.ts';
 
 const beside =
   'The finding below is from the same run. That does not show that it made the test fail.';
@@ -20,7 +20,11 @@ function shortened(words: string): string {
 }
 
 /** There is none if the run is no test of the course, or if the judge's section says why it has ended. */
-export function testerSections({ header: { test }, ending, finding }: Judge): Section[] {
+export function buildTesterSections({
+  header: { test },
+  ending,
+  finding,
+}: StressJudge): SummarySection[] {
   if (test !== undefined && finding && ending?.reason === 'trouble')
     return [{ heading: `${test} could not be finished`, lines: [['', ending.says ?? '']] }];
   if (test === undefined || ending?.reason !== 'done') return [];
@@ -29,7 +33,7 @@ export function testerSections({ header: { test }, ending, finding }: Judge): Se
     const heading = `${test} passed${finding ? ' in spite of this' : ''}`;
     return [{ heading, lines: ending.isHistoryUnchecked ? [['history', unchecked]] : [] }];
   }
-  const lines: Section['lines'] = [
+  const lines: SummarySection['lines'] = [
     ['tester', shortened(failure.words)],
     ...(failure.lines === '' ? [] : [['at', failure.lines] as const]),
     ...(ending.says === undefined ? [] : [['calls', ending.says] as const]),

@@ -3,8 +3,8 @@
 import { dirname } from 'node:path';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import type { GoFile } from '../lab/source.ts';
-import type { Edit } from './processes.ts';
-import { isOfTester1, networkEdits, optionalEdits, testerEdits } from './processes.ts';
+import type { CourseFileEdit } from './single-process.ts';
+import { isTester1File, labrpcEdits, optionalTesterEdits, testerEdits } from './single-process.ts';
 
 interface Hook {
   /** For the message if it is missing. */
@@ -108,7 +108,7 @@ const fits = ({ at }: Hook, files: readonly GoFile[]) =>
 function required(hooks: readonly Hook[], files: readonly GoFile[]): readonly Hook[] {
   const missing = hooks.find((each) => !fits(each, files));
   if (!missing) return hooks;
-  const places = new Set(files.map(({ path }) => (isOfTester1(path) ? dirname(path) : path)));
+  const places = new Set(files.map(({ path }) => (isTester1File(path) ? dirname(path) : path)));
   throw new UsageError(
     `The tests can't be watched, because we find no ${missing.what} in ${[...places].join(' or ')}. Restore the course's version, or run our own scenario: name your Raft's folder, and leave out --tests.`,
   );
@@ -154,11 +154,11 @@ const commonHooks = [
 
 type Part = readonly [files: readonly GoFile[], hooks: readonly Hook[]];
 
-const hooksOf = (edits: readonly Edit[]) => edits.map((edit) => hook(...edit));
+const hooksOf = (edits: readonly CourseFileEdit[]) => edits.map((edit) => hook(...edit));
 
 const processParts = (network: readonly GoFile[], launcher: readonly GoFile[]): Part[] => [
-  [network, required(hooksOf(networkEdits), network)],
-  [launcher, [...required(hooksOf(testerEdits), launcher), ...hooksOf(optionalEdits)]],
+  [network, required(hooksOf(labrpcEdits), network)],
+  [launcher, [...required(hooksOf(testerEdits), launcher), ...hooksOf(optionalTesterEdits)]],
 ];
 
 /** The course's files, by their part in a test. */
@@ -173,14 +173,20 @@ export interface CourseFiles {
   readonly launcher: readonly GoFile[];
 }
 
-export interface Hooks {
+export interface CourseHooks {
   readonly watchesApplyCh: boolean;
   /** The text of one of the course's files, with its hooks. */
   readonly addTo: (file: GoFile) => string;
 }
 
 /** Throws UsageError. */
-export function hooksFor({ network, persister, tester, isService, launcher }: CourseFiles): Hooks {
+export function buildCourseHooks({
+  network,
+  persister,
+  tester,
+  isService,
+  launcher,
+}: CourseFiles): CourseHooks {
   const applies = isService ? [] : applyHooks(tester);
   const groupParts: readonly Part[] = [
     [network, groupNetworkHooks],

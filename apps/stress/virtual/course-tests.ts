@@ -3,27 +3,31 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { copyLab, programImport, virtualTimeImports } from '../lab/copy.ts';
+import { copyLab, programImportPath, virtualTimeImports } from '../lab/copy.ts';
 import type { Lab } from '../lab/find.ts';
-import { compile } from '../lab/go.ts';
-import { folderOf, importsOf } from '../lab/imports.ts';
+import { compileLab } from '../lab/go.ts';
+import { resolveGoImport, listGoImports } from '../lab/imports.ts';
 import type { GoFile } from '../lab/source.ts';
 import {
-  clusterTestsIn,
-  codeOf,
-  goFilesIn,
+  readClusterTests,
+  joinWithoutComments,
+  readGoFiles,
   hasPersister,
   isFolder,
-  isHarness,
+  isHarnessFile,
 } from '../lab/source.ts';
-import { hooksFor } from './course-hooks.ts';
-import { launcherIn, programsFor } from './processes.ts';
+import { buildCourseHooks } from './course-hooks.ts';
+import { findLauncherFiles, readTesterPrograms } from './single-process.ts';
 import type { TesterFiles } from './service-files.ts';
-import { fitted, limitSecondsIn, serviceFiles } from './service-files.ts';
-import { variablesOf } from './shared-variables.ts';
-import { virtualToolchain } from './toolchain.ts';
+import {
+  adaptToVirtualTime,
+  parseTestLimitSeconds,
+  findServiceTesterFiles,
+} from './service-files.ts';
+import { findSharedVariables } from './shared-variables.ts';
+import { prepareVirtualToolchain } from './toolchain.ts';
 
-export interface BuiltTests {
+export interface BuiltCourseTests {
   /** Its one argument is the name of a test. */
   readonly program: string;
   /** Those that match the pattern, in the order of their file. */
@@ -38,40 +42,45 @@ export interface BuiltTests {
 const laterLabs = ' For the tests of a later lab, name its folder, such as src/kvraft.';
 const ownScenario = 'Leave out --tests to run our own scenario.';
 
-/** Builds in the empty folder `into`. `pattern` is a regular expression, as for `go test -run`. Throws UsageError or NoVirtualTime. */
-export async function buildTests(lab: Lab, into: string, pattern: string): Promise<BuiltTests> {
+/** Builds in the empty folder `into`. `pattern` is a regular expression, as for `go test -run`. Throws UsageError or NoVirtualTimeError. */
+export async function buildCourseTests(
+  lab: Lab,
+  into: string,
+  pattern: string,
+): Promise<BuiltCourseTests> {
   const { service } = lab;
   const folder = service ?? lab.raft;
   const advice = service === undefined ? ` ${ownScenario}` : '';
-  const tester = goFilesIn(folder).filter(isHarness);
-  const testFiles = clusterTestsIn(folder);
-  const all = codeOf(testFiles).match(/(?<=^func )Test\w*(?=\(\w+ \*testing\.T\))/gm) ?? [];
+  const tester = readGoFiles(folder).filter(isHarnessFile);
+  const testFiles = readClusterTests(folder);
+  const all =
+    joinWithoutComments(testFiles).match(/(?<=^func )Test\w*(?=\(\w+ \*testing\.T\))/gm) ?? [];
   if (tester.length === 0 || all.length === 0)
     throw new UsageError(`The course's tests are not in ${folder}.${advice}`);
   const tests = matching(all, pattern, service === undefined ? laterLabs : '');
 
-  const programs = programsFor([...tester, ...testFiles], lab);
+  const programs = readTesterPrograms([...tester, ...testFiles], lab);
   const { network, persister, shared } =
     service === undefined
       ? raftFiles(lab, tester)
-      : serviceFiles(lab, service, [...testFiles, ...programs]);
+      : findServiceTesterFiles(lab, service, [...testFiles, ...programs]);
   if (network.length === 0)
     throw new UsageError(`The course's labrpc is not beside ${folder}.${advice}`);
   const isService = service !== undefined;
-  const { addTo, watchesApplyCh } = hooksFor({
+  const { addTo, watchesApplyCh } = buildCourseHooks({
     network,
     persister,
     tester: isService ? [...tester, ...shared] : tester,
     isService,
-    launcher: launcherIn(shared),
+    launcher: findLauncherFiles(shared),
   });
   const files = [...network, ...shared, ...persister, ...tester, ...testFiles];
   const course = [...new Map(files.map((file) => [file.path, file])).values()].map((file) => ({
     path: file.path,
-    text: isService ? fitted(addTo(file)) : addTo(file),
+    text: isService ? adaptToVirtualTime(addTo(file)) : addTo(file),
   }));
 
-  const { versions, flags } = await virtualToolchain(lab, into);
+  const { versions, flags } = await prepareVirtualToolchain(lab, into);
   const labImport = copyLab(lab, into, Math.min(versions.wanted, versions.installed), {
     ...virtualTimeImports('labrpc'),
     course,
@@ -79,16 +88,17 @@ export async function buildTests(lab: Lab, into: string, pattern: string): Promi
   });
   const settings = {
     WatchesApplyCh: watchesApplyCh,
-    RejectsRepeats: codeOf(tester).includes('expected index'),
+    RejectsRepeats: joinWithoutComments(tester).includes('expected index'),
     IsService: isService,
-    LimitSeconds: limitSecondsIn([...tester, ...shared]),
+    LimitSeconds: parseTestLimitSeconds([...tester, ...shared]),
   };
   writeFileSync(
     join(into, 'main.go'),
-    mainFor(labImport, programs.map(programImport), all, settings),
+    mainFor(labImport, programs.map(programImportPath), all, settings),
   );
-  const sharedVariables = programs.length > 0 ? variablesOf(programs, lab, course) : undefined;
-  const program = await compile(lab, into, versions, flags);
+  const sharedVariables =
+    programs.length > 0 ? findSharedVariables(programs, lab, course) : undefined;
+  const program = await compileLab(lab, into, versions, flags);
   return { program, tests, watchesApplyCh, isService, sharedVariables };
 }
 
@@ -97,7 +107,7 @@ function raftFiles(lab: Lab, tester: readonly GoFile[]): TesterFiles {
   const shared = importedBy(tester, 'tester1', lab).filter(
     ({ path }) => !/^annotat(ion|or)\.go$/.test(basename(path)),
   );
-  const persister = [...goFilesIn(lab.raft), ...shared].filter(hasPersister);
+  const persister = [...readGoFiles(lab.raft), ...shared].filter(hasPersister);
   return { network: importedBy(tester, 'labrpc', lab), persister, shared };
 }
 
@@ -115,9 +125,9 @@ function matching(all: readonly string[], pattern: string, advice: string): stri
 
 /** The files of the package with that name, or none if it isn't imported or isn't there. */
 function importedBy(files: readonly GoFile[], name: string, lab: Lab): GoFile[] {
-  const path = files.flatMap(importsOf).find((each) => basename(each) === name);
-  const folder = path === undefined ? undefined : folderOf(path, lab.raft, lab);
-  return folder !== undefined && isFolder(folder) ? goFilesIn(folder) : [];
+  const path = files.flatMap(listGoImports).find((each) => basename(each) === name);
+  const folder = path === undefined ? undefined : resolveGoImport(path, lab.raft, lab);
+  return folder !== undefined && isFolder(folder) ? readGoFiles(folder) : [];
 }
 
 /** It has all tests, so that the pattern can't change what a seed does. */

@@ -4,13 +4,13 @@ import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { BoundedOutput } from './bounded-output.ts';
-import { guardedFolder } from './guard.ts';
+import { createGuardedFolder } from './guarded-folder.ts';
 import { maxStacksLength } from './traceback.ts';
-import { usageOf } from './usage.ts';
-import type { Alarm } from './watchdog.ts';
-import { Watchdog } from './watchdog.ts';
+import { readProcessUsage } from './usage.ts';
+import type { WatchdogAlarm } from './watchdog.ts';
+import { LabWatchdog } from './watchdog.ts';
 
-export interface Launch {
+export interface LabLaunchOptions {
   /** An absolute path, because the program runs in a temporary folder. */
   readonly program: string;
   readonly args?: readonly string[];
@@ -35,19 +35,19 @@ export class LabProcess {
   /** The process has ended, and all of its pipes. */
   readonly closed: Promise<unknown>;
   /** Why the watchdog has stopped it. */
-  alarm: Alarm | undefined;
+  alarm: WatchdogAlarm | undefined;
   /** How it has ended, in words that follow its name. */
-  fate = 'has ended';
+  exitReason = 'has ended';
   private readonly child: ChildProcess;
-  private readonly folder = guardedFolder('raft-run-');
-  private readonly watchdog = new Watchdog();
+  private readonly folder = createGuardedFolder('raft-run-');
+  private readonly watchdog = new LabWatchdog();
   private readonly looks: NodeJS.Timeout;
   private idle = { cpuMs: 0, ms: 0, looks: 0 };
   private quit: { readonly looks: number; readonly outputLength: number } | undefined;
   private hasEnded = false;
 
   /** `now` gives the virtual time of the latest event. */
-  constructor({ program, args = [], env }: Launch, now: () => number) {
+  constructor({ program, args = [], env }: LabLaunchOptions, now: () => number) {
     const { path } = this.folder;
     // In a group of its own, it doesn't get Ctrl-C, which would look like a crash.
     const child = spawn(program, args, {
@@ -63,10 +63,10 @@ export class LabProcess {
     for (const pipe of [child.stdout, child.stderr])
       pipe?.setEncoding('utf8').on('data', (text: string) => this.output.add(text));
     this.closed = new Promise((resolve) => child.once('close', resolve));
-    child.on('error', ({ message }) => (this.fate = `could not be started: ${message}`));
+    child.on('error', ({ message }) => (this.exitReason = `could not be started: ${message}`));
     child.on('exit', (code, signal) => {
       if (this.idle.looks <= maxIdleLooks)
-        this.fate = signal
+        this.exitReason = signal
           ? `was ended by ${signal}`
           : `has ended by itself, with exit code ${code}`;
       // What it has started would keep the pipes open.
@@ -99,7 +99,7 @@ export class LabProcess {
 
   private look(ms: number): void {
     const { pid } = this.child;
-    const usage = pid === undefined || this.hasEnded ? undefined : usageOf(pid);
+    const usage = pid === undefined || this.hasEnded ? undefined : readProcessUsage(pid);
     if (!usage) return;
     if (this.quit) {
       this.quit = { ...this.quit, looks: this.quit.looks + 1 };
@@ -110,7 +110,7 @@ export class LabProcess {
     const isIdle = usage.cpuMs === this.idle.cpuMs && ms === this.idle.ms;
     this.idle = { cpuMs: usage.cpuMs, ms, looks: isIdle ? this.idle.looks + 1 : 0 };
     if (this.idle.looks > maxIdleLooks) {
-      this.fate =
+      this.exitReason =
         'was stopped after a minute in which it did nothing. It may wait for something outside of virtual time, such as a socket';
       this.kill();
     }

@@ -2,10 +2,10 @@
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 
 /** The functions whose names begin with "sim" are in these files, which become part of the runtime. */
-const addedFolder = join(root, 'apps/stress/adapter/virtual/runtime');
+const addedFolder = join(packageRoot, 'apps/stress/adapter/virtual/runtime');
 const addedFiles = ['sim.go', 'stacks.go'];
 
 /** A file under GOROOT/src, what to find there, and what to put in its place. `$&` is what was found. */
@@ -112,7 +112,7 @@ const edits: readonly Edit[] = [
 ];
 
 /** Writes the copies to the folder `into`. Returns the file for -overlay, or the first file of Go's that is not as expected. */
-export function writePatch(
+export function writeGoRuntimePatch(
   goRoot: string,
   into: string,
 ): { readonly overlay: string } | { readonly unexpected: string } {

@@ -3,33 +3,33 @@
 import { createWriteStream, openSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import { jsonIn, readLineBatches } from '../../../lib/lines.ts';
-import { Groups } from '../judge/groups.ts';
-import type { Judge } from '../judge/judge.ts';
-import type { Ending, Header, Recorded } from '../judge/recording.ts';
-import { isRecorded } from '../judge/recording.ts';
-import { rulesCheckedBy } from '../report/coverage.ts';
-import type { RunResult } from '../report/summary.ts';
-import { verdictOf } from '../report/summary.ts';
-import { endingOfAlarm, endingOfCrash, trouble } from './endings.ts';
-import type { Launch } from './lab-process.ts';
+import { tryParseJson, readLineBatches } from '../../../lib/lines.ts';
+import { GroupJudges } from '../judge/groups.ts';
+import type { StressJudge } from '../judge/judge.ts';
+import type { EndEvent, RecordingHeader, TimedEvent } from '../judge/recording.ts';
+import { isTimedEvent } from '../judge/recording.ts';
+import { listCheckedRules } from '../report/coverage.ts';
+import type { StressVerdict } from '../report/summary.ts';
+import { computeStressVerdict } from '../report/summary.ts';
+import { diagnoseWatchdogAlarm, diagnoseLabCrash, buildTroubleEvent } from './end-events.ts';
+import type { LabLaunchOptions } from './lab-process.ts';
 import { LabProcess } from './lab-process.ts';
-import { waitingStacks } from './stacks.ts';
-import { stuckStacks } from './stuck-stacks.ts';
-import { tracebackIn } from './traceback.ts';
+import { listWaitingStacks } from './stacks.ts';
+import { listStuckTestStacks } from './stuck-stacks.ts';
+import { parseGoTraceback } from './traceback.ts';
 
 /** Plain data, so it can cross threads. */
-export interface Job extends Launch {
-  readonly header: Header;
+export interface VirtualRunJob extends LabLaunchOptions {
+  readonly header: RecordingHeader;
   /** Lets the program go on after a proof, so that a test of the course comes to its own verdict. */
-  readonly runsOn?: boolean;
+  readonly continuesAfterProof?: boolean;
   /** The file for the recording. Without one, nothing is kept. */
   readonly recording?: string | undefined;
 }
 
-export interface Run {
+export interface VirtualRun {
   /** It always has an `ending`. Of several groups, it is the judge of the one that matters. */
-  readonly judge: Judge;
+  readonly judge: StressJudge;
   /** Null if the program was stopped. */
   readonly exitCode: number | null;
   /** Standard output and standard error. If they are long, the middle is left out. */
@@ -39,12 +39,12 @@ export interface Run {
 /** What a search needs to know about a run. Plain data, so it can cross threads. */
 export interface VirtualRunOutcome {
   readonly seed: number;
-  readonly verdict: RunResult;
+  readonly verdict: StressVerdict;
   /** The name of the broken rule. Two runs with the same one have failed in the same way. */
   readonly rule: string | undefined;
   /** The heading of the proof. */
   readonly wrong: string | undefined;
-  readonly ending: Ending | undefined;
+  readonly ending: EndEvent | undefined;
   /** Virtual time, up to the proof or the end. */
   readonly ms: number;
   readonly messages: number;
@@ -56,9 +56,9 @@ export interface VirtualRunOutcome {
   readonly exitCode: number | null;
 }
 
-export const outcomeOf = ({ judge, exitCode }: Run): VirtualRunOutcome => ({
+export const summarizeVirtualRun = ({ judge, exitCode }: VirtualRun): VirtualRunOutcome => ({
   seed: judge.header.seed,
-  verdict: verdictOf(judge),
+  verdict: computeStressVerdict(judge),
   rule: judge.finding?.rule.name,
   wrong: judge.finding?.rule.wrong,
   ending: judge.ending,
@@ -67,7 +67,7 @@ export const outcomeOf = ({ judge, exitCode }: Run): VirtualRunOutcome => ({
   elections: judge.elections.terms.size,
   leaders: judge.elections.leaders.size,
   answered: judge.history.answered,
-  rules: rulesCheckedBy(judge).length,
+  rules: listCheckedRules(judge).length,
   exitCode,
 });
 
@@ -78,22 +78,25 @@ const lastWordsMs = 50;
 const maxMessagesInCircles = 10_000;
 
 /** Resolves when the process is gone, its folder is removed, and the recording is written. Rejects only if that can't be written. */
-export async function runOnce(job: Job, signal?: AbortSignal): Promise<Run> {
+export async function runInVirtualTime(
+  job: VirtualRunJob,
+  signal?: AbortSignal,
+): Promise<VirtualRun> {
   const file = job.recording === undefined ? undefined : openSync(job.recording, 'w');
-  const groups = new Groups(job.header);
+  const groups = new GroupJudges(job.header);
   const judge = groups.main;
   let line = 1;
   let ms = 0;
   /** The program's own last event. It waits for the stacks, which come through another pipe. */
-  let last: (Recorded & Ending) | undefined;
+  let last: (TimedEvent & EndEvent) | undefined;
   /** Why we have stopped the program. */
-  let stopped: Ending | undefined;
+  let stopped: EndEvent | undefined;
   const lab = new LabProcess(job, () => ms);
-  const stop = (ending: Ending) => {
+  const stop = (ending: EndEvent) => {
     stopped ??= ending;
     lab.kill();
   };
-  const interrupt = () => stop(trouble('The run was interrupted.'));
+  const interrupt = () => stop(buildTroubleEvent('The run was interrupted.'));
   signal?.addEventListener('abort', interrupt);
   if (signal?.aborted) interrupt();
 
@@ -123,24 +126,32 @@ export async function runOnce(job: Job, signal?: AbortSignal): Promise<Run> {
   /** Returns whether the line belongs in the recording. */
   function see(text: string): boolean {
     if (stopped || last || lab.alarm) return false;
-    const event = jsonIn(text);
+    const event = tryParseJson(text);
     if (typeof event === 'number') {
       // The program only shows the watchdog that its clock moves.
       ms = Math.max(ms, event);
       return false;
     }
-    if (!isRecorded(event)) {
-      stop(trouble(`Line ${line + 1} of the run is damaged. That is an error of raft-notebook.`));
+    if (!isTimedEvent(event)) {
+      stop(
+        buildTroubleEvent(
+          `Line ${line + 1} of the run is damaged. That is an error of raft-notebook.`,
+        ),
+      );
       return false;
     }
     const { finding } = judge;
-    if (finding && !job.runsOn) {
+    if (finding && !job.continuesAfterProof) {
       if (file === undefined || event.ms > finding.ms + lastWordsMs)
         stop({ type: 'end', reason: 'proof' });
       if (stopped || event.type !== 'stderr') return false;
     }
-    if (groups.messagesInCircles > maxMessagesInCircles) {
-      stop(trouble('The run was stopped before its end, because the circle floods the network.'));
+    if (groups.messagesInLivelocks > maxMessagesInCircles) {
+      stop(
+        buildTroubleEvent(
+          'The run was stopped before its end, because the circle floods the network.',
+        ),
+      );
       return false;
     }
     ms = event.ms;
@@ -149,20 +160,20 @@ export async function runOnce(job: Job, signal?: AbortSignal): Promise<Run> {
     return !last;
   }
 
-  function lastEvent(): Recorded {
-    if (judge.finding && !job.runsOn) return { ms, type: 'end', reason: 'proof' };
+  function lastEvent(): TimedEvent {
+    if (judge.finding && !job.continuesAfterProof) return { ms, type: 'end', reason: 'proof' };
     if (stopped) return { ms, ...stopped };
-    const traceback = tracebackIn(lab.output.text);
+    const traceback = parseGoTraceback(lab.output.text);
     if (last) {
       if (!traceback || lab.alarm) return last;
-      const choose = last.failure ? stuckStacks : waitingStacks;
-      return { ...last, stacks: choose(traceback.goroutines, traceback.isWhole) };
+      const choose = last.failure ? listStuckTestStacks : listWaitingStacks;
+      return { ...last, stacks: choose(traceback.goroutines, traceback.isComplete) };
     }
     const ending = lab.alarm
-      ? endingOfAlarm(lab.alarm, traceback)
+      ? diagnoseWatchdogAlarm(lab.alarm, traceback)
       : traceback
-        ? endingOfCrash(traceback)
-        : trouble(`The lab ${lab.fate}.`);
+        ? diagnoseLabCrash(traceback)
+        : buildTroubleEvent(`The lab ${lab.exitReason}.`);
     return { ms: Math.max(ms, traceback?.ms ?? 0), ...ending };
   }
 }

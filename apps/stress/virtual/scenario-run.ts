@@ -2,14 +2,14 @@
 
 import type { Fault } from '../faults.ts';
 import { recordingFormat, recordingVersion } from '../judge/recording.ts';
-import type { Advice } from '../judge/slowness/advice.ts';
+import type { SlownessAdvice } from '../judge/slowness/advice.ts';
 import type { PoolTask } from './pool.ts';
-import type { VirtualRunOutcome, Run } from './run-once.ts';
-import { outcomeOf, runOnce } from './run-once.ts';
-import { runtimeEnvironment } from './toolchain.ts';
+import type { VirtualRunOutcome, VirtualRun } from './run-once.ts';
+import { summarizeVirtualRun, runInVirtualTime } from './run-once.ts';
+import { goRuntimeEnvironment } from './toolchain.ts';
 
 /** With the same code and the same Go, this decides everything that happens in a run. */
-export interface Plan {
+export interface VirtualRunPlan {
   readonly seed: number;
   readonly seconds: number;
   readonly nodes: number;
@@ -17,7 +17,7 @@ export interface Plan {
 }
 
 /** A lab that is built with our scenario. */
-export interface Scenario {
+export interface BuiltScenario {
   readonly program: string;
   /** What the recording calls it. */
   readonly title: string;
@@ -26,26 +26,26 @@ export interface Scenario {
 }
 
 export interface ScenarioJob {
-  readonly scenario: Scenario;
-  readonly plan: Plan;
+  readonly scenario: BuiltScenario;
+  readonly plan: VirtualRunPlan;
 }
 
-export interface Tried extends VirtualRunOutcome {
-  readonly plan: Plan;
+export interface ScenarioOutcome extends VirtualRunOutcome {
+  readonly plan: VirtualRunPlan;
   /** The sentence of the proof. */
   readonly says: string | undefined;
   readonly hasOnlyElections: boolean;
   readonly entries: number;
   readonly snapshots: number;
-  readonly advice: readonly Advice[];
+  readonly advice: readonly SlownessAdvice[];
 }
 
 /** A run with a recording also keeps what the lab prints. */
-export function runScenario(
+export function runLabScenario(
   { scenario: { program, title, names }, plan }: ScenarioJob,
   signal?: AbortSignal,
   recording?: string,
-): Promise<Run> {
+): Promise<VirtualRun> {
   const { seed, faults } = plan;
   const isKept = recording !== undefined;
   const header = {
@@ -60,7 +60,7 @@ export function runScenario(
   } as const;
   const env = {
     ...process.env,
-    ...runtimeEnvironment,
+    ...goRuntimeEnvironment,
     RAFT_SEED: String(seed),
     RAFT_SECONDS: String(plan.seconds),
     RAFT_NODES: String(plan.nodes),
@@ -68,13 +68,13 @@ export function runScenario(
     RAFT_PRINTS: isKept ? '1' : '',
     RAFT_FLUSH: isKept ? '1' : '',
   };
-  return runOnce({ program, env, header, recording }, signal);
+  return runInVirtualTime({ program, env, header, recording }, signal);
 }
 
-export function triedOf(plan: Plan, run: Run): Tried {
+export function summarizeScenarioRun(plan: VirtualRunPlan, run: VirtualRun): ScenarioOutcome {
   const { finding, electionsOnly, applies, slowness } = run.judge;
   return {
-    ...outcomeOf(run),
+    ...summarizeVirtualRun(run),
     plan,
     says: finding?.says,
     hasOnlyElections: electionsOnly.isShown,
@@ -84,7 +84,7 @@ export function triedOf(plan: Plan, run: Run): Tried {
   };
 }
 
-export const task: PoolTask<ScenarioJob, Tried> = {
+export const task: PoolTask<ScenarioJob, ScenarioOutcome> = {
   file: 'apps/stress/virtual/scenario-run',
-  work: async (job, signal) => triedOf(job.plan, await runScenario(job, signal)),
+  work: async (job, signal) => summarizeScenarioRun(job.plan, await runLabScenario(job, signal)),
 };

@@ -2,17 +2,20 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { mainFor } from '../lab/build.ts';
+import { generateMainGo } from '../lab/build.ts';
 import { copyLab, virtualTimeImports } from '../lab/copy.ts';
 import type { Lab } from '../lab/find.ts';
-import { compile } from '../lab/go.ts';
-import { virtualToolchain } from './toolchain.ts';
+import { compileLab } from '../lab/go.ts';
+import { prepareVirtualToolchain } from './toolchain.ts';
 
-/** Copies the lab to the empty folder `into`, and returns the path of the program. Throws NoVirtualTime or UsageError. */
-export async function buildScenario(lab: Lab, into: string): Promise<string> {
-  const { versions, flags } = await virtualToolchain(lab, into);
+/** Copies the lab to the empty folder `into`, and returns the path of the program. Throws NoVirtualTimeError or UsageError. */
+export async function buildLabScenario(lab: Lab, into: string): Promise<string> {
+  const { versions, flags } = await prepareVirtualToolchain(lab, into);
   const minor = Math.min(versions.wanted, versions.installed);
   const raftImport = copyLab(lab, into, minor, virtualTimeImports('lab/adapter/labrpc'));
-  writeFileSync(join(into, 'main.go'), mainFor(raftImport, lab, 'lab/adapter/virtual/scenario'));
-  return compile(lab, into, versions, flags);
+  writeFileSync(
+    join(into, 'main.go'),
+    generateMainGo(raftImport, lab, 'lab/adapter/virtual/scenario'),
+  );
+  return compileLab(lab, into, versions, flags);
 }

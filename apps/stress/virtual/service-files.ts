@@ -2,9 +2,9 @@
 
 import { basename } from 'node:path';
 import type { Lab } from '../lab/find.ts';
-import { importsOf, packagesOf } from '../lab/imports.ts';
+import { listGoImports, listImportedPackages } from '../lab/imports.ts';
 import type { GoFile } from '../lab/source.ts';
-import { codeOf, goFilesIn, hasPersister, isHarness } from '../lab/source.ts';
+import { joinWithoutComments, readGoFiles, hasPersister, isHarnessFile } from '../lab/source.ts';
 
 export interface TesterFiles {
   readonly network: readonly GoFile[];
@@ -16,16 +16,23 @@ export interface TesterFiles {
 const coursePackages = /^(labrpc|tester1|kvtest1|models1?|porcupine|linearizability)$/;
 
 /** `service` is the folder with the tests. */
-export function serviceFiles(lab: Lab, service: string, tests: readonly GoFile[]): TesterFiles {
-  const folders = [...new Set([service, ...packagesOf([...goFilesIn(service), ...tests], lab)])];
-  const isCourses = (file: GoFile) => isHarness(file) || importsOf(file).includes('testing');
+export function findServiceTesterFiles(
+  lab: Lab,
+  service: string,
+  tests: readonly GoFile[],
+): TesterFiles {
+  const folders = [
+    ...new Set([service, ...listImportedPackages([...readGoFiles(service), ...tests], lab)]),
+  ];
+  const isCourses = (file: GoFile) =>
+    isHarnessFile(file) || listGoImports(file).includes('testing');
   return {
-    network: folders.filter((folder) => basename(folder) === 'labrpc').flatMap(goFilesIn),
-    persister: folders.flatMap(goFilesIn).filter(hasPersister),
+    network: folders.filter((folder) => basename(folder) === 'labrpc').flatMap(readGoFiles),
+    persister: folders.flatMap(readGoFiles).filter(hasPersister),
     shared: folders
       .filter((folder) => folder !== lab.raft)
       .flatMap((folder) =>
-        goFilesIn(folder).filter(
+        readGoFiles(folder).filter(
           (file) => coursePackages.test(basename(folder)) || isCourses(file),
         ),
       ),
@@ -58,12 +65,15 @@ const fittings: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** The text of one of the course's files, as a later lab needs it. */
-export function fitted(text: string): string {
+export function adaptToVirtualTime(text: string): string {
   const changed = fittings.reduce((now, [at, becomes]) => now.replace(at, becomes), text);
-  if (!codeOf([{ path: '', text: changed }]).includes('courseRun.')) return changed;
+  if (!joinWithoutComments([{ path: '', text: changed }]).includes('courseRun.')) return changed;
   return changed.replace(/^package \w+/m, '$&; import courseRun "lab/adapter/virtual/course"');
 }
 
 /** How long the tester lets a test take. If it doesn't say, this is the limit of `go test`. */
-export const limitSecondsIn = (files: readonly GoFile[]): number =>
-  Number(/time\.Since\(cfg\.start\) > (\d+) ?\* ?time\.Second/.exec(codeOf(files))?.[1] ?? 600);
+export const parseTestLimitSeconds = (files: readonly GoFile[]): number =>
+  Number(
+    /time\.Since\(cfg\.start\) > (\d+) ?\* ?time\.Second/.exec(joinWithoutComments(files))?.[1] ??
+      600,
+  );

@@ -1,11 +1,11 @@
 // Says what the servers of 2026 share when they run in one process, which they don't under `go test`.
 
 import { basename } from 'node:path';
-import type { Section } from '../../../lib/terminal/section.ts';
-import type { Module } from '../lab/imports.ts';
-import { packagesOf } from '../lab/imports.ts';
+import type { SummarySection } from '../../../lib/terminal/section.ts';
+import type { GoModule } from '../lab/imports.ts';
+import { listImportedPackages } from '../lab/imports.ts';
 import type { GoFile } from '../lab/source.ts';
-import { goFilesIn, isHarness } from '../lab/source.ts';
+import { readGoFiles, isHarnessFile } from '../lab/source.ts';
 
 const shownVariables = 6;
 
@@ -13,21 +13,21 @@ const shownVariables = 6;
 const otherCoursePackages = /^(labgob|tester1|sockrpc|demux|kvtest1|models1)$/;
 
 /** The package variables of the student's own files in these programs. */
-export function variablesOf(
+export function findSharedVariables(
   programs: readonly GoFile[],
-  module: Module,
+  module: GoModule,
   course: readonly GoFile[],
 ): string[] {
   const isOwn = (file: GoFile) =>
-    !isHarness(file) && !course.some(({ path }) => path === file.path);
-  const folders = packagesOf(programs, module).filter(
+    !isHarnessFile(file) && !course.some(({ path }) => path === file.path);
+  const folders = listImportedPackages(programs, module).filter(
     (each) => !otherCoursePackages.test(basename(each)),
   );
-  return packageVariablesIn(folders.flatMap(goFilesIn).filter(isOwn));
+  return listPackageVariables(folders.flatMap(readGoFiles).filter(isOwn));
 }
 
 /** Each as `name (file.go:12)`. */
-export const packageVariablesIn = (files: readonly GoFile[]): string[] =>
+export const listPackageVariables = (files: readonly GoFile[]): string[] =>
   files.flatMap(({ path, text }) => {
     const code = text.replace(/\/\/.*|\/\*[^]*?\*\/|`[^`]*`|"(?:\\.|[^"\\\n])*"/g, (skipped) =>
       skipped.replace(/.+/g, ' '),
@@ -47,7 +47,7 @@ export const packageVariablesIn = (files: readonly GoFile[]): string[] =>
     });
   });
 
-export function sharingSection(variables: readonly string[]): Section {
+export function buildSharedVariablesSection(variables: readonly string[]): SummarySection {
   const rest = variables.length - shownVariables;
   const listed =
     variables.slice(0, shownVariables).join(', ') + (rest > 0 ? `, and ${rest} more` : '');

@@ -1,8 +1,8 @@
 // Chooses the goroutines that explain the end of a run, and keeps only the student's own frames of them.
 
-import type { Frame, Stack } from '../judge/recording.ts';
-import { plural } from '../report/words.ts';
-import type { Goroutine, Lock } from './traceback.ts';
+import type { GoFrame, GoroutineStack } from '../judge/recording.ts';
+import { formatGroupedCount } from '../report/format.ts';
+import type { Goroutine, AwaitedLock } from './traceback.ts';
 
 const maxFrames = 6;
 const maxStacks = 10;
@@ -14,23 +14,24 @@ const courseLibrary =
 /** The compiler makes such a function of a `go` or `defer` statement. */
 const wrapper = /\.(go|defer)wrap\d+$/;
 
-export const isOurs = ({ name }: Frame): boolean => /^(lab\/adapter\/|main\.)/.test(name);
+export const isAdapterFrame = ({ name }: GoFrame): boolean => /^(lab\/adapter\/|main\.)/.test(name);
 
-export const isStudents = (frame: Frame) =>
-  frame.name.startsWith('lab/') && !isOurs(frame) && !courseLibrary.test(frame.name);
+export const isStudentFrame = (frame: GoFrame) =>
+  frame.name.startsWith('lab/') && !isAdapterFrame(frame) && !courseLibrary.test(frame.name);
 
 /** `lab/student/0/raft.(*Raft).ticker` becomes `(*Raft).ticker`. A recursion is shown once. */
-const shown = (frames: readonly Frame[]): Frame[] =>
+const shown = (frames: readonly GoFrame[]): GoFrame[] =>
   frames
-    .filter(isStudents)
+    .filter(isStudentFrame)
     .filter((each, at, all) => each.file !== all[at - 1]?.file || each.line !== all[at - 1]?.line)
     .filter(({ name }, at) => at === 0 || !wrapper.test(name))
     .slice(0, maxFrames)
     .map((frame) => ({ ...frame, name: frame.name.replace(/^[^.]*\./, '').replace(wrapper, '') }));
 
-export const runsStudentsCode = ({ frames }: Goroutine): boolean => frames.some(isStudents);
+export const runsStudentCode = ({ frames }: Goroutine): boolean => frames.some(isStudentFrame);
 
-export const isRunning = ({ state }: Goroutine): boolean => /^(running|syscall)/.test(state);
+export const isGoroutineRunning = ({ state }: Goroutine): boolean =>
+  /^(running|syscall)/.test(state);
 
 /** Go's states, and what a goroutine in each waits for. */
 const waits: readonly (readonly [RegExp, string])[] = [
@@ -46,9 +47,9 @@ const waits: readonly (readonly [RegExp, string])[] = [
   [/^runnable/, 'only for a turn to run'],
 ];
 
-export function waitOf({ state, frames, awaited }: Goroutine): string {
+export function describeGoroutineWait({ state, frames, awaited }: Goroutine): string {
   if (awaited) return 'for a lock';
-  const inner = frames.slice(0, frames.findIndex(isStudents));
+  const inner = frames.slice(0, frames.findIndex(isStudentFrame));
   if (inner.some(({ name }) => name.endsWith('(*ClientEnd).Call'))) return 'for an RPC to return';
   // Our lock sleeps to stall a goroutine.
   if (inner.some(({ name }) => name.endsWith('sim.BeforeLock'))) return 'only for a turn to run';
@@ -57,7 +58,7 @@ export function waitOf({ state, frames, awaited }: Goroutine): string {
 
 const sayMs = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
 
-export function stackOf(goroutine: Goroutine, says: string): Stack {
+export function buildGoroutineStack(goroutine: Goroutine, says: string): GoroutineStack {
   const { node, group, isDead, frames } = goroutine;
   const when = isDead ? ', after the tester had killed this server' : '';
   return { node, ...(group && { group }), says: `${says}${when}`, frames: shown(frames) };
@@ -66,12 +67,12 @@ export function stackOf(goroutine: Goroutine, says: string): Stack {
 /** Those of one server that wait for the same at the same place. The largest group comes first. */
 function groupsOf(goroutines: readonly Goroutine[]): Goroutine[][] {
   const groups = new Map<string, Goroutine[]>();
-  for (const each of goroutines.filter(runsStudentsCode)) {
+  for (const each of goroutines.filter(runsStudentCode)) {
     const key = JSON.stringify([
       each.node,
       each.group,
       each.isDead,
-      waitOf(each),
+      describeGoroutineWait(each),
       shown(each.frames),
     ]);
     const group = groups.get(key) ?? [];
@@ -82,29 +83,41 @@ function groupsOf(goroutines: readonly Goroutine[]): Goroutine[][] {
 }
 
 /** Go may have printed only some of the goroutines. */
-export function stacksOfGroups(groups: readonly Goroutine[][], isWhole: boolean): Stack[] {
+export function buildGroupedStacks(
+  groups: readonly Goroutine[][],
+  isWhole: boolean,
+): GoroutineStack[] {
   const stacks = groups.slice(0, maxStacks).flatMap((group) => {
     const [first] = group;
     if (!first) return [];
     const isOne = group.length === 1;
-    const who = `${isWhole || isOne ? '' : 'at least '}${plural(group.length, 'goroutine')}`;
+    const who = `${isWhole || isOne ? '' : 'at least '}${formatGroupedCount(group.length, 'goroutine')}`;
     const idleMs = group.reduce((most, each) => Math.max(most, each.idleMs), 0);
     const since = idleMs < 1000 ? '' : ` (${isOne ? '' : 'up to '}${sayMs(idleMs)} so far)`;
-    const does = isRunning(first) ? 'runs' : `${isOne ? 'waits' : 'wait'} ${waitOf(first)}${since}`;
-    return stackOf(first, `${who} ${does}`);
+    const does = isGoroutineRunning(first)
+      ? 'runs'
+      : `${isOne ? 'waits' : 'wait'} ${describeGoroutineWait(first)}${since}`;
+    return buildGoroutineStack(first, `${who} ${does}`);
   });
   const rest = groups.length - maxStacks;
-  return rest > 0 ? [...stacks, { says: `and ${plural(rest, 'more place')}`, frames: [] }] : stacks;
+  return rest > 0
+    ? [...stacks, { says: `and ${formatGroupedCount(rest, 'more place')}`, frames: [] }]
+    : stacks;
 }
 
 /** The most numerous first. */
-export const crowdedStacks = (goroutines: readonly Goroutine[], isWhole: boolean): Stack[] =>
-  stacksOfGroups(groupsOf(goroutines), isWhole);
+export const listCommonestStacks = (
+  goroutines: readonly Goroutine[],
+  isWhole: boolean,
+): GoroutineStack[] => buildGroupedStacks(groupsOf(goroutines), isWhole);
 
 /** Who holds each lock that is waited for, then who waits for a lock, and then the others. */
-export function waitingStacks(goroutines: readonly Goroutine[], isWhole: boolean): Stack[] {
+export function listWaitingStacks(
+  goroutines: readonly Goroutine[],
+  isWhole: boolean,
+): GoroutineStack[] {
   const living = goroutines.filter(({ isDead }) => !isDead);
-  const locks = new Map<string, readonly [Lock, Goroutine]>();
+  const locks = new Map<string, readonly [AwaitedLock, Goroutine]>();
   for (const each of living)
     if (each.awaited?.holder)
       locks.set(`${each.awaited.holder} ${each.awaited.heldMs}`, [each.awaited, each]);
@@ -116,20 +129,24 @@ export function waitingStacks(goroutines: readonly Goroutine[], isWhole: boolean
   const groups = groupsOf(living.filter((each) => !holders.has(each.id) && isOfUse(each)));
   return [
     ...[...locks.values()].flatMap(([lock, waiter]) => holderStacks(lock, waiter, goroutines)),
-    ...stacksOfGroups(
+    ...buildGroupedStacks(
       groups.sort((a, b) => rank(a) - rank(b)),
       isWhole,
     ),
   ];
 }
 
-function holderStacks(lock: Lock, { node, group }: Goroutine, all: readonly Goroutine[]): Stack[] {
+function holderStacks(
+  lock: AwaitedLock,
+  { node, group }: Goroutine,
+  all: readonly Goroutine[],
+): GoroutineStack[] {
   const frames = shown(lock.frames);
   const taken = `a lock was taken ${frames.length > 0 ? 'here ' : ''}${sayMs(lock.heldMs)} ago, and has not been released`;
   const stacks = [{ node, ...(group && { group }), says: taken, frames }];
   const holder = all.find(({ id }) => id === lock.holder);
-  if (!holder || !runsStudentsCode(holder)) return stacks;
+  if (!holder || !runsStudentCode(holder)) return stacks;
   const isOwn = holder.awaited?.holder === holder.id && holder.awaited.heldMs === lock.heldMs;
-  const does = isOwn ? 'to take it again' : waitOf(holder);
-  return [...stacks, stackOf(holder, `the goroutine that took it now waits ${does}`)];
+  const does = isOwn ? 'to take it again' : describeGoroutineWait(holder);
+  return [...stacks, buildGoroutineStack(holder, `the goroutine that took it now waits ${does}`)];
 }

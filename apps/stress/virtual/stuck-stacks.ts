@@ -1,8 +1,13 @@
 // Chooses the goroutines that show what is waiting where, when a test of a later lab never ends.
 
-import type { Frame, Stack } from '../judge/recording.ts';
-import { plural } from '../report/words.ts';
-import { isStudents, stackOf, stacksOfGroups, waitOf } from './stacks.ts';
+import type { GoFrame, GoroutineStack } from '../judge/recording.ts';
+import { formatGroupedCount } from '../report/format.ts';
+import {
+  isStudentFrame,
+  buildGoroutineStack,
+  buildGroupedStacks,
+  describeGoroutineWait,
+} from './stacks.ts';
 import type { Goroutine } from './traceback.ts';
 
 /** Go's first goroutine runs the test. */
@@ -12,13 +17,13 @@ const testerNode = 'tester';
 /** A shorter wait for a lock or a receiver is a busy moment. */
 const longMs = 1000;
 
-const isTesters = ({ name, file }: Frame) =>
+const isTesters = ({ name, file }: GoFrame) =>
   /\/(config|test|\w*_test)\.go$/.test(file) || /^lab\/.*\/(tester1|kvtest1)[./]/.test(name);
 
-const isRafts = ({ name }: Frame) => /^lab\/.*\/raft\w*\./.test(name);
+const isRafts = ({ name }: GoFrame) => /^lab\/.*\/raft\w*\./.test(name);
 
 const ownFrames = ({ frames }: Goroutine) =>
-  frames.filter((frame) => isStudents(frame) && !isTesters(frame));
+  frames.filter((frame) => isStudentFrame(frame) && !isTesters(frame));
 
 const isBlocked = ({ awaited, state, idleMs }: Goroutine) =>
   idleMs >= longMs && (awaited !== undefined || state.startsWith('chan send'));
@@ -28,23 +33,33 @@ const isOfUse = (each: Goroutine) =>
   isBlocked(each) ? ownFrames(each).length > 0 : !ownFrames(each).every(isRafts);
 
 /** The test, its clients, and then the servers: blocked goroutines, handlers of calls, and the rest. */
-export function stuckStacks(goroutines: readonly Goroutine[], isWhole: boolean): Stack[] {
+export function listStuckTestStacks(
+  goroutines: readonly Goroutine[],
+  isWhole: boolean,
+): GoroutineStack[] {
   const test = goroutines.find(({ id }) => id === testId);
   const places = new Map<string, Goroutine[]>();
   for (const each of goroutines) {
     if (each === test || each.isDead || !isOfUse(each)) continue;
-    const key = JSON.stringify([each.node === testerNode, waitOf(each), ownFrames(each)]);
+    const key = JSON.stringify([
+      each.node === testerNode,
+      describeGoroutineWait(each),
+      ownFrames(each),
+    ]);
     const place = places.get(key) ?? [];
     places.set(key, place);
     place.push({ ...each, frames: each.frames.filter((frame) => !isTesters(frame)) });
   }
   const hasGroups = new Set(goroutines.flatMap(({ group }) => group ?? [])).size > 1;
   const sorted = [...places.values()].sort((a, b) => rankOf(a) - rankOf(b));
-  const stacks = stacksOfGroups(sorted, isWhole).map((stack, at) =>
+  const stacks = buildGroupedStacks(sorted, isWhole).map((stack, at) =>
     stack.frames.length === 0 ? stack : withOwners(stack, sorted[at] ?? [], hasGroups),
   );
   return test
-    ? [{ ...stackOf(test, `waits ${waitOf(test)}`), node: 'the test' }, ...stacks]
+    ? [
+        { ...buildGoroutineStack(test, `waits ${describeGoroutineWait(test)}`), node: 'the test' },
+        ...stacks,
+      ]
     : stacks;
 }
 
@@ -57,11 +72,19 @@ function rankOf(place: readonly Goroutine[]): number {
 }
 
 /** Servers run the same code, so one place stands for all that wait there. */
-function withOwners(stack: Stack, place: readonly Goroutine[], hasGroups: boolean): Stack {
+function withOwners(
+  stack: GoroutineStack,
+  place: readonly Goroutine[],
+  hasGroups: boolean,
+): GoroutineStack {
   if (stack.node === testerNode) return { ...stack, node: 'clients' };
   const servers = new Set(place.map(({ node, group }) => `${node} ${group}`));
   if (servers.size === 1) return stack;
   const groups = [...new Set(place.map(({ group }) => group ?? ''))].sort();
   const where = hasGroups ? `, in ${groups.join(', ')}` : '';
-  return { node: plural(servers.size, 'server'), says: stack.says + where, frames: stack.frames };
+  return {
+    node: formatGroupedCount(servers.size, 'server'),
+    says: stack.says + where,
+    frames: stack.frames,
+  };
 }

@@ -1,32 +1,32 @@
 // Counts how the runs of the course's tests have ended, and says so for each test.
 
 import { basename } from 'node:path';
-import type { LabeledLine, Section } from '../../../lib/terminal/section.ts';
+import type { LabeledLine, SummarySection } from '../../../lib/terminal/section.ts';
 import { messageRules } from '../report/coverage.ts';
-import { notCleared } from '../report/groups.ts';
-import type { RunResult } from '../report/summary.ts';
-import { cutShort, plural } from '../report/words.ts';
-import type { BuiltTests } from './course-tests.ts';
-import type { TestJob, TestOutcome } from './test-run.ts';
+import { raftNotClearedNote } from '../report/groups.ts';
+import type { StressVerdict } from '../report/summary.ts';
+import { truncateToChars, formatGroupedCount } from '../report/format.ts';
+import type { BuiltCourseTests } from './course-tests.ts';
+import type { CourseTestJob, CourseTestOutcome } from './test-run.ts';
 
 /** The runs of one test that ended in the same way, for the tester and for the judge. */
 interface Group {
   /** The first of them, and its outcome. */
-  readonly job: TestJob;
-  readonly outcome: TestOutcome;
+  readonly job: CourseTestJob;
+  readonly outcome: CourseTestOutcome;
   runs: number;
 }
 
 /** A loop that virtual time can't run may well pass the test. */
-const isUndecided = ({ ending }: TestOutcome) =>
+const isUndecided = ({ ending }: CourseTestOutcome) =>
   ending?.reason === 'trouble' || ending?.reason === 'spin';
-const isPassed = ({ ending }: TestOutcome) => ending?.reason === 'done' && !ending.failure;
+const isPassed = ({ ending }: CourseTestOutcome) => ending?.reason === 'done' && !ending.failure;
 /** A panic fails a test, too. */
-const isFailed = (outcome: TestOutcome) => !isPassed(outcome) && !isUndecided(outcome);
-const isAccused = ({ breaksRule, isAssumed }: TestOutcome) => breaksRule && !isAssumed;
-const isSuspected = ({ breaksRule, isAssumed }: TestOutcome) => breaksRule && isAssumed;
-const hasFinding = ({ heading }: TestOutcome) => heading !== undefined;
-const isUnchecked = ({ ending }: TestOutcome) => ending?.isHistoryUnchecked === true;
+const isFailed = (outcome: CourseTestOutcome) => !isPassed(outcome) && !isUndecided(outcome);
+const isAccused = ({ breaksRule, isAssumed }: CourseTestOutcome) => breaksRule && !isAssumed;
+const isSuspected = ({ breaksRule, isAssumed }: CourseTestOutcome) => breaksRule && isAssumed;
+const hasFinding = ({ heading }: CourseTestOutcome) => heading !== undefined;
+const isUnchecked = ({ ending }: CourseTestOutcome) => ending?.isHistoryUnchecked === true;
 
 /** Each of these tells more than all after it. */
 const signsOfInterest = [
@@ -34,18 +34,18 @@ const signsOfInterest = [
   isAccused,
   hasFinding,
   isUndecided,
-  (each: TestOutcome) => each.hasAdvice,
+  (each: CourseTestOutcome) => each.hasAdvice,
 ];
-const interestIn = (outcome: TestOutcome) =>
+const interestIn = (outcome: CourseTestOutcome) =>
   signsOfInterest.reduce((sum, has) => 2 * sum + Number(has(outcome)), 0);
 
-function wordsOf({ ending, wrong }: TestOutcome): string {
+function wordsOf({ ending, wrong }: CourseTestOutcome): string {
   if (ending?.reason === 'done') return `tester: ${ending.failure?.words ?? 'passed'}`;
   return ending?.says ?? wrong ?? 'The run was stopped.';
 }
 
 /** The line of the test that has failed, or that at which the lab crashed. */
-function placeOf({ ending }: TestOutcome): string {
+function placeOf({ ending }: CourseTestOutcome): string {
   const frame = ending?.reason === 'panic' ? ending.stacks?.[0]?.frames[0] : undefined;
   if (frame) return `${basename(frame.file)}:${frame.line}`;
   const lines = ending?.failure?.lines.split(', ') ?? [];
@@ -53,21 +53,23 @@ function placeOf({ ending }: TestOutcome): string {
 }
 
 /** After its first words, a tester quotes keys and values, which differ in each run. */
-const gistOf = (outcome: TestOutcome) =>
+const gistOf = (outcome: CourseTestOutcome) =>
   wordsOf(outcome).replace(/-?\d+/g, '0').replace(/\n.*/s, '').slice(0, 48);
 
-const runsIn = (groups: readonly Group[], has: (outcome: TestOutcome) => boolean = () => true) =>
-  groups.reduce((sum, { outcome, runs }) => sum + (has(outcome) ? runs : 0), 0);
+const runsIn = (
+  groups: readonly Group[],
+  has: (outcome: CourseTestOutcome) => boolean = () => true,
+) => groups.reduce((sum, { outcome, runs }) => sum + (has(outcome) ? runs : 0), 0);
 
 /** A tester may quote a whole log. The command that repeats the run shows more. */
 const shownCharacters = 160;
 
-export class TestTally {
+export class CourseTestTally {
   private rules = 0;
-  private last: TestJob | undefined;
+  private last: CourseTestJob | undefined;
   private readonly byKind = new Map<string, Group>();
 
-  add(job: TestJob, outcome: TestOutcome): void {
+  add(job: CourseTestJob, outcome: CourseTestOutcome): void {
     this.last = job;
     this.rules = Math.max(this.rules, outcome.rules);
     const kind = [
@@ -94,12 +96,12 @@ export class TestTally {
   }
 
   /** The run that tells most, or else the last. */
-  get chosen(): TestJob | undefined {
+  get chosen(): CourseTestJob | undefined {
     const [first] = this.groups;
     return first && interestIn(first.outcome) > 0 ? first.job : this.last;
   }
 
-  get verdict(): RunResult {
+  get verdict(): StressVerdict {
     const { groups } = this;
     if (runsIn(groups, isFailed) + runsIn(groups, hasFinding) > 0) return 'broken';
     return runsIn(groups, isUndecided) > 0 ? 'undecided' : 'holds';
@@ -112,9 +114,9 @@ export class TestTally {
 
   /** `repeat` gives the command for one run. */
   sections(
-    { tests, watchesApplyCh, isService }: BuiltTests,
-    repeat: (job: TestJob) => string,
-  ): Section[] {
+    { tests, watchesApplyCh, isService }: BuiltCourseTests,
+    repeat: (job: CourseTestJob) => string,
+  ): SummarySection[] {
     const { groups } = this;
     const byTest = tests.map(
       (test) => [test, groups.filter(({ job }) => job.test === test)] as const,
@@ -122,7 +124,7 @@ export class TestTally {
     const counts = `The course's tests: ${this.counts}`;
     // If no test has failed, what is wrong is the judge's finding.
     const finding = runsIn(groups, isFailed) === 0 ? groups[0]?.outcome.heading : undefined;
-    const overview: Section = {
+    const overview: SummarySection = {
       heading: finding ?? counts,
       ...(this.verdict !== 'holds' && { isBad: true }),
       lines: [
@@ -139,14 +141,14 @@ export class TestTally {
     const applies = watchesApplyCh
       ? 'checked'
       : "not checked, because your tester doesn't read it as the course's does";
-    const watched: Section = {
+    const watched: SummarySection = {
       heading: 'What the judge has watched',
       lines: [
         [
           'messages',
           `up to ${this.rules} of the ${messageRules.length} rules could be checked in a run`,
         ],
-        isService ? ['', notCleared] : ['applyCh', applies],
+        isService ? ['', raftNotClearedNote] : ['applyCh', applies],
       ],
     };
     return [overview, ...details, watched];
@@ -169,10 +171,13 @@ function sayCounts(groups: readonly Group[]): string {
   )
     .filter(([has]) => runsIn(groups, has) > 0)
     .map(([has, words], at) =>
-      words.replace('#', `${runsIn(groups, has)}${at === 0 ? ` of ${plural(runs, 'run')}` : ''}`),
+      words.replace(
+        '#',
+        `${runsIn(groups, has)}${at === 0 ? ` of ${formatGroupedCount(runs, 'run')}` : ''}`,
+      ),
     );
   const passes =
-    wrongs.length > 0 ? `the tester passed ${passed}` : `${plural(runs, 'run')} passed`;
+    wrongs.length > 0 ? `the tester passed ${passed}` : `${formatGroupedCount(runs, 'run')} passed`;
   return [
     ...wrongs,
     ...(passed && !runsIn(groups, isFailed) ? [passes] : []),
@@ -181,12 +186,15 @@ function sayCounts(groups: readonly Group[]): string {
 }
 
 function linesOf({ outcome, runs }: Group, command: string): LabeledLine[] {
-  const words = cutShort(wordsOf(outcome).replace(/\s+/g, ' '), shownCharacters);
+  const words = truncateToChars(wordsOf(outcome).replace(/\s+/g, ' '), shownCharacters);
   const place = placeOf(outcome);
   const shown = place === '' ? words : `${words} (${place})`;
   const where = outcome.where && ` (with this seed,${outcome.where})`;
   return [
-    [plural(runs, 'run'), outcome.breaksRule ? `${shown}\njudge: ${outcome.wrong}${where}` : shown],
+    [
+      formatGroupedCount(runs, 'run'),
+      outcome.breaksRule ? `${shown}\njudge: ${outcome.wrong}${where}` : shown,
+    ],
     ['', command],
   ];
 }

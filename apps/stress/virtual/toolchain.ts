@@ -2,20 +2,20 @@
 
 import { execFile } from 'node:child_process';
 import { join, resolve } from 'node:path';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import type { Lab } from '../lab/find.ts';
 import type { GoVersions } from '../lab/go.ts';
-import { go, goVersions } from '../lab/go.ts';
-import { writePatch } from './patch.ts';
+import { runGo, readGoVersions } from '../lab/go.ts';
+import { writeGoRuntimePatch } from './patch.ts';
 
 /** Go 1.22 rewrote the random numbers of the runtime, which the patch replaces. */
-export const oldestGo = 22;
+export const minGoMinorVersion = 22;
 
 /** The check takes a few milliseconds, unless the patch makes it hang. */
 const checkTimeoutMs = 20_000;
 
 /** This machine can only run a lab in real time. The message is one sentence that says why. */
-export class NoVirtualTime extends Error {}
+export class NoVirtualTimeError extends Error {}
 
 export interface Toolchain {
   readonly versions: GoVersions;
@@ -24,7 +24,7 @@ export interface Toolchain {
 }
 
 /** Overrides whatever the user's environment tells Go's runtime. */
-export const runtimeEnvironment = {
+export const goRuntimeEnvironment = {
   // One goroutine runs at a time.
   GOMAXPROCS: '1',
   // The patch decides when to collect garbage.
@@ -34,33 +34,36 @@ export const runtimeEnvironment = {
   GODEBUG: 'asyncpreemptoff=1,randautoseed=1',
 } as const;
 
-/** Writes the patch to the folder `into`, and checks it. Throws NoVirtualTime, or UsageError if there is no Go. */
-export async function virtualToolchain(
+/** Writes the patch to the folder `into`, and checks it. Throws NoVirtualTimeError, or UsageError if there is no Go. */
+export async function prepareVirtualToolchain(
   lab: Lab,
   into: string,
   platform = process.platform,
 ): Promise<Toolchain> {
-  if (platform === 'win32') throw new NoVirtualTime('Virtual time needs Linux, macOS, or WSL.');
-  const versions = await goVersions(lab, into);
+  if (platform === 'win32')
+    throw new NoVirtualTimeError('Virtual time needs Linux, macOS, or WSL.');
+  const versions = await readGoVersions(lab, into);
   const name = `Go 1.${versions.installed}`;
-  if (versions.installed < oldestGo) {
-    throw new NoVirtualTime(`Virtual time needs Go 1.${oldestGo} or later, but this is ${name}.`);
+  if (versions.installed < minGoMinorVersion) {
+    throw new NoVirtualTimeError(
+      `Virtual time needs Go 1.${minGoMinorVersion} or later, but this is ${name}.`,
+    );
   }
 
   const cannotPatch = (why: string) =>
-    new NoVirtualTime(`Our patch for virtual time does not fit ${name}: ${why}.`);
+    new NoVirtualTimeError(`Our patch for virtual time does not fit ${name}: ${why}.`);
   // Go skips a folder whose name begins with an underscore when it looks for packages.
   const folder = resolve(into, '_patch');
-  const patch = writePatch((await go(into, 'env', 'GOROOT')).output.trim(), folder);
+  const patch = writeGoRuntimePatch((await runGo(into, 'env', 'GOROOT')).output.trim(), folder);
   if ('unexpected' in patch) throw cannotPatch(`its ${patch.unexpected} is not as expected`);
   const flags = ['-tags=faketime', `-overlay=${patch.overlay}`];
 
   const check = join(folder, 'check');
-  const adapter = join(root, 'apps/stress/adapter');
-  const built = await go(adapter, 'build', ...flags, '-o', check, 'virtual/check/main.go');
+  const adapter = join(packageRoot, 'apps/stress/adapter');
+  const built = await runGo(adapter, 'build', ...flags, '-o', check, 'virtual/check/main.go');
   if (!built.ok) throw cannotPatch(/^[^#\n].*/m.exec(built.output)?.[0] ?? 'it does not compile');
   if (!(await repeats(check))) {
-    throw new NoVirtualTime(`With ${name}, the seed does not decide a run in virtual time.`);
+    throw new NoVirtualTimeError(`With ${name}, the seed does not decide a run in virtual time.`);
   }
   return { versions, flags };
 }
@@ -77,7 +80,7 @@ async function repeats(check: string): Promise<boolean> {
 
 const historyOf = (check: string, settings: Record<string, string>): Promise<string | undefined> =>
   new Promise((done) => {
-    const env = { ...runtimeEnvironment, ...settings };
+    const env = { ...goRuntimeEnvironment, ...settings };
     execFile(check, { env, timeout: checkTimeoutMs, killSignal: 'SIGKILL' }, (error, stdout) => {
       done(error === null ? stdout : undefined);
     });

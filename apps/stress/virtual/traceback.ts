@@ -1,6 +1,6 @@
 // Reads the stacks that Go prints in a crash, with the labels that apps/stress/adapter/virtual/runtime/stacks.go adds.
 
-import type { Frame } from '../judge/recording.ts';
+import type { GoFrame } from '../judge/recording.ts';
 
 export interface Goroutine {
   readonly id: number;
@@ -13,17 +13,17 @@ export interface Goroutine {
   /** The virtual time since its last turn. */
   readonly idleMs: number;
   /** The innermost first. Each name has the path of its package. */
-  readonly frames: readonly Frame[];
+  readonly frames: readonly GoFrame[];
   /** Only if it waits for a lock. */
-  readonly awaited: Lock | undefined;
+  readonly awaited: AwaitedLock | undefined;
 }
 
-export interface Lock {
+export interface AwaitedLock {
   /** The goroutine that has taken it; 0 if that is unknown. */
   readonly holder: number;
   readonly heldMs: number;
   /** Where it was taken, if the run has noted that. */
-  readonly frames: readonly Frame[];
+  readonly frames: readonly GoFrame[];
 }
 
 export interface Traceback {
@@ -34,7 +34,7 @@ export interface Traceback {
   /** In a crash, the one that was running comes first. */
   readonly goroutines: readonly Goroutine[];
   /** If not, there were too many goroutines to read them all. */
-  readonly isWhole: boolean;
+  readonly isComplete: boolean;
 }
 
 /** That is about a thousand goroutines. Go takes long to print more. */
@@ -44,7 +44,7 @@ const maxMessageLength = 500;
 const nsPerMs = 1e6;
 
 /** Undefined if the output has no stacks. */
-export function tracebackIn(output: string): Traceback | undefined {
+export function parseGoTraceback(output: string): Traceback | undefined {
   const [before = '', ...labeled] = output.split(/^sim (?=nowNs=\d+ )/m);
   const nowNs = /\d+/.exec(labeled[0] ?? '')?.[0];
   if (nowNs === undefined) return undefined;
@@ -54,7 +54,7 @@ export function tracebackIn(output: string): Traceback | undefined {
     message: start === undefined ? undefined : message?.trim().slice(0, maxMessageLength),
     ms: Math.floor(Number(nowNs) / 1000) / 1000,
     goroutines: labeled.flatMap((text) => goroutineIn(text) ?? []),
-    isWhole: labeled.join('').length < maxStacksLength,
+    isComplete: labeled.join('').length < maxStacksLength,
   };
 }
 
@@ -82,7 +82,7 @@ function goroutineIn(text: string): Goroutine | undefined {
 }
 
 /** A frame is a line with the function and its arguments, and an indented one with the file. */
-const framesIn = (text: string): Frame[] =>
+const framesIn = (text: string): GoFrame[] =>
   [...text.matchAll(/^(\S.*)\n\t(.+):(\d+)(?: \+0x.*| fp=.*)?$/gm)].map(
     ([, call = '', file = '', line]) => ({
       name: call.replace(/\([^()]*\)$/, ''),

@@ -2,15 +2,15 @@
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { cpuMsInStat } from '../../../lib/grader/sandbox/stopwatch.ts';
+import { parseStatCpuMs } from '../../../lib/grader/sandbox/stopwatch.ts';
 
-export interface Usage {
+export interface ProcessUsage {
   readonly cpuMs: number;
   readonly residentBytes: number;
 }
 
 /** Undefined if the process is gone. */
-export function usageOf(pid: number): Usage | undefined {
+export function readProcessUsage(pid: number): ProcessUsage | undefined {
   try {
     return process.platform === 'linux' ? usageInProc(pid) : usageByPs(pid);
   } catch {
@@ -18,17 +18,17 @@ export function usageOf(pid: number): Usage | undefined {
   }
 }
 
-function usageInProc(pid: number): Usage {
+function usageInProc(pid: number): ProcessUsage {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
   const kilobytes = /^VmRSS:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1];
   return {
-    cpuMs: cpuMsInStat(stat),
+    cpuMs: parseStatCpuMs(stat),
     residentBytes: Number(kilobytes ?? 0) * 1024,
   };
 }
 
 /** The time is written as 1:02.50 or 00:01:02. */
-function usageByPs(pid: number): Usage {
+function usageByPs(pid: number): ProcessUsage {
   const text = execFileSync('ps', ['-o', 'time=', '-o', 'rss=', '-p', `${pid}`]).toString();
   const [time = '', kilobytes] = text.trim().split(/\s+/);
   const seconds = time.split(':').reduce((sum, part) => sum * 60 + Number(part), 0);

@@ -5,16 +5,16 @@ import { isEmbedded } from './lecture/embed.ts';
 import { OfflineChoice } from './offline-choice.tsx';
 import { PageSearch } from './site-search/page-search.tsx';
 import { showPassage } from './site-search/passage.ts';
-import { bestOf, continueAt, placeToContinue } from './platform/progress.ts';
-import { anchorScrolling } from './platform/scroll-anchor.ts';
-import { solved } from './platform/solved.ts';
-import { isWebsiteStored, stored } from './platform/storage.ts';
+import { readFewestMoves, savePageToContinue, readPageToContinue } from './platform/progress.ts';
+import { installScrollAnchoring } from './platform/scroll-anchor.ts';
+import { readSolvedChapters } from './platform/solved.ts';
+import { isWebsiteStored, readStorage } from './platform/storage.ts';
 import { explainMissingWorkshop } from './platform/from-disk.tsx';
 
 const search = document.querySelector<HTMLElement>('#search');
 if (search) render(<PageSearch />, search);
 const column = document.querySelector('.column main');
-if (column) anchorScrolling(column);
+if (column) installScrollAnchoring(column);
 const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
 showPassage(column !== null && !isEmbedded() && arrival?.type === 'navigate');
 addEventListener('hashchange', () => showPassage(false));
@@ -32,12 +32,13 @@ const lessons = [...document.querySelectorAll<HTMLAnchorElement>('#chapters a[da
   },
 );
 for (const { link, chapter, page, title } of lessons) {
-  if (solved().includes(chapter)) link.append(' ✓ solved');
-  if (location.pathname.includes(`/chapters/${chapter}/`) && !isEmbedded()) continueAt(page, title);
+  if (readSolvedChapters().includes(chapter)) link.append(' ✓ solved');
+  if (location.pathname.includes(`/chapters/${chapter}/`) && !isEmbedded())
+    savePageToContinue(page, title);
 }
 
 for (const link of document.querySelectorAll<HTMLElement>('a[data-challenge]')) {
-  const best = bestOf(link.dataset.challenge ?? '');
+  const best = readFewestMoves(link.dataset.challenge ?? '');
   if (best === undefined) continue;
   link.classList.add('won');
   link
@@ -47,10 +48,12 @@ for (const link of document.querySelectorAll<HTMLElement>('a[data-challenge]')) 
 
 const start = document.querySelector<HTMLAnchorElement>('#continue');
 // Earlier versions stored only the name of the chapter.
-const last = placeToContinue() ?? lessons.find(({ chapter }) => chapter === stored('last'));
+const last = readPageToContinue() ?? lessons.find(({ chapter }) => chapter === readStorage('last'));
 if (start && last) {
   const place = lessons.findIndex(({ page }) => page === last.page);
-  const unsolved = lessons.slice(place).find(({ chapter }) => !solved().includes(chapter));
+  const unsolved = lessons
+    .slice(place)
+    .find(({ chapter }) => !readSolvedChapters().includes(chapter));
   const { page, title } = (place >= 0 && unsolved) || last;
   start.href = `./${page}`;
   start.textContent = `Continue: ${title}`;

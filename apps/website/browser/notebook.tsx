@@ -3,11 +3,11 @@
 import { render } from 'preact';
 import { chapters } from '../../../chapters/chapters.ts';
 import type { MissingPartResult } from '../../../lib/search/missing-part.ts';
-import { markWaysBack, showWayBack } from './challenges/way-back.ts';
+import { addReturnAnchors, scrollToReturnAnchor } from './challenges/return-link.ts';
 import { startFigures } from './figure/start.tsx';
 import { isEmbedded, showWholePage } from './lecture/embed.ts';
-import { challengesIn } from './run/runs.ts';
-import { answerSearch } from './run/violation-search.ts';
+import { loadChapterChallenges } from './run/load-scenarios.ts';
+import { serveViolationSearch } from './run/violation-search.ts';
 import { startWhatBreaks } from './figure/what-breaks.tsx';
 
 /** A file that is dropped beside a run opens in the first one, instead of leaving the page. */
@@ -33,9 +33,9 @@ async function startGames(): Promise<void> {
   }
   const chapter = chapters.find(({ name }) => name === box?.dataset.chapter);
   if (!box || !chapter) return;
-  const [{ Game }, all] = await Promise.all([
+  const [{ ChallengeGame: Game }, all] = await Promise.all([
     import('./challenges/game.tsx'),
-    challengesIn(chapter),
+    loadChapterChallenges(chapter),
   ]);
   const { name, next, nextTitle = '' } = box.dataset;
   const challenge = all.find((each) => each.name === name);
@@ -59,13 +59,13 @@ async function startPage(): Promise<void> {
   await startGames();
   const isOpen = startFindings(address);
   openDroppedFiles();
-  markWaysBack();
+  addReturnAnchors();
   if (!isOpen || !isEmbedded()) await startFigures(isOpen ? '' : address);
   if (!document.querySelector('.full-size')) showWholePage();
-  showWayBack();
+  scrollToReturnAnchor();
 }
 
-if (typeof document === 'undefined') answerSearch(chapters);
+if (typeof document === 'undefined') serveViolationSearch(chapters);
 else {
   void startPage();
   // A shared moment of a run on the page that is open.

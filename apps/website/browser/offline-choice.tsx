@@ -1,7 +1,7 @@
 // Lets the reader store the whole website for use without a network, and remove it again.
 
 import { useState } from 'preact/hooks';
-import { forgetWebsite, storeWebsite } from './platform/storage.ts';
+import { removeStoredWebsite, storeWebsite } from './platform/storage.ts';
 
 const says = {
   absent: 'This stores the whole website in this browser: about 30 MB.',
@@ -14,7 +14,8 @@ export function OfflineChoice({ isStored }: { readonly isStored: boolean }) {
   const [state, setState] = useState<keyof typeof says>(isStored ? 'stored' : 'absent');
   const toggle = async () => {
     if (state === 'storing') return;
-    if (state === 'stored') return setState(await forgetWebsite().then(() => 'absent' as const));
+    if (state === 'stored')
+      return setState(await removeStoredWebsite().then(() => 'absent' as const));
     setState('storing');
     setState((await storeWebsite()) ? 'stored' : 'failed');
   };

@@ -2,42 +2,46 @@
 // It also shows the log of a real cluster that a reader has dropped on a run.
 
 import { render } from 'preact';
-import { lessonOnSite } from '../../stress/report/lessons.ts';
+import { buildLessonSitePath } from '../../stress/report/lessons.ts';
 import { judgeRecording } from '../../stress/judge/groups.ts';
-import type { StressMoment } from '../../stress/report/moment.ts';
-import { momentIn } from '../../stress/report/moment.ts';
-import { headerOf } from '../../stress/judge/recording.ts';
-import { sourceOf } from './platform/file-source.ts';
-import { Log, logIn } from './recording/cluster-log.tsx';
-import type { Handover } from './recording/open.ts';
-import { openEvent } from './recording/open.ts';
-import { Stepper } from './recording/stepper.tsx';
+import type { RecordingExcerpt } from '../../stress/report/excerpt.ts';
+import { readRecordingExcerpt } from '../../stress/report/excerpt.ts';
+import { readRecordingHeader } from '../../stress/judge/recording.ts';
+import { openFileAsSource } from './platform/file-source.ts';
+import { ClusterLogView, readClusterLog } from './recording/cluster-log.tsx';
+import type { OpenRecordingRequest } from './recording/open.ts';
+import { openRecordingEvent } from './recording/open.ts';
+import { ExcerptStepper } from './recording/stepper.tsx';
 
 const script = document.currentScript;
 const root = script instanceof HTMLScriptElement ? script.src : location.href;
 
-async function momentOf(file: File): Promise<StressMoment> {
-  const source = await sourceOf(file);
-  const header = await headerOf(source);
+async function momentOf(file: File): Promise<RecordingExcerpt> {
+  const source = await openFileAsSource(file);
+  const header = await readRecordingHeader(source);
   if (!header) throw new Error(`${file.name} is no recording of a stress run.`);
   const judge = await judgeRecording(source, header);
-  return momentIn(source, judge, (topic) => new URL(lessonOnSite(topic), root).href);
+  return readRecordingExcerpt(
+    source,
+    judge,
+    (topic) => new URL(buildLessonSitePath(topic), root).href,
+  );
 }
 
-async function served(): Promise<StressMoment> {
+async function served(): Promise<RecordingExcerpt> {
   const response = await fetch('moment.json').catch(() => undefined);
-  if (response?.ok) return (await response.json()) as StressMoment;
+  if (response?.ok) return (await response.json()) as RecordingExcerpt;
   throw new Error('No recording is being served. Drop one on this page.');
 }
 
 async function show(
   box: Element,
-  moment: Promise<StressMoment>,
+  moment: Promise<RecordingExcerpt>,
   close?: () => void,
 ): Promise<void> {
   render(<p role="status">Reading the recording…</p>, box);
   try {
-    render(<Stepper moment={await moment} close={close} />, box);
+    render(<ExcerptStepper moment={await moment} close={close} />, box);
   } catch (error) {
     const says = error instanceof Error ? error.message : String(error);
     if (close) alert(says);
@@ -47,8 +51,8 @@ async function show(
 }
 
 async function showInPlaceOf(run: HTMLElement, file: File): Promise<boolean> {
-  const isRecording = await headerOf(await sourceOf(file));
-  const log = isRecording ? undefined : await logIn(file);
+  const isRecording = await readRecordingHeader(await openFileAsSource(file));
+  const log = isRecording ? undefined : await readClusterLog(file);
   if (!isRecording && !log) return false;
   const box = document.createElement('div');
   const close = () => {
@@ -56,7 +60,7 @@ async function showInPlaceOf(run: HTMLElement, file: File): Promise<boolean> {
     box.replaceWith(run);
   };
   run.replaceWith(box);
-  if (log) render(<Log log={log} close={close} />, box);
+  if (log) render(<ClusterLogView log={log} close={close} />, box);
   else {
     openDropped(box, box, close);
     await show(box, momentOf(file), close);
@@ -74,8 +78,8 @@ function openDropped(area: HTMLElement, box: Element, close?: () => void): void 
   });
 }
 
-script?.addEventListener(openEvent, (event) => {
-  const { file, run, answer } = (event as CustomEvent<Handover>).detail;
+script?.addEventListener(openRecordingEvent, (event) => {
+  const { file, run, answer } = (event as CustomEvent<OpenRecordingRequest>).detail;
   answer(showInPlaceOf(run, file));
 });
 

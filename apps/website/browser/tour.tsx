@@ -1,7 +1,7 @@
 // Shows the stop of the tour that the address names. It has a small script of its own, so that a reader can click at once.
 
 import { render } from 'preact';
-import { Figure } from './tour/figure.tsx';
+import { TourFigure } from './tour/figure.tsx';
 import { stops } from '../../../chapters/tour/stops.ts';
 
 const sections = [...document.querySelectorAll<HTMLElement>('main > section')];
@@ -17,7 +17,7 @@ function show(): HTMLElement | undefined {
     const stop = stops[place];
     const box = section.querySelector('.figure');
     const next = sections[place + 1]?.id ?? '';
-    if (stop && box) render(section.hidden ? null : <Figure stop={stop} next={next} />, box);
+    if (stop && box) render(section.hidden ? null : <TourFigure stop={stop} next={next} />, box);
     const link = document.querySelector(`.stops a[href="#${section.id}"]`);
     if (link) link.ariaCurrent = section.hidden ? null : 'step';
   }

@@ -4,8 +4,8 @@ import { copyFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BuildOptions, Plugin } from 'esbuild';
 import { build } from 'esbuild';
-import { root } from '../../../lib/root.ts';
-import { filesUnder } from '../markdown/files.ts';
+import { packageRoot } from '../../../lib/root.ts';
+import { listFilesRecursively } from '../markdown/files.ts';
 
 /** Leaves out of each chapter.ts what only some pages need. browser/runs.ts loads the runs and the challenges on demand. */
 const withoutRuns: Plugin = {
@@ -30,7 +30,7 @@ const oldestBrowsers = ['chrome123', 'edge123', 'firefox128', 'safari17.5', 'ios
 
 const built = (files: readonly string[], outdir: string, options: BuildOptions = {}) =>
   build({
-    entryPoints: files.map((file) => join(root, 'apps/website/browser', file)),
+    entryPoints: files.map((file) => join(packageRoot, 'apps/website/browser', file)),
     outdir,
     bundle: true,
     minify: true,
@@ -40,7 +40,7 @@ const built = (files: readonly string[], outdir: string, options: BuildOptions =
 
 const inModules = { splitting: true, format: 'esm' } as const;
 
-export async function bundle(folder: string): Promise<void> {
+export async function bundleSiteAssets(folder: string): Promise<void> {
   const workshop = join(folder, 'workshop');
   const plugins = [withoutRuns];
   await Promise.all([
@@ -62,7 +62,9 @@ export async function bundle(folder: string): Promise<void> {
   const engine = require.resolve('@jitl/quickjs-wasmfile-release-sync/wasm');
   copyFileSync(engine, join(workshop, 'emscripten-module.wasm'));
   // Last, because it lists all files for readers without a network.
-  const files = filesUnder(folder).filter((file) => statSync(join(folder, file)).isFile());
+  const files = listFilesRecursively(folder).filter((file) =>
+    statSync(join(folder, file)).isFile(),
+  );
   await built(['offline.ts'], folder, { define: { FILES: JSON.stringify(files) } });
 }
 

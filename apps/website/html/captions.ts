@@ -1,15 +1,16 @@
 // Shows the captions of a lesson's stills only on paper. On the screen, the live figures have their own.
 
-import type { Token } from './markdown.ts';
+import type { MarkdownToken } from './markdown.ts';
 
 /** The caption at the end of a `picture` region, folded or not. */
-export const captions = /^(<details>\n.*\n\n.*\n\n<\/details>|\*\*.*)\n\n(?=<!-- \/picture -->$)/gm;
+export const pictureCaptionPattern =
+  /^(<details>\n.*\n\n.*\n\n<\/details>|\*\*.*)\n\n(?=<!-- \/picture -->$)/gm;
 
 /** Repeats the alt text of each still below it, unless the Markdown of the page folds its caption, which then answers a question. */
 export function addPrintedCaptions(
-  tokens: readonly Token[],
+  tokens: readonly MarkdownToken[],
   page: string,
-  parse: (line: string) => Token[],
+  parse: (line: string) => MarkdownToken[],
 ): void {
   let end = 0;
   tokens.forEach(({ type, content }, index) => {

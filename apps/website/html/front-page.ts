@@ -1,11 +1,11 @@
 // The first page of the website, for learners: what Raft is for, the tour, and the chapters.
 
 import { chapters } from '../../../chapters/chapters.ts';
-import { markup } from '../../../lib/story/diagram/markup.ts';
-import { textOf } from '../../../lib/root.ts';
-import { chapterNumber } from '../../../lib/chapter/files.ts';
-import type { Page } from './site-frame.ts';
-import { challengesPage, playgroundPage, tourPage } from './site-frame.ts';
+import { escapeMarkup } from '../../../lib/presentation/diagram/markup.ts';
+import { readPackageFile } from '../../../lib/root.ts';
+import { parseChapterNumber } from '../../../lib/chapter/files.ts';
+import type { SitePage } from './site-frame.ts';
+import { challengesPagePath, playgroundPagePath, tourPagePath } from './site-frame.ts';
 
 const challengeCount = chapters.flatMap(({ challenges = [] }) => challenges).length;
 
@@ -29,7 +29,9 @@ const covers = new Map<string, readonly [picture: string, leftPx: number, widthP
 
 const fileOf = (chapter: string, picture: string) => `traces/${chapter}/${picture}.svg`;
 
-export const coverFiles = [...covers].map(([chapter, [picture]]) => fileOf(chapter, picture));
+export const chapterCoverFiles = [...covers].map(([chapter, [picture]]) =>
+  fileOf(chapter, picture),
+);
 
 /** The words of the card say what it shows, so the picture has none for a screen reader. */
 function coverOf(chapter: string): string {
@@ -37,14 +39,14 @@ function coverOf(chapter: string): string {
   if (!cover) return '';
   const [picture, leftPx, widthPx] = cover;
   const file = fileOf(chapter, picture);
-  const [, wholePx] = /viewBox="0 0 (\S+)/.exec(textOf(file)) ?? [];
+  const [, wholePx] = /viewBox="0 0 (\S+)/.exec(readPackageFile(file)) ?? [];
   const share = (px: number) => `${((100 * px) / widthPx).toFixed(1)}%`;
   const style = `left: ${share(-leftPx)}; width: ${share(Number(wholePx))}`;
   return `<span class="cover"><img src="${file}" alt="" loading="lazy" style="${style}"></span>`;
 }
 
 const card = (address: string, title: string, says: string, cover = '') =>
-  `<li><a href="${address}">${cover}<b>${markup(title)}</b> <small>${markup(says)}</small></a></li>`;
+  `<li><a href="${address}">${cover}<b>${escapeMarkup(title)}</b> <small>${escapeMarkup(says)}</small></a></li>`;
 
 const cards = (...all: readonly string[]) => `<ul class="cards">\n${all.join('\n')}\n</ul>`;
 
@@ -53,7 +55,7 @@ const lessons = chapters.map(({ name, adds }) => {
   const [first, ...rest] = adds.split('. ');
   return card(
     `chapters/${name}/index.html`,
-    `${chapterNumber(name)} ${first}`,
+    `${parseChapterNumber(name)} ${first}`,
     rest.join('. '),
     coverOf(name),
   );
@@ -64,7 +66,7 @@ const content = `<section class="hero">
 <h1>Learn Raft by breaking it</h1>
 <p>Many databases use Raft to keep the same data on several servers, and to go on working when some of them fail.
 These five servers run it right now. Try to stop them.</p>
-<p class="actions"><a class="action main" href="${tourPage}">Take the 10-minute tour</a>
+<p class="actions"><a class="action main" href="${tourPagePath}">Take the 10-minute tour</a>
 <a class="action" id="continue" href="chapters/${chapters[0]?.name}/index.html">Start chapter 1</a></p>
 <p><small>${chapters.length} chapters · ${challengeCount} challenges · nothing to install</small></p>
 </div>
@@ -75,9 +77,13 @@ These five servers run it right now. Try to stop them.</p>
 ${cards(...lessons)}
 <h2>More ways to learn</h2>
 ${cards(
-  card(challengesPage, 'Challenges', 'You are the network, and your goal is to make Raft fail.'),
   card(
-    playgroundPage,
+    challengesPagePath,
+    'Challenges',
+    'You are the network, and your goal is to make Raft fail.',
+  ),
+  card(
+    playgroundPagePath,
     'Playground',
     'Crash servers, break the network, switch off rules, and rewind.',
   ),
@@ -95,7 +101,7 @@ ${cards(
 <p>To check your own Raft, or to teach a course, see <a href="about.html">the tools and their manual</a>.</p>
 `;
 
-export const frontPage: Page = {
+export const frontPage: SitePage = {
   file: 'index.html',
   title: 'The Raft notebook',
   content,

@@ -4,7 +4,7 @@
 import ts from 'typescript';
 
 /** The code as HTML; what gets no color is left plain. */
-export function highlight(text: string): string {
+export function highlightTypeScript(text: string): string {
   const source = ts.createSourceFile('page.ts', text, ts.ScriptTarget.Latest, true);
   const parts: string[] = [];
   let done = 0;

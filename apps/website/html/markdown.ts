@@ -4,47 +4,47 @@
 import GithubSlugger from 'github-slugger';
 import MarkdownIt from 'markdown-it';
 
-export type Token = MarkdownIt.Token;
+export type MarkdownToken = MarkdownIt.Token;
 
 /** Code in a language that has colors becomes HTML; anything else gives an empty text. */
 type Highlight = (text: string, language: string) => string;
 
 /** A parser for the pages of this project. */
-export function parser(highlight: Highlight = () => ''): MarkdownIt.MarkdownIt {
+export function createMarkdownParser(highlight: Highlight = () => ''): MarkdownIt.MarkdownIt {
   const markdown = new MarkdownIt({ html: true, highlight });
   markdown.core.ruler.push('github-anchors', ({ tokens }) => addAnchors(tokens));
   return markdown;
 }
 
 /** Gives every heading the id that GitHub gives it. */
-function addAnchors(tokens: Token[]): void {
+function addAnchors(tokens: MarkdownToken[]): void {
   const slugger = new GithubSlugger();
   tokens.forEach((token, index) => {
     if (token.type !== 'heading_open') return;
-    token.attrSet('id', slugger.slug(textOf(tokens[index + 1]?.children ?? [])));
+    token.attrSet('id', slugger.slug(extractPlainText(tokens[index + 1]?.children ?? [])));
   });
 }
 
 /** The words of a line without its markup. */
-export const textOf = (tokens: readonly Token[]): string =>
+export const extractPlainText = (tokens: readonly MarkdownToken[]): string =>
   tokens
     .filter(({ type }) => type === 'text' || type === 'code_inline' || type === 'softbreak')
     .map(({ type, content }) => (type === 'softbreak' ? ' ' : content))
     .join('');
 
 /** The text of the first heading, for a page's title. */
-export function titleOf(tokens: readonly Token[]): string {
+export function extractPageTitle(tokens: readonly MarkdownToken[]): string {
   const at = tokens.findIndex(({ type }) => type === 'heading_open');
-  return textOf(tokens[at + 1]?.children ?? []);
+  return extractPlainText(tokens[at + 1]?.children ?? []);
 }
 
 /** The parts of a page that begin with a heading of the second level, without code. */
-export function sectionsOf(tokens: readonly Token[]) {
+export function extractPageSections(tokens: readonly MarkdownToken[]) {
   const sections: { readonly id: string; readonly title: string; text: string }[] = [];
   tokens.forEach((token, index) => {
-    const text = textOf(token.children ?? []);
+    const text = extractPlainText(token.children ?? []);
     if (token.type === 'heading_open' && token.tag === 'h2') {
-      const title = textOf(tokens[index + 1]?.children ?? []);
+      const title = extractPlainText(tokens[index + 1]?.children ?? []);
       sections.push({ id: String(token.attrGet('id')), title, text: '' });
     }
     const section = sections.at(-1);
@@ -55,7 +55,7 @@ export function sectionsOf(tokens: readonly Token[]) {
 
 /** Changes every address in the page. */
 export function rewriteAddresses(
-  tokens: readonly Token[],
+  tokens: readonly MarkdownToken[],
   change: (address: string) => string,
 ): void {
   for (const token of flat(tokens)) {
@@ -73,7 +73,7 @@ export function rewriteAddresses(
   }
 }
 
-const isHtml = ({ type }: Token) => type === 'html_inline' || type === 'html_block';
+const isHtml = ({ type }: MarkdownToken) => type === 'html_inline' || type === 'html_block';
 
-const flat = (tokens: readonly Token[]): Token[] =>
+const flat = (tokens: readonly MarkdownToken[]): MarkdownToken[] =>
   tokens.flatMap((token) => [token, ...flat(token.children ?? [])]);

@@ -3,20 +3,20 @@
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { chapters } from '../../../chapters/chapters.ts';
-import { nodeOf } from '../../../lib/chapter/scenario.ts';
-import { root, textOf } from '../../../lib/root.ts';
-import { picturesOf } from '../../../lib/story/walkthrough/pictures.ts';
+import { resolveChapterNode } from '../../../lib/chapter/scenario.ts';
+import { packageRoot, readPackageFile } from '../../../lib/root.ts';
+import { renderWalkthroughPictures } from '../../../lib/presentation/walkthrough/pictures.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
 import { chapterOf, variantMyths } from '../../../myths/myths.ts';
 import { pathBetween } from '../markdown/links.ts';
-import { tellingIn } from '../markdown/page.ts';
+import { buildWalkthroughOptions } from '../markdown/run-page.ts';
 
 const phonePx = 360;
 
 /** The HTML of a page, in which a phone gets its own pictures, and those pictures by their paths. Only a walkthrough has any. */
 export function withPhonePictures(page: string, html: string) {
   const pictures = new Map<string, string>();
-  const file = join(root, page.replace(/\.md$/, '.trace.jsonl'));
+  const file = join(packageRoot, page.replace(/\.md$/, '.trace.jsonl'));
   if (!existsSync(file)) return { content: html, pictures };
   const trace = readTrace(file);
   const { header } = trace;
@@ -25,9 +25,9 @@ export function withPhonePictures(page: string, html: string) {
   if (!chapter) throw new Error(`${page} names no chapter`);
   // A run that names its violation may come from a node that no chapter has, so it can't be replayed.
   const drawing = header.violation
-    ? { node: nodeOf(chapter, header), name: header.scenario }
-    : tellingIn(chapter, trace, chapters);
-  const drawn = picturesOf(trace, drawing, phonePx);
+    ? { node: resolveChapterNode(chapter, header), name: header.scenario }
+    : buildWalkthroughOptions(chapter, trace, chapters);
+  const drawn = renderWalkthroughPictures(trace, drawing, phonePx);
   const content = html.replace(/<img src="([^"]+)"[^>]*>/g, (image, name: string) => {
     const svg = drawn.get(name);
     if (svg === undefined) return image;
@@ -47,7 +47,7 @@ const leastScale = 0.85;
 const halfRolePx = 28;
 
 /** Tells the stylesheet how narrow each picture of a run may get before it scrolls. `drawn` are those for phones, by their paths. */
-export function withLeastWidths(
+export function withMinPictureWidths(
   page: string,
   html: string,
   drawn: ReadonlyMap<string, string>,
@@ -56,7 +56,7 @@ export function withLeastWidths(
     // Live figures take the place of a lesson's other pictures.
     if (!page.startsWith('traces/') && !address.includes('.logs-')) return tag;
     const file = posix.join(posix.dirname(page), address);
-    return `<p${focus ?? ''} class="still" style="--least:${leastWidthOf(drawn.get(file) ?? textOf(file))}">`;
+    return `<p${focus ?? ''} class="still" style="--least:${leastWidthOf(drawn.get(file) ?? readPackageFile(file))}">`;
   });
 }
 

@@ -1,8 +1,8 @@
 // Cuts a page into the sections and passages that the search finds.
 
-import type { Section } from '../browser/site-search/find-sections.ts';
-import type { Token } from './markdown.ts';
-import { textOf, titleOf } from './markdown.ts';
+import type { SearchSection } from '../browser/site-search/find-sections.ts';
+import type { MarkdownToken } from './markdown.ts';
+import { extractPlainText, extractPageTitle } from './markdown.ts';
 
 /** What the paper, the dissertation, and textbooks call the subjects of chapters that have other titles. */
 const topicsOfChapters: Readonly<Record<string, string>> = {
@@ -20,8 +20,11 @@ const topicsOfChapters: Readonly<Record<string, string>> = {
 };
 
 /** The top of the page, and what follows each heading, without code. */
-export function entriesOf(tokens: readonly Token[], address: string): Section[] {
-  const page = titleOf(tokens);
+export function buildPageSearchEntries(
+  tokens: readonly MarkdownToken[],
+  address: string,
+): SearchSection[] {
+  const page = extractPageTitle(tokens);
   const topics = topicsOfChapters[/^chapters\/(.+?)(\/index)?\.html/.exec(address)?.[1] ?? ''];
   const entries = [{ address, page, title: topics ?? '', text: '' }];
   const summaries = tokens.map(summaryIn);
@@ -31,7 +34,7 @@ export function entriesOf(tokens: readonly Token[], address: string): Section[] 
   );
   tokens.forEach((token, index) => {
     const { children } = token;
-    const text = textOf(children ?? []);
+    const text = extractPlainText(children ?? []);
     const before = tokens[index - 1];
     const entry = entries.at(-1);
     if (before?.type === 'heading_open') {
@@ -61,13 +64,13 @@ export function entriesOf(tokens: readonly Token[], address: string): Section[] 
 }
 
 /** A line of nothing but links answers no question. */
-function hasOwnWords(line: readonly Token[]): boolean {
+function hasOwnWords(line: readonly MarkdownToken[]): boolean {
   const unlinked = line.filter(
     (_, index) => line.slice(0, index).findLast(({ tag }) => tag === 'a')?.type !== 'link_open',
   );
-  return /\p{L}/u.test(textOf(unlinked));
+  return /\p{L}/u.test(extractPlainText(unlinked));
 }
 
 /** The title of folded text. */
-const summaryIn = ({ type, content }: Token): string =>
+const summaryIn = ({ type, content }: MarkdownToken): string =>
   (type === 'html_block' && /<summary>([^<]*)/.exec(content)?.[1]) || '';

@@ -2,20 +2,20 @@
 
 import { chapters } from '../../../chapters/chapters.ts';
 import { mythsFile, overviewPage, pathBetween, safetyPage } from '../markdown/links.ts';
-import { capstoneLesson, chapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
-import { markup } from '../../../lib/story/diagram/markup.ts';
+import { capstoneLesson, parseChapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
+import { escapeMarkup } from '../../../lib/presentation/diagram/markup.ts';
 
 /** A heading that a page can be entered at. */
-export interface Section {
+export interface PageHeading {
   readonly id: string;
   readonly title: string;
 }
 
-export interface Page {
+export interface SitePage {
   /** Its place in the project. */
   readonly file: string;
   readonly title: string;
-  readonly sections: readonly Section[];
+  readonly sections: readonly PageHeading[];
   /** Its content as HTML. */
   readonly content: string;
   /** The chapter whose exercise the page shows. */
@@ -28,10 +28,10 @@ export interface Page {
   readonly script?: 'notebook.js' | 'front.js' | 'tour.js' | 'recording.js' | undefined;
 }
 
-export const challengesPage = 'challenges/index.html';
-export const playgroundPage = 'playground.html';
+export const challengesPagePath = 'challenges/index.html';
+export const playgroundPagePath = 'playground.html';
 
-export const tourPage = 'tour.html';
+export const tourPagePath = 'tour.html';
 
 const tagline = 'Learn Raft by watching it run, breaking it, and writing it yourself.';
 
@@ -54,8 +54,8 @@ const websiteOf = (repository = '') =>
     .replace(/.*/, 'https://$&/');
 
 /** The whole page. `addressOf` says where the website has a file, and `repository` is the address of the code. */
-export function framed(
-  { file, title, sections, content, exercise, description = tagline, layout, script }: Page,
+export function renderInSiteFrame(
+  { file, title, sections, content, exercise, description = tagline, layout, script }: SitePage,
   addressOf: (file: string) => string,
   repository?: string,
 ): string {
@@ -69,18 +69,18 @@ export function framed(
     const current = isCurrent ? ' aria-current="page"' : '';
     const below = isCurrent && sections.length > 1 ? contentsOf(sections) : '';
     const way = isCurrent && hasExercise ? exerciseLink : '';
-    return `<li><a href="${root}${addressOf(target)}"${current}${chapter ? ` data-chapter="${chapter}"` : ''}>${markup(label)}</a>${way}${below}</li>`;
+    return `<li><a href="${root}${addressOf(target)}"${current}${chapter ? ` data-chapter="${chapter}"` : ''}>${escapeMarkup(label)}</a>${way}${below}</li>`;
   };
   const links = [
-    link(tourPage, 'Raft in ten minutes'),
+    link(tourPagePath, 'Raft in ten minutes'),
     link(overviewPage.file, overviewPage.title),
     ...chapters.flatMap(({ name, title }) => [
-      link(lessonFile(name), `${chapterNumber(name)} ${title}`, name),
+      link(lessonFile(name), `${parseChapterNumber(name)} ${title}`, name),
       ...(name === safetyPage.after ? [link(safetyPage.file, safetyPage.title)] : []),
       ...(name === '08-persistence' ? [link(capstoneLesson, 'Capstone', 'capstone')] : []),
     ]),
-    link(challengesPage, 'Challenges'),
-    link(playgroundPage, 'Playground'),
+    link(challengesPagePath, 'Challenges'),
+    link(playgroundPagePath, 'Playground'),
     link('docs/questions.md', 'Questions and answers'),
     link(mythsFile, 'Myths about Raft'),
     link('docs/figure-2.md', 'Figure 2'),
@@ -101,10 +101,10 @@ export function framed(
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${markup(title)}</title>
-<meta name="description" content="${markup(description)}">
-<meta property="og:title" content="${markup(title)}">
-<meta property="og:description" content="${markup(description)}">
+<title>${escapeMarkup(title)}</title>
+<meta name="description" content="${escapeMarkup(description)}">
+<meta property="og:title" content="${escapeMarkup(title)}">
+<meta property="og:description" content="${escapeMarkup(description)}">
 <meta property="og:site_name" content="The Raft notebook">
 <meta property="og:image" content="${websiteOf(repository) ?? root}preview.png">
 <meta name="twitter:card" content="summary_large_image">
@@ -118,8 +118,8 @@ ${[...(script && !isNotebook ? [script] : []), 'frame.js'].map((each) => `<scrip
 <header class="top">
 <a class="home" href="${root}index.html"><img src="${root}icon.svg" alt="" width="24" height="24"><span>The Raft notebook</span></a>
 <button type="button" popovertarget="chapters">Lessons</button>
-${tab(challengesPage, 'Challenges', file.startsWith('challenges/'))}
-${tab(playgroundPage, 'Playground', file === playgroundPage)}
+${tab(challengesPagePath, 'Challenges', file.startsWith('challenges/'))}
+${tab(playgroundPagePath, 'Playground', file === playgroundPagePath)}
 <div id="search" data-root="${root}" data-chapter="${exercise ?? ''}"></div>
 </header>
 <nav id="chapters" popover aria-label="Chapters">
@@ -146,8 +146,8 @@ const withExerciseLink = (content: string): string =>
     `</h1>\n<p class="has-exercise screen-only">${exerciseLink} <span>After the lesson, write its rules in your browser.</span></p>`,
   );
 
-const contentsOf = (sections: readonly Section[]) =>
-  `<ul>${sections.map(({ id, title }) => `<li><a href="#${id}">${markup(title)}</a></li>`).join('')}</ul>`;
+const contentsOf = (sections: readonly PageHeading[]) =>
+  `<ul>${sections.map(({ id, title }) => `<li><a href="#${id}">${escapeMarkup(title)}</a></li>`).join('')}</ul>`;
 
 /** The content of a page. If it has commands, the section with the first one says how to get the code, after its first paragraph. */
 function withCode(content: string, repository: string): string {

@@ -4,14 +4,14 @@ import { chapters } from '../../../chapters/chapters.ts';
 import { challengePage } from '../../../lib/chapter/files.ts';
 import type { Stop } from '../../../chapters/tour/stop.ts';
 import { stops } from '../../../chapters/tour/stops.ts';
-import { needsScript } from './play-pages.ts';
-import type { Page } from './site-frame.ts';
-import { challengesPage, playgroundPage, tourPage } from './site-frame.ts';
+import { noscriptNotice } from './play-pages.ts';
+import type { SitePage } from './site-frame.ts';
+import { challengesPagePath, playgroundPagePath, tourPagePath } from './site-frame.ts';
 
 const sectionOf = ({ name, title }: Stop, place: number) =>
   `<section class="stop" id="${name}"${place > 0 ? ' hidden' : ''}>
 <h2 tabindex="-1">${title}</h2>
-<div class="figure">${needsScript}</div>
+<div class="figure">${noscriptNotice}</div>
 </section>`;
 
 const links = [
@@ -42,14 +42,14 @@ Figure 8 of the Raft paper shows why. In this challenge, leaders skip that rule,
 <h2 id="next">Where to go from here</h2>
 <ul class="cards">
 <li><a href="chapters/${chapters[0]?.name}/index.html"><b>Start chapter 1</b> <small>Build Raft one rule at a time, and write the rules yourself.</small></a></li>
-<li><a href="${challengesPage}"><b>Play more challenges</b> <small>Take a rule away, and find what it was for. The first ones are easy.</small></a></li>
-<li><a href="${playgroundPage}"><b>Open the playground</b> <small>Running servers, and every way to break them.</small></a></li>
+<li><a href="${challengesPagePath}"><b>Play more challenges</b> <small>Take a rule away, and find what it was for. The first ones are easy.</small></a></li>
+<li><a href="${playgroundPagePath}"><b>Open the playground</b> <small>Running servers, and every way to break them.</small></a></li>
 <li><a href="https://raft.github.io/raft.pdf"><b>Read the paper</b> <small>You now know most of its words.</small></a></li>
 </ul>
 </section>`;
 
-export const tour: Page = {
-  file: tourPage,
+export const tourSitePage: SitePage = {
+  file: tourPagePath,
   title: 'Raft in ten minutes',
   description:
     'Play your way to Raft: crash servers, break the network, and find the rules that keep the data safe.',

@@ -1,23 +1,23 @@
 // Writes the page that lists the challenges. Lessons link to it, and the website leads such a link to the challenge itself.
 
-import { runFile } from '../../../lib/chapter/files.ts';
+import { chapterRunFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { blocks } from '../../../lib/trace/words.ts';
+import { joinLineBlocks } from '../../../lib/trace/format-values.ts';
 import { challengesFile, lessonLink, generatedNote } from './links.ts';
-import { code, markdown } from '../../../lib/story/walkthrough/markdown.ts';
+import { markdownCode, escapeMarkdown } from '../../../lib/presentation/walkthrough/markdown.ts';
 
-export function challengesPage(chapters: readonly Chapter[]): string {
+export function renderChallengesPage(chapters: readonly Chapter[]): string {
   const sections = chapters.flatMap((chapter) =>
     (chapter.challenges ?? []).map(({ name, title, about, solution }, place) =>
-      blocks(
+      joinLineBlocks(
         place === 0 ? [`## ${lessonLink(challengesFile, chapter)}`] : [],
         [`### ${name}`],
-        [`**${markdown(title)}.** ${markdown(about)} Par is ${solution.length} moves.`],
-        [code(`npx tsx ${runFile(chapter.name)} --challenge ${name}`)],
+        [`**${escapeMarkdown(title)}.** ${escapeMarkdown(about)} Par is ${solution.length} moves.`],
+        [markdownCode(`npx tsx ${chapterRunFile(chapter.name)} --challenge ${name}`)],
       ),
     ),
   );
-  const lines = blocks(
+  const lines = joinLineBlocks(
     [generatedNote],
     ['# Challenges'],
     [

@@ -2,28 +2,31 @@
 
 import type { MinimalCounterexample } from '../../../lib/checks/linearizability/counterexample.ts';
 import { LinearizabilityMonitor } from '../../../lib/checks/linearizability/monitor.ts';
-import { requestIn } from '../../../lib/checks/operation.ts';
+import { clientRequestIn } from '../../../lib/checks/operation.ts';
 import { execute, isRead } from '../../../lib/node/key-value.ts';
-import { momentsOf } from '../../../lib/story/moment/moment.ts';
-import { readable } from '../../../lib/trace/readable.ts';
-import { hasNewsInResult } from '../../../lib/trace/words.ts';
+import { listTraceMoments } from '../../../lib/presentation/moment/moment.ts';
+import { normalizeTrace } from '../../../lib/trace/readable.ts';
+import { hasInformativeResult } from '../../../lib/trace/format-values.ts';
 import type { EffectRecord, Trace, TraceStep } from '../../../lib/trace/trace.ts';
-import { crashesWithin, effectOf, onceForEach } from '../../../lib/trace/trace.ts';
-import { historyPicture } from '../../../lib/story/diagram/history.ts';
+import { crashesMidStep, effectFromRecord, memoizePerTrace } from '../../../lib/trace/trace.ts';
+import { renderHistorySvg } from '../../../lib/presentation/diagram/history.ts';
 import { contradictionFile, pathBetween } from './links.ts';
-import { markdown } from '../../../lib/story/walkthrough/markdown.ts';
+import { escapeMarkdown } from '../../../lib/presentation/walkthrough/markdown.ts';
 
 /** What clients contradict each other in; undefined when some order explains all their answers. */
-export const contradictionIn = onceForEach((recorded): MinimalCounterexample | undefined => {
-  const trace = readable(recorded);
-  const watch = new LinearizabilityMonitor();
-  for (const state of Object.values(momentsOf(trace)[0]?.world.states ?? {})) watch.start(state);
-  for (const step of trace.steps) {
-    const found = watch.see(seenIn(withNames(trace, step)));
-    if (found) return found;
-  }
-  return undefined;
-});
+export const findClientContradiction = memoizePerTrace(
+  (recorded): MinimalCounterexample | undefined => {
+    const trace = normalizeTrace(recorded);
+    const watch = new LinearizabilityMonitor();
+    for (const state of Object.values(listTraceMoments(trace)[0]?.world.states ?? {}))
+      watch.start(state);
+    for (const step of trace.steps) {
+      const found = watch.see(seenIn(withNames(trace, step)));
+      if (found) return found;
+    }
+    return undefined;
+  },
+);
 
 /**
  * The monitor takes a command without a client to be unanswered, because a node's answer doesn't say which request it is for.
@@ -35,14 +38,14 @@ function withNames(trace: Trace, record: TraceStep): TraceStep {
     client: 'a client',
     sequence: trace.steps.slice(0, askedAt).filter((each) => isUnnamed(each.event)).length,
   });
-  const done = (momentsOf(trace)[step]?.exchanges ?? []).filter(
+  const done = (listTraceMoments(trace)[step]?.exchanges ?? []).filter(
     ({ client, status, changedAt, askedAt, command }) =>
       !client &&
       status === 'done' &&
       changedAt === step &&
       askedAt > 0 &&
       !isRead(command) &&
-      !hasNewsInResult(command),
+      !hasInformativeResult(command),
   );
   const answers = done.map(({ command, askedAt, node }): EffectRecord => {
     const { result } = execute({}, command);
@@ -56,7 +59,7 @@ function withNames(trace: Trace, record: TraceStep): TraceStep {
 }
 
 function isUnnamed(event: TraceStep['event']): boolean {
-  const request = requestIn(event);
+  const request = clientRequestIn(event);
   return request !== undefined && request.client === undefined;
 }
 
@@ -65,22 +68,22 @@ const seenIn = (record: TraceStep) => {
   const { step, event, effects = [] } = record;
   return {
     step,
-    effects: effects.map(effectOf),
-    ...(event && (crashesWithin(record) ? { interrupted: event } : { event })),
+    effects: effects.map(effectFromRecord),
+    ...(event && (crashesMidStep(record) ? { interrupted: event } : { event })),
   };
 };
 
 /** The picture of a contradiction with its path, if there is one. */
-export function contradictionFiles(trace: Trace): [file: string, svg: string][] {
-  const found = contradictionIn(trace);
-  return found ? [[contradictionFile(trace.header), historyPicture(found)]] : [];
+export function generateContradictionFiles(trace: Trace): [file: string, svg: string][] {
+  const found = findClientContradiction(trace);
+  return found ? [[contradictionFile(trace.header), renderHistorySvg(found)]] : [];
 }
 
 /** The lines of a page that show the picture, if there is one. */
-export function contradictionLines(page: string, trace: Trace): readonly string[] {
-  const found = contradictionIn(trace);
+export function renderContradictionImage(page: string, trace: Trace): readonly string[] {
+  const found = findClientContradiction(trace);
   if (!found) return [];
   const file = pathBetween(page, contradictionFile(trace.header));
   const says = `What the clients were told, with the number of each step: ${found.reason}`;
-  return [`![${markdown(says)}](${file})`];
+  return [`![${escapeMarkdown(says)}](${file})`];
 }

@@ -2,34 +2,34 @@
 
 import { basename, join } from 'node:path';
 import { stateMachineSafety } from '../../../lib/checks/properties/log.ts';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { harmOf } from '../../../lib/chapter/rubric.ts';
+import { findPropertyHarm } from '../../../lib/chapter/rubric.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
-import { blocks } from '../../../lib/trace/words.ts';
-import { stakeLines, walkthroughOf } from '../../../lib/story/walkthrough/walkthrough.ts';
+import { joinLineBlocks } from '../../../lib/trace/format-values.ts';
+import { stakeLines, buildWalkthrough } from '../../../lib/presentation/walkthrough/walkthrough.ts';
 import { generatedNote } from './links.ts';
-import type { PageFiles } from './page.ts';
-import { terminalLines, tryHeading, withPictures } from './page.ts';
+import type { PageFiles } from './run-page.ts';
+import { renderTerminalCommand, stepThroughHeading, assembleWalkthroughFiles } from './run-page.ts';
 
 const run = 'traces/etcd/uncapped-heartbeat';
 export const etcdTraceFile = `${run}.trace.jsonl`;
 
-export function etcdFiles(chapters: readonly Chapter[]): PageFiles {
-  const trace = readTrace(join(root, etcdTraceFile));
+export function generateEtcdWalkthroughFiles(chapters: readonly Chapter[]): PageFiles {
+  const trace = readTrace(join(packageRoot, etcdTraceFile));
   const { title, scenario, violation } = trace.header;
   const chapter = chapters.find(({ name }) => name === trace.header.chapter);
   if (!chapter || !violation) throw new Error(`${etcdTraceFile} needs a chapter and a violation`);
-  const told = walkthroughOf(trace, {
+  const told = buildWalkthrough(trace, {
     node: chapter.node,
     name: scenario,
     broken: { violation, says: stateMachineSafety.says, isGuarantee: true },
   });
-  const lines = blocks(
+  const lines = joinLineBlocks(
     [generatedNote],
     [`# ${title}`],
     ["*[Read etcd's Raft](../../docs/etcd.md) · [The adapter](../../starters/etcd/README.md)*"],
-    stakeLines(harmOf(chapter.rubric, violation.property)),
+    stakeLines(findPropertyHarm(chapter.rubric, violation.property)),
     [
       'A leader’s heartbeat tells a follower how much of the log is committed. In the paper, the follower first checks that its log matches the leader’s. ' +
         'etcd’s heartbeat has no such check. Instead, the leader caps the commit index at its matchIndex for that follower: the last index up to which it knows that their logs match.',
@@ -46,11 +46,11 @@ export function etcdFiles(chapters: readonly Chapter[]): PageFiles {
     [
       'Without our bug, the same steps are harmless. `sendHeartbeat` in etcd’s `raft.go` sends the smaller of `Match` and the commit index, which is 0 here. A becomes B’s follower, and commits nothing yet.',
     ],
-    terminalLines(`npx raft-notebook run ${basename(run)}`, [
-      ...tryHeading,
+    renderTerminalCommand(`npx raft-notebook run ${basename(run)}`, [
+      ...stepThroughHeading,
       '',
       'This needs no Go:',
     ]),
   );
-  return withPictures(`${run}.md`, lines, told);
+  return assembleWalkthroughFiles(`${run}.md`, lines, told);
 }

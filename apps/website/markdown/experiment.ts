@@ -4,10 +4,10 @@ import { chartHeight, chartStyle, drawChart } from '../../../chapters/experiment
 import { downtimes } from '../../../chapters/experiment/downtime.ts';
 import { growingRandomness } from '../../../chapters/experiment/paper.ts';
 import { sayPaper, sayRange, sayResult } from '../../../chapters/experiment/result.ts';
-import { element, picture, textElement } from '../../../lib/story/diagram/svg.ts';
+import { element, renderPanelSvg, textElement } from '../../../lib/presentation/diagram/svg.ts';
 import { experimentFile, pathBetween } from './links.ts';
-import { siteColors, siteStyle } from './site-look.ts';
-import { markdown } from '../../../lib/story/walkthrough/markdown.ts';
+import { siteColors, siteStyle } from './site-style.ts';
+import { escapeMarkdown } from '../../../lib/presentation/walkthrough/markdown.ts';
 
 const width = 680;
 const margin = 24;
@@ -17,7 +17,7 @@ const rowHeight = headHeight + chartHeight - 12;
 const style = `${siteStyle}\n${chartStyle}`.trim();
 
 /** Nobody can drag a picture, so it has three charts, with more and more randomness. */
-export function experimentPicture(lesson: string) {
+export function drawExperimentPicture(lesson: string) {
   const rows = growingRandomness.map((timeout) => {
     const result = { timeout, downtimesMs: [...downtimes(timeout)] };
     const heading = `${timeout.name}: timeouts of ${sayRange(timeout)}`;
@@ -40,7 +40,7 @@ export function experimentPicture(lesson: string) {
   const says = rows.map(({ heading, sentences }) => `${heading}. ${sentences.join(' ')}`).join(' ');
   const height = rows.length * rowHeight + 12;
   return {
-    svg: picture({ title, says, width, height, style, colors: siteColors }, parts),
-    line: `![${markdown(`${title}. ${says}`)}](${pathBetween(lesson, experimentFile)})`,
+    svg: renderPanelSvg({ title, says, width, height, style, colors: siteColors }, parts),
+    line: `![${escapeMarkdown(`${title}. ${says}`)}](${pathBetween(lesson, experimentFile)})`,
   };
 }

@@ -2,9 +2,9 @@
 
 import ts from 'typescript';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
-import { chapterNumber } from '../../../lib/chapter/files.ts';
-import type { Declaration } from './source-files.ts';
-import { declarationIn } from './source-files.ts';
+import { parseChapterNumber } from '../../../lib/chapter/files.ts';
+import type { SourceDeclaration } from './declarations.ts';
+import { resolveDeclaration } from './declarations.ts';
 
 /** A piece of a rule, and the file that it comes from. */
 interface Part {
@@ -23,12 +23,12 @@ export interface FinalRule {
   /** The chapters that wrote these parts, in order. */
   readonly chapters: readonly number[];
   /** The functions of the chapters that these parts call. */
-  readonly functions: readonly Declaration[];
+  readonly functions: readonly SourceDeclaration[];
 }
 
 /** `declarationOf` finds the exported constant of a rule, which must be written with `rule` or `refine`. */
-export function finalRule(
-  declarationOf: (rule: RuleInfo) => Declaration,
+export function assembleFinalRule(
+  declarationOf: (rule: RuleInfo) => SourceDeclaration,
   rule: RuleInfo,
 ): FinalRule {
   const conditions = new Map<string, Part>();
@@ -37,10 +37,10 @@ export function finalRule(
   for (const { file, statement } of layersOf(rule).map(declarationOf)) {
     for (const property of definitionIn(statement, rule).properties) {
       const name = property.name?.getText();
-      const part = { file, node: property, text: unindented(property) };
+      const part = { file, node: property, text: formatUnindentedSource(property) };
       if (name === 'when') {
         for (const condition of conditionsIn(file, property)) {
-          const text = unindented(condition);
+          const text = formatUnindentedSource(condition);
           conditions.set(condition.name?.getText() ?? '', { file, node: condition, text });
         }
       } else if (name === 'then' || name === 'also') {
@@ -75,7 +75,8 @@ function layersOf(rule: RuleInfo): RuleInfo[] {
   return [...(rule.refines ? layersOf(rule.refines) : []), rule];
 }
 
-const chapterOf = ({ file }: { readonly file: string }) => chapterNumber(file.split('/')[1] ?? '');
+const chapterOf = ({ file }: { readonly file: string }) =>
+  parseChapterNumber(file.split('/')[1] ?? '');
 
 /** The object in `rule({…})` or `refine<P>()(base, {…})`. */
 function definitionIn(statement: ts.Statement, { name }: RuleInfo): ts.ObjectLiteralExpression {
@@ -95,7 +96,7 @@ function conditionsIn(
 ): readonly ts.ObjectLiteralElementLike[] {
   let when = ts.isPropertyAssignment(property) ? property.initializer : undefined;
   if (when && ts.isIdentifier(when)) {
-    const statement = declarationIn(file, when.text)?.statement;
+    const statement = resolveDeclaration(file, when.text)?.statement;
     when =
       statement && ts.isVariableStatement(statement)
         ? statement.declarationList.declarations[0]?.initializer
@@ -145,11 +146,11 @@ const isName = (parameter: string) => /^\w+$/.test(parameter);
 /** Every function of the chapters that these parts call, directly or not, each once. */
 function functionsUsed(
   parts: readonly { readonly file: string; readonly node: ts.Node }[],
-): Declaration[] {
-  const found = new Map<ts.Statement, Declaration>();
+): SourceDeclaration[] {
+  const found = new Map<ts.Statement, SourceDeclaration>();
   const visit = (file: string, node: ts.Node): void => {
     const name = ts.isIdentifier(node) || ts.isPropertyAccessExpression(node) ? node.getText() : '';
-    const used = name === '' ? undefined : declarationIn(file, name);
+    const used = name === '' ? undefined : resolveDeclaration(file, name);
     if (used && isFunction(used.statement) && !found.has(used.statement)) {
       found.set(used.statement, used);
       visit(used.file, used.statement);
@@ -164,7 +165,7 @@ const isFunction = (statement: ts.Statement) =>
   ts.isFunctionDeclaration(statement) || ts.isVariableStatement(statement);
 
 /** The text of a node without the indentation of its place, and without the names of modules in it. */
-export const unindented = (node: ts.Node): string => {
+export const formatUnindentedSource = (node: ts.Node): string => {
   const { text } = node.getSourceFile();
   const start = node.getStart(undefined, true);
   const line = text.lastIndexOf('\n', start) + 1;

@@ -6,19 +6,19 @@ import { variantMyths } from '../../../myths/myths.ts';
 import { scriptedTrace, searchedTrace, shownTrace } from '../../../myths/runs.ts';
 import { formatTrace } from '../../../lib/trace/format.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
-import type { Files } from './files.ts';
+import type { GeneratedFiles } from './files.ts';
 import { mythTraceFile } from './myth-pages.ts';
 
 /** The trace of a myth, made again. */
-export function mythTrace(myth: VariantMyth): Trace {
+export function recordMythTrace(myth: VariantMyth): Trace {
   if (!isUnsafe(myth)) return shownTrace(myth);
   return isSearched(myth) ? searchedTrace(myth) : scriptedTrace(myth);
 }
 
-export const mythTraceFiles = (): Files =>
+export const generateMythTraceFiles = (): GeneratedFiles =>
   new Map(
     variantMyths.map((myth) => {
       const file = mythTraceFile(myth);
-      return [file, formatTrace(mythTrace(myth), file)];
+      return [file, formatTrace(recordMythTrace(myth), file)];
     }),
   );

@@ -2,52 +2,62 @@
 
 import { spawnSync } from 'node:child_process';
 import { gradedChapters } from '../../../chapters/chapters.ts';
-import { chapterNumber } from '../../../lib/chapter/files.ts';
+import { parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { root, textOf } from '../../../lib/root.ts';
-import { blocks } from '../../../lib/trace/words.ts';
-import { cut } from './cutter.ts';
-import type { Files } from './files.ts';
-import { diffFile, generatedNote, hasOneFile, lessonLink, oneFile, pathBetween } from './links.ts';
+import { packageRoot, readPackageFile } from '../../../lib/root.ts';
+import { joinLineBlocks } from '../../../lib/trace/format-values.ts';
+import { extractChapterProgram } from './chapter-template.ts';
+import type { GeneratedFiles } from './files.ts';
+import {
+  raftDiffFile,
+  generatedNote,
+  hasSingleFileRaft,
+  lessonLink,
+  singleFileRaftPath,
+  pathBetween,
+} from './links.ts';
 
 const source = 'tools/one-file/raft.template';
 
-const cutOf = ({ name }: Chapter) => cut(textOf(source), chapterNumber(name));
+const cutOf = ({ name }: Chapter) =>
+  extractChapterProgram(readPackageFile(source), parseChapterNumber(name));
 
-export const programFiles = (): Files =>
+export const generateSingleFileRafts = (): GeneratedFiles =>
   new Map(
     gradedChapters
-      .filter(({ name }) => hasOneFile(name))
-      .map((chapter) => [oneFile(chapter.name), cutOf(chapter).text]),
+      .filter(({ name }) => hasSingleFileRaft(name))
+      .map((chapter) => [singleFileRaftPath(chapter.name), cutOf(chapter).text]),
   );
 
 /** The address of the line on which a rule starts. */
-export function ruleAddress(page: string, chapter: Chapter, rule: string): string {
+export function findRuleLineAddress(page: string, chapter: Chapter, rule: string): string {
   const line = cutOf(chapter).ruleLines.get(rule);
   if (!line) throw new Error(`${source} lacks the marker //= ${rule} for ${chapter.name}`);
-  return `${pathBetween(page, oneFile(chapter.name))}#L${line}`;
+  return `${pathBetween(page, singleFileRaftPath(chapter.name))}#L${line}`;
 }
 
-export const diffPages = (chapters: readonly Chapter[]): [file: string, text: string][] =>
+export const generateRaftDiffPages = (
+  chapters: readonly Chapter[],
+): [file: string, text: string][] =>
   chapters.flatMap((chapter, index) => {
     const before = chapters[index - 1];
-    return before && hasOneFile(chapter.name)
-      ? [[diffFile(chapter.name), diffPage(before, chapter)]]
+    return before && hasSingleFileRaft(chapter.name)
+      ? [[raftDiffFile(chapter.name), diffPage(before, chapter)]]
       : [];
   });
 
 function diffPage(before: Chapter, chapter: Chapter): string {
-  const page = diffFile(chapter.name);
+  const page = raftDiffFile(chapter.name);
   const link = ({ name }: Chapter) =>
-    `[chapter ${chapterNumber(name)}'s Raft](${pathBetween(page, oneFile(name))})`;
-  const lines = blocks(
+    `[chapter ${parseChapterNumber(name)}'s Raft](${pathBetween(page, singleFileRaftPath(name))})`;
+  const lines = joinLineBlocks(
     [generatedNote],
-    [`# What chapter ${chapterNumber(chapter.name)} added`],
+    [`# What chapter ${parseChapterNumber(chapter.name)} added`],
     [`*${lessonLink(page, chapter)}*`],
     [
       `**This page gives away the solution to the exercise.** It shows every change from ${link(before)} to ${link(chapter)}.`,
     ],
-    ['```diff', ...diff(oneFile(before.name), oneFile(chapter.name)), '```'],
+    ['```diff', ...diff(singleFileRaftPath(before.name), singleFileRaftPath(chapter.name)), '```'],
   );
   return `${lines.join('\n')}\n`;
 }
@@ -57,7 +67,11 @@ function diff(before: string, after: string): string[] {
   // A developer's own settings must not change a generated page.
   const env = { ...process.env, GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1' };
   const args = ['diff', '--no-index', '--no-ext-diff', '--no-color', '--patience', before, after];
-  const { stdout, stderr, error } = spawnSync('git', args, { cwd: root, env, encoding: 'utf8' });
+  const { stdout, stderr, error } = spawnSync('git', args, {
+    cwd: packageRoot,
+    env,
+    encoding: 'utf8',
+  });
   if (!stdout)
     throw new Error(`git could not compare ${before} and ${after}: ${error?.message ?? stderr}`);
   return stdout.slice(stdout.indexOf('\n@@') + 1, -1).split('\n');

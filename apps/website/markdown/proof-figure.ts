@@ -1,10 +1,10 @@
 // Draws the figure of the proof of Leader Completeness, for the marker `proof`. Each step of the proof adds to it.
 
-import { color, termColor } from '../../../lib/story/picture/colors.ts';
-import { svgFile } from '../../../lib/story/picture/file.ts';
-import { boxFrom } from '../../../lib/story/picture/geometry.ts';
-import { arrowhead, crown } from '../../../lib/story/picture/icons.ts';
-import type { Font, Shapes } from '../../../lib/story/picture/shapes.ts';
+import { pictureColor, termColor } from '../../../lib/presentation/picture/colors.ts';
+import { renderShapesSvg } from '../../../lib/presentation/picture/svg-file.ts';
+import { boxFrom } from '../../../lib/presentation/picture/geometry.ts';
+import { arrowheadIcon, crownIcon } from '../../../lib/presentation/picture/icons.ts';
+import type { Font, Shapes } from '../../../lib/presentation/picture/shapes.ts';
 import {
   circle,
   fontFamily,
@@ -13,15 +13,15 @@ import {
   rect,
   stroke,
   text,
-  through,
+  formatPolylinePath,
   tint,
-} from '../../../lib/story/picture/shapes.ts';
+} from '../../../lib/presentation/picture/shapes.ts';
 import { pathBetween } from './links.ts';
-import type { Picture } from './pictures.ts';
+import type { LessonPicture } from './pictures.ts';
 
 const width = 400;
 const [inT, between, inU] = [termColor(1), termColor(3), termColor(4)];
-const [plain, quiet] = [color('text'), color('muted')];
+const [plain, quiet] = [pictureColor('text'), pictureColor('muted')];
 /** Time runs from left to right, and each of five nodes has a lane. */
 const x = { t: 120, between: 226, u: 332 };
 const lane = (node: number) => 76 + 27 * node;
@@ -34,7 +34,7 @@ const bold = (says: string, at: number, y: number, fill = plain) =>
 const left = (says: string, y: number, fill = plain) =>
   label(says, 10, y, fill, { anchor: 'start', isBold: true });
 const line = (fromX: number, fromY: number, toX: number, toY: number, paint: string, px = 2) =>
-  path(through({ x: fromX, y: fromY }, { x: toX, y: toY }), stroke(paint, px));
+  path(formatPolylinePath({ x: fromX, y: fromY }, { x: toX, y: toY }), stroke(paint, px));
 
 /** An entry of a log, or with `…`, any number of them. */
 const entry = (
@@ -46,7 +46,7 @@ const entry = (
   dashes?: string,
 ): Shapes => [
   rect({ x: at, y, width: boxPx, height: 21 }, 5, {
-    fill: color('paper'),
+    fill: pictureColor('paper'),
     ...stroke(paint, 1.5, dashes),
   }),
   bold(says, at, y, paint),
@@ -62,21 +62,23 @@ const twoMajorities = (): Shapes => [
   bold('term T', x.t, 18, inT),
   label('terms in between', x.between, 18, quiet),
   bold('term U', x.u, 18, inU),
-  [0, 1, 2, 3, 4].map((node) => line(72, lane(node), width - 12, lane(node), color('line'), 1)),
+  [0, 1, 2, 3, 4].map((node) =>
+    line(72, lane(node), width - 12, lane(node), pictureColor('line'), 1),
+  ),
   [majority(x.t, 0, inT), majority(x.u, 2, inU)],
   label('a majority stores', x.t, 36, inT),
   label('the entry, e', x.t, 50, inT),
   label('a majority votes', x.u - 4, lane(4) + 29, inU),
   [0, 1, 2].map((node) => entry('e', x.t, lane(node), inT)),
   [2, 3].map((node) => entry('vote', x.u, lane(node), inU)),
-  circle({ x: x.u, y: winner }, 11, { fill: color('paper'), ...stroke(inU) }),
-  crown({ x: x.u, y: winner + 1 }, 0.6),
+  circle({ x: x.u, y: winner }, 11, { fill: pictureColor('paper'), ...stroke(inU) }),
+  crownIcon({ x: x.u, y: winner + 1 }, 0.6),
   [left('voter', voter), left('winner', winner)],
 ];
 
 const storedFirst = (): Shapes => [
   line(x.t + 22, voter, x.u - 28, voter, inT, 3),
-  arrowhead({ x: x.u - 27, y: voter }, 0, inT),
+  arrowheadIcon({ x: x.u - 27, y: voter }, 0, inT),
   label('stores, then votes', x.between, voter + 14, inT),
 ];
 
@@ -84,7 +86,7 @@ const leadersBetween = (): Shapes => [
   label('each leader has e', x.between + 4, 50, between),
   [x.between - 30, x.between + 30].map((at, node) => [
     line(at, lane(node) + 10, at, voter - 8, between),
-    arrowhead({ x: at, y: voter - 9 }, 90, between),
+    arrowheadIcon({ x: at, y: voter - 9 }, 90, between),
     entry('e', at, lane(node), between),
   ]),
 ];
@@ -109,7 +111,7 @@ const caption = (says: string, y: number, fill = quiet) =>
   label(says, 77, y - 22, fill, { anchor: 'start' });
 
 const votersLog = (): Shapes => [
-  line(10, 226, width - 10, 226, color('line'), 1),
+  line(10, 226, width - 10, 226, pictureColor('line'), 1),
   caption('the log at the vote: it still has e', logY.voter),
   left('voter', logY.voter),
   log(logY.voter, some, ours, some, ['term V', plain]),
@@ -137,9 +139,9 @@ function winnersLog(isKnown: boolean): Shapes {
 
 const contradiction = (): Shapes => [
   [logY.same, logY.later].map((y) =>
-    rect(boxFrom(132, y - 12.5, 60, 25), 6, stroke(color('bad'), 2.5)),
+    rect(boxFrom(132, y - 12.5, 60, 25), 6, stroke(pictureColor('bad'), 2.5)),
   ),
-  bold('So the winner has e. But we assumed that it doesn’t.', width / 2, 406, color('bad')),
+  bold('So the winner has e. But we assumed that it doesn’t.', width / 2, 406, pictureColor('bad')),
 ];
 
 const steps = [
@@ -167,7 +169,7 @@ const steps = [
 ];
 
 /** `step` counts from 1. */
-export function proofFigure(page: string, step: number): Picture {
+export function drawProofFigure(page: string, step: number): LessonPicture {
   const last = steps[step - 1];
   if (!last) throw new Error(`expected a step from 1 to ${steps.length}`);
   const { height, says } = last;
@@ -176,7 +178,7 @@ export function proofFigure(page: string, step: number): Picture {
   const drawn = group({ fill: 'none', 'font-family': fontFamily, 'text-anchor': 'middle' }, shapes);
   return {
     file,
-    svg: svgFile({ title: `The proof, up to step ${step}`, says, width, height }, [drawn]),
+    svg: renderShapesSvg({ title: `The proof, up to step ${step}`, says, width, height }, [drawn]),
     line: `![${says}](${pathBetween(page, file)})`,
   };
 }

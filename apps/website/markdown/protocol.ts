@@ -3,26 +3,31 @@
 import ts from 'typescript';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { blocks, list, sayValue } from '../../../lib/trace/words.ts';
+import { joinLineBlocks, list, formatValue } from '../../../lib/trace/format-values.ts';
 import type { FinalRule } from './final-rule.ts';
-import { unindented } from './final-rule.ts';
-import { ruleAddress } from './one-file.ts';
+import { formatUnindentedSource } from './final-rule.ts';
+import { findRuleLineAddress } from './one-file.ts';
 import {
-  hasOneFile,
-  oneFile,
+  hasSingleFileRaft,
+  singleFileRaftPath,
   lessonLink,
   pathBetween,
   protocolFile,
   whatBreaksFile,
   generatedNote,
 } from './links.ts';
-import { chapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
-import type { Declaration } from './source-files.ts';
-import { code, details, event, markdown } from '../../../lib/story/walkthrough/markdown.ts';
-import { parsedFile } from './source-files.ts';
+import { parseChapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
+import type { SourceDeclaration } from './declarations.ts';
+import {
+  markdownCode,
+  markdownDetails,
+  formatRuleTrigger,
+  escapeMarkdown,
+} from '../../../lib/presentation/walkthrough/markdown.ts';
+import { parseProjectFile } from './declarations.ts';
 
 /** Where the code of a chapter is. */
-export interface Sources {
+export interface ProtocolSources {
   readonly finalOf: (rule: RuleInfo) => FinalRule;
   /** The chapters on which this one builds, and itself. */
   readonly builtOn: readonly Chapter[];
@@ -31,10 +36,10 @@ export interface Sources {
 }
 
 /** The page of a chapter. */
-export function protocolPage(
+export function renderProtocolPage(
   chapters: readonly Chapter[],
   chapter: Chapter,
-  { finalOf, builtOn, stateFiles }: Sources,
+  { finalOf, builtOn, stateFiles }: ProtocolSources,
 ): string {
   const page = protocolFile(chapter.name);
   const { rules } = chapter.node;
@@ -43,10 +48,10 @@ export function protocolPage(
     final.flatMap((rule) => rule.functions).map((each) => [each.statement, each]),
   );
   const nameOf = (number = 0) =>
-    chapters.find(({ name }) => chapterNumber(name) === number)?.name ?? '';
+    chapters.find(({ name }) => parseChapterNumber(name) === number)?.name ?? '';
   const lessonOf = (number: number) =>
     `[${number}](${pathBetween(page, lessonFile(nameOf(number)))})`;
-  const number = chapterNumber(chapter.name);
+  const number = parseChapterNumber(chapter.name);
   // Also those of which nothing is left, because their lessons explain the rule.
   const chaptersOf = ({ name }: RuleInfo) => {
     const versions = builtOn.flatMap(({ node }) => node.rules.filter((rule) => rule.name === name));
@@ -55,9 +60,9 @@ export function protocolPage(
   const touched = rules.filter((rule) => chaptersOf(rule).includes(number));
   const added = touched.filter((rule) => chaptersOf(rule)[0] === number);
   const changed = touched.filter((rule) => !added.includes(rule));
-  const lines = blocks(
+  const lines = joinLineBlocks(
     [generatedNote],
-    [`# The whole protocol of chapter ${chapterNumber(chapter.name)}`],
+    [`# The whole protocol of chapter ${parseChapterNumber(chapter.name)}`],
     [`*${lessonLink(page, chapter)}*`],
     ['## State'],
     ['In parentheses: what node A of a new cluster starts with. Other fields are empty at first.'],
@@ -78,33 +83,39 @@ export function protocolPage(
       const where = `${parts.length === 1 ? 'Chapter' : 'Chapters'} ${list(parts.map(lessonOf))}`;
       const breaks = pathBetween(page, whatBreaksFile(nameOf(parts.at(-1))));
       const anchor = `<a id="code-${rule.name}"></a>`;
-      return blocks(
+      return joinLineBlocks(
         [`### ${rule.name}`],
-        [`${markdown(rule.says)} (${markdown(rule.paper)})`],
+        [`${escapeMarkdown(rule.says)} (${escapeMarkdown(rule.paper)})`],
         [
           [
-            `Listens to ${event(rule.on)}`,
+            `Listens to ${formatRuleTrigger(rule.on)}`,
             where,
             `[What breaks without it](${breaks}#${rule.name})`,
           ].join(' · '),
         ],
         // Links from elsewhere lead into the folded part, so that a browser opens it.
-        hasOneFile(chapter.name)
-          ? [`${anchor}[The code of ${code(rule.name)}](${ruleAddress(page, chapter, rule.name)})`]
-          : details('Show the code', [anchor, '', '```ts', text, '```']),
+        hasSingleFileRaft(chapter.name)
+          ? [
+              `${anchor}[The code of ${markdownCode(rule.name)}](${findRuleLineAddress(page, chapter, rule.name)})`,
+            ]
+          : markdownDetails('Show the code', [anchor, '', '```ts', text, '```']),
       );
     }),
     ...(functions.size === 0
       ? []
       : [
           ['## Functions'],
-          hasOneFile(chapter.name)
+          hasSingleFileRaft(chapter.name)
             ? [
-                `The functions that the rules use are in [this chapter's Raft in one file](${pathBetween(page, oneFile(chapter.name))}).`,
+                `The functions that the rules use are in [this chapter's Raft in one file](${pathBetween(page, singleFileRaftPath(chapter.name))}).`,
               ]
-            : blocks(
+            : joinLineBlocks(
                 ['The rules use these functions.'],
-                details('Show the code', ['```ts', functionsText([...functions.values()]), '```']),
+                markdownDetails('Show the code', [
+                  '```ts',
+                  functionsText([...functions.values()]),
+                  '```',
+                ]),
               ),
         ]),
   );
@@ -112,15 +123,15 @@ export function protocolPage(
 }
 
 const linksTo = (rules: readonly RuleInfo[]): string =>
-  list(rules.map(({ name }) => `[${code(name)}](#${name})`));
+  list(rules.map(({ name }) => `[${markdownCode(name)}](#${name})`));
 
 /** The fields of a node's state: how they start, and what they mean. */
 function stateLines({ node }: Chapter, docs: ReadonlyMap<string, string>): readonly string[] {
   const state: [string, unknown][] = Object.entries(node.init('A', ['B', 'C']));
   return state.map(([field, value]) => {
-    const start = sayValue(value, true);
+    const start = formatValue(value, true);
     const isEmpty = ['none', '[]', '{}'].includes(start);
-    return `- ${code(field)}${isEmpty ? '' : ` (${markdown(start)})`}: ${docs.get(field) ?? ''}`;
+    return `- ${markdownCode(field)}${isEmpty ? '' : ` (${escapeMarkdown(start)})`}: ${docs.get(field) ?? ''}`;
   });
 }
 
@@ -136,7 +147,7 @@ function docsIn(names: readonly string[]): ReadonlyMap<string, string> {
 }
 
 const interfacesIn = (names: readonly string[]) =>
-  names.flatMap((name) => parsedFile(name).statements.filter(ts.isInterfaceDeclaration));
+  names.flatMap((name) => parseProjectFile(name).statements.filter(ts.isInterfaceDeclaration));
 
 function docOf(member: ts.Node): string | undefined {
   const [doc] = ts.getJSDocCommentsAndTags(member);
@@ -185,17 +196,19 @@ function membersOf(property: ts.Node): readonly ts.TypeElement[] {
 /** Each message with its fields, and below it what the comments say. */
 const messageLines = (messages: ReadonlyMap<string, MessageType>): readonly string[] =>
   [...messages].flatMap(([name, { doc, fields }]) => [
-    `- ${code(name)}${fields.size > 0 ? `: ${list([...fields.keys()].map(code))}` : ''}${doc === undefined ? '' : `. ${doc}`}`,
+    `- ${markdownCode(name)}${fields.size > 0 ? `: ${list([...fields.keys()].map(markdownCode))}` : ''}${doc === undefined ? '' : `. ${doc}`}`,
     ...[...fields].flatMap(([field, says]) =>
-      says === undefined ? [] : [`  - ${code(field)}: ${says}`],
+      says === undefined ? [] : [`  - ${markdownCode(field)}: ${says}`],
     ),
   ]);
 
 /** The functions in the order of their chapters. */
-function functionsText(functions: readonly Declaration[]): string {
+function functionsText(functions: readonly SourceDeclaration[]): string {
   const sorted = functions.toSorted(
     (one, other) =>
       one.file.localeCompare(other.file, 'en') || one.statement.pos - other.statement.pos,
   );
-  return sorted.map(({ statement }) => unindented(statement).replace(/^export /m, '')).join('\n\n');
+  return sorted
+    .map(({ statement }) => formatUnindentedSource(statement).replace(/^export /m, ''))
+    .join('\n\n');
 }

@@ -3,10 +3,13 @@
 import { three } from '../../../chapters/tour/choices.ts';
 import { Play } from '../../../chapters/tour/play.ts';
 import { raft } from '../../../chapters/tour/rules.ts';
-import { svgFile } from '../../../lib/story/picture/file.ts';
-import { heightOf, pictureOf } from '../../../lib/story/picture/picture.ts';
-import { group, text } from '../../../lib/story/picture/shapes.ts';
-import { plainScene } from '../browser/stage/beginner-scene.ts';
+import { renderShapesSvg } from '../../../lib/presentation/picture/svg-file.ts';
+import {
+  measurePictureHeight,
+  drawScenePicture,
+} from '../../../lib/presentation/picture/picture.ts';
+import { group, text } from '../../../lib/presentation/picture/shapes.ts';
+import { buildBeginnerScene } from '../browser/stage/beginner-scene.ts';
 
 const width = 736;
 const captionPx = 44;
@@ -28,16 +31,19 @@ const story: Record<string, (play: Play) => void> = {
   'A has crashed, but B leads now, and Ann’s write is still there.': (play) => play.settle(),
 };
 
-export function readmePicture(): string {
+export function drawReadmePicture(): string {
   const play = new Play({ node: raft, nodes: three });
   const topics = { clients: true, logs: true, lastIndex: 2 };
   const scenes = Object.entries(story).map(([caption, happen]) => {
     happen(play);
-    return { caption, scene: { ...plainScene({ topics, moment: play.moment }), topics } };
+    return {
+      caption,
+      scene: { ...buildBeginnerScene({ features: topics, moment: play.moment }), features: topics },
+    };
   });
-  const height = Math.max(...scenes.map(({ scene }) => heightOf(scene, width)));
+  const height = Math.max(...scenes.map(({ scene }) => measurePictureHeight(scene, width)));
   const frames = scenes.map(({ caption, scene }, place) => {
-    const { shape } = pictureOf(scene, width, height);
+    const { shape } = drawScenePicture(scene, width, height);
     const font = { size: 19, isBold: true };
     const words = text(caption, { x: width / 2, y: height + captionPx / 2 - 6 }, font);
     // Without animation, only the last frame shows.
@@ -49,7 +55,7 @@ export function readmePicture(): string {
     `@keyframes frame{0%{opacity:1}${100 / frames.length}%,100%{opacity:0}}` +
     `@media (prefers-reduced-motion:no-preference){.picture>g{opacity:0;animation:frame ${frames.length * frameSeconds}s step-end infinite}}`;
   const says = Object.keys(story).join(' ');
-  return svgFile(
+  return renderShapesSvg(
     { title: 'Raft survives a crash', says, width, height: height + captionPx, style },
     frames,
   );

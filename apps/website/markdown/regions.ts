@@ -2,7 +2,7 @@
 // replaced, and everything else stays as its author wrote it.
 
 /** Gives the lines of a region, by what follows the colon in its marker, what it held before, and the page above it. Throws when it cannot. */
-export type Filler = (
+export type RegionFiller = (
   argument: string | undefined,
   before: string,
   above: string,
@@ -18,7 +18,7 @@ const fence = /^\s*(```|~~~)/;
 export function fillRegions(
   text: string,
   file: string,
-  fillers: Readonly<Record<string, Filler>>,
+  fillers: Readonly<Record<string, RegionFiller>>,
 ): string {
   const lines = text.split('\n');
   const filled: string[] = [];

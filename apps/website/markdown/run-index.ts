@@ -1,34 +1,34 @@
 // Writes the index of a chapter's runs: in which order to read them, and what each shows.
 
 import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
-import { chapterNumber } from '../../../lib/chapter/files.ts';
-import { blocks } from '../../../lib/trace/words.ts';
-import { markdown } from '../../../lib/story/walkthrough/markdown.ts';
+import { parseChapterNumber } from '../../../lib/chapter/files.ts';
+import { joinLineBlocks } from '../../../lib/trace/format-values.ts';
+import { escapeMarkdown } from '../../../lib/presentation/walkthrough/markdown.ts';
 import {
   generatedNote,
-  indexFile,
+  runIndexFile,
   lessonLink,
-  pageFile,
+  runPageFile,
   pathBetween,
   protocolFile,
   whatBreaksFile,
 } from './links.ts';
 
 /** The runs that make a point of their own, with the closing one last, and then those that repeat one. */
-export const inReadingOrder = ({ scenarios }: Chapter): readonly Scenario[] =>
+export const listScenariosInReadingOrder = ({ scenarios }: Chapter): readonly Scenario[] =>
   scenarios.toSorted((one, other) => rankOf(one) - rankOf(other));
 
 const rankOf = ({ repeats, closesChapter }: Scenario) =>
   repeats !== undefined ? 2 : closesChapter ? 1 : 0;
 
 export const runLink = (page: string, chapter: Chapter, { name, title }: Scenario): string =>
-  `[${markdown(title)}](${pathBetween(page, pageFile({ chapter: chapter.name, scenario: name }))})`;
+  `[${escapeMarkdown(title)}](${pathBetween(page, runPageFile({ chapter: chapter.name, scenario: name }))})`;
 
-export function indexPage(chapter: Chapter): string {
-  const page = indexFile(chapter.name);
+export function renderRunIndexPage(chapter: Chapter): string {
+  const page = runIndexFile(chapter.name);
   const entryOf = (scenario: Scenario) =>
-    `**${runLink(page, chapter, scenario)}.** ${markdown(scenario.story?.stake ?? scenario.about)}`;
-  const own = inReadingOrder(chapter).filter(({ repeats }) => repeats === undefined);
+    `**${runLink(page, chapter, scenario)}.** ${escapeMarkdown(scenario.story?.stake ?? scenario.about)}`;
+  const own = listScenariosInReadingOrder(chapter).filter(({ repeats }) => repeats === undefined);
   const others = chapter.scenarios.flatMap((scenario) => {
     if (scenario.repeats === undefined) return [];
     const original = own.find(({ name }) => name === scenario.repeats);
@@ -38,11 +38,11 @@ export function indexPage(chapter: Chapter): string {
       );
     return `- ${entryOf(scenario)} Read it after ${runLink(page, chapter, original)}.`;
   });
-  const lines = blocks(
+  const lines = joinLineBlocks(
     [generatedNote],
-    [`# The runs of chapter ${chapterNumber(chapter.name)}: ${markdown(chapter.title)}`],
+    [`# The runs of chapter ${parseChapterNumber(chapter.name)}: ${escapeMarkdown(chapter.title)}`],
     [
-      `${markdown(chapter.adds)} Each run has a walkthrough with pictures, and you can read it without the lesson, ${lessonLink(page, chapter)}. They are best read in this order:`,
+      `${escapeMarkdown(chapter.adds)} Each run has a walkthrough with pictures, and you can read it without the lesson, ${lessonLink(page, chapter)}. They are best read in this order:`,
     ],
     own.map((scenario, place) => `${place + 1}. ${entryOf(scenario)}`),
     others.length > 0 ? ['## More of the same'] : [],

@@ -8,14 +8,18 @@ import type {
   MissingPartResult,
   ViolatingRun,
 } from '../../../lib/search/missing-part.ts';
-import { nodesFor, propertiesFor, sayMissing } from '../../../lib/search/missing-part.ts';
-import { blocks, sayAct, sayFields } from '../../../lib/trace/words.ts';
-import { factsOf } from '../../../lib/checks/property.ts';
+import {
+  buildNodesForMissingPart,
+  listPropertiesForViolation,
+  describeMissingPart,
+} from '../../../lib/search/missing-part.ts';
+import { joinLineBlocks, describeAct, formatFields } from '../../../lib/trace/format-values.ts';
+import { listViolationFacts } from '../../../lib/checks/property.ts';
 import { lessonLink, whatBreaksFile, generatedNote } from './links.ts';
-import { chapterNumber } from '../../../lib/chapter/files.ts';
-import { harmOf } from '../../../lib/chapter/rubric.ts';
-import { stakeLines } from '../../../lib/story/walkthrough/walkthrough.ts';
-import { details, markdown } from '../../../lib/story/walkthrough/markdown.ts';
+import { parseChapterNumber } from '../../../lib/chapter/files.ts';
+import { findPropertyHarm } from '../../../lib/chapter/rubric.ts';
+import { stakeLines } from '../../../lib/presentation/walkthrough/walkthrough.ts';
+import { markdownDetails, escapeMarkdown } from '../../../lib/presentation/walkthrough/markdown.ts';
 
 /** What a page says about one part: a line, and what the reader sees below it after a click. */
 interface Told {
@@ -24,15 +28,18 @@ interface Told {
 }
 
 /** The page of a chapter, with a section for each rule that it adds or changes. */
-export function whatBreaksPage(chapter: Chapter, findings: readonly MissingPartResult[]): string {
+export function renderWhatBreaksPage(
+  chapter: Chapter,
+  findings: readonly MissingPartResult[],
+): string {
   const rules = chapter.node.rules.flatMap((rule) => {
     const about = findings.filter((finding) => finding.rule === rule.name);
     return about.length > 0 ? [{ ...rule, about }] : [];
   });
   const searched = new Set(findings.flatMap((each) => ('searched' in each ? [each.searched] : [])));
-  const lines = blocks(
+  const lines = joinLineBlocks(
     [generatedNote],
-    [`# What breaks without each rule of chapter ${chapterNumber(chapter.name)}`],
+    [`# What breaks without each rule of chapter ${parseChapterNumber(chapter.name)}`],
     [`*${lessonLink(whatBreaksFile(chapter.name), chapter)}*`],
     [
       'What happens if you leave out a rule, or only one of its conditions? Open a line to see what goes wrong, or what fails to happen.',
@@ -40,22 +47,24 @@ export function whatBreaksPage(chapter: Chapter, findings: readonly MissingPartR
     searched.size === 0
       ? []
       : [
-          `Where we found nothing, the part may still save time or messages, or matter for something that only a later chapter checks. We searched ${markdown(inOne([...searched]))}.`,
+          `Where we found nothing, the part may still save time or messages, or matter for something that only a later chapter checks. We searched ${escapeMarkdown(inOne([...searched]))}.`,
         ],
     ...rules.map(({ name, says, paper, about }) => {
       const harmless = about.filter((finding) => 'searched' in finding);
-      return blocks(
+      return joinLineBlocks(
         [`## ${name}`],
-        [`${markdown(says)} (${markdown(paper)})`],
+        [`${escapeMarkdown(says)} (${escapeMarkdown(paper)})`],
         ...about.map((finding) => {
           const told = tell(chapter, finding);
-          const part = sayMissing(chapter, finding).replace(/^./, (first) => first.toUpperCase());
-          return told ? details(`${part}: ${told.breaks}`, told.lines) : [];
+          const part = describeMissingPart(chapter, finding).replace(/^./, (first) =>
+            first.toUpperCase(),
+          );
+          return told ? markdownDetails(`${part}: ${told.breaks}`, told.lines) : [];
         }),
         harmless.length === 0
           ? []
           : [
-              `We found nothing that breaks ${orList(harmless.map((finding) => markdown(sayMissing(chapter, finding))))}.`,
+              `We found nothing that breaks ${orList(harmless.map((finding) => escapeMarkdown(describeMissingPart(chapter, finding))))}.`,
             ],
       );
     }),
@@ -90,27 +99,28 @@ const ungradedHarms: Readonly<Record<string, string>> = {
 /** What is at stake, the property that a run violates, the two facts that contradict each other, and every step. */
 function tellRun(chapter: Chapter, finding: MissingPartResult & ViolatingRun): Told {
   const { violates, nodes, start, acts } = finding;
-  const properties = propertiesFor(chapter, violates);
+  const properties = listPropertiesForViolation(chapter, violates);
   const options = { nodes, properties, ...(start && { start }) };
-  const run = new Run(nodesFor(chapter, finding).node, options);
+  const run = new Run(buildNodesForMissingPart(chapter, finding).node, options);
   const steps: string[] = [];
-  run.listen((step) => steps.push(`${run.steps}. ${markdown(sayAct(step))}`));
+  run.listen((step) => steps.push(`${run.steps}. ${escapeMarkdown(describeAct(step))}`));
   for (const act of acts) run.act(act);
   const { violation } = run;
   if (violation?.property !== violates) throw new Error(`${finding.rule}: ${violates} holds`);
   const property = properties.find(({ name }) => name === violates);
-  const facts = factsOf(violation).map(
-    ({ step, says }) => `- ${step === 0 ? 'At the start' : `Step ${step}`}: ${markdown(says)}.`,
+  const facts = listViolationFacts(violation).map(
+    ({ step, says }) =>
+      `- ${step === 0 ? 'At the start' : `Step ${step}`}: ${escapeMarkdown(says)}.`,
   );
   const states = Object.entries(start ?? {}).map(
-    ([node, fields]) => `- ${node} starts with ${markdown(sayFields(fields, true))}.`,
+    ([node, fields]) => `- ${node} starts with ${escapeMarkdown(formatFields(fields, true))}.`,
   );
   return {
     breaks: `a run of ${steps.length} ${steps.length === 1 ? 'step' : 'steps'} violates “${violates}”`,
-    lines: blocks(
-      stakeLines(harmOf(chapter.rubric, violates) ?? ungradedHarms[violates]),
+    lines: joinLineBlocks(
+      stakeLines(findPropertyHarm(chapter.rubric, violates) ?? ungradedHarms[violates]),
       [
-        `**${markdown(violates)}** (${markdown(violation.paper)})${property ? `: ${markdown(property.says)}` : '.'} But:`,
+        `**${escapeMarkdown(violates)}** (${escapeMarkdown(violation.paper)})${property ? `: ${escapeMarkdown(property.says)}` : '.'} But:`,
       ],
       facts,
       ['The steps:'],
@@ -124,6 +134,6 @@ function tellTrial({ problem, harm }: FailedTrial): Told {
   const breaks = harm?.replace(/^./, (first) => first.toLowerCase()).replace(/\.$/, '');
   return {
     breaks: breaks ?? 'the cluster misses a goal',
-    lines: [`In a simulated cluster, ${markdown(problem)}.`],
+    lines: [`In a simulated cluster, ${escapeMarkdown(problem)}.`],
   };
 }

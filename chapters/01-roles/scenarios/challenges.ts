@@ -2,7 +2,7 @@
 
 import type { Challenge } from '../../../lib/chapter/challenge.ts';
 import { ledByA } from '../../../lib/chapter/goals.ts';
-import { leadersIn } from '../../../lib/story/moment/reach.ts';
+import { leadersIn } from '../../../lib/presentation/moment/reach.ts';
 
 const firstLeader: Challenge = {
   name: 'first-leader',

@@ -1,8 +1,8 @@
 // Help with the exercise of chapter 1: for each rule three hints, from a question to nearly the answer.
 
-import type { Hints } from '../../../lib/chapter/scenario.ts';
+import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 
-export const hints: Hints = {
+export const hints: HintsByRule = {
   'start-election': [
     'A node has waited for a leader in vain. Which role does it take next? See §5.2 and Fig. 4.',
     'A condition only reads me.role. The action assigns it a new value, the one that become-leader waits for.',

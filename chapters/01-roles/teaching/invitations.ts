@@ -19,7 +19,7 @@ export const invitations: Invitations = {
       says: 'B follows C. Whichever node times out first takes over.',
       nodes: { B: { role: 'follower' }, C: { role: 'leader' } },
     },
-    when: ({ happened }) => happened?.node === 'B',
+    when: ({ lastStep: happened }) => happened?.node === 'B',
   },
   'two-leaders': {
     moves: ['expire C'],

@@ -3,7 +3,7 @@
 import type { World } from '../../../lib/cluster/world.ts';
 import type { Challenge } from '../../../lib/chapter/challenge.ts';
 import { ledByA } from '../../../lib/chapter/goals.ts';
-import { leadersIn } from '../../../lib/story/moment/reach.ts';
+import { leadersIn } from '../../../lib/presentation/moment/reach.ts';
 
 const leadOneTerm = (count: number) => (world: World) => {
   const terms = leadersIn(world).map(({ currentTerm }) => currentTerm);

@@ -1,8 +1,8 @@
 // Help with the exercise of chapter 2: for each rule three hints, from a question to nearly the answer.
 
-import type { Hints } from '../../../lib/chapter/scenario.ts';
+import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 
-export const hints: Hints = {
+export const hints: HintsByRule = {
   'adopt-newer-term': [
     'What does a newer term tell a node about its own role? See §5.1. And if the node was the leader: is its election timer still running?',
     'Compare message.term with me.currentTerm. The action sets me.currentTerm and me.role. The election timer depends on the role that the node had before.',

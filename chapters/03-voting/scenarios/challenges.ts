@@ -5,7 +5,7 @@ import type { World } from '../../../lib/cluster/world.ts';
 import type { Challenge, Goal } from '../../../lib/chapter/challenge.ts';
 import { justNow } from '../../../lib/chapter/goals.ts';
 import { anElection } from '../../../lib/chapter/needs.ts';
-import { leadersIn } from '../../../lib/story/moment/reach.ts';
+import { leadersIn } from '../../../lib/presentation/moment/reach.ts';
 
 const someoneLeads = (world: World) => leadersIn(world).length > 0;
 

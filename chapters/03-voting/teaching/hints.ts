@@ -1,8 +1,8 @@
 // Help with the exercise of chapter 3: for each rule three hints, from a question to nearly the answer.
 
-import type { Hints } from '../../../lib/chapter/scenario.ts';
+import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 
-export const hints: Hints = {
+export const hints: HintsByRule = {
   'start-election': [
     'A candidate needs votes. Who is the first to vote for it? See Fig. 2 Candidates 1.',
     'Two fields change: me.votedFor is the node that this node voted for, and me.votesGranted lists the nodes that voted for this one.',

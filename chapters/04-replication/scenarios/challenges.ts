@@ -17,7 +17,7 @@ import {
   everyLogInStep,
   running,
 } from '../../../lib/chapter/needs.ts';
-import { leadersIn } from '../../../lib/story/moment/reach.ts';
+import { leadersIn } from '../../../lib/presentation/moment/reach.ts';
 
 const firstCommand: Challenge = {
   name: 'first-command',

@@ -1,8 +1,8 @@
 // Help with the exercise of chapter 4: for each rule three hints, from a question to nearly the answer.
 
-import type { Hints } from '../../../lib/chapter/scenario.ts';
+import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 
-const storing: Hints = {
+const storing: HintsByRule = {
   'become-leader': [
     'A new leader does not know what the others store. What does it guess, and what does it know for sure? See Fig. 2, State on leaders.',
     'It has to set role, leaderId, nextIndex, and matchIndex. The last two have a number for each of me.peers. Then each peer gets its first AppendEntries, and a timer starts.',
@@ -45,7 +45,7 @@ const storing: Hints = {
   ],
 };
 
-const committing: Hints = {
+const committing: HintsByRule = {
   'advance-commit-index': [
     'Up to which index has a majority stored the log? Suppose that three nodes store entries up to 5, 3, and 1. And five nodes? See Fig. 2 Leaders 4.',
     "Take matchIndex for each peer (0 if it is missing), and the leader's own log.lastIndex. Sort them from the highest down. majority(me) says how many nodes are needed.",
@@ -63,7 +63,7 @@ const committing: Hints = {
   ],
 };
 
-const comparing: Hints = {
+const comparing: HintsByRule = {
   'request-votes': [
     "Voters compare the candidate's log with their own. What do they have to know about it? See Fig. 2, arguments of RequestVote.",
     'Besides the term, the message has lastLogIndex and lastLogTerm. See lastIndex and lastTerm of me.log.',
@@ -76,7 +76,7 @@ const comparing: Hints = {
   ],
 };
 
-const knowingTheLeader: Hints = {
+const knowingTheLeader: HintsByRule = {
   'follow-leader': [
     'A client may ask this node who the leader is. Which message tells it?',
     'Change one field: me.leaderId. The message says who sent it.',
@@ -99,4 +99,4 @@ const knowingTheLeader: Hints = {
   ],
 };
 
-export const hints: Hints = { ...storing, ...committing, ...comparing, ...knowingTheLeader };
+export const hints: HintsByRule = { ...storing, ...committing, ...comparing, ...knowingTheLeader };

@@ -1,8 +1,8 @@
 // Help with the exercise of chapter 5: for each rule three hints, from a question to nearly the answer.
 
-import type { Hints } from '../../../lib/chapter/scenario.ts';
+import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 
-export const hints: Hints = {
+export const hints: HintsByRule = {
   'truncate-conflict': [
     "The logs match up to prevLogIndex, and the follower's may go on after that. Which of its entries have to go? See Fig. 2 AppendEntries 3.",
     'The condition calls me.log.firstConflict with the index of the first new entry, append.prevLogIndex + 1. To delete entries, use me.log.upTo.',

@@ -15,7 +15,7 @@ import {
   anOverwrite,
   aRivalCommit,
 } from '../../../lib/chapter/needs.ts';
-import { leadersIn } from '../../../lib/story/moment/reach.ts';
+import { leadersIn } from '../../../lib/presentation/moment/reach.ts';
 
 const nodes = ['A', 'B', 'C', 'D', 'E'];
 

@@ -1,10 +1,10 @@
-// Plays a history of lib/logs in a real run, message by message, and names its turning points.
+// Plays a history of lib/log-puzzles in a real run, message by message, and names its turning points.
 
 import type { Run } from '../../../lib/cluster/run.ts';
-import type { Grid } from '../../../lib/logs/grid.ts';
-import { nameIn, nodesDo, sayNodes } from '../../../lib/logs/grid.ts';
-import type { MoveHistory, Logs, Move } from '../../../lib/logs/logs.ts';
-import { afterMove, nodesWhere, sharedLength } from '../../../lib/logs/logs.ts';
+import type { Grid } from '../../../lib/log-puzzles/grid.ts';
+import { nameIn, nodesDo, sayNodes } from '../../../lib/log-puzzles/grid.ts';
+import type { MoveHistory, Logs, Move } from '../../../lib/log-puzzles/logs.ts';
+import { afterMove, nodesWhere, sharedLength } from '../../../lib/log-puzzles/logs.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import { logOf } from '../../../lib/node/log.ts';
 

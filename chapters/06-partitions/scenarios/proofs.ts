@@ -2,12 +2,18 @@
 
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
-import type { Grid } from '../../../lib/logs/grid.ts';
-import { hasOwnNames, nameIn, nodesDo } from '../../../lib/logs/grid.ts';
-import type { MoveHistory, Terms } from '../../../lib/logs/logs.ts';
-import { afterMove, canWin, highestTerm, nodesWhere, votersFor } from '../../../lib/logs/logs.ts';
-import type { EntryId, Proof } from '../../../lib/logs/words.ts';
-import { sayEntry, sayVotes } from '../../../lib/logs/words.ts';
+import type { Grid } from '../../../lib/log-puzzles/grid.ts';
+import { hasOwnNames, nameIn, nodesDo } from '../../../lib/log-puzzles/grid.ts';
+import type { MoveHistory, Terms } from '../../../lib/log-puzzles/logs.ts';
+import {
+  afterMove,
+  canWin,
+  highestTerm,
+  nodesWhere,
+  votersFor,
+} from '../../../lib/log-puzzles/logs.ts';
+import type { EntryId, Proof } from '../../../lib/log-puzzles/answers.ts';
+import { sayEntry, sayVotes } from '../../../lib/log-puzzles/answers.ts';
 import { Log } from '../../../lib/node/log.ts';
 import { variant } from '../teaching/without-no-op.ts';
 import { commandAt, playHistory } from './history.ts';

@@ -6,7 +6,7 @@ import {
   countInFlight,
   deliverNewest,
   electA,
-  exchange,
+  exchangeNewest,
   five,
   lastIndexOf,
   leads,
@@ -148,7 +148,7 @@ function winAtLastMoment(run: Run): void {
   run.dropAll();
   run.attempt({ type: 'timeout', node: 'C', timer: 'contact' });
   run.timeout('B');
-  if (countInFlight(run, 'PreVote', 'B', 'C') > 0) exchange(run, 'PreVote', 'B', 'C');
+  if (countInFlight(run, 'PreVote', 'B', 'C') > 0) exchangeNewest(run, 'PreVote', 'B', 'C');
   const dueMs = run.cluster.timerDue('B', 'election');
   if (dueMs === undefined || countInFlight(run, 'RequestVote', 'B', 'C') === 0) return;
   deliverNewest(run, 'RequestVote', 'B', 'C');

@@ -1,8 +1,8 @@
 // Help with the exercise of chapter 6: for each rule three hints, from a question to nearly the answer.
 
-import type { Hints } from '../../../lib/chapter/scenario.ts';
+import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 
-export const hints: Hints = {
+export const hints: HintsByRule = {
   'advance-commit-index': [
     'When did the leader of chapter 4 commit an entry? Could such an entry still be lost?',
     'In Figure 8, a majority stores an entry from an old term, and it is still lost. So a leader counts copies only of entries from its own term (§5.4.2). majorityIndex(me) is the highest index that a majority stores.',

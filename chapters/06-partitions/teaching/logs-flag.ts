@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { Book } from '../../../lib/stepper/guide.ts';
 import type { StepperFlags } from '../../../lib/stepper/open.ts';
-import { open } from '../../../lib/stepper/open.ts';
+import { openStepper } from '../../../lib/stepper/open.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 
 export interface LogsFlags extends StepperFlags {
@@ -31,7 +31,7 @@ export async function openWithLogs(
   { logs, ...flags }: LogsFlags,
   book: Book,
 ): Promise<void> {
-  if (logs === undefined) return open(chapter, flags, { book });
+  if (logs === undefined) return openStepper(chapter, flags, { book });
   if (chapter.name !== '06-partitions')
     throw new UsageError(`--logs belongs to chapter 6, not to ${chapter.name}.`);
   const { openLogs } = await import('./logs-command.ts');

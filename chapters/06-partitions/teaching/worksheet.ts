@@ -2,45 +2,62 @@
 
 import { basename } from 'node:path';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
-import { record } from '../../../lib/chapter/scenario.ts';
-import type { Grid } from '../../../lib/logs/grid.ts';
-import { indexesIn, nameIn, sayAssumed } from '../../../lib/logs/grid.ts';
-import type { Answer, Answers } from '../../../lib/logs/words.ts';
-import { assumptions, questions, safeVersusCommitted } from '../../../lib/logs/words.ts';
-import { momentsOf } from '../../../lib/story/moment/moment.ts';
-import { svgOf } from '../../../lib/story/picture/file.ts';
-import { sceneAt, settingOf } from '../../../lib/story/picture/recorded.ts';
-import { details, markdown, table } from '../../../lib/story/walkthrough/markdown.ts';
-import { pictureName } from '../../../lib/story/walkthrough/pictures.ts';
-import { image } from '../../../lib/story/walkthrough/walkthrough.ts';
-import { writeWithPictures } from '../../../lib/story/walkthrough/write.ts';
-import { mustBeReplaceable } from '../../../lib/terminal/output.ts';
-import { markOf } from '../../../lib/trace/mark.ts';
-import { blocks } from '../../../lib/trace/words.ts';
+import { recordScenario } from '../../../lib/chapter/scenario.ts';
+import type { Grid } from '../../../lib/log-puzzles/grid.ts';
+import { listGridIndexes, nameIn, describeSkippedEntries } from '../../../lib/log-puzzles/grid.ts';
+import type { PuzzleAnswer, PuzzleAnswers } from '../../../lib/log-puzzles/answers.ts';
+import {
+  puzzleAssumptions,
+  puzzleQuestions,
+  safeVersusCommitted,
+} from '../../../lib/log-puzzles/answers.ts';
+import { listTraceMoments } from '../../../lib/presentation/moment/moment.ts';
+import { renderSceneSvg } from '../../../lib/presentation/picture/svg-file.ts';
+import {
+  buildSceneAtStep,
+  buildPictureSetting,
+} from '../../../lib/presentation/picture/recorded.ts';
+import {
+  markdownDetails,
+  escapeMarkdown,
+  markdownTable,
+} from '../../../lib/presentation/walkthrough/markdown.ts';
+import { pictureFileName } from '../../../lib/presentation/walkthrough/pictures.ts';
+import { markdownImage } from '../../../lib/presentation/walkthrough/walkthrough.ts';
+import { writeWithPictures } from '../../../lib/presentation/walkthrough/write.ts';
+import { assertReplaceable } from '../../../lib/terminal/overwrite-guard.ts';
+import { formatFileMark } from '../../../lib/trace/file-mark.ts';
+import { joinLineBlocks } from '../../../lib/trace/format-values.ts';
 import { proofOf, standstill } from '../scenarios/proofs.ts';
 import { chapter } from './chapter.ts';
 import { withoutNoOp } from './without-no-op.ts';
 
 /** Returns the number of pictures. */
-export function writeWorksheet(grid: Grid, answers: Answers, file: string): number {
-  mustBeReplaceable(file, 'worksheet');
+export function writeWorksheet(grid: Grid, answers: PuzzleAnswers, file: string): number {
+  assertReplaceable(file, 'worksheet');
   const pictures = new Map<string, string>();
   const illustrated = (scenario: Scenario, firstPoint: number) => {
-    const { trace, run } = record(chapter, scenario);
-    const moments = momentsOf(trace);
-    const setting = settingOf(trace, moments, withoutNoOp);
+    const { trace, run } = recordScenario(chapter, scenario);
+    const moments = listTraceMoments(trace);
+    const setting = buildPictureSetting(trace, moments, withoutNoOp);
     return run.turningPoints.slice(firstPoint).map(({ step, title, says }) => {
-      const name = pictureName(basename(file).replace(/md$/i, scenario.name), step);
-      pictures.set(name, svgOf(sceneAt(setting, moments, run.turningPoints, step), title));
-      return { caption: `**${markdown(title)}.** ${markdown(says)}`, picture: image(title, name) };
+      const name = pictureFileName(basename(file).replace(/md$/i, scenario.name), step);
+      pictures.set(
+        name,
+        renderSceneSvg(buildSceneAtStep(setting, moments, run.turningPoints, step), title),
+      );
+      return {
+        caption: `**${escapeMarkdown(title)}.** ${escapeMarkdown(says)}`,
+        picture: markdownImage(title, name),
+      };
     });
   };
   const told = (scenario: Scenario, firstPoint: number) =>
-    blocks(
+    joinLineBlocks(
       ...illustrated(scenario, firstPoint).map(({ caption, picture }) => [caption, '', picture]),
     );
-  const worked = ({ verdict, reason, proof }: Answer) => {
-    const answer = [`**${markdown(verdict)}** ${markdown(reason)}`];
+  const worked = ({ verdict, reason, proof }: PuzzleAnswer) => {
+    const answer = [`**${escapeMarkdown(verdict)}** ${escapeMarkdown(reason)}`];
     if (!proof) return answer;
     const scenario = proofOf(grid, proof);
     // The reason has told all of an election. The other runs start with empty logs, or with those that the page has shown.
@@ -48,36 +65,36 @@ export function writeWorksheet(grid: Grid, answers: Answers, file: string): numb
       proof.kind === 'election'
         ? illustrated(scenario, -2).map(({ picture }) => picture)
         : told(scenario, 1);
-    return blocks(answer, details(scenario.title, shown));
+    return joinLineBlocks(answer, markdownDetails(scenario.title, shown));
   };
-  const lines = blocks(
+  const lines = joinLineBlocks(
     ['# Questions about Raft logs'],
     ['Each row is the log of one node, and each cell gives the term of an entry.'],
     tableOf(grid),
-    [markdown(`${sayAssumed(grid)} ${assumptions}`.trim())],
+    [escapeMarkdown(`${describeSkippedEntries(grid)} ${puzzleAssumptions}`.trim())],
     [
-      `1. ${questions.possible} Give a sequence of events, or say why there is none, and stop there.`,
-      `2. ${questions.winners} Name the voters.`,
-      `3. ${questions.safety} An entry is safe if every future leader has it.`,
+      `1. ${puzzleQuestions.possible} Give a sequence of events, or say why there is none, and stop there.`,
+      `2. ${puzzleQuestions.winners} Name the voters.`,
+      `3. ${puzzleQuestions.safety} An entry is safe if every future leader has it.`,
     ],
     ['## Solution'],
     told(standstill(grid), 0),
-    [`### 1. ${questions.possible}`],
+    [`### 1. ${puzzleQuestions.possible}`],
     worked(answers.possible),
-    [`### 2. ${questions.winners}`, '', markdown(answers.winners)],
+    [`### 2. ${puzzleQuestions.winners}`, '', escapeMarkdown(answers.winners)],
     ...answers.elections.map(worked),
-    [`### 3. ${questions.safety}`, '', markdown(answers.safety)],
+    [`### 3. ${puzzleQuestions.safety}`, '', escapeMarkdown(answers.safety)],
     ...answers.groups.map(worked),
-    answers.groups.length > 0 ? [markdown(safeVersusCommitted)] : [],
-    [markOf('worksheet')],
+    answers.groups.length > 0 ? [escapeMarkdown(safeVersusCommitted)] : [],
+    [formatFileMark('worksheet')],
   );
-  writeWithPictures(file, lines, pictures, (picture) => mustBeReplaceable(picture, 'picture'));
+  writeWithPictures(file, lines, pictures, (picture) => assertReplaceable(picture, 'picture'));
   return pictures.size;
 }
 
 function tableOf(grid: Grid): readonly string[] {
-  const indexes = indexesIn(grid);
-  return table(
+  const indexes = listGridIndexes(grid);
+  return markdownTable(
     ['index', ...indexes.map(String)],
     grid.logs.map((log, node) => [
       `**${nameIn(grid, node)}**`,

@@ -4,9 +4,9 @@ import {
   campaign,
   countInFlight,
   electA,
-  exchange,
+  exchangeNewest,
   leads,
-  saysYes,
+  repliesYes,
   three,
 } from '../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../lib/chapter/attack.ts';
@@ -51,7 +51,7 @@ function deliverStrayReply(run: Run): void {
 function electFirstLeader(run: Run): void {
   const network = 'In a new cluster, A asks B for a pre-vote.';
   run.timeout('A');
-  if (!saysYes(run.deliver('PreVote', 'A', 'B')))
+  if (!repliesYes(run.deliver('PreVote', 'A', 'B')))
     failsJob({
       network,
       node: 'Your B does not send it a yes.',
@@ -101,7 +101,7 @@ const returningNode: Attack = {
     electFirstLeader(run);
     timeOutC(run);
     for (const voter of ['B', 'A'])
-      if (saysYes(run.deliver('PreVote', 'C', voter)))
+      if (repliesYes(run.deliver('PreVote', 'C', voter)))
         beaten({
           network:
             "C is cut off for a while, but A's heartbeats keep reaching B. Then C returns, and asks for pre-votes.",
@@ -126,7 +126,7 @@ const returningNode: Attack = {
     run.crash('A');
     // B's election timer runs out, too, because a correct voter may refuse until then.
     for (const id of ['B', 'C']) run.timeout(id);
-    if (!saysYes(run.deliver('PreVote', 'C', 'B'))) failToReplaceLeader('B', 'C');
+    if (!repliesYes(run.deliver('PreVote', 'C', 'B'))) failToReplaceLeader('B', 'C');
   },
   hints: [
     'Did the cluster need an election? What did the node that said yes know about the leader?',
@@ -147,7 +147,7 @@ const outdatedLog: Attack = {
     run.settle();
     run.crash('A');
     for (const id of ['C', 'B']) run.timeout(id);
-    if (saysYes(run.deliver('PreVote', 'C', 'B')))
+    if (repliesYes(run.deliver('PreVote', 'C', 'B')))
       beaten({
         network: 'A commits x=1, which never reaches C, and crashes. C asks for pre-votes.',
         node: 'Your B tells it to go ahead.',
@@ -155,12 +155,12 @@ const outdatedLog: Attack = {
         harm() {
           run.deliver('PreVoteReply', 'B', 'C');
           return (
-            !saysYes(run.deliver('RequestVote', 'C', 'B')) &&
+            !repliesYes(run.deliver('RequestVote', 'C', 'B')) &&
             "C starts a new term, but B refuses it the real vote. That cuts B's own attempt short, and nobody leads."
           );
         },
       });
-    if (!saysYes(run.deliver('PreVote', 'B', 'C'))) failToReplaceLeader('C', 'B');
+    if (!repliesYes(run.deliver('PreVote', 'B', 'C'))) failToReplaceLeader('C', 'B');
   },
   hints: [
     'Would the node that said yes also give this candidate its real vote?',
@@ -176,7 +176,7 @@ function replaceA(run: Run): void {
   run.crash('A');
   run.timeout('B', 'contact');
   run.timeout('C');
-  exchange(run, 'PreVote', 'C', 'B');
+  exchangeNewest(run, 'PreVote', 'C', 'B');
   if (!isCandidate(run, 'C'))
     failsJob({
       network:

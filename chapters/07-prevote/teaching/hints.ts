@@ -1,8 +1,8 @@
 // Help with the exercise of chapter 7: for each rule three hints, from a question to nearly the answer.
 
-import type { Hints } from '../../../lib/chapter/scenario.ts';
+import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 
-export const hints: Hints = {
+export const hints: HintsByRule = {
   'start-pre-vote': [
     'The node wants to know whether it could win, without disturbing anybody. Which fields does an election change that it must leave alone for now? See thesis §9.6.',
     "Leave currentTerm and votedFor alone. Change role, leaderId, hearsLeader, votesGranted, and preVotesGranted. The 'PreVote' message says which term the node would start, and where its log ends.",

@@ -6,7 +6,7 @@ import type { Step } from '../../../lib/cluster/step.ts';
 import { logOf } from '../../../lib/node/log.ts';
 import type { Challenge, Goal } from '../../../lib/chapter/challenge.ts';
 import { ownCommits } from '../../../lib/chapter/goals.ts';
-import { leadersIn } from '../../../lib/story/moment/reach.ts';
+import { leadersIn } from '../../../lib/presentation/moment/reach.ts';
 import { ledByA } from '../../07-prevote/scenarios/lead.ts';
 
 const nodes = ['A', 'B', 'C'];

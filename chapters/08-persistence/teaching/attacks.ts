@@ -4,16 +4,16 @@ import {
   electA,
   five,
   leads,
-  logText,
+  formatLogCommands,
   reboot,
-  saysYes,
+  repliesYes,
   three,
   timeOut,
 } from '../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../lib/chapter/attack.ts';
 import { resetsElectionTimer } from '../../../lib/checks/effects.ts';
-import { electionTimeout } from '../../../lib/cluster/random.ts';
+import { electionTimeoutRangeMs } from '../../../lib/cluster/random.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import { Log, logOf } from '../../../lib/node/log.ts';
@@ -52,7 +52,7 @@ const forgottenVote: Attack = {
     const { effects = [] } = run.cluster.ask(run.stateOf('B'), message) ?? {};
     const reply = effects.findIndex(({ type }) => type === 'send');
     if (reply >= 0) run.crashAfter(reply + 1);
-    if (!saysYes(run.deliver('RequestVote', 'A', 'B')))
+    if (!repliesYes(run.deliver('RequestVote', 'A', 'B')))
       failsJob({
         network: 'A is the first to ask B for its vote in term 1.',
         node: 'Your B does not send it a yes.',
@@ -60,7 +60,7 @@ const forgottenVote: Attack = {
       });
     const step = run.steps;
     run.restart('B');
-    if (saysYes(run.deliver('RequestVote', 'C', 'B')))
+    if (repliesYes(run.deliver('RequestVote', 'C', 'B')))
       beaten({
         network: 'B votes for A, and crashes the moment that its reply has left.',
         node: 'Your B restarts, and votes for C in the same term.',
@@ -98,7 +98,7 @@ const forgottenTerm: Attack = {
     run.roundTrip('PreVote', 'B', 'C');
     const vote = run.deliver('RequestVote', 'B', 'C');
     const step = run.steps;
-    if (!saysYes(vote) || run.stateOf('C').currentTerm !== 2)
+    if (!repliesYes(vote) || run.stateOf('C').currentTerm !== 2)
       failsJob({
         network: 'A is cut off, and B asks for votes in term 2.',
         node: 'Your C does not vote for it in that term.',
@@ -158,18 +158,18 @@ const forgottenEntries: Attack = {
     run.dropAll();
     run.request('A', 'x=1');
     run.settle();
-    const acknowledged = logText(run, 'A');
-    if (logText(run, 'B') !== acknowledged)
+    const acknowledged = formatLogCommands(run, 'A');
+    if (formatLogCommands(run, 'B') !== acknowledged)
       failsJob({
         network: `A sends B its log, ${acknowledged}.`,
-        node: `Your B ends up with ${logText(run, 'B')}, even without a crash.`,
+        node: `Your B ends up with ${formatLogCommands(run, 'B')}, even without a crash.`,
         risk: 'So A cannot rely on that copy.',
       });
     reboot(run, 'B');
-    if (logText(run, 'B') !== acknowledged)
+    if (formatLogCommands(run, 'B') !== acknowledged)
       beaten({
         network: `B acknowledges ${acknowledged}, so A commits those entries. Then B crashes.`,
-        node: `Your B restarts with the log ${logText(run, 'B')}.`,
+        node: `Your B restarts with the log ${formatLogCommands(run, 'B')}.`,
         risk: 'That is not the copy that A has counted.',
         harm: () => electC(run, 'B', 'A'),
         ...(logOf(run.stateOf('B')).lastTerm > withOneEntry.currentTerm && {
@@ -213,18 +213,18 @@ const returningEntries: Attack = {
     run.deliver('AppendEntries', 'C', 'B');
     const network =
       'Only B gets x=1, y=1, and z=1 from A. The new leader C sends one no-op to replace them.';
-    const expected = logText(run, 'C');
-    if (logText(run, 'B') !== expected)
+    const expected = formatLogCommands(run, 'C');
+    if (formatLogCommands(run, 'B') !== expected)
       failsJob({
         network,
-        node: `Your B ends up with ${logText(run, 'B')}, even without a crash.`,
+        node: `Your B ends up with ${formatLogCommands(run, 'B')}, even without a crash.`,
         risk: `C counts on it to have ${expected}.`,
       });
     reboot(run, 'B');
-    if (logText(run, 'B') !== expected)
+    if (formatLogCommands(run, 'B') !== expected)
       beaten({
         network: `${network} Then B crashes.`,
-        node: `Your B restarts with ${logText(run, 'B')}.`,
+        node: `Your B restarts with ${formatLogCommands(run, 'B')}.`,
         risk:
           logOf(run.stateOf('B')).lastTerm === 1
             ? 'That log ends in term 1 again, so B could vote for a node that lacks what term 2 has committed.'
@@ -252,7 +252,7 @@ function keepDeafLeaderBusy(run: Run): void {
   });
   for (const id of ['B', 'C']) run.cut(id, 'A');
   for (let value = 1; value <= 8; value++) {
-    run.runFor(electionTimeout.low / 2);
+    run.runFor(electionTimeoutRangeMs.low / 2);
     run.request('A', `y=${value}`);
   }
   if (leads(run, 'A') && stores(run, 'A', 'y=8'))
@@ -290,12 +290,12 @@ const forgottenOwnCopy: Attack = {
         node: 'A heartbeat later, your A has not committed that write.',
         risk: 'The client keeps waiting.',
       });
-    const committed = logText(run, 'A');
+    const committed = formatLogCommands(run, 'A');
     reboot(run, 'A');
-    if (logText(run, 'A') !== committed)
+    if (formatLogCommands(run, 'A') !== committed)
       beaten({
         network: `A copies x=1 only to B, commits ${committed}, and crashes.`,
-        node: `Your A restarts with the log ${logText(run, 'A')}.`,
+        node: `Your A restarts with the log ${formatLogCommands(run, 'A')}.`,
         risk: 'Now only B has the log that was committed.',
         harm: () => electC(run, 'A', 'B'),
         ...(stores(run, 'A', 'x=1') && {

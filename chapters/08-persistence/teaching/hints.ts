@@ -1,8 +1,8 @@
 // Help with the exercise of chapter 8: for each rule three hints, from a question to nearly the answer.
 
-import type { Hints } from '../../../lib/chapter/scenario.ts';
+import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 
-export const hints: Hints = {
+export const hints: HintsByRule = {
   'grant-vote': [
     'Suppose that the node crashes after any line of this action. What have others heard from it by then, and what does it still know?',
     'A node must not vote for somebody else in the same term, even after a crash. So its vote is on disk before the reply leaves (Fig. 2). If the term was new, adopt-newer-term has already written it.',

@@ -1,8 +1,8 @@
 // Hints for the exercise of chapter 9: three for each rule, from a question to nearly the answer.
 
-import type { Hints } from '../../../lib/chapter/scenario.ts';
+import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 
-export const hints: Hints = {
+export const hints: HintsByRule = {
   'append-command': [
     'Every node that applies the entry has to update the session of the client. What does the entry have to contain?',
     'The client and the number, if the request has them: whose(request). A node that is not the leader names the leader, and says which command it is talking about.',

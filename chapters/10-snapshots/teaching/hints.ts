@@ -1,8 +1,8 @@
 // Hints for the exercise of chapter 10: three for each rule, from a question to nearly the answer.
 
-import type { Hints } from '../../../lib/chapter/scenario.ts';
+import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 
-export const hints: Hints = {
+export const hints: HintsByRule = {
   'compact-log': [
     'Which entries can a node discard without asking anyone? What does it have to remember about the last one?',
     'It can discard the applied ones. Once compactAfter of them are in the log, take a snapshot at me.lastApplied with the term of that entry, and write it together with the shorter log.',

@@ -6,7 +6,7 @@ import type { Challenge, Goal } from '../../../lib/chapter/challenge.ts';
 import { justNow } from '../../../lib/chapter/goals.ts';
 import type { Need } from '../../../lib/chapter/needs.ts';
 import { aLeaderOfTheOldVoters, aWinAfterRemoval } from '../../../lib/chapter/needs.ts';
-import { leadersIn } from '../../../lib/story/moment/reach.ts';
+import { leadersIn } from '../../../lib/presentation/moment/reach.ts';
 import { elect, loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { ledByA } from './lead.ts';
 import { isVoter } from '../state.ts';

@@ -1,8 +1,8 @@
 // Help with the exercise of chapter 11: for each rule three hints, from a question to nearly the answer.
 
-import type { Hints } from '../../../lib/chapter/scenario.ts';
+import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 
-export const hints: Hints = {
+export const hints: HintsByRule = {
   'change-one': [
     'Every majority of the old voters must overlap with every majority of the new ones. For which changes is that always true?',
     'Check caughtUp(me), and count the nodes in difference(me). appendConfiguration writes the entry.',

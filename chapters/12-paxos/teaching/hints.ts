@@ -1,8 +1,8 @@
 // Help with the exercise of chapter 12: for each rule three hints, from a question to nearly the answer.
 
-import type { Hints } from '../../../lib/chapter/scenario.ts';
+import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 
-export const hints: Hints = {
+export const hints: HintsByRule = {
   'note-request': [
     'A node proposes nothing until its timer runs out. Where does it keep the value until then?',
     'me.wanted is null until a client asks.',

@@ -1,11 +1,11 @@
 // What makes Paxos safe, besides the properties that it shares with Raft.
 
-import { messagesIn, writtenBeforeSent } from '../../../lib/checks/effects.ts';
+import { listSentMessages, watchWritesBeforeSends } from '../../../lib/checks/effects.ts';
 import type { Claim } from '../../../lib/checks/property.ts';
 import { claimsAgree, everyStep } from '../../../lib/checks/property.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
 import type { NodeState } from '../../../lib/node/contract.ts';
-import { sayValue } from '../../../lib/trace/words.ts';
+import { formatValue } from '../../../lib/trace/format-values.ts';
 import type { PaxosState } from '../state.ts';
 
 export const oneValueIsChosen = claimsAgree({
@@ -67,12 +67,12 @@ export const acceptedIsOnDisk = everyStep({
   paper: 'Paxos Made Simple §2.5',
   says: 'A node says that it has accepted a value only after it has written that value to its disk.',
   isAboutDisks: true,
-  breaks: writtenBeforeSent((message, memory, saved) => {
+  breaks: watchWritesBeforeSends((message, memory, saved) => {
     const isAcceptance = message.type === 'AcceptReply' && 'success' in message && message.success;
     // A leader counts its own acceptance, too.
     if (!isPaxos(memory) || !(isAcceptance || message.type === 'Chosen')) return undefined;
     const written = 'accepted' in saved ? saved.accepted : null;
-    return sameContent(written, memory.accepted) ? undefined : `the value ${sayValue(written)}`;
+    return sameContent(written, memory.accepted) ? undefined : `the value ${formatValue(written)}`;
   }),
 });
 
@@ -84,7 +84,7 @@ export const promisesAreKept = everyStep({
   breaks({ node, event, effects }, before) {
     const promised = before?.state.currentTerm ?? 0;
     const term = event?.type === 'Accept' && 'term' in event ? Number(event.term) : promised;
-    const accepts = messagesIn(effects).some((reply) => 'success' in reply && reply.success);
+    const accepts = listSentMessages(effects).some((reply) => 'success' in reply && reply.success);
     if (term >= promised || !accepts) return undefined;
     return [`${node} is in term ${promised}`, `${node} accepts a proposal of term ${term}`];
   },

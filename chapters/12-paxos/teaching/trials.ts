@@ -6,7 +6,7 @@ import type { Faults } from '../../../lib/cluster/schedule.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import { jitteryTiming } from '../../../lib/trials/nemesis/fault-mixes.ts';
 import type { ShortRun, Trial } from '../../../lib/trials/trial.ts';
-import { expect, miss, nodesNamed, oneRunOfEach } from '../../../lib/trials/trial.ts';
+import { expectGoal, missGoal, firstNodeIds, oneRunOfEach } from '../../../lib/trials/trial.ts';
 import { ask } from './attacks/moves.ts';
 
 const neverLearned = { harm: 'A node never learns which value is chosen.' };
@@ -34,12 +34,12 @@ export const paxosStorms: Trial = {
     'Messages are lost, late, and duplicated, links are cut, and nodes crash and restart. When the faults stop, every node ' +
     'learns which value is chosen.',
   runs: 3,
-  nodes: (seed) => nodesNamed(3 + 2 * (seed % 3)),
+  nodes: (seed) => firstNodeIds(3 + 2 * (seed % 3)),
   timing: jitteryTiming,
   play(run) {
     run.runFor(2500, { ...stormyFaults, ...load });
     run.heal();
-    expect(run, neverLearned, (run) => {
+    expectGoal(run, neverLearned, (run) => {
       const { cluster } = run;
       const ignorant = () =>
         cluster.nodes.find((id) => {
@@ -50,7 +50,7 @@ export const paxosStorms: Trial = {
         run.runFor(200, load);
       }
       const id = ignorant();
-      if (id) miss(`after ${chosenWithinMs} ms without faults, ${id} still does not know`);
+      if (id) missGoal(`after ${chosenWithinMs} ms without faults, ${id} still does not know`);
     });
   },
 };
@@ -59,7 +59,7 @@ export const paxosStorms: Trial = {
 export const rivalProposals: ShortRun = {
   name: 'rival-proposals',
   runs: 60,
-  nodes: (seed) => nodesNamed(seed % 3 === 2 ? 5 : 3),
+  nodes: (seed) => firstNodeIds(seed % 3 === 2 ? 5 : 3),
   play(run) {
     const { cluster, random } = run;
     for (let round = 0; round < 10; round++) {

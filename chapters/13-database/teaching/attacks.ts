@@ -5,9 +5,9 @@ import {
   countInFlight,
   deliverNewest,
   electA,
-  exchange,
+  exchangeNewest,
   lastIndexOf,
-  resultsIn,
+  collectClientResults,
   three,
   timeOut,
 } from '../../../lib/chapter/attack-moves.ts';
@@ -56,7 +56,7 @@ const burstOfWrites: Attack = {
     write(run, 4);
     const sent = countToB(run);
     const network = 'Four writes reach an idle leader before any follower can reply.';
-    const { length } = resultsIn(run, () => {
+    const { length } = collectClientResults(run, () => {
       run.settle();
       timeOut(run, 'A', 'heartbeat');
     });
@@ -183,7 +183,7 @@ const burstOfReads: Attack = {
     electA(run);
     const before = lastIndexOf(run, 'A');
     let sent = 0;
-    const { length } = resultsIn(run, () => {
+    const { length } = collectClientResults(run, () => {
       for (const client of ['Ann', 'Bob', 'Cy', 'Dee']) read(run, client);
       sent = countToB(run);
       run.settle();
@@ -224,7 +224,7 @@ function readAlone(run: Run): void {
   run.settle();
   const step = run.steps + 1;
   let sent = 0;
-  const { length } = resultsIn(run, () => {
+  const { length } = collectClientResults(run, () => {
     read(run, 'Eve');
     sent = countToB(run);
     for (let trips = 0; trips < sent; trips++) run.roundTrip('AppendEntries', 'A', 'B');
@@ -275,7 +275,7 @@ const oldRound: Attack = {
     run.request('C', 'x=2');
     run.settle('B', 'C');
     const before = lastIndexOf(run, 'A');
-    const [result] = resultsIn(run, () => {
+    const [result] = collectClientResults(run, () => {
       read(run, 'Ann');
       run.deliver('AppendEntriesReply', 'B', 'A');
     });
@@ -304,7 +304,7 @@ const idleRounds: Attack = {
         node: 'Your A starts a round of heartbeats, although it does not lead.',
         risk: 'The others can mistake it for their leader.',
       });
-    for (const type of ['PreVote', 'RequestVote']) exchange(run, type, 'A', 'B');
+    for (const type of ['PreVote', 'RequestVote']) exchangeNewest(run, type, 'A', 'B');
     for (let trips = 0; trips < 4 && countToB(run) > 0; trips++)
       run.roundTrip('AppendEntries', 'A', 'B');
     if (countToB(run) > 0)
@@ -315,7 +315,7 @@ const idleRounds: Attack = {
         isOnlySlower: true,
       });
     run.timeout('A', 'heartbeat');
-    const results = resultsIn(run, () => {
+    const results = collectClientResults(run, () => {
       read(run, 'Ann');
       run.settle('A', 'B');
     });
@@ -332,7 +332,7 @@ const idleRounds: Attack = {
     leaveCBehind(run);
     run.timeout('A', 'heartbeat');
     read(run, 'Bob');
-    expectRoundToCatchUpC(run, exchange(run, 'AppendEntries', 'A', 'B'));
+    expectRoundToCatchUpC(run, exchangeNewest(run, 'AppendEntries', 'A', 'B'));
   },
   hints: [
     'Who needs this round? And what happens once a majority has replied to it?',

@@ -1,8 +1,8 @@
 // Help with the exercise of chapter 13: for each rule three hints, from a question to nearly the answer.
 
-import type { Hints } from '../../../lib/chapter/scenario.ts';
+import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 
-export const hints: Hints = {
+export const hints: HintsByRule = {
   'append-command': [
     'The leader may already be waiting for a reply from a follower. How can it tell? And does its own disk have to be finished before it sends?',
     'If a follower has everything except the new entry, me.nextIndex[peer] is the index of that entry.',

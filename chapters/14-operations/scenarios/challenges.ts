@@ -5,7 +5,7 @@ import type { Challenge } from '../../../lib/chapter/challenge.ts';
 import { applying } from '../../../lib/chapter/goals.ts';
 import { aLeaderOfAnyVoters, aLeaderWithout } from '../../../lib/chapter/needs.ts';
 import { has } from '../../../lib/chapter/prospects.ts';
-import { leadersIn } from '../../../lib/story/moment/reach.ts';
+import { leadersIn } from '../../../lib/presentation/moment/reach.ts';
 import { ledByA } from '../../11-membership/scenarios/lead.ts';
 import { afterLostDisk, three } from './disks.ts';
 

@@ -1,6 +1,6 @@
 // How far a capstone gets: which failure holds back the later milestones, and which one to look at first.
 
-import { safetyTest, testsOf } from '../../../lib/grader/score/score.ts';
+import { safetyTest, listGradedTests } from '../../../lib/grader/score/score.ts';
 import type { UnscoredResult } from '../../../lib/grader/report/manifest.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
@@ -20,7 +20,7 @@ export const isReached = (stage: Assignment, results: Results): boolean =>
 
 /** Only our tests decide, because a student may never have seen those of a course. */
 export const isFlawless = (stage: Assignment, results: Results): boolean =>
-  testsOf(stage).every(({ name }) => passes(stage, name, results));
+  listGradedTests(stage).every(({ name }) => passes(stage, name, results));
 
 /** The stage to work on: the one that holds back the rest, or else the first in which a test fails. */
 export const nextOf = (stages: readonly Assignment[], results: Results): Assignment | undefined =>

@@ -1,8 +1,8 @@
 // What a student is told once an exercise is solved, in `watch` and in the workshop: the attacks that the node has survived, and what to try next.
 
-import { challengePage, chapterNumber } from '../../../lib/chapter/files.ts';
+import { challengePage, parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { prerequisiteChapters } from '../../../lib/exercise/carry.ts';
+import { listPrerequisiteChapters } from '../../../lib/exercise/earlier-exercises.ts';
 import { chapter as persistence } from '../../08-persistence/teaching/chapter.ts';
 import { gradedChapters } from '../../chapters.ts';
 
@@ -20,9 +20,11 @@ export function offersAfter(chapter: Chapter, isInProject: boolean): Offer[] {
   const challenges = (chapter.challenges ?? []).slice(0, 1).map(({ name, title }): Offer => ({
     says: `Play the challenge “${title}”`,
     page: challengePage(name),
-    command: ['run', `${chapterNumber(chapter.name)} --challenge`],
+    command: ['run', `${parseChapterNumber(chapter.name)} --challenge`],
   }));
-  const hasDisk = [chapter, ...prerequisiteChapters(chapter, gradedChapters)].includes(persistence);
+  const hasDisk = [chapter, ...listPrerequisiteChapters(chapter, gradedChapters)].includes(
+    persistence,
+  );
   if (!hasDisk) return challenges;
   return [
     ...challenges,

@@ -1,16 +1,16 @@
 // Decides which exercises are tried inside our next chapter before they are called solved, and what a student is told of a failure there.
 
-import { chapterNumber, topicFile } from '../../../lib/chapter/files.ts';
+import { parseChapterNumber, chapterRulesFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import type { StudentSource } from '../../../lib/exercise/carry.ts';
-import { gapsOf, ruleListIn } from '../../../lib/exercise/gaps.ts';
-import type { CarriedExercise } from '../../../lib/exercise/imports.ts';
+import type { StudentSource } from '../../../lib/exercise/earlier-exercises.ts';
+import { listGaps, findRuleList } from '../../../lib/exercise/gaps.ts';
+import type { EarlierExerciseSource } from '../../../lib/exercise/imports.ts';
 import type { Problem } from '../../../lib/exercise/problem.ts';
 import { findReplacedActions } from '../../../lib/exercise/replaced-actions.ts';
-import type { Excerpt, Module, RuleSource } from '../../../lib/exercise/rule-source.ts';
-import { actionsOf, resolveRule, ruleNamed } from '../../../lib/exercise/rule-source.ts';
-import { measureStudentShare } from '../../../lib/exercise/share.ts';
-import { itemsOf } from '../../../lib/exercise/tree.ts';
+import type { Excerpt, SourceModule, RuleSource } from '../../../lib/exercise/rule-source.ts';
+import { actionsOf, resolveRule, findRuleInModule } from '../../../lib/exercise/rule-source.ts';
+import { measureAuthorship } from '../../../lib/exercise/authorship.ts';
+import { itemsOf } from '../../../lib/exercise/lezer-tree.ts';
 import { gradedChapters } from '../../chapters.ts';
 
 export interface NextChapterCheck {
@@ -26,7 +26,7 @@ const nextNodes: Readonly<Record<string, string>> = {
   '06-partitions': 'preVote',
 };
 
-const pathToSolution = ({ name }: Chapter) => `../../${topicFile(name)}`;
+const pathToSolution = ({ name }: Chapter) => `../../${chapterRulesFile(name)}`;
 
 export function nextChapterCheckFor(chapter: Chapter): NextChapterCheck | undefined {
   const node = nextNodes[chapter.name];
@@ -42,14 +42,14 @@ export function nextChapterCheckFor(chapter: Chapter): NextChapterCheck | undefi
  */
 export function isCarriedWhole(
   { chapter, next }: NextChapterCheck,
-  exercise: CarriedExercise,
+  exercise: EarlierExerciseSource,
   source: StudentSource,
 ): boolean {
   const [own] = source.earlier;
-  const ours = own?.imported(pathToSolution(chapter));
-  const later = source.imported(pathToSolution(next));
+  const ours = own?.findImportedModule(pathToSolution(chapter));
+  const later = source.findImportedModule(pathToSolution(next));
   if (!own || !ours || !later) return false;
-  const listed = itemsOf(ruleListIn(own.text)).map((each) => resolveRule(each, own));
+  const listed = itemsOf(findRuleList(own.text)).map((each) => resolveRule(each, own));
   const choice = { below: [chapter], candidates: [exercise], carried: [exercise] };
   return (
     listed.length === chapter.node.rules.length &&
@@ -57,20 +57,20 @@ export function isCarriedWhole(
       const rule = listed[at];
       return rule?.name === name && losesOnlyOurCode(rule, ours, later);
     }) &&
-    measureStudentShare(next, source, choice).standIns.length === 0
+    measureAuthorship(next, source, choice).standIns.length === 0
   );
 }
 
-function losesOnlyOurCode(rule: RuleSource, ours: Module, later: Module): boolean {
+function losesOnlyOurCode(rule: RuleSource, ours: SourceModule, later: SourceModule): boolean {
   const codeOf = ({ lines }: Excerpt) => lines.join('\n').replace(/\/\/.*|[\s;,'"]/g, '');
-  const supplied = [ruleNamed(rule.name, ours) ?? []].flat().flatMap(actionsOf).map(codeOf);
-  const replaced = findReplacedActions(rule, ruleNamed(rule.name, later));
+  const supplied = [findRuleInModule(rule.name, ours) ?? []].flat().flatMap(actionsOf).map(codeOf);
+  const replaced = findReplacedActions(rule, findRuleInModule(rule.name, later));
   return replaced.every((action) => supplied.includes(codeOf(action)));
 }
 
 /** The rules that the next exercise asks for. Their code and their conditions must not show in a run. */
 export const hiddenRulesOf = ({ next }: NextChapterCheck): string[] =>
-  gapsOf(next).map(({ rule }) => rule.name);
+  listGaps(next).map(({ rule }) => rule.name);
 
 /** What may be told of a failure. Undefined unless it leads to the student's code in `file`, because they could do nothing about it. */
 export function describeNextChapterFailure(
@@ -82,7 +82,7 @@ export function describeNextChapterFailure(
   if (own.length === 0) return undefined;
   const told = rules.filter((name) => !hiddenRulesOf(check).includes(name));
   return {
-    says: `Not solved yet: your rules fail inside our chapter ${chapterNumber(check.next.name)}. ${says}`,
+    says: `Not solved yet: your rules fail inside our chapter ${parseChapterNumber(check.next.name)}. ${says}`,
     // What a rule of the next exercise reads and changes would give it away.
     facts: told.length === rules.length ? facts : [],
     rules: told,

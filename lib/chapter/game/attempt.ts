@@ -1,24 +1,24 @@
 // Plays a list of moves in a challenge, and judges it.
 
-import { makeMove, movesIn } from '../../cluster/moves.ts';
+import { makeMove, listPossibleMoves } from '../../cluster/moves.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { Step } from '../../cluster/step.ts';
 import type { World } from '../../cluster/world.ts';
 import { worldOf } from '../../cluster/world.ts';
-import type { Moment } from '../../story/moment/moment.ts';
-import { momentsIn } from '../../story/moment/moment.ts';
+import type { Moment } from '../../presentation/moment/moment.ts';
+import { buildMoments } from '../../presentation/moment/moment.ts';
 import type { Trace } from '../../trace/trace.ts';
 import type { Challenge, Goal } from '../challenge.ts';
 import type { Chapter } from '../scenario.ts';
-import { nodeOf, recordRun } from '../scenario.ts';
-import { whichNodeIn } from '../challenge.ts';
+import { resolveChapterNode, recordRun } from '../scenario.ts';
+import { selectChallengeNode } from '../challenge.ts';
 
 export interface Attempt {
   readonly trace: Trace;
   /** The world at the start of the trace, and after each of its steps. */
   readonly worlds: readonly World[];
   /** The number of steps before the player took over. */
-  readonly begins: number;
+  readonly setupStepCount: number;
   /** Each move that was asked for, up to the win, with the number of steps after it. */
   readonly moves: readonly {
     readonly name: string;
@@ -35,14 +35,14 @@ export interface Attempt {
 }
 
 /** Makes these moves, and skips those that are not possible. With `realRules`, the nodes lack nothing. */
-export function attempt(
+export function playAttempt(
   chapter: Chapter,
   challenge: Challenge,
   names: readonly string[],
   realRules = false,
 ): Attempt {
   const { name: scenario, title, about, goals, powers } = challenge;
-  const flaw = realRules ? {} : whichNodeIn(challenge);
+  const flaw = realRules ? {} : selectChallengeNode(challenge);
   const header = { chapter: chapter.name, scenario, title, about, ...flaw };
   const outcome = { says: title, nodes: {} };
   const properties = goals.flatMap((goal) => ('breaks' in goal ? [goal.breaks] : []));
@@ -75,17 +75,22 @@ export function attempt(
     }
   };
   const options = { ...challenge, properties };
-  const { trace, run } = recordRun({ ...header, outcome }, nodeOf(chapter, flaw), options, drive);
+  const { trace, run } = recordRun(
+    { ...header, outcome },
+    resolveChapterNode(chapter, flaw),
+    options,
+    drive,
+  );
   const wonAt = reachedAt[goals.length - 1];
-  const played = { trace, worlds, begins, moves, reachedAt, wonAt, run };
+  const played = { trace, worlds, setupStepCount: begins, moves, reachedAt, wonAt, run };
   return lost && wonAt === undefined ? { ...played, lost } : played;
 }
 
 const known = new WeakMap<Attempt, readonly Moment[]>();
 
 /** A moment for each of its worlds. A search plays many attempts that nobody looks at, so they are found only on demand. */
-export function momentsOfAttempt(played: Attempt): readonly Moment[] {
-  const moments = known.get(played) ?? momentsIn(played.trace.steps, played.worlds);
+export function listAttemptMoments(played: Attempt): readonly Moment[] {
+  const moments = known.get(played) ?? buildMoments(played.trace.steps, played.worlds);
   known.set(played, moments);
   return moments;
 }
@@ -104,5 +109,5 @@ function deadEnd({ goals, powers }: Challenge, run: Run, steps: readonly Step[],
     const says = need(at);
     if (says) return says;
   }
-  return movesIn(at.world, powers).length === 0 ? 'No move is left.' : undefined;
+  return listPossibleMoves(at.world, powers).length === 0 ? 'No move is left.' : undefined;
 }

@@ -4,16 +4,16 @@ import type { NodeEvent, NodeState } from '../../node/contract.ts';
 import { noOp } from '../../node/key-value.ts';
 import { logOf } from '../../node/log.ts';
 import type { Part, RuleNode } from '../../rules/node.ts';
-import { list } from '../../trace/words.ts';
+import { list } from '../../trace/format-values.ts';
 import type { Attempt } from './attempt.ts';
-import { attempt } from './attempt.ts';
+import { playAttempt } from './attempt.ts';
 import type { Challenge } from '../challenge.ts';
-import { flawOf, whichNodeIn } from '../challenge.ts';
-import { sayDifference } from './step-difference.ts';
+import { findChallengeFlaw, selectChallengeNode } from '../challenge.ts';
+import { describeStepDifference } from './step-difference.ts';
 import type { Chapter } from '../scenario.ts';
-import { nodeOf } from '../scenario.ts';
-import type { Mark } from '../../story/moment/contradictions.ts';
-import { logsOf } from '../../story/narrator/changes.ts';
+import { resolveChapterNode } from '../scenario.ts';
+import type { ContradictionMark } from '../../presentation/moment/contradictions.ts';
+import { diffNodeLogs } from '../../presentation/narrator/changes.ts';
 
 export interface Prevention {
   /** A step of the run with the real rules. */
@@ -22,23 +22,28 @@ export interface Prevention {
   readonly says: string;
   /** The rule, and the condition that decides. */
   readonly because: string;
-  readonly marks: readonly Mark[];
+  readonly marks: readonly ContradictionMark[];
 }
 
 /**
  * The real rules may differ in many steps, such as in each write to a disk. So this corrects one difference after another in
  * the flawed nodes, until the moves no longer win. Undefined if they win against the real rules, too.
  */
-export function preventionIn(
+export function findPrevention(
   chapter: Chapter,
   challenge: Challenge,
   real: Attempt,
 ): Prevention | undefined {
-  const flaw = flawOf(challenge);
+  const flaw = findChallengeFlaw(challenge);
   if (!flaw || real.wonAt !== undefined) return undefined;
-  const flawed = nodeOf(chapter, whichNodeIn(challenge));
+  const flawed = resolveChapterNode(chapter, selectChallengeNode(challenge));
   const differenceIn = (state: NodeState, event: NodeEvent) =>
-    sayDifference(state, event, chapter.node.step(state, event), flawed.step(state, event));
+    describeStepDifference(
+      state,
+      event,
+      chapter.node.step(state, event),
+      flawed.step(state, event),
+    );
   const corrected = new Set<string | undefined>();
   const node: RuleNode = {
     ...flawed,
@@ -46,12 +51,12 @@ export function preventionIn(
       (corrected.has(differenceIn(state, event)) ? chapter.node : flawed).step(state, event),
   };
   const names = real.moves.map(({ name }) => name);
-  for (const { step, node: id = '', event } of real.trace.steps.slice(real.begins)) {
+  for (const { step, node: id = '', event } of real.trace.steps.slice(real.setupStepCount)) {
     const state = real.worlds[step - 1]?.states[id];
     const says = state && event && differenceIn(state, event);
     if (!state || !event || says === undefined || corrected.has(says)) continue;
     corrected.add(says);
-    if (attempt({ ...chapter, node }, challenge, names, true).wonAt !== undefined) continue;
+    if (playAttempt({ ...chapter, node }, challenge, names, true).wonAt !== undefined) continue;
     const because = sayRule(chapter.node, flaw, state, event);
     return { step, says, because, marks: [{ node: id }] };
   }
@@ -68,7 +73,7 @@ function sayRule(node: RuleNode, flaw: Part, state: NodeState, event: NodeEvent)
 }
 
 /** How the moves end against the real rules. */
-export function sayRealOutcome(real: Attempt): string {
+export function describeOutcomeWithRealRules(real: Attempt): string {
   if (real.wonAt !== undefined) return 'These moves reach the goal with the real rules, too.';
   const skipped = real.moves.filter(({ isPossible }) => !isPossible).length;
   const [lost, ...more] = overwrittenIn(real);
@@ -85,7 +90,7 @@ export function sayRealOutcome(real: Attempt): string {
 }
 
 /** The commands that a node has deleted from its log, and that no node has ever committed. */
-function overwrittenIn({ worlds, begins, trace }: Attempt): string[] {
+function overwrittenIn({ worlds, setupStepCount: begins, trace }: Attempt): string[] {
   const states = worlds.flatMap((world) => Object.values(world.states));
   const mayBeCommitted = (index: number, term: number) =>
     states.some(
@@ -93,7 +98,7 @@ function overwrittenIn({ worlds, begins, trace }: Attempt): string[] {
     );
   const commands = trace.steps.slice(begins).flatMap(({ step, node = '' }) => {
     const stateAfter = (count: number) => worlds[count]?.states[node] ?? {};
-    const { old, from } = logsOf(stateAfter(step - 1), stateAfter(step));
+    const { old, from } = diffNodeLogs(stateAfter(step - 1), stateAfter(step));
     return old
       .entriesFrom(from)
       .filter(({ command, term }, place) => command !== noOp && !mayBeCommitted(from + place, term))

@@ -4,19 +4,19 @@
 import { startedTermOf } from '../../meaning/messages.ts';
 import type { Message, NodeId, RuleOutcome } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
-import type { Moment } from '../../story/moment/moment.ts';
-import { sayPhrases } from '../../story/narrator/changes.ts';
-import { sayChanges } from '../../story/narrator/outcome.ts';
-import type { Refusal } from '../../story/narrator/refusals.ts';
-import { refusalIn } from '../../story/narrator/refusals.ts';
-import { list } from '../../trace/words.ts';
+import type { Moment } from '../../presentation/moment/moment.ts';
+import { formatVerbPhrases } from '../../presentation/narrator/changes.ts';
+import { describeNodeChanges } from '../../presentation/narrator/outcome.ts';
+import type { NarratedRefusal } from '../../presentation/narrator/refusals.ts';
+import { findStepRefusal } from '../../presentation/narrator/refusals.ts';
+import { list } from '../../trace/format-values.ts';
 import type { Attempt } from './attempt.ts';
-import { momentsOfAttempt } from './attempt.ts';
+import { listAttemptMoments } from './attempt.ts';
 
 /** A request that has reached a node, and the node's refusal, if it refused. */
 interface Delivery {
   readonly request: Message;
-  readonly refusal: Refusal | undefined;
+  readonly refusal: NarratedRefusal | undefined;
 }
 
 /** A caption has room for this many different reasons. */
@@ -24,20 +24,20 @@ const mostReasons = 2;
 
 /** Returns the moments of the talk that ends at this step, or none if no talk ends there. */
 function momentsOfTalk(played: Attempt, step: number): readonly Moment[] {
-  const { moves, begins, wonAt = Infinity } = played;
+  const { moves, setupStepCount: begins, wonAt = Infinity } = played;
   const index = moves.findIndex(({ ends }) => Math.min(ends, wonAt) === step);
   if (!moves[index]?.name.startsWith('talk')) return [];
 
   const stepsBefore = moves[index - 1]?.ends ?? begins;
-  return momentsOfAttempt(played).slice(stepsBefore + 1, step + 1);
+  return listAttemptMoments(played).slice(stepsBefore + 1, step + 1);
 }
 
-function deliveryIn({ happened, world }: Moment): Delivery | undefined {
+function deliveryIn({ lastStep: happened, world }: Moment): Delivery | undefined {
   const request = happened?.event;
   if (!request || !isMessage(request) || isReply(request)) return undefined;
 
   const receiver = world.states[request.to];
-  return receiver && { request, refusal: refusalIn(happened, receiver) };
+  return receiver && { request, refusal: findStepRefusal(happened, receiver) };
 }
 
 function sayDecider({ rule, refused }: RuleOutcome): string {
@@ -49,7 +49,7 @@ function sayDecider({ rule, refused }: RuleOutcome): string {
  * Names the condition that failed if a node refuses a message at this moment, or else the rule that
  * refuses. Empty if nothing is refused.
  */
-export function sayFailedCondition(moment: Moment): string {
+export function describeRefusalCondition(moment: Moment): string {
   const decider = deliveryIn(moment)?.refusal?.decider;
   return decider ? sayDecider(decider) : '';
 }
@@ -61,7 +61,9 @@ export function sayFailedCondition(moment: Moment): string {
 function findLastingRefusals(moments: readonly Moment[]): Delivery[] {
   const before = moments[0]?.before.states ?? {};
   const after = moments.at(-1)?.world.states ?? {};
-  const hasChanged = Object.keys(after).some((id) => sayChanges(before[id], after[id]) !== '');
+  const hasChanged = Object.keys(after).some(
+    (id) => describeNodeChanges(before[id], after[id]) !== '',
+  );
 
   const latest = new Map<string, Delivery>();
   for (const moment of moments) {
@@ -84,16 +86,16 @@ function isStillRefused(request: Message, atRefusal: States, atEnd: States): boo
   if (!type.endsWith('Vote') || !candidate?.role.endsWith('candidate')) return false;
 
   const term = startedTermOf(request) ?? atRefusal[from]?.currentTerm;
-  return term === candidate.currentTerm && sayChanges(atRefusal[to], atEnd[to]) === '';
+  return term === candidate.currentTerm && describeNodeChanges(atRefusal[to], atEnd[to]) === '';
 }
 
 /**
  * Says who refused what in the talk that ends at this step, and why. Empty if no talk ends there,
  * or if it leaves no refusal.
  */
-export function sayRefusalsInTalk(played: Attempt, step: number): string {
+export function describeRefusalsInTalk(played: Attempt, step: number): string {
   // Nodes that refuse the same request for the same reason share an explanation.
-  const byReason = new Map<string, { refusal: Refusal; refusers: NodeId[] }>();
+  const byReason = new Map<string, { refusal: NarratedRefusal; refusers: NodeId[] }>();
   for (const { request, refusal } of findLastingRefusals(momentsOfTalk(played, step))) {
     if (!refusal) continue;
     const key = JSON.stringify([refusal.phrase, refusal.decider]);
@@ -106,7 +108,7 @@ export function sayRefusalsInTalk(played: Attempt, step: number): string {
     const { phrase, why, decider } = refusal;
     const [first, ...others] = refusers;
     return [
-      `${first} ${sayPhrases([phrase])}${why && `: ${why}`}.`,
+      `${first} ${formatVerbPhrases([phrase])}${why && `: ${why}`}.`,
       decider && sayDecider(decider),
       others.length > 0 && `${list(others)} ${others.length > 1 ? 'refuse' : 'refuses'}, too.`,
     ];

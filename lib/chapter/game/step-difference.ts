@@ -1,28 +1,28 @@
 // Says how two nodes differ in what they do with the same event: `B rejects the message from A. It does not step down.`
 
 import { voteGrantedOf, successOf } from '../../meaning/messages.ts';
-import { fieldOf } from '../../story/moment/happened.ts';
-import type { VerbPhrase } from '../../story/narrator/changes.ts';
-import { changesOf, sayPhrases } from '../../story/narrator/changes.ts';
-import { answersOf, hasGrown } from '../../story/narrator/outcome.ts';
+import { fieldOf } from '../../presentation/moment/step-summary.ts';
+import type { VerbPhrase } from '../../presentation/narrator/changes.ts';
+import { listChangePhrases, formatVerbPhrases } from '../../presentation/narrator/changes.ts';
+import { listAnswerPhrases, hasFieldGrown } from '../../presentation/narrator/outcome.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { Effect, NodeEvent, NodeState, StepResult } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { changedFields } from '../../rules/step.ts';
-import { list } from '../../trace/words.ts';
+import { list } from '../../trace/format-values.ts';
 
 type Result = Required<StepResult<NodeState>>;
 
 /** What the narrator tells, and the bookkeeping that matters only if a node gets it wrong. */
 function allChangesOf(before: NodeState, after: NodeState, event: NodeEvent): VerbPhrase[] {
   const phrases: VerbPhrase[] = [];
-  if (isMessage(event) && hasGrown('votesGranted', before, after))
+  if (isMessage(event) && hasFieldGrown('votesGranted', before, after))
     phrases.push(['count', `this vote from ${event.from}`]);
   // The reply tells of a vote.
-  phrases.push(...changesOf(before, after, event).filter(([verb]) => verb !== 'vote'));
+  phrases.push(...listChangePhrases(before, after, event).filter(([verb]) => verb !== 'vote'));
   const [known = 0, commitIndex = 0] = [before.commitIndex, after.commitIndex];
   if (commitIndex < known) phrases.push(['go', `back to the state after entry ${commitIndex}`]);
-  if (hasGrown('waitingReads', before, after))
+  if (hasFieldGrown('waitingReads', before, after))
     phrases.push(['queue', 'the read for a round of heartbeats']);
   if (!sameContent(fieldOf(before, 'sessions'), fieldOf(after, 'sessions')))
     phrases.push(['record', "that it has executed the client's command"]);
@@ -31,7 +31,7 @@ function allChangesOf(before: NodeState, after: NodeState, event: NodeEvent): Ve
 
 function phrasesIn(effect: Effect, state: NodeState): VerbPhrase[] {
   if (effect.type === 'answer')
-    return effect.applied ? answersOf([effect], state) : [['refuse', 'the request']];
+    return effect.applied ? listAnswerPhrases([effect], state) : [['refuse', 'the request']];
   if (effect.type === 'persist') {
     const { currentTerm, votedFor, log } = effect.fields;
     const written = [
@@ -49,7 +49,7 @@ function phrasesIn(effect: Effect, state: NodeState): VerbPhrase[] {
 }
 
 /** Undefined if both do the same. */
-export function sayDifference(
+export function describeStepDifference(
   before: NodeState,
   event: NodeEvent,
   real: Result,
@@ -69,7 +69,8 @@ export function sayDifference(
   const omits = only(flawed, real).map(([verb, rest]) => `${verb} ${rest}`);
   const not = `does not ${omits.join(' or ')}`;
   const { id } = before;
-  if (does.length > 0) return `${id} ${sayPhrases(does)}.${omits.length > 0 ? ` It ${not}.` : ''}`;
+  if (does.length > 0)
+    return `${id} ${formatVerbPhrases(does)}.${omits.length > 0 ? ` It ${not}.` : ''}`;
   if (omits.length > 0) return `${id} ${not}.`;
   const fields = Object.keys(changedFields(flawed.state, real.state));
   return fields.length > 0

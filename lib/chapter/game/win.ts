@@ -1,19 +1,19 @@
 // What a win has shown: the guarantee that it breaks, or else what is surprising about it.
 
-import type { Contradiction } from '../../story/moment/contradictions.ts';
-import { allOf, sayEntry } from '../../story/moment/contradictions.ts';
-import type { Moment } from '../../story/moment/moment.ts';
+import type { Contradiction } from '../../presentation/moment/contradictions.ts';
+import { formatBothOrAll, formatEntryCommand } from '../../presentation/moment/contradictions.ts';
+import type { Moment } from '../../presentation/moment/moment.ts';
 import { noOp } from '../../node/key-value.ts';
-import { leadersIn } from '../../story/moment/reach.ts';
-import { logsOf } from '../../story/narrator/changes.ts';
+import { leadersIn } from '../../presentation/moment/reach.ts';
+import { diffNodeLogs } from '../../presentation/narrator/changes.ts';
 import type { Attempt } from './attempt.ts';
-import { momentsOfAttempt } from './attempt.ts';
+import { listAttemptMoments } from './attempt.ts';
 
 type WinEvidence = Pick<Contradiction, 'says' | 'marks'>;
 
 /** Undefined if the attempt is not won, or if there is nothing to point at. */
-export function findingOf(played: Attempt): WinEvidence | undefined {
-  const moment = momentsOfAttempt(played)[played.wonAt ?? -1];
+export function findWinEvidence(played: Attempt): WinEvidence | undefined {
+  const moment = listAttemptMoments(played)[played.wonAt ?? -1];
   if (!moment) return undefined;
   return (
     moment.contradiction ?? undoneEntries(moment) ?? deletedEntry(moment) ?? rivalLeaders(moment)
@@ -21,7 +21,7 @@ export function findingOf(played: Attempt): WinEvidence | undefined {
 }
 
 /** The node of the winning step, before and after it. */
-const changeIn = ({ happened, before, world }: Moment) =>
+const changeIn = ({ lastStep: happened, before, world }: Moment) =>
   [before, world].map(({ states }) => states[happened?.node ?? '']);
 
 function undoneEntries(moment: Moment): WinEvidence | undefined {
@@ -37,7 +37,7 @@ function undoneEntries(moment: Moment): WinEvidence | undefined {
 function deletedEntry(moment: Moment): WinEvidence | undefined {
   const [before, after] = changeIn(moment);
   if (!before || !after) return undefined;
-  const { old, from } = logsOf(before, after);
+  const { old, from } = diffNodeLogs(before, after);
   const deleted = old.entriesFrom(from);
   const place = Math.max(
     0,
@@ -46,7 +46,7 @@ function deletedEntry(moment: Moment): WinEvidence | undefined {
   const entry = deleted[place];
   return (
     entry && {
-      says: `${after.id} had ${sayEntry(entry)} at index ${from + place}, and has deleted it.`,
+      says: `${after.id} had ${formatEntryCommand(entry)} at index ${from + place}, and has deleted it.`,
       marks: [{ node: after.id, index: from + place, entry }],
     }
   );
@@ -55,5 +55,8 @@ function deletedEntry(moment: Moment): WinEvidence | undefined {
 function rivalLeaders({ world }: Moment): WinEvidence | undefined {
   const nodes = leadersIn(world).map(({ id }) => id);
   if (nodes.length < 2) return undefined;
-  return { says: `${allOf(nodes)} act as the leader.`, marks: nodes.map((node) => ({ node })) };
+  return {
+    says: `${formatBothOrAll(nodes)} act as the leader.`,
+    marks: nodes.map((node) => ({ node })),
+  };
 }

@@ -1,11 +1,11 @@
 // Shrinks a history that is not linearizable to a minimal counterexample, which a person can check by eye.
 
 import type { Operation } from '../operation.ts';
-import { keyIn, asPending } from '../operation.ts';
+import { historyKeyOf, asPending } from '../operation.ts';
 import type { OperationFact } from './reason.ts';
-import { reasonOf, unexplainedOf } from './reason.ts';
-import type { Budget } from './search.ts';
-import { findLinearization, unlimited } from './search.ts';
+import { explainNonlinearizability, findUnexplainedOperation } from './reason.ts';
+import type { LinearizationBudget } from './search.ts';
+import { findLinearization, unlimitedBudget } from './search.ts';
 
 export interface MinimalCounterexample {
   readonly key: string;
@@ -35,12 +35,12 @@ export interface MinimalCounterexample {
  */
 export function findCounterexample(
   operations: readonly Operation[],
-  budget = unlimited,
+  budget = unlimitedBudget,
 ): MinimalCounterexample {
   const at = findFirstViolation(operations, budget);
   const prefix = historyUpTo(operations, at);
   const contradicts = (kept: readonly Operation[]) =>
-    contradictory(kept, without(prefix, kept), budget);
+    isContradictory(kept, without(prefix, kept), budget);
   // Most contradictions are with what happened just before.
   const newestFirst = [...prefix].sort((a, b) => lastPositionOf(b) - lastPositionOf(a));
   let recentCount = 1;
@@ -55,14 +55,21 @@ export function findCounterexample(
   const part = prefix.filter((operation) => smallest.includes(operation));
   const others = without(prefix, part);
   const facts = findWeakestFacts(part, others, budget);
-  const unexplained = unexplainedOf(facts);
-  const key = keyIn(unexplained.command);
+  const unexplained = findUnexplainedOperation(facts);
+  const key = historyKeyOf(unexplained.command);
   const context = contextOf(part, others, budget);
-  return { key, at, part, context, unexplained, reason: reasonOf(facts, unexplained) };
+  return {
+    key,
+    at,
+    part,
+    context,
+    unexplained,
+    reason: explainNonlinearizability(facts, unexplained),
+  };
 }
 
 /** Binary search for the first answer with which a history is no longer linearizable. */
-function findFirstViolation(operations: readonly Operation[], budget: Budget): number {
+function findFirstViolation(operations: readonly Operation[], budget: LinearizationBudget): number {
   const answers = operations.flatMap(({ answered }) => answered ?? []).sort((a, b) => a - b);
   let low = 0;
   let high = answers.length - 1;
@@ -87,10 +94,10 @@ const without = (operations: readonly Operation[], some: readonly Operation[]) =
   operations.filter((operation) => !some.includes(operation));
 
 /** True if these operations are not linearizable, even with the others free. */
-export const contradictory = (
+export const isContradictory = (
   operations: readonly Operation[],
   others: readonly Operation[],
-  budget = unlimited,
+  budget = unlimitedBudget,
 ): boolean => !findLinearization(operations, others, budget);
 
 /** A minimal subset of the candidates that is enough together with `kept`. `isEnough` must be monotonic (QuickXplain, Junker 2004). */
@@ -119,12 +126,12 @@ function findMinimalSubset(
 function contextOf(
   part: readonly Operation[],
   others: readonly Operation[],
-  budget: Budget,
+  budget: LinearizationBudget,
 ): readonly Operation[] {
   const needed = part.flatMap((operation) => {
     const rest = part.filter((each) => each !== operation);
     const explains = (some: readonly Operation[]) =>
-      !contradictory(rest, [operation, ...some], budget);
+      !isContradictory(rest, [operation, ...some], budget);
     const order = findLinearization(rest, [operation, ...others], budget) ?? [];
     const used = others.filter((other) => order.includes(other));
     return findMinimalSubset(explains, [], true, used);
@@ -136,7 +143,7 @@ function contextOf(
 function findWeakestFacts(
   part: readonly Operation[],
   others: readonly Operation[],
-  budget: Budget,
+  budget: LinearizationBudget,
 ): readonly OperationFact[] {
   const facts = part.map((operation): OperationFact => ({ operation, known: 'result' }));
   for (const [index, { operation }] of facts.entries()) {
@@ -144,7 +151,7 @@ function findWeakestFacts(
       const weaker = facts.map((fact, otherIndex) =>
         otherIndex === index ? { operation, known } : fact,
       );
-      if (!contradictory(weaker.map(reduceToFact), others, budget)) continue;
+      if (!isContradictory(weaker.map(reduceToFact), others, budget)) continue;
       facts[index] = { operation, known };
       break;
     }

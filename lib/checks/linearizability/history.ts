@@ -4,8 +4,8 @@ import type { KeyValues } from '../../node/key-value.ts';
 import { execute } from '../../node/key-value.ts';
 import type { Operation } from '../operation.ts';
 import { operationIdOf } from '../operation.ts';
-import type { Budget } from './search.ts';
-import { findLinearization, unlimited } from './search.ts';
+import type { LinearizationBudget } from './search.ts';
+import { findLinearization, unlimitedBudget } from './search.ts';
 
 /**
  * Most answers just extend the current linearization. Only one that doesn't starts a new search, which is slow if many operations
@@ -30,7 +30,7 @@ export class KeyHistory {
   }
 
   /** Adds the latest answer. False if the history is no longer linearizable. */
-  answer(operation: Required<Operation>, budget = unlimited): boolean {
+  answer(operation: Required<Operation>, budget = unlimitedBudget): boolean {
     const id = operationIdOf(operation);
     this.operations.set(id, operation);
     const assumedResult = this.assumed.get(id);
@@ -46,13 +46,13 @@ export class KeyHistory {
   }
 
   /** Removes an operation that certainly never took effect. False if the history is not linearizable without it. */
-  withdraw(operation: Operation, budget = unlimited): boolean {
+  withdraw(operation: Operation, budget = unlimitedBudget): boolean {
     const id = operationIdOf(operation);
     this.operations.delete(id);
     return !this.assumed.has(id) || this.search(budget);
   }
 
-  private search(budget: Budget): boolean {
+  private search(budget: LinearizationBudget): boolean {
     const order = findLinearization([...this.operations.values()], [], budget);
     if (order) this.adopt(order);
     return order !== undefined;

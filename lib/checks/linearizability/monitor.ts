@@ -6,7 +6,7 @@ import type { NodeState, Snapshot } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { KeyHistory } from './history.ts';
 import type { Operation } from '../operation.ts';
-import { keyIn, operationIdOf, requestIn } from '../operation.ts';
+import { historyKeyOf, operationIdOf, clientRequestIn } from '../operation.ts';
 import type { MinimalCounterexample } from './counterexample.ts';
 import { findCounterexample } from './counterexample.ts';
 
@@ -55,7 +55,7 @@ export class LinearizabilityMonitor {
   }: Pick<NodeStep, 'step' | 'event' | 'interrupted' | 'effects'>):
     | MinimalCounterexample
     | undefined {
-    const request = requestIn(event ?? interrupted);
+    const request = clientRequestIn(event ?? interrupted);
     if (request) {
       // A command without a client ID is an operation of its own, and is never answered.
       const { command, client = 'somebody', sequence = ++this.anonymousCount } = request;
@@ -81,7 +81,7 @@ export class LinearizabilityMonitor {
   }
 
   private invoke(operation: Operation): void {
-    const history = this.historyOf(keyIn(operation.command));
+    const history = this.historyOf(historyKeyOf(operation.command));
     this.histories.set(operationIdOf(operation), history);
     history.invoke(operation);
   }

@@ -1,7 +1,7 @@
 // Explains in one sentence why a counterexample is not linearizable, and names its operations.
 
 import type { Operation } from '../operation.ts';
-import { keyIn, operationIdOf, precedes, sayClientOutcome } from '../operation.ts';
+import { historyKeyOf, operationIdOf, precedes, describeClientOutcome } from '../operation.ts';
 
 /**
  * An operation of a counterexample, and how much the contradiction needs to know about it: its result (`result`), that it took
@@ -14,7 +14,7 @@ export interface OperationFact {
 }
 
 /** The last-answered operation whose result the contradiction needs. Every contradiction needs a result, so this throws if there is none. */
-export function unexplainedOf(facts: readonly OperationFact[]): Operation {
+export function findUnexplainedOperation(facts: readonly OperationFact[]): Operation {
   const results = facts.filter(({ known }) => known === 'result').map(({ operation }) => operation);
   const [first, ...more] = results;
   if (!first) throw new Error('expected an operation with a result');
@@ -25,11 +25,14 @@ export function unexplainedOf(facts: readonly OperationFact[]): Operation {
 }
 
 /** `K2 read x = 1 (request 3), although K1 was told that x=2 is done (request 2) before K2 asked.` */
-export function reasonOf(facts: readonly OperationFact[], unexplained: Operation): string {
+export function explainNonlinearizability(
+  facts: readonly OperationFact[],
+  unexplained: Operation,
+): string {
   const others = facts.filter(({ operation }) => operation !== unexplained);
   const answerText = sayAnswer(unexplained);
   if (others.length === 0) {
-    return `${answerText}, and no order of the commands on ${keyIn(unexplained.command)} gives that.`;
+    return `${answerText}, and no order of the commands on ${historyKeyOf(unexplained.command)} gives that.`;
   }
   const preceding = others.filter(
     ({ operation, known }) => needsAnswer(known) && precedes(operation, unexplained),
@@ -58,7 +61,7 @@ const answerTimeOf = ({ answered = Infinity }: Operation) => answered;
 /** What a client was told, and in reply to which of its requests. */
 function sayAnswer(operation: Operation): string {
   const { client, sequence, command, result = null } = operation;
-  return `${client} ${sayClientOutcome(command, result)} (request ${sequence})`;
+  return `${client} ${describeClientOutcome(command, result)} (request ${sequence})`;
 }
 
 /** Lists answered operations by time of answer, joined by `then` if one precedes the next, and by `and` if they are concurrent. */

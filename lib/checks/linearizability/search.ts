@@ -24,14 +24,14 @@ interface PartialLinearization {
 }
 
 /** How many more steps the searches for one answer may take. They count it down. */
-export interface Budget {
+export interface LinearizationBudget {
   steps: number;
 }
 
-export const unlimited: Budget = { steps: Infinity };
+export const unlimitedBudget: LinearizationBudget = { steps: Infinity };
 
 /** The search ran out of budget, so it is unknown whether the history is linearizable. */
-export class Undecided extends Error {}
+export class LinearizabilityUndecided extends Error {}
 
 /**
  * A linearization of the operations on one key; undefined if there is none. A `free` operation may take effect any number of
@@ -40,7 +40,7 @@ export class Undecided extends Error {}
 export function findLinearization(
   operations: readonly Operation[],
   free: readonly Operation[] = [],
-  budget = unlimited,
+  budget = unlimitedBudget,
 ): readonly Operation[] | undefined {
   const answered = operations.filter((operation) => operation.answered !== undefined);
   answered.sort((a, b) => (a.answered ?? 0) - (b.answered ?? 0));
@@ -61,7 +61,7 @@ export function findLinearization(
     if (here.explained === answered.length) {
       return path.slice(1).flatMap(({ last }) => numbered[last] ?? []);
     }
-    if (--budget.steps < 0) throw new Undecided();
+    if (--budget.steps < 0) throw new LinearizabilityUndecided();
     const next = successor(here);
     if (!next) path.pop();
     else if (isNew(next)) path.push(next);

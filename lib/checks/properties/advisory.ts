@@ -1,11 +1,11 @@
 // Checks what our solutions do although Raft doesn't need it. A node that does otherwise is safe, so it only gets a note.
 
 import { voteOf } from '../../meaning/fields.ts';
-import { field } from '../../meaning/messages.ts';
+import { messageField } from '../../meaning/messages.ts';
 import { afterWrite } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';
 import type { Message, NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
-import { writtenBeforeSent } from '../effects.ts';
+import { watchWritesBeforeSends } from '../effects.ts';
 import type { Property } from '../property.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { termOf } from '../steps.ts';
@@ -35,9 +35,9 @@ export function finishesAtOnce({ name, paper, conditions }: AnyEventRule): Prope
 
 /** The index of the last entry that a message carries. Undefined if it carries none. */
 function lastIndexSentIn(message: Message): number | undefined {
-  const entries = field(message, 'entries');
+  const entries = messageField(message, 'entries');
   if (!Array.isArray(entries) || entries.length === 0) return undefined;
-  return Number(field(message, 'prevLogIndex')) + entries.length;
+  return Number(messageField(message, 'prevLogIndex')) + entries.length;
 }
 
 export const leaderWritesBeforeSending = everyStep({
@@ -45,7 +45,7 @@ export const leaderWritesBeforeSending = everyStep({
   paper: 'thesis §10.2.1 allows either order; our own addition',
   says: 'A leader has an entry on its disk before it sends the entry to a follower.',
   isAboutDisks: true,
-  breaks: writtenBeforeSent((message, memory, saved) => {
+  breaks: watchWritesBeforeSends((message, memory, saved) => {
     const { lastIndex } = logOf(saved);
     const lastIndexSent = lastIndexSentIn(message);
     if (memory.role !== 'leader' || lastIndexSent === undefined) return undefined;

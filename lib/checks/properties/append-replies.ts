@@ -6,7 +6,7 @@ import { sameContent } from '../../node/canonical.ts';
 import type { NodeEvent, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import { messagesIn } from '../effects.ts';
+import { listSentMessages } from '../effects.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { hasResigned, isLeaderInSameTerm, termOf } from '../steps.ts';
 
@@ -42,7 +42,7 @@ export const replicationHasNoLivelock = everyStep({
       usesSuccess ||= successOf(event) !== undefined;
       if (usesSuccess && mayBeRejection(event)) return undefined;
       const { sender: follower, senderBefore, asked: requester, handled: request } = received;
-      const message = messagesIn(effects).find(
+      const message = listSentMessages(effects).find(
         ({ type, to }) => type === 'AppendEntries' && to === follower.id,
       );
       if (!message) return undefined;
@@ -111,7 +111,7 @@ export const nextIndexIsInRange = everyStep({
         outOfRange.set(key, recovery);
         const request = isReply ? received.handled : undefined;
         if (request && recovery.tripsAtSend.get(request) === recovery.trips) recovery.trips++;
-        for (const message of messagesIn(effects))
+        for (const message of listSentMessages(effects))
           recovery.tripsAtSend.set(message, recovery.trips);
         if (recovery.trips >= roundTripsToRecover)
           return [range, `${has}, and has had no valid one for ${recovery.trips} round trips`];

@@ -2,10 +2,10 @@
 
 import type { NodeId, TimerName } from '../../node/contract.ts';
 import { isMessage, timeoutEvent, timerNames } from '../../node/contract.ts';
-import { messagesIn } from '../effects.ts';
+import { listSentMessages } from '../effects.ts';
 import { everyStep } from '../property.ts';
 import { groupsOf, isMajority, isSameConfiguration } from '../quorums.ts';
-import { sayVoters } from '../../trace/words.ts';
+import { formatVoters } from '../../trace/format-values.ts';
 import { isLeaderInSameTerm } from '../steps.ts';
 
 /** How often each timer of a leader has run out. */
@@ -56,7 +56,7 @@ export const leadersHearQuorum = everyStep({
       };
       if (firedTimer === 'election') leadership.timedOutIn = step;
       // Excuse a leader that falls silent instead of stepping down: the others can still elect a new leader.
-      if (messagesIn(effects).length === 0) return undefined;
+      if (listSentMessages(effects).length === 0) return undefined;
       // The leader may measure time by any running timer, and a scripted run may delay some, so all must have reached their limits.
       const clocks = timerNames.filter(
         (timer) => timer === firedTimer || (isRunning?.(timer) ?? true),
@@ -72,7 +72,7 @@ export const leadersHearQuorum = everyStep({
       return [
         {
           step: clocks.includes('election') ? (leadership.timedOutIn ?? step) : step,
-          says: `${node} has heard from no majority of the voters ${sayVoters([silentGroup])}${joint} for ${timeoutLimits.election} election timeouts`,
+          says: `${node} has heard from no majority of the voters ${formatVoters([silentGroup])}${joint} for ${timeoutLimits.election} election timeouts`,
         },
         `${node} has not stepped down in all that time`,
       ];

@@ -3,7 +3,7 @@
 import { clientOf } from '../../meaning/fields.ts';
 import { isGrantedVote } from '../../meaning/messages.ts';
 import type { Operation } from '../operation.ts';
-import { operationIdOf, requestIn, sayClientOutcome } from '../operation.ts';
+import { operationIdOf, clientRequestIn, describeClientOutcome } from '../operation.ts';
 import { LinearizabilityMonitor } from '../linearizability/monitor.ts';
 import type { Entry } from '../../node/log.ts';
 import type { KeyValues } from '../../node/key-value.ts';
@@ -11,13 +11,13 @@ import { execute, isRead, keyOf } from '../../node/key-value.ts';
 import type { CommandResult, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import { sayValue } from '../../trace/words.ts';
+import { formatValue } from '../../trace/format-values.ts';
 import { CommittedEntries } from '../committed.ts';
-import { sayDifferingKeys } from '../differences.ts';
-import { messagesIn } from '../effects.ts';
+import { formatDifferingKeys } from '../differences.ts';
+import { listSentMessages } from '../effects.ts';
 import type { Fact, NodeStep } from '../property.ts';
 import { everyStep } from '../property.ts';
-import { TransferTargets, saySentVote, termIn, termOf } from '../steps.ts';
+import { TransferTargets, describeSentVote, messageTermOf, termOf } from '../steps.ts';
 
 /** Invariant: the history of requests and answers is linearizable (§8). Only an answer can break that, so each is checked. */
 export const linearizability = everyStep({
@@ -58,7 +58,7 @@ function sayDeposedLeader(
   newestLeader: NodeState | undefined,
 ): string {
   if (state.role !== 'leader' || !newestLeader || termOf(newestLeader) <= termOf(state)) return '';
-  const how = requestIn(event)?.read === 'lease' ? ' by its lease' : '';
+  const how = clientRequestIn(event)?.read === 'lease' ? ' by its lease' : '';
   return `. ${node} answered${how} as the leader of term ${termOf(state)}, but ${newestLeader.id} had already won term ${termOf(newestLeader)}`;
 }
 
@@ -82,7 +82,7 @@ const operationIdIn = (request: Pick<CommandResult, 'client' | 'sequence'>): str
 function describeLatest(operations: readonly Operation[]): Fact {
   const facts = operations.map(({ client, command, invoked, answered, result }): Fact => {
     if (answered === undefined) return { step: invoked, says: `${client} asks: ${command}` };
-    const says = sayClientOutcome(command, result ?? null);
+    const says = describeClientOutcome(command, result ?? null);
     return { step: answered, says: `${client} ${says}` };
   });
   return facts.sort((a, b) => b.step - a.step)[0] ?? { step: 0, says: 'nothing is set' };
@@ -175,10 +175,10 @@ export const machineFollowsLog = everyStep({
       // Compare as text, and only our keys: a node may store numbers, or store something for a no-op.
       const { store } = model;
       const wrongKeys = Object.keys(store).filter(
-        (key) => sayValue(machine[key]) !== sayValue(store[key]),
+        (key) => formatValue(machine[key]) !== formatValue(store[key]),
       );
       if (wrongKeys.length === 0) return undefined;
-      const [expected, actual] = sayDifferingKeys(wrongKeys, store, machine);
+      const [expected, actual] = formatDifferingKeys(wrongKeys, store, machine);
       const skipped = model.skipped.get(wrongKeys[0]);
       const give = skipped ? `should give ${expected} (${skipped})` : `give ${expected}`;
       return [
@@ -214,7 +214,7 @@ export const answersMatchFirstExecution = everyStep({
         const result = model.executeNext(entry);
         const id = operationIdIn(entry);
         if (id === undefined || result === undefined || results.has(id)) continue;
-        const says = `${entry.command} of ${entry.client ?? ''} gives ${sayValue(result)}`;
+        const says = `${entry.command} of ${entry.client ?? ''} gives ${formatValue(result)}`;
         results.set(id, { result, fact: { step, says } });
       }
       for (const effect of effects) {
@@ -227,7 +227,7 @@ export const answersMatchFirstExecution = everyStep({
           effect.result === firstExecution.result
         )
           continue;
-        const says = `${node} answers that ${effect.command} gave ${sayValue(effect.result)}`;
+        const says = `${node} answers that ${effect.command} gave ${formatValue(effect.result)}`;
         return [firstExecution.fact, says];
       }
       return undefined;
@@ -244,7 +244,7 @@ export const readsAreFresh = everyStep({
     let committed = { index: 0, fact: { step: 0, says: 'nothing is committed' } };
     const commitAtRequest = new Map<string, typeof committed>();
     return ({ step, node, state: after, event, interrupted, lost, effects = [] }) => {
-      const request = requestIn(event ?? interrupted);
+      const request = clientRequestIn(event ?? interrupted);
       const readId = request && isRead(request.command) ? operationIdIn(request) : undefined;
       if (readId !== undefined && !commitAtRequest.has(readId))
         commitAtRequest.set(readId, committed);
@@ -281,12 +281,12 @@ export const votersHonorLeases = everyStep({
       successors.see(now, before);
       // A node may measure the lease by any of its timers, and TimeoutNow counts as a timeout.
       if (interrupted?.type.includes('Timeout')) promises.delete(node);
-      for (const message of messagesIn(now.effects)) {
+      for (const message of listSentMessages(now.effects)) {
         const promise = promises.get(node);
-        const term = termIn(message, state);
+        const term = messageTermOf(message, state);
         // A late vote in the leader's own term is allowed, because it can't elect anybody else.
         if (promise && isGrantedVote(message) && term !== promise.term) {
-          const says = saySentVote(message, state);
+          const says = describeSentVote(message, state);
           // A leadership transfer releases the voter from its promise.
           if (
             ![promise.term, term - 1].some((leaderTerm) => successors.has(message.to, leaderTerm))
@@ -296,7 +296,7 @@ export const votersHonorLeases = everyStep({
         }
         const request = interrupted && isMessage(interrupted) && interrupted;
         if (message.type !== 'AppendEntriesReply' || !request) continue;
-        if (term !== termIn(request, now.received?.sender ?? state)) continue;
+        if (term !== messageTermOf(request, now.received?.sender ?? state)) continue;
         const says = `${node} answers ${message.to}, the leader of term ${term}`;
         promises.set(node, { step, says, term });
       }

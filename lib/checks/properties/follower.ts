@@ -5,7 +5,7 @@ import { isMessage } from '../../node/contract.ts';
 import type { Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { lastSnapshotIndex } from '../committed.ts';
-import { messagesIn } from '../effects.ts';
+import { listSentMessages } from '../effects.ts';
 import type { NodeStep, Watch } from '../property.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { hasResigned, isFromLeader, termOf } from '../steps.ts';
@@ -123,7 +123,7 @@ export const entriesComeFromLeaders = everyStep({
       if (hasLed) leaders.add(`${node} ${term}`);
       if (!before || before.state.role === 'leader' || leaders.has(`${node} ${term}`))
         return undefined;
-      const request = messagesIn(effects).find(
+      const request = listSentMessages(effects).find(
         (message) =>
           message.type === 'AppendEntries' &&
           Object.values(message).some((value) => Array.isArray(value) && value.length > 0),
@@ -143,7 +143,7 @@ export const onlyLeadersReplicate = everyStep({
   breaks({ node, state, event, effects = [] }, before) {
     const { role, currentTerm } = state;
     if (role === 'leader' || before?.state.role === 'leader' || !event) return undefined;
-    const request = messagesIn(effects).find(
+    const request = listSentMessages(effects).find(
       ({ type }) => type === 'AppendEntries' || type === 'InstallSnapshot',
     );
     if (!request || (before && hasResigned(before.state, state))) return undefined;

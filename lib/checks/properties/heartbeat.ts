@@ -1,12 +1,12 @@
 // Checks that a follower whose log diverges from its leader's neither commits the divergent entries nor skips the consistency
 // check.
 
-import { entriesOf, field, successOf } from '../../meaning/messages.ts';
+import { messageEntriesOf, messageField, successOf } from '../../meaning/messages.ts';
 import { canonical } from '../../node/canonical.ts';
 import type { Message } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import { messagesIn } from '../effects.ts';
+import { listSentMessages } from '../effects.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { isFromLeader, termOf } from '../steps.ts';
 
@@ -59,18 +59,18 @@ export const heartbeatsGetConsistencyCheck = everyStep({
     return unlessCrashed(({ node, event, effects }, before) => {
       if (event?.type !== 'AppendEntries' || !isMessage(event)) return undefined;
       // Entries under another name are an extra field, so without one, a message that omits `entries` is a heartbeat.
-      const entries = 'entries' in event ? entriesOf(event) : [];
+      const entries = 'entries' in event ? messageEntriesOf(event) : [];
       if (!entries) return undefined;
       if (entries.length > 0) {
         for (const extra of extrasOf(event)) extrasSeenWithEntries.add(extra);
         return undefined;
       }
-      const index = field(event, 'prevLogIndex');
-      const term = field(event, 'prevLogTerm');
+      const index = messageField(event, 'prevLogIndex');
+      const term = messageField(event, 'prevLogTerm');
       if (typeof index !== 'number' || typeof term !== 'number') return undefined;
       if (logOf(before).mayHold(index, term)) return undefined;
       if (!extrasOf(event).every((extra) => extrasSeenWithEntries.has(extra))) return undefined;
-      if (!messagesIn(effects).some(successOf)) return undefined;
+      if (!listSentMessages(effects).some(successOf)) return undefined;
       return [
         `${node} has no entry of term ${term} at index ${index}`,
         `${node} accepts a heartbeat with prevLogIndex ${index} and prevLogTerm ${term}`,

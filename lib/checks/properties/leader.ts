@@ -6,12 +6,12 @@ import { Log, logOf } from '../../node/log.ts';
 import type { Contradiction, NodeStep, Watch } from '../property.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import {
-  configurationsIn,
+  listStepConfigurations,
   groupsOf,
   isMajority,
   isSameConfiguration,
   intersectsEveryQuorum,
-  sayVoterCount,
+  describeVoterCount,
 } from '../quorums.ts';
 import { commitsAsLeader, isLeaderInSameTerm, termOf } from '../steps.ts';
 
@@ -165,7 +165,7 @@ function watchCommits(
       for (const [id, other] of logs) if (other.lastIncludedIndex >= index) holders.add(id);
       return holders;
     };
-    const groups = configurationsIn(now, before);
+    const groups = listStepConfigurations(now, before);
     const says = judge(
       state,
       log,
@@ -185,7 +185,7 @@ function sayReplicaCount(
 ): string {
   // Prefer a joint configuration, because a leader may leave it in the step that commits it.
   const groups = configurations.find(({ length }) => length > 1) ?? groupsOf(leader);
-  const share = sayVoterCount(groups, leader.configuration ? 'voters' : 'nodes', replicas);
+  const share = describeVoterCount(groups, leader.configuration ? 'voters' : 'nodes', replicas);
   return `${share} ever stored the entry that ${leader.id} has at ${leader.commitIndex}`;
 }
 
@@ -293,7 +293,7 @@ export const matchIndexOnlyGrows = everyStep({
     if (oldMatchIndex === newMatchIndex) return undefined;
     // Compare only lasting members: a leader may forget a node that it removes, and a node that rejoins starts from 0.
     const staysMember = (id: NodeId) =>
-      configurationsIn(now, before).every((groups) => groups.flat().includes(id));
+      listStepConfigurations(now, before).every((groups) => groups.flat().includes(id));
     const peer = state.peers.find(
       (id) => (newMatchIndex[id] ?? 0) < (oldMatchIndex[id] ?? 0) && staysMember(id),
     );

@@ -146,7 +146,7 @@ function lacksCommittedEntry(
 }
 
 /** Describes a node that has applied a snapshot although its log ends before it. Undefined for any other node. */
-export function sayLogBehindSnapshot({
+export function describeLogBehindSnapshot({
   node,
   state,
   event,
@@ -178,7 +178,7 @@ export const stateMachineSafety = claimsAgree({
         // Applying an entry that the log lacks is always a violation, so we make two claims that contradict each other.
         const about = `missing entry of ${node}`;
         const says =
-          sayLogBehindSnapshot(now) ??
+          describeLogBehindSnapshot(now) ??
           `${node} ${does} index ${index}, but its log ends at index ${log.lastIndex}`;
         claims.push({ about, is: 'none', says }, { about, is: 'some', says });
         continue;

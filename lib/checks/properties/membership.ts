@@ -6,7 +6,7 @@ import type { Configuration } from '../../node/log.ts';
 import type { NodeId, NodeState, Snapshot } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { Log, logOf } from '../../node/log.ts';
-import { sayValue, sayVoters } from '../../trace/words.ts';
+import { formatValue, formatVoters } from '../../trace/format-values.ts';
 import { watchMajorityOfLogs } from './leader.ts';
 import type { Contradiction, NodeStep } from '../property.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
@@ -20,9 +20,9 @@ import {
 import {
   commitsAsLeader,
   isLeaderInSameTerm,
-  sayLogEnd,
+  formatLogEnd,
   TransferTargets,
-  termIn,
+  messageTermOf,
   termOf,
 } from '../steps.ts';
 
@@ -71,8 +71,8 @@ export const configurationIsLatest = everyStep({
         findLatestConfiguration(logOf(state), snapshot).configuration ?? initialVoters.get(node);
       if (!expected || isSameConfiguration(expected, configuration)) return undefined;
       return [
-        `${node} stores the voters ${sayVoters(expected)}`,
-        `${node} uses the voters ${sayVoters(configuration)}`,
+        `${node} stores the voters ${formatVoters(expected)}`,
+        `${node} uses the voters ${formatVoters(configuration)}`,
       ];
     };
   },
@@ -105,7 +105,7 @@ const checkAppendedConfigurations =
       if (problem === undefined) continue;
       return [
         problem,
-        `${node} appends the voters ${sayVoters(configuration)} at ${index}`,
+        `${node} appends the voters ${formatVoters(configuration)} at ${index}`,
       ] as const;
     }
     return undefined;
@@ -139,7 +139,7 @@ export const changesOverlap = everyStep({
   says: 'A configuration differs from the previous one by at most one voter, or is joint and has the previous one as its old voters. After a joint configuration come its new voters alone.',
   breaks: checkAppendedConfigurations((leader, log, index, next, previous) =>
     previous && !isSafeTransition(previous, next)
-      ? `the voters were ${previous.length > 1 ? 'the joint groups ' : ''}${sayVoters(previous)}`
+      ? `the voters were ${previous.length > 1 ? 'the joint groups ' : ''}${formatVoters(previous)}`
       : undefined,
   ),
 });
@@ -162,7 +162,7 @@ export const leaderStaysUntilRemoved = everyStep({
       ];
       // Only a successful reply counts as contact, because designs differ on votes and rejections.
       const accepts = event && isMessage(event) && successOf(event) === true;
-      if (accepts && termIn(event, state) === termOf(state)) sinceHeartbeat.add(event.from);
+      if (accepts && messageTermOf(event, state) === termOf(state)) sinceHeartbeat.add(event.from);
       const isHeartbeat = event?.type === 'HeartbeatTimeout';
       contacts.set(
         node,
@@ -179,7 +179,7 @@ export const leaderStaysUntilRemoved = everyStep({
       // A leader that is a voter may step down at any time.
       if (configuration.flat().includes(node) || latest.index <= commitIndex) return undefined;
       return [
-        `${node} stores the voters ${sayVoters(configuration)} at ${latest.index}`,
+        `${node} stores the voters ${formatVoters(configuration)} at ${latest.index}`,
         `${node} steps down with commitIndex ${commitIndex}`,
       ];
     };
@@ -206,7 +206,7 @@ export const removedLeaderLeaves = everyStep({
       heartbeats.set(`${node} ${currentTerm}`, count);
       if (count < heartbeatsToLeave) return undefined;
       return [
-        `${node} committed the voters ${sayVoters(configuration)} at least ${count} heartbeats ago`,
+        `${node} committed the voters ${formatVoters(configuration)} at least ${count} heartbeats ago`,
         `${node} still leads`,
       ];
     });
@@ -234,9 +234,9 @@ export const snapshotHoldsMembers = everyStep({
       if (!state.configuration || !expected) return undefined;
       votersByEnd.set(end, expected);
       if (configuration && isSameConfiguration(expected, configuration)) return undefined;
-      const holds = configuration ? sayVoters(configuration) : sayValue(null);
+      const holds = configuration ? formatVoters(configuration) : formatValue(null);
       return [
-        `the voters up to ${upTo} are ${sayVoters(expected)}`,
+        `the voters up to ${upTo} are ${formatVoters(expected)}`,
         `${node} has a snapshot up to ${upTo} with the voters ${holds}`,
       ];
     };
@@ -259,7 +259,7 @@ export const newVotersHaveCaughtUp = everyStep({
           addRequests.delete(`${id} ${currentTerm} ${voter}`);
           if (!goalLog || hasCaughtUp || voters.includes(voter) || voter === id) continue;
           const voterLog = logs.get(voter) ?? Log.empty;
-          return `the log of ${id} ended at ${sayLogEnd(goalLog)} when it was asked to add ${voter}, whose log now ends at ${sayLogEnd(voterLog)}`;
+          return `the log of ${id} ended at ${formatLogEnd(goalLog)} when it was asked to add ${voter}, whose log now ends at ${formatLogEnd(voterLog)}`;
         }
         return undefined;
       },
@@ -313,8 +313,8 @@ export const candidatesDoNotDisruptLeader = everyStep({
       return [
         knowsNoLeader
           ? `${node} may have heard from a leader within the last election timeout`
-          : `${node} ${does} term ${sayValue(previous.currentTerm)}`,
-        `${node} adopts term ${sayValue(state.currentTerm)} from a candidate`,
+          : `${node} ${does} term ${formatValue(previous.currentTerm)}`,
+        `${node} adopts term ${formatValue(state.currentTerm)} from a candidate`,
       ];
     };
   },

@@ -13,11 +13,16 @@ import type { Message, NodeId, NodeState, Saved, Write } from '../../node/contra
 import { isReply } from '../../node/contract.ts';
 import { afterWrite } from '../../node/disk.ts';
 import { Log, logOf } from '../../node/log.ts';
-import { writtenBeforeSent } from '../effects.ts';
+import { watchWritesBeforeSends } from '../effects.ts';
 import type { NodeStep } from '../property.ts';
 import { everyStep } from '../property.ts';
-import { configurationsIn, groupsOf, intersectsEveryQuorum, sayVoterCount } from '../quorums.ts';
-import { commitsAsLeader, sayLogEnd, termOf } from '../steps.ts';
+import {
+  listStepConfigurations,
+  groupsOf,
+  intersectsEveryQuorum,
+  describeVoterCount,
+} from '../quorums.ts';
+import { commitsAsLeader, formatLogEnd, termOf } from '../steps.ts';
 
 /**
  * The log that a node would recover from a disk. If the log lacks the snapshot's last entry, the snapshot replaces it, even before
@@ -40,7 +45,7 @@ export const persistedBeforePromised = everyStep({
   paper: '§5, Fig. 2 Persistent state',
   says: 'A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are durable on its disk.',
   isAboutDisks: true,
-  breaks: writtenBeforeSent((message, memory, saved, old) =>
+  breaks: watchWritesBeforeSends((message, memory, saved, old) =>
     promisesNothing(message, memory, old) ? undefined : sayMissingState(message, memory, saved),
   ),
 });
@@ -50,7 +55,7 @@ export const termIsWrittenFirst = everyStep({
   paper: 'Fig. 2 Persistent state, thesis §3.8',
   says: 'A node persists its term before it replies to a request, even if it refuses.',
   isAboutDisks: true,
-  breaks: writtenBeforeSent((message, _, saved) =>
+  breaks: watchWritesBeforeSends((message, _, saved) =>
     isReply(message) ? sayMissingTerm(message, saved) : undefined,
   ),
 });
@@ -64,7 +69,7 @@ export const ownVoteIsWrittenFirst = everyStep({
   paper: 'Fig. 2 Persistent state, Candidates 1; our own addition',
   says: 'A candidate persists its term and its vote for itself before it asks for votes.',
   isAboutDisks: true,
-  breaks: writtenBeforeSent((message, memory, saved) =>
+  breaks: watchWritesBeforeSends((message, memory, saved) =>
     message.type === 'RequestVote' ? sayMissingState(message, memory, saved) : undefined,
   ),
 });
@@ -115,7 +120,7 @@ function sayMissingState(message: Message, memory: NodeState, saved: Saved): str
   const isSame = inMemory.lastIndex === onDisk.lastIndex && inMemory.lastTerm === onDisk.lastTerm;
   return isSame
     ? undefined
-    : `a log that ends at ${sayLogEnd(onDisk)}, instead of ${sayLogEnd(inMemory)},`;
+    : `a log that ends at ${formatLogEnd(onDisk)}, instead of ${formatLogEnd(inMemory)},`;
 }
 
 /** Invariant: every quorum has a node on which a committed entry is durable (thesis §3.8). Only synced writes count. */
@@ -140,9 +145,9 @@ export const committedIsOnDisk = everyStep({
       const durableReplicas = new Set(
         [...disks].flatMap(([id, log]) => (log.mayHold(commitIndex, term) ? [id] : [])),
       );
-      const groups = configurationsIn(now, before);
+      const groups = listStepConfigurations(now, before);
       if (groups.some((each) => intersectsEveryQuorum(each, durableReplicas))) return undefined;
-      const share = sayVoterCount(groupsOf(state), 'disks', durableReplicas);
+      const share = describeVoterCount(groupsOf(state), 'disks', durableReplicas);
       return [
         `${share} would keep the entry at ${commitIndex} in a crash`,
         `${node} commits up to ${commitIndex}`,

@@ -1,21 +1,21 @@
 // Checks PreVote (thesis §9.6), which keeps a node that can't win from disrupting a leader. It serves availability, not safety.
 
 import { voteOf } from '../../meaning/fields.ts';
-import { field, isPreVote, isPreVoteReply, voteGrantedOf } from '../../meaning/messages.ts';
+import { messageField, isPreVote, isPreVoteReply, voteGrantedOf } from '../../meaning/messages.ts';
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
-import { list } from '../../trace/words.ts';
-import { messagesIn, resetsElectionTimer } from '../effects.ts';
+import { list } from '../../trace/format-values.ts';
+import { listSentMessages, resetsElectionTimer } from '../effects.ts';
 import type { NodeStep } from '../property.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { groupsOf, isMajority, reportMissingQuorum } from '../quorums.ts';
 import {
-  voteGrantedIn,
+  findVoteGranted,
   hasResigned,
   isFromLeader,
   isUpToDate,
-  sayComparison,
-  sayLogs,
+  describeLogComparison,
+  formatLogComparisonSuffix,
   TransferTargets,
   termOf,
 } from '../steps.ts';
@@ -55,7 +55,7 @@ export const preVotesPredictVotes = everyStep({
     const successors = new TransferTargets();
     const judge = unlessCrashed(({ event, received, effects, state, contact }, before) => {
       if (!received || !event || !isPreVote(event)) return undefined;
-      const isGranted = voteGrantedIn(effects, `${event.type}Reply`);
+      const isGranted = findVoteGranted(effects, `${event.type}Reply`);
       const { sender } = received;
       // Granting a stale pre-vote deposes nobody, since the proposed term is at most the voter's. `stalePreVotesAreRefused` reports it.
       if (termOf(sender) < termOf(before)) return undefined;
@@ -69,12 +69,12 @@ export const preVotesPredictVotes = everyStep({
       }
       if (isGranted === undefined) return undefined;
       if (!isUpToDate(sender, before))
-        return isGranted ? [sayComparison(sender, before), says] : undefined;
+        return isGranted ? [describeLogComparison(sender, before), says] : undefined;
       const mayRefuse = contact?.hears || ['leader', 'candidate'].includes(before.role);
       // Skip a sender that already leads: a sole voter wins in the step in which it asks, so its log may be newer than its request.
       if (isGranted || mayRefuse || sender.role === 'leader') return undefined;
       return [
-        `${before.id} hears from no leader and could vote for ${sender.id}${sayLogs(sender, before)}`,
+        `${before.id} hears from no leader and could vote for ${sender.id}${formatLogComparisonSuffix(sender, before)}`,
         says,
       ];
     });
@@ -97,7 +97,7 @@ export const refusalsEndWithContactTimer = everyStep({
     if (before.role !== 'follower' || !contact?.follows || hasOtherReason) return undefined;
     // A follower may reuse its heartbeat timer to measure how long ago it heard from a leader.
     if (isRunning('contact') || isRunning('heartbeat')) return undefined;
-    if (voteGrantedIn(effects, `${event.type}Reply`) !== false) return undefined;
+    if (findVoteGranted(effects, `${event.type}Reply`) !== false) return undefined;
     return [
       `only the election timer of ${node} is running`,
       `${node} says no to the pre-vote of ${sender.id}, because it has heard from a leader`,
@@ -115,7 +115,7 @@ export const stalePreVotesAreRefused = everyStep({
     const { sender } = received;
     if (termOf(sender) >= termOf(before)) return undefined;
     const asks = `${sender.id} was in term ${termOf(sender)} when it asked, and ${before.id} is in term ${termOf(before)}`;
-    if (voteGrantedIn(effects, `${event.type}Reply`)) return [asks, `${before.id} says yes`];
+    if (findVoteGranted(effects, `${event.type}Reply`)) return [asks, `${before.id} says yes`];
     // A node that hears from a leader leaves it to the leader to tell the candidate.
     if (contact?.hears || before.role === 'leader' || tellsTerm(before, sender, effects))
       return undefined;
@@ -124,7 +124,9 @@ export const stalePreVotesAreRefused = everyStep({
 });
 
 const tellsTerm = (from: NodeState, to: NodeState, effects: NodeStep['effects']): boolean =>
-  messagesIn(effects).some((each) => each.to === to.id && field(each, 'term') === termOf(from));
+  listSentMessages(effects).some(
+    (each) => each.to === to.id && messageField(each, 'term') === termOf(from),
+  );
 
 export const electionsNeedPreVotes = everyStep({
   name: 'An election needs pre-votes from a majority',
@@ -139,7 +141,7 @@ export const electionsNeedPreVotes = everyStep({
     /** Whether any node has used PreVote. A design without it already fails a liveness test, so it is not penalized again here. */
     let usesPreVote = false;
     return unlessCrashed(({ step, node, event, received, state, effects }, before) => {
-      usesPreVote ||= messagesIn(effects).some(isPreVote);
+      usesPreVote ||= listSentMessages(effects).some(isPreVote);
       const term = termOf(before);
       // A node that follows a leader has given up, so its pre-votes no longer count.
       const hearsLeader =
@@ -147,7 +149,7 @@ export const electionsNeedPreVotes = everyStep({
       if (hearsLeader && state.role === 'follower' && grants.delete(node)) endedIn.set(node, step);
       // The target of a leadership transfer may ask for pre-votes, too.
       const startsTransferPreVote =
-        event?.type === 'TimeoutNow' && messagesIn(effects).some(isPreVote);
+        event?.type === 'TimeoutNow' && listSentMessages(effects).some(isPreVote);
       if (startsTransferPreVote || event?.type === 'ElectionTimeout')
         grants.set(node, new Map([[node, term]]));
       const isGrant =

@@ -4,10 +4,10 @@ import type { NodeId } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { isRead } from '../../node/key-value.ts';
 import { trackLoggedCommands, trackNewLeaseReads } from '../effects.ts';
-import { operationIdOf, requestIn } from '../operation.ts';
+import { operationIdOf, clientRequestIn } from '../operation.ts';
 import type { Fact } from '../property.ts';
 import { everyStep } from '../property.ts';
-import { configurationsIn, isQuorumInStep, reportMissingQuorum } from '../quorums.ts';
+import { listStepConfigurations, isQuorumInStep, reportMissingQuorum } from '../quorums.ts';
 
 /**
  * Invariant: a ReadIndex read waits until a quorum has replied to a message sent after it arrived (thesis §6.4). That shows that
@@ -45,8 +45,8 @@ export const readsAreConfirmed = everyStep({
       const repliersSince = (since: number, among: readonly NodeId[]) =>
         among.filter((id) => (ackedSteps.get(`${node} ${id}`) ?? 0) >= since);
       const confirmersSince = (since: number) =>
-        new Set([node, ...repliersSince(since, configurationsIn(now, before).flat(2))]);
-      const request = requestIn(event);
+        new Set([node, ...repliersSince(since, listStepConfigurations(now, before).flat(2))]);
+      const request = clientRequestIn(event);
       if (request?.read === 'index' && isRead(request.command)) {
         const key = `${node} ${operationIdOf(request)}`;
         if (!reads.has(key) && !confirmedReads.has(key)) reads.set(key, { node, since: step });
@@ -108,7 +108,7 @@ export const waitingReadsAreRefused = everyStep({
       waiting.set(node, reads);
       // A crash excuses a node from answering.
       if (!event) reads.clear();
-      const request = requestIn(event);
+      const request = clientRequestIn(event);
       if (request?.read && isRead(request.command) && state.role === 'leader') {
         const says = `the leader ${node} receives ${request.command} from ${request.client ?? 'a client'}`;
         reads.set(request.client, { step, says, id: operationIdOf(request) });

@@ -6,10 +6,10 @@ import type { NodeId, NodeState, Saved, Snapshot } from '../../node/contract.ts'
 import { publicPart } from '../../node/contract.ts';
 import { afterWrite } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';
-import { sayValue } from '../../trace/words.ts';
+import { formatValue } from '../../trace/format-values.ts';
 import { CommittedEntries } from '../committed.ts';
 import type { ValueClaim } from '../differences.ts';
-import { contrastValues } from '../differences.ts';
+import { contrastValueClaims } from '../differences.ts';
 import { resetsElectionTimer } from '../effects.ts';
 import type { Fact } from '../property.ts';
 import { claimsAgree, everyStep, unlessCrashed } from '../property.ts';
@@ -70,7 +70,7 @@ export const lastIncludedTermIsCorrect = everyStep({
         if (!end || term === undefined || term === end.lastIncludedTerm) continue;
         return [
           `the committed entry at index ${end.lastIncludedIndex} has term ${term}`,
-          `the ${name} of ${node} has lastIncludedIndex ${end.lastIncludedIndex} and lastIncludedTerm ${sayValue(end.lastIncludedTerm)}`,
+          `the ${name} of ${node} has lastIncludedIndex ${end.lastIncludedIndex} and lastIncludedTerm ${formatValue(end.lastIncludedTerm)}`,
         ];
       }
       return undefined;
@@ -172,7 +172,7 @@ export const snapshotMatchesAppliedState = claimsAgree({
     }
     return claims;
   },
-  contrast: contrastValues,
+  contrast: contrastValueClaims,
 });
 
 /** Invariant: a snapshot of a prefix of the log leaves the rest in place (Fig. 13). The node may have acknowledged those entries. */
@@ -241,7 +241,7 @@ export const repliesDoNotMultiplyChunks = everyStep({
         const { message } = effect;
         if (!('offset' in message && 'lastIncludedIndex' in message)) continue;
         const link = `${node} ${message.to} ${state.currentTerm}`;
-        const chunk = `the chunk at offset ${sayValue(message.offset)} of its snapshot up to ${sayValue(message.lastIncludedIndex)}`;
+        const chunk = `the chunk at offset ${formatValue(message.offset)} of its snapshot up to ${formatValue(message.lastIncludedIndex)}`;
         const first = latest.get(link);
         if (event?.type !== 'InstallSnapshotReply') {
           // A leader that has gone to another chunk in between, as when it starts over, has to send this one again.

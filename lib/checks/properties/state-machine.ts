@@ -7,7 +7,7 @@ import { isRead, keyOf } from '../../node/key-value.ts';
 import type { Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { CommittedEntries, lastSnapshotIndex } from '../committed.ts';
-import { contrastValues } from '../differences.ts';
+import { contrastValueClaims } from '../differences.ts';
 import type { Property } from '../property.ts';
 import { claimsAgree, everyStep, unlessCrashed } from '../property.ts';
 import { isSameConfiguration } from '../quorums.ts';
@@ -213,7 +213,7 @@ export const machinesAgree = claimsAgree({
     const says = `${node} has lastApplied ${lastApplied} and holds`;
     return [{ about, is: canonical(state.machine), says, value: state.machine }];
   },
-  contrast: contrastValues,
+  contrast: contrastValueClaims,
 });
 
 export const onlyOwnClientsAreAnswered = everyStep({

@@ -8,8 +8,14 @@ import { operationIdOf } from '../operation.ts';
 import type { Fact } from '../property.ts';
 import { everyStep } from '../property.ts';
 import { groupsOf, isQuorumInStep } from '../quorums.ts';
-import { sayVoters } from '../../trace/words.ts';
-import { voteGrantedIn, isUpToDate, sayLogEnd, termOf, trackTransferElections } from '../steps.ts';
+import { formatVoters } from '../../trace/format-values.ts';
+import {
+  findVoteGranted,
+  isUpToDate,
+  formatLogEnd,
+  termOf,
+  trackTransferElections,
+} from '../steps.ts';
 
 export const successorHasCaughtUp = everyStep({
   name: 'A successor stores the whole log',
@@ -36,8 +42,8 @@ export const successorHasCaughtUp = everyStep({
         const maySend = isNewer || isRemoved || targetLog.mayHold(log.lastIndex, log.lastTerm);
         if (maySend) timeoutNowSent.add(key);
         if (timeoutNowSent.has(key)) continue;
-        const tells = `${node} tells ${to}, whose log ends at ${sayLogEnd(targetLog)}, to start an election`;
-        const ends = `the log of ${node} ends at ${sayLogEnd(log)}`;
+        const tells = `${node} tells ${to}, whose log ends at ${formatLogEnd(targetLog)}, to start an election`;
+        const ends = `the log of ${node} ends at ${formatLogEnd(log)}`;
         return [ends, tells];
       }
       return undefined;
@@ -108,7 +114,7 @@ export const successorGetsVotes = everyStep({
         termOf(sender) > termOf(before.state) &&
         isUpToDate(sender, before.state);
       const refuses =
-        termOf(state) < termOf(sender) || voteGrantedIn(effects, 'RequestVoteReply') === false;
+        termOf(state) < termOf(sender) || findVoteGranted(effects, 'RequestVoteReply') === false;
       if (!deservesVote || !refuses) return undefined;
       return [
         `${sender.id} was told to start an election, and was in term ${termOf(sender)} when it asked`,
@@ -130,7 +136,7 @@ export const successorIsVoter = everyStep({
       const transferKey = (target: unknown) => `${node} ${state.currentTerm} ${String(target)}`;
       if (event?.type === 'TransferLeadership' && 'target' in event) {
         const { target } = event;
-        const says = `${node} is asked to hand over to ${target}, and the voters are ${sayVoters(voters)}`;
+        const says = `${node} is asked to hand over to ${target}, and the voters are ${formatVoters(voters)}`;
         if (voters.flat().includes(target)) requests.set(transferKey(target), undefined);
         else if (!requests.has(transferKey(target)))
           requests.set(transferKey(target), { step, says });

@@ -3,11 +3,11 @@
 import { isGrantedVote, isPreVote } from '../../meaning/messages.ts';
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
-import { messagesIn } from '../effects.ts';
+import { listSentMessages } from '../effects.ts';
 import type { Fact } from '../property.ts';
 import { everyStep } from '../property.ts';
 import { isQuorumInStep, reportMissingQuorum } from '../quorums.ts';
-import { isLeaderInSameTerm, saySentVote, termIn, termOf } from '../steps.ts';
+import { isLeaderInSameTerm, describeSentVote, messageTermOf, termOf } from '../steps.ts';
 
 /** Invariant: every leader was elected by a quorum in its term (§5.2). It is checked in the step in which a node takes office. */
 export const leadersAreElected = everyStep({
@@ -27,7 +27,9 @@ export const leadersAreElected = everyStep({
       const { node, state, event, interrupted = event } = now;
       const term = termOf(state);
       if (interrupted && isMessage(interrupted) && isGrantedVote(interrupted)) {
-        votersOf(node, termIn(interrupted, now.received?.sender ?? state)).add(interrupted.from);
+        votersOf(node, messageTermOf(interrupted, now.received?.sender ?? state)).add(
+          interrupted.from,
+        );
       }
       // A run may begin in the middle of an election, so count the votes in the initial states.
       if (!before && state.votedFor) votersOf(state.votedFor, term).add(node);
@@ -68,12 +70,12 @@ export const voteCountsOnce = everyStep({
     return ({ step, node, state: after, lost, effects }) => {
       const state = lost ?? after;
       if (state.role === 'leader' && !lost) leaders.add(`${node} ${termOf(state)}`);
-      for (const message of messagesIn(effects)) {
+      for (const message of listSentMessages(effects)) {
         const isRequest = message.type === 'RequestVote' && !isPreVote(message);
         if (!isRequest && !isGrantedVote(message)) continue;
         const candidate = isRequest ? node : message.to;
-        const term = termIn(message, state);
-        const says = saySentVote(message, state, candidate);
+        const term = messageTermOf(message, state);
+        const says = describeSentVote(message, state, candidate);
         const earlierVote = findCountableVote(state, term);
         // A vote for a node that has won already changes nothing.
         if (earlierVote?.candidate === candidate || leaders.has(`${candidate} ${term}`)) continue;

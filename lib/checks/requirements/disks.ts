@@ -3,14 +3,14 @@
 import type { NodeId, NodeState, Saved } from '../../node/contract.ts';
 import { afterWrite } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';
-import { sayValue } from '../../trace/words.ts';
+import { formatValue } from '../../trace/format-values.ts';
 import type { Fact, NodeStep, Property } from '../property.ts';
 import { everyStep } from '../property.ts';
-import { successIn } from './requests.ts';
+import { findReplySuccess } from './requests.ts';
 
 export type PersistentField = 'currentTerm' | 'votedFor' | 'log';
 
-export function differs(
+export function persistentFieldDiffers(
   name: PersistentField,
   state: NodeState,
   other: NodeState | Saved,
@@ -25,10 +25,11 @@ function sayUnpersistedChange(name: PersistentField, now: NodeStep, saved: Saved
   const { lost, state: after, effects = [] } = now;
   const state = lost ?? after;
   const change = name === 'log' ? 'changes its log' : `sets ${name} to ${state[name]}`;
-  if (!differs(name, state, saved)) return `${change}, and writes it to disk only after sending`;
+  if (!persistentFieldDiffers(name, state, saved))
+    return `${change}, and writes it to disk only after sending`;
   if (lost && effects.some(({ type }) => type === 'send'))
     return `${change}, and crashes after it has sent a message and before it has written that change`;
-  if (now.diskAfter && !differs(name, state, now.diskAfter.latest))
+  if (now.diskAfter && !persistentFieldDiffers(name, state, now.diskAfter.latest))
     return `${change}, and does not wait for that write`;
   const index = logOf(state).firstDifference(logOf(saved));
   const deletedEntry =
@@ -61,17 +62,21 @@ export const changeIsWritten = (name: PersistentField, durability: Property): Pr
           if (effect.type === 'send') break;
           if (effect.type === 'persist') disk = afterWrite(disk, effect);
         }
-        const isWritten = !differs(name, state, now.diskAfter.synced);
-        if (differs(name, state, before.state) && !(name === 'log' && dirtySince.has(node)))
+        const isWritten = !persistentFieldDiffers(name, state, now.diskAfter.synced);
+        if (
+          persistentFieldDiffers(name, state, before.state) &&
+          !(name === 'log' && dirtySince.has(node))
+        )
           dirtySince.set(node, {
             step,
             says: `${node} ${sayUnpersistedChange(name, now, now.diskAfter.synced)}`,
           });
         const since = dirtySince.get(node);
         if (isWritten) dirtySince.delete(node);
-        if (!contradiction || !since || !differs(name, state, disk.synced)) return undefined;
+        if (!contradiction || !since || !persistentFieldDiffers(name, state, disk.synced))
+          return undefined;
         // The reply to another request may be meant for fewer entries, but only the node's own fields could tell.
-        const mayMeanLess = name === 'log' && since.step < step && successIn(now);
+        const mayMeanLess = name === 'log' && since.step < step && findReplySuccess(now);
         const meaning = mayMeanLess
           ? ', and our protocol takes success to mean that the whole log is on disk'
           : '';
@@ -83,10 +88,10 @@ export const changeIsWritten = (name: PersistentField, durability: Property): Pr
 /** The first difference in a field: `t1 x=2 at index 2 on its disk, and no entry in its memory`. */
 function sayDifference(name: PersistentField, state: NodeState, saved: Saved): string {
   if (name !== 'log')
-    return `${name} ${sayValue(saved[name])} on its disk, and ${state[name]} in its memory`;
+    return `${name} ${formatValue(saved[name])} on its disk, and ${state[name]} in its memory`;
   const index = logOf(state).firstDifference(logOf(saved));
   const [onDisk, inMemory] = [saved, state].map((each) =>
-    sayValue(logOf(each).entryAt(index) ?? 'no entry'),
+    formatValue(logOf(each).entryAt(index) ?? 'no entry'),
   );
   return `${onDisk} at index ${index} on its disk, and ${inMemory} in its memory`;
 }
@@ -105,8 +110,8 @@ export const writeMatchesMemory = (name: PersistentField, durability: Property):
         const { step, node, state: after, lost: state = after, diskBefore, diskAfter } = now;
         const contradiction = checkDurability(now, before);
         if (!diskBefore || !diskAfter) return undefined;
-        if (!differs(name, state, diskAfter.latest)) spoiledSince.delete(node);
-        else if (now.event && !differs(name, state, diskBefore.latest))
+        if (!persistentFieldDiffers(name, state, diskAfter.latest)) spoiledSince.delete(node);
+        else if (now.event && !persistentFieldDiffers(name, state, diskBefore.latest))
           spoiledSince.set(node, {
             step,
             says: `a write leaves ${node} with ${sayDifference(name, state, diskAfter.latest)}`,

@@ -1,18 +1,18 @@
 // Figure 2's requirements for the receiver of AppendEntries. Like all checks in this folder, they only explain a run that has
 // failed.
 
-import { field } from '../../meaning/messages.ts';
+import { messageField } from '../../meaning/messages.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import type { Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
-import { messagesIn } from '../effects.ts';
+import { listSentMessages } from '../effects.ts';
 import { allowBufferedEntries } from '../properties/follower.ts';
 import type { Contradiction, NodeStep, Watch } from '../property.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { termOf } from '../steps.ts';
 import type { AppendRequest } from './requests.ts';
-import { parseAppendEntries, sayRequest, successIn } from './requests.ts';
+import { parseAppendEntries, describeAppendRequest, findReplySuccess } from './requests.ts';
 
 interface HandledRequest extends AppendRequest {
   /** The follower's log before and after the step. */
@@ -35,11 +35,14 @@ const onRequest = (judge: (request: HandledRequest, now: NodeStep) => string | f
       return undefined;
     const prevLogMatches = old.mayHold(request.prevLogIndex, request.prevLogTerm);
     const does = judge(
-      { ...request, old, log: logOf(state), prevLogMatches, success: successIn(now) },
+      { ...request, old, log: logOf(state), prevLogMatches, success: findReplySuccess(now) },
       now,
     );
     if (does === false) return undefined;
-    return [`the request from ${received.sender.id} has ${sayRequest(request)}`, `${node} ${does}`];
+    return [
+      `the request from ${received.sender.id} has ${describeAppendRequest(request)}`,
+      `${node} ${does}`,
+    ];
   });
 
 export const sayEntry = (log: Log, index: number) =>
@@ -149,7 +152,7 @@ export const entriesKeepTheirIndex = everyStep({
       if (lastIndex <= Math.max(oldLog.lastIndex, request.end)) return undefined;
 
       return [
-        `${node} has discarded its entries up to index ${oldLog.lastIncludedIndex}, and the request from ${received.sender.id} has ${sayRequest(request)}`,
+        `${node} has discarded its entries up to index ${oldLog.lastIncludedIndex}, and the request from ${received.sender.id} has ${describeAppendRequest(request)}`,
         `${node} extends its log to index ${lastIndex}, although that request ends at index ${request.end}`,
       ];
     }),
@@ -178,7 +181,7 @@ export const requestsGetReplies = everyStep({
   needsHistory: true,
   watch: reportIfRepeated(
     onRequest(({ entries }) => entries.length > 0 && 'once again does not reply'),
-    ({ effects }) => messagesIn(effects).length > 0,
+    ({ effects }) => listSentMessages(effects).length > 0,
   ),
 });
 
@@ -189,7 +192,7 @@ export const commitsAreLearned = everyStep({
   needsHistory: true,
   watch: reportIfRepeated(
     onRequest(({ success, end }, { event, state: { commitIndex = 0 } }) => {
-      const leaderCommit = Number(event && isMessage(event) && field(event, 'leaderCommit'));
+      const leaderCommit = Number(event && isMessage(event) && messageField(event, 'leaderCommit'));
       return (
         success === true &&
         commitIndex < Math.min(leaderCommit, end) &&
@@ -207,7 +210,8 @@ export const commitsAreApplied = everyStep({
   watch: reportIfRepeated(
     (now) => {
       const { id, role, commitIndex = 0, lastApplied = 0 } = now.state;
-      const isChance = role === 'leader' ? now.event?.type === 'HeartbeatTimeout' : successIn(now);
+      const isChance =
+        role === 'leader' ? now.event?.type === 'HeartbeatTimeout' : findReplySuccess(now);
       if (!isChance || lastApplied >= commitIndex) return undefined;
       return [`${id} has commitIndex ${commitIndex}`, `${id} leaves lastApplied at ${lastApplied}`];
     },

@@ -1,13 +1,19 @@
 // Reads what an AppendEntries request says about its sender's log, even if its fields have names of their own.
 
-import { entriesOf, field, isPreVote, startedTermOf, successOf } from '../../meaning/messages.ts';
+import {
+  messageEntriesOf,
+  messageField,
+  isPreVote,
+  startedTermOf,
+  successOf,
+} from '../../meaning/messages.ts';
 import { isRecord, sameContent } from '../../node/canonical.ts';
 import type { Message, NodeEvent, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import type { Entry } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
-import { sayValue } from '../../trace/words.ts';
-import { messagesIn } from '../effects.ts';
+import { formatValue } from '../../trace/format-values.ts';
+import { listSentMessages } from '../effects.ts';
 import type { NodeStep } from '../property.ts';
 import { termOf } from '../steps.ts';
 
@@ -27,8 +33,8 @@ export interface AppendRequest {
  * A message's prevLogIndex. A 0 is ignored if the message has a nested record: it may be an unused default, with the real index in
  * that record.
  */
-export function prevLogIndexIn(message: Message): number | undefined {
-  const index = field(message, 'prevLogIndex');
+export function findPrevLogIndex(message: Message): number | undefined {
+  const index = messageField(message, 'prevLogIndex');
   const isNested = Object.values(message).some(isRecord);
   return typeof index === 'number' && !(index === 0 && isNested) ? index : undefined;
 }
@@ -44,9 +50,11 @@ export function parseAppendEntries(
   if (message?.type !== 'AppendEntries' || !isMessage(message) || !sender) return undefined;
   const log = logOf(sender);
   const sentEntries =
-    field(message, 'entries') ?? Object.values(message).find(Array.isArray) ?? entriesOf(message);
+    messageField(message, 'entries') ??
+    Object.values(message).find(Array.isArray) ??
+    messageEntriesOf(message);
   if (!Array.isArray(sentEntries)) return undefined;
-  const statedIndex = prevLogIndexIn(message);
+  const statedIndex = findPrevLogIndex(message);
   const [prevLogIndex, ...others] =
     statedIndex !== undefined
       ? [statedIndex]
@@ -71,35 +79,40 @@ export function parseAppendEntries(
 }
 
 /** Quotes a request. What only its sender's log tells is worded as that. */
-export function sayRequest({ message, count, prevLogIndex, prevLogTerm }: AppendRequest): string {
+export function describeAppendRequest({
+  message,
+  count,
+  prevLogIndex,
+  prevLogTerm,
+}: AppendRequest): string {
   const entries = `${count || 'no'} ${count === 1 ? 'entry' : 'entries'}`;
   const held = prevLogIndex === 0 ? 'no entry' : `term ${prevLogTerm}`;
   const inLog = ` (the log of ${message.from} has ${held} there)`;
-  if (prevLogIndexIn(message) === undefined)
+  if (findPrevLogIndex(message) === undefined)
     return `${entries} that ${message.from} stores after index ${prevLogIndex}${inLog}`;
-  const stated = field(message, 'prevLogTerm');
+  const stated = messageField(message, 'prevLogTerm');
   if (stated === undefined) return `prevLogIndex ${prevLogIndex}${inLog} and ${entries}`;
-  return `prevLogIndex ${prevLogIndex}, prevLogTerm ${sayValue(stated)}${stated === prevLogTerm ? '' : inLog}, and ${entries}`;
+  return `prevLogIndex ${prevLogIndex}, prevLogTerm ${formatValue(stated)}${stated === prevLogTerm ? '' : inLog}, and ${entries}`;
 }
 
 /** Whether the message that a node handles disagrees with its sender's state, by which the requirements judge the receiver. */
 export function misstatesSender(now: NodeStep): boolean {
   const { event, received } = now;
   // An accepted request was understood. For example, both sides may use prevLogTerm -1 at index 0.
-  if (!event || !isMessage(event) || !received || successIn(now)) return false;
+  if (!event || !isMessage(event) || !received || findReplySuccess(now)) return false;
   const { sender } = received;
   const log = isPreVote(event) && !isReply(event) ? logOf(sender) : undefined;
   return [
     [startedTermOf(event), termOf(sender)],
-    [field(event, 'prevLogTerm'), parseAppendEntries(event, sender)?.prevLogTerm],
-    [field(event, 'lastLogIndex'), log?.lastIndex],
-    [field(event, 'lastLogTerm'), log?.lastTerm],
+    [messageField(event, 'prevLogTerm'), parseAppendEntries(event, sender)?.prevLogTerm],
+    [messageField(event, 'lastLogIndex'), log?.lastIndex],
+    [messageField(event, 'lastLogTerm'), log?.lastTerm],
   ].some(([stated, held]) => stated !== undefined && held !== undefined && stated !== held);
 }
 
 /** Whether a follower accepts in this step; undefined if it doesn't say. */
-export function successIn({ effects }: NodeStep): boolean | undefined {
-  const reply = messagesIn(effects).find(({ type }) => type === 'AppendEntriesReply');
+export function findReplySuccess({ effects }: NodeStep): boolean | undefined {
+  const reply = listSentMessages(effects).find(({ type }) => type === 'AppendEntriesReply');
   return reply && successOf(reply);
 }
 

@@ -1,20 +1,26 @@
 // The requirements for terms, votes, and RPC arguments.
 
 import { voteOf } from '../../meaning/fields.ts';
-import { field, isGrantedVote, isPreVote, isYes, startedTermOf } from '../../meaning/messages.ts';
+import {
+  messageField,
+  isGrantedVote,
+  isPreVote,
+  isPositiveReply,
+  startedTermOf,
+} from '../../meaning/messages.ts';
 import type { Message, NodeId } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import { list } from '../../trace/words.ts';
-import { messagesIn } from '../effects.ts';
-import { sayLogBehindSnapshot } from '../properties/log.ts';
+import { list } from '../../trace/format-values.ts';
+import { listSentMessages } from '../effects.ts';
+import { describeLogBehindSnapshot } from '../properties/log.ts';
 import { repliesCarryCurrentTerm, votesAreNotRefused } from '../properties/rpc-handling.ts';
 import type { Fact, Property } from '../property.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { groupsOf, isMajority } from '../quorums.ts';
-import { howLogsCompare, sayLog, termIn, termOf } from '../steps.ts';
-import { differs } from './disks.ts';
-import { prevLogIndexIn } from './requests.ts';
+import { howLogsCompare, describeNodeLogEnd, messageTermOf, termOf } from '../steps.ts';
+import { persistentFieldDiffers } from './disks.ts';
+import { findPrevLogIndex } from './requests.ts';
 
 export const newerTermDeposes = everyStep({
   name: 'A newer term makes a follower',
@@ -41,10 +47,10 @@ export const refusedPreVoteTeachesTerm = everyStep({
   says: 'A node whose pre-vote is refused by a node in a newer term adopts that term.',
   needsHistory: true,
   breaks: unlessCrashed(({ node, state, event, received }) => {
-    if (!event || !received || !isPreVote(event) || isYes(event) || !isReply(event))
+    if (!event || !received || !isPreVote(event) || isPositiveReply(event) || !isReply(event))
       return undefined;
     const term = termOf(received.sender);
-    if (field(event, 'term') !== term || term <= termOf(state)) return undefined;
+    if (messageField(event, 'term') !== term || term <= termOf(state)) return undefined;
     return [`${node} receives a refusal from term ${term}`, `${node} is in term ${termOf(state)}`];
   }),
 });
@@ -73,7 +79,7 @@ export const votesAreRecorded = everyStep({
   says: 'A node that grants its vote records the candidate in votedFor.',
   breaks: unlessCrashed(({ node, state, effects }) => {
     const votedFor = voteOf(state);
-    const vote = messagesIn(effects).find(isGrantedVote);
+    const vote = listSentMessages(effects).find(isGrantedVote);
     if (!vote || votedFor === vote.to) return undefined;
     return [`${node} grants ${vote.to} its vote`, `${node} has votedFor ${votedFor ?? 'none'}`];
   }),
@@ -85,7 +91,7 @@ export const votesCarryCurrentTerm: Property = {
   watch() {
     const check = repliesCarryCurrentTerm.watch();
     return (now, before) =>
-      messagesIn(now.effects).some(isGrantedVote) ? check(now, before) : undefined;
+      listSentMessages(now.effects).some(isGrantedVote) ? check(now, before) : undefined;
   },
 };
 
@@ -112,9 +118,9 @@ export const majoritiesElect = everyStep({
       const election = `${node} ${termOf(state)}`;
       if (termOf(state) > termOf(before)) votes.set(election, new Set([node]));
       // A candidate that asks for pre-votes again has given this election up.
-      if (messagesIn(effects).some(isPreVote)) votes.delete(election);
+      if (listSentMessages(effects).some(isPreVote)) votes.delete(election);
       if (state.role !== 'candidate' || !event || !isMessage(event)) return undefined;
-      if (!isGrantedVote(event) || termIn(event, state) !== termOf(state)) return undefined;
+      if (!isGrantedVote(event) || messageTermOf(event, state) !== termOf(state)) return undefined;
       const voters = votes.get(election)?.add(event.from);
       if (!voters || !isMajority(groupsOf(state), voters)) return undefined;
       return [
@@ -145,7 +151,7 @@ function sayWrongField(
   name: string,
   expected: number | undefined,
 ): string | undefined {
-  const actual = field(message, name);
+  const actual = messageField(message, name);
   return typeof actual === 'number' && actual !== expected ? `${name} ${actual}` : undefined;
 }
 
@@ -155,12 +161,14 @@ export const requestVoteDescribesLog = everyStep({
   says: "lastLogIndex and lastLogTerm are the index and the term of the candidate's last entry.",
   breaks({ node, state: after, lost: state = after, effects }) {
     const { lastIndex, lastTerm } = logOf(state);
-    const request = messagesIn(effects).find(({ type }) => type === 'RequestVote');
+    const request = listSentMessages(effects).find(({ type }) => type === 'RequestVote');
     if (!request || state.role === 'leader') return undefined;
     const wrongField =
       sayWrongField(request, 'lastLogIndex', lastIndex) ??
       sayWrongField(request, 'lastLogTerm', lastTerm);
-    return wrongField ? [sayLog(state), `${node} asks for votes with ${wrongField}`] : undefined;
+    return wrongField
+      ? [describeNodeLogEnd(state), `${node} asks for votes with ${wrongField}`]
+      : undefined;
   },
 });
 
@@ -170,16 +178,19 @@ export const appendEntriesDescribesLog = everyStep({
   says: "prevLogTerm is the term of the leader's entry at prevLogIndex, the entries are those right after it, and leaderCommit is its commitIndex.",
   breaks({ node, state: after, lost: state = after, effects }) {
     const log = logOf(state);
-    for (const message of messagesIn(effects).filter(({ type }) => type === 'AppendEntries')) {
+    for (const message of listSentMessages(effects).filter(
+      ({ type }) => type === 'AppendEntries',
+    )) {
       const sends = `${node} sends ${message.to}`;
-      const leaderCommit = Number(field(message, 'leaderCommit'));
+      const leaderCommit = Number(messageField(message, 'leaderCommit'));
       if (leaderCommit > (state.commitIndex ?? 0))
         return [
           `${node} has commitIndex ${state.commitIndex}`,
           `${sends} leaderCommit ${leaderCommit}`,
         ];
-      const index = prevLogIndexIn(message) ?? NaN;
-      if (index > log.lastIndex) return [sayLog(state), `${sends} prevLogIndex ${index}`];
+      const index = findPrevLogIndex(message) ?? NaN;
+      if (index > log.lastIndex)
+        return [describeNodeLogEnd(state), `${sends} prevLogIndex ${index}`];
       const term = Number.isInteger(index) ? log.termAt(index) : undefined;
       if (term === undefined) continue;
       const wrongField = index > 0 && sayWrongField(message, 'prevLogTerm', term);
@@ -188,7 +199,7 @@ export const appendEntriesDescribesLog = everyStep({
           `entry ${index} of ${node} has term ${term}`,
           `${sends} prevLogIndex ${index} with ${wrongField}`,
         ];
-      const entries = field(message, 'entries');
+      const entries = messageField(message, 'entries');
       const first: unknown = Array.isArray(entries) ? entries[0] : undefined;
       const ownCommand = log.entryAt(index + 1)?.command;
       if (first && typeof first === 'object' && 'command' in first && first.command !== ownCommand)
@@ -218,8 +229,11 @@ export const prevLogIndexIsNotNegative = everyStep({
           says: `${node} lowers its nextIndex for ${from} to ${next}`,
         });
       const since = underflows.get(`${from} ${node}`);
-      const index = prevLogIndexIn(event) ?? 0;
-      return since && type === 'AppendEntries' && index < 0 && differs('log', state, before)
+      const index = findPrevLogIndex(event) ?? 0;
+      return since &&
+        type === 'AppendEntries' &&
+        index < 0 &&
+        persistentFieldDiffers('log', state, before)
         ? [since, `a request with prevLogIndex ${index} changes the log of ${node}`]
         : undefined;
     });
@@ -251,7 +265,7 @@ export const logsFollowSnapshots = everyStep({
   paper: '§7, Fig. 13 InstallSnapshot 7',
   says: 'A node discards a log that ends before its snapshot. Its next entry is the one after the snapshot.',
   breaks(now) {
-    const says = sayLogBehindSnapshot(now);
+    const says = describeLogBehindSnapshot(now);
     return says === undefined ? undefined : [says, says];
   },
 });

@@ -4,7 +4,7 @@
 // order, or the work is deferred. So the check objects only if the run rules all of those out.
 
 import { snapshotOf } from '../../meaning/fields.ts';
-import { field, startedTermOf } from '../../meaning/messages.ts';
+import { messageField, startedTermOf } from '../../meaning/messages.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { Message, NodeId, NodeState, Snapshot } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
@@ -103,7 +103,7 @@ function findUninstalled(
 
   // A leader sends chunks again. One that leaves the follower's state as it was breaks no series.
   const { nextOffset } = reception;
-  const isOutOfOrder = nextOffset !== undefined && field(message, 'offset') !== nextOffset;
+  const isOutOfOrder = nextOffset !== undefined && messageField(message, 'offset') !== nextOffset;
   if (isOutOfOrder && sameContent(state, before)) {
     return undefined;
   }
@@ -128,13 +128,13 @@ function findUninstalled(
  * series. For example, after a chunk with offset 0 and 100 characters, the next needs offset 100.
  */
 function addChunk(reception: Reception, message: Message, snapshot: Snapshot): boolean {
-  const offset = field(message, 'offset');
-  const data = field(message, 'data');
+  const offset = messageField(message, 'offset');
+  const data = messageField(message, 'data');
   const isInOrder = typeof offset === 'number' && (offset === 0 || offset === reception.nextOffset);
   const hasLength = typeof data === 'string' || Array.isArray(data);
   const isOfSnapshot =
-    field(message, 'lastIncludedIndex') === snapshot.lastIncludedIndex &&
-    field(message, 'lastIncludedTerm') === snapshot.lastIncludedTerm;
+    messageField(message, 'lastIncludedIndex') === snapshot.lastIncludedIndex &&
+    messageField(message, 'lastIncludedTerm') === snapshot.lastIncludedTerm;
 
   if (!isInOrder || !hasLength || !isOfSnapshot) {
     reception.nextOffset = undefined;
@@ -142,14 +142,15 @@ function addChunk(reception: Reception, message: Message, snapshot: Snapshot): b
   }
 
   reception.nextOffset = offset + data.length;
-  return field(message, 'done') === true;
+  return messageField(message, 'done') === true;
 }
 
 /** True if a message has the whole snapshot, in one field of any name or spread over its fields. */
 function carriesWhole(message: Message, snapshot: Snapshot): boolean {
-  const isChunk = Boolean(field(message, 'offset')) || field(message, 'done') === false;
+  const isChunk =
+    Boolean(messageField(message, 'offset')) || messageField(message, 'done') === false;
   const misstatesEnd = (['lastIncludedIndex', 'lastIncludedTerm'] as const).some(
-    (name) => name in message && field(message, name) !== snapshot[name],
+    (name) => name in message && messageField(message, name) !== snapshot[name],
   );
   if (isChunk || misstatesEnd) {
     return false;
@@ -157,7 +158,9 @@ function carriesWhole(message: Message, snapshot: Snapshot): boolean {
 
   return (
     Object.values(message).some((value) => sameContent(value, snapshot)) ||
-    Object.entries(snapshot).every(([name, value]) => sameContent(field(message, name), value))
+    Object.entries(snapshot).every(([name, value]) =>
+      sameContent(messageField(message, name), value),
+    )
   );
 }
 

@@ -2,13 +2,13 @@
 
 import ts from 'typescript';
 import type { CheckedFile, Fix, Fixer, PrintFixed } from './fix.ts';
-import { matchAssignment, matchMutation, isNumber, isStatement } from './fix.ts';
-import { formatNothings, matchMethodCall, parametersAround } from './fix.ts';
+import { matchAssignment, matchMutation, hasNumberType, isUsedAsStatement } from './fix.ts';
+import { formatNullishTypes, matchMethodCall, listEnclosingParameters } from './fix.ts';
 
-export const isList = (node: ts.Node, code: CheckedFile): boolean =>
+export const isListField = (node: ts.Node, code: CheckedFile): boolean =>
   ts.isPropertyAccessExpression(node) && code.checker.isArrayType(code.typeOf(node));
 
-export const isRecord = (node: ts.Node, code: CheckedFile): boolean =>
+export const isRecordField = (node: ts.Node, code: CheckedFile): boolean =>
   ts.isPropertyAccessExpression(node) && code.typeOf(node).getStringIndexType() !== undefined;
 
 const isReadOnlyField = (node: ts.Node, { checker }: CheckedFile): boolean =>
@@ -55,14 +55,14 @@ const replaced = (target: ts.Node, why: string, code: CheckedFile, value: Fix['w
 
 const listMethods: Fixer = (node, code) => {
   const call = matchMethodCall(node);
-  if (!call || !isList(call.owner, code)) return undefined;
+  if (!call || !isListField(call.owner, code)) return undefined;
   const { owner: list, name, given } = call;
   if (code.typeOf(list).getProperty(name)) return undefined;
   const items = (show: PrintFixed) => given.map(show).join(', ');
   const noSet = 'This is a list, because the state can hold no `Set`.';
   if (name === 'has' || name === 'contains')
     return { why: noSet, write: (show) => `${show(list)}.includes(${items(show)})` };
-  if (name === 'sort' && !isStatement(node))
+  if (name === 'sort' && !isUsedAsStatement(node))
     return { why: readOnly(list), write: (show) => `${show(list)}.toSorted(${items(show)})` };
   const value = new Map<string, Fix['write']>([
     ['push', (show) => `[...${show(list)}, ${items(show)}]`],
@@ -75,7 +75,7 @@ const listMethods: Fixer = (node, code) => {
     ['delete', (show) => `${show(list)}.filter((each) => each !== ${items(show)})`],
     ['clear', () => '[]'],
   ]).get(name);
-  if (!value || !isStatement(node) || isFixed(list, code)) return undefined;
+  if (!value || !isUsedAsStatement(node) || isFixed(list, code)) return undefined;
   return replaced(list, name in Set.prototype ? noSet : readOnly(list), code, value);
 };
 
@@ -85,11 +85,11 @@ const listValues: Fixer = (node, code) => {
   const noCount = 'This is a list of names, and not a number.';
   if (ts.isPropertyAccessExpression(node) && node.name.text === 'size') {
     const list = node.expression;
-    if (isList(list, code))
+    if (isListField(list, code))
       return { why: 'A list has a `length`.', write: (show) => `${show(list)}.length` };
   }
   if (ts.isBinaryExpression(parent) && /^[<>]=?$/.test(parent.operatorToken.getText())) {
-    const name = ts.isPropertyAccessExpression(node) && isList(node, code) && node.name;
+    const name = ts.isPropertyAccessExpression(node) && isListField(node, code) && node.name;
     if (name)
       return { why: noCount, write: (show) => `${show(node.expression)}.${show(name)}.length` };
   }
@@ -101,12 +101,14 @@ const listValues: Fixer = (node, code) => {
   ) {
     const { expression: names, argumentExpression: name } = list;
     const value = (show: PrintFixed) => `[...new Set([...${show(names)}, ${show(name)}])]`;
-    if (isList(names, code)) return replaced(names, 'This is a list of names.', code, value);
+    if (isListField(names, code)) return replaced(names, 'This is a list of names.', code, value);
   }
-  if (!list || !ts.isPropertyAccessExpression(list) || !isList(list, code)) return undefined;
+  if (!list || !ts.isPropertyAccessExpression(list) || !isListField(list, code)) return undefined;
   const { right } = matchAssignment(node) ?? {};
   if (!right) {
-    const message = parametersAround(node).find((each) => code.typeOf(each).getProperty('from'));
+    const message = listEnclosingParameters(node).find((each) =>
+      code.typeOf(each).getProperty('from'),
+    );
     const name = `${(message ? message.name : list.expression).getText()}.${message ? 'from' : 'id'}`;
     return replaced(list, noCount, code, (show) => `[...${show(list)}, ${name}]`);
   }
@@ -123,7 +125,7 @@ const listValues: Fixer = (node, code) => {
   );
 };
 
-export const byName = (record: ts.Node): string =>
+export const explainRecordKeys = (record: ts.Node): string =>
   `\`${record.getText()}\` is a plain object with names as keys, and no array or \`Map\`.`;
 
 /** A record with a value for each peer, or for each of the names that the student maps. */
@@ -138,7 +140,7 @@ function filled(
   const peers = `${record.expression.getText()}.peers`;
   return replaced(
     record,
-    byName(record),
+    explainRecordKeys(record),
     code,
     (show) =>
       `Object.fromEntries(${names ? show(names) : peers}.map((${[peer, ...more].join(', ')}) => [${peer}, ${show(value)}]))`,
@@ -158,10 +160,10 @@ function without(record: ts.Node, key: ts.Node, why: string, code: CheckedFile):
 
 const recordMethods: Fixer = (node, code) => {
   const call = matchMethodCall(node);
-  if (!call || !isRecord(call.owner, code) || call.name in Object.prototype) return undefined;
+  if (!call || !isRecordField(call.owner, code) || call.name in Object.prototype) return undefined;
   const { owner: record, name, given } = call;
   const [key, value] = given;
-  const why = byName(record);
+  const why = explainRecordKeys(record);
   const [index] = code.checker.getIndexInfosOfType(code.typeOf(record));
   if (name === 'clear') return replaced(record, why, code, () => '{}');
   if (/^(keys|values|entries)$/.test(name))
@@ -188,16 +190,16 @@ const recordMethods: Fixer = (node, code) => {
 };
 
 const recordValues: Fixer = (node, code) => {
-  if (ts.isSpreadElement(node) && isRecord(node.expression, code))
+  if (ts.isSpreadElement(node) && isRecordField(node.expression, code))
     return {
-      why: byName(node.expression),
+      why: explainRecordKeys(node.expression),
       write: (show) => `...Object.values(${show(node.expression)})`,
     };
   const { left: record, right } = matchAssignment(node) ?? {};
-  if (!record || !right || !isRecord(record, code)) return undefined;
+  if (!record || !right || !isRecordField(record, code)) return undefined;
   if (/^(\[\]|new Map(<.*>)?\(\))$/.test(right.getText()))
-    return replaced(record, byName(record), code, () => '{}');
-  if (isNumber(right, code)) return filled(record, right, code);
+    return replaced(record, explainRecordKeys(record), code, () => '{}');
+  if (hasNumberType(right, code)) return filled(record, right, code);
   const { owner, name, given: [first] = [] } = matchMethodCall(right) ?? {};
   if (first && name === 'fill') return filled(record, first, code);
   if (!first || name !== 'map' || !ts.isArrowFunction(first) || ts.isBlock(first.body))
@@ -213,7 +215,7 @@ const inPlace: Fixer = (node, code) => {
     if (isReadOnly(node.expression, code)) return without(record, key, readOnly(record), code);
   }
   const { target, value } = matchMutation(node) ?? {};
-  if (!target || !value || !isStatement(node) || !isReadOnly(target, code)) return undefined;
+  if (!target || !value || !isUsedAsStatement(node) || !isReadOnly(target, code)) return undefined;
   const owner = target.getChildAt(0);
   // The numbers of a log follow from its entries, and a list has no copy with keys.
   const type = code.typeOf(owner);
@@ -268,7 +270,7 @@ const missingInRecord: Fixer = (node, code) => {
   const text = node.getText();
   const key = ts.isShorthandPropertyAssignment(node.parent) ? `${text}: ` : '';
   return {
-    why: `\`${text}\` may be ${formatNothings(type, code)}. Check for that first, and keep the \`!\` only if it can't happen here.`,
+    why: `\`${text}\` may be ${formatNullishTypes(type, code)}. Check for that first, and keep the \`!\` only if it can't happen here.`,
     write: () => `${key}${text}!`,
   };
 };

@@ -5,7 +5,7 @@
 import ts from 'typescript';
 import { unionMembers } from './fix.ts';
 
-export interface Holder {
+export interface FieldHolder {
   /** A local event counts as a message. A `logWrite` is the `log` in `act.persist({ log })`. */
   readonly kind: 'state' | 'disk' | 'logWrite' | 'message';
   /** The `type` of a message, such as `RequestVote`. Each type of message has its own fields. */
@@ -30,13 +30,13 @@ const markerFiles = ['/lib/node/contract.ts', '/lib/rules/rule.ts'];
  * Lists the holders that a value of this type can be. In a rule on any message, there are many.
  * The list is empty if the value can also be something else, because that may have any field.
  */
-export function holdersOf(type: ts.Type, checker: ts.TypeChecker): Holder[] {
+export function listFieldHolders(type: ts.Type, checker: ts.TypeChecker): FieldHolder[] {
   const members = unionMembers(checker.getApparentType(type.getNonNullableType()));
   const holders = members.flatMap((member) => recognizeHolder(member, checker) ?? []);
   return holders.length === members.length ? holders : [];
 }
 
-function recognizeHolder(type: ts.Type, checker: ts.TypeChecker): Holder | undefined {
+function recognizeHolder(type: ts.Type, checker: ts.TypeChecker): FieldHolder | undefined {
   const marker = markers.find(({ field, declaredIn }) =>
     type.getProperty(field)?.declarations?.some((each) => isInOurType(each, declaredIn)),
   );
@@ -71,14 +71,14 @@ export function messageTypeOf(message: ts.Type, checker: ts.TypeChecker): string
   return type?.isStringLiteral() ? type.value : undefined;
 }
 
-export const isSameHolder = (one: Holder, other: Holder): boolean =>
+export const isSameHolder = (one: FieldHolder, other: FieldHolder): boolean =>
   one.kind === other.kind && one.messageType === other.messageType;
 
 /**
  * Whether any protocol in the program gives the holder this field. The holder's own type may lack
  * it: a helper that takes a `NodeState` can still read `votesGranted`, which our rules write.
  */
-export function isFieldOfProtocol(name: string, holder: Holder, program: ts.Program): boolean {
+export function isFieldOfProtocol(name: string, holder: FieldHolder, program: ts.Program): boolean {
   if (holder.kind === 'logWrite') return false;
 
   const checker = program.getTypeChecker();

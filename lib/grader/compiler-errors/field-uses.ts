@@ -2,8 +2,8 @@
 // field-holders.ts says what a holder is, and unknown-fields.ts draws the conclusions.
 
 import ts from 'typescript';
-import type { Holder } from './field-holders.ts';
-import { holdersOf, isSameHolder, messageTypeOf } from './field-holders.ts';
+import type { FieldHolder } from './field-holders.ts';
+import { listFieldHolders, isSameHolder, messageTypeOf } from './field-holders.ts';
 import { matchAssignment, matchMethodCall, unionMembers } from './fix.ts';
 
 export interface FieldUse {
@@ -13,7 +13,7 @@ export interface FieldUse {
   /** The name in the source. */
   readonly node: ts.Node;
   /** The holders that the object can be. Empty for any other object. */
-  readonly holders: readonly Holder[];
+  readonly holders: readonly FieldHolder[];
   /** True if the types leave open whether the object is a holder, as for an untyped parameter. */
   readonly mayBeHolder?: boolean;
   /** True if we only suppose that the field is used, as in `lookUp(me, 'seen')`. */
@@ -25,7 +25,7 @@ export interface FieldUse {
 export interface FieldUses {
   readonly uses: readonly FieldUse[];
   /** The holders whose fields are all copied elsewhere, as in `act.reply({ ...request, type })`. */
-  readonly copied: readonly Holder[];
+  readonly copied: readonly FieldHolder[];
 }
 
 interface StudentCode {
@@ -35,7 +35,7 @@ interface StudentCode {
 
 export function listFieldUses(code: StudentCode): FieldUses {
   const uses: FieldUse[] = [];
-  const copied: Holder[] = [];
+  const copied: FieldHolder[] = [];
 
   const visit = (node: ts.Node): void => {
     if (ts.isTypeNode(node) || ts.isImportDeclaration(node)) return;
@@ -53,7 +53,7 @@ function usesByName(node: ts.Node, code: StudentCode): FieldUse[] {
   const { checker } = code;
   const usesOf = (owner: ts.Node, key: ts.Node, accesses: readonly FieldUse['access'][]) => {
     const type = checker.getTypeAtLocation(withoutWrappers(owner));
-    const holders = holdersOf(type, checker);
+    const holders = listFieldHolders(type, checker);
 
     return namesOf(key, checker).flatMap((name) => {
       const declaration = declarationOf(name, type, checker);
@@ -172,7 +172,7 @@ function writesByValue(node: ts.Node, code: StudentCode): FieldUse[] {
   if (!destination) return [];
 
   const messageType = messageTypeOf(type, checker);
-  const holders = holdersOf(destination, checker).filter(
+  const holders = listFieldHolders(destination, checker).filter(
     (each) => each.kind !== 'message' || !messageType || each.messageType === messageType,
   );
 
@@ -204,8 +204,8 @@ function destinationOf(value: ts.Expression, checker: ts.TypeChecker): ts.Type |
 }
 
 /** Finds a holder whose fields all go to another object: by `...`, or as in `act.persist(me)`. */
-function holdersCopiedAt(node: ts.Node, { checker }: StudentCode): Holder[] {
-  const holdersAt = (each: ts.Node) => holdersOf(checker.getTypeAtLocation(each), checker);
+function holdersCopiedAt(node: ts.Node, { checker }: StudentCode): FieldHolder[] {
+  const holdersAt = (each: ts.Node) => listFieldHolders(checker.getTypeAtLocation(each), checker);
   if (ts.isBindingElement(node) && node.dotDotDotToken) return holdersAt(node.parent);
   if (!ts.isExpression(node)) return [];
 
@@ -213,7 +213,7 @@ function holdersCopiedAt(node: ts.Node, { checker }: StudentCode): Holder[] {
   if (sources.length === 0) return [];
 
   const destination = destinationOf(node, checker);
-  const targets = destination ? holdersOf(destination, checker) : [];
+  const targets = destination ? listFieldHolders(destination, checker) : [];
   const isSpread = ts.isSpreadAssignment(withWrappers(node).parent);
   if (!isSpread && targets.length === 0) return [];
 

@@ -11,7 +11,7 @@ export interface Fix {
   readonly why: string;
   readonly write: (show: PrintFixed) => string;
   /** An import that the new code needs. */
-  readonly needs?: string;
+  readonly requiredImport?: string;
   /** What the mistake is, whatever the compiler says about its line. */
   readonly kind?: 'misspelling' | 'slip';
 }
@@ -54,53 +54,53 @@ export function matchMutation(node: ts.Node) {
   const [, operator] = /^(|[+-]|\?\?|\|\|)=$/.exec(operatorToken.getText()) ?? [];
   if (operator === undefined) return undefined;
   const value = (show: PrintFixed) =>
-    operator ? `${show(target)} ${operator} ${asOperand(right, show)}` : show(right);
+    operator ? `${show(target)} ${operator} ${printAsOperand(right, show)}` : show(right);
   return { target, value };
 }
 
 /** The text of a node that can stand beside an operator. */
-export const asOperand = (node: ts.Node, show: PrintFixed): string =>
+export const printAsOperand = (node: ts.Node, show: PrintFixed): string =>
   ts.isBinaryExpression(node) || ts.isConditionalExpression(node) ? `(${show(node)})` : show(node);
 
 /** Whether nothing uses the value of an expression. */
-export const isStatement = (node: ts.Node): boolean => ts.isExpressionStatement(node.parent);
+export const isUsedAsStatement = (node: ts.Node): boolean => ts.isExpressionStatement(node.parent);
 
 export const isEquality = (node: ts.Node): node is ts.BinaryExpression =>
   ts.isBinaryExpression(node) && /^[=!]==?$/.test(node.operatorToken.getText());
 
 /** The files that a student imports and has not written. */
-export const isOurs = (
+export const isProvidedSourceFile = (
   { fileName, isDeclarationFile }: ts.SourceFile,
   { file }: CheckedFile,
 ): boolean =>
   !isDeclarationFile && fileName !== file.fileName && !fileName.endsWith('/exercise.ts');
 
-export const isNumber = (node: ts.Node, { typeOf }: CheckedFile): boolean =>
+export const hasNumberType = (node: ts.Node, { typeOf }: CheckedFile): boolean =>
   (typeOf(node).flags & ts.TypeFlags.NumberLike) !== 0;
 
 export const unionMembers = (type: ts.Type): readonly ts.Type[] =>
   type.isUnion() ? type.types : [type];
 
 /** Lists which of `null` and `undefined` a type allows, in backticks. Empty if it allows neither. */
-export const formatNothings = (type: ts.Type, { checker }: CheckedFile): string =>
+export const formatNullishTypes = (type: ts.Type, { checker }: CheckedFile): string =>
   unionMembers(type)
     .filter((each) => each.flags & (ts.TypeFlags.Null | ts.TypeFlags.Undefined))
     .map((each) => `\`${checker.typeToString(each)}\``)
     .join(' or ');
 
-export const isOptional = ({ flags }: ts.Symbol): boolean =>
+export const isOptionalSymbol = ({ flags }: ts.Symbol): boolean =>
   (flags & ts.SymbolFlags.Optional) !== 0;
 
 /** Lists field names in backticks, with a question mark after each optional one. */
 export const formatFieldNames = (fields: readonly ts.Symbol[]): string =>
-  fields.map((each) => `\`${each.name}${isOptional(each) ? '?' : ''}\``).join(', ');
+  fields.map((each) => `\`${each.name}${isOptionalSymbol(each) ? '?' : ''}\``).join(', ');
 
 /** The parameters of the functions around a node, the innermost first. */
-export function parametersAround(node: ts.Node): ts.ParameterDeclaration[] {
+export function listEnclosingParameters(node: ts.Node): ts.ParameterDeclaration[] {
   const outer = ts.findAncestor(node.parent, ts.isFunctionLike);
   if (!outer) return [];
   return [
     ...outer.parameters.filter(({ name }) => ts.isIdentifier(name)),
-    ...parametersAround(outer),
+    ...listEnclosingParameters(outer),
   ];
 }

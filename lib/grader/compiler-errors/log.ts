@@ -3,16 +3,16 @@
 
 import ts from 'typescript';
 import type { CheckedFile, Fix, Fixer, PrintFixed } from './fix.ts';
-import { matchAssignment, isStatement, matchMethodCall, asOperand } from './fix.ts';
+import { matchAssignment, isUsedAsStatement, matchMethodCall, printAsOperand } from './fix.ts';
 
 const fromOne = 'The log counts from 1, as in the paper, and its last index is `lastIndex`.';
 const immutable = 'A log never changes in place, so assign the new one.';
 const upTo = '`upTo(i)` keeps the entries up to and including index i, counting from 1.';
 
-export function isLog(node: ts.Node, code: CheckedFile): boolean {
+export function isLogExpression(node: ts.Node, code: CheckedFile): boolean {
   const call = matchMethodCall(node);
   if (call && (call.name === 'concat' || (call.name === 'slice' && isZero(call.given[0]))))
-    return isLog(call.owner, code);
+    return isLogExpression(call.owner, code);
   const { symbol } = code.typeOf(node);
   return symbol?.valueDeclaration?.getSourceFile().fileName.endsWith('lib/node/log.ts') === true;
 }
@@ -37,7 +37,7 @@ function before(cut: ts.Expression, show: PrintFixed): string {
   const [base, by] = shifted(cut);
   if (isZero(cut)) return '0';
   if (endsPrefix(base) && by >= 0) return show(base);
-  return by === 1 ? show(base) : by === -1 ? show(cut) : `${asOperand(cut, show)} - 1`;
+  return by === 1 ? show(base) : by === -1 ? show(cut) : `${printAsOperand(cut, show)} - 1`;
 }
 
 /** The first index after that place. */
@@ -63,7 +63,7 @@ const compacted = (log: ts.Node, cut: ts.Expression, from = log): Fix => ({
 const isLength = (node: ts.Node, code: CheckedFile): node is ts.PropertyAccessExpression =>
   ts.isPropertyAccessExpression(node) &&
   /^(length|size)$/.test(node.name.text) &&
-  isLog(node.expression, code);
+  isLogExpression(node.expression, code);
 
 /** `log.length`, also as the end of a loop. */
 const length: Fixer = (node, code) => {
@@ -95,7 +95,7 @@ function entryIn(node: ts.Node, code: CheckedFile) {
     : call && /^(at|get)$/.test(call.name)
       ? [call.owner, call.given[0]]
       : [];
-  if (!log || !index || !isLog(log, code)) return undefined;
+  if (!log || !index || !isLogExpression(log, code)) return undefined;
   const [base, by] = shifted(index);
   if (index.getText() === '-1' || (by <= 0 && isLength(base, code))) return { log, why: fromOne };
   if (by === -1 && endsPrefix(base))
@@ -124,14 +124,14 @@ function isTested({ parent }: ts.Node): boolean {
 }
 
 /** `?? 0` after a term, unless the code is ready for a missing one. */
-export function orZero(term: string, node: ts.Node): string {
+export function formatWithZeroFallback(term: string, node: ts.Node): string {
   if (isTested(node)) return term;
   return ts.isBinaryExpression(node.parent) && !matchAssignment(node.parent)
     ? `(${term} ?? 0)`
     : `${term} ?? 0`;
 }
 
-export const entryAt = (log: string, index: string, node: ts.Node): string =>
+export const formatEntryAtCall = (log: string, index: string, node: ts.Node): string =>
   `${log}.entryAt(${index})${isTested(node) ? '' : '!'}`;
 
 /** `log[index]` and `log[index].term`. */
@@ -140,15 +140,17 @@ const reading: Fixer = (node, code) => {
   const call =
     isTerm && code.errorAt(node.expression) ? matchMethodCall(node.expression) : undefined;
   const found =
-    call?.name === 'entryAt' && isLog(call.owner, code)
+    call?.name === 'entryAt' && isLogExpression(call.owner, code)
       ? { log: call.owner, index: call.given[0], why: 'The log may have no entry at that index.' }
       : entryIn(isTerm ? node.expression : node, code);
   if (!found || matchAssignment(node.parent)?.left === node) return undefined;
   const { log, index, why } = found;
   const write = (show: PrintFixed) => {
     const at = index && (isZero(index) ? '1' : show(index));
-    if (!isTerm) return entryAt(show(log), at ?? `${show(log)}.lastIndex`, node);
-    return at ? orZero(`${show(log)}.termAt(${at})`, node) : `${show(log)}.lastTerm`;
+    if (!isTerm) return formatEntryAtCall(show(log), at ?? `${show(log)}.lastIndex`, node);
+    return at
+      ? formatWithZeroFallback(`${show(log)}.termAt(${at})`, node)
+      : `${show(log)}.lastTerm`;
   };
   return { why, write };
 };
@@ -169,12 +171,12 @@ const assigning: Fixer = (node, code) => {
     return becomes(
       log,
       'To replace an entry, cut the log before it, and append. That also deletes all later entries, so do it only if the terms conflict or the index is new.',
-      (show) => `upTo(${asOperand(index, show)} - 1).append([${show(right)}])`,
+      (show) => `upTo(${printAsOperand(index, show)} - 1).append([${show(right)}])`,
     );
   }
-  if (!isLog(left, code)) return undefined;
+  if (!isLogExpression(left, code)) return undefined;
   const call = matchMethodCall(right);
-  const [cut, end] = call?.name === 'slice' && isLog(call.owner, code) ? call.given : [];
+  const [cut, end] = call?.name === 'slice' && isLogExpression(call.owner, code) ? call.given : [];
   if (cut && !end) return compacted(left, cut, call?.owner);
   if (call?.name === 'filter') return becomes(left, upTo, () => 'upTo(…)');
   if (!ts.isArrayLiteralExpression(right)) return undefined;
@@ -184,7 +186,7 @@ const assigning: Fixer = (node, code) => {
       'The log is no array. `upTo(0)` deletes all entries, and `compactedTo(index, term)` lets it continue after a snapshot.';
     return becomes(left, why, () => 'upTo(0)');
   }
-  if (!ts.isSpreadElement(first) || !isLog(first.expression, code)) return undefined;
+  if (!ts.isSpreadElement(first) || !isLogExpression(first.expression, code)) return undefined;
   return {
     why: 'The log is no array.',
     write: (show) => `${show(left)} = ${first.expression.getText()}.append(${listOf(rest, show)})`,
@@ -194,12 +196,13 @@ const assigning: Fixer = (node, code) => {
 /** The methods of arrays that add or remove entries. */
 const methods: Fixer = (node, code) => {
   const call = matchMethodCall(node);
-  if (!call || !isLog(call.owner, code)) return undefined;
+  if (!call || !isLogExpression(call.owner, code)) return undefined;
   const { owner: log, name, given } = call;
   const [first, second, ...items] = given;
   const gives = (why: string, calls: (show: PrintFixed) => string): Fix => ({
-    why: isStatement(node) && why !== immutable ? `${immutable} ${why}` : why,
-    write: (show) => `${isStatement(node) ? `${show(log)} = ` : ''}${show(log)}.${calls(show)}`,
+    why: isUsedAsStatement(node) && why !== immutable ? `${immutable} ${why}` : why,
+    write: (show) =>
+      `${isUsedAsStatement(node) ? `${show(log)} = ` : ''}${show(log)}.${calls(show)}`,
   });
   if (name === 'push') return gives(immutable, (show) => `append(${listOf(given, show)})`);
   if (name === 'pop') return gives(upTo, (show) => `upTo(${show(log)}.lastIndex - 1)`);
@@ -228,7 +231,7 @@ const methods: Fixer = (node, code) => {
   if (name !== 'slice') return undefined;
   if (isZero(first) && second) return gives(upTo, (show) => `upTo(${before(second, show)})`);
   const limit = (show: PrintFixed) =>
-    second ? `, ${show(second)} - ${asOperand(first, show)}` : '';
+    second ? `, ${show(second)} - ${printAsOperand(first, show)}` : '';
   return {
     why: '`entriesFrom(i, limit)` lists the entries from index i on, counting from 1.',
     write: (show) => `${show(log)}.entriesFrom(${after(first, show)}${limit(show)})`,
@@ -241,7 +244,8 @@ const listing: Fixer = (node, code) => {
   const isListed = ts.isPropertyAccessExpression(parent)
     ? /^(filter|map|forEach|some|every|reduce|find(Last)?(Index)?)$/.test(parent.name.text)
     : ts.isSpreadElement(parent) || (ts.isForOfStatement(parent) && parent.expression === node);
-  if (!isListed || !ts.isPropertyAccessExpression(node) || !isLog(node, code)) return undefined;
+  if (!isListed || !ts.isPropertyAccessExpression(node) || !isLogExpression(node, code))
+    return undefined;
   return {
     why: 'The log is no array. `entriesFrom(1)` lists its entries, but positions in that list count from 0, and are not indexes of the log.',
     write: () => `${node.getText()}.entriesFrom(1)`,

@@ -3,17 +3,17 @@
 import ts from 'typescript';
 import {
   suggestArguments,
-  listImportable,
+  listImportableExports,
   formatImport,
   formatArguments,
-  signatureOf,
+  callSignatureOf,
 } from './calls.ts';
 import { messageTypeOf } from './field-holders.ts';
 import type { CheckedFile, Fix, Fixer, PrintFixed } from './fix.ts';
 import {
-  isOptional,
+  isOptionalSymbol,
   matchMethodCall,
-  parametersAround,
+  listEnclosingParameters,
   unionMembers,
   formatFieldNames,
 } from './fix.ts';
@@ -26,14 +26,15 @@ function madeBy(
   kept: ReadonlyMap<string, Fix['write']>,
   code: CheckedFile,
 ): Fix | undefined {
-  const makers = listImportable(code).filter(({ symbol }) => {
-    const made = symbol.flags & ts.SymbolFlags.Value && signatureOf(symbol, code)?.getReturnType();
+  const makers = listImportableExports(code).filter(({ symbol }) => {
+    const made =
+      symbol.flags & ts.SymbolFlags.Value && callSignatureOf(symbol, code)?.getReturnType();
     return (
       made && messageTypeOf(made, code.checker) && code.checker.isTypeAssignableTo(made, message)
     );
   });
   const [maker] = makers;
-  const signature = maker && signatureOf(maker.symbol, code);
+  const signature = maker && callSignatureOf(maker.symbol, code);
   if (!signature || makers.some(({ symbol }) => symbol.name !== maker.symbol.name))
     return undefined;
   const { name } = maker.symbol;
@@ -57,7 +58,7 @@ function madeBy(
         ? call
         : `{ ...${call}, ${others.map((each) => each(show)).join(', ')} }`;
     },
-    ...(!isImported && { needs: formatImport(maker, code) }),
+    ...(!isImported && { requiredImport: formatImport(maker, code) }),
   };
 }
 
@@ -72,7 +73,7 @@ function fromString(node: ts.StringLiteral, code: CheckedFile): Fix | undefined 
   if (!kind || !type) return undefined;
   const fields = kind
     .getProperties()
-    .filter((each) => !isOptional(each))
+    .filter((each) => !isOptionalSymbol(each))
     .map(({ name }) => `${name}: ${name === 'type' ? `'${type}'` : '…'}`);
   return { why: 'A message is an object.', write: () => `{ ${fields.join(', ')} }` };
 }
@@ -88,7 +89,7 @@ export const messageFixer: Fixer = (node, code) => {
   const kinds = (body ? unionMembers(checker.getTypeOfSymbol(body)) : []).filter((each) =>
     messageTypeOf(each, code.checker),
   );
-  const event = parametersAround(node)
+  const event = listEnclosingParameters(node)
     .map((each) => messageTypeOf(typeOf(each), code.checker))
     .find(Boolean);
   const named = given.has('type')
@@ -123,7 +124,7 @@ export const messageFixer: Fixer = (node, code) => {
   const isSender = (name: string) => [name, ...synonymsOf(name)].includes('from');
   const fields = kind.getProperties();
   const missing = fields
-    .filter((each) => !kept.has(each.name) && !isOptional(each))
+    .filter((each) => !kept.has(each.name) && !isOptionalSymbol(each))
     .map(({ name }) => name);
   if (extra.length + missing.length === 0) return undefined;
   const open = missing.filter((name) => name !== 'type');

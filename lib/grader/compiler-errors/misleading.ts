@@ -1,26 +1,33 @@
 // Fixes lines that compile, but don't do what they say.
 
 import ts from 'typescript';
-import { byName, isList, isRecord } from './collections.ts';
+import { explainRecordKeys, isListField, isRecordField } from './collections.ts';
 import { fixAssignmentInCondition } from './conditions.ts';
 import type { Fixer } from './fix.ts';
-import { isEquality, isNumber, isStatement, matchMethodCall, unionMembers } from './fix.ts';
-import { entryAt, isLog } from './log.ts';
-import type { suspiciousLinePatterns } from './suspects.ts';
+import {
+  isEquality,
+  hasNumberType,
+  isUsedAsStatement,
+  matchMethodCall,
+  unionMembers,
+} from './fix.ts';
+import { formatEntryAtCall, isLogExpression } from './log.ts';
+import type { suspiciousLinePatterns } from './suspicious-lines.ts';
 
 /** Whoever compares a value with both `null` and `undefined` has written a needless test, and no wrong one. */
 const hasComparison = (node: ts.Node, left: string, right: string): boolean =>
   (isEquality(node) && node.left.getText() === left && node.right.getText() === right) ||
   node.getChildren().some((each) => hasComparison(each, left, right));
 
-/** The fixers for code that compiles but misleads. Each sees only the lines that match its pattern in suspects.ts. */
+/** The fixers for code that compiles but misleads. Each sees only the lines that match its pattern in suspicious-lines.ts. */
 export const misleadingCodeFixers: Readonly<Record<keyof typeof suspiciousLinePatterns, Fixer>> = {
   unused(node, code) {
-    if (!ts.isCallExpression(node) || !isStatement(node)) return undefined;
+    if (!ts.isCallExpression(node) || !isUsedAsStatement(node)) return undefined;
     let target = node.expression.getText() === 'applyCommand' ? node.arguments[0] : undefined;
     for (let call = matchMethodCall(node); call; call = matchMethodCall(call.owner)) {
       if (!/^(append|upTo|compactedTo|concat)$/.test(call.name)) return undefined;
-      target = isLog(call.owner, code) || isList(call.owner, code) ? call.owner : undefined;
+      target =
+        isLogExpression(call.owner, code) || isListField(call.owner, code) ? call.owner : undefined;
     }
     if (!target) return undefined;
     const { expression, arguments: given } = node;
@@ -33,7 +40,7 @@ export const misleadingCodeFixers: Readonly<Record<keyof typeof suspiciousLinePa
   assignedInTest: fixAssignmentInCondition,
 
   notCalled(node, { typeOf }) {
-    if (!ts.isPropertyAccessExpression(node) || !isStatement(node)) return undefined;
+    if (!ts.isPropertyAccessExpression(node) || !isUsedAsStatement(node)) return undefined;
     if (typeOf(node).getCallSignatures().length === 0) return undefined;
     return { why: 'Without parentheses, this calls nothing.', write: () => `${node.getText()}()` };
   },
@@ -43,13 +50,13 @@ export const misleadingCodeFixers: Readonly<Record<keyof typeof suspiciousLinePa
     const { parent } = node;
     if (ts.isForInStatement(parent) && node.kind === ts.SyntaxKind.InKeyword) {
       const usesPosition = parent.statement.getText().includes(`${parent.expression.getText()}[`);
-      return isList(parent.expression, code) && !usesPosition
+      return isListField(parent.expression, code) && !usesPosition
         ? { why, write: () => 'of' }
         : undefined;
     }
     if (!ts.isBinaryExpression(node) || node.operatorToken.kind !== ts.SyntaxKind.InKeyword)
       return undefined;
-    if (!isList(node.right, code) || isNumber(node.left, code)) return undefined;
+    if (!isListField(node.right, code) || hasNumberType(node.left, code)) return undefined;
     return { why, write: (show) => `${show(node.right)}.includes(${show(node.left)})` };
   },
 
@@ -57,8 +64,8 @@ export const misleadingCodeFixers: Readonly<Record<keyof typeof suspiciousLinePa
     if (!ts.isPropertyAccessExpression(node) && !ts.isElementAccessExpression(node))
       return undefined;
     const record = node.expression;
-    if (!ts.isPropertyAccessExpression(record) || !isRecord(record, code)) return undefined;
-    const why = byName(record);
+    if (!ts.isPropertyAccessExpression(record) || !isRecordField(record, code)) return undefined;
+    const why = explainRecordKeys(record);
     if (ts.isPropertyAccessExpression(node)) {
       const isLength = /^(length|size)$/.test(node.name.text);
       return isLength
@@ -66,7 +73,7 @@ export const misleadingCodeFixers: Readonly<Record<keyof typeof suspiciousLinePa
         : undefined;
     }
     const { argumentExpression: position } = node;
-    if (!isNumber(position, code)) return undefined;
+    if (!hasNumberType(position, code)) return undefined;
     return {
       why,
       write: (show) => `${show(record)}[${show(record.expression)}.peers[${show(position)}]]`,
@@ -79,11 +86,11 @@ export const misleadingCodeFixers: Readonly<Record<keyof typeof suspiciousLinePa
     const call = matchMethodCall(node.expression);
     const isWhole = /\.(entriesFrom\(1\)|toJSON\(\))$/.test(node.expression.getText());
     // Whoever subtracts or starts at 0 knows how the list counts.
-    if (!call || !isWhole || !isLog(call.owner, code) || /-|^0$/.test(index.getText()))
+    if (!call || !isWhole || !isLogExpression(call.owner, code) || /-|^0$/.test(index.getText()))
       return undefined;
     return {
       why: 'This list counts from 0, but the indexes of the log count from 1.',
-      write: (show) => entryAt(show(call.owner), show(index), node),
+      write: (show) => formatEntryAtCall(show(call.owner), show(index), node),
     };
   },
 

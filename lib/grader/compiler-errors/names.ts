@@ -7,10 +7,10 @@ import {
   matchAssignment,
   isEquality,
   matchMethodCall,
-  parametersAround,
+  listEnclosingParameters,
   unionMembers,
 } from './fix.ts';
-import { orZero } from './log.ts';
+import { formatWithZeroFallback } from './log.ts';
 
 /** What a name may mean, the most likely first. It counts only where that field exists. */
 const synonyms = new Map(
@@ -57,7 +57,7 @@ export const isUndeclaredName = (node: ts.Node, { errorAt }: CheckedFile): node 
   ts.isIdentifier(node) && unknownName.includes(errorAt(node)?.code ?? 0);
 
 /** The first of these nodes that has a field at one of these paths. */
-export function fieldIn(
+export function findFieldAmongOwners(
   owners: readonly ts.Node[],
   paths: readonly string[],
   { checker }: CheckedFile,
@@ -76,9 +76,9 @@ export function fieldIn(
 
 /** The field that is meant by an unknown name or field. */
 export function guessIntendedField(node: ts.Node, code: CheckedFile) {
-  const around = () => parametersAround(node).map(({ name }) => name);
+  const around = () => listEnclosingParameters(node).map(({ name }) => name);
   if (isUndeclaredName(node, code))
-    return fieldIn(around(), [node.text, ...synonymsOf(node.text)], code);
+    return findFieldAmongOwners(around(), [node.text, ...synonymsOf(node.text)], code);
   if (!ts.isPropertyAccessExpression(node)) return undefined;
   const { expression: owner, name } = node;
   const error = code.errorAt(name);
@@ -87,15 +87,15 @@ export function guessIntendedField(node: ts.Node, code: CheckedFile) {
     return undefined;
   const said = ts.flattenDiagnosticMessageText(error?.messageText, '\n');
   const spelled = /Did you mean '(\w+)'/.exec(said)?.slice(1) ?? [];
-  const own = fieldIn([owner], synonymsOf(name.text), code);
-  if (isThis) return fieldIn(around(), [name.text, ...synonymsOf(name.text)], code);
+  const own = findFieldAmongOwners([owner], synonymsOf(name.text), code);
+  if (isThis) return findFieldAmongOwners(around(), [name.text, ...synonymsOf(name.text)], code);
   // A field of another parameter means something else, but an action is the same wherever a student looks for it.
   const isCalled = ts.isCallExpression(node.parent) && node.parent.expression === node;
   const action =
     isCalled && around().some((each) => each.getText() === owner.getText())
-      ? fieldIn(around(), [name.text, ...synonymsOf(name.text)], code)
+      ? findFieldAmongOwners(around(), [name.text, ...synonymsOf(name.text)], code)
       : undefined;
-  return own ?? action ?? fieldIn([owner], spelled, code);
+  return own ?? action ?? findFieldAmongOwners([owner], spelled, code);
 }
 
 /** In Figure 2, these are only ever a node's own state, although a message has a counterpart. */
@@ -104,8 +104,8 @@ const stateNames = ['currentTerm', 'commitIndex', 'matchIndex'];
 /** Every field that a name without an owner could mean, such as the `term` of the message or of the node. */
 function listMeanings(name: ts.MemberName, code: CheckedFile): string[] {
   const paths = [name.text, ...(stateNames.includes(name.text) ? [] : synonymsOf(name.text))];
-  return parametersAround(name).flatMap((parameter) => {
-    const field = fieldIn([parameter.name], paths, code);
+  return listEnclosingParameters(name).flatMap((parameter) => {
+    const field = findFieldAmongOwners([parameter.name], paths, code);
     return field ? `\`${field.owner.getText()}.${field.path}\`` : [];
   });
 }
@@ -183,9 +183,12 @@ const values: Fixer = (node, code) => {
   if (fits(type)) return undefined;
   if (/\.termAt\(.*\)$/.test(text)) {
     const why = '`termAt` is undefined if the log has no such entry.';
-    return { why, write: (show) => orZero(node.getChildren().map(show).join(''), node) };
+    return {
+      why,
+      write: (show) => formatWithZeroFallback(node.getChildren().map(show).join(''), node),
+    };
   }
-  if (fits(fieldIn([node], ['id'], code)?.type))
+  if (fits(findFieldAmongOwners([node], ['id'], code)?.type))
     return { why: 'A node is known by its name.', write: () => `${text}.id` };
   // What a log appends has a fix of its own.
   if (matchMethodCall(parent)?.name === 'append') return undefined;

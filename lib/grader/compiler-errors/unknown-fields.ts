@@ -5,11 +5,11 @@
 
 import { distance } from 'fastest-levenshtein';
 import ts from 'typescript';
-import type { Holder } from './field-holders.ts';
+import type { FieldHolder } from './field-holders.ts';
 import { isFieldOfProtocol, isSameHolder } from './field-holders.ts';
 import type { FieldUse } from './field-uses.ts';
 import { listFieldUses } from './field-uses.ts';
-import { itHas } from './plain-words.ts';
+import { describeAvailableFields } from './describe-diagnostic.ts';
 
 export interface StrayField {
   /** The field's name in the source. */
@@ -22,7 +22,7 @@ export interface StrayField {
 export interface UnknownFields {
   readonly stray: readonly StrayField[];
   /** Every place in the source that names a field of the student's own. */
-  readonly own: readonly ts.Node[];
+  readonly studentDefined: readonly ts.Node[];
 }
 
 /** `files` are all that the student wrote, because one may write a field that another reads. */
@@ -46,7 +46,7 @@ export function findUnknownFields(
     }
   }
 
-  return { stray, own };
+  return { stray, studentDefined: own };
 }
 
 function isUnknown({ name, holders, isGuess }: FieldUse, program: ts.Program): boolean {
@@ -67,7 +67,7 @@ function isTypo({ name = '', holders }: FieldUse): boolean {
 function pairingOf(
   use: FieldUse,
   other: FieldUse,
-  copied: readonly Holder[],
+  copied: readonly FieldHolder[],
 ): 'certain' | 'possible' | 'none' {
   const [write, read] = use.access === 'write' ? [use, other] : [other, use];
   const isConnected = write.holders.some((from) => read.holders.some((to) => reaches(from, to)));
@@ -87,7 +87,7 @@ function pairingOf(
 }
 
 /** A field stays in its holder, except that a restart brings what is on the disk into the state. */
-const reaches = (from: Holder, to: Holder): boolean =>
+const reaches = (from: FieldHolder, to: FieldHolder): boolean =>
   isSameHolder(from, to) || (from.kind === 'disk' && to.kind === 'state');
 
 function persistsFieldOfSameName({ holders, declaration, name }: FieldUse): boolean {
@@ -98,7 +98,7 @@ function persistsFieldOfSameName({ holders, declaration, name }: FieldUse): bool
   return ts.isPropertyAccessExpression(initializer) && initializer.name.text === name;
 }
 
-const holderNames: Readonly<Record<Holder['kind'], string>> = {
+const holderNames: Readonly<Record<FieldHolder['kind'], string>> = {
   state: "The node's state",
   disk: 'The persisted state',
   logWrite: 'A write to the log',
@@ -120,6 +120,6 @@ function describeStrayField({ node, name, access, holders }: FieldUse): StrayFie
   }
 
   // The list of fields is left out if it is long.
-  const fields = itHas(only?.type);
+  const fields = describeAvailableFields(only?.type);
   return { node, problem, advice: `Use one of its fields instead, or remove this one.${fields}` };
 }

@@ -2,7 +2,7 @@
 // something that is no state or effect, gets one sentence that says what to change.
 
 import { closest, distance } from 'fastest-levenshtein';
-import { effectsOf } from '../../meaning/fields.ts';
+import { normalizeEffects } from '../../meaning/fields.ts';
 import { isPreVote } from '../../meaning/messages.ts';
 import { isRecord } from '../../node/canonical.ts';
 import { GapError } from '../../exercise/todo.ts';
@@ -84,8 +84,8 @@ export class ValidatingNode implements RaftNode {
     for (const name of [id, ...peers]) this.nodeIds.add(name);
     const state = this.recordErrors(() => this.node.init(...args));
     this.checkState(state, id, 'init');
-    const misshapen = this.shapes.ofState(state);
-    const miscounted = saved ? undefined : this.firstIndex.adviceOnStart(state);
+    const misshapen = this.shapes.checkState(state);
+    const miscounted = saved ? undefined : this.firstIndex.checkInitialState(state);
     // In chapters without a log, it doesn't matter whether a node counts entries from 0 or 1.
     if (misshapen || 'log' in this.expected) this.failIfAdvised(miscounted ?? misshapen);
     return state;
@@ -95,18 +95,18 @@ export class ValidatingNode implements RaftNode {
     const result = this.recordErrors(() => this.node.step(before, event));
     if (!isRecord(result)) this.fail('step must return { state, effects }');
     const { state } = result;
-    const effects = effectsOf(result);
+    const effects = normalizeEffects(result);
     if (state !== before) {
       this.checkState(state, before.id, 'step');
-      this.failIfAdvised(this.shapes.ofState(state, before));
+      this.failIfAdvised(this.shapes.checkState(state, before));
     }
     if (!isList(effects)) this.fail('step must return { state, effects }');
     for (const effect of effects) {
       this.checkEffect(effect, before.id);
       if (effect.type === 'persist' || 'log' in this.expected)
-        this.failIfAdvised(this.firstIndex.adviceOn(effect, state));
+        this.failIfAdvised(this.firstIndex.checkEffect(effect, state));
     }
-    this.missingFields.see(before, event, { state, effects: result.effects ?? [] });
+    this.missingFields.recordStep(before, event, { state, effects: result.effects ?? [] });
     return result;
   }
 
@@ -114,7 +114,7 @@ export class ValidatingNode implements RaftNode {
    * Call after all runs. Sets `broken` if a failed node lacks a field, or if a message type seems misnamed: the node sent
    * an unknown type, such as `VoteRequest`, and never an expected one. Extra types alone are fine.
    */
-  checkNames(hasFailed: boolean): void {
+  checkNamesAfterRuns(hasFailed: boolean): void {
     if (hasFailed) this.broken ??= this.missingFields.advice;
     const { node, rubric } = this.chapter;
     const own = [...this.sent].find(
@@ -201,7 +201,7 @@ export class ValidatingNode implements RaftNode {
         return;
       case 'persist':
         if (!isRecord(effect.fields)) this.fail('persist needs the fields to write');
-        return this.failIfAdvised(this.shapes.ofWrite(effect.fields));
+        return this.failIfAdvised(this.shapes.checkWrite(effect.fields));
       case 'apply':
         if (!Number.isSafeInteger(effect.index))
           this.fail(`the index of apply must be a whole number, not ${previewValue(effect.index)}`);

@@ -18,7 +18,7 @@ export class FirstIndexValidator {
   private countsFromOne = false;
 
   /** Advice if a fresh node has a dummy entry or counts from 0. The state may still be malformed. */
-  adviceOnStart({ log, commitIndex, lastApplied }: NodeState): string | undefined {
+  checkInitialState({ log, commitIndex, lastApplied }: NodeState): string | undefined {
     const entries = readLogEntries(log) ?? [];
     const [first] = entries;
     this.startsWithEntry = entries.length === 1;
@@ -30,7 +30,7 @@ export class FirstIndexValidator {
   }
 
   /** Advice if an effect shows a dummy entry or an entry at index 0. `state` is the state after the step. */
-  adviceOn(effect: Effect, state: NodeState): string | undefined {
+  checkEffect(effect: Effect, state: NodeState): string | undefined {
     if (effect.type === 'send') {
       const claimsEmpty = this.startsWithEntry && Reflect.get(effect.message, 'lastLogIndex') === 0;
       return claimsEmpty && logOf(state).lastIndex === 1 ? dummy : undefined;

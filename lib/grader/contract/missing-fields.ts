@@ -2,9 +2,9 @@
 // missing one is reported only if the node fails, because the checks may then have misread it.
 
 import { clientOf, configurationOf } from '../../meaning/fields.ts';
-import { field, isPreVote } from '../../meaning/messages.ts';
-import { messagesIn } from '../../checks/effects.ts';
-import { requestIn } from '../../checks/operation.ts';
+import { messageField, isPreVote } from '../../meaning/messages.ts';
+import { listSentMessages } from '../../checks/effects.ts';
+import { clientRequestIn } from '../../checks/operation.ts';
 import { termOf } from '../../checks/steps.ts';
 import { isRecord, sameContent } from '../../node/canonical.ts';
 import type { Effect, NodeEvent, NodeState, StepResult, Write } from '../../node/contract.ts';
@@ -40,7 +40,7 @@ export class MissingFieldDetector {
   }
 
   /** Records which fields a step has and lacks. The step must already have passed the checks in shapes.ts. */
-  see(before: NodeState, event: NodeEvent, step: Step): void {
+  recordStep(before: NodeState, event: NodeEvent, step: Step): void {
     const { commands, changes } = this.abilities;
     if (event.type === 'ElectionTimeout') this.seePreVote(before, step);
     if (commands) this.seeEntries(before, event, step);
@@ -55,7 +55,7 @@ export class MissingFieldDetector {
   }
 
   private seePreVote(before: NodeState, { state, effects }: Step): void {
-    const messages = messagesIn(effects);
+    const messages = listSentMessages(effects);
     if (messages.length === 0 || termOf(state) !== termOf(before)) return;
     const isFlagged = messages.some(
       (message) => message.type === 'RequestVote' && Object.values(message).some((v) => v === true),
@@ -66,7 +66,7 @@ export class MissingFieldDetector {
   }
 
   private seeEntries(before: NodeState, event: NodeEvent, { state }: Step): void {
-    const request = requestIn(event);
+    const request = clientRequestIn(event);
     if (!request) return;
     const { command, client, sequence } = request;
     this.hasClient.set(command, client !== undefined);
@@ -127,7 +127,7 @@ export class MissingFieldDetector {
   private seeEffect(effect: Effect, { state, effects }: Step): void {
     if (effect.type === 'send' && effect.message.type === 'RequestVoteReply') {
       // Go's `omitempty` drops false, so voteGranted counts as missing only if the vote was granted.
-      const isPresent = field(effect.message, 'voteGranted') !== undefined;
+      const isPresent = messageField(effect.message, 'voteGranted') !== undefined;
       if (isPresent || state.votedFor === effect.message.to)
         this.note('message.voteGranted', isPresent, 'RequestVoteReply needs the field voteGranted');
     }

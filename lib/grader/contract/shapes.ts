@@ -56,7 +56,7 @@ export class ShapeValidator {
   }
 
   /** Validates a state. Skips the vote, log, snapshot, and configuration if unchanged since `before`. */
-  ofState(state: Unchecked, before: Unchecked = {}): Advice {
+  checkState(state: Unchecked, before: Unchecked = {}): Advice {
     const { lastApplied } = state;
     const changed = (field: keyof NodeState) =>
       state[field] === before[field] ? undefined : state[field];
@@ -72,7 +72,7 @@ export class ShapeValidator {
   }
 
   /** Validates the fields of a `persist`, because they become part of a state after a crash. */
-  ofWrite({ currentTerm, votedFor, log, snapshot, configuration }: Unchecked): Advice {
+  checkWrite({ currentTerm, votedFor, log, snapshot, configuration }: Unchecked): Advice {
     const isTerm = currentTerm === undefined || Number.isSafeInteger(currentTerm);
     const advice =
       must(isTerm, 'currentTerm', 'a whole number', currentTerm) ??

@@ -1,35 +1,39 @@
 // Decides what to say about a failure. The cases are a throw, a violated requirement, a rule that differs from ours, and a stall.
 
 import type { Assignment } from '../../chapter/assignment.ts';
-import { factsOf } from '../../checks/property.ts';
+import { listViolationFacts } from '../../checks/property.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
-import { findSuspects } from '../diagnose/recorded-steps.ts';
+import { findSuspectSteps } from '../diagnose/recorded-steps.ts';
 import type { Failure } from '../judge/verdict.ts';
 import type { SourceLocation } from '../sandbox/errors.ts';
-import type { FunctionUse } from './asked-functions.ts';
-import { describeFunctions, describeUseBriefly, findUseByCause } from './asked-functions.ts';
+import type { FunctionUse } from './assigned-functions.ts';
+import {
+  describeSuspectFunctions,
+  describeFunctionUseBriefly,
+  findFunctionUseByCause,
+} from './assigned-functions.ts';
 import { blamesRule, describeCause, describeBlamedRule } from './cause.ts';
-import type { Diagnostic, Note, RunEnding } from './diagnostic.ts';
-import { note, spoiler } from './diagnostic.ts';
-import { describeDifferences, describeEvent } from './differences.ts';
-import { harmRunCommand } from './harm-runs.ts';
+import type { Diagnostic, DiagnosticNote, RunEnding } from './diagnostic.ts';
+import { makeNotes, makeSpoilerNotes } from './diagnostic.ts';
+import { describeDifferencesFromReference, describeBlamedEvent } from './differences.ts';
+import { formatHarmRunCommand } from './harm-runs.ts';
 import { describeOmission } from './omissions.ts';
 import {
-  asSentence,
+  clauseToSentence,
   describeHarm,
   describeSymptom,
   describeThrowSite,
-  failedRequirement,
+  findFailedRequirement,
   formatFacts,
   truncateFact,
 } from './sentences.ts';
-import type { Source } from './source.ts';
-import { describeSpelling } from './spellings.ts';
-import { sayFate } from './step-words.ts';
-import { tellRun } from './story.ts';
+import type { GradedSource } from './source.ts';
+import { describeMisencodedValue } from './misencoded-values.ts';
+import { formatDeliveryRemark } from './format-step.ts';
+import { selectStepsToNarrate } from './select-steps.ts';
 import { isStackEnough, summarizeCause } from './summary.ts';
 import { describeNextIndex, describeSavedLog } from './throw-inputs.ts';
 import { describeSharedVariable } from './variables.ts';
@@ -45,70 +49,76 @@ type Subject =
 type Wording = Pick<Diagnostic, 'headline' | 'liveHeadline' | 'notes'>;
 
 /** `stack` has the places in the submission at which the node throws, the innermost first. `node` is asked what its functions return. */
-export function describe(
+export function buildDiagnostic(
   assignment: Assignment,
   subject: Subject,
-  source?: Source,
+  source?: GradedSource,
   stack: readonly SourceLocation[] = [],
   node?: RaftNode,
 ): Diagnostic {
   if ('undiagnosed' in subject) {
     const bare = { shortest: subject.undiagnosed };
-    const failed = failedRequirement(subject.undiagnosed);
+    const failed = findFailedRequirement(subject.undiagnosed);
     return { ...(failed ? describeViolation(bare, failed) : describeThrow(bare, stack)), code: [] };
   }
   if ('breach' in subject) {
-    const functions = describeFunctions(assignment, subject.cause, source, node);
+    const functions = describeSuspectFunctions(assignment, subject.cause, source, node);
     const summary = summarizeCause(assignment, subject, source, stack, functions);
     const notes = [
       ...summary.notes,
-      ...spoiler('rule', 'required', describeBlamedRule(subject.cause, source)).map(
-        withUse(findUseByCause(assignment, subject.cause, source), source),
+      ...makeSpoilerNotes('rule', 'required', describeBlamedRule(subject.cause, source)).map(
+        withUse(findFunctionUseByCause(assignment, subject.cause, source), source),
       ),
       ...functions,
     ];
     return {
       ...summary,
       headline: subject.breach,
-      liveHeadline: asSentence(subject.breach),
+      liveHeadline: clauseToSentence(subject.breach),
       notes,
     };
   }
   const { shortest: failure, cause, error } = subject;
   const diagnosis = withFate(subject);
   const blamed = isStackEnough(stack, cause) ? undefined : cause;
-  const functions = blamed ? describeFunctions(assignment, blamed, source, node) : [];
-  const extend = withUse(blamed && findUseByCause(assignment, blamed, source), source);
+  const functions = blamed ? describeSuspectFunctions(assignment, blamed, source, node) : [];
+  const extend = withUse(blamed && findFunctionUseByCause(assignment, blamed, source), source);
   const summary = summarizeCause(assignment, diagnosis, source, stack, functions);
   const wording = describeByCase(diagnosis, source, stack);
   // A blamed rule's own values go on from its step.
   const end = cause && blamesRule(cause) ? cause.step : Infinity;
-  const steps = tellRun(subject).filter(({ step }) => step <= end);
-  const command = harmRunCommand(assignment, failure.check);
+  const steps = selectStepsToNarrate(subject).filter(({ step }) => step <= end);
+  const command = formatHarmRunCommand(assignment, failure.check);
   const shared = describeSharedVariable(source);
-  const spelling = describeSpelling(failure, subject.steps);
+  const spelling = describeMisencodedValue(failure, subject.steps);
   const omission = describeOmission(subject);
   const notes = [
-    ...note('summary', 'none', shared, spelling, omission),
-    ...note('remark', 'required', spelling, omission),
+    ...makeNotes('summary', 'none', shared, spelling, omission),
+    ...makeNotes('remark', 'required', spelling, omission),
     ...summary.notes,
     ...describeMistake(failure, cause?.line),
     ...wording.notes.flatMap((each) =>
       each.kind === 'rule' ? [extend(each), ...functions] : each,
     ),
     ...describeMark(diagnosis),
-    ...note('remark', 'required', shared),
-    ...note(
+    ...makeNotes('remark', 'required', shared),
+    ...makeNotes(
       'remark',
       'required',
       error && truncateFact(`The search for the cause failed: ${error}`),
     ),
-    ...note('harm run', 'low', command && `See the harm in another faulty node:\n  ${command}`),
+    ...makeNotes(
+      'harm run',
+      'low',
+      command && `See the harm in another faulty node:\n  ${command}`,
+    ),
   ];
   const ending = describeEnding(failure, command);
   // An exercise asks for what a requirement says, so there it is a hint. A whole Raft is written from the paper.
   const violated =
-    assignment.standsIn && failure.kind !== 'throw' && (cause?.line ?? failedRequirement(failure));
+    assignment.standsIn &&
+    failure.kind !== 'throw' &&
+    (cause?.line ?? findFailedRequirement(failure));
   return {
     ...summary,
     ...wording,
@@ -120,45 +130,45 @@ export function describe(
 }
 
 const withUse =
-  (use: FunctionUse | undefined, source: Source | undefined) =>
-  (rule: Note): Note =>
-    use ? { ...rule, text: `${rule.text} ${describeUseBriefly(use, source)}` } : rule;
+  (use: FunctionUse | undefined, source: GradedSource | undefined) =>
+  (rule: DiagnosticNote): DiagnosticNote =>
+    use ? { ...rule, text: `${rule.text} ${describeFunctionUseBriefly(use, source)}` } : rule;
 
 function withFate(diagnosis: Diagnosed): Diagnosed {
   const { cause, steps = [] } = diagnosis;
   const step = steps.find(({ number }) => number === cause?.step);
   return cause && step
-    ? { ...diagnosis, cause: { ...cause, fate: sayFate(steps, step) } }
+    ? { ...diagnosis, cause: { ...cause, fate: formatDeliveryRemark(steps, step) } }
     : diagnosis;
 }
 
 /** Only a requirement or an exchange of rules finds a cause. Any other mark is just where the run fails. */
-function describeMark({ shortest, cause, steps = [] }: Diagnosed): Note[] {
+function describeMark({ shortest, cause, steps = [] }: Diagnosed): DiagnosticNote[] {
   if (cause || steps.length === 0) return [];
-  const [step] = findSuspects(shortest, cause);
+  const [step] = findSuspectSteps(shortest, cause);
   const says = step
     ? `The mistake shows in step ${step}, but may have been made earlier.`
     : 'The grader has not found the faulty step.';
-  return [...note('no cause', 'required', says), ...note('summary', 'none', says)];
+  return [...makeNotes('no cause', 'required', says), ...makeNotes('summary', 'none', says)];
 }
 
 /** A message's fields are the node's own, so we can't tell whether its sender wrote a wrong value, or its receiver misread it. */
-function describeDoubt({ cause }: Diagnosed): Note[] {
+function describeDoubt({ cause }: Diagnosed): DiagnosticNote[] {
   if (cause?.line?.otherStep === undefined || blamesRule(cause)) return [];
   const [one, other] = [cause.step, cause.line.otherStep].sort((a, b) => a - b);
   const says = `The fault may be in step ${one}, which sends the message, or in step ${other}, which receives it.`;
-  return [...note('doubt', 'required', says), ...note('summary', 'none', says)];
+  return [...makeNotes('doubt', 'required', says), ...makeNotes('summary', 'none', says)];
 }
 
 function describeByCase(
   diagnosis: Diagnosed,
-  source: Source | undefined,
+  source: GradedSource | undefined,
   stack: readonly SourceLocation[],
 ): Wording {
   const { shortest: failure, cause } = diagnosis;
   const throwsOrCannotStart = !failure.check && (failure.violation || failure.acts.length === 0);
   if (throwsOrCannotStart) return describeThrow(diagnosis, stack, source);
-  const violated = cause?.line ?? failedRequirement(failure);
+  const violated = cause?.line ?? findFailedRequirement(failure);
   if (violated) return describeViolation(diagnosis, violated, source);
   return cause ? describeDifferingRule(failure, cause, source) : describeStall(diagnosis);
 }
@@ -167,18 +177,18 @@ function describeByCase(
 function describeThrow(
   { shortest: failure, cause, steps }: Diagnosed,
   stack: readonly SourceLocation[],
-  source?: Source,
+  source?: GradedSource,
 ): Wording {
   const says = describeSymptom(failure);
   const { violation } = failure;
   const violated = cause?.line ? [formatFacts(cause.line.facts), formatViolated(cause.line)] : [];
   const input = describeSavedLog(failure, stack, source) ?? describeNextIndex(steps?.at(-1));
   const notes = [
-    ...note('symptom', 'required', violation ? { step: violation.later.step, says } : says),
-    ...note('remark', 'required', describeThrowSite(failure, stack), input),
-    ...spoiler('requirement', 'required', ...violated),
+    ...makeNotes('symptom', 'required', violation ? { step: violation.later.step, says } : says),
+    ...makeNotes('remark', 'required', describeThrowSite(failure, stack), input),
+    ...makeSpoilerNotes('requirement', 'required', ...violated),
     ...(cause ? describeCause(cause, source) : []),
-    ...(blamesRule(cause) ? [] : note('summary', 'none', says, input)),
+    ...(blamesRule(cause) ? [] : makeNotes('summary', 'none', says, input)),
   ];
   return { headline: failure.harm, notes };
 }
@@ -187,37 +197,40 @@ function describeThrow(
 function describeViolation(
   diagnosis: Diagnosed,
   violated: ViolatedRequirement,
-  source?: Source,
+  source?: GradedSource,
 ): Wording {
   const { shortest: failure, cause } = diagnosis;
   const headline = formatFacts(violated.facts);
   const harm = describeHarm(failure, violated);
-  const failed = failedRequirement(failure);
+  const failed = findFailedRequirement(failure);
   const notes = [
-    ...spoiler('requirement', 'required', formatViolated(violated)),
-    ...spoiler('requirement', 'medium', violated.says),
+    ...makeSpoilerNotes('requirement', 'required', formatViolated(violated)),
+    ...makeSpoilerNotes('requirement', 'medium', violated.says),
     ...(cause ? describeCause(cause, source) : []),
     ...describeDoubt(diagnosis),
-    ...note('harm', 'required', harm),
+    ...makeNotes('harm', 'required', harm),
     ...(failed ? describeLaterViolation(failed, violated) : describeWait(failure)),
   ];
   const hasCircumstances = failure.kind === 'miss' && failure.plan.script.namesCircumstances;
   // The circumstances come first, because a full screen keeps only one row of the stake.
   const stake = hasCircumstances ? `${describeSymptom(failure)} ${harm}` : harm;
-  return { headline, notes: [...notes, ...note('stake', 'none', stake)] };
+  return { headline, notes: [...notes, ...makeNotes('stake', 'none', stake)] };
 }
 
 /** A goal is missed, and the blamed step violates no requirement, but a rule acts differently from ours in it. */
-function describeDifferingRule(failure: Failure, cause: Cause, source?: Source): Wording {
-  const event = formatFacts([describeEvent(cause)]);
+function describeDifferingRule(failure: Failure, cause: Cause, source?: GradedSource): Wording {
+  const event = formatFacts([describeBlamedEvent(cause)]);
   return {
-    headline: [event, ...describeDifferences(cause).slice(0, 1).map(asSentence)].join(' '),
+    headline: [
+      event,
+      ...describeDifferencesFromReference(cause).slice(0, 1).map(clauseToSentence),
+    ].join(' '),
     liveHeadline: summarize(failure),
     notes: [
       ...describeCause(cause, source, { isInHeadline: true }),
-      ...note('harm', 'required', describeHarm(failure)),
+      ...makeNotes('harm', 'required', describeHarm(failure)),
       ...describeWait(failure),
-      ...note('stake', 'none', stallOf(failure)?.says),
+      ...makeNotes('stake', 'none', stallOf(failure)?.says),
     ],
   };
 }
@@ -230,10 +243,10 @@ function describeStall(diagnosis: Diagnosed): Wording {
     headline: says ?? describeSymptom(failure),
     liveHeadline: summarize(failure),
     notes: [
-      ...note('evidence', 'high', ...stuck.slice(1)),
-      ...note('harm', 'required', describeHarm(failure)),
+      ...makeNotes('evidence', 'high', ...stuck.slice(1)),
+      ...makeNotes('harm', 'required', describeHarm(failure)),
       ...describeWait(failure, says === undefined ? 'symptom' : 'stall'),
-      ...note('summary', 'none', says, ...stuck.slice(1)),
+      ...makeNotes('summary', 'none', says, ...stuck.slice(1)),
     ],
   };
 }
@@ -246,12 +259,16 @@ const formatViolated = ({ name, paper }: ViolatedRequirement) =>
   `That breaks "${name}" (${paper}).`;
 
 /** What a test has waited for in vain. A run that is cut short says so, or its clock would contradict the deadline. */
-function describeWait(failure: Failure, inHeadline?: 'symptom' | 'stall'): Note[] {
+function describeWait(failure: Failure, inHeadline?: 'symptom' | 'stall'): DiagnosticNote[] {
   const cut = `The saved run ends at step ${failure.acts.length}, because the rest only repeats.`;
   return [
-    ...note('symptom', inHeadline === 'symptom' ? 'none' : 'required', describeSymptom(failure)),
-    ...(failure.kind === 'miss' && failure.isCut ? note('remark', 'required', cut) : []),
-    ...note('stall', inHeadline === 'stall' ? 'none' : 'lowest', stallOf(failure)?.says),
+    ...makeNotes(
+      'symptom',
+      inHeadline === 'symptom' ? 'none' : 'required',
+      describeSymptom(failure),
+    ),
+    ...(failure.kind === 'miss' && failure.isCut ? makeNotes('remark', 'required', cut) : []),
+    ...makeNotes('stall', inHeadline === 'stall' ? 'none' : 'lowest', stallOf(failure)?.says),
   ];
 }
 
@@ -259,20 +276,25 @@ function describeWait(failure: Failure, inHeadline?: 'symptom' | 'stall'): Note[
 function describeLaterViolation(
   { name, paper, facts }: ViolatedRequirement,
   first: ViolatedRequirement,
-): Note[] {
+): DiagnosticNote[] {
   if (sameContent(facts, first.facts)) return [];
   return [
-    ...spoiler('requirement', 'required', `This run also breaks "${name}" (${paper}).`),
-    ...note('remark', 'medium', formatFacts(facts)),
+    ...makeSpoilerNotes('requirement', 'required', `This run also breaks "${name}" (${paper}).`),
+    ...makeNotes('remark', 'medium', formatFacts(facts)),
   ];
 }
 
 /** The violation in the blamed step, unless it is the one that ends the run. */
-function describeMistake({ violation }: Failure, violated?: ViolatedRequirement): Note[] {
+function describeMistake({ violation }: Failure, violated?: ViolatedRequirement): DiagnosticNote[] {
   if (!violated || violated.name === violation?.property) return [];
   const { facts, paper, says } = violated;
-  if (violation && sameContent(facts, factsOf(violation))) return [];
-  return spoiler('mistake', 'none', formatFacts(facts), `What must hold (${paper}): ${says}`);
+  if (violation && sameContent(facts, listViolationFacts(violation))) return [];
+  return makeSpoilerNotes(
+    'mistake',
+    'none',
+    formatFacts(facts),
+    `What must hold (${paper}): ${says}`,
+  );
 }
 
 function describeEnding(failure: Failure, harmCommand: string | undefined): RunEnding {

@@ -12,7 +12,7 @@ export interface Diagnostic extends Pick<
   /** The headline for `watch` and the workshop, if it differs. It never spoils. */
   readonly liveHeadline?: string;
   /** In reading order. */
-  readonly notes: readonly Note[];
+  readonly notes: readonly DiagnosticNote[];
   /** Absent if there is no run to show. */
   readonly ending?: RunEnding;
 }
@@ -51,15 +51,15 @@ export type NoteKind =
   | 'stake'; // why it matters, for a live screen
 
 /** The order in which notes get room in the full text. */
-export const priorities = ['required', 'high', 'medium', 'low', 'lowest'] as const;
+export const notePriorities = ['required', 'high', 'medium', 'low', 'lowest'] as const;
 
-export interface Note {
+export interface DiagnosticNote {
   readonly kind: NoteKind;
   readonly text: string;
   /** The step of the run that the note belongs to. */
   readonly step?: number;
   /** `none` if the full text does without the note, for example because the headline has said it. */
-  readonly priority: (typeof priorities)[number] | 'none';
+  readonly priority: (typeof notePriorities)[number] | 'none';
   /** Whether the note may give the repair away. */
   readonly spoils: boolean;
 }
@@ -67,14 +67,18 @@ export interface Note {
 type Text = string | { readonly step: number; readonly says: string } | undefined;
 
 /** Makes a note of each text that is defined. */
-export const note = (kind: NoteKind, priority: Note['priority'], ...texts: Text[]): Note[] =>
+export const makeNotes = (
+  kind: NoteKind,
+  priority: DiagnosticNote['priority'],
+  ...texts: Text[]
+): DiagnosticNote[] =>
   texts
     .filter((text) => text !== undefined)
     .map((text) => (typeof text === 'string' ? { text } : { text: text.says, step: text.step }))
     .map((content) => ({ kind, priority, spoils: false, ...content }));
 
-export const spoiler: typeof note = (...given) =>
-  note(...given).map((each) => ({ ...each, spoils: true }));
+export const makeSpoilerNotes: typeof makeNotes = (...given) =>
+  makeNotes(...given).map((each) => ({ ...each, spoils: true }));
 
-export const selectNotes = ({ notes }: Diagnostic, ...kinds: NoteKind[]): Note[] =>
+export const selectNotes = ({ notes }: Diagnostic, ...kinds: NoteKind[]): DiagnosticNote[] =>
   notes.filter(({ kind }) => kinds.includes(kind));

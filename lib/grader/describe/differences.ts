@@ -1,20 +1,26 @@
 // Describes the blamed step: its event, the rule's conditions, and what the node does differently from ours.
 
-import { messagesIn } from '../../checks/effects.ts';
+import { listSentMessages } from '../../checks/effects.ts';
 import type { Fact } from '../../checks/property.ts';
 import type { Cause } from '../diagnose/evidence.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { Effect } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { changedFields } from '../../rules/step.ts';
-import { list, sayEffect, sayFields, sayMessage, sayValues } from '../../trace/words.ts';
+import {
+  list,
+  describeEffect,
+  formatFields,
+  formatMessage,
+  describeConditionValues,
+} from '../../trace/format-values.ts';
 import { contrastValues, contrastNestedValues, describeLogDifference } from './value-contrast.ts';
 import { abbreviateMessage } from '../diagnose/stall.ts';
 
 /** A longer event is abbreviated, to leave room for the notes below it. */
 const maxCharactersOfEvent = 144;
 
-export function describeEvent({
+export function describeBlamedEvent({
   step,
   node,
   event,
@@ -23,27 +29,27 @@ export function describeEvent({
 }: Pick<Cause, 'step' | 'node' | 'event' | 'crashes' | 'fate'>): Fact {
   if (!event) return { step, says: `${node} starts` };
   // Even a short list may not fit, but the numbers beside it still tell which message this is.
-  const forms = [sayMessage(event), abbreviateMessage(event), abbreviateMessage(event, 0)];
+  const forms = [formatMessage(event), abbreviateMessage(event), abbreviateMessage(event, 0)];
   const said = forms.find(({ length }) => length <= maxCharactersOfEvent) ?? event.type;
   const handles = isMessage(event) ? `receives ${said} from ${event.from}` : `handles ${said}`;
   return { step, says: `${node} ${handles}${fate}${crashes ? ', and crashes midway' : ''}` };
 }
 
-export const describeConditions = (cause: Cause): string[] =>
+export const describeBlamedConditions = (cause: Cause): string[] =>
   (cause.foundBy === 'swapping' ? (cause.conditions ?? []) : []).map((each) => {
     const held = each.held === undefined ? 'throws' : `is ${each.held}`;
-    const values = sayValues(each);
+    const values = describeConditionValues(each);
     return `your '${each.name}' ${held}${values === '' ? '' : `: ${values}`}`;
   });
 
 /** What the node does differently from ours, the most telling first. */
-export function describeDifferences(cause: Cause): string[] {
+export function describeDifferencesFromReference(cause: Cause): string[] {
   if (cause.foundBy === 'line') return [];
   const { node, fields, missing, extra } = cause;
   const describeFirst = (who: string, [first, ...rest]: readonly Effect[]) =>
     first
       ? [
-          `${who} ${sayEffect(first, node)}${rest.length > 0 ? `, and has ${rest.length} more ${rest.length === 1 ? 'effect' : 'effects'}` : ''}`,
+          `${who} ${describeEffect(first, node)}${rest.length > 0 ? `, and has ${rest.length} more ${rest.length === 1 ? 'effect' : 'effects'}` : ''}`,
         ]
       : [];
   const changes = fields.flatMap(({ name, theirs, ours, before }) => {
@@ -67,15 +73,17 @@ export function describeDifferences(cause: Cause): string[] {
 
 /** The fields that differ, if both nodes send the same type of message to the same peer. */
 function contrastMessages(extra: readonly Effect[], missing: readonly Effect[]) {
-  const [theirs] = messagesIn(extra);
-  const [ours] = messagesIn(missing);
+  const [theirs] = listSentMessages(extra);
+  const [ours] = listSentMessages(missing);
   if (!theirs || theirs.type !== ours?.type || theirs.to !== ours.to) return undefined;
   const names = Object.keys(changedFields(theirs, ours)).filter(
     (name) => name in theirs && name in ours,
   );
   if (names.length === 0) return undefined;
   const [own, other] = [theirs, ours].map((message) =>
-    sayFields(Object.fromEntries(Object.entries(message).filter(([name]) => names.includes(name)))),
+    formatFields(
+      Object.fromEntries(Object.entries(message).filter(([name]) => names.includes(name))),
+    ),
   );
   if (own === other) return undefined;
   return [`yours sends ${theirs.type} to ${theirs.to} with ${own}; ours, with ${other}`];
@@ -96,7 +104,8 @@ function contrastWrites(extra: readonly Effect[], missing: readonly Effect[]) {
 
 /** The field that differs between two effects that print alike, such as the `sequence` of two answers. */
 function contrastLookalikes([theirs]: readonly Effect[], [ours]: readonly Effect[], node: string) {
-  if (!theirs || !ours || sayEffect(theirs, node) !== sayEffect(ours, node)) return undefined;
+  if (!theirs || !ours || describeEffect(theirs, node) !== describeEffect(ours, node))
+    return undefined;
   const part = contrastNestedValues(theirs.type, theirs, ours);
   return part ? [`in yours, ${part.name} is ${part.theirs}; in ours, ${part.ours}`] : [];
 }

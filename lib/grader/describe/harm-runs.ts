@@ -1,7 +1,7 @@
 // Says whether a student can follow the stored run that shows how a mistake does harm. Some runs use features that come later.
 
 import type { Check } from '../../checks/stakes.ts';
-import { harmRunOf } from '../../checks/stakes.ts';
+import { harmRunNameOf } from '../../checks/stakes.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 
 /** The stored runs that use a feature, keyed by one of its rules. A node without `start-pre-vote` is shown no run with pre-votes. */
@@ -33,10 +33,10 @@ export const hasHarmRun = ({ node }: Assignment, { stake, property }: Check): bo
   stake === 'unsafe' &&
   Object.entries(runsWith).every(
     ([rule, runs]) =>
-      !runs.includes(harmRunOf(property)) || node.rules.some(({ name }) => name === rule),
+      !runs.includes(harmRunNameOf(property)) || node.rules.some(({ name }) => name === rule),
   );
 
-export const harmRunCommand = (assignment: Assignment, check: Check | undefined) =>
+export const formatHarmRunCommand = (assignment: Assignment, check: Check | undefined) =>
   check && hasHarmRun(assignment, check)
-    ? `npx raft-notebook run ${harmRunOf(check.property)}`
+    ? `npx raft-notebook run ${harmRunNameOf(check.property)}`
     : undefined;

@@ -1,6 +1,6 @@
 // Says what a node has left out in a failing run. The protocol allows each omission, so only the fact is stated, and nothing is blamed.
 
-import { field } from '../../meaning/messages.ts';
+import { messageField } from '../../meaning/messages.ts';
 import { logOf } from '../../node/log.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { RecordedStep } from '../diagnose/recorded-steps.ts';
@@ -45,7 +45,10 @@ function describeAnswer({ number, node, returned }: RecordedStep): string | unde
     : undefined;
 }
 
-function describeVoteRequest({ event, sentIn }: RecordedStep, steps: readonly RecordedStep[]) {
+function describeVoteRequest(
+  { event, sentInStep: sentIn }: RecordedStep,
+  steps: readonly RecordedStep[],
+) {
   const { after, lost: sender = after } = steps.find(({ number }) => number === sentIn) ?? {};
   if (event?.type !== 'RequestVote' || !sender) return undefined;
   const { lastIndex } = logOf(sender);
@@ -55,7 +58,7 @@ function describeVoteRequest({ event, sentIn }: RecordedStep, steps: readonly Re
   const usual = ['type', 'from', 'to', 'term', 'candidateId', ...ofLog];
   // Any other field may say the same under the node's own name.
   if (Object.keys(event).some((name) => !usual.includes(name))) return undefined;
-  const absent = ofLog.filter((name) => field(event, name) === undefined);
+  const absent = ofLog.filter((name) => messageField(event, name) === undefined);
   return absent.length > 0
     ? `The RequestVote that ${sender.id} sends in step ${sentIn} has no ${absent.join(' and no ')}.`
     : undefined;

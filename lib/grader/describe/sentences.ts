@@ -1,8 +1,8 @@
 // Puts the facts of a failure into sentences: what has happened, and what harm it does.
 
 import type { Fact } from '../../checks/property.ts';
-import { factsOf } from '../../checks/property.ts';
-import { midSentence } from '../../trace/words.ts';
+import { listViolationFacts } from '../../checks/property.ts';
+import { toMidSentenceCase } from '../../trace/format-values.ts';
 import type { ViolatedRequirement } from '../diagnose/evidence.ts';
 import { hasSameFacts } from '../diagnose/evidence.ts';
 import type { Failure } from '../judge/verdict.ts';
@@ -16,7 +16,7 @@ export const truncateFact = (line: string): string =>
     ? `${line.slice(0, maxCharactersOfFact).replace(/ \S*$/, '')} …`
     : line;
 
-export const asSentence = (clause: string): string =>
+export const clauseToSentence = (clause: string): string =>
   `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`;
 
 /** One fact, or two that contradict each other, as sentences. */
@@ -33,30 +33,33 @@ export function formatFacts([first, second]: readonly Fact[]): string {
 export const describeHarm = (failure: Failure, line?: ViolatedRequirement) => {
   const { harm, check } = failure;
   const isRisk = check && (check.stake !== 'guarantee' || hasSameFacts(line, failure));
-  return isRisk ? `The risk: ${midSentence(harm, [])}` : `The harm: ${harm}`;
+  return isRisk ? `The risk: ${toMidSentenceCase(harm, [])}` : `The harm: ${harm}`;
 };
 
 /** The check that has failed the run. */
-export const failedRequirement = ({ check, violation }: Failure): ViolatedRequirement | undefined =>
+export const findFailedRequirement = ({
+  check,
+  violation,
+}: Failure): ViolatedRequirement | undefined =>
   check &&
   violation && {
     name: violation.property,
     paper: violation.paper,
     says: check.property.says,
-    facts: factsOf(violation),
+    facts: listViolationFacts(violation),
   };
 
 export const formatFact = ({ step, says }: Fact): string => truncateFact(`step ${step}: ${says}`);
 
 /** What a test has waited for in vain, or what a node has thrown. */
 export function describeSymptom(failure: Failure): string {
-  if (failure.kind === 'miss') return truncateFact(asSentence(failure.problem));
+  if (failure.kind === 'miss') return truncateFact(clauseToSentence(failure.problem));
   const { step, says } = failure.violation.earlier;
   return `In step ${step}, ${says}.`;
 }
 
 /** One line about a failure that costs no points. */
-export function describeUncharged(failure: Failure): string {
+export function describeUnchargedFailure(failure: Failure): string {
   if (failure.kind === 'miss') return `${failure.harm} (${failure.problem})`;
   const { harm, violation, check } = failure;
   if (!check) return harm;

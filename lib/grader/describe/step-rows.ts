@@ -1,21 +1,26 @@
 // Arranges one recorded step in rows. In full, each row says one thing that the node gets or does. In short, one row has the event and its outcome.
 
-import { messagesIn } from '../../checks/effects.ts';
+import { listSentMessages } from '../../checks/effects.ts';
 import type { StepPart, StepRow } from '../../exercise/problem.ts';
 import type { Effect } from '../../node/contract.ts';
-import { listWithCounts, sayEffect, sayNumbers, sayWrite } from '../../trace/words.ts';
+import {
+  formatListWithCounts,
+  describeEffect,
+  formatNumberList,
+  formatDiskWrite,
+} from '../../trace/format-values.ts';
 import type { RecordedStep } from '../diagnose/recorded-steps.ts';
 import {
-  isSame,
-  limited,
+  isSameContentSafely,
+  formatBoundedLine,
   listChangedFields,
-  sayContent,
-  sayEvent,
-  sayFate,
-  sayField,
-  sayGap,
-  withoutPrivate,
-} from './step-words.ts';
+  formatMessageContents,
+  formatStepEvent,
+  formatDeliveryRemark,
+  formatStepFieldChange,
+  formatSequenceGap,
+  omitPrivateField,
+} from './format-step.ts';
 
 /** A node chooses how many fields and effects it has. */
 const maxCharactersOfRow = 170;
@@ -34,26 +39,26 @@ const standardFields = [
   'lastApplied',
 ];
 
-export const isOwnField = (name: string): boolean => !standardFields.includes(name);
+export const isCustomField = (name: string): boolean => !standardFields.includes(name);
 
 const partsOf = (texts: readonly string[], isEvidence = true): StepPart[] =>
   texts.filter(Boolean).map((text) => ({ text, isEvidence }));
 
 const rowOf = (label: string, ...texts: string[]): StepRow => ({ label, parts: partsOf(texts) });
 
-export function rowsInFull(steps: readonly RecordedStep[], step: RecordedStep): StepRow[] {
+export function buildFullStepRows(steps: readonly RecordedStep[], step: RecordedStep): StepRow[] {
   const { envelope, effects = [], lost, error } = step;
-  const content = envelope ? sayContent([envelope.message]) : [];
-  const event = `${sayEvent(step)}${sayFate(steps, step)}${content.length > 0 ? ':' : ''}`;
+  const content = envelope ? formatMessageContents([envelope.message]) : [];
+  const event = `${formatStepEvent(step)}${formatDeliveryRemark(steps, step)}${content.length > 0 ? ':' : ''}`;
   const gets = {
     label: 'gets',
-    parts: [...partsOf([event, sayGap(steps, step)]), ...bounded(partsOf(content))],
+    parts: [...partsOf([event, formatSequenceGap(steps, step)]), ...bounded(partsOf(content))],
   };
   if (error !== undefined) return [gets, rowOf('throws')];
-  const fields = listFields(step).flatMap((name) => sayField(step, name, true));
+  const fields = listFields(step).flatMap((name) => formatStepFieldChange(step, name, true));
   const timers = effects.flatMap((each) =>
     'timer' in each
-      ? limited(() => `${each.type === 'stopTimer' ? 'stops' : 'resets'} ${each.timer}`)
+      ? formatBoundedLine(() => `${each.type === 'stopTimer' ? 'stops' : 'resets'} ${each.timer}`)
       : [],
   );
   return [
@@ -79,16 +84,16 @@ export function rowsInFull(steps: readonly RecordedStep[], step: RecordedStep): 
 }
 
 /** It goes without old values, timers, and the contents of messages. `matters` says whether a field, or an `answer`, is evidence. */
-export function rowInShort(
+export function buildShortStepRow(
   steps: readonly RecordedStep[],
   step: RecordedStep,
   matters: (field: string) => boolean,
 ): StepRow {
   const { act, node, number, effects = [], lost, error } = step;
-  const label = sayEvent(step);
+  const label = formatStepEvent(step);
   if (node === undefined || act.type === 'crash') return rowOf(label);
   const fields = listFields(step).flatMap((name) =>
-    partsOf(sayField(step, name, false), matters(name)),
+    partsOf(formatStepFieldChange(step, name, false), matters(name)),
   );
   // Writes explain nothing about a node that never reads its disk again.
   const readsDisk = steps.some(
@@ -111,7 +116,10 @@ export function rowInShort(
     ...lastOf(done, { text: '…', isEvidence: true }),
     ...partsOf([lost ? 'crashes midway' : '', error === undefined ? '' : 'throws']),
   ];
-  const circumstances = partsOf([sayFate(steps, step).trim(), sayGap(steps, step)]);
+  const circumstances = partsOf([
+    formatDeliveryRemark(steps, step).trim(),
+    formatSequenceGap(steps, step),
+  ]);
   return { label, parts: [...circumstances, ...partsOf([first?.text ?? 'sets nothing']), ...rest] };
 }
 
@@ -119,7 +127,7 @@ function listFields(step: RecordedStep): string[] {
   const changed = listChangedFields(step.lost ? { ...step, after: step.lost } : step);
   return [
     ...standardFields.filter((name) => changed.includes(name)),
-    ...changed.filter(isOwnField),
+    ...changed.filter(isCustomField),
   ];
 }
 
@@ -154,13 +162,13 @@ function groupEffects(effects: readonly Effect[]): Group[] {
 
 function isAlike(one: Effect, other: Effect): boolean {
   if (one.type === 'send' && other.type === 'send') return one.message.type === other.message.type;
-  return one.type === 'apply' ? other.type === 'apply' : isSame(one, other);
+  return one.type === 'apply' ? other.type === 'apply' : isSameContentSafely(one, other);
 }
 
 function rowOfEffects(group: Group, { node }: RecordedStep): StepRow {
   const [first] = group;
   if (first.type === 'send') {
-    const content = partsOf(sayContent(messagesIn(group)), group.length === 1);
+    const content = partsOf(formatMessageContents(listSentMessages(group)), group.length === 1);
     const head = `${sayReceivers(group)}${content.length > 0 ? ':' : ''}`;
     return { label: 'sends', parts: [...partsOf([head]), ...bounded(content)] };
   }
@@ -168,20 +176,24 @@ function rowOfEffects(group: Group, { node }: RecordedStep): StepRow {
     const how = first.lazily ? 'without waiting: ' : '';
     return rowOf(
       'writes',
-      limited(
-        () => how + (sayWrite(withoutPrivate(first.fields)) || 'no public field'),
+      formatBoundedLine(
+        () => how + (formatDiskWrite(omitPrivateField(first.fields)) || 'no public field'),
         maxCharactersOfRow,
       ),
     );
   }
   const indexes = group.flatMap((each) => (each.type === 'apply' ? each.index : []));
-  const [verb = '', ...rest] = limited(() =>
-    indexes.length > 1 ? `applies entries ${sayNumbers(indexes)}` : sayEffect(first, node),
+  const [verb = '', ...rest] = formatBoundedLine(() =>
+    indexes.length > 1
+      ? `applies entries ${formatNumberList(indexes)}`
+      : describeEffect(first, node),
   ).split(' ');
   return rowOf(verb, rest.join(' '));
 }
 
 function sayReceivers(group: Group): string {
-  const messages = messagesIn(group);
-  return limited(() => `${messages[0]?.type} to ${listWithCounts(messages.map(({ to }) => to))}`);
+  const messages = listSentMessages(group);
+  return formatBoundedLine(
+    () => `${messages[0]?.type} to ${formatListWithCounts(messages.map(({ to }) => to))}`,
+  );
 }

@@ -6,13 +6,13 @@ import { successOf } from '../../meaning/messages.ts';
 import { isMessage } from '../../node/contract.ts';
 import type { Failure } from '../judge/verdict.ts';
 import type { SourceLocation } from '../sandbox/errors.ts';
-import type { Source } from './source.ts';
+import type { GradedSource } from './source.ts';
 
 /** For a script whose `init` throws in a line that mentions the log. Only a program that reads JSON gets a list. */
 export function describeSavedLog(
   { acts, start }: Failure,
   [place]: readonly SourceLocation[],
-  source: Source | undefined,
+  source: GradedSource | undefined,
 ): string | undefined {
   const hasSaved = acts.length === 0 ? start !== undefined : acts.at(-1)?.type === 'restart';
   if (!hasSaved || !source || place?.file !== source.file || usesRules(source.text))

@@ -4,7 +4,7 @@ import { leaderOnlyFields } from '../contract/contract.ts';
 import { isRecord, sameContent } from '../../node/canonical.ts';
 import type { PlainLog } from '../../node/log.ts';
 import { Log } from '../../node/log.ts';
-import { sayValue } from '../../trace/words.ts';
+import { formatValue } from '../../trace/format-values.ts';
 
 interface Contrast {
   /** `snapshot`, or the part of it that differs: `snapshot.machine`. */
@@ -19,7 +19,7 @@ const maxCharactersToCompare = 40;
 /** Formats two values so that they never print alike. Undefined if the values have the same content. */
 export function contrastValues(name: string, theirs: unknown, ours: unknown): Contrast | undefined {
   if (sameContent(theirs, ours)) return undefined;
-  const said = { name, theirs: sayValue(theirs, true), ours: sayValue(ours, true) };
+  const said = { name, theirs: formatValue(theirs, true), ours: formatValue(ours, true) };
   // In a table such as nextIndex, only the follower whose number differs is of interest.
   const isTable = leaderOnlyFields.includes(name) && isRecord(theirs) && isRecord(ours);
   const isLong =

@@ -2,21 +2,21 @@
 
 import { isPreVoteReply, isVoteReply } from '../../meaning/messages.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
-import { ruleNamed } from '../../chapter/assignment.ts';
+import { findQuotedRule } from '../../chapter/assignment.ts';
 import type { Rubric } from '../../chapter/rubric.ts';
-import { startingFrom } from '../../chapter/start.ts';
+import { withStartOnDisk } from '../../chapter/start.ts';
 import { createChecker } from '../../checks/checker.ts';
-import { messagesIn } from '../../checks/effects.ts';
+import { listSentMessages } from '../../checks/effects.ts';
 import { misstatesSender } from '../../checks/requirements/requests.ts';
 import type { Requirement } from '../../checks/requirements/requirement.ts';
 import type { NodeStep, Property, Violation } from '../../checks/property.ts';
-import { everyStep, factsOf } from '../../checks/property.ts';
+import { everyStep, listViolationFacts } from '../../checks/property.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
 import { nodeError, nodeStepOf, Run } from '../../cluster/run.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import type { Cause, BlameInput } from './evidence.ts';
-import { init } from './wrong-start.ts';
+import { initPseudoRule } from './wrong-start.ts';
 
 /** If `isRuleKnown`, only the requirement is wanted, so it is returned even if `init` may not be at fault. */
 export function blameByRequirements(
@@ -45,7 +45,7 @@ export function blameByRequirements(
     // A requirement that throws on an unexpected state counts as met.
     () => {},
   );
-  const run = new Run(startingFrom(start, node), { nodes });
+  const run = new Run(withStartOnDisk(start, node), { nodes });
   for (const id of nodes) check({ step: 0, node: id, state: run.stateOf(id) });
   run.listen((step) => {
     const now = step.error === undefined && nodeStepOf(run.steps, step, run.cluster);
@@ -110,18 +110,26 @@ function causeIn(
   if (!isStart && names.length === 0) return 'unknown';
   if (!isStart && !assignment.node.rules.some((each) => names.includes(each.name)))
     return undefined;
-  const [rule] = isStart ? [init] : names.flatMap((each) => ruleNamed(assignment, each) ?? []);
+  const [rule] = isStart
+    ? [initPseudoRule]
+    : names.flatMap((each) => findQuotedRule(assignment, each) ?? []);
   if (!rule) return undefined;
   const suspectsSender = misstatesSender(now) || (isShared?.(breach) && handlesOwnKindOfReply(now));
   const otherStep =
     suspectsSender &&
-    steps.find(({ effects }) => messagesIn(effects).some((each) => each === event))?.step;
+    steps.find(({ effects }) => listSentMessages(effects).some((each) => each === event))?.step;
   return {
     foundBy: 'line',
-    line: { name, says, paper, facts: factsOf(violation), ...(otherStep && { otherStep }) },
+    line: {
+      name,
+      says,
+      paper,
+      facts: listViolationFacts(violation),
+      ...(otherStep && { otherStep }),
+    },
     rule: rule.name,
     paper: rule.paper,
-    isInSubmission: rule === init,
+    isInSubmission: rule === initPseudoRule,
     step,
     node,
     ...(event && { event }),

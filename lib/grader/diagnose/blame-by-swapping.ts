@@ -8,10 +8,10 @@ import { byRule } from '../../rules/by-rule.ts';
 import type { RuleNode } from '../../rules/node.ts';
 import { listenersTo } from '../../rules/step.ts';
 import { LimitError } from '../sandbox/errors.ts';
-import type { CauseBySwapping, BlameInput, HandledStep, Replay } from './evidence.ts';
+import type { CauseBySwapping, BlameInput, HandledStep, FailsOnReplay } from './evidence.ts';
 import { replaySteps } from './evidence.ts';
 import type { RuleDifference } from './rule-mixer.ts';
-import { compareWholeStep, narrowDifference, differingParts, RuleMixer } from './rule-mixer.ts';
+import { compareWholeStep, narrowDifference, listDifferingParts, RuleMixer } from './rule-mixer.ts';
 import { pickRelevantFields } from './relevant-fields.ts';
 import { findWrongStart } from './wrong-start.ts';
 
@@ -56,21 +56,26 @@ function findCause(
   const mixer = new RuleMixer(reference, ours, node, theirs);
   const { starts, steps } = replaySteps(node, evidence);
   const start = findWrongStart(reference, evidence.nodes, starts);
-  const found = sampleDifferingSteps(mixer, steps).flatMap((step) => mixer.differencesIn(step));
-  if (found.some((each) => each.rule === firingAlike && each.theirs.isFired !== each.ours.isFired))
+  const found = sampleDifferingSteps(mixer, steps).flatMap((step) => mixer.listDifferences(step));
+  if (
+    found.some(
+      (each) =>
+        each.rule === firingAlike && each.submittedResult.isFired !== each.referenceResult.isFired,
+    )
+  )
     return undefined;
   const suspects = [...new Set([...(start ? ['init'] : []), ...found.map(({ rule }) => rule)])];
   if (suspects.length === 0) return undefined;
   const swapped = new Set(suspects);
   const decisiveReplays = evidence.replays.filter(
-    (fails) => !fails(mixer.with(swapped)) && fails(node),
+    (fails) => !fails(mixer.buildMixedNode(swapped)) && fails(node),
   );
   const [replay] = decisiveReplays;
   if (!replay) return undefined;
   // A harmless difference early in a run can derail all of it, so the earliest are given back first.
   for (const rule of suspects) {
     swapped.delete(rule);
-    if (swapped.size === 0 || decisiveReplays.some((fails) => fails(mixer.with(swapped))))
+    if (swapped.size === 0 || decisiveReplays.some((fails) => fails(mixer.buildMixedNode(swapped))))
       swapped.add(rule);
   }
   const [blamed = ''] = swapped;
@@ -80,7 +85,7 @@ function findCause(
     return pickStepToBlame(own, { mixer, rule, swapped: insteadOfBlamed(rule), replay }, evidence);
   };
   const insteadOfBlamed = (rule: string) => new Set([...swapped].with(0, rule));
-  const curedBy = (rule: string) => mixer.with(insteadOfBlamed(rule));
+  const curedBy = (rule: string) => mixer.buildMixedNode(insteadOfBlamed(rule));
   const cause = causeIn(blamed);
   const { ifCheap } = evidence;
   // A solution may divide the work among its rules in another way than ours. Then a rule of ours can hide a mistake in another.
@@ -121,7 +126,7 @@ interface Cure {
   readonly mixer: RuleMixer;
   readonly rule: string;
   readonly swapped: ReadonlySet<string>;
-  readonly replay: Replay;
+  readonly replay: FailsOnReplay;
 }
 
 /** Picks the step to show from those in which a rule differs from ours. */
@@ -137,7 +142,7 @@ function pickStepToBlame(
   const isDecisive = ({ step }: RuleDifference) => {
     const isThatStep = (before: unknown, event: unknown) =>
       sameContent(event, step.event) && sameContent(before, step.before);
-    return !replay(mixer.with(swapped, isThatStep));
+    return !replay(mixer.buildMixedNode(swapped, isThatStep));
   };
   // A rule may also differ without harm. The step to show is the last one in which ours prevents the violation.
   const tried = evidence.violation && own.length > 1 ? own.slice(-stepsToTry) : [];
@@ -150,7 +155,7 @@ function pickStepToBlame(
   if (!wrong) return undefined;
   const { step, event } = wrong;
   const { fields, missing, extra } =
-    evidence.ifCheap?.(() => compareWholeStep(wrong, mixer.with(swapped))) ?? wrong;
+    evidence.ifCheap?.(() => compareWholeStep(wrong, mixer.buildMixedNode(swapped))) ?? wrong;
   const at = {
     step: step.number,
     node: step.before.id,
@@ -180,7 +185,7 @@ function isOnlyBookkeeping(difference: RuleDifference, reference: RuleNode): boo
   const sort = (value: unknown) =>
     Array.isArray(value) && value.every((id) => typeof id === 'string') ? value.toSorted() : value;
   return (
-    difference.theirs.isFired === difference.ours.isFired &&
+    difference.submittedResult.isFired === difference.referenceResult.isFired &&
     fields.every(
       ({ name, theirs, ours }) => !(name in known) || sameContent(sort(theirs), sort(ours)),
     )
@@ -192,11 +197,14 @@ function keepHarmfulParts(
   found: readonly RuleDifference[],
   { mixer, rule, swapped, replay }: Cure,
 ): readonly RuleDifference[] {
-  const parts = [...new Set(found.flatMap(differingParts))];
+  const parts = [...new Set(found.flatMap(listDifferingParts))];
   // If a rule only fires at the wrong times, all that follows is wrong.
-  const isInAction = found.some(({ theirs, ours }) => theirs.isFired === ours.isFired);
+  const isInAction = found.some(
+    ({ submittedResult: theirs, referenceResult: ours }) => theirs.isFired === ours.isFired,
+  );
   if (parts.length < 2 || !isInAction) return found;
-  const cures = (taken: string[]) => !replay(mixer.takingOnly(rule, taken).with(swapped));
+  const cures = (taken: string[]) =>
+    !replay(mixer.swapOnlyParts(rule, taken).buildMixedNode(swapped));
   if (!cures(parts)) return found;
   const harmful = parts.filter(
     (part) => cures([part]) || !cures(parts.filter((other) => other !== part)),
@@ -204,14 +212,14 @@ function keepHarmfulParts(
   if (harmful.length === 0 || harmful.length === parts.length) return found;
   return found
     .map((each) => narrowDifference(harmful, each))
-    .filter((each) => differingParts(each).length > 0);
+    .filter((each) => listDifferingParts(each).length > 0);
 }
 
 /** Samples the first and last few steps for each way in which the node differs from ours. */
 function sampleDifferingSteps(mixer: RuleMixer, steps: readonly HandledStep[]): HandledStep[] {
   const byKind = new Map<string, HandledStep[]>();
   for (const step of steps) {
-    const kind = mixer.kindOfDifferenceIn(step);
+    const kind = mixer.classifyDifference(step);
     if (kind === undefined) continue;
     if (!byKind.has(kind)) byKind.set(kind, []);
     byKind.get(kind)?.push(step);
@@ -223,12 +231,14 @@ function sampleDifferingSteps(mixer: RuleMixer, steps: readonly HandledStep[]): 
 
 /** That a rule fires when it should not, or the reverse, says more than a detail of what it does. */
 const pickClearest = (found: readonly RuleDifference[]) =>
-  found.find(({ theirs, ours }) => theirs.isFired !== ours.isFired) ?? found[0];
+  found.find(
+    ({ submittedResult: theirs, referenceResult: ours }) => theirs.isFired !== ours.isFired,
+  ) ?? found[0];
 
 /** What is wrong with a rule, as far as its conditions tell. */
 function classifyMistake(
-  { theirs: submitted, ours: reference }: RuleMixer,
-  { rule, state, event, theirs, ours }: RuleDifference,
+  { submittedRules: submitted, referenceRules: reference }: RuleMixer,
+  { rule, state, event, submittedResult: theirs, referenceResult: ours }: RuleDifference,
 ) {
   const [own, known] = [submitted, reference].map(({ rules }) =>
     rules.find(({ name }) => name === rule),

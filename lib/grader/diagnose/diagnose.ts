@@ -1,21 +1,26 @@
 // Picks the failure that a student should look at first, shrinks its run, and finds its cause.
 
 import { blameByRequirements } from './blame-by-requirements.ts';
-import type { Cause, CauseBySwapping, BlameInput, Replay } from './evidence.ts';
+import type { Cause, CauseBySwapping, BlameInput, FailsOnReplay } from './evidence.ts';
 import { blameBySwapping } from './blame-by-swapping.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Step } from '../../cluster/step.ts';
-import { gapsOf } from '../../exercise/gaps.ts';
-import { actsUntilRepeat } from '../../search/shorten-miss.ts';
-import { submittedRulesOf } from '../sandbox/json-node.ts';
+import { listGaps } from '../../exercise/gaps.ts';
+import { countActsUntilRepeat } from '../../search/shorten-miss.ts';
+import { getSubmittedRules } from '../sandbox/json-node.ts';
 import type { Counterexample } from '../shrink/shrink.ts';
-import { failsAgain, failsInPlan, runStarterFor, shrink } from '../shrink/shrink.ts';
+import {
+  failsAfterSameActs,
+  failsInOriginalPlan,
+  createRunStarter,
+  shrinkFailure,
+} from '../shrink/shrink.ts';
 import { StepBudget } from '../shrink/step-budget.ts';
-import { judge } from '../judge/judge.ts';
+import { computeVerdict } from '../judge/judge.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
-import { worstFailure } from '../judge/verdict.ts';
+import { findWorstFailure } from '../judge/verdict.ts';
 import type { RecordedStep } from './recorded-steps.ts';
 import { recordSteps } from './recorded-steps.ts';
 import { findStall } from './stall.ts';
@@ -23,7 +28,7 @@ import { hasSameFacts } from './evidence.ts';
 
 export interface Diagnosis {
   /** The failure as the verdict has it. */
-  readonly of: Failure;
+  readonly original: Failure;
   /** The same failure after shrinking. */
   readonly shortest: Counterexample;
   readonly cause?: Cause;
@@ -34,45 +39,54 @@ export interface Diagnosis {
 }
 
 /** Diagnoses the verdict's worst failure, if any. When the step budget runs out, the run stays longer, or no rules are swapped. */
-export function diagnose(
+export function diagnoseWorstFailure(
   assignment: Assignment,
   node: RaftNode,
   verdict: Verdict,
-  rules: () => ByRule | undefined = () => submittedRulesOf(node),
+  rules: () => ByRule | undefined = () => getSubmittedRules(node),
 ): Diagnosis | undefined {
-  const of = worstFailure(verdict);
+  const of = findWorstFailure(verdict);
   if (!of || verdict.contract !== undefined || verdict.gap !== undefined) return undefined;
   let shortest = of;
-  if (of.acts.length === 0) return { of, shortest };
+  if (of.acts.length === 0) return { original: of, shortest };
   const budget = new StepBudget();
-  const counted = budget.submitted(node);
+  const counted = budget.meterSubmittedNode(node);
   const steps = maxStepsToDiagnose(assignment);
   try {
     budget.grant(budgetShares.shrinking * steps);
-    shortest = shrink(assignment, counted, of, budget);
+    shortest = shrinkFailure(assignment, counted, of, budget);
     const { cause: swapped, cut } = swapRules(
       budget,
       assignment,
       counted,
       rules,
-      { of, shortest },
+      { original: of, shortest },
       verdict,
     );
     // Checking the requirements, truncating a stall, and recording the steps take only one replay each, so they always run.
     budget.grant(Infinity);
-    const broken = budget.outcomeOf(() =>
+    const broken = budget.runUnlessSpent(() =>
       blameByRequirements(assignment, counted, cut ?? shortest, swapped !== undefined),
     );
     const cause = swapped ? addRequirement(swapped, broken, shortest) : broken;
     const shown =
-      cut ?? budget.outcomeOf(() => truncateStall(counted, shortest, cause)) ?? shortest;
+      cut ?? budget.runUnlessSpent(() => truncateStall(counted, shortest, cause)) ?? shortest;
     // A step that has run into a limit would use up the node's time again.
     const acts = shown.kind === 'limit' ? shown.acts.slice(0, -1) : shown.acts;
-    const recorded = budget.outcomeOf(() => recordSteps(counted, { ...shown, acts }));
-    return { of, shortest: shown, ...(recorded && { steps: recorded }), ...(cause && { cause }) };
+    const recorded = budget.runUnlessSpent(() => recordSteps(counted, { ...shown, acts }));
+    return {
+      original: of,
+      shortest: shown,
+      ...(recorded && { steps: recorded }),
+      ...(cause && { cause }),
+    };
   } catch (error) {
-    if (budget.isSpent()) return { of, shortest };
-    return { of, shortest, error: error instanceof Error ? error.message : String(error) };
+    if (budget.isSpent()) return { original: of, shortest };
+    return {
+      original: of,
+      shortest,
+      error: error instanceof Error ? error.message : String(error),
+    };
   }
 }
 
@@ -102,32 +116,34 @@ function swapRules(
   assignment: Assignment,
   node: RaftNode,
   rulesOf: () => ByRule | undefined,
-  { of, shortest }: Diagnosis,
+  { original: of, shortest }: Diagnosis,
   verdict: Verdict,
 ): SwapResult {
   const steps = maxStepsToDiagnose(assignment);
   const canAffordReplays = () => budget.coversReplaysOf(shortest.acts.length);
   const counted =
-    (fails: Replay): Replay =>
+    (fails: FailsOnReplay): FailsOnReplay =>
     (other) =>
-      fails(budget.ours(other));
-  const evidenceOf = (...replays: Replay[]): BlameInput => ({
+      fails(budget.meterReferenceNode(other));
+  const evidenceOf = (...replays: FailsOnReplay[]): BlameInput => ({
     ...shortest,
     replays: replays.map(counted),
     otherRuns: otherRunsOf(assignment, verdict).map(counted),
-    written: gapsOf(assignment).map(({ rule }) => rule.name),
-    ifCheap: (work) => budget.forFree(work, stepsToImprove),
+    written: listGaps(assignment).map(({ rule }) => rule.name),
+    ifCheap: (work) => budget.runOnSeparateBudget(work, stepsToImprove),
   });
-  const inShrunkRun = (other: RaftNode) => failsAgain(other, shortest);
-  const inOriginalRun = (other: RaftNode) => failsInPlan(assignment, other, of);
+  const inShrunkRun = (other: RaftNode) => failsAfterSameActs(other, shortest);
+  const inOriginalRun = (other: RaftNode) => failsInOriginalPlan(assignment, other, of);
   budget.grant(budgetShares.cause * steps);
   if (budget.isSpent()) return {};
   const own = rulesOf();
   if (!own) return {};
-  const rules = budget.submittedRules(own);
+  const rules = budget.meterSubmittedRules(own);
   const causeBy = (evidence: BlameInput) =>
     canAffordReplays()
-      ? budget.outcomeOf(() => ({ cause: blameBySwapping(assignment.node, node, rules, evidence) }))
+      ? budget.runUnlessSpent(() => ({
+          cause: blameBySwapping(assignment.node, node, rules, evidence),
+        }))
       : undefined;
   const fromBothRuns = causeBy(evidenceOf(inShrunkRun, inOriginalRun));
   if (fromBothRuns) return fromBothRuns;
@@ -136,26 +152,31 @@ function swapRules(
   if (canAffordReplays()) return causeBy(evidenceOf(inShrunkRun)) ?? {};
   // Even the shortest run is long. But swapping needs only its part before the repeats, and a replay with the right rule, which
   // passes and so is soon over. That the node itself fails is known.
-  const cut = budget.forFree(() => {
+  const cut = budget.runOnSeparateBudget(() => {
     if (shortest.violation) inShrunkRun(node);
     return truncateStall(node, shortest, undefined);
   });
   if (!cut) return {};
   const untruncated = shortest === of ? inOriginalRun : inShrunkRun;
-  const replays = [(other: RaftNode) => other === node || untruncated(budget.ours(other))];
+  const replays = [
+    (other: RaftNode) => other === node || untruncated(budget.meterReferenceNode(other)),
+  ];
   const evidence = { ...cut, replays };
   return {
     cut,
-    cause: budget.outcomeOf(() => blameBySwapping(assignment.node, node, rules, evidence)),
+    cause: budget.runUnlessSpent(() => blameBySwapping(assignment.node, node, rules, evidence)),
   };
 }
 
 /** Replays that break a tie between suspect rules: every run that the node has failed. Attacks can't, because they assume that all other rules are ours. */
-function otherRunsOf(assignment: Assignment, { unsafe, missed, departures }: Verdict): Replay[] {
+function otherRunsOf(
+  assignment: Assignment,
+  { unsafe, missed, departures }: Verdict,
+): FailsOnReplay[] {
   const failures = [...(unsafe ? [unsafe] : []), ...missed.values(), ...departures];
   return failures.map(({ plan }) => (node: RaftNode) => {
-    const verdict = judge(assignment, node, plan.seed, { plans: [plan] });
-    return worstFailure(verdict) !== undefined;
+    const verdict = computeVerdict(assignment, node, plan.seed, { plans: [plan] });
+    return findWorstFailure(verdict) !== undefined;
   });
 }
 
@@ -175,10 +196,10 @@ function truncateStall(node: RaftNode, failure: Failure, cause: Cause | undefine
   const { acts, expectation } = failure;
   const named = cause?.line?.facts.map(({ step }) => step) ?? [];
   const after = Math.max(expectation?.after ?? 0, cause?.step ?? 0, ...named);
-  const run = runStarterFor(failure)(node);
+  const run = createRunStarter(failure)(node);
   const steps: Step[] = [];
   run.listen((step) => steps.push(step));
-  const untilRepeat = actsUntilRepeat(run, acts, after);
+  const untilRepeat = countActsUntilRepeat(run, acts, after);
   const standstill = findStall(steps, expectation?.after ?? 0, run.cluster);
   const count = Math.max(untilRepeat, standstill?.shownBy ?? 0);
   return { ...failure, acts: acts.slice(0, count), isCut: count < acts.length, standstill };

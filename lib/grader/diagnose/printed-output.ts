@@ -1,6 +1,6 @@
 // Finds out what a student's code prints. Steps are taken again in a sandbox or a process of their own, so that printing changes no points.
 
-import { startingFrom } from '../../chapter/start.ts';
+import { withStartOnDisk } from '../../chapter/start.ts';
 import { Run } from '../../cluster/run.ts';
 import type { NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
 import type { Diagnosis } from './diagnose.ts';
@@ -30,25 +30,25 @@ export class Printout {
 /** The whole failing run, or its failing step. If that step is silent, the last one before it that prints, or else the first after it. */
 type Extent = 'run' | 'step';
 
-export interface Printer {
+export interface PrintCapturer {
   readonly inStep: (state: NodeState, event: NodeEvent) => string[];
   readonly inRule: (rule: string, state: NodeState, event: NodeEvent) => string[];
   readonly inFailure: (diagnosis: Diagnosis, extent: Extent) => string[];
 }
 
-/** Undefined if the program (program.ts) never prints, or cannot be loaded. */
-export async function printerFor(program: string): Promise<Printer | undefined> {
+/** Undefined if the program (bundle.ts) never prints, or cannot be loaded. */
+export async function loadPrintCapturer(program: string): Promise<PrintCapturer | undefined> {
   if (!/\b(console|stdout|stderr)\b/.test(program)) return undefined;
   const printout = new Printout();
   const node = await Sandbox.load(program, printout.print).catch(() => undefined);
-  return node && printerOf(node, printout);
+  return node && createPrintCapturer(node, printout);
 }
 
 /** `node` must print to `printout`. */
-export function printerOf(node: JsonNode, printout: Printout): Printer {
+export function createPrintCapturer(node: JsonNode, printout: Printout): PrintCapturer {
   const during = (work: () => unknown): string[] => {
     printout.lines.length = 0;
-    node.forget();
+    node.clearAnswerCache();
     try {
       work();
     } catch {
@@ -62,7 +62,7 @@ export function printerOf(node: JsonNode, printout: Printout): Printer {
     inFailure({ shortest: { nodes, start, acts, violation }, cause }, extent) {
       const failing = cause?.step ?? violation?.later.step ?? acts.length;
       let run: Run | undefined;
-      const atStart = during(() => (run = new Run(startingFrom(start, node), { nodes })));
+      const atStart = during(() => (run = new Run(withStartOnDisk(start, node), { nodes })));
       let found: string[] = [];
       for (const act of acts) {
         const step = (run?.steps ?? 0) + 1;
@@ -77,13 +77,13 @@ export function printerOf(node: JsonNode, printout: Printout): Printer {
 }
 
 /** The program's output in the failing run, or else `sample`, which is what it printed first while it was judged. */
-export async function printsOf(
+export async function collectPrintedLines(
   program: string,
   diagnosis: Diagnosis | undefined,
   sample: readonly string[],
   extent: Extent,
 ): Promise<readonly string[]> {
   if (!diagnosis) return sample;
-  const lines = (await printerFor(program))?.inFailure(diagnosis, extent) ?? [];
+  const lines = (await loadPrintCapturer(program))?.inFailure(diagnosis, extent) ?? [];
   return lines.length > 0 ? lines : sample.map((line) => `outside this run, ${line}`);
 }

@@ -1,6 +1,6 @@
 // Records the steps of a failing run, follows its messages from sender to receiver, and names the steps that may be at fault.
 
-import { startingFrom } from '../../chapter/start.ts';
+import { withStartOnDisk } from '../../chapter/start.ts';
 import { Run } from '../../cluster/run.ts';
 import type { Step } from '../../cluster/step.ts';
 import type { Effect, RaftNode } from '../../node/contract.ts';
@@ -12,7 +12,7 @@ export interface RecordedStep extends Step {
   /** The step's number in the run, from 1. */
   readonly number: number;
   /** The step that sent the message which this one delivers, drops, or duplicates. */
-  readonly sentIn: number | undefined;
+  readonly sentInStep: number | undefined;
   /** The effects as the node spelled them. */
   readonly returned?: readonly Effect[] | null | undefined;
 }
@@ -29,12 +29,12 @@ export function recordSteps(node: RaftNode, { nodes, start, acts }: Schedule): R
       return result;
     },
   };
-  const run = new Run(startingFrom(start, recording), { nodes });
+  const run = new Run(withStartOnDisk(start, recording), { nodes });
   const steps: RecordedStep[] = [];
   const senders = new Map<object | undefined, number>();
   run.listen((step) => {
     const sentIn = senders.get(step.envelope?.message);
-    steps.push({ ...step, number: run.steps, sentIn, returned });
+    steps.push({ ...step, number: run.steps, sentInStep: sentIn, returned });
     returned = undefined;
     for (const { message } of step.sent ?? []) senders.set(message, run.steps);
   });
@@ -45,7 +45,7 @@ export function recordSteps(node: RaftNode, { nodes, start, acts }: Schedule): R
 /** The step in which the sender of a request receives the reply to it. */
 export const findReceiptOfReply = (steps: readonly RecordedStep[], request: RecordedStep) =>
   steps.find(
-    ({ node, sentIn }) =>
+    ({ node, sentInStep: sentIn }) =>
       node !== undefined && node === request.envelope?.message.from && sentIn === request.number,
   );
 
@@ -53,7 +53,7 @@ export const findReceiptOfReply = (steps: readonly RecordedStep[], request: Reco
  * The numbers of the steps that may be at fault, the likelier one first. Two steps are the two sides of one exchange, or a broken
  * requirement and a later throw, which need not follow from it.
  */
-export function findSuspects(failure: Failure, cause: Cause | undefined): number[] {
+export function findSuspectSteps(failure: Failure, cause: Cause | undefined): number[] {
   if (cause?.foundBy === 'line' && !cause.isInSubmission && failure.kind === 'throw')
     return [cause.step, failure.violation.later.step];
   if (cause) return [cause.step, cause.isInSubmission ? [] : (cause.line?.otherStep ?? [])].flat();
@@ -66,7 +66,7 @@ export function findKeySteps(
   failure: Failure,
   cause: Cause | undefined,
 ): number[] {
-  if (cause || failure.kind !== 'miss') return findSuspects(failure, cause);
+  if (cause || failure.kind !== 'miss') return findSuspectSteps(failure, cause);
   const request = steps.find(({ number }) => number === failure.standstill?.facts.at(-1)?.step);
   return request ? [request.number, findReceiptOfReply(steps, request)?.number ?? []].flat() : [];
 }

@@ -6,9 +6,9 @@ import { publicPart } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import type { RuleNode } from '../../rules/node.ts';
 import { listenersTo } from '../../rules/step.ts';
-import { compareEffects } from '../../chapter/effects.ts';
+import { compareEffects } from '../../chapter/compare-effects.ts';
 import type { CauseBySwapping, HandledStep } from './evidence.ts';
-import { compareFields } from './evidence.ts';
+import { pairFieldValues } from './evidence.ts';
 
 /** What a rule does with an event, or throws. */
 interface RuleResult extends StepResult<NodeState> {
@@ -25,20 +25,25 @@ export interface RuleDifference extends Pick<CauseBySwapping, 'fields' | 'missin
   /** What the earlier rules of that step have left. */
   readonly state: NodeState;
   readonly event: NodeEvent;
-  readonly theirs: RuleResult;
-  readonly ours: RuleResult;
+  readonly submittedResult: RuleResult;
+  readonly referenceResult: RuleResult;
 }
 
 export class RuleMixer {
-  readonly ours: ByRule;
-  readonly theirs: ByRule;
+  readonly referenceRules: ByRule;
+  readonly submittedRules: ByRule;
   readonly reference: RuleNode;
   private readonly node: RaftNode;
   /** The student's order, with those of our rules that are missing there. */
   private readonly order: string[];
 
   constructor(reference: RuleNode, ours: ByRule, node: RaftNode, theirs: ByRule) {
-    [this.reference, this.ours, this.node, this.theirs] = [reference, ours, node, theirs];
+    [this.reference, this.referenceRules, this.node, this.submittedRules] = [
+      reference,
+      ours,
+      node,
+      theirs,
+    ];
     this.order = [...new Set(theirs.rules.map(({ name }) => name))];
     let place = -1;
     for (const { name } of ours.rules) {
@@ -48,11 +53,11 @@ export class RuleMixer {
   }
 
   /** The student's node, with ours in place of these rules: always, or only in some steps. */
-  with(
+  buildMixedNode(
     swapped: ReadonlySet<string>,
     isSwappedIn: (before: NodeState, event: NodeEvent) => boolean = () => true,
   ): RaftNode {
-    const rules = [...this.ours.rules, ...this.theirs.rules].filter(({ name }) =>
+    const rules = [...this.referenceRules.rules, ...this.submittedRules.rules].filter(({ name }) =>
       swapped.has(name),
     );
     return {
@@ -68,7 +73,7 @@ export class RuleMixer {
         let state = before;
         for (const rule of this.order) {
           const done = resultOfRule(
-            swapped.has(rule) ? this.ours : this.theirs,
+            swapped.has(rule) ? this.referenceRules : this.submittedRules,
             rule,
             state,
             event,
@@ -83,12 +88,12 @@ export class RuleMixer {
     };
   }
 
-  /** A mixer in which our version of a rule is the student's, except for these parts (see `differingParts`). */
-  takingOnly(rule: string, parts: readonly string[]): RuleMixer {
+  /** A mixer in which our version of a rule is the student's, except for these parts (see `listDifferingParts`). */
+  swapOnlyParts(rule: string, parts: readonly string[]): RuleMixer {
     const stepBy: ByRule['stepBy'] = (name, state, event) => {
-      const ours = this.ours.stepBy(name, state, event);
+      const ours = this.referenceRules.stepBy(name, state, event);
       if (name !== rule) return ours;
-      const theirs = this.theirs.stepBy(name, state, event);
+      const theirs = this.submittedRules.stepBy(name, state, event);
       const fields = Object.entries(ours.state).filter(([field]) => parts.includes(field));
       const effects = [
         ...theirs.effects.filter((each) => !parts.includes(kindOf(each))),
@@ -101,11 +106,16 @@ export class RuleMixer {
         effects: [...effects.filter(isWrite), ...effects.filter((each) => !isWrite(each))],
       };
     };
-    return new RuleMixer(this.reference, { ...this.ours, stepBy }, this.node, this.theirs);
+    return new RuleMixer(
+      this.reference,
+      { ...this.referenceRules, stepBy },
+      this.node,
+      this.submittedRules,
+    );
   }
 
   /** In which parts our node would end a step differently. Undefined if it would do the same. */
-  kindOfDifferenceIn({ before, event, state, effects, error }: HandledStep): string | undefined {
+  classifyDifference({ before, event, state, effects, error }: HandledStep): string | undefined {
     if (error !== undefined) return 'theirs throws';
     try {
       const ours = this.reference.step(before, event);
@@ -119,15 +129,24 @@ export class RuleMixer {
   }
 
   /** The rules that do something different from ours in a step. */
-  differencesIn(step: HandledStep): RuleDifference[] {
+  listDifferences(step: HandledStep): RuleDifference[] {
     const found: RuleDifference[] = [];
     const { event } = step;
     let state = step.before;
     for (const rule of this.order) {
-      const theirs = resultOfRule(this.theirs, rule, state, event);
-      const ours = resultOfRule(this.ours, rule, state, event);
+      const theirs = resultOfRule(this.submittedRules, rule, state, event);
+      const ours = resultOfRule(this.referenceRules, rule, state, event);
       const difference = differenceOf(theirs, ours, state);
-      if (difference) found.push({ ...difference, rule, step, state, event, theirs, ours });
+      if (difference)
+        found.push({
+          ...difference,
+          rule,
+          step,
+          state,
+          event,
+          submittedResult: theirs,
+          referenceResult: ours,
+        });
       if (theirs.isLast || 'error' in theirs) break;
       state = theirs.state;
     }
@@ -170,11 +189,11 @@ function differenceOf(
     !isOrder
   )
     return undefined;
-  return { fields: compareFields(names, theirs.state, ours.state, before), missing, extra };
+  return { fields: pairFieldValues(names, theirs.state, ours.state, before), missing, extra };
 }
 
 /** The names of the fields, and the kinds of the effects, that differ. */
-export const differingParts = ({ fields, missing, extra }: RuleDifference): string[] => [
+export const listDifferingParts = ({ fields, missing, extra }: RuleDifference): string[] => [
   ...fields.map(({ name }) => name),
   ...[...missing, ...extra].map(kindOf),
 ];
@@ -195,7 +214,7 @@ export const narrowDifference = (
  */
 export function compareWholeStep(found: RuleDifference, cured: RaftNode): RuleDifference {
   const { step } = found;
-  const parts = differingParts(found);
+  const parts = listDifferingParts(found);
   if (step.error !== undefined || parts.length === 0) return found;
   let ours;
   try {
@@ -205,10 +224,10 @@ export function compareWholeStep(found: RuleDifference, cured: RaftNode): RuleDi
   }
   const [missing, extra] = compareEffects(ours.effects, step.effects);
   const names = differences(publicPart(ours.state), step.state).map(({ field }) => field);
-  const fields = compareFields(names, step.state, ours.state, step.before);
+  const fields = pairFieldValues(names, step.state, ours.state, step.before);
   const whole = { ...found, fields, missing, extra };
   const narrowed = narrowDifference(parts, whole);
-  return differingParts(narrowed).length > 0 ? narrowed : whole;
+  return listDifferingParts(narrowed).length > 0 ? narrowed : whole;
 }
 
 const isWrite = ({ type }: Effect) => type === 'persist';

@@ -1,8 +1,8 @@
 // Says what a cluster does while a test waits in vain: the exchange that repeats, the values that don't move, and the message that
 // was lost before. These are observations of the run, and blame nobody.
 
-import { field, isVoteReply, voteGrantedOf } from '../../meaning/messages.ts';
-import { messagesIn } from '../../checks/effects.ts';
+import { messageField, isVoteReply, voteGrantedOf } from '../../meaning/messages.ts';
+import { listSentMessages } from '../../checks/effects.ts';
 import type { Fact } from '../../checks/property.ts';
 import { groupsOf, isMajority } from '../../checks/quorums.ts';
 import { isUpToDate, termOf } from '../../checks/steps.ts';
@@ -12,7 +12,7 @@ import { sameContent } from '../../node/canonical.ts';
 import type { Message, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import { contentOf, list, sayMessage, sayVoters } from '../../trace/words.ts';
+import { messageContentOf, list, formatMessage, formatVoters } from '../../trace/format-values.ts';
 import type { Stall } from '../judge/verdict.ts';
 
 /** A request that arrives, and what its receiver sends back in that step. */
@@ -109,7 +109,7 @@ function sayUnelected(state: NodeState, late: readonly Step[]): string {
   };
   const groups = groupsOf(state);
   const yes = groups.flat().filter((voter) => voter === id || grants(voter));
-  const voters = `${groups.length > 1 ? 'its joint configuration,' : 'the voters'} ${sayVoters(groups)}`;
+  const voters = `${groups.length > 1 ? 'its joint configuration,' : 'the voters'} ${formatVoters(groups)}`;
   const stuck = `${id} does not become leader`;
   const others = [...new Set(yes)].filter((voter) => voter !== id);
   if (others.length > 0 && isMajority(groups, new Set(yes)))
@@ -149,7 +149,7 @@ const exchangesIn = (steps: readonly Step[], from: NodeId, to: NodeId): Exchange
   steps.flatMap(({ node, event, effects }, place) => {
     if (node !== to || !event || !isMessage(event) || event.from !== from || isReply(event))
       return [];
-    const reply = messagesIn(effects).find((message) => message.to === from);
+    const reply = listSentMessages(effects).find((message) => message.to === from);
     return [{ step: place + 1, request: event, reply }];
   });
 
@@ -162,7 +162,7 @@ function repeatsIn(all: readonly Exchange[], half: number): Exchange[] {
   const constants = (['request', 'reply'] as const).flatMap((part) =>
     ['type', ...Object.keys(last[part] ?? {})]
       .map((name) => {
-        const read = ({ [part]: message }: Exchange) => message && field(message, name);
+        const read = ({ [part]: message }: Exchange) => message && messageField(message, name);
         return (each: Exchange) => sameContent(read(each), read(last));
       })
       .filter((isSame) => late.every(isSame)),
@@ -176,7 +176,9 @@ function repeatsIn(all: readonly Exchange[], half: number): Exchange[] {
 function lostBefore(steps: readonly Step[], { step, request, reply }: Exchange): Fact[] {
   const isOtherThan = (lost: Message, repeated: Message | undefined) =>
     repeated &&
-    ['type', 'from', 'to', 'term'].every((name) => field(lost, name) === field(repeated, name)) &&
+    ['type', 'from', 'to', 'term'].every(
+      (name) => messageField(lost, name) === messageField(repeated, name),
+    ) &&
     !sameContent(lost, repeated);
   const lost = (repeated: Message | undefined) =>
     steps.slice(0, step).flatMap(({ act, envelope, sent = [] }, place) =>
@@ -193,7 +195,7 @@ function lostBefore(steps: readonly Step[], { step, request, reply }: Exchange):
 
 /** A message without its bulk: a long list only with its length, and a snapshot not at all. */
 export function abbreviateMessage(message: { readonly type: string }, maxItems = 2): string {
-  const fields = Object.entries(contentOf(message)).map(
+  const fields = Object.entries(messageContentOf(message)).map(
     ([name, value]: [string, unknown]): [string, unknown] => {
       if (Array.isArray(value) && value.length > maxItems)
         return [name, `[${value.length} of them]`];
@@ -203,5 +205,5 @@ export function abbreviateMessage(message: { readonly type: string }, maxItems =
       ];
     },
   );
-  return sayMessage({ ...Object.fromEntries(fields), type: message.type });
+  return formatMessage({ ...Object.fromEntries(fields), type: message.type });
 }

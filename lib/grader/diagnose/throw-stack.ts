@@ -4,7 +4,7 @@ import { Run } from '../../cluster/run.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { SourceLocation } from '../sandbox/errors.ts';
 import { LimitError, ThrownError } from '../sandbox/errors.ts';
-import { startingFrom } from '../../chapter/start.ts';
+import { withStartOnDisk } from '../../chapter/start.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
 
 /** A node that throws when it starts has no run. */
@@ -22,7 +22,7 @@ export function findThrowStack(traced: RaftNode, failure: Failure): readonly Sou
     try {
       return call();
     } catch (error) {
-      places = error instanceof ThrownError || error instanceof LimitError ? error.places : [];
+      places = error instanceof ThrownError || error instanceof LimitError ? error.locations : [];
       throw error;
     }
   };
@@ -31,7 +31,7 @@ export function findThrowStack(traced: RaftNode, failure: Failure): readonly Sou
     step: (state, event) => noting(() => traced.step(state, event)),
   };
   try {
-    const run = new Run(startingFrom(failure.start, node), { nodes: failure.nodes });
+    const run = new Run(withStartOnDisk(failure.start, node), { nodes: failure.nodes });
     for (const act of failure.acts) run.attempt(act);
   } catch {
     // The node cannot start, and `places` says where.

@@ -3,9 +3,9 @@
 import { differences } from '../../node/canonical.ts';
 import type { NodeId, NodeState, RaftNode } from '../../node/contract.ts';
 import type { CauseBySwapping, NodeStart } from './evidence.ts';
-import { compareFields } from './evidence.ts';
+import { pairFieldValues } from './evidence.ts';
 
-export const init = { name: 'init', paper: 'Fig. 2 State' };
+export const initPseudoRule = { name: 'init', paper: 'Fig. 2 State' };
 
 const causeInInit = (
   step: number,
@@ -14,12 +14,12 @@ const causeInInit = (
   ours: NodeState,
 ): CauseBySwapping => ({
   foundBy: 'swapping',
-  rule: init.name,
-  paper: init.paper,
+  rule: initPseudoRule.name,
+  paper: initPseudoRule.paper,
   isInSubmission: true,
   step,
   node: theirs.id,
-  fields: compareFields(fields, theirs, ours),
+  fields: pairFieldValues(fields, theirs, ours),
   missing: [],
   extra: [],
 });

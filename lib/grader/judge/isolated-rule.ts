@@ -38,7 +38,7 @@ export function isolateRule(
 }
 
 /** Our node, as a peer that gets a student's messages. */
-export function guardNode(reference: RuleNode): RaftNode {
+export function buildGuardedReferenceNode(reference: RuleNode): RaftNode {
   const { rules, stepBy } = guardRules(reference);
   return { init: (...given) => reference.init(...given), step: stepThrough(rules, stepBy) };
 }

@@ -7,7 +7,7 @@ import { ValidatingNode } from '../contract/contract.ts';
 import { ThrownError } from '../sandbox/errors.ts';
 import { JsonNode } from '../sandbox/json-node.ts';
 import { Lookahead } from './lookahead.ts';
-import { VerdictBuilder, scheduleOf } from './verdict-builder.ts';
+import { VerdictBuilder, buildPlayedSchedule } from './verdict-builder.ts';
 import type { Plan } from './plans.ts';
 import { planRuns } from './plans.ts';
 import { selectChecksForNode } from './play.ts';
@@ -42,7 +42,7 @@ class ObservedNode extends ValidatingNode {
 }
 
 /** Judges a node. The same seed gives the same verdict. */
-export function judge(
+export function computeVerdict(
   assignment: Assignment,
   submitted: RaftNode,
   seed: number,
@@ -78,14 +78,14 @@ export function judge(
         : allChecks.filter((each) => !outcomes.broken.has(each));
     const hasOpenGoal = goal && !outcomes.missed.has(goal);
     if (checks.length === 0 && !hasOpenGoal) return;
-    if (precheck?.reaches(plan.place ?? place) && (isLast || isInspected()))
+    if (precheck?.advanceAndMaySkip(plan.place ?? place) && (isLast || isInspected()))
       return outcomes.countComplete(plan);
     beforeRun?.();
     const begunMs = performance.now();
     const maxThrows = outcomes.throws < throwLimits.throwsInAll ? throwsPerRun() : 1;
     const played = lookahead.play(plan, node, rubric, { checks, maxThrows });
     outcomes.add(plan, played, performance.now() - begunMs, node.limitMessages);
-    if (node.broken !== undefined) breach ??= scheduleOf(plan, played);
+    if (node.broken !== undefined) breach ??= buildPlayedSchedule(plan, played);
   }
 
   const postponed = new Map<number, Plan>();
@@ -94,7 +94,7 @@ export function judge(
     if (isLast || (node.limit && afterLimit === 'postponed')) postponed.set(place, plan);
     else if (keepsContract()) playIfNeeded(plan, place);
   }
-  node.checkNames(outcomes.missed.size > 0 || outcomes.unsafe !== undefined);
+  node.checkNamesAfterRuns(outcomes.missed.size > 0 || outcomes.unsafe !== undefined);
   const canBeJudged = keepsContract() && !node.limit?.isFinal;
   const hadNoStop = !node.limit;
   const noProgress =

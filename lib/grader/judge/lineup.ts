@@ -7,13 +7,13 @@ import type { NodeId, RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import type { RuleCall } from './isolated-rule.ts';
-import { guardNode, isolateRule } from './isolated-rule.ts';
+import { buildGuardedReferenceNode, isolateRule } from './isolated-rule.ts';
 
 export const hasRule = ({ rules }: ByRule, rule: string): boolean =>
   rules.some(({ name }) => name === rule);
 
 /** `node` runs the whole cluster. `target` is the part with the student's code, which notes a todo or a limit that it reaches. */
-export function lineUp(
+export function buildLineupNode(
   chapter: Chapter,
   { rule, targets }: Pick<Attack, 'rule' | 'targets'>,
   lineup: Lineup,
@@ -29,7 +29,7 @@ export function lineUp(
     chapter,
   );
   if (lineup === 'node everywhere') return { node: target, target };
-  const peer = guardNode(chapter.node);
+  const peer = buildGuardedReferenceNode(chapter.node);
   const nodeOf = (id: NodeId) => (targets.includes(id) ? target : peer);
   const node: RaftNode = {
     init: (id, peers, saved) => nodeOf(id).init(id, peers, saved),

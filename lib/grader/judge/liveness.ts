@@ -9,9 +9,9 @@ import { logOf } from '../../node/log.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { leaderWithinMs, waitFor } from '../../trials/drivers/expectations.ts';
 import type { Trial } from '../../trials/trial.ts';
-import { miss, Missed, nodesNamed, others } from '../../trials/trial.ts';
+import { missGoal, MissedGoalError, firstNodeIds, nodesExcept } from '../../trials/trial.ts';
 import type { Plan } from './plans.ts';
-import { play } from './play.ts';
+import { playPlan } from './play.ts';
 import type { LivenessFailure } from './verdict.ts';
 
 /** How many runs a node gets for each task. One success is enough, because even a correct cluster can be unlucky. */
@@ -22,7 +22,7 @@ const attempts = 4;
  * these peers. Other names would be unfair to a node that takes a letter for an index. There are five, as in the goals that
  * `safety` requires, so that a quorum that is too strict only in larger clusters doesn't count as stopping.
  */
-const nodes = nodesNamed(5).toReversed();
+const nodes = firstNodeIds(5).toReversed();
 
 /** How many leaders a cluster must elect in a row, each while the previous one is cut off. */
 const leadersInARow = 4;
@@ -51,9 +51,10 @@ export function checkLiveness(
     let problem: string | undefined;
     for (const seed of seeds) {
       const plan: Plan = { kind: 'fixed', script: trial, goal: trial, seed };
-      const { stopped, threw } = play(plan, each, rubric, { checks: [], maxThrows });
+      const { stopped, threw } = playPlan(plan, each, rubric, { checks: [], maxThrows });
       if (!stopped) return undefined;
-      problem = threw && !(stopped instanceof Missed) ? 'a node fails in a step' : stopped.message;
+      problem =
+        threw && !(stopped instanceof MissedGoalError) ? 'a node fails in a step' : stopped.message;
     }
     return problem;
   };
@@ -84,11 +85,11 @@ const leadersIn = (run: Run): NodeId[] =>
 function replaceLeaders(run: Run): void {
   for (let count = 0; count < leadersInARow; count++) {
     const old = leadersIn(run);
-    run.partition(others(run, ...old), ...old.map((id) => [id]));
+    run.partition(nodesExcept(run, ...old), ...old.map((id) => [id]));
     if (!waitFor(run, leaderWithinMs, () => leadersIn(run).some((id) => !old.includes(id)))) {
       const since =
         old.length === 0 ? 'without faults' : `while ${old.join(' and ')} cannot be reached`;
-      miss(`no node becomes leader in ${leaderWithinMs} ms ${since}`);
+      missGoal(`no node becomes leader in ${leaderWithinMs} ms ${since}`);
     }
     run.heal();
     run.runFor(pauseMs);
@@ -105,7 +106,7 @@ function askUntil(run: Run, what: string, shows: (step: Step, command: string) =
     run.request(leadersIn(run)[0] ?? run.random.pick(run.cluster.nodes), command);
     if (waitFor(run, pauseMs, () => isShown)) return;
   }
-  miss(`no node ${what} in ${withinMs} ms without faults`);
+  missGoal(`no node ${what} in ${withinMs} ms without faults`);
 }
 
 const leadOnRequest = (run: Run): void =>

@@ -9,8 +9,8 @@ import type { Abilities } from '../../trials/trial.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import type { Plan } from './plans.ts';
 import { planRuns } from './plans.ts';
-import type { PlayOptions, RunOutcome } from './play.ts';
-import { checksFor, endsWell, play } from './play.ts';
+import type { PlayPlanOptions, RunOutcome } from './play.ts';
+import { selectChecksForPlan, hasEndedCleanly, playPlan } from './play.ts';
 
 /** The runs of an assignment that a program has passed. A run that fails is played again, because its verdict needs the details. */
 export interface PassedRuns {
@@ -40,7 +40,7 @@ export class Lookahead {
     }));
   }
 
-  passed(shareUsed: number): PassedRuns[] {
+  listPassedRuns(shareUsed: number): PassedRuns[] {
     return this.stages.map(({ assignment, places }) => ({
       assignment: assignment.name,
       places,
@@ -49,18 +49,18 @@ export class Lookahead {
   }
 
   /** Has the same outcome as `play`. */
-  play(plan: Plan, node: ValidatingNode, rubric: Rubric, options: PlayOptions): RunOutcome {
+  play(plan: Plan, node: ValidatingNode, rubric: Rubric, options: PlayPlanOptions): RunOutcome {
     const twins = this.stages.flatMap((stage) => twinOf(plan, stage) ?? []);
-    if (twins.length === 0) return play(plan, node, rubric, options);
+    if (twins.length === 0) return playPlan(plan, node, rubric, options);
     const { abilities = rubric.abilities } = plan;
     const asked = new Set<keyof Abilities>();
-    const played = play(
+    const played = playPlan(
       { ...plan, abilities: noteReads(abilities, asked) },
       twins.reduce<RaftNode>((inner, { stage }) => stage.contract.observe(inner), node),
       rubric,
       { ...options, alsoWatched: twins.flatMap(({ properties }) => properties) },
     );
-    if (!endsWell(plan, played) || !node.isFaultless) return played;
+    if (!hasEndedCleanly(plan, played) || !node.isFaultless) return played;
     for (const { stage, place, properties, abilities: theirs } of twins) {
       // For example, a script that never asks whether nodes restart plays the same run with and without a disk.
       const isSameRun = [...asked].every((ability) => abilities[ability] === theirs[ability]);
@@ -80,7 +80,7 @@ function twinOf({ kind, script, seed, goal }: Plan, stage: Stage) {
   const twin = stage.plans[place];
   if (!twin || !stage.contract.isKept) return undefined;
   const { abilities, checks } = stage.assignment.rubric;
-  const properties: Property[] = checksFor(twin, checks).map(({ property }) => property);
+  const properties: Property[] = selectChecksForPlan(twin, checks).map(({ property }) => property);
   return { stage, place, properties, abilities: twin.abilities ?? abilities };
 }
 

@@ -9,8 +9,8 @@ import { sameContent } from '../../node/canonical.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Chapter, Scenario } from '../../chapter/scenario.ts';
-import { allScenarios, record } from '../../chapter/scenario.ts';
-import { isOnDisk, startingFrom } from '../../chapter/start.ts';
+import { listAllScenarios, recordScenario } from '../../chapter/scenario.ts';
+import { isStartPersistent, withStartOnDisk } from '../../chapter/start.ts';
 import type { Schedule } from '../../search/shorten.ts';
 import type { Abilities, ShortRun, Trial } from '../../trials/trial.ts';
 
@@ -108,11 +108,11 @@ function recordedPlans(assignment: Assignment): readonly Plan[] {
   const isUsable = ({ variant, start, outcome }: Scenario) =>
     variant === undefined &&
     !outcome.violates &&
-    (!start || (rubric.abilities.restarts === true && isOnDisk(start)));
+    (!start || (rubric.abilities.restarts === true && isStartPersistent(start)));
   return scenariosFrom.flatMap((chapter) => {
     const plans = recorded.get(chapter) ?? new Map<Scenario, Plan>();
     recorded.set(chapter, plans);
-    return allScenarios(chapter)
+    return listAllScenarios(chapter)
       .filter(isUsable)
       .map((scenario) => {
         const plan = plans.get(scenario) ?? planOf(chapter, scenario);
@@ -126,7 +126,7 @@ function planOf(chapter: Chapter, scenario: Scenario): Plan {
   const { name, nodes, start } = scenario;
   const acts = [
     ...(start ? afterRestart(chapter.node, scenario) : []),
-    ...record(chapter, scenario).run.acts,
+    ...recordScenario(chapter, scenario).run.acts,
   ];
   return planReplay(name, { nodes, acts, ...(start && { start }) });
 }
@@ -141,7 +141,7 @@ export function planReplay(name: string, { nodes, start, acts }: Schedule): Plan
 
 /** The acts that time out every node, so that none still waits for its leader from before the restart. */
 function afterRestart(node: RaftNode, { nodes, start }: Scenario): readonly Act[] {
-  const run = new Run(startingFrom(start, node), { nodes });
+  const run = new Run(withStartOnDisk(start, node), { nodes });
   for (const id of nodes) run.timeout(id);
   run.dropAll();
   return run.acts;

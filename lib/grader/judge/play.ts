@@ -10,8 +10,8 @@ import { nodeError, nodeStepOf } from '../../cluster/run.ts';
 import type { Act } from '../../cluster/step.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { Rubric } from '../../chapter/rubric.ts';
-import { startingFrom } from '../../chapter/start.ts';
-import { floodReason, Missed, emptyRunOf } from '../../trials/trial.ts';
+import { withStartOnDisk } from '../../chapter/start.ts';
+import { findFloodReason, MissedGoalError, createTrialRun } from '../../trials/trial.ts';
 import type { Plan } from './plans.ts';
 import { runPolicies } from './run-policies.ts';
 
@@ -44,7 +44,7 @@ export interface RunOutcome {
   readonly isComplete: boolean;
 }
 
-export interface PlayOptions {
+export interface PlayPlanOptions {
   readonly checks: readonly Check[];
   /** More properties, which change nothing in the outcome but `held`. */
   readonly alsoWatched?: readonly Property[];
@@ -52,13 +52,13 @@ export interface PlayOptions {
   readonly maxThrows: number;
 }
 
-export function play(
+export function playPlan(
   plan: Plan,
   node: RaftNode,
   rubric: Rubric,
-  watching: PlayOptions,
+  watching: PlayPlanOptions,
 ): RunOutcome {
-  const options = { ...watching, checks: checksFor(plan, watching.checks) };
+  const options = { ...watching, checks: selectChecksForPlan(plan, watching.checks) };
   if (runPolicies[plan.kind].failedStep !== 'ends the run')
     return playAndWatch(plan, node, rubric, options);
   const played = playAndWatch(plan, node, rubric, { ...options, maxThrows: 1 });
@@ -67,18 +67,18 @@ export function play(
 }
 
 /** Those of the checks that count in this kind of run. */
-export const checksFor = ({ kind }: Plan, checks: readonly Check[]): readonly Check[] =>
+export const selectChecksForPlan = ({ kind }: Plan, checks: readonly Check[]): readonly Check[] =>
   runPolicies[kind].checks === 'all' ? checks : checks.filter(isAboutSafety);
 
 /** Whether a run gives a verdict nothing to tell, apart from its checks. A small case must be complete, because verdicts count those. */
-export const endsWell = ({ kind }: Plan, played: RunOutcome): boolean =>
+export const hasEndedCleanly = ({ kind }: Plan, played: RunOutcome): boolean =>
   kind === 'small' ? played.isComplete : !played.threw && !played.stopped && !played.unread;
 
 function playAndWatch(
   plan: Plan,
   node: RaftNode,
   rubric: Rubric,
-  watching: PlayOptions,
+  watching: PlayPlanOptions,
 ): RunOutcome {
   const { script, seed, start, goal, abilities = rubric.abilities } = plan;
   const watch = new Watch(watching.checks, rubric);
@@ -87,7 +87,7 @@ function playAndWatch(
   let stopped: Error | undefined;
   let isComplete = false;
   try {
-    const run = emptyRunOf(script, startingFrom(start, node), seed);
+    const run = createTrialRun(script, withStartOnDisk(start, node), seed);
     acts = run.acts;
     watch.begin(run, watching.alsoWatched);
     run.listen(({ error }) => {
@@ -97,14 +97,14 @@ function playAndWatch(
       // A node that throws has done nothing in that step. Trials stop as soon as a run has a violation.
       run.violation = goal ? undefined : watch.unsafe;
       if (error !== undefined && throws.length >= watching.maxThrows) throw new Abandoned(error);
-      const flood = floodReason(run);
+      const flood = findFloodReason(run);
       if (flood !== undefined) throw new FloodError(flood);
     });
     script.play(run, seed, abilities);
     isComplete = throws.length === 0 && !watch.unread;
   } catch (error) {
     // After a loss that the protocol itself allows, nothing can be expected any more.
-    const isExcused = error instanceof Missed && (watch.isExcused || !goal);
+    const isExcused = error instanceof MissedGoalError && (watch.isExcused || !goal);
     if (!isExcused) stopped = error instanceof Error ? error : new Error(String(error));
   }
   const [threw] = throws;

@@ -6,7 +6,7 @@ import type { Assignment } from '../../chapter/assignment.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import type { Lookahead, PassedRuns } from './lookahead.ts';
 import { planRuns } from './plans.ts';
-import { endsWell, selectChecksForNode } from './play.ts';
+import { hasEndedCleanly, selectChecksForNode } from './play.ts';
 import type { Verdict } from './verdict.ts';
 
 /** An upper bound on a rubric's runs, which sets the size of the shared memory. */
@@ -27,7 +27,7 @@ const firstClean = 3;
 const memoryBytes = Int32Array.BYTES_PER_ELEMENT * (firstClean + maxPlans);
 
 /** What two threads share to know of each other. */
-export const newPrecheckMemory = (): SharedArrayBuffer => new SharedArrayBuffer(memoryBytes);
+export const createPrecheckMemory = (): SharedArrayBuffer => new SharedArrayBuffer(memoryBytes);
 
 interface PrecheckOptions {
   /** Given if two threads take part. */
@@ -53,7 +53,7 @@ export class Precheck {
   }
 
   /** The judge has come to the run at this place. Returns whether it may skip it. */
-  reaches(place: number): boolean {
+  advanceAndMaySkip(place: number): boolean {
     Atomics.store(this.cells, judged, place);
     const maySkip = this.isClean(place) && !this.isNearLimit;
     this.hasSpared ||= maySkip;
@@ -61,7 +61,7 @@ export class Precheck {
   }
 
   /** Whether the node must be judged again without help. A skipped run may have used up a limit, or shown a field that seems to be lacking. */
-  mayHaveChanged({ contract }: Verdict): boolean {
+  mayHaveChangedVerdict({ contract }: Verdict): boolean {
     return this.hasSpared && (this.isNearLimit || contract !== undefined);
   }
 
@@ -83,7 +83,12 @@ export class Precheck {
   }
 
   /** Plays the runs from the last one backward, until it reaches the one that the judge is playing. */
-  screen(assignment: Assignment, submitted: RaftNode, seed: number, lookahead: Lookahead): void {
+  playRunsBackward(
+    assignment: Assignment,
+    submitted: RaftNode,
+    seed: number,
+    lookahead: Lookahead,
+  ): void {
     const { rubric } = assignment;
     const node = new ValidatingNode(submitted, assignment);
     const checks = selectChecksForNode(node, rubric);
@@ -94,7 +99,7 @@ export class Precheck {
       // A node can also fail while a check probes it, which the run's outcome doesn't show.
       if (node.broken !== undefined || node.gap !== undefined || node.limit) return;
       Atomics.store(this.cells, percentUsed, Math.ceil(100 * this.shareUsed()));
-      if (played.broken.size === 0 && node.isFaultless && endsWell(plan, played))
+      if (played.broken.size === 0 && node.isFaultless && hasEndedCleanly(plan, played))
         Atomics.store(this.cells, firstClean + place, 1);
     }
   }

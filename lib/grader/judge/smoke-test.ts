@@ -5,13 +5,13 @@ import type { Assignment } from '../../chapter/assignment.ts';
 import type { Verdict } from './verdict.ts';
 import type { Plan } from './plans.ts';
 import { planRuns } from './plans.ts';
-import { play } from './play.ts';
+import { playPlan } from './play.ts';
 
 /** The step budget of a smoke test, about a tenth of the longest grading. Nine of ten known mistakes show within it. */
 const maxSteps = 3000;
 
 /** The options that make `assess` run only a smoke test. */
-export const smokeTestOptions = (assignment: Assignment) => ({
+export const buildSmokeTestOptions = (assignment: Assignment) => ({
   plans: shortestPlans(assignment),
   stopsAtFailure: true,
 });
@@ -29,7 +29,7 @@ function shortestPlans(assignment: Assignment): readonly Plan[] {
   const known = shortest.get(name);
   if (known) return known;
   const lengthOf = (plan: Plan) =>
-    play(plan, node, rubric, { checks: [], maxThrows: 1 }).acts.length;
+    playPlan(plan, node, rubric, { checks: [], maxThrows: 1 }).acts.length;
   let steps = 0;
   // Without the drawn runs, the seed makes no difference.
   const all = planRuns(assignment, 0).map((plan, place) => ({ ...plan, place }));

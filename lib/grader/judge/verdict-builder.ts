@@ -5,7 +5,7 @@ import type { Check, Stake } from '../../checks/stakes.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
 import type { Schedule } from '../../search/shorten.ts';
 import type { ShortRun, Trial } from '../../trials/trial.ts';
-import { Missed } from '../../trials/trial.ts';
+import { MissedGoalError } from '../../trials/trial.ts';
 import type { Plan } from './plans.ts';
 import type { RunOutcome } from './play.ts';
 import { FloodError } from './play.ts';
@@ -80,14 +80,17 @@ export class VerdictBuilder {
   }
 }
 
-export const scheduleOf = ({ script, seed, start }: Plan, { acts }: RunOutcome): Schedule => ({
+export const buildPlayedSchedule = (
+  { script, seed, start }: Plan,
+  { acts }: RunOutcome,
+): Schedule => ({
   nodes: script.nodes(seed),
   acts,
   ...(start && { start }),
 });
 
 const upTo = (violation: Violation, plan: Plan, played: RunOutcome) => ({
-  ...scheduleOf(plan, played),
+  ...buildPlayedSchedule(plan, played),
   acts: played.acts.slice(0, violation.later.step),
   plan,
   violation,
@@ -116,12 +119,12 @@ function failureIn(
   }
   if (!stopped) return undefined;
   const failure = {
-    ...scheduleOf(plan, played),
+    ...buildPlayedSchedule(plan, played),
     kind: 'miss',
     plan,
     problem: stopped.message,
   } as const;
-  if (!(stopped instanceof Missed))
+  if (!(stopped instanceof MissedGoalError))
     return { ...failure, harm: 'The cluster cannot go on.', error: stopped };
   const { symptom, expectation } = stopped;
   return { ...failure, symptom, harm: symptom.harm, ...(expectation && { expectation }) };

@@ -33,7 +33,7 @@ export interface Verdict {
 }
 
 /** The failure to show first: a safety violation, or else the first missed goal, or else a departure from the paper. */
-export const worstFailure = ({ unsafe, missed, departures }: Verdict): Failure | undefined =>
+export const findWorstFailure = ({ unsafe, missed, departures }: Verdict): Failure | undefined =>
   unsafe ?? [...missed.values(), ...departures][0];
 
 /** A node stops working in the random runs that it cannot know. */

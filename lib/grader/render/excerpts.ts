@@ -1,6 +1,6 @@
 // Lays out the code of a problem for a terminal. If rows are short, they go to the lines that run and that the student wrote, in whichever function.
 
-import { plainText, styled, wrap } from '../../terminal/text.ts';
+import { stripStyles, applyStyle, wrapToColumns } from '../../terminal/text.ts';
 import type { ShownCode } from '../../exercise/problem.ts';
 
 interface Excerpts {
@@ -27,7 +27,7 @@ interface Listing {
   readonly lines: readonly Line[];
 }
 
-export const clean = (text: string) => plainText(text.replaceAll('\t', '  '));
+export const cleanTerminalText = (text: string) => stripStyles(text.replaceAll('\t', '  '));
 
 export function layOutExcerpts(code: readonly ShownCode[], columns: number): Excerpts {
   const listings = code.map((each, place) => listingOf(each, place, columns));
@@ -57,7 +57,7 @@ const digitsOf = ({ line, lines }: ShownCode) =>
   Math.max(3, String(line + lines.length - 1).length);
 
 const gutter = (text: string, code: ShownCode) =>
-  styled('quiet', `${text.padStart(digitsOf(code))} │ `);
+  applyStyle('quiet', `${text.padStart(digitsOf(code))} │ `);
 
 /** The place of an error has its heading even without code. */
 const isPlace = ({ lines, markedLine }: ShownCode) =>
@@ -74,15 +74,16 @@ function listingOf(code: ShownCode, place: number, columns: number): Listing {
     return suppliedLines?.includes(number) ? ranks.supplied : ranks.own;
   };
   const rankOfLine = lines.map((text, index) => rankOf(line + index, text));
-  const all = lines.map(clean).map((text, index) => {
+  const all = lines.map(cleanTerminalText).map((text, index) => {
     const number = line + index;
     const indent = ' '.repeat(Math.min(text.search(/\S|$/), columns / 4));
-    const mark = number === markedLine ? styled('bad', '>') : ' ';
+    const mark = number === markedLine ? applyStyle('bad', '>') : ' ';
     const width = columns - digitsOf(code) - indent.length - 4;
-    const rows = wrap(text.trim(), text.trim().length > width ? width - 2 : width).map((row, at) =>
-      at === 0
-        ? `${mark}${gutter(String(number), code)}${indent}${row}`
-        : ` ${gutter('', code)}${indent}  ${row}`,
+    const rows = wrapToColumns(text.trim(), text.trim().length > width ? width - 2 : width).map(
+      (row, at) =>
+        at === 0
+          ? `${mark}${gutter(String(number), code)}${indent}${row}`
+          : ` ${gutter('', code)}${indent}  ${row}`,
     );
     const rank = rankOf(number, text);
     const between = rankOfLine.slice(...[index, focus - line].toSorted((a, b) => a - b));
@@ -112,7 +113,10 @@ function fold(
     const { file, line, markedLine = line } = first.code;
     const shown = [first, ...others.filter(({ lines }) => lines.some(isKept))];
     const labels = shown.flatMap(({ code }) => code.label ?? []).join(', ');
-    const heading = wrap(clean(`${file}:${markedLine} ${labels}`.trimEnd()), columns);
+    const heading = wrapToColumns(
+      cleanTerminalText(`${file}:${markedLine} ${labels}`.trimEnd()),
+      columns,
+    );
     const rows = shown.flatMap(({ lines }, at) => keptRows(lines, kept, at > 0));
     const all = [first, ...others].flatMap(({ lines }) => lines);
     const missing = all
@@ -120,7 +124,7 @@ function fold(
       .filter(({ rank }) => rank === ranks.own).length;
     const count = ` ${gutter('…', first.code)}${missing} more ${missing === 1 ? 'line' : 'lines'}`;
     return [
-      ...heading.map((row) => styled('strong', row)),
+      ...heading.map((row) => applyStyle('strong', row)),
       ...rows,
       ...(rows.length > 0 && missing > 0 ? [count] : []),
     ];

@@ -1,7 +1,7 @@
 // Lays out a diagnostic as the full text of a result. `grade`, the result formats, and TAP show it.
 
-import type { Diagnostic, Note, NoteKind } from '../describe/diagnostic.ts';
-import { priorities } from '../describe/diagnostic.ts';
+import type { Diagnostic, DiagnosticNote, NoteKind } from '../describe/diagnostic.ts';
+import { notePriorities } from '../describe/diagnostic.ts';
 import { formatFact } from '../describe/sentences.ts';
 import { countMarkedRows, layOutSteps, wrapWords } from './steps.ts';
 
@@ -31,9 +31,9 @@ export function renderFullText(
   { headline, notes, steps = [] }: Diagnostic,
   omittedKind?: NoteKind,
 ) {
-  const shown = new Set<Note>();
+  const shown = new Set<DiagnosticNote>();
   let rows = countRows(headline);
-  for (const priority of priorities) {
+  for (const priority of notePriorities) {
     for (const note of notes) {
       if (note.priority !== priority || note.kind === omittedKind) continue;
       if (note.kind === 'event' && steps.some(({ step }) => step === note.step)) continue;
@@ -61,7 +61,7 @@ export function renderFullText(
 }
 
 /** The harm begins a new paragraph, unless it is the first note. */
-function formatNote({ kind, text, step }: Note, position?: number): string {
+function formatNote({ kind, text, step }: DiagnosticNote, position?: number): string {
   if (kind === 'harm' && position !== 0) return `\n${text}`;
   if (!indentedKinds.includes(kind)) return text;
   return `  ${step === undefined ? text : formatFact({ step, says: text })}`;

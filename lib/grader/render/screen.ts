@@ -1,8 +1,8 @@
 // Lays out a problem for a terminal, as a compiler does an error. If rows are short, prose gives way to code.
 
-import { fitted, wrap } from '../../terminal/text.ts';
+import { fitToWidth, wrapToColumns } from '../../terminal/text.ts';
 import type { Problem } from '../../exercise/problem.ts';
-import { clean, layOutExcerpts } from './excerpts.ts';
+import { cleanTerminalText, layOutExcerpts } from './excerpts.ts';
 import { countMarkedRows, layOutSteps } from './steps.ts';
 
 interface Room {
@@ -104,14 +104,14 @@ export function layOutProblem(
     .filter((block) => block.length > 0);
   return blocks
     .flatMap((block, index) => (index > 0 && index <= free() ? ['', ...block] : block))
-    .map((line) => fitted(line, columns));
+    .map((line) => fitToWidth(line, columns));
 }
 
 /** The text after a lead. Its further rows have the same indentation, or `indent`. */
 const hanging = (lead: string, text: string, columns: number, indent = '  ') =>
   text
     .split('\n')
-    .flatMap((line) => wrap(clean(line), columns - indent.length))
+    .flatMap((line) => wrapToColumns(cleanTerminalText(line), columns - indent.length))
     .map((row, index) => `${index === 0 ? lead : indent}${row}`);
 
 const cut = (lines: readonly string[], rows: number) =>

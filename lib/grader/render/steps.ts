@@ -29,7 +29,7 @@ export const countMarkedRows = (steps: readonly ToldStep[], columns: number): nu
 
 const selectMarked = (steps: readonly ToldStep[]) => steps.filter(({ isSuspect }) => isSuspect);
 
-export const inRunOrder = (steps: readonly ToldStep[]): ToldStep[] =>
+export const sortInRunOrder = (steps: readonly ToldStep[]): ToldStep[] =>
   steps.toSorted((one, other) => one.step - other.step);
 
 /** If `isTight`, even a step that is told in full keeps only its evidence. */
@@ -37,7 +37,7 @@ function align(steps: readonly ToldStep[], columns: number, isTight: boolean): s
   const widest = (texts: readonly string[]) => Math.max(0, ...texts.map(({ length }) => length));
   const digits = widest(steps.map(({ step }) => String(step)));
   const nodeColumns = widest(steps.map(({ node }) => node));
-  return inRunOrder(steps).flatMap(({ step, node, rows, isInFull, isSuspect }) => {
+  return sortInRunOrder(steps).flatMap(({ step, node, rows, isInFull, isSuspect }) => {
     const labels = steps
       .flatMap((other) => (other.isInFull === isInFull ? other.rows : []))
       .flatMap(({ label, parts }) =>
@@ -57,7 +57,7 @@ function align(steps: readonly ToldStep[], columns: number, isTight: boolean): s
 
 function layOutRow({ label, parts }: StepRow, columns: number, isWhole: boolean): string[] {
   const linesIn = (room: number) =>
-    pack(punctuate(isWhole ? parts : selectParts(parts, room)), room);
+    pack(punctuateStepParts(isWhole ? parts : selectStepParts(parts, room)), room);
   const beside = columns - label.length - 2;
   return parts.length > 0 && beside >= minColumnsOfText
     ? hang(`${label}  `, linesIn(beside))
@@ -65,12 +65,13 @@ function layOutRow({ label, parts }: StepRow, columns: number, isWhole: boolean)
 }
 
 /** The evidence, and of the other parts those that take no further line. `…` stands for the rest. */
-export function selectParts(parts: readonly StepPart[], columns: number): StepPart[] {
+export function selectStepParts(parts: readonly StepPart[], columns: number): StepPart[] {
   const shown = (kept: readonly StepPart[]) => [
     ...parts.filter((part) => kept.includes(part)),
     ...(kept.length < parts.length ? [{ text: '…', isEvidence: true }] : []),
   ];
-  const countLines = (kept: readonly StepPart[]) => pack(punctuate(shown(kept)), columns).length;
+  const countLines = (kept: readonly StepPart[]) =>
+    pack(punctuateStepParts(shown(kept)), columns).length;
   const evidence = parts.filter(({ isEvidence }) => isEvidence);
   const kept = evidence.length > 0 ? evidence : parts.slice(0, 1);
   const lines = countLines(kept);
@@ -81,7 +82,7 @@ export function selectParts(parts: readonly StepPart[], columns: number): StepPa
 }
 
 /** The parts as the items of a list. One that ends with a colon introduces the others. */
-export const punctuate = (parts: readonly StepPart[]): string[] =>
+export const punctuateStepParts = (parts: readonly StepPart[]): string[] =>
   parts.map(({ text }, at) => (at === parts.length - 1 || text.endsWith(':') ? text : `${text},`));
 
 /** A line breaks between items if it can, so that a field stays beside its value. */

@@ -3,7 +3,7 @@
 import type { TraceHeader } from '../../trace/trace.ts';
 import type { Diagnostic, NoteKind } from '../describe/diagnostic.ts';
 import { selectNotes } from '../describe/diagnostic.ts';
-import { asSentence, formatFacts } from '../describe/sentences.ts';
+import { clauseToSentence, formatFacts } from '../describe/sentences.ts';
 
 export function renderFindings(
   diagnostic: Diagnostic,
@@ -36,7 +36,7 @@ function renderCause(diagnostic: Diagnostic) {
   const details = [`here, ${event.text}`, ...pick('value')]
     .filter(({ length }) => length <= maxCharactersOfDetail)
     .slice(0, 4)
-    .map(asSentence);
+    .map(clauseToSentence);
   const parts = [pick('mistake', 'doubt'), pick('rule'), details, pick('alternative')];
   return [{ step: event.step, title: 'This step shows the cause', says: parts.flat().join(' ') }];
 }

@@ -6,13 +6,13 @@ import type { RaftNode } from '../../node/contract.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { chapterOf } from '../../chapter/assignment.ts';
 import { recordRun } from '../../chapter/scenario.ts';
-import { startingFrom } from '../../chapter/start.ts';
+import { withStartOnDisk } from '../../chapter/start.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import { renderFindings } from './render.ts';
 import type { Failure } from '../judge/verdict.ts';
 import { paperTest, safetyTest } from '../score/score.ts';
-import { describe } from '../describe/describe.ts';
+import { buildDiagnostic } from '../describe/describe.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
 
 /** Replays a failure into a trace. Undefined if there is no run, because the node cannot even start, no longer answers, or returns what JSON cannot hold. */
@@ -34,7 +34,7 @@ function recordOrThrow(
 ): Trace | undefined {
   const { nodes, start, acts, violation, check, plan } = failure;
   const miss = failure.kind === 'miss' ? failure : undefined;
-  const diagnostic = describe(assignment, { shortest: failure, ...(cause && { cause }) });
+  const diagnostic = buildDiagnostic(assignment, { shortest: failure, ...(cause && { cause }) });
   const { ending } = diagnostic;
   if (!ending || acts.length === 0) return undefined;
   const chapter = chapterOf(assignment);
@@ -53,7 +53,7 @@ function recordOrThrow(
       about: ending.harm,
       outcome: { says: ending.summary, nodes: {} },
     },
-    startingFrom(start, explainedOnlyIfSame(keeper, chapter.node)),
+    withStartOnDisk(start, dropFiredRulesIfDifferent(keeper, chapter.node)),
     {
       nodes,
       // An empty `start` makes the trace say that the nodes do not start fresh.
@@ -82,7 +82,7 @@ function recordOrThrow(
 }
 
 /** The stepper explains a step that names its rules by our conditions. That is true only if our node does the same. */
-export const explainedOnlyIfSame = (node: RaftNode, ours: RaftNode): RaftNode => ({
+export const dropFiredRulesIfDifferent = (node: RaftNode, ours: RaftNode): RaftNode => ({
   init: (...given) => node.init(...given),
   step(before, event) {
     const result = node.step(before, event);

@@ -1,33 +1,35 @@
 // Adds to the results of a program that the clock has stopped what the runs had found until then. It changes no points.
 
 import type { Assignment } from '../../chapter/assignment.ts';
-import { describe } from '../describe/describe.ts';
+import { buildDiagnostic } from '../describe/describe.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
 import { renderFullText } from '../render/render.ts';
-import type { Crash } from '../sandbox/errors.ts';
-import type { Test } from '../score/score.ts';
+import type { ProgramCrash } from '../sandbox/errors.ts';
+import type { GradedTest } from '../score/score.ts';
 import { paperTest, safetyTest } from '../score/score.ts';
 import type { UnscoredResult } from './manifest.ts';
 
 /** A failure goes only to its own test. The program answers no more, so no run is shrunk or diagnosed. */
-export function withFindingsBeforeTimeout(
+export function addFindingsBeforeTimeout(
   assignment: Assignment,
   results: readonly UnscoredResult[],
   { unsafe, missed, departures }: Verdict,
-  crash: Crash | undefined,
+  crash: ProgramCrash | undefined,
 ): UnscoredResult[] {
-  const worstFirst: [Test, Failure | undefined][] = [
+  const worstFirst: [GradedTest, Failure | undefined][] = [
     [safetyTest, unsafe],
     ...missed,
     [paperTest, departures.find(isOwnMistake)],
   ];
   const findings = worstFirst.flatMap(([{ name }, failure]) => {
     if (!failure || !isOwnMistake(failure)) return [];
-    const { verdict, details } = renderFullText(describe(assignment, { undiagnosed: failure }));
+    const { verdict, details } = renderFullText(
+      buildDiagnostic(assignment, { undiagnosed: failure }),
+    );
     const says = `Before the time was up, this test had already failed: ${verdict}`;
     return { id: `${assignment.name}/${name}`, says, details };
   });
-  const [place] = crash?.places ?? [];
+  const [place] = crash?.locations ?? [];
   const where = place ? ` at ${place.file}:${place.line}` : '';
   const crashed = crash ? [`Before the time was up, it crashed${where}: ${crash.says}`] : [];
   return results.map((result) => {

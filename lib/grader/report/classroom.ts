@@ -1,14 +1,14 @@
 // The result that GitHub Classroom's reporter reads: https://github.com/classroom-resources/autograding-grading-reporter
 
 import type { Report, TestResult } from './report.ts';
-import { isPassed, scoreOf } from './report.ts';
-import { explainTest, cleanLine } from './clean.ts';
+import { isPassed, computeScore } from './report.ts';
+import { explainTest, sanitizeLine } from './sanitize.ts';
 
 /** An environment variable holds the result in base64, and Linux allows it 128 KiB. */
 const maxCharacters = 90_000;
 
 /** The report for GitHub Classroom: JSON in ASCII, with less of each test's details when there is too much. */
-export function writeClassroom(report: Report): string {
+export function formatClassroomReport(report: Report): string {
   for (const limit of [4000, 1000, 250]) {
     const text = json(report, limit);
     if (text.length <= maxCharacters) return text;
@@ -17,8 +17,8 @@ export function writeClassroom(report: Report): string {
 }
 
 /** The line for the file that `$GITHUB_OUTPUT` names: the step's output `result`. */
-export const classroomOutput = (report: Report): string =>
-  `result=${Buffer.from(writeClassroom(report)).toString('base64')}\n`;
+export const formatClassroomOutput = (report: Report): string =>
+  `result=${Buffer.from(formatClassroomReport(report)).toString('base64')}\n`;
 
 function json(report: Report, limit: number): string {
   const { error, tests } = report;
@@ -26,7 +26,7 @@ function json(report: Report, limit: number): string {
   const result = {
     version: 1,
     status: nothingRan ? 'error' : tests.every(isPassed) ? 'pass' : 'fail',
-    max_score: scoreOf(tests).maxPoints,
+    max_score: computeScore(tests).maxPoints,
     tests: tests.map((test) =>
       testOf(error === undefined ? test : { ...test, details: error }, limit),
     ),
@@ -43,13 +43,13 @@ const statuses = { passed: 'pass', failed: 'fail', missing: 'error' } as const;
 
 const testOf = (test: TestResult, limit: number) => ({
   // The name is the only text that the reporter prints for every test.
-  name: cleanLine(test.name) + (test.wasTooSlow ? ' (the clock decided)' : ''),
+  name: sanitizeLine(test.name) + (test.wasTooSlow ? ' (the clock decided)' : ''),
   status: statuses[test.status],
   score: test.points,
-  message: cleanLine(test.verdict, limit > 0 ? 300 : 60),
+  message: sanitizeLine(test.verdict, limit > 0 ? 300 : 60),
   // test_code is the only explanation that the reporter prints for a failed test.
   test_code: test.status === 'passed' || limit === 0 ? '' : explainTest(test, limit),
-  filename: cleanLine(test.file ?? ''),
+  filename: sanitizeLine(test.file ?? ''),
   line_no: test.line ?? 0,
   duration: test.milliseconds,
 });

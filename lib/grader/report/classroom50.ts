@@ -1,14 +1,14 @@
 // Classroom 50's result.json. https://github.com/foundation50/classroom50/wiki/Advanced-Autograding
 
 import type { Report, TestResult } from './report.ts';
-import { isPassed, scoreOf } from './report.ts';
-import { explainTest, cleanLine, cleanLines } from './clean.ts';
+import { isPassed, computeScore } from './report.ts';
+import { explainTest, sanitizeLine, sanitizeLines } from './sanitize.ts';
 
 /** The gradebook keeps the text of every test of every submission in one file. */
 const maxCharactersInDetails = 1000;
 
 /** The report for Classroom 50, whose runner says in `env` which submission this is. */
-export function writeClassroom50({ error, tests }: Report, env = process.env): string {
+export function formatClassroom50Report({ error, tests }: Report, env = process.env): string {
   const result = {
     schema: 'classroom50/result/v1',
     classroom: env.CLASSROOM,
@@ -33,7 +33,7 @@ export function writeClassroom50({ error, tests }: Report, env = process.env): s
 
 /** Classroom 50 rejects a fraction. The total is rounded by itself, so that the errors of many tests don't add up. */
 function wholePoints(tests: readonly TestResult[]) {
-  const { points, maxPoints } = scoreOf(tests);
+  const { points, maxPoints } = computeScore(tests);
   return { score: Math.round(points), 'max-score': Math.round(maxPoints) };
 }
 
@@ -41,11 +41,11 @@ const nothingRan = (error = 'No test ran.') => ({
   'test-name': 'The submission can be graded',
   passed: false,
   ...wholePoints([]),
-  output: cleanLines(error, maxCharactersInDetails),
+  output: sanitizeLines(error, maxCharactersInDetails),
 });
 
 const testOf = (test: TestResult) => ({
-  'test-name': cleanLine(test.name) || 'A test without a name',
+  'test-name': sanitizeLine(test.name) || 'A test without a name',
   passed: isPassed(test),
   ...wholePoints([test]),
   output: explainTest(test, maxCharactersInDetails),

@@ -2,23 +2,23 @@
 
 import type { Report } from './report.ts';
 import { redactHiddenTests } from './report.ts';
-import { writeClassroom } from './classroom.ts';
-import { writeClassroom50 } from './classroom50.ts';
-import { writeExercism } from './exercism.ts';
-import { writeGradescope } from './gradescope.ts';
-import { writeHtml } from './html.ts';
-import { writeJUnit } from './junit.ts';
-import { writeTap } from './tap.ts';
-import { writeText } from './text.ts';
+import { formatClassroomReport } from './classroom.ts';
+import { formatClassroom50Report } from './classroom50.ts';
+import { formatExercismReport } from './exercism.ts';
+import { formatGradescopeReport } from './gradescope.ts';
+import { formatHtmlReport } from './html.ts';
+import { formatJUnitReport } from './junit.ts';
+import { formatTapReport } from './tap.ts';
+import { formatTextReport } from './text.ts';
 
-export interface Format {
+export interface ReportFormat {
   /** The file extension, without the dot. */
   readonly extension: string;
   /** Serializes a report. It may be partial, with `missing` for the tests that haven't run. */
   readonly write: (report: Report) => string;
 }
 
-export const formatNames = [
+export const reportFormatNames = [
   'text',
   'html',
   'tap',
@@ -29,17 +29,18 @@ export const formatNames = [
   'exercism',
 ] as const;
 
-export type FormatName = (typeof formatNames)[number];
+export type ReportFormatName = (typeof reportFormatNames)[number];
 
-const redacted = (write: Format['write']) => (report: Report) => write(redactHiddenTests(report));
+const redacted = (write: ReportFormat['write']) => (report: Report) =>
+  write(redactHiddenTests(report));
 
-export const formats: Readonly<Record<FormatName, Format>> = {
-  text: { extension: 'txt', write: redacted(writeText) },
-  html: { extension: 'html', write: redacted(writeHtml) },
-  tap: { extension: 'tap', write: redacted(writeTap) },
-  gradescope: { extension: 'json', write: writeGradescope },
-  classroom: { extension: 'json', write: redacted(writeClassroom) },
-  classroom50: { extension: 'json', write: redacted(writeClassroom50) },
-  junit: { extension: 'xml', write: redacted(writeJUnit) },
-  exercism: { extension: 'json', write: redacted(writeExercism) },
+export const reportFormats: Readonly<Record<ReportFormatName, ReportFormat>> = {
+  text: { extension: 'txt', write: redacted(formatTextReport) },
+  html: { extension: 'html', write: redacted(formatHtmlReport) },
+  tap: { extension: 'tap', write: redacted(formatTapReport) },
+  gradescope: { extension: 'json', write: formatGradescopeReport },
+  classroom: { extension: 'json', write: redacted(formatClassroomReport) },
+  classroom50: { extension: 'json', write: redacted(formatClassroom50Report) },
+  junit: { extension: 'xml', write: redacted(formatJUnitReport) },
+  exercism: { extension: 'json', write: redacted(formatExercismReport) },
 };

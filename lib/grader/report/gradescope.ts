@@ -3,16 +3,16 @@
 import type { Report, TestResult } from './report.ts';
 import {
   groupTestsByChapter,
-  chapterNumber,
+  tryParseChapterNumber,
   isPassed,
   listGradedFiles,
   redactHiddenTests,
-  scoreOf,
+  computeScore,
 } from './report.ts';
-import { explainTest, cleanLine, cleanLines } from './clean.ts';
+import { explainTest, sanitizeLine, sanitizeLines } from './sanitize.ts';
 
 /** The report for Gradescope. All text is `text`: Gradescope renders no Markdown and no HTML in it. */
-export function writeGradescope(report: Report): string {
+export function formatGradescopeReport(report: Report): string {
   const { error, seed, tests } = report;
   const graded = [
     'Graded',
@@ -27,9 +27,9 @@ export function writeGradescope(report: Report): string {
   const milliseconds = tests.reduce((total, test) => total + test.milliseconds, 0);
   const results = {
     // Gradescope requires a total score if there are no tests.
-    score: scoreOf(tests).points,
+    score: computeScore(tests).points,
     execution_time: Math.round(milliseconds) / 1000,
-    ...(summary === undefined ? {} : { output: cleanLines(summary) }),
+    ...(summary === undefined ? {} : { output: sanitizeLines(summary) }),
     output_format: 'text',
     visibility: 'visible',
     // Only instructors see what a submission prints.
@@ -57,12 +57,12 @@ function forInstructor(test: TestResult) {
 }
 
 function testOf(test: TestResult, index: number) {
-  const chapter = chapterNumber(test.chapter);
+  const chapter = tryParseChapterNumber(test.chapter);
   return {
     score: test.points,
     max_score: test.maxPoints,
     status: isPassed(test) ? 'passed' : 'failed',
-    name: cleanLine(test.name),
+    name: sanitizeLine(test.name),
     name_format: 'text',
     ...(chapter === undefined ? {} : { number: `${chapter}.${index + 1}` }),
     output: explainTest(test),

@@ -1,16 +1,22 @@
 // The report as a page for a browser: every test that ran, what is wrong, and a picture of the run that shows it.
 
-import { markOf } from '../../trace/mark.ts';
+import { formatFileMark } from '../../trace/file-mark.ts';
 import type { Report, TestResult } from './report.ts';
 import {
   groupTestsByChapter,
   isPassed,
   listGradedFiles,
-  mainFailureOf,
+  findMainFailure,
   formatScore,
-  splitChaptersByRan,
+  splitChaptersByWhetherRan,
 } from './report.ts';
-import { explainTest, nameWithPoints, formatNotes, cleanLine, cleanLines } from './clean.ts';
+import {
+  explainTest,
+  formatNameWithPoints,
+  formatTestNotes,
+  sanitizeLine,
+  sanitizeLines,
+} from './sanitize.ts';
 import { escapeXml } from './junit.ts';
 import { formatChapterName } from './manifest.ts';
 import { splitOffPartialCredit } from './partial-credit.ts';
@@ -21,38 +27,40 @@ h3 + h3 { margin-top: -1em }
 figure { margin: 0; max-height: 80vh; overflow: auto }
 svg { max-width: 100%; height: auto }`;
 
-export function writeHtml(report: Report): string {
+export function formatHtmlReport(report: Report): string {
   const { submission, student = submission, seed, error, isUngraded, mainChapter, tests } = report;
-  const { ran, neverRan } = splitChaptersByRan(report);
+  const { ran, neverRan } = splitChaptersByWhetherRan(report);
   const urgency = (chapter: string, those: readonly TestResult[]) =>
     Number(chapter === mainChapter) + Number(hasFailure(those));
   const chapters = [...groupTestsByChapter(report)];
   const [[only] = []] = chapters.length === 1 ? chapters : [];
-  const topic = only === undefined ? 'Raft' : escapeXml(cleanLine(formatChapterName(only)));
+  const topic = only === undefined ? 'Raft' : escapeXml(sanitizeLine(formatChapterName(only)));
   const title = `${topic}: ${isUngraded ? 'not graded' : formatScore(tests)}`;
-  const files = listGradedFiles(report).map((file) => `<code>${escapeXml(cleanLine(file))}</code>`);
+  const files = listGradedFiles(report).map(
+    (file) => `<code>${escapeXml(sanitizeLine(file))}</code>`,
+  );
   const lines = [
     '<!doctype html>',
     '<html lang="en">',
     '<meta charset="utf-8">',
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
-    `<title>${title} (${escapeXml(cleanLine(student))})</title>`,
+    `<title>${title} (${escapeXml(sanitizeLine(student))})</title>`,
     `<style>${style}</style>`,
     `<h1>${title}</h1>`,
-    `<p>Submission: ${escapeXml(cleanLine(student))}</p>`,
+    `<p>Submission: ${escapeXml(sanitizeLine(student))}</p>`,
     ...(files.length > 0 ? [`<p>Graded: ${files.join(', ')}</p>`] : []),
-    ...(error === undefined ? [] : [`<pre>${escapeXml(cleanLines(error))}</pre>`]),
+    ...(error === undefined ? [] : [`<pre>${escapeXml(sanitizeLines(error))}</pre>`]),
     ...(isUngraded ? [] : ran)
       .toSorted((one, other) => urgency(...other) - urgency(...one))
       .flatMap(([chapter, those]) => [
-        `<h2>${only === undefined ? `${escapeXml(cleanLine(chapter))}: ${formatScore(those)}` : 'Tests'}</h2>`,
+        `<h2>${only === undefined ? `${escapeXml(sanitizeLine(chapter))}: ${formatScore(those)}` : 'Tests'}</h2>`,
         ...chapterLines(those),
       ]),
-    ...(isUngraded ? [] : neverRan).map((line) => `<p>${escapeXml(cleanLine(line, 1000))}</p>`),
+    ...(isUngraded ? [] : neverRan).map((line) => `<p>${escapeXml(sanitizeLine(line, 1000))}</p>`),
     ...(seed === undefined || isUngraded
       ? []
       : [`<p>Graded with <code>--seed ${seed}</code>.</p>`]),
-    markOf('result'),
+    formatFileMark('result'),
   ];
   return `${lines.join('\n')}\n`;
 }
@@ -70,7 +78,7 @@ const repeats = (test: TestResult, main: TestResult): boolean =>
 /** The main failure, the other failures, and then what passed. Tests that fail for one reason share its explanation. */
 function chapterLines(ofChapter: readonly TestResult[]): string[] {
   const { credit, tests } = splitOffPartialCredit(ofChapter);
-  const main = mainFailureOf(tests);
+  const main = findMainFailure(tests);
   const failed = tests
     .filter((test) => test !== main && !isPassed(test))
     .map((test) => ({
@@ -90,17 +98,17 @@ function chapterLines(ofChapter: readonly TestResult[]): string[] {
       .filter(isPassed)
       .flatMap((test) => [
         `<p>${headOf(test)}</p>`,
-        ...(test.details ? [`<p>${escapeXml(cleanLine(test.details, 1000))}</p>`] : []),
+        ...(test.details ? [`<p>${escapeXml(sanitizeLine(test.details, 1000))}</p>`] : []),
         ...noteLines(test),
       ]),
   ];
 }
 
 const headOf = (test: TestResult): string =>
-  `${isPassed(test) ? '✓' : '✗'} ${escapeXml(nameWithPoints(test))}`;
+  `${isPassed(test) ? '✓' : '✗'} ${escapeXml(formatNameWithPoints(test))}`;
 
 const noteLines = (test: TestResult): string[] =>
-  formatNotes(test).map((note) => `<p>${escapeXml(note)}</p>`);
+  formatTestNotes(test).map((note) => `<p>${escapeXml(note)}</p>`);
 
 function failureLines([test, ...others]: readonly [TestResult, ...TestResult[]]): string[] {
   return [

@@ -1,11 +1,11 @@
 // JUnit's XML, in the order and with the attributes of Jenkins' schema (xunit-plugin, junit-10.xsd).
 
 import type { Report, TestResult } from './report.ts';
-import { groupTestsByChapter, scoreOf } from './report.ts';
-import { explainTest, formatNotes, cleanLine, cleanLines } from './clean.ts';
+import { groupTestsByChapter, computeScore } from './report.ts';
+import { explainTest, formatTestNotes, sanitizeLine, sanitizeLines } from './sanitize.ts';
 
 /** The report as JUnit XML: a failed test is a failure, and one that never ran is an error. */
-export function writeJUnit(report: Report): string {
+export function formatJUnitReport(report: Report): string {
   const suites = [...groupTestsByChapter(report)].map(([chapter, tests]) =>
     suite(chapter, tests, report),
   );
@@ -13,7 +13,7 @@ export function writeJUnit(report: Report): string {
     '<?xml version="1.0" encoding="UTF-8"?>',
     ...element(
       'testsuites',
-      { name: cleanLine(report.submission), ...tally(report.tests) },
+      { name: sanitizeLine(report.submission), ...tally(report.tests) },
       suites.flat(),
     ),
     '',
@@ -22,19 +22,19 @@ export function writeJUnit(report: Report): string {
 
 function suite(chapter: string, tests: readonly TestResult[], { error, files }: Report): string[] {
   const file = files?.get(chapter);
-  const properties = Object.entries(scoreOf(tests)).flatMap(([name, value]) =>
+  const properties = Object.entries(computeScore(tests)).flatMap(([name, value]) =>
     element('property', { name, value: String(value) }),
   );
   const attributes = {
-    name: cleanLine(chapter),
+    name: sanitizeLine(chapter),
     // GitHub shows the failures beside this file.
-    ...(file !== undefined && { file: cleanLine(file) }),
+    ...(file !== undefined && { file: sanitizeLine(file) }),
     ...tally(tests),
   };
   return element('testsuite', attributes, [
     ...element('properties', {}, properties),
     ...tests.flatMap(testCase),
-    ...(error === undefined ? [] : [textElement('system-err', {}, cleanLines(error))]),
+    ...(error === undefined ? [] : [textElement('system-err', {}, sanitizeLines(error))]),
   ]);
 }
 
@@ -49,19 +49,19 @@ const seconds = (milliseconds: number): string => (milliseconds / 1000).toFixed(
 
 function testCase(test: TestResult): string[] {
   const attributes = {
-    name: cleanLine(test.name),
+    name: sanitizeLine(test.name),
     time: seconds(test.milliseconds),
-    classname: cleanLine(test.chapter),
+    classname: sanitizeLine(test.chapter),
   };
   return element('testcase', attributes, outcome(test));
 }
 
 function outcome(test: TestResult): string[] {
-  const about = { type: test.finding ? cleanLine(test.finding.rule) : test.status };
-  const message = cleanLine(test.verdict);
+  const about = { type: test.finding ? sanitizeLine(test.finding.rule) : test.status };
+  const message = sanitizeLine(test.verdict);
   switch (test.status) {
     case 'passed':
-      return test.notes ? [textElement('system-out', {}, formatNotes(test).join('\n'))] : [];
+      return test.notes ? [textElement('system-out', {}, formatTestNotes(test).join('\n'))] : [];
     case 'failed':
       return [textElement('failure', { ...about, message }, explainTest(test))];
     case 'missing':

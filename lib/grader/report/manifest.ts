@@ -6,7 +6,7 @@ import type { TestResult } from './report.ts';
 import { isPassed } from './report.ts';
 
 /** The points that each test is worth, by chapter and then by test, in the order of the file. */
-export interface Manifest {
+export interface PointsManifest {
   /** The manifest's path, for messages. */
   readonly file: string;
   readonly chapters: ReadonlyMap<string, ReadonlyMap<string, number>>;
@@ -15,9 +15,9 @@ export interface Manifest {
 }
 
 export const withTestNames = (
-  manifest: Manifest,
+  manifest: PointsManifest,
   tests: readonly Pick<TestResult, 'id' | 'name'>[],
-): Manifest => ({
+): PointsManifest => ({
   ...manifest,
   names: new Map([...(manifest.names ?? []), ...tests.map(({ id, name }) => [id, name] as const)]),
 });
@@ -26,7 +26,7 @@ export const withTestNames = (
 export type UnscoredResult = Omit<TestResult, 'points' | 'maxPoints'>;
 
 /** Reads `{ "03-voting": { "one-vote-a-term": 2 } }`: chapter, test, points. Throws UsageError if it is anything else. */
-export function validatePointsManifest(value: unknown, file: string): Manifest {
+export function validatePointsManifest(value: unknown, file: string): PointsManifest {
   const entriesOf = (each: unknown, what: string) => {
     if (isRecord(each)) return Object.entries(each);
     throw new UsageError(`${file}: expected ${what}`);
@@ -54,7 +54,7 @@ export function validatePointsManifest(value: unknown, file: string): Manifest {
  * is out of date.
  */
 export function assignPoints(
-  manifest: Manifest,
+  manifest: PointsManifest,
   chapters: readonly string[],
   results: readonly UnscoredResult[],
 ): TestResult[] {

@@ -5,14 +5,16 @@ import { countSurvived } from '../../exercise/attack-progress.ts';
 import type { TestResult } from './report.ts';
 import { isPassed } from './report.ts';
 
-/** The fraction is `shareByAttacks`. It says "built-in" because a course's own tests earn all or nothing. */
-export function sayPartialCredit(attacks: readonly AttackResult[]): string {
+/** The fraction is `computeAttackCredit`. It says "built-in" because a course's own tests earn all or nothing. */
+export function describePartialCredit(attacks: readonly AttackResult[]): string {
   const survived = countSurvived(attacks);
   return `The node survives ${survived} of ${attacks.length} attacks. The safety test counts as one more; until it passes, every other built-in test earns ${survived}/${attacks.length + 1} of its points, pass or fail.`;
 }
 
 /** If a course hides `safety`, another test carries that note. Some formats show only the notes on a failure. */
-export function withPartialCreditInView(tests: readonly TestResult[]): readonly TestResult[] {
+export function copyPartialCreditToVisibleTest(
+  tests: readonly TestResult[],
+): readonly TestResult[] {
   const credit = new Map<TestResult | undefined, readonly string[]>();
   for (const hidden of tests.filter(({ attacks, visibility }) => attacks && visibility)) {
     const shown = tests.filter(
@@ -34,7 +36,7 @@ export function splitOffPartialCredit(tests: readonly TestResult[]): {
   readonly tests: readonly TestResult[];
 } {
   const credit = tests.flatMap(({ attacks, notes = [] }) =>
-    attacks ? notes.filter((note) => note === sayPartialCredit(attacks)) : [],
+    attacks ? notes.filter((note) => note === describePartialCredit(attacks)) : [],
   );
   return {
     credit,

@@ -13,7 +13,7 @@ export interface BlamedRule {
 }
 
 /** `missing`: the list of points has the test, and it never ran. */
-export type Status = 'passed' | 'failed' | 'missing';
+export type TestStatus = 'passed' | 'failed' | 'missing';
 
 /** When Gradescope shows a hidden test. Every other format never does. */
 export const visibilities = ['hidden', 'after_due_date', 'after_published'] as const;
@@ -27,7 +27,7 @@ export interface TestResult {
   /** The display name: `Voting: one vote a term`. */
   readonly name: string;
   readonly chapter: string;
-  readonly status: Status;
+  readonly status: TestStatus;
   readonly points: number;
   readonly maxPoints: number;
   /** One line: what is wrong. */
@@ -111,7 +111,7 @@ export const timeLimitNote =
   'The clock decided this result: the node was stopped at a limit of time, even when it was graded alone. Another machine may give other points.';
 
 /** `timeLimitNote`, if any of these tests timed out. For formats that don't show the chapter's notes. */
-export const timeLimitNotes = (tests: readonly TestResult[]): string[] =>
+export const listTimeLimitNotes = (tests: readonly TestResult[]): string[] =>
   tests.some(({ wasTooSlow }) => wasTooSlow) ? [timeLimitNote] : [];
 
 export interface Score {
@@ -120,17 +120,17 @@ export interface Score {
 }
 
 /** The points of all these tests together, to a thousandth: 0.1 and 0.2 make 0.3. */
-export const scoreOf = (tests: readonly TestResult[]): Score => ({
-  points: sumOfPoints(tests.map(({ points }) => points)),
-  maxPoints: sumOfPoints(tests.map(({ maxPoints }) => maxPoints)),
+export const computeScore = (tests: readonly TestResult[]): Score => ({
+  points: sumPoints(tests.map(({ points }) => points)),
+  maxPoints: sumPoints(tests.map(({ maxPoints }) => maxPoints)),
 });
 
 export function formatScore(tests: readonly TestResult[]): string {
-  const { points, maxPoints } = scoreOf(tests);
+  const { points, maxPoints } = computeScore(tests);
   return `${points} of ${maxPoints} points`;
 }
 
-export const sumOfPoints = (numbers: readonly number[]): number =>
+export const sumPoints = (numbers: readonly number[]): number =>
   Math.round(numbers.reduce((total, each) => total + each, 0) * 1000) / 1000;
 
 /** The tests of each chapter, chapters and tests in the order of the report. */
@@ -148,13 +148,13 @@ export function groupTestsByChapter({ tests }: Report): ReadonlyMap<string, read
 export const listGradedFiles = ({ files }: Report): string[] => [...new Set(files?.values())];
 
 /** The number a chapter starts with: 3 for `03-voting`; undefined when there is none. */
-export function chapterNumber(chapter: string): number | undefined {
+export function tryParseChapterNumber(chapter: string): number | undefined {
   const [digits] = /^\d+/.exec(chapter) ?? [];
   return digits === undefined ? undefined : Number(digits);
 }
 
 /** The failure to look at first; when nothing fails, the first test that never ran and says why. */
-export const mainFailureOf = <
+export const findMainFailure = <
   Test extends Pick<TestResult, 'isMain' | 'finding' | 'status' | 'details'>,
 >(
   tests: readonly Test[],
@@ -164,11 +164,11 @@ export const mainFailureOf = <
   tests.find(({ status, details }) => status === 'missing' && details !== '');
 
 /** The failure to look at first in a whole report, preferably from its `mainChapter`. */
-export const mainFailureIn = ({ tests, mainChapter }: Report): TestResult | undefined =>
-  mainFailureOf(tests.filter(({ chapter }) => chapter === mainChapter)) ?? mainFailureOf(tests);
+export const findMainFailureInReport = ({ tests, mainChapter }: Report): TestResult | undefined =>
+  findMainFailure(tests.filter(({ chapter }) => chapter === mainChapter)) ?? findMainFailure(tests);
 
 /** Splits the chapters into those that ran and those that didn't. The latter get one line of text per reason. */
-export function splitChaptersByRan(report: Report): {
+export function splitChaptersByWhetherRan(report: Report): {
   readonly ran: readonly (readonly [chapter: string, tests: readonly TestResult[]])[];
   readonly neverRan: readonly string[];
 } {

@@ -5,20 +5,23 @@ import type { UnscoredResult } from './manifest.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
 import type { Cause } from '../diagnose/evidence.ts';
-import { tapeCodeForCheck, tapeCodeForGoal } from './tape-code.ts';
+import { formatCheckAssertion, formatGoalAssertion } from './tape-code.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
-import type { Test } from '../score/score.ts';
-import { paperTest, safetyTest, score, testsOf } from '../score/score.ts';
-import { describe } from '../describe/describe.ts';
+import type { GradedTest } from '../score/score.ts';
+import { paperTest, safetyTest, scoreVerdict, listGradedTests } from '../score/score.ts';
+import { buildDiagnostic } from '../describe/describe.ts';
 import { findThrowStack } from '../diagnose/throw-stack.ts';
 import { renderFullText, renderProblem } from '../render/render.ts';
-import type { Source } from '../describe/source.ts';
+import type { GradedSource } from '../describe/source.ts';
 import { locateCause } from '../describe/source.ts';
-import { describeUncharged } from '../describe/sentences.ts';
+import { describeUnchargedFailure } from '../describe/sentences.ts';
 
 /** The result of a test in which nothing went wrong. */
-export const passingResult = (assignment: Assignment, { name, title }: Test): UnscoredResult => ({
+export const buildPassingResult = (
+  assignment: Assignment,
+  { name, title }: GradedTest,
+): UnscoredResult => ({
   id: `${assignment.name}/${name}`,
   name: `${assignment.title}: ${title}`,
   chapter: assignment.name,
@@ -29,13 +32,13 @@ export const passingResult = (assignment: Assignment, { name, title }: Test): Un
 });
 
 /** A result for each test, all with the same verdict. */
-export const failAll = (
+export const failAllTests = (
   assignment: Assignment,
   verdict: string,
   more: Partial<UnscoredResult> = {},
 ): UnscoredResult[] =>
-  testsOf(assignment).map((test) => ({
-    ...passingResult(assignment, test),
+  listGradedTests(assignment).map((test) => ({
+    ...buildPassingResult(assignment, test),
     status: 'failed',
     verdict,
     ...more,
@@ -49,7 +52,7 @@ export interface ResultContext {
   readonly shown?:
     | Pick<UnscoredResult, 'picture' | 'command' | 'trace' | 'notes' | 'debug'>
     | undefined;
-  readonly source?: Source | undefined;
+  readonly source?: GradedSource | undefined;
   /** The node that was judged. A verdict asks it what its functions return. */
   readonly node?: RaftNode;
   /** The node, with errors that say where they were thrown. */
@@ -66,24 +69,26 @@ export function buildTestResults(
 ): UnscoredResult[] {
   const { contract, gap, departures, differences, milliseconds } = verdict;
   if (gap !== undefined)
-    return failAll(assignment, `The rule ${gap} is still to be written.`, { waitsForTodo: true });
+    return failAllTests(assignment, `The rule ${gap} is still to be written.`, {
+      waitsForTodo: true,
+    });
   if (contract !== undefined) {
     const { causeOfContract: cause, source } = context;
     const says = `it does not keep the contract: ${contract}`;
-    if (!cause) return failAll(assignment, says);
-    const diagnostic = describe(assignment, { breach: says, cause }, source);
-    return failAll(assignment, says, {
+    if (!cause) return failAllTests(assignment, says);
+    const diagnostic = buildDiagnostic(assignment, { breach: says, cause }, source);
+    return failAllTests(assignment, says, {
       ...renderFullText(diagnostic),
       problem: renderProblem(diagnostic),
       ...locateCause(cause, source),
     });
   }
   const resultOf = (
-    test: Test,
+    test: GradedTest,
     failure: Failure | string | undefined,
     took = 0,
   ): UnscoredResult => ({
-    ...passingResult(assignment, test),
+    ...buildPassingResult(assignment, test),
     code: codeOf(assignment, test),
     milliseconds: Math.round(took),
     ...(failure !== undefined && {
@@ -92,27 +97,27 @@ export function buildTestResults(
     }),
   });
   const { goals } = assignment.rubric;
-  const outcomes = score(assignment, verdict, context.waived);
+  const outcomes = scoreVerdict(assignment, verdict, context.waived);
   const paper = outcomes.get(paperTest);
   const safety = outcomes.get(safetyTest);
-  const uncharged = departures.filter((each) => each !== paper).map(describeUncharged);
+  const uncharged = departures.filter((each) => each !== paper).map(describeUnchargedFailure);
   // If `paper` passes only because a missed goal has cost points already, the departures are listed under that goal.
   const missed = paper === undefined && uncharged.length > 0 ? [...verdict.missed.keys()] : [];
   const charged = missed.find(({ name }) => !context.waived?.includes(name)) ?? missed[0];
   const notes = [
     ...(context.notes ?? []),
     ...(charged ? [] : uncharged),
-    ...differences.map(describeUncharged),
+    ...differences.map(describeUnchargedFailure),
   ];
   return [
     ...goals.map((goal) =>
-      withNotes(
+      appendResultNotes(
         resultOf(goal, outcomes.get(goal), milliseconds.get(goal)),
         goal === charged ? [notChargedTwice, ...uncharged] : [],
       ),
     ),
     {
-      ...withNotes(resultOf(paperTest, paper), notes),
+      ...appendResultNotes(resultOf(paperTest, paper), notes),
       ...(charged && { details: describeLeftOut(charged) }),
     },
     {
@@ -135,21 +140,24 @@ function describeCoverage({ rubric, untested }: Assignment, { covered }: Verdict
   return untested === undefined ? coverage : `${coverage} ${untested}`;
 }
 
-export const withNotes = (result: UnscoredResult, notes: readonly string[]): UnscoredResult =>
+export const appendResultNotes = (
+  result: UnscoredResult,
+  notes: readonly string[],
+): UnscoredResult =>
   notes.length > 0 ? { ...result, notes: [...(result.notes ?? []), ...notes] } : result;
 
-function codeOf({ rubric: { checks } }: Assignment, test: Test): string {
-  if (test === safetyTest) return checks.filter(isAboutSafety).map(tapeCodeForCheck).join('\n');
-  if (test !== paperTest) return tapeCodeForGoal(test);
+function codeOf({ rubric: { checks } }: Assignment, test: GradedTest): string {
+  if (test === safetyTest) return checks.filter(isAboutSafety).map(formatCheckAssertion).join('\n');
+  if (test !== paperTest) return formatGoalAssertion(test);
   return checks
     .filter(({ stake }) => stake === 'departure')
-    .map(tapeCodeForCheck)
+    .map(formatCheckAssertion)
     .join('\n');
 }
 
 const notChargedTwice = `The node also departs from the paper, as follows. That costs no extra points in "${paperTest.title}", because the same mistake may be why it misses a goal.`;
 
-const describeLeftOut = ({ title }: Test) =>
+const describeLeftOut = ({ title }: GradedTest) =>
   `This test doesn't count the departures listed under "${title}", so that no mistake costs twice. They still need a repair.`;
 
 function reportFailure(
@@ -158,10 +166,10 @@ function reportFailure(
   { diagnosis, shown, source, node, traced }: ResultContext,
 ): Partial<UnscoredResult> {
   if (typeof failure === 'string') return { verdict: failure };
-  const isMain = diagnosis?.of === failure;
+  const isMain = diagnosis?.original === failure;
   const thrownAt = traced ? findThrowStack(traced, isMain ? diagnosis.shortest : failure) : [];
   const subject = isMain ? diagnosis : { undiagnosed: failure };
-  const diagnostic = describe(assignment, subject, source, thrownAt, node);
+  const diagnostic = buildDiagnostic(assignment, subject, source, thrownAt, node);
   if (!isMain) return { ...renderFullText(diagnostic), ...thrownAt[0] };
   const { cause } = diagnosis;
   return {
@@ -183,7 +191,7 @@ function reportFailure(
 }
 
 /** A pass of `safety` counts only once every rule is the student's. */
-export const waitingForTodo = (
+export const markWaitingForTodo = (
   safety: UnscoredResult,
   unwritten: readonly string[],
 ): UnscoredResult => ({
@@ -195,7 +203,7 @@ export const waitingForTodo = (
 });
 
 /** The results of an exercise in which our rules stood in for some. Where no attacks decide, a pass earns the share of the rules that are written. */
-export function asUnfinished(
+export function markResultsUnfinished(
   results: readonly UnscoredResult[],
   unwritten: readonly string[],
   gaps: number,
@@ -205,7 +213,7 @@ export function asUnfinished(
   return results.map((result) => {
     if (result.status !== 'passed' || result.share !== undefined) return result;
     return result.id.endsWith(`/${safetyTest.name}`)
-      ? waitingForTodo(result, unwritten)
+      ? markWaitingForTodo(result, unwritten)
       : { ...result, share, details: `${result.details} ${whyShare}`.trimStart() };
   });
 }

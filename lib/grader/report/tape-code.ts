@@ -5,10 +5,10 @@ import type { Trial } from '../../trials/trial.ts';
 
 const quoted = (text: string) => `'${text.replaceAll("'", "\\'")}'`;
 
-export const tapeCodeForGoal = ({ name }: Pick<Trial, 'name'>): string =>
+export const formatGoalAssertion = ({ name }: Pick<Trial, 'name'>): string =>
   `reaches(t, ${quoted(name)});`;
 
-export const tapeCodeForAttack = (name: string): string => `survives(t, ${quoted(name)});`;
+export const formatAttackAssertion = (name: string): string => `survives(t, ${quoted(name)});`;
 
-export const tapeCodeForCheck = ({ property }: Check): string =>
+export const formatCheckAssertion = ({ property }: Check): string =>
   `keeps(t, ${quoted(property.name)});`;

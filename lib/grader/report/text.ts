@@ -1,19 +1,25 @@
 // The report for people, in a terminal: every test that ran in a line, and then the main failure and the score.
 
-import type { Style } from '../../terminal/text.ts';
-import { plainText, styled, widthOf, wrap } from '../../terminal/text.ts';
-import type { Report, Status, TestResult } from './report.ts';
+import type { TerminalStyle } from '../../terminal/text.ts';
+import { stripStyles, applyStyle, displayWidthOf, wrapToColumns } from '../../terminal/text.ts';
+import type { Report, TestStatus, TestResult } from './report.ts';
 import {
   isPassed,
   listGradedFiles,
-  mainFailureIn,
+  findMainFailureInReport,
   formatScore,
-  splitChaptersByRan,
+  splitChaptersByWhetherRan,
 } from './report.ts';
-import { explainTest, nameWithPoints, formatNotes, cleanLine, cleanLines } from './clean.ts';
+import {
+  explainTest,
+  formatNameWithPoints,
+  formatTestNotes,
+  sanitizeLine,
+  sanitizeLines,
+} from './sanitize.ts';
 import { splitOffPartialCredit } from './partial-credit.ts';
 
-const marks: Readonly<Record<Status, { mark: string; style: Style }>> = {
+const marks: Readonly<Record<TestStatus, { mark: string; style: TerminalStyle }>> = {
   passed: { mark: '✓', style: 'good' },
   failed: { mark: '✗', style: 'bad' },
   missing: { mark: '?', style: 'bad' },
@@ -28,18 +34,21 @@ interface Options {
 }
 
 /** The report as text. `color` implies a terminal. Text that a submission can influence is quoted behind a `│`. */
-export function writeText(report: Report, { color = false, only, isList }: Options = {}): string {
+export function formatTextReport(
+  report: Report,
+  { color = false, only, isList }: Options = {},
+): string {
   const { error, submission } = report;
   if (report.isUngraded)
     return [
-      cleanLine(submission),
+      sanitizeLine(submission),
       '',
       'It was not graded:',
       ...quoteBehindBar(error ?? ''),
       '',
     ].join('\n');
-  const main = error === undefined ? mainFailureIn(report) : undefined;
-  const { ran, neverRan } = splitChaptersByRan(report);
+  const main = error === undefined ? findMainFailureInReport(report) : undefined;
+  const { ran, neverRan } = splitChaptersByWhetherRan(report);
   const shown = ran.filter(([chapter]) => only === undefined || chapter === only);
   // Other failures with a run are explained too, because the main failure doesn't cover a course's own tests.
   const withRuns = shown
@@ -48,13 +57,13 @@ export function writeText(report: Report, { color = false, only, isList }: Optio
   const printed = new Set(main && [main.verdict]);
   const sections: string[][] = [
     [
-      styled('strong', cleanLine(submission)),
+      applyStyle('strong', sanitizeLine(submission)),
       ...listGradedFiles(report)
         .filter((file) => file !== submission)
-        .map((file) => `Graded file: ${cleanLine(file)}`),
+        .map((file) => `Graded file: ${sanitizeLine(file)}`),
     ],
     ...shown.map(([chapter, tests]) => [
-      styled('strong', `${cleanLine(chapter)}: ${formatScore(tests)}`),
+      applyStyle('strong', `${sanitizeLine(chapter)}: ${formatScore(tests)}`),
       ...listLines(tests, printed),
     ]),
   ];
@@ -70,7 +79,7 @@ export function writeText(report: Report, { color = false, only, isList }: Optio
     ...(main ? [failureLines(main, color)] : []),
     ...(error === undefined
       ? []
-      : [[styled('bad', 'It could not run:'), ...quoteBehindBar(error)]]),
+      : [[applyStyle('bad', 'It could not run:'), ...quoteBehindBar(error)]]),
   ];
   return [
     ...sections,
@@ -82,10 +91,10 @@ export function writeText(report: Report, { color = false, only, isList }: Optio
 }
 
 const joinLines = (lines: readonly string[], color: boolean) =>
-  lines.map((each) => `${color ? each : plainText(each)}\n`).join('');
+  lines.map((each) => `${color ? each : stripStyles(each)}\n`).join('');
 
 /** One failure in full: its name, its explanation, and the commands that open its run. */
-export const writeFailure = (test: TestResult, color: boolean): string =>
+export const formatTestFailure = (test: TestResult, color: boolean): string =>
   joinLines(failureLines(test, color), color);
 
 /** Whether two chapters' main failures are one bug in one file, even if it shows at different steps. */
@@ -97,8 +106,9 @@ const isSameMistake = (one: TestResult, other: TestResult, { files }: Report) =>
   files?.get(one.chapter) === files?.get(other.chapter);
 
 const neverRanLines = (line: string): string[] =>
-  wrap(cleanLine(line, 1000), columns - 2).map(
-    (row, place) => `${place === 0 ? styled(marks.missing.style, marks.missing.mark) : ' '} ${row}`,
+  wrapToColumns(sanitizeLine(line, 1000), columns - 2).map(
+    (row, place) =>
+      `${place === 0 ? applyStyle(marks.missing.style, marks.missing.mark) : ' '} ${row}`,
   );
 
 function listLines(ofChapter: readonly TestResult[], printed: Set<string>): string[] {
@@ -107,7 +117,7 @@ function listLines(ofChapter: readonly TestResult[], printed: Set<string>): stri
     ...credit.flatMap((sentence) => wrapInMargin(sentence, '  ')),
     ...tests.flatMap((test) => [
       ...testLines(test, printed),
-      ...formatNotes(test).flatMap((note) => wrapInMargin(note, '    │ ')),
+      ...formatTestNotes(test).flatMap((note) => wrapInMargin(note, '    │ ')),
     ]),
   ];
 }
@@ -116,19 +126,22 @@ function listLines(ofChapter: readonly TestResult[], printed: Set<string>): stri
 function testLines(test: TestResult, printed: Set<string>): string[] {
   const { status, verdict, details } = test;
   const { mark, style } = marks[status];
-  const line = `  ${styled(style, mark)} ${nameWithPoints(test)}`;
-  if (status === 'missing') return [`${line}: ${cleanLine(verdict)}`];
+  const line = `  ${applyStyle(style, mark)} ${formatNameWithPoints(test)}`;
+  if (status === 'missing') return [`${line}: ${sanitizeLine(verdict)}`];
   const says = status === 'passed' ? details : verdict;
   if ((status === 'passed' && !details) || printed.has(says)) return [line];
   printed.add(says);
-  return [line, ...wrapInMargin(cleanLine(says, status === 'passed' ? 1000 : undefined), '    │ ')];
+  return [
+    line,
+    ...wrapInMargin(sanitizeLine(says, status === 'passed' ? 1000 : undefined), '    │ '),
+  ];
 }
 
 function failureLines(test: TestResult, isTerminal: boolean): string[] {
   const { mark, style } = marks[test.status];
   const printed = test.problem?.printed ?? [];
   return [
-    styled(style, `${mark} ${cleanLine(test.name)}`),
+    applyStyle(style, `${mark} ${sanitizeLine(test.name)}`),
     ...quoteBehindBar(explainTest({ ...test, notes: [] })),
     ...(printed.length > 0 ? ['Your code printed:', ...printed.flatMap(quoteBehindBar)] : []),
     ...formatReplayCommands(test, isTerminal),
@@ -152,7 +165,7 @@ export function formatReplayCommands(
 /** A terminal would wrap a long command inside a word. So it is broken between words, as a shell reads it. */
 function commandLines(label: string, typed: string, isTerminal: boolean): string[] {
   // Every space in a path has to stay as it is.
-  const command = cleanLines(typed).replaceAll('\n', ' ');
+  const command = sanitizeLines(typed).replaceAll('\n', ' ');
   const whole = `${label} ${command}`;
   if (!isTerminal || whole.length <= columns) return [whole];
   if (command.length <= columns) return [label, command];
@@ -169,7 +182,7 @@ function commandLines(label: string, typed: string, isTerminal: boolean): string
 
 /** Sanitizes and wraps text that a submission can influence, and starts each row with `│`. */
 export const quoteBehindBar = (text: string): string[] =>
-  cleanLines(text, Infinity)
+  sanitizeLines(text, Infinity)
     .split('\n')
     .flatMap((line) => wrapInMargin(line.replaceAll('\t', '    '), '  │ '));
 
@@ -177,16 +190,16 @@ const columns = 80;
 
 /** A line as rows that each begin with the margin. An indented or marked line goes on with a deeper indent. */
 function wrapInMargin(line: string, margin: string): string[] {
-  if (widthOf(margin + line) <= columns) return [(margin + line).trimEnd()];
+  if (displayWidthOf(margin + line) <= columns) return [(margin + line).trimEnd()];
   const [indent = ''] = /^(?:▶ | {0,8})/.exec(line) ?? [];
   const width = columns - margin.length - (indent ? indent.length + 2 : 0);
-  return wrap(line.slice(indent.length).trimStart(), width).map((row, place) =>
+  return wrapToColumns(line.slice(indent.length).trimStart(), width).map((row, place) =>
     `${margin}${place > 0 && indent ? ' '.repeat(indent.length + 2) : indent}${row}`.trimEnd(),
   );
 }
 
 function scoreLines({ seed, tests }: Report): string[] {
-  const number = (wanted: Status) => tests.filter(({ status }) => status === wanted).length;
+  const number = (wanted: TestStatus) => tests.filter(({ status }) => status === wanted).length;
   const counted = [
     `${number('passed')} passed`,
     `${number('failed')} failed`,
@@ -194,7 +207,7 @@ function scoreLines({ seed, tests }: Report): string[] {
   ];
   const good = tests.length > 0 && tests.every(isPassed);
   return [
-    styled(good ? 'good' : 'bad', `${formatScore(tests)}: ${counted.join(', ')}.`),
+    applyStyle(good ? 'good' : 'bad', `${formatScore(tests)}: ${counted.join(', ')}.`),
     ...(seed === undefined ? [] : [`Graded with --seed ${seed}.`]),
   ];
 }

@@ -3,10 +3,10 @@
 import type { Chapter } from '../../chapter/scenario.ts';
 import type { ExactResults } from '../../chapter/task.ts';
 import type { Problem } from '../../exercise/problem.ts';
-import { declarationsIn, isolatedModule } from '../../exercise/rule-source.ts';
+import { listTopLevelDeclarations, createIsolatedModule } from '../../exercise/rule-source.ts';
 import type { RaftNode } from '../../node/contract.ts';
-import { list } from '../../trace/words.ts';
-import type { Source } from '../describe/source.ts';
+import { list } from '../../trace/format-values.ts';
+import type { GradedSource } from '../describe/source.ts';
 import { JsonNode } from '../sandbox/json-node.ts';
 
 const maxCharactersShown = 150;
@@ -15,13 +15,13 @@ const maxCharactersShown = 150;
 export function findWrongFunction(
   { tasks = {} }: Chapter,
   node: RaftNode,
-  source: Source | undefined,
+  source: GradedSource | undefined,
 ): Problem | undefined {
   if (!(node instanceof JsonNode)) return undefined;
   for (const [rule, { exactResults }] of Object.entries(tasks)) {
     const says = exactResults && sayWrongResult(exactResults, node);
     if (!says) continue;
-    const declarations = source ? declarationsIn(isolatedModule(source)) : [];
+    const declarations = source ? listTopLevelDeclarations(createIsolatedModule(source)) : [];
     const code = declarations
       .filter(({ name }) => name === exactResults.function)
       .map(({ file, line, lines }) => ({ file, line, lines }));

@@ -13,7 +13,7 @@ export function splitCommand(command: string): string[] {
   return /\.(bat|cmd)$/i.test(bare[0] ?? '') ? [] : bare;
 }
 
-export function runToEnd(
+export function runCommandSync(
   command: string,
   options: SpawnSyncOptionsWithStringEncoding,
 ): SpawnSyncReturns<string> {
@@ -23,7 +23,7 @@ export function runToEnd(
 }
 
 /** Kills a process and those that it has started. Except on Windows, it must lead a group. */
-export function killTree(pid: number): void {
+export function killProcessTree(pid: number): void {
   const isWindows = process.platform === 'win32';
   if (isWindows) {
     // By its whole path, because Windows would first look in the current folder.

@@ -6,10 +6,10 @@ import { GapError } from '../../exercise/todo.ts';
 import type { NodeEvent, NodeId, NodeState, StepResult } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { LimitError } from './errors.ts';
-import type { JsonStepFunction } from './inside.ts';
+import type { JsonStepFunction } from './guest-runtime.ts';
 import type { NodeOutput, NodeRequest } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
-import type { Print } from './sandbox.ts';
+import type { PrintListener } from './sandbox.ts';
 import { consoleShim, buildSandboxScript } from './script.ts';
 
 /** Makes each call of the program. Nothing here can end an endless loop, so another thread has to notice one. */
@@ -38,8 +38,8 @@ export class DirectNode extends JsonNode {
   /** Set once the program has reached a limit of V8. That takes long each time, and the sandbox has other limits. */
   private fatal: LimitError | undefined;
 
-  /** Loads a program (program.ts). Undefined if that fails. `print` gets only the first lines that it prints. */
-  static load(program: string, during: During, print?: Print): DirectNode | undefined {
+  /** Loads a program (bundle.ts). Undefined if that fails. `print` gets only the first lines that it prints. */
+  static load(program: string, during: During, print?: PrintListener): DirectNode | undefined {
     try {
       return new DirectNode(buildSandboxScript(consoleShim + program), during, print);
     } catch {
@@ -47,7 +47,7 @@ export class DirectNode extends JsonNode {
     }
   }
 
-  private constructor(script: string, during: During, print?: Print) {
+  private constructor(script: string, during: During, print?: PrintListener) {
     super();
     this.script = script;
     this.during = during;
@@ -79,7 +79,7 @@ export class DirectNode extends JsonNode {
     if (this.fatal) throw this.fatal;
     this.asking = state.id;
     const known = this.own.get(state);
-    const before = known ?? this.program.stateIn(this.textOf(state));
+    const before = known ?? this.program.parseState(this.textOf(state));
     if (!known) this.own.set(state, before);
     const asked = isAskedAgain(this.steps++) ? questionOf(before, event) : undefined;
     try {
@@ -102,10 +102,10 @@ export class DirectNode extends JsonNode {
 
   protected ask(question: NodeRequest): NodeOutput {
     this.asking = question.id;
-    const asked = this.linesFor(question);
+    const asked = this.formatGuestRequest(question);
     const text = this.during(() => this.program(asked));
     this.answers.set(asked, text);
-    return this.answerIn(text);
+    return this.parseGuestAnswer(text);
   }
 
   protected override textOf(state: NodeState): string {
@@ -113,7 +113,7 @@ export class DirectNode extends JsonNode {
     return known ? JSON.stringify(known) : super.textOf(state);
   }
 
-  private load(context: Context, print?: Print): JsonStepFunction {
+  private load(context: Context, print?: PrintListener): JsonStepFunction {
     context.print = (line: string) => print?.(line, this.asking);
     const program: unknown = this.during((): unknown => runInContext(this.script, context));
     if (typeof program === 'function') return program as JsonStepFunction;

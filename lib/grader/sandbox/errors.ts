@@ -9,29 +9,29 @@ export interface SourceLocation {
 /** The submission's code has thrown or crashed. */
 export class ThrownError extends Error {
   /** The frames in its own files, the innermost first. */
-  readonly places: readonly SourceLocation[];
+  readonly locations: readonly SourceLocation[];
 
   constructor(message: string, places: readonly SourceLocation[]) {
     super(message);
-    this.places = places;
+    this.locations = places;
   }
 }
 
 /** A program has ended instead of answering. */
-export interface Crash extends Pick<ThrownError, 'places'> {
+export interface ProgramCrash extends Pick<ThrownError, 'locations'> {
   readonly during: 'start' | 'step';
   readonly says: string;
 }
 
 /** The submission cannot be loaded. The message is for its author. */
 export class ProgramError extends Error {
-  readonly place: SourceLocation | undefined;
+  readonly location: SourceLocation | undefined;
   /** What it uses and must not, such as `Date`, if that is the reason. */
   readonly refused: string | undefined;
 
   constructor(message: string, place?: SourceLocation, refused?: string) {
     super(message);
-    this.place = place;
+    this.location = place;
     this.refused = refused;
   }
 }
@@ -56,7 +56,7 @@ export class LimitError extends Error {
   /** Whether the clock stopped it, and not a count, so that another machine might not have. */
   readonly wasTooSlow: boolean;
   /** Where it was stopped, if that is known: the frames in its own files, the innermost first. */
-  places: readonly SourceLocation[] = [];
+  locations: readonly SourceLocation[] = [];
 
   constructor(message: string, { isFinal = false, wasTooSlow = false } = {}) {
     super(message);

@@ -12,7 +12,7 @@ interface Piece {
   readonly bytes: Uint8Array;
 }
 
-export class Memory {
+export class ResettableMemory {
   private readonly memory: WebAssembly.Memory;
   /** The pages of the stack that are still unused: the longest row of empty pages. They are never saved. */
   private readonly stack: { readonly start: number; readonly end: number };

@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { LaunchOptions, Pipes } from './pipes.ts';
-import { maxBytes } from './pipes.ts';
+import { maxOutputBytes } from './pipes.ts';
 
 /**
  * Goes before the command. When the other end of pipe 3 is closed, the program ends with everything that it has started. So
@@ -77,9 +77,9 @@ export class NamedPipes implements Pipes {
   }
 
   errors(): string {
-    const bytes = Buffer.allocUnsafe(maxBytes);
-    const start = Math.max(0, fstatSync(this.errorFile).size - maxBytes);
-    return bytes.toString('utf8', 0, readSync(this.errorFile, bytes, 0, maxBytes, start));
+    const bytes = Buffer.allocUnsafe(maxOutputBytes);
+    const start = Math.max(0, fstatSync(this.errorFile).size - maxOutputBytes);
+    return bytes.toString('utf8', 0, readSync(this.errorFile, bytes, 0, maxOutputBytes, start));
   }
 
   stop(): void {

@@ -3,15 +3,18 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import type { RaftNode } from '../../node/contract.ts';
-import { root } from '../../root.ts';
+import { packageRoot } from '../../root.ts';
 import type { SourceLocation } from './errors.ts';
 import { ThrownError } from './errors.ts';
-import { framesOfJavaScript } from './places.ts';
+import { parseJavaScriptFrames } from './stack-locations.ts';
 
 const library = /(^|[\\/])(node_modules|site-packages|vendor)[\\/]/;
 
 /** The frames in the files of a folder, with paths from there. */
-export function framesWithin(folder: string, frames: readonly SourceLocation[]): SourceLocation[] {
+export function selectFramesInFolder(
+  folder: string,
+  frames: readonly SourceLocation[],
+): SourceLocation[] {
   return frames.flatMap(({ file, line }) => {
     const path = resolve(folder, file);
     if (!existsSync(path)) return [];
@@ -31,12 +34,12 @@ export function withErrorLocations(node: RaftNode): RaftNode {
       return call();
     } catch (error) {
       if (!(error instanceof Error)) throw error;
-      const frames = framesOfJavaScript(error.stack ?? '');
+      const frames = parseJavaScriptFrames(error.stack ?? '');
       // From this file on, the frames are those of the grader and of its caller.
       const end = frames.findIndex(({ file }) => /own-frames\.[jt]s$/.test(file));
       const places = (end < 0 ? frames : frames.slice(0, end))
         .filter(({ file }) => isAbsolute(file) && !library.test(file))
-        .filter(({ file }) => !notebook.test(relative(root, file)))
+        .filter(({ file }) => !notebook.test(relative(packageRoot, file)))
         .map(({ file, line }) => ({ file: relative('', file), line }));
       throw new ThrownError(error.message, places);
     }

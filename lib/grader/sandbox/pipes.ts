@@ -16,7 +16,7 @@ export interface SystemLimits {
 }
 
 /** The size limit of a program's answer, and of what is kept of its standard error. */
-export const maxBytes = 400_000;
+export const maxOutputBytes = 400_000;
 
 /** Only `wait` blocks, so that a program that hangs can be stopped. */
 export interface Pipes {

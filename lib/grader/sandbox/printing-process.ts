@@ -2,19 +2,19 @@
 
 import type { NodeId } from '../../node/contract.ts';
 import type { NodeOutput, NodeRequest } from './json-node.ts';
-import { encodeRequest, JsonNode } from './json-node.ts';
-import { parseCrash } from './places.ts';
-import type { Program } from './process-node.ts';
-import { usualLimits } from './process-node.ts';
-import { Process, ProgramEnded } from './process.ts';
+import { encodeNodeRequest, JsonNode } from './json-node.ts';
+import { parseCrash } from './stack-locations.ts';
+import type { ExternalProgram } from './process-node.ts';
+import { defaultProcessLimits } from './process-node.ts';
+import { ProgramProcess, ProgramEnded } from './process.ts';
 
 export class PrintingProcess extends JsonNode {
-  private readonly program: Program;
+  private readonly program: ExternalProgram;
   private readonly print: (text: string, node: NodeId) => void;
-  private process: Process | undefined;
+  private process: ProgramProcess | undefined;
   private isBroken = false;
 
-  constructor(program: Program, print: PrintingProcess['print']) {
+  constructor(program: ExternalProgram, print: PrintingProcess['print']) {
     super();
     this.program = program;
     this.print = print;
@@ -27,16 +27,16 @@ export class PrintingProcess extends JsonNode {
 
   protected ask(question: NodeRequest): NodeOutput {
     if (this.isBroken) throw new Error('it has broken the protocol');
-    const process = (this.process ??= new Process(this.program));
+    const process = (this.process ??= new ProgramProcess(this.program));
     const print = (text: string) => text && this.print(text, question.id);
     try {
-      const line = process.ask(encodeRequest(question), usualLimits.secondsPerAnswer);
+      const line = process.ask(encodeNodeRequest(question), defaultProcessLimits.secondsPerAnswer);
       const answer = this.parse(line) as Pick<NodeOutput, 'state'>;
-      print(process.takeErrors());
+      print(process.takeStderr());
       return { effects: [], ...answer };
     } catch (error) {
       this.isBroken = !(error instanceof ProgramEnded);
-      const errors = process.takeErrors();
+      const errors = process.takeStderr();
       // The verdict already has the crash and its place.
       print(this.isBroken ? errors : errors.slice(0, parseCrash(errors).start));
       this.stop();

@@ -2,12 +2,12 @@
 
 import { ThrownError } from './errors.ts';
 import { NamedPipes } from './named-pipes.ts';
-import { framesWithin } from './own-frames.ts';
+import { selectFramesInFolder } from './own-frames.ts';
 import type { LaunchOptions, Pipes, SystemLimits } from './pipes.ts';
-import { maxBytes } from './pipes.ts';
-import { parseCrash } from './places.ts';
+import { maxOutputBytes } from './pipes.ts';
+import { parseCrash } from './stack-locations.ts';
 import { RelayedPipes } from './relayed-pipes.ts';
-import { endMark } from './start-over.ts';
+import { restartLoopMarker } from './start-over.ts';
 
 /** Starts a program in the fastest way that this system has. */
 export const spawnWithPipes = (launch: LaunchOptions): Pipes =>
@@ -18,7 +18,7 @@ const shownCharacters = 200;
 
 const newline = 10;
 const carriageReturn = 13;
-const bytes = Buffer.allocUnsafe(maxBytes);
+const bytes = Buffer.allocUnsafe(maxOutputBytes);
 
 /** The program did something other than answer with one line. */
 export class ProtocolViolation extends Error {}
@@ -39,7 +39,7 @@ export class TooSlow extends ProtocolViolation {}
 /** The program ended, or closed its output, before it answered. */
 export class ProgramEnded extends ThrownError {}
 
-export class Process {
+export class ProgramProcess {
   private readonly pipes: Pipes;
   private readonly launch: LaunchOptions;
   /** Whether its command is one of start-over.ts. */
@@ -56,7 +56,7 @@ export class Process {
   ask(line: string, seconds: number): string {
     const patience = new Patience(seconds, this.pipes);
     // A program that prints at each step must not reach a limit on files.
-    this.pipes.dropErrorsOver(maxBytes);
+    this.pipes.dropErrorsOver(maxOutputBytes);
     const early = this.readSome(0);
     if (early) throw new StrayOutput(`it printed this before it was asked: ${shown(early)}`);
     this.write(Buffer.from(`${line}\n`), patience);
@@ -69,7 +69,7 @@ export class Process {
   }
 
   /** What it has printed to standard error since the last call. */
-  takeErrors(): string {
+  takeStderr(): string {
     const errors = this.pipes.errors();
     this.pipes.dropErrorsOver(0);
     return errors;
@@ -80,7 +80,7 @@ export class Process {
     if (!this.isAtMark) return false;
     this.isAtMark = false;
     this.pipes.dropErrorsOver(0);
-    return this.pipes.write(Buffer.from(`\n${endMark}\n`), 0) !== undefined;
+    return this.pipes.write(Buffer.from(`\n${restartLoopMarker}\n`), 0) !== undefined;
   }
 
   /** Ends the program, and everything that it has started. */
@@ -102,7 +102,7 @@ export class Process {
     if (this.isAtMark) return 0;
     const count = this.pipes.read(bytes, start);
     if (!count || !this.isLoop) return count;
-    this.isAtMark = bytes[start + count - 1] === endMark.charCodeAt(0);
+    this.isAtMark = bytes[start + count - 1] === restartLoopMarker.charCodeAt(0);
     return this.isAtMark ? count - 1 : count;
   }
 
@@ -110,7 +110,8 @@ export class Process {
   private read(patience: Patience): number {
     let length = 0;
     while (length === 0 || bytes[length - 1] !== newline) {
-      if (length === maxBytes) throw new AnswerTooLong(`it printed more than ${maxBytes} bytes`);
+      if (length === maxOutputBytes)
+        throw new AnswerTooLong(`it printed more than ${maxOutputBytes} bytes`);
       const count = this.readSome(length);
       if (count) length += count;
       else if (count === 0) throw this.ended();
@@ -127,7 +128,7 @@ export class Process {
       says === ''
         ? 'it ended, or closed its output'
         : says.slice(0, shownCharacters) + describeLimitHit(says, limits),
-      framesWithin(folder, frames),
+      selectFramesInFolder(folder, frames),
     );
   }
 }

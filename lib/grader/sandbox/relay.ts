@@ -5,9 +5,9 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import type { Writable } from 'node:stream';
 import { parentPort } from 'node:worker_threads';
-import { killTree, splitCommand } from './command.ts';
+import { killProcessTree, splitCommand } from './command.ts';
 import type { LaunchOptions } from './pipes.ts';
-import { maxBytes } from './pipes.ts';
+import { maxOutputBytes } from './pipes.ts';
 import type { RelayedOutput, SpawnRequest } from './relayed-pipes.ts';
 
 /** A program that hasn't answered after this time may hang. */
@@ -31,7 +31,7 @@ function watchOver(pid: number | undefined): void {
 }
 
 function started({ command, folder, env }: LaunchOptions): ChildProcessWithoutNullStreams {
-  // On Windows, a child that isn't detached ends with this process. Elsewhere, killTree needs a group.
+  // On Windows, a child that isn't detached ends with this process. Elsewhere, killProcessTree needs a group.
   const options = { cwd: folder, env, detached: process.platform !== 'win32' };
   const [file, ...args] = splitCommand(command);
   const child = file === undefined ? undefined : spawn(file, args, options);
@@ -63,7 +63,8 @@ function relay({ launch, port, sent }: SpawnRequest): void {
   };
   const kill = () => {
     // After that, the number may be that of another process.
-    if (pid !== undefined && child.exitCode === null && child.signalCode === null) killTree(pid);
+    if (pid !== undefined && child.exitCode === null && child.signalCode === null)
+      killProcessTree(pid);
   };
 
   child
@@ -76,13 +77,13 @@ function relay({ launch, port, sent }: SpawnRequest): void {
   stdin.on('error', () => undefined);
   stderr.setEncoding('utf8').on('data', (text: string) => {
     errors += text;
-    if (errors.length > 2 * maxBytes) errors = errors.slice(-maxBytes);
+    if (errors.length > 2 * maxOutputBytes) errors = errors.slice(-maxOutputBytes);
   });
   stdout.on('data', (bytes: Buffer) => {
     // A copy, because a message would take along the whole pool that a buffer is part of.
     send(new Uint8Array(bytes));
     if (bytes.includes('\n')) stopWaiting();
-    if ((bytesSinceRequest += bytes.length) > maxBytes) stdout.pause();
+    if ((bytesSinceRequest += bytes.length) > maxOutputBytes) stdout.pause();
   });
   stdout.on('end', () => {
     if (stderr.readableEnded) return send(null);

@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import type { MessagePort } from 'node:worker_threads';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import { root } from '../../root.ts';
+import { packageRoot } from '../../root.ts';
 import type { LaunchOptions, Pipes } from './pipes.ts';
 
 /** Asks the relay to start a program. Its input is then sent through the port as text, and null ends it. */
@@ -32,7 +32,7 @@ export class RelayedPipes implements Pipes {
   private errorText = '';
 
   constructor({ command, folder, env }: LaunchOptions) {
-    relay ??= new Worker(join(root, 'dist/lib/grader/sandbox/relay.js'), { execArgv: [] });
+    relay ??= new Worker(join(packageRoot, 'dist/lib/grader/sandbox/relay.js'), { execArgv: [] });
     relay.unref();
     const { port1, port2 } = new MessageChannel();
     this.port = port1;

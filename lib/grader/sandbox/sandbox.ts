@@ -20,11 +20,11 @@ import {
 } from './errors.ts';
 import type { NodeOutput, NodeRequest } from './json-node.ts';
 import { JsonNode } from './json-node.ts';
-import { Memory } from './memory.ts';
-import type { SourceMap } from './places.ts';
-import { mapBundlePositions } from './places.ts';
+import { ResettableMemory } from './memory.ts';
+import type { SourceMap } from './stack-locations.ts';
+import { mapBundlePositions } from './stack-locations.ts';
 import { parseStackPositions, consoleShim, buildSandboxScript } from './script.ts';
-import { stopwatch } from './stopwatch.ts';
+import { startStopwatch } from './stopwatch.ts';
 
 /** An interrupt comes after 10,000 jumps and calls. So these limits count work, and a busy machine changes nothing. */
 const limits = {
@@ -64,7 +64,7 @@ function withNumber(thrown: string, bytes: number): string {
 type CallResult = ReturnType<QuickJSContext['callFunction']>;
 
 /** Gets a line that a node writes to the console. While the program loads, there is no node yet. */
-export type Print = (line: string, node: NodeId | undefined) => void;
+export type PrintListener = (line: string, node: NodeId | undefined) => void;
 
 /**
  * An engine that runs nothing. V8 shares optimized code between modules with the same bytes, but only while one of them is alive.
@@ -119,12 +119,12 @@ const sayExceeded = (limit: Limit, { interrupts, bytes }: typeof loading): strin
 
 export class Sandbox extends JsonNode {
   private readonly context: QuickJSContext;
-  private readonly memory: Memory;
+  private readonly memory: ResettableMemory;
   private readonly program: QuickJSHandle;
   private readonly map: SourceMap | undefined;
   private interrupts = 0;
   /** The current call into the engine. */
-  private call = { allowed: loading, interrupts: 0, elapsedMs: stopwatch() };
+  private call = { allowed: loading, interrupts: 0, elapsedMs: startStopwatch() };
   /** The limit at which that call was interrupted. */
   private exceeded: Limit | undefined;
   /** The number of steps that each limit has stopped. */
@@ -132,8 +132,8 @@ export class Sandbox extends JsonNode {
   private fatal: LimitError | undefined;
   private asking: NodeId | undefined;
 
-  /** Loads a program (program.ts). Throws ProgramError or LimitError if that fails. Without `print`, the console does nothing. */
-  static async load(program: string, print?: Print): Promise<Sandbox> {
+  /** Loads a program (bundle.ts). Throws ProgramError or LimitError if that fails. Without `print`, the console does nothing. */
+  static async load(program: string, print?: PrintListener): Promise<Sandbox> {
     return new Sandbox(await newEngine(), program, print);
   }
 
@@ -142,7 +142,12 @@ export class Sandbox extends JsonNode {
     return new Sandbox(await newEngine(), program, undefined, map);
   }
 
-  private constructor(engine: QuickJSWASMModule, program: string, print?: Print, map?: SourceMap) {
+  private constructor(
+    engine: QuickJSWASMModule,
+    program: string,
+    print?: PrintListener,
+    map?: SourceMap,
+  ) {
     super();
     this.map = map;
     const runtime = engine.newRuntime({
@@ -151,7 +156,7 @@ export class Sandbox extends JsonNode {
       interruptHandler: () => this.mustStop(),
     });
     this.context = runtime.newContext();
-    this.memory = new Memory(engine.getWasmMemory());
+    this.memory = new ResettableMemory(engine.getWasmMemory());
     if (print) {
       const { context } = this;
       // The engine would take what `print` returns for a value of its own.
@@ -191,7 +196,7 @@ export class Sandbox extends JsonNode {
     this.asking = question.id;
     const { context } = this;
     // Nothing needs to be freed, because the next step begins with a reset.
-    const asked = this.linesFor(
+    const asked = this.formatGuestRequest(
       this.map ? { want: { careful: true, stack: true }, ...question } : question,
     );
     const allowed = this.stopped.work < loopsAtFullLimit ? stepping : steppingAfterLoops;
@@ -201,14 +206,14 @@ export class Sandbox extends JsonNode {
       ),
     );
     try {
-      return this.answerIn(text, (stack) => this.placesIn(stack));
+      return this.parseGuestAnswer(text, (stack) => this.placesIn(stack));
     } catch (error) {
       if (!(error instanceof ThrownError)) throw error;
       // The engine throws null if it has no room even for an error.
       const isFull = error.message === 'null' && this.memory.bytes > limits.bytesPerStep;
       if (isFull || ['out of memory', 'string too long'].includes(error.message))
-        throw this.limitReached(error.places);
-      throw new ThrownError(withNumber(error.message, limits.bytesPerStep), error.places);
+        throw this.limitReached(error.locations);
+      throw new ThrownError(withNumber(error.message, limits.bytesPerStep), error.locations);
     }
   }
 
@@ -228,7 +233,7 @@ export class Sandbox extends JsonNode {
     // sooner, by spending a call first, and take the later of the two lines.
     this.memory.reset();
     context.evalCode('0');
-    this.call = { ...this.call, interrupts: 0, elapsedMs: stopwatch() };
+    this.call = { ...this.call, interrupts: 0, elapsedMs: startStopwatch() };
     this.exceeded = undefined;
     const again = call().error;
     this.exceeded = exceeded;
@@ -239,7 +244,7 @@ export class Sandbox extends JsonNode {
 
   /** The result of a call into the engine. Throws LimitError if the program was stopped. */
   private attempt(allowed: typeof loading, call: () => CallResult): QuickJSHandle {
-    this.call = { allowed, interrupts: 0, elapsedMs: stopwatch() };
+    this.call = { allowed, interrupts: 0, elapsedMs: startStopwatch() };
     this.exceeded = undefined;
     let result: CallResult;
     try {
@@ -278,7 +283,7 @@ export class Sandbox extends JsonNode {
     });
     // A final error is repeated for every later step, wherever that would go.
     if (isFinal) this.fatal = error;
-    else error.places = places;
+    else error.locations = places;
     return error;
   }
 }

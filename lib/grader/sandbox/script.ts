@@ -1,4 +1,4 @@
-// The script that makes a function of a bundled submission: one that takes a question and returns an answer (inside.ts).
+// The script that makes a function of a bundled submission: one that takes a question and returns an answer (guest-runtime.ts).
 
 const noClock = 'a node has no clock. Remove it; to wait for something, restart a timer';
 const noTimers = 'return the effect restartTimer, and handle the timeout as an event';

@@ -4,18 +4,18 @@
 const tickMs = 10;
 
 /** The ID and the CPU time of a thread of this process, or else of the calling thread. Only Linux tells them. */
-export function threadUsage(id?: number): { id: number; cpuMs: number } | undefined {
+export function readThreadUsage(id?: number): { id: number; cpuMs: number } | undefined {
   try {
     const folder = id === undefined ? 'thread-self' : `self/task/${id}`;
     const stat = process.getBuiltinModule('node:fs').readFileSync(`/proc/${folder}/stat`, 'utf8');
-    return { id: parseInt(stat), cpuMs: cpuMsInStat(stat) };
+    return { id: parseInt(stat), cpuMs: parseStatCpuMs(stat) };
   } catch {
     return undefined;
   }
 }
 
 /** The sum of the fields utime and stime of proc(5). The name before them may have spaces. */
-export function cpuMsInStat(stat: string): number {
+export function parseStatCpuMs(stat: string): number {
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return (Number(fields[11]) + Number(fields[12])) * tickMs;
 }
@@ -28,7 +28,7 @@ function ownCpuMs(): number {
   // Node.js 20 lacks this function.
   const { threadCpuUsage } = process as { threadCpuUsage?: () => NodeJS.CpuUsage };
   if (threadCpuUsage) return totalCpuMs(threadCpuUsage());
-  return threadUsage()?.cpuMs ?? totalCpuMs(process.cpuUsage());
+  return readThreadUsage()?.cpuMs ?? totalCpuMs(process.cpuUsage());
 }
 
 /** Small beside the seconds that a step may take. */
@@ -47,7 +47,7 @@ function recentCpuMs(): number {
  * Starts now, and returns a function that tells the milliseconds since. The wall clock also runs while a busy machine makes us
  * wait, and some systems only tell the CPU time of all threads together, so the smaller one counts.
  */
-export function stopwatch(): () => number {
+export function startStopwatch(): () => number {
   const start = { wallMs: performance.now(), cpuMs: recentCpuMs() };
   return () => Math.min(performance.now() - start.wallMs, recentCpuMs() - start.cpuMs);
 }

@@ -3,26 +3,30 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { StudentSource } from '../../exercise/carry.ts';
-import { linkStudentSource } from '../../exercise/carry.ts';
-import type { CarriedExercise, NamedText } from '../../exercise/imports.ts';
-import { findCarriedFile, namesakeOf, resolveImportPath } from '../../exercise/imports.ts';
-import { sourceMeant, textOf } from '../../root.ts';
+import type { StudentSource } from '../../exercise/earlier-exercises.ts';
+import { linkStudentSource } from '../../exercise/earlier-exercises.ts';
+import type { EarlierExerciseSource, NamedSourceFile } from '../../exercise/imports.ts';
+import {
+  findEarlierExerciseFile,
+  toNamesakePath,
+  resolveImportPath,
+} from '../../exercise/imports.ts';
+import { resolvePackageSource, readPackageFile } from '../../root.ts';
 import { ProgramError } from './errors.ts';
 
 /** A file of a submission. */
-export interface OwnFile extends NamedText {
+export interface SubmissionFile extends NamedSourceFile {
   /** Why it cannot be used. Then it has no text. */
   readonly problem?: string;
 }
 
-export interface EarlierExercise extends CarriedExercise {
-  readonly files: ReadonlyMap<string, OwnFile>;
+export interface SubmittedEarlierExercise extends EarlierExerciseSource {
+  readonly files: ReadonlyMap<string, SubmissionFile>;
 }
 
-export interface Submitted {
+export interface SubmittedProgram {
   /** Each file by where it belongs in the notebook, without its ending: `chapters/03-voting/exercise`. */
-  readonly files: ReadonlyMap<string, OwnFile>;
+  readonly files: ReadonlyMap<string, SubmissionFile>;
   /** Which of them exports the node. */
   readonly place: string;
   /** The files of the notebook that it may import, from the root. A folder ends with a slash. */
@@ -30,37 +34,43 @@ export interface Submitted {
   /** The root of the notebook. */
   readonly root: string;
   /** The student's earlier exercises, if it builds on those. */
-  readonly carried?: readonly EarlierExercise[];
+  readonly carried?: readonly SubmittedEarlierExercise[];
 }
 
-export const isJavaScript = ({ name }: OwnFile): boolean => /\.[cm]?jsx?(\.txt)?$/i.test(name);
+export const isJavaScript = ({ name }: SubmissionFile): boolean =>
+  /\.[cm]?jsx?(\.txt)?$/i.test(name);
 
 /** The file at a place, if the student wrote it. */
-export const ownFileAt = ({ files, carried = [] }: Submitted, place: string): OwnFile | undefined =>
+export const findSubmittedFile = (
+  { files, carried = [] }: SubmittedProgram,
+  place: string,
+): SubmissionFile | undefined =>
   carried.find(({ chapter }) => place === `chapters/${chapter}/exercise`) ??
   files.get(place) ??
   carried.find((each) => each.files.has(place))?.files.get(place);
 
-function anyFileAt(submitted: Submitted, place: string): OwnFile | undefined {
-  const file = ownFileAt(submitted, place) ?? findCarriedFile(place, submitted.carried ?? []);
+function anyFileAt(submitted: SubmittedProgram, place: string): SubmissionFile | undefined {
+  const file =
+    findSubmittedFile(submitted, place) ?? findEarlierExerciseFile(place, submitted.carried ?? []);
   if (file || !place.startsWith('chapters/')) return file;
-  const name = sourceMeant(`${place}.ts`);
+  const name = resolvePackageSource(`${place}.ts`);
   return existsSync(join(submitted.root, name))
-    ? { name, text: textOf(name), isOurs: true }
+    ? { name, text: readPackageFile(name), isPackageFile: true }
     : undefined;
 }
 
 /** The file at a place. Throws ProgramError if it cannot be used. */
-export function fileAt(submitted: Submitted, place: string): OwnFile {
+export function requireSubmissionFile(submitted: SubmittedProgram, place: string): SubmissionFile {
   const file = anyFileAt(submitted, place);
   if (!file || file.problem !== undefined) throw new ProgramError(file?.problem ?? 'it is missing');
   return file;
 }
 
 /** The source of the exercise, and of what it imports. */
-export function linkSubmittedSource(submitted: Submitted): StudentSource {
+export function linkSubmittedSource(submitted: SubmittedProgram): StudentSource {
   const { place, carried = [] } = submitted;
-  const find = (at: string) => anyFileAt(submitted, at) ?? ownFileAt(submitted, `${at}/index`);
+  const find = (at: string) =>
+    anyFileAt(submitted, at) ?? findSubmittedFile(submitted, `${at}/index`);
   const resolve = (path: string, importer: string) =>
     findNamesake(submitted, path, importer) ?? resolveImportPath(path, importer, carried);
 
@@ -70,33 +80,38 @@ export function linkSubmittedSource(submitted: Submitted): StudentSource {
 }
 
 /** Whether the list of `Submitted.allowed` covers a file of ours, given by its path from the root. */
-export const isAllowed = (allowed: readonly string[], file: string): boolean =>
+export const isImportAllowed = (allowed: readonly string[], file: string): boolean =>
   allowed.some((each) => (each.endsWith('/') ? file.startsWith(each) : file === each));
 
 /** Returns the place of the student's file that an import means, if ours has the same name. */
-function findNamesake(submitted: Submitted, path: string, importer: string): string | undefined {
+function findNamesake(
+  submitted: SubmittedProgram,
+  path: string,
+  importer: string,
+): string | undefined {
   // Our own files, and paths that begin with `raft-notebook/`, always mean ours.
-  if (!path.startsWith('.') || !ownFileAt(submitted, importer)) return undefined;
+  if (!path.startsWith('.') || !findSubmittedFile(submitted, importer)) return undefined;
 
   const place = resolveImportPath(path, importer) ?? '';
   const namesake = [place, `${place}/index`]
-    .map(namesakeOf)
-    .find((each) => ownFileAt(submitted, each));
+    .map(toNamesakePath)
+    .find((each) => findSubmittedFile(submitted, each));
   if (namesake === undefined) return undefined;
 
   // If chapter 5 builds on the student's chapter 4, that brings its `storing.ts` along. Chapter 5
   // itself may import our `../04-replication/storing.ts`, and still gets that.
   const isWithinChapter = place.split('/')[1] === importer.split('/')[1];
-  const meansOurs = !isWithinChapter && isAllowed(submitted.allowed, sourceMeant(`${place}.ts`));
+  const meansOurs =
+    !isWithinChapter && isImportAllowed(submitted.allowed, resolvePackageSource(`${place}.ts`));
   return meansOurs ? undefined : namesake;
 }
 
 /** What stands in for the modules of Node.js that people debug with. */
 const builtins = /^(?:node:)?(assert|util)(?:\/strict)?$/;
 
-/** What an import in a file of the submission means: a place for `fileAt`, or a file of ours that is used as it is. Throws ProgramError if neither. */
-export function resolveImport(
-  submitted: Submitted,
+/** What an import in a file of the submission means: a place for `requireSubmissionFile`, or a file of ours that is used as it is. Throws ProgramError if neither. */
+export function resolveSubmissionImport(
+  submitted: SubmittedProgram,
   path: string,
   importer: string,
 ): { readonly own: string } | { readonly ours: string } {
@@ -108,14 +123,14 @@ export function resolveImport(
     throw new ProgramError(`'${path}' cannot be imported: a node needs nothing from outside`);
   }
   const own =
-    [place, `${place}/index`].find((each) => ownFileAt(submitted, each)) ??
+    [place, `${place}/index`].find((each) => findSubmittedFile(submitted, each)) ??
     findNamesake(submitted, path, importer);
   if (own !== undefined) return { own };
-  const file = sourceMeant(`${place}.ts`);
+  const file = resolvePackageSource(`${place}.ts`);
   if (place.startsWith('..') || !existsSync(join(root, file)))
     throw new ProgramError(`there is no file '${path}' in this submission`);
-  const isByUs = carried.length > 0 && !ownFileAt(submitted, importer);
-  if (!isAllowed(allowed, file) && !isByUs) {
+  const isByUs = carried.length > 0 && !findSubmittedFile(submitted, importer);
+  if (!isImportAllowed(allowed, file) && !isByUs) {
     throw new ProgramError(
       `${file} cannot be imported: an exercise may use lib/node/, lib/rules/ and earlier chapters`,
     );
@@ -127,10 +142,10 @@ export function resolveImport(
 }
 
 /** The same submission, with another text in its exercise. */
-export const withExerciseText = (submitted: Submitted, text: string): Submitted => ({
+export const withExerciseText = (submitted: SubmittedProgram, text: string): SubmittedProgram => ({
   ...submitted,
   files: new Map(submitted.files).set(submitted.place, {
-    ...fileAt(submitted, submitted.place),
+    ...requireSubmissionFile(submitted, submitted.place),
     text,
   }),
 });

@@ -7,11 +7,11 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Plugin } from 'esbuild';
 import { build } from 'esbuild';
-import { root, runningFile, sourceMeant } from '../../root.ts';
-import { savedText, unfenced } from '../../saved-text.ts';
+import { packageRoot, resolveRuntimeFile, resolvePackageSource } from '../../root.ts';
+import { decodeSavedText, stripMarkdownFence } from '../../saved-text.ts';
 import { ProgramError } from './errors.ts';
-import { asProgramError } from './program.ts';
-import { pathInPackage } from '../../exercise/imports.ts';
+import { toProgramError } from './bundle.ts';
+import { resolvePackageImport } from '../../exercise/imports.ts';
 
 /** What Node.js itself uses to run the text of a module. */
 interface Compiling {
@@ -58,7 +58,7 @@ export async function listImportedFiles(path: string): Promise<string[]> {
     }
   }
   // Which of our own modules are loaded depends on what this process has done so far.
-  const isOurs = (each: string) => !/^(\.\.|node_modules)/.test(relative(root, each));
+  const isOurs = (each: string) => !/^(\.\.|node_modules)/.test(relative(packageRoot, each));
   for (const each of unbundled)
     if (!isOurs(each))
       for (const child of usual.cache[each]?.children ?? []) unbundled.add(child.filename);
@@ -81,7 +81,7 @@ const bundle = (file: string) =>
     logLevel: 'silent',
     plugins: [sharing],
   }).catch((error: unknown) => {
-    throw asProgramError(error, (name) => name);
+    throw toProgramError(error, (name) => name);
   });
 
 const importMetaName = '__importMeta';
@@ -98,7 +98,7 @@ const sharing: Plugin = {
   name: 'sharing',
   setup(builder) {
     builder.onLoad({ filter: /\.[cmCM]?[jtJT][sS]$/ }, ({ path }) => {
-      const contents = unfenced(savedText(readFileSync(path)));
+      const contents = stripMarkdownFence(decodeSavedText(readFileSync(path)));
       if (contents === undefined)
         throw new ProgramError('it has several blocks of Markdown; save only the code');
       // esbuild has no loader for an uppercase ending such as .TS, so we name one.
@@ -109,15 +109,15 @@ const sharing: Plugin = {
     });
     builder.onResolve({ filter: /.*/ }, ({ path, resolveDir, kind }) => {
       if (kind === 'entry-point') return undefined;
-      const named = path === 'raft-notebook' ? 'apps/api/index.ts' : pathInPackage(path);
+      const named = path === 'raft-notebook' ? 'apps/api/index.ts' : resolvePackageImport(path);
       if (named === undefined && !path.startsWith('.')) return { path, external: true };
-      const ours = sourceMeant(named ?? relative(root, join(resolveDir, path)));
+      const ours = resolvePackageSource(named ?? relative(packageRoot, join(resolveDir, path)));
       const isShared =
         !ours.startsWith('..') &&
         !/(exercise|course)\.ts$/.test(ours) &&
         ours.endsWith('.ts') &&
-        existsSync(runningFile(ours));
-      return isShared ? { path: runningFile(ours), external: true } : undefined;
+        existsSync(resolveRuntimeFile(ours));
+      return isShared ? { path: resolveRuntimeFile(ours), external: true } : undefined;
     });
   },
 };

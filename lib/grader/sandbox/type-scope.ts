@@ -2,11 +2,11 @@
 
 import { join } from 'node:path';
 import { ProgramError } from './errors.ts';
-import type { Submitted } from './submitted.ts';
-import { resolveImport } from './submitted.ts';
+import type { SubmittedProgram } from './submitted.ts';
+import { resolveSubmissionImport } from './submitted.ts';
 
 /** As in a tsconfig.json. Students get what `strict` means everywhere else, and not our stricter rules. */
-export const compilerOptions = {
+export const submissionCompilerOptions = {
   target: 'es2023',
   lib: ['es2023'],
   module: 'preserve',
@@ -22,11 +22,11 @@ export const compilerOptions = {
 /** The compiler writes every path with forward slashes, also on Windows. */
 export const toForwardSlashes = (path: string): string => path.replaceAll('\\', '/');
 
-export const globalsFile = (root: string): string =>
+export const submissionGlobalsPath = (root: string): string =>
   toForwardSlashes(join(root, 'lib/grader/sandbox/submission-globals.d.ts'));
 
 /** A mistake may quote what a file says, so a submission must not make us read any but ours and the compiler's own library. */
-export const mayRead = (path: string, root: string, library: string): boolean =>
+export const mayCompilerRead = (path: string, root: string, library: string): boolean =>
   /(?<!\/course)\.ts$/.test(path) &&
   [...['apps/api', 'lib', 'chapters', 'compat'].map((folder) => join(root, folder)), library].some(
     (folder) => path.startsWith(`${toForwardSlashes(folder)}/`),
@@ -34,14 +34,14 @@ export const mayRead = (path: string, root: string, library: string): boolean =>
 
 /** The file that a submission means by an import, if it may import it. `seenAs` gives the path of one of its own places. */
 export function resolveAllowedImport(
-  submitted: Submitted,
+  submitted: SubmittedProgram,
   path: string,
   importer: string,
   seenAs: (place: string) => string,
 ): string | undefined {
   try {
     // An earlier exercise has its types checked in its own chapter.
-    const meant = resolveImport({ ...submitted, carried: [] }, path, importer);
+    const meant = resolveSubmissionImport({ ...submitted, carried: [] }, path, importer);
     return 'own' in meant ? seenAs(meant.own) : toForwardSlashes(meant.ours);
   } catch (error) {
     if (error instanceof ProgramError) return undefined;

@@ -2,9 +2,9 @@
 // watchdog kills the program that was named last. An ID of 0 means that there is none to kill.
 
 import { text } from 'node:stream/consumers';
-import { killTree } from './command.ts';
+import { killProcessTree } from './command.ts';
 
 void text(process.stdin).then((lines) => {
   const pid = Number(lines.trim().split('\n').at(-1));
-  if (pid > 0) killTree(pid);
+  if (pid > 0) killProcessTree(pid);
 });

@@ -4,7 +4,7 @@ import { countSurvived } from '../../exercise/attack-progress.ts';
 import type { AttackOutcome } from '../judge/attacks.ts';
 
 /** What each goal and `paper` earn while `safety` fails. The extra 1 stands for all other runs. */
-export const shareByAttacks = (attacks: readonly Pick<AttackOutcome, 'status'>[]): number =>
+export const computeAttackCredit = (attacks: readonly Pick<AttackOutcome, 'status'>[]): number =>
   countSurvived(attacks) / (attacks.length + 1);
 
 /** A safe node's rules may share their work in any way, so it loses only what it loses as a whole. */
@@ -19,5 +19,5 @@ export function settleForSafeNode(outcome: AttackOutcome): AttackOutcome {
 }
 
 /** Whether a settled outcome makes a safe node fail `paper`. */
-export const isHarmful = ({ loss }: AttackOutcome): boolean =>
+export const isHarmfulLoss = ({ loss }: AttackOutcome): boolean =>
   loss !== undefined && !loss.story.isOnlySlower;

@@ -6,31 +6,38 @@ import { maxFloods } from '../judge/run-policies.ts';
 import type { Failure, LivenessFailure, Verdict } from '../judge/verdict.ts';
 
 /** A test that is worth points: a goal, `paper`, or `safety`. */
-export interface Test {
+export interface GradedTest {
   readonly name: string;
   readonly title: string;
 }
 
-export const paperTest: Test = { name: 'paper', title: 'Otherwise keeps to the paper' };
-export const safetyTest: Test = { name: 'safety', title: 'Is safe, whatever the network does' };
+export const paperTest: GradedTest = { name: 'paper', title: 'Otherwise keeps to the paper' };
+export const safetyTest: GradedTest = {
+  name: 'safety',
+  title: 'Is safe, whatever the network does',
+};
 
 /** The tests of an assignment, in the order in which they are shown. */
-export const testsOf = ({ rubric }: Assignment): Test[] => [...rubric.goals, paperTest, safetyTest];
+export const listGradedTests = ({ rubric }: Assignment): GradedTest[] => [
+  ...rubric.goals,
+  paperTest,
+  safetyTest,
+];
 
 /** Why a test fails: a failing run, or a sentence if no single run shows it. Undefined if it passes. */
 export type TestOutcome = Failure | string | undefined;
 
 /** Scores a node that keeps the contract and has no gap. `waived` names the goals for which a course gives no points. */
-export function score(
+export function scoreVerdict(
   assignment: Assignment,
   verdict: Verdict,
   waived?: readonly string[],
-): ReadonlyMap<Test, TestOutcome> {
+): ReadonlyMap<GradedTest, TestOutcome> {
   const { goals } = assignment.rubric;
-  return new Map<Test, TestOutcome>([
-    ...goals.map((goal) => [goal, goalFailureReason(goal, verdict)] as const),
-    [paperTest, paperFailureReason(goals, verdict)],
-    [safetyTest, safetyFailureReason(assignment, verdict, waived)],
+  return new Map<GradedTest, TestOutcome>([
+    ...goals.map((goal) => [goal, findGoalFailureReason(goal, verdict)] as const),
+    [paperTest, findPaperFailureReason(goals, verdict)],
+    [safetyTest, findSafetyFailureReason(assignment, verdict, waived)],
   ]);
 }
 
@@ -42,11 +49,11 @@ const onlyInKnownRuns = ({ says }: LivenessFailure) =>
   `The runs that are the same for everybody count only if it also works in others. ${says}`;
 
 /** Why a goal earns no points. Undefined if it passes. */
-export const goalFailureReason = (goal: Trial, { missed, noProgress }: Verdict) =>
+export const findGoalFailureReason = (goal: Trial, { missed, noProgress }: Verdict) =>
   missed.get(goal) ?? (noProgress?.isTotal ? onlyInKnownRuns(noProgress) : undefined);
 
 /** Why `paper` fails. After a missed goal, departures are free, because one of them may be its cause. Throwing always costs. */
-export function paperFailureReason(goals: readonly Trial[], verdict: Verdict) {
+export function findPaperFailureReason(goals: readonly Trial[], verdict: Verdict) {
   const { unsafe, threw, noProgress, missed, departures } = verdict;
   if (unsafe) return 'A node that fails a safety check also fails this test.';
   if (verdict.keepsFlooding) return unchecked;
@@ -57,7 +64,7 @@ export function paperFailureReason(goals: readonly Trial[], verdict: Verdict) {
   return missed.size > 0 ? undefined : departures[0];
 }
 
-export function safetyFailureReason(
+export function findSafetyFailureReason(
   { rubric }: Assignment,
   { unsafe, exhausted, keepsFlooding, noProgress, missed }: Verdict,
   waived: readonly string[] = [],

@@ -37,7 +37,7 @@ export class StepBudget {
   }
 
   /** Runs `work` and returns its result, or undefined if the budget ran out on the way. */
-  outcomeOf<T>(work: () => T): T | undefined {
+  runUnlessSpent<T>(work: () => T): T | undefined {
     try {
       const outcome = work();
       return this.isSpent() ? undefined : outcome;
@@ -48,24 +48,24 @@ export class StepBudget {
   }
 
   /** Runs `work` on a separate budget of `maxSteps`. The steps that it takes are cached, so they are cheap from then on. */
-  forFree<T>(work: () => T, maxSteps = Infinity): T | undefined {
+  runOnSeparateBudget<T>(work: () => T, maxSteps = Infinity): T | undefined {
     const { stepsLeft } = this;
     this.stepsLeft = maxSteps;
     try {
-      return this.outcomeOf(work);
+      return this.runUnlessSpent(work);
     } finally {
       this.stepsLeft = stepsLeft;
     }
   }
 
-  submitted(node: RaftNode): RaftNode {
+  meterSubmittedNode(node: RaftNode): RaftNode {
     return {
       init: (...given) => this.charge(cheapStepCost, () => node.init(...given)),
       step: (state, event) => this.charge(this.costOf(state, event), () => node.step(state, event)),
     };
   }
 
-  submittedRules(rules: ByRule): ByRule {
+  meterSubmittedRules(rules: ByRule): ByRule {
     return {
       ...rules,
       stepBy: (rule, state, event) =>
@@ -73,7 +73,7 @@ export class StepBudget {
     };
   }
 
-  ours(node: RaftNode): RaftNode {
+  meterReferenceNode(node: RaftNode): RaftNode {
     return {
       init: (...given) => node.init(...given),
       step: (state, event) => this.charge(cheapStepCost, () => node.step(state, event)),

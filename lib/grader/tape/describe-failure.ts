@@ -10,7 +10,11 @@ export interface SuiteNames {
   readonly shown: string;
 }
 
-export function describeFailure(failed: FailedAssertion, file?: SuiteNames, diagnosis?: string) {
+export function describeFailedAssertion(
+  failed: FailedAssertion,
+  file?: SuiteNames,
+  diagnosis?: string,
+) {
   const { name = '', operator, expected, actual, error } = failed;
   const thrown = operator === 'error' && error instanceof Error ? error : undefined;
   const value = (each: unknown) =>

@@ -8,21 +8,22 @@ import type { Test, TestCase } from 'tape';
 import type { BackgroundWork } from './background.ts';
 import type { DefineTest, TestArgs } from './tape-module.ts';
 import { parseTestArgs } from './tape-module.ts';
-import type { Assertion, TapeTest, TestLog } from './test-log.ts';
+import type { TapeAssertion, TapeTest, TestLog } from './test-log.ts';
 
 /** When an unfinished test counts as hung. Simulations are synchronous, so 5 idle seconds are plenty. */
 const idleLimit = { ticks: 50, tickMs: 100 };
 
-export interface LateEvent {
+export interface LateTestEvent {
   /** The top-level test, and its title. */
   readonly t: TapeTest;
   readonly name: string;
   /** Absent if the test's code has thrown `error`. */
-  readonly assertion?: Assertion;
+  readonly assertion?: TapeAssertion;
   readonly error?: unknown;
 }
 
-export const sayLate = (test: string): string => `${test} asserts or throws after it has ended.`;
+export const describeLateTest = (test: string): string =>
+  `${test} asserts or throws after it has ended.`;
 
 export class TestGuard {
   /** Whether a test has hung. What it waits for may keep the process alive. */
@@ -31,12 +32,12 @@ export class TestGuard {
   private readonly open = new Map<TapeTest, number>();
   private readonly log: TestLog;
   private readonly work: BackgroundWork;
-  private readonly onLate: (event: LateEvent) => void;
+  private readonly onLate: (event: LateTestEvent) => void;
   private isReporting = false;
   private idleTicks = 0;
   private watchdog: NodeJS.Timeout | undefined;
 
-  constructor(log: TestLog, work: BackgroundWork, onLate: (event: LateEvent) => void) {
+  constructor(log: TestLog, work: BackgroundWork, onLate: (event: LateTestEvent) => void) {
     this.log = log;
     this.work = work;
     this.onLate = onLate;
@@ -75,14 +76,14 @@ export class TestGuard {
   }
 
   private watchForLateEvents(t: TapeTest, name: string): void {
-    const tell = (what: Pick<LateEvent, 'assertion' | 'error'>) => {
+    const tell = (what: Pick<LateTestEvent, 'assertion' | 'error'>) => {
       if (!this.isReporting) this.report(() => this.onLate({ t, name, ...what }));
     };
 
     const watchAssertions = (test: TapeTest) => {
       test.on('test', watchAssertions);
       // This listener comes before tape's, so that a comment can precede the assertion.
-      test.prependListener('result', (assertion: Assertion | string) => {
+      test.prependListener('result', (assertion: TapeAssertion | string) => {
         if (t.ended && typeof assertion !== 'string') tell({ assertion });
       });
     };

@@ -13,7 +13,7 @@ export interface HarnessListeners {
   readonly onDifference?: ((says: string) => void) | undefined;
   /** Told the name of each top-level test that is skipped. */
   readonly onSkipped?: ((name: string) => void) | undefined;
-  /** Told the name of a test that asserts or throws after its end, even after `runTests` returns. */
+  /** Told the name of a test that asserts or throws after its end, even after `runScoredTests` returns. */
   readonly onLate: (name: string) => void;
   /** Told of an error in the background that comes from no test. */
   readonly onStrayError: (error: unknown) => void;
@@ -23,7 +23,7 @@ const sayNeverRan = (name: string) =>
   `"${name}" never runs, because it is added too late. Add a test while the file loads, and a subtest before its parent ends.`;
 
 /** Runs the tests that `define` registers with a stand-in for tape. Throws what `define` throws. */
-export async function runTests(
+export async function runScoredTests(
   define: (tape: DefineTest) => void,
   log: TestLog,
   { onDifference = () => {}, onSkipped, onLate, onStrayError }: HarnessListeners,

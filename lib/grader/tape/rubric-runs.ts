@@ -7,12 +7,12 @@ import type { Check } from '../../checks/stakes.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { Trial } from '../../trials/trial.ts';
-import { Missed } from '../../trials/trial.ts';
+import { MissedGoalError } from '../../trials/trial.ts';
 import type { Plan } from '../judge/plans.ts';
 import { planRuns } from '../judge/plans.ts';
 import type { RunOutcome } from '../judge/play.ts';
-import { play, selectChecksForNode } from '../judge/play.ts';
-import { cleanLine } from '../report/clean.ts';
+import { playPlan, selectChecksForNode } from '../judge/play.ts';
+import { sanitizeLine } from '../report/sanitize.ts';
 import { JsonNode } from '../sandbox/json-node.ts';
 import type { TestSubject } from './test-run.ts';
 
@@ -32,7 +32,7 @@ interface CheckResults {
 }
 
 /** How much of its limits a node has used: 1 once a step was stopped. */
-export const shareUsedBy = (node: RaftNode): number =>
+export const shareOfLimitsUsedBy = (node: RaftNode): number =>
   node instanceof JsonNode ? node.shareUsed() : 0;
 
 export class RubricRuns {
@@ -55,7 +55,7 @@ export class RubricRuns {
     this.checks = selectChecksForNode(node, assignment.rubric);
   }
 
-  missOf(goal: Trial): FailingRun | undefined {
+  findMiss(goal: Trial): FailingRun | undefined {
     if (!this.misses.has(goal)) this.misses.set(goal, this.findMissedRun(goal));
     return this.misses.get(goal);
   }
@@ -68,7 +68,7 @@ export class RubricRuns {
    * Replays the unsafe runs with only this guarantee, so that they go past their first violation. Finding nothing proves nothing.
    * Other checks aren't replayed, because most of them would only echo that violation.
    */
-  laterBreachOf(property: Check['property']): FailingRun | undefined {
+  findLaterBreach(property: Check['property']): FailingRun | undefined {
     const check = this.checks.find(
       (each) => each.property === property && each.stake === 'guarantee',
     );
@@ -80,7 +80,7 @@ export class RubricRuns {
   private playOn(check: Check): FailingRun | undefined {
     for (const { plan, check: first } of this.breaches.found) {
       if (!first || !isAboutSafety(first)) continue;
-      const played = play(plan, this.node, this.rubric, { checks: [check], maxThrows: 1 });
+      const played = playPlan(plan, this.node, this.rubric, { checks: [check], maxThrows: 1 });
       const violation = played.broken.get(check);
       if (!violation) continue;
       const acts = played.acts.slice(0, violation.later.step);
@@ -91,10 +91,10 @@ export class RubricRuns {
 
   private playChecked(plan: Plan): RunOutcome {
     const { node, rubric, checks, outcomes } = this;
-    const wasWithinLimits = shareUsedBy(node) < 1;
-    const played = outcomes.get(plan) ?? play(plan, node, rubric, { checks, maxThrows: 1 });
+    const wasWithinLimits = shareOfLimitsUsedBy(node) < 1;
+    const played = outcomes.get(plan) ?? playPlan(plan, node, rubric, { checks, maxThrows: 1 });
     outcomes.set(plan, played);
-    if (wasWithinLimits && shareUsedBy(node) >= 1) this.onLimit?.(plan);
+    if (wasWithinLimits && shareOfLimitsUsedBy(node) >= 1) this.onLimit?.(plan);
     return played;
   }
 
@@ -102,7 +102,10 @@ export class RubricRuns {
     for (const plan of this.plans) {
       if (plan.goal !== goal || this.playChecked(plan).isComplete) continue;
       // A checked run ends at the first exception, but the nodes may still reach the goal after it.
-      const { acts, stopped } = play(plan, this.node, this.rubric, { checks: [], maxThrows: 100 });
+      const { acts, stopped } = playPlan(plan, this.node, this.rubric, {
+        checks: [],
+        maxThrows: 100,
+      });
       if (stopped) return { plan, acts, says: stopped.message };
     }
     return undefined;
@@ -129,6 +132,6 @@ function whyCutShort({ broken, unread, stopped }: RunOutcome): string | undefine
   if (unsafe) return `a run was cut short when it broke "${unsafe.property.name}"`;
   if (unread) return `our check "${unread.property.name}" cannot read the node's state`;
   // A run that misses its goal has been checked up to the deadline.
-  if (!stopped || stopped instanceof Missed) return undefined;
-  return `a run was cut short: ${cleanLine(stopped.message)}`;
+  if (!stopped || stopped instanceof MissedGoalError) return undefined;
+  return `a run was cut short: ${sanitizeLine(stopped.message)}`;
 }

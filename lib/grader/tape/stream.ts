@@ -3,7 +3,7 @@
 import { Writable } from 'node:stream';
 
 /** The stream never asks tape to pause, because tape prints its totals while the process exits. */
-export const streamTo = (print: (text: string) => void): Writable =>
+export const createTapStream = (print: (text: string) => void): Writable =>
   new Writable({
     decodeStrings: false,
     highWaterMark: Number.MAX_SAFE_INTEGER,

@@ -2,7 +2,7 @@
 
 import type { EventEmitter } from 'node:events';
 import type { Test } from 'tape';
-import { cleanLine } from '../report/clean.ts';
+import { sanitizeLine } from '../report/sanitize.ts';
 
 /** An assertion that failed, as tape reports it. */
 export interface FailedAssertion {
@@ -34,7 +34,7 @@ export type TapeTest = Test &
     run: () => void;
   };
 
-export interface Assertion extends Omit<FailedAssertion, 'name'> {
+export interface TapeAssertion extends Omit<FailedAssertion, 'name'> {
   readonly name?: unknown;
   readonly ok?: boolean;
   readonly skip?: unknown;
@@ -48,14 +48,14 @@ interface Listeners {
 }
 
 /** tape takes any value as a message. `t.fail(error)`, which it also calls if a teardown throws, counts as throwing that error. */
-const toFailedAssertion = ({ name, ...row }: Assertion): FailedAssertion => ({
+const toFailedAssertion = ({ name, ...row }: TapeAssertion): FailedAssertion => ({
   ...row,
   name: String(name),
   ...(name instanceof Error && row.operator === 'fail' && { operator: 'error', error: name }),
 });
 
 /** A comment is a string. */
-const isFailure = (row: Assertion | string): row is Assertion =>
+const isFailure = (row: TapeAssertion | string): row is TapeAssertion =>
   typeof row !== 'string' && row.ok === false && !row.skip;
 
 export class TestLog {
@@ -76,7 +76,7 @@ export class TestLog {
 
     const watchAssertions = (each: TapeTest) => {
       each.on('test', watchAssertions);
-      each.on('result', (row: Assertion | string) => {
+      each.on('result', (row: TapeAssertion | string) => {
         // A test keeps the result that it had at its end. guard.ts takes what comes later.
         if (!t.ended) this.record(test, row);
       });
@@ -94,11 +94,11 @@ export class TestLog {
     return this.tests
       .filter(({ violated, failed }) => violated !== undefined && !failed)
       .map(({ name, violated }) => `"${name}" passes, although its run breaks "${violated}".`)
-      .map((line) => `# ${cleanLine(line)}\n`)
+      .map((line) => `# ${sanitizeLine(line)}\n`)
       .join('');
   }
 
-  private record(test: ExecutedTest, row: Assertion | string): void {
+  private record(test: ExecutedTest, row: TapeAssertion | string): void {
     if (!isFailure(row) || test.failed) return;
     if (row.todo) {
       test.failsTodo = true;

@@ -19,7 +19,7 @@ export interface SearchStep {
  * The steps through these states, which stand for others that differ in names, and then the step that violates the
  * property.
  */
-export function stepsThrough(
+export function reconstructSearchSteps(
   space: StateSpace,
   nodes: readonly NodeId[],
   states: readonly Int32Array[],
@@ -50,7 +50,7 @@ export function stepsThrough(
 }
 
 /** Carries out the steps in a cluster. */
-export function runOf(problem: SearchProblem, steps: readonly SearchStep[]): Run {
+export function replaySearchSteps(problem: SearchProblem, steps: readonly SearchStep[]): Run {
   // A message that is sent once and arrives twice must be duplicated before it first arrives.
   const duplicated = new Set<number>();
   for (;;) {

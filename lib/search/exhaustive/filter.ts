@@ -3,14 +3,14 @@
 import { isVoteReply } from '../../meaning/messages.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import type { LocalSteps } from './local-steps.ts';
-import type { Filter } from './problem.ts';
-import { PairMemo } from './tables.ts';
+import type { MessageFilterMode } from './problem.ts';
+import { IntPairMemo } from './tables.ts';
 
 export class MessageFilter {
-  private readonly filter: Filter;
+  private readonly filter: MessageFilterMode;
   private readonly localSteps: LocalSteps;
   /** The messages of a set that a server still needs. */
-  private readonly needed = new PairMemo((messages, server) => {
+  private readonly needed = new IntPairMemo((messages, server) => {
     const { eventSets } = this.localSteps.nodeSteps;
     return eventSets.of(
       eventSets.membersOf(messages).filter((message) => !this.forgets(message, server)),
@@ -19,7 +19,7 @@ export class MessageFilter {
   /** For each forgotten reply, the servers that it was sent to. */
   private readonly forgotten = new Map<number, Set<number>>();
 
-  constructor(filter: Filter, localSteps: LocalSteps) {
+  constructor(filter: MessageFilterMode, localSteps: LocalSteps) {
     this.filter = filter;
     this.localSteps = localSteps;
   }
@@ -46,7 +46,7 @@ export class MessageFilter {
    * Whether each forgotten reply would have changed nothing, then and in every later state of its receiver. `renamed`
    * gives the same server under the other names.
    */
-  holds(renamed: (server: number) => readonly number[]): boolean {
+  forgotOnlyDeadReplies(renamed: (server: number) => readonly number[]): boolean {
     const next = new Map<number, number[]>();
     const link = (from: number, to: number) => {
       const known = next.get(from);

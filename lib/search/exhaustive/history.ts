@@ -2,7 +2,7 @@
 // many requests, restarts and changes there were.
 
 import type { Claim, NodeStep, Property } from '../../checks/property.ts';
-import { Interner, PairMemo, SetTable, TupleTable } from './tables.ts';
+import { Interner, IntPairMemo, SetTable, TupleTable } from './tables.ts';
 
 /** A claim without words, and the place of its property. */
 type RememberedClaim = Claim & { readonly property: number };
@@ -18,7 +18,7 @@ interface StepClaims {
 }
 
 /** What a history counts, as bits, because a node may also crash while it handles a request. */
-export const counted = { request: 1, restart: 2, change: 4 };
+export const countedEventBits = { request: 1, restart: 2, change: 4 };
 
 export class ClaimHistory {
   readonly claims = new Interner<RememberedClaim>();
@@ -27,7 +27,7 @@ export class ClaimHistory {
   private readonly claimSets = new SetTable();
   /** For each history, the set of claims, and the numbers of requests, restarts and changes. */
   private readonly table = new TupleTable(4);
-  private readonly next = new PairMemo((history, mark) =>
+  private readonly next = new IntPairMemo((history, mark) =>
     this.extend(history, this.shown.value(mark >> 3), mark & 7),
   );
   private readonly violated: string[] = [];
@@ -68,12 +68,12 @@ export class ClaimHistory {
   }
 
   /** The number of a step that violates a property. */
-  violationOf(property: string): number {
+  internViolation(property: string): number {
     return this.shown.intern({ violates: property, claims: [], passing: [] });
   }
 
   /** What a node shows in the steps after the first of these; or in the only one, which is then the start of a run. */
-  see(steps: readonly NodeStep[]): number {
+  internStepClaims(steps: readonly NodeStep[]): number {
     const claims: RememberedClaim[] = [];
     const passing: RememberedClaim[] = [];
     this.properties.forEach(({ remembers }, property) => {

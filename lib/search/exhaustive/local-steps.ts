@@ -1,11 +1,11 @@
 // What a node can do next, given the messages that it has sent so far. Such a local state is a server and, for each node,
 // the set of messages to it. The search makes each list of steps only once.
 
-import { counted } from './history.ts';
+import { countedEventBits } from './history.ts';
 import type { NodeSteps, SearchEvent } from './node-steps.ts';
-import { beyond } from './node-steps.ts';
+import { outOfBoundsId } from './node-steps.ts';
 import type { SearchProblem } from './problem.ts';
-import { Ints, PairMemo, TupleTable } from './tables.ts';
+import { Ints, IntPairMemo, TupleTable } from './tables.ts';
 
 export class LocalSteps {
   /** The server, and the set of messages to each node. */
@@ -14,7 +14,7 @@ export class LocalSteps {
   readonly nodeSteps: NodeSteps;
   /** Lists of steps: the length, and then three numbers for each step. */
   private readonly pool = new Ints();
-  private readonly lists = new PairMemo((local, events) => this.listOf(local, events));
+  private readonly lists = new IntPairMemo((local, events) => this.listOf(local, events));
   private readonly tuple: Int32Array;
 
   constructor(problem: SearchProblem, nodeSteps: NodeSteps) {
@@ -40,7 +40,7 @@ export class LocalSteps {
   }
 
   /** The list of steps when one event of a set happens; if `mayCrash` is 1, also with a crash in the middle. */
-  on(local: number, events: number, mayCrash: number): number {
+  listSteps(local: number, events: number, mayCrash: number): number {
     return this.lists.of(local, 2 * events + mayCrash);
   }
 
@@ -77,8 +77,13 @@ export class LocalSteps {
   /** Adds a step to the list at the end of the pool if it changes something. */
   private addStep(list: number, local: number, event: number): void {
     const { events, eventSets } = this.nodeSteps;
-    const { server, isIdle, sends, shown } = this.nodeSteps.outcomeOf(this.serverOf(local), event);
-    if (server === beyond) return;
+    const {
+      server,
+      isIdle,
+      sends,
+      claimsId: shown,
+    } = this.nodeSteps.outcomeOf(this.serverOf(local), event);
+    if (server === outOfBoundsId) return;
     this.locals.read(local, this.tuple);
     let changes = !isIdle;
     for (const message of sends) {
@@ -103,9 +108,9 @@ export class LocalSteps {
     const changes =
       handles?.type === 'ChangeConfiguration' || handles?.type === 'TransferLeadership';
     return (
-      (requests ? counted.request : 0) |
-      (restarts ? counted.restart : 0) |
-      (changes ? counted.change : 0)
+      (requests ? countedEventBits.request : 0) |
+      (restarts ? countedEventBits.restart : 0) |
+      (changes ? countedEventBits.change : 0)
     );
   }
 }

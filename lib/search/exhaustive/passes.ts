@@ -1,17 +1,23 @@
 // Searches in passes. The first ones keep every message that matters, so what they find is a shortest run. The last ones
 // forget more, and go further.
 
-import type { Bounds, Filter, SearchProblem, Progress, SearchResult } from './problem.ts';
-import { searching } from './search.ts';
+import type {
+  SearchBounds,
+  MessageFilterMode,
+  SearchProblem,
+  ExhaustiveProgress,
+  SearchResult,
+} from './problem.ts';
+import { searchExhaustively } from './search.ts';
 
 /** What a pass changes in the problem. */
 type Pass = Required<Pick<SearchProblem, 'filter' | 'bounds' | 'limit'>>;
 
-export interface PassProgress extends Progress {
+export interface PassProgress extends ExhaustiveProgress {
   /** The results of the passes before this one. */
   readonly earlier: readonly SearchResult[];
-  readonly filter: Filter;
-  readonly bounds: Bounds;
+  readonly filter: MessageFilterMode;
+  readonly bounds: SearchBounds;
 }
 
 /** The most states of a pass that keeps every message that matters. */
@@ -40,7 +46,7 @@ export function* searchInPasses(
   const passes = passesFor(problem);
   let isStopped: boolean | void = false;
   for (let pass = passes.shift(); pass && !isStopped; pass = passes.shift()) {
-    const running = searching({ ...problem, ...pass });
+    const running = searchExhaustively({ ...problem, ...pass });
     let step = running.next();
     while (!step.done) {
       const { filter, bounds } = pass;

@@ -2,10 +2,10 @@
 
 import type { Property, Violation } from '../../checks/property.ts';
 import type { Act } from '../../cluster/step.ts';
-import type { Setting } from '../shorten.ts';
+import type { ReplaySetup } from '../shorten.ts';
 
 /** How far a search goes. It neither visits nor judges a state beyond a bound. */
-export interface Bounds {
+export interface SearchBounds {
   /** The highest currentTerm of any node. */
   readonly terms: number;
   /** The most entries in the log of any node, including those that a leader adds by itself. */
@@ -32,13 +32,13 @@ export interface Bounds {
  * - `stale`: it forgets each reply that would change nothing now, and each request of an older term. It can miss a run
  *   in which such a message matters later.
  */
-export type Filter = 'none' | 'dead' | 'stale';
+export type MessageFilterMode = 'none' | 'dead' | 'stale';
 
-export interface SearchProblem extends Setting {
+export interface SearchProblem extends ReplaySetup {
   readonly properties: readonly Property[];
-  readonly bounds: Bounds;
+  readonly bounds: SearchBounds;
   /** `none` if not given. */
-  readonly filter?: Filter;
+  readonly filter?: MessageFilterMode;
   /** Whether to visit only one of the states that differ only in the names of nodes; true if not given. */
   readonly symmetry?: boolean;
   /** The search stops when it has found this many states. */
@@ -46,7 +46,7 @@ export interface SearchProblem extends Setting {
 }
 
 /** How far a search has come. */
-export interface Progress {
+export interface ExhaustiveProgress {
   /** How many different states it has found. */
   readonly states: number;
   /** How many steps the states that it is expanding are from the start. */
@@ -54,19 +54,19 @@ export interface Progress {
 }
 
 /** A run that violates a property. */
-export interface Counterexample {
+export interface SearchCounterexample {
   readonly violation: Violation;
   readonly acts: readonly Act[];
   /** The number of steps from the start of the search. A crash with its restart is one; a duplication is none. */
   readonly depth: number;
 }
 
-export interface SearchResult extends Progress {
+export interface SearchResult extends ExhaustiveProgress {
   /** `exhausted` if it has visited every state within the bounds. */
   readonly outcome: 'violation' | 'exhausted' | 'stopped';
-  readonly counterexample?: Counterexample;
-  readonly bounds: Bounds;
-  readonly filter: Filter;
+  readonly counterexample?: SearchCounterexample;
+  readonly bounds: SearchBounds;
+  readonly filter: MessageFilterMode;
   /**
    * True if the result is as good as one without a filter: no run within the bounds violates a property, or none
    * violates one in fewer steps.

@@ -3,14 +3,21 @@
 import type { Violation } from '../../checks/property.ts';
 import { describeViolation } from '../../checks/property.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { sayAct } from '../../trace/words.ts';
+import { describeAct } from '../../trace/format-values.ts';
 import type { PassProgress } from './passes.ts';
-import type { Bounds, SearchResult } from './problem.ts';
+import type { SearchBounds, SearchResult } from './problem.ts';
 
 const grouped = (count: number) => Math.round(count).toLocaleString('en');
 
 /** `terms ≤ 3, log ≤ 2, no restart`. */
-export const sayBounds = ({ terms, log, requests, restarts, changes = 0, depth }: Bounds): string =>
+export const formatSearchBounds = ({
+  terms,
+  log,
+  requests,
+  restarts,
+  changes = 0,
+  depth,
+}: SearchBounds): string =>
   [
     `terms ≤ ${terms}`,
     ...(log > 0 ? [`log ≤ ${log}`] : []),
@@ -21,19 +28,19 @@ export const sayBounds = ({ terms, log, requests, restarts, changes = 0, depth }
   ].join(', ');
 
 /** One line on how far a search has come. */
-export const sayProgress = ({ earlier, states, depth }: PassProgress): string =>
+export const formatPassProgress = ({ earlier, states, depth }: PassProgress): string =>
   `Pass ${earlier.length + 1}: ${grouped(states)} states, ${depth} steps from the start`;
 
 /** A violation, and the steps of the run that leads to it. */
-export function sayRun(violation: Violation, { steps }: Trace): string {
-  const lines = steps.map((step) => `${String(step.step).padStart(4)}  ${sayAct(step)}`);
+export function describeViolatingRun(violation: Violation, { steps }: Trace): string {
+  const lines = steps.map((step) => `${String(step.step).padStart(4)}  ${describeAct(step)}`);
   return [describeViolation(violation), '', ...lines].join('\n');
 }
 
 /** What a search has shown. */
-export function sayResult(result: SearchResult): string {
+export function describeSearchResult(result: SearchResult): string {
   const { outcome, states, depth, bounds, isProof } = result;
-  const within = `${grouped(states)} states (${sayBounds(bounds)})`;
+  const within = `${grouped(states)} states (${formatSearchBounds(bounds)})`;
   const forgets = 'The search forgot messages that changed nothing when they arrived';
   switch (outcome) {
     case 'violation':

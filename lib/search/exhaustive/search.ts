@@ -1,34 +1,40 @@
 // Searches every state within the bounds, breadth first, so that the first violation it finds takes the fewest steps. The
 // same search finds the same run on every machine.
 
-import { finish } from '../finish.ts';
-import { runOf, stepsThrough } from './counterexample.ts';
-import type { Counterexample, SearchProblem, Progress, SearchResult } from './problem.ts';
-import type { Visitor } from './state-space.ts';
+import { runSearchToEnd } from '../run-to-end.ts';
+import { replaySearchSteps, reconstructSearchSteps } from './counterexample.ts';
+import type {
+  SearchCounterexample,
+  SearchProblem,
+  ExhaustiveProgress,
+  SearchResult,
+} from './problem.ts';
+import type { StateSpaceVisitor } from './state-space.ts';
 import { StateSpace } from './state-space.ts';
-import { Asymmetry } from './symmetry.ts';
+import { AsymmetryError } from './symmetry.ts';
 import { Ints, TupleTable } from './tables.ts';
 
 /** How many states are expanded between two reports. */
 const stride = 4096;
 
 /** Yields its progress now and then. Answer with true to stop the search. */
-export function* searching(
+export function* searchExhaustively(
   problem: SearchProblem,
-): Generator<Progress, SearchResult, boolean | void> {
+): Generator<ExhaustiveProgress, SearchResult, boolean | void> {
   if (problem.symmetry === false) return yield* new Search(problem, false).run();
   try {
     return yield* new Search(problem, true).run();
   } catch (error) {
-    if (!(error instanceof Asymmetry)) throw error;
+    if (!(error instanceof AsymmetryError)) throw error;
     return yield* new Search(problem, false).run();
   }
 }
 
 /** Searches to the end. */
-export const explore = (problem: SearchProblem): SearchResult => finish(searching(problem));
+export const runExhaustiveSearch = (problem: SearchProblem): SearchResult =>
+  runSearchToEnd(searchExhaustively(problem));
 
-class Search implements Visitor {
+class Search implements StateSpaceVisitor {
   private readonly problem: SearchProblem;
   private readonly symmetry: boolean;
   private readonly space: StateSpace;
@@ -41,7 +47,7 @@ class Search implements Visitor {
   private depth = 0;
   /** The number of the first state that is one step further away. */
   private nextLevel = 1;
-  private counterexample: Counterexample | undefined;
+  private counterexample: SearchCounterexample | undefined;
 
   constructor(problem: SearchProblem, symmetry: boolean) {
     this.problem = problem;
@@ -49,12 +55,12 @@ class Search implements Visitor {
     this.space = new StateSpace(problem, symmetry);
     this.states = new TupleTable(problem.nodes.length + 1);
     this.state = Int32Array.from(this.space.start);
-    this.space.standFor(this.state);
+    this.space.canonicalize(this.state);
     this.states.intern(this.state);
     this.parents.push(-1);
   }
 
-  *run(): Generator<Progress, SearchResult, boolean | void> {
+  *run(): Generator<ExhaustiveProgress, SearchResult, boolean | void> {
     const { limit = Infinity, bounds } = this.problem;
     const { states, state } = this;
     while (this.cursor < states.count && !this.counterexample) {
@@ -86,13 +92,13 @@ class Search implements Visitor {
       states.unshift(state);
     }
     const { problem, space } = this;
-    const steps = stepsThrough(space, problem.nodes, states, property);
-    const { acts, violation } = runOf(problem, steps);
+    const steps = reconstructSearchSteps(space, problem.nodes, states, property);
+    const { acts, violation } = replaySearchSteps(problem, steps);
     if (!violation) throw new Error(`the search violates ${property}, but the run does not`);
     this.counterexample = { violation, acts, depth: steps.length };
   }
 
-  private progress(): Progress {
+  private progress(): ExhaustiveProgress {
     return {
       states: this.states.count,
       depth: this.depth,

@@ -8,11 +8,11 @@ import { LocalSteps } from './local-steps.ts';
 import type { SearchEvent } from './node-steps.ts';
 import { NodeSteps } from './node-steps.ts';
 import type { SearchProblem } from './problem.ts';
-import { Symmetry } from './symmetry.ts';
-import { Memo } from './tables.ts';
+import { SymmetryReducer } from './symmetry.ts';
+import { IntMemo } from './tables.ts';
 
 /** Is told of every step from a state. */
-export interface Visitor {
+export interface StateSpaceVisitor {
   /** The state after the step is in `next`. */
   reach(place: number, event: number): void;
   violate(place: number, event: number, property: string): void;
@@ -28,10 +28,10 @@ export class StateSpace {
   private readonly problem: SearchProblem;
   private readonly history: ClaimHistory;
   private readonly filter: MessageFilter | undefined;
-  private readonly symmetry: Symmetry | undefined;
+  private readonly symmetry: SymmetryReducer | undefined;
   /** For each history, the set of what can happen to any node besides messages and timeouts. */
-  private readonly openEvents = new Memo((past) => this.openAfter(past));
-  private readonly mayRestart = new Memo((past) =>
+  private readonly openEvents = new IntMemo((past) => this.openAfter(past));
+  private readonly mayRestart = new IntMemo((past) =>
     this.history.countsOf(past)[1] < this.problem.bounds.restarts ? 1 : 0,
   );
 
@@ -41,7 +41,7 @@ export class StateSpace {
     this.history = new ClaimHistory(problem.properties);
     this.localSteps = new LocalSteps(problem, new NodeSteps(problem, this.history));
     this.start = this.freshNodes();
-    if (symmetry) this.symmetry = new Symmetry(problem.nodes, this.localSteps, this.history);
+    if (symmetry) this.symmetry = new SymmetryReducer(problem.nodes, this.localSteps, this.history);
     if (filter !== 'none') this.filter = new MessageFilter(filter, this.localSteps);
     this.filter?.applyToAll(this.start);
     this.reached = Int32Array.from(this.start);
@@ -49,7 +49,7 @@ export class StateSpace {
   }
 
   /** Shows every step from a state. */
-  expand(state: Int32Array, visitor: Visitor): void {
+  expand(state: Int32Array, visitor: StateSpaceVisitor): void {
     const { localSteps } = this;
     const count = state.length - 1;
     const past = state[count] ?? 0;
@@ -58,27 +58,29 @@ export class StateSpace {
     for (let place = 0; place < count; place++) {
       const local = state[place] ?? 0;
       const timeouts = localSteps.nodeSteps.timeoutsOf(localSteps.serverOf(local));
-      this.take(state, place, localSteps.on(local, timeouts, mayCrash), visitor);
-      this.take(state, place, localSteps.on(local, open, mayCrash), visitor);
+      this.take(state, place, localSteps.listSteps(local, timeouts, mayCrash), visitor);
+      this.take(state, place, localSteps.listSteps(local, open, mayCrash), visitor);
       for (let from = 0; from < count; from++) {
         const messages = localSteps.messagesTo(state[from] ?? 0, place);
         if (messages === 0) continue;
-        this.take(state, place, localSteps.on(local, messages, mayCrash), visitor);
+        this.take(state, place, localSteps.listSteps(local, messages, mayCrash), visitor);
       }
     }
   }
 
   /** Replaces a state by the one that stands for it. */
-  standFor(state: Int32Array): void {
-    this.symmetry?.standFor(state, state);
+  canonicalize(state: Int32Array): void {
+    this.symmetry?.canonicalize(state, state);
   }
 
   /** Whether the filter has forgotten only messages that could not have changed anything. */
   filterHolds(): boolean {
-    return this.filter?.holds((server) => this.symmetry?.renamed(server) ?? []) ?? true;
+    return (
+      this.filter?.forgotOnlyDeadReplies((server) => this.symmetry?.renamed(server) ?? []) ?? true
+    );
   }
 
-  private take(state: Int32Array, place: number, list: number, visitor: Visitor): void {
+  private take(state: Int32Array, place: number, list: number, visitor: StateSpaceVisitor): void {
     const { localSteps, reached } = this;
     const length = localSteps.lengthOf(list);
     const last = reached.length - 1;
@@ -92,7 +94,7 @@ export class StateSpace {
       reached[place] = localSteps.localAfter(list, nth);
       reached[last] = past;
       if (this.filter) this.filter.apply(reached, place, state[place] ?? 0);
-      this.symmetry?.standFor(reached, this.next);
+      this.symmetry?.canonicalize(reached, this.next);
       visitor.reach(place, localSteps.eventOf(list, nth));
     }
   }
@@ -104,8 +106,8 @@ export class StateSpace {
     let past = 0;
     const locals = problem.nodes.map((id) => {
       const state = cluster.stateOf(id);
-      past = history.after(past, history.see([{ step: 0, node: id, state }]) << 3);
-      const server = localSteps.nodeSteps.numberIn(cluster, id);
+      past = history.after(past, history.internStepClaims([{ step: 0, node: id, state }]) << 3);
+      const server = localSteps.nodeSteps.serverIdInCluster(cluster, id);
       return localSteps.locals.intern(Int32Array.of(server, ...problem.nodes.map(() => 0)));
     });
     return Int32Array.of(...locals, past);
@@ -126,6 +128,6 @@ export class StateSpace {
       }
       for (const target of nodes) events.push({ handles: { type: 'TransferLeadership', target } });
     }
-    return this.localSteps.nodeSteps.setOf(events);
+    return this.localSteps.nodeSteps.internEventSet(events);
   }
 }

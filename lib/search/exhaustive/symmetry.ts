@@ -6,10 +6,10 @@ import type { NodeId } from '../../node/contract.ts';
 import type { ClaimHistory } from './history.ts';
 import type { LocalSteps } from './local-steps.ts';
 import type { NodeSteps, StepOutcome } from './node-steps.ts';
-import { Memo } from './tables.ts';
+import { IntMemo } from './tables.ts';
 
 /** The node under search would act differently under other names, so states that differ in names are not alike. */
-export class Asymmetry extends Error {}
+export class AsymmetryError extends Error {}
 
 /** For each place, the place to which its node moves. */
 type Permutation = readonly number[];
@@ -29,10 +29,10 @@ function permutationsOf(count: number): Permutation[] {
 class Renaming {
   /** For each place, the place from which a node moves there. */
   readonly from: readonly number[];
-  readonly local: Memo;
-  readonly history: Memo;
-  readonly server: Memo;
-  readonly event: Memo;
+  readonly local: IntMemo;
+  readonly history: IntMemo;
+  readonly server: IntMemo;
+  readonly event: IntMemo;
   private readonly names: ReadonlyMap<string, NodeId>;
   /** One or more names, one after the other. */
   private readonly namesInText: RegExp;
@@ -48,21 +48,21 @@ class Renaming {
     this.namesInText = new RegExp(`\\b(${nodes.join('|')})( (${nodes.join('|')}))*\\b`, 'g');
     const { locals, nodeSteps } = localSteps;
     const { events, eventSets } = nodeSteps;
-    this.server = new Memo((server) => {
+    this.server = new IntMemo((server) => {
       const { state, disk, timers } = nodeSteps.server(server);
-      return nodeSteps.numberOf({ state: this.of(state), disk: this.of(disk), timers });
+      return nodeSteps.serverIdOf({ state: this.of(state), disk: this.of(disk), timers });
     });
-    this.event = new Memo((event) => events.intern(this.of(events.value(event))));
-    const messages = new Memo((set) =>
+    this.event = new IntMemo((event) => events.intern(this.of(events.value(event))));
+    const messages = new IntMemo((set) =>
       eventSets.of(eventSets.membersOf(set).map((event) => this.event.of(event))),
     );
-    this.local = new Memo((local) => {
+    this.local = new IntMemo((local) => {
       const sent = this.from.map((place) => messages.of(localSteps.messagesTo(local, place)));
       return locals.intern(Int32Array.of(this.server.of(localSteps.serverOf(local)), ...sent));
     });
     const { claims } = history;
-    const claim = new Memo((number) => claims.intern(this.of(claims.value(number))));
-    this.history = new Memo((past) =>
+    const claim = new IntMemo((number) => claims.intern(this.of(claims.value(number))));
+    this.history = new IntMemo((past) =>
       history.of(
         history.claimsOf(past).map((each) => claim.of(each)),
         history.countsOf(past),
@@ -109,7 +109,7 @@ class Renaming {
   }
 }
 
-export class Symmetry {
+export class SymmetryReducer {
   private readonly renamings: readonly Renaming[];
   private readonly nodeSteps: NodeSteps;
   private best: Int32Array;
@@ -126,7 +126,7 @@ export class Symmetry {
   }
 
   /** Writes the state that stands for a given one: the smallest of all that differ from it only in names. */
-  standFor(state: Int32Array, result: Int32Array): void {
+  canonicalize(state: Int32Array, result: Int32Array): void {
     copy(state, this.best);
     for (const renaming of this.renamings) {
       if (this.isSmaller(renaming, state)) [this.best, this.other] = [this.other, this.best];
@@ -162,13 +162,13 @@ export class Symmetry {
     const { nodeSteps } = this;
     const renaming = this.renamings[this.checks++ % this.renamings.length];
     if (!renaming) return;
-    const other = nodeSteps.take(renaming.server.of(server), renaming.event.of(event));
+    const other = nodeSteps.computeOutcome(renaming.server.of(server), renaming.event.of(event));
     const { eventSets } = nodeSteps;
     const sent = eventSets.of(sends.map((each) => renaming.event.of(each)));
     const isSame =
       other.server === (after < 0 ? after : renaming.server.of(after)) &&
       eventSets.of(other.sends) === sent;
-    if (!isSame) throw new Asymmetry();
+    if (!isSame) throw new AsymmetryError();
   }
 }
 

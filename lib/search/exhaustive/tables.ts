@@ -81,7 +81,7 @@ export class TupleTable {
 }
 
 /** Remembers a function of one number. It may return any number but -1. */
-export class Memo {
+export class IntMemo {
   private readonly compute: (argument: number) => number;
   /** Each value plus one, or 0 if it is not known. */
   private readonly values = new Ints();
@@ -100,14 +100,14 @@ export class Memo {
 }
 
 /** Remembers a function of two numbers. It may return any number but -1. */
-export class PairMemo {
+export class IntPairMemo {
   private readonly pairs = new TupleTable(2);
   private readonly pair = new Int32Array(2);
-  private readonly values: Memo;
+  private readonly values: IntMemo;
 
   constructor(compute: (one: number, other: number) => number) {
     const { pairs } = this;
-    this.values = new Memo((id) => compute(pairs.at(id, 0), pairs.at(id, 1)));
+    this.values = new IntMemo((id) => compute(pairs.at(id, 0), pairs.at(id, 1)));
   }
 
   of(one: number, other: number): number {

@@ -2,21 +2,21 @@
 
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import { fieldOf } from '../../story/moment/happened.ts';
-import type { Moment } from '../../story/moment/moment.ts';
-import { momentsOf } from '../../story/moment/moment.ts';
-import { rowsOf } from '../../story/picture/log-contents.ts';
-import { sessionOf } from '../../story/picture/notes.ts';
-import { settingOf } from '../../story/picture/recorded.ts';
-import { isMarked } from '../../story/picture/scene.ts';
-import { talliesShown } from '../../story/picture/tallies.ts';
-import { fitted, inTermColor, styled, widthOf } from '../../terminal/text.ts';
-import { readable } from '../../trace/readable.ts';
+import { fieldOf } from '../../presentation/moment/step-summary.ts';
+import type { Moment } from '../../presentation/moment/moment.ts';
+import { listTraceMoments } from '../../presentation/moment/moment.ts';
+import { buildNodeLogRows } from '../../presentation/picture/log-contents.ts';
+import { listSessionNotes } from '../../presentation/picture/notes.ts';
+import { buildPictureSetting } from '../../presentation/picture/recorded.ts';
+import { isNodeMarked } from '../../presentation/picture/scene.ts';
+import { selectShownTallies } from '../../presentation/picture/tallies.ts';
+import { fitToWidth, colorByTerm, applyStyle, displayWidthOf } from '../../terminal/text.ts';
+import { normalizeTrace } from '../../trace/readable.ts';
 import type { LogEntry, Trace } from '../../trace/trace.ts';
-import { sayValue, sayVoters } from '../../trace/words.ts';
-import { notesBeside, sayDisk } from './asides.ts';
-import { nameOf, sideBySide } from './cluster.ts';
-import { drawLogs, withCommand } from './logs.ts';
+import { formatValue, formatVoters } from '../../trace/format-values.ts';
+import { listNotesBesideNode, formatDiskContents } from './asides.ts';
+import { formatNodeAndRole, joinTextColumns } from './cluster.ts';
+import { drawLogsAsText, formatEntryWithCommand } from './logs.ts';
 
 /** The share of a row that the logs may take. At 80 columns, that is enough for the five entries of Figure 8. */
 const logsShare = 0.58;
@@ -28,30 +28,32 @@ const restartsWithout = (id: NodeId, { index, term }: LogEntry, { before, world 
 
 /** The end of a run. It points at the node that has taken the step at fault, and tells which entries were deleted since. If that step changed a leader's matchIndex, it shows that, too. */
 export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number): string[] {
-  const trace = readable(recorded);
-  const moments = momentsOf(trace);
+  const trace = normalizeTrace(recorded);
+  const moments = listTraceMoments(trace);
   const [last, atFault] = [moments.at(-1), moments[stepAtFault]];
   if (!last || !atFault) return [];
   const { world } = last;
-  const scene = { ...settingOf(trace, moments), moment: { ...last, before: world } };
+  const scene = { ...buildPictureSetting(trace, moments), moment: { ...last, before: world } };
   const states = world.nodes.flatMap((id) => world.states[id] ?? []);
-  const rows = scene.topics.logs ? rowsOf(scene) : [];
-  const changes = scene.topics.logs ? rowsOf({ ...scene, since: atFault.before }) : [];
-  const tallies = talliesShown(scene);
+  const rows = scene.features.logs ? buildNodeLogRows(scene) : [];
+  const changes = scene.features.logs ? buildNodeLogRows({ ...scene, since: atFault.before }) : [];
+  const tallies = selectShownTallies(scene);
   const logs =
-    rows.length > 0 ? drawLogs(scene, rows, tallies, Math.floor(logsShare * width)) : undefined;
-  const pointer = (id: NodeId) => (id === atFault.happened?.node ? styled('accent', '▶') : ' ');
-  const terms = states.map(({ currentTerm }) => ` ${inTermColor(currentTerm, `${currentTerm}`)}`);
+    rows.length > 0
+      ? drawLogsAsText(scene, rows, tallies, Math.floor(logsShare * width))
+      : undefined;
+  const pointer = (id: NodeId) => (id === atFault.lastStep?.node ? applyStyle('accent', '▶') : ' ');
+  const terms = states.map(({ currentTerm }) => ` ${colorByTerm(currentTerm, `${currentTerm}`)}`);
   const hasTerms = states.some(({ currentTerm }) => currentTerm !== undefined);
-  const [heading = '', ...starts] = sideBySide([
+  const [heading = '', ...starts] = joinTextColumns([
     [
       `  after step ${trace.steps.length}`,
-      ...states.map((state) => `${pointer(state.id)} ${nameOf(state, scene)}`),
+      ...states.map((state) => `${pointer(state.id)} ${formatNodeAndRole(state, scene)}`),
     ],
     ...(hasTerms ? [[' term', ...terms]] : []),
     [logs?.indexes ?? '', ...states.map(({ id }) => logs?.byNode.get(id)?.log ?? '')],
   ]);
-  const counter = states.find(({ id, role }) => id === atFault.happened?.node && role === 'leader');
+  const counter = states.find(({ id, role }) => id === atFault.lastStep?.node && role === 'leader');
   const hasCounted =
     counter &&
     world.nodes.some(
@@ -63,27 +65,31 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
     const { id, role, configuration } = state;
     const { deleted = [] } = changes.find(({ node }) => node === id) ?? {};
     const lost =
-      deleted.length > 2 ? `${deleted.length} entries` : deleted.map(withCommand).join(' ');
+      deleted.length > 2
+        ? `${deleted.length} entries`
+        : deleted.map(formatEntryWithCommand).join(' ');
     const isActive = role !== 'follower' && !world.down.has(id);
     const isForgotten = deleted.every((entry) =>
       moments.slice(stepAtFault).some((moment) => restartsWithout(id, entry, moment)),
     );
     const votesField = role === 'pre-candidate' ? 'preVotesGranted' : 'votesGranted';
     const votes = !logs && isActive && fieldOf(state, votesField);
-    const voters = scene.topics.members && isActive && configuration;
-    const topics = { ...scene.topics, ...(voters && { members: false }) };
+    const voters = scene.features.members && isActive && configuration;
+    const topics = { ...scene.features, ...(voters && { members: false }) };
     // A picture has a session in two lines, of which one alone says nothing.
-    const session = sessionOf(state, scene).map(({ says }) => says);
+    const session = listSessionNotes(state, scene).map(({ says }) => says);
     const matchIndex = logs && hasCounted ? counter.matchIndex?.[id] : undefined;
     return [
       ...(session.length > 0 ? [session.join(' ')] : []),
-      ...(lost ? [styled('bad', isForgotten ? `lost ${lost} in a crash` : `deleted ${lost}`)] : []),
-      ...(votes ? [`${votesField} ${sayValue(votes)}`] : []),
-      ...(voters ? [`voters ${sayVoters(voters)}`] : []),
-      ...notesBeside(
+      ...(lost
+        ? [applyStyle('bad', isForgotten ? `lost ${lost} in a crash` : `deleted ${lost}`)]
+        : []),
+      ...(votes ? [`${votesField} ${formatValue(votes)}`] : []),
+      ...(voters ? [`voters ${formatVoters(voters)}`] : []),
+      ...listNotesBesideNode(
         state,
         rows.find(({ node }) => node === id),
-        { ...scene, topics },
+        { ...scene, features: topics },
         tallies,
       ).filter((each) => !session.includes(each)),
       ...(matchIndex === undefined ? [] : [`${counter?.id}’s matchIndex ${matchIndex}`]),
@@ -92,10 +98,10 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
   // Words that don't fit are left out whole, because half a value misleads.
   const fill = (start: string, words: readonly string[]) =>
     words.reduce(
-      (line, each) => (widthOf(line + each) <= width ? `${line}${each}  ` : line),
+      (line, each) => (displayWidthOf(line + each) <= width ? `${line}${each}  ` : line),
       start,
     );
-  const marked = states.filter(({ id }) => !world.down.has(id) && isMarked(scene, id));
+  const marked = states.filter(({ id }) => !world.down.has(id) && isNodeMarked(scene, id));
   // Nodes that don't vote never promised a single leader.
   const areRivals =
     marked.length > 1 && marked.every((state) => state.role === 'leader' && !('votedFor' in state));
@@ -108,15 +114,15 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
   const lines = states.map((state, place) => fill(starts[place] ?? '', wordsOf(state)).trimEnd());
   // The disk of the node at fault goes below if its own row is full.
   const diskBelow = states.flatMap(({ id }, place) => {
-    const disk = id === atFault.happened?.node && sayDisk(id, scene, logs !== undefined);
+    const disk = id === atFault.lastStep?.node && formatDiskContents(id, scene, logs !== undefined);
     return disk && !lines[place]?.includes(disk) ? `${id}’s ${disk}` : [];
   });
   const leftOver = [...diskBelow, ...legend.filter((each) => !top.includes(each))];
   return [
-    styled('quiet', top.trimEnd()),
+    applyStyle('quiet', top.trimEnd()),
     ...lines,
     ...(diskBelow.length > 0 || leftOver.some((each) => symbols.includes(each))
-      ? [styled('quiet', fill('  ', leftOver).trimEnd())]
+      ? [applyStyle('quiet', fill('  ', leftOver).trimEnd())]
       : []),
-  ].map((line) => fitted(line, width));
+  ].map((line) => fitToWidth(line, width));
 }

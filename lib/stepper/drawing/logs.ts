@@ -1,16 +1,22 @@
 // Draws the logs in characters, aligned under their indexes. If not all indexes fit, those that matter least are folded into gaps.
 
-import { fieldOf } from '../../story/moment/happened.ts';
-import type { Tally } from '../../story/moment/tallies.ts';
-import { shortCommand } from '../../story/narrator/messages.ts';
-import { endOf } from '../../story/picture/columns.ts';
-import type { NodeLogRow } from '../../story/picture/log-contents.ts';
-import type { Scene } from '../../story/picture/scene.ts';
-import { marksOf } from '../../story/picture/scene.ts';
-import { fitted, inTermColor, padded, styled, widthOf } from '../../terminal/text.ts';
+import { fieldOf } from '../../presentation/moment/step-summary.ts';
+import type { Tally } from '../../presentation/moment/tallies.ts';
+import { abbreviateCommand } from '../../presentation/narrator/messages.ts';
+import { lastIndexOfRow } from '../../presentation/picture/columns.ts';
+import type { NodeLogRow } from '../../presentation/picture/log-contents.ts';
+import type { Scene } from '../../presentation/picture/scene.ts';
+import { listSceneMarks } from '../../presentation/picture/scene.ts';
+import {
+  fitToWidth,
+  colorByTerm,
+  padToWidth,
+  applyStyle,
+  displayWidthOf,
+} from '../../terminal/text.ts';
 import type { LogEntry } from '../../trace/trace.ts';
 
-export interface DrawnLogs {
+export interface TextLogsDrawing {
   readonly indexes: string;
   readonly byNode: ReadonlyMap<string, { readonly log: string; readonly deleted?: string }>;
   /** What the marks mean that occur. */
@@ -30,20 +36,23 @@ type Label = (entry: LogEntry) => string;
 
 const maxCommandWidth = 14;
 const termOnly: Label = ({ term }) => String(term);
-export const withCommand: Label = ({ term, command }) =>
-  `${term}:${fitted(shortCommand(command.slice(0, 100)), maxCommandWidth)}`;
+export const formatEntryWithCommand: Label = ({ term, command }) =>
+  `${term}:${fitToWidth(abbreviateCommand(command.slice(0, 100)), maxCommandWidth)}`;
 
 const entryAt = (row: NodeLogRow, index: number) => row.entries[index - row.lastIncludedIndex - 1];
 const deletedAt = (row: NodeLogRow, index: number) =>
   row.deleted.find((each) => each.index === index);
 
-export function drawLogs(
+export function drawLogsAsText(
   scene: Scene,
   rows: readonly NodeLogRow[],
   tallies: readonly Tally[],
   width: number,
-): DrawnLogs {
-  const last = Math.max(1, ...rows.flatMap((row) => [endOf(row), row.deleted.at(-1)?.index ?? 0]));
+): TextLogsDrawing {
+  const last = Math.max(
+    1,
+    ...rows.flatMap((row) => [lastIndexOfRow(row), row.deleted.at(-1)?.index ?? 0]),
+  );
   const first = Math.max(1, Math.min(...rows.map((row) => row.lastIncludedIndex)));
   const isInLogs = (index: number) => index >= first && index <= last;
   const wanted = wantedIn(scene, rows, tallies).filter(isInLogs);
@@ -54,11 +63,13 @@ export function drawLogs(
   const columnsFor = (label: Label) =>
     columnsOf(rows, [last, ...wanted, ...borders, ...latest], label, width);
   // A repair is about the terms of the whole log. Otherwise, old entries are worth less than the commands.
-  const needed = scene.topics.nextIndex ? latest : wanted;
-  const wide = columnsFor(withCommand);
+  const needed = scene.features.nextIndex ? latest : wanted;
+  const wide = columnsFor(formatEntryWithCommand);
   const hasCommands = needed.every((at) => wide.some(({ index, isGap }) => index === at && !isGap));
-  const [label, columns] = hasCommands ? [withCommand, wide] : [termOnly, columnsFor(termOnly)];
-  const marks = marksOf(scene);
+  const [label, columns] = hasCommands
+    ? [formatEntryWithCommand, wide]
+    : [termOnly, columnsFor(termOnly)];
+  const marks = listSceneMarks(scene);
   const cell = ({ node }: NodeLogRow, entry: LogEntry, mark: string, { isGap }: Column) => {
     if (isGap) return ' …';
     const isMarked = marks.some(
@@ -68,12 +79,13 @@ export function drawLogs(
         (each.entry ?? entry).term === entry.term,
     );
     return isMarked
-      ? styled('bad', `!${label(entry)}`)
-      : mark + inTermColor(entry.term, label(entry));
+      ? applyStyle('bad', `!${label(entry)}`)
+      : mark + colorByTerm(entry.term, label(entry));
   };
   const line = (cellOf: (column: Column) => string, before = (_place: number) => ' ') =>
-    columns.map((each, place) => before(place) + padded(cellOf(each), 1 + each.width)).join('') +
-    before(columns.length);
+    columns
+      .map((each, place) => before(place) + padToWidth(cellOf(each), 1 + each.width))
+      .join('') + before(columns.length);
   const drawRow = (row: NodeLogRow) => {
     const committed = columns.map(({ index }) => entryAt(row, index)?.committed === true);
     const log = line(
@@ -86,7 +98,7 @@ export function drawLogs(
     );
     const deleted = line((column) => {
       const entry = deletedAt(row, column.index);
-      return entry ? cell(row, entry, styled('bad', '-'), column) : '';
+      return entry ? cell(row, entry, applyStyle('bad', '-'), column) : '';
     });
     return [row.node, { log, ...(row.deleted.length > 0 && { deleted }) }] as const;
   };
@@ -109,18 +121,18 @@ export function drawLogs(
 
 /** The indexes that must be seen, the most important first. */
 function wantedIn(scene: Scene, rows: readonly NodeLogRow[], tallies: readonly Tally[]): number[] {
-  const { node, event } = scene.moment.happened ?? {};
+  const { node, event } = scene.moment.lastStep ?? {};
   const edgesOf = (row: NodeLogRow) => [
     row.deleted[0]?.index,
     row.entries.find(({ appended }) => appended)?.index,
-    endOf(row),
+    lastIndexOfRow(row),
   ];
   return [
-    ...marksOf(scene).map(({ index }) => index),
+    ...listSceneMarks(scene).map(({ index }) => index),
     ...rows.filter((row) => row.node === node).flatMap(edgesOf),
     ...tallies.map(({ index }) => index),
     ...rows.flatMap(edgesOf),
-    scene.topics.consistencyCheck && fieldOf(event, 'prevLogIndex'),
+    scene.features.consistencyCheck && fieldOf(event, 'prevLogIndex'),
   ].filter((index) => typeof index === 'number');
 }
 
@@ -135,7 +147,11 @@ function columnsOf(
   for (const index of new Set(indexes)) {
     const entries = rows.flatMap((row) => [entryAt(row, index) ?? [], deletedAt(row, index) ?? []]);
     // An index may also use the place of the mark.
-    const own = Math.max(1, String(index).length - 1, ...entries.flat().map(label).map(widthOf));
+    const own = Math.max(
+      1,
+      String(index).length - 1,
+      ...entries.flat().map(label).map(displayWidthOf),
+    );
     const more = [...columns.filter(({ isGap }) => !isGap), { index, width: own }]
       .sort((one, other) => one.index - other.index)
       .flatMap((column, place, all): Column[] => {

@@ -2,8 +2,8 @@
 
 import { isRecord } from '../../node/canonical.ts';
 import type { EffectRecord, Trace, TraceStep, TurningPoint } from '../../trace/trace.ts';
-import { statesOf } from '../../trace/trace.ts';
-import { list, sayEffect, sayValue } from '../../trace/words.ts';
+import { computeStatesByStep } from '../../trace/trace.ts';
+import { list, describeEffect, formatValue } from '../../trace/format-values.ts';
 
 const maxFieldsNamed = 3;
 
@@ -40,7 +40,7 @@ function sayOtherFields(node: string, own: object = {}, lesson: object = {}): st
   const fields = Object.entries(lesson).flatMap(([field, value]) => {
     const found: unknown = Reflect.get(own, field);
     if (covers(found, value)) return [];
-    return `${field} ${sayValue(found, true)} instead of ${sayValue(value, true)}`;
+    return `${field} ${formatValue(found, true)} instead of ${formatValue(value, true)}`;
   });
   return fields.length > 0 ? `${node} has ${list(fields.slice(0, maxFieldsNamed))}.` : undefined;
 }
@@ -55,15 +55,15 @@ function sayOtherEffects(node: string, own?: TraceStep, lesson?: TraceStep): str
     if (type === gone.message.type && to === gone.message.to)
       return sayOtherFields(`${node}'s ${type} to ${to}`, added.message, gone.message);
   }
-  if (added) return `${node} now ${sayEffect(added, node)}.`;
-  if (gone) return `${node} no longer ${sayEffect(gone, node)}.`;
+  if (added) return `${node} now ${describeEffect(added, node)}.`;
+  if (gone) return `${node} no longer ${describeEffect(gone, node)}.`;
   return `${node} does the same things, but ${does.length === did.length ? 'in another order' : 'another number of times'}.`;
 }
 
 /** Both runs must have been given the same acts. */
 export function findDeparture(own: Trace, lesson: Trace): TurningPoint | undefined {
-  const lessonStates = statesOf(lesson);
-  for (const [step, states] of statesOf(own).entries()) {
+  const lessonStates = computeStatesByStep(lesson);
+  for (const [step, states] of computeStatesByStep(own).entries()) {
     const [is, was] = [own.steps[step - 1], lesson.steps[step - 1]];
     for (const node of is ? [is.node ?? []].flat() : own.header.nodes) {
       const says = [

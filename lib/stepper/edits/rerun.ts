@@ -1,30 +1,30 @@
 // Gives the acts of a lesson's run to a reader's rules, edited or from an exercise, and tells what comes of them.
 
 import { traceFile } from '../../chapter/files.ts';
-import { clusterOf } from '../../chapter/replay.ts';
+import { clusterOptionsOf } from '../../chapter/replay.ts';
 import type { Chapter, Scenario } from '../../chapter/scenario.ts';
-import { faultsOf, recordRun } from '../../chapter/scenario.ts';
+import { listFaultProperties, recordRun } from '../../chapter/scenario.ts';
 import { createChecker } from '../../checks/checker.ts';
 import type { Violation } from '../../checks/property.ts';
-import { sayViolation } from '../../checks/property.ts';
+import { describeViolationFacts } from '../../checks/property.ts';
 import type { Start } from '../../cluster/cluster.ts';
 import { scriptedTiming } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import { nodeStepOf } from '../../cluster/run.ts';
 import type { RaftNode } from '../../node/contract.ts';
-import { textOf } from '../../root.ts';
-import { momentsOf } from '../../story/moment/moment.ts';
-import { foundPointsOf } from '../../story/narrator/turning-points.ts';
-import { readable } from '../../trace/readable.ts';
+import { readPackageFile } from '../../root.ts';
+import { listTraceMoments } from '../../presentation/moment/moment.ts';
+import { deriveTurningPoints } from '../../presentation/narrator/turning-points.ts';
+import { normalizeTrace } from '../../trace/readable.ts';
 import type { Trace, TraceHeader, TraceStep, TurningPoint } from '../../trace/trace.ts';
-import { list, sayNumbers } from '../../trace/words.ts';
+import { list, formatNumberList } from '../../trace/format-values.ts';
 import { findDeparture } from './departure.ts';
 
 /** Undefined if it is damaged, or the scenario is new or only for tests. Our own files need no schema, which takes long to load. */
-export function storedTrace(chapter: Chapter, { name }: Scenario): Trace | undefined {
+export function readStoredTrace(chapter: Chapter, { name }: Scenario): Trace | undefined {
   const file = traceFile({ chapter: chapter.name, scenario: name });
   try {
-    const lines = textOf(file).trim().replaceAll('\n', ',');
+    const lines = readPackageFile(file).trim().replaceAll('\n', ',');
     const [header, ...steps] = JSON.parse(`[${lines}]`) as [TraceHeader?, ...TraceStep[]];
     const isConsecutive = steps.every(({ step }, at) => step === at + 1);
     return header?.nodes && isConsecutive ? { header, steps } : undefined;
@@ -41,7 +41,7 @@ function checkAll(chapter: Chapter, run: Run, found: Violation[]): void {
   const report = (violation: Violation) => {
     if (found.every(({ property }) => property !== violation.property)) found.push(violation);
   };
-  const check = createChecker(faultsOf(chapter), report);
+  const check = createChecker(listFaultProperties(chapter), report);
   for (const node of run.cluster.nodes) check({ step: 0, node, state: run.stateOf(node) });
   run.listen((step) => {
     const now = step.error === undefined && nodeStepOf(run.steps, step, run.cluster);
@@ -49,7 +49,7 @@ function checkAll(chapter: Chapter, run: Run, found: Violation[]): void {
   });
 }
 
-export interface Rerun {
+export interface RerunResult {
   /** Of the lesson's words, it has only the title, and `about` unless it departs. */
   readonly trace: Trace;
   /** The first step at which the rules do something else than in the lesson. */
@@ -66,16 +66,16 @@ interface RerunOptions {
 }
 
 /** An act is skipped if it is no longer possible, such as the delivery of a message that was never sent. */
-export function rerun(
+export function rerunLesson(
   chapter: Chapter,
   lesson: Trace,
   node: RaftNode,
   { start, expected = lesson }: RerunOptions = {},
-): Rerun {
+): RerunResult {
   const { story: _story, violation: _violation, ...about } = lesson.header;
   const found: Violation[] = [];
   let thrown: TurningPoint | undefined;
-  const options = { ...clusterOf(about), ...(about.given && start && { start }), timing };
+  const options = { ...clusterOptionsOf(about), ...(about.given && start && { start }), timing };
   const { trace, run } = recordRun(about, node, options, (run) => {
     checkAll(chapter, run, found);
     for (const { act, time } of lesson.steps) {
@@ -110,9 +110,9 @@ export function rerun(
   };
   if (!departure) return { trace: { ...trace, header }, departsAt: undefined };
   const findings = [departure, ...more, ...broken.map(pointOf)];
-  const told = readable({ ...trace, header: { ...trace.header, findings } });
-  const moments = momentsOf(told);
-  const turningPoints = foundPointsOf(told, moments);
+  const told = normalizeTrace({ ...trace, header: { ...trace.header, findings } });
+  const moments = listTraceMoments(told);
+  const turningPoints = deriveTurningPoints(told, moments);
   const opening = `With your rules, this run first differs ${sayWhen(departure)}.${thrown ? ` Your code throws at step ${thrown.step}.` : ''}`;
   return {
     trace: { ...trace, header: { ...header, about: opening, turningPoints } },
@@ -133,7 +133,7 @@ const byStep = <T extends { readonly step: number }>(all: readonly T[]): T[] =>
 const pointOf = (violation: Violation): TurningPoint => ({
   step: violation.later.step,
   title: `This breaks “${violation.property}”`,
-  says: sayViolation(violation),
+  says: describeViolationFacts(violation),
 });
 
 function sayBroken(broken: readonly Violation[], trace: Trace, departs: boolean): string {
@@ -143,17 +143,17 @@ function sayBroken(broken: readonly Violation[], trace: Trace, departs: boolean)
   if (names.length > 0) return `It breaks ${list(names)}.`;
   if (!departs) return '';
   // An early chapter has no check yet for what it still gets wrong.
-  const wrong = momentsOf(readable(trace)).find(({ contradiction }) => contradiction);
+  const wrong = listTraceMoments(normalizeTrace(trace)).find(({ contradiction }) => contradiction);
   return wrong?.contradiction
     ? `At step ${wrong.step}: ${wrong.contradiction.says}`
     : "None of the chapter's checks fails in this run. The difference may be harmless, or do harm in another run.";
 }
 
 /** Most edits leave most runs as they are, so the reader must be told where to look. `reruns` are those of a whole chapter. */
-export function sayChangedRuns(reruns: readonly Rerun[]): string {
+export function describeChangedRuns(reruns: readonly RerunResult[]): string {
   const runs = reruns.flatMap(({ departsAt }, at) => (departsAt === undefined ? [] : at + 1));
   if (runs.length === 0) return 'Your rules change no run of this chapter.';
-  const changes = `Your rules change ${runs.length > 1 ? 'runs' : 'run'} ${sayNumbers(runs)}`;
+  const changes = `Your rules change ${runs.length > 1 ? 'runs' : 'run'} ${formatNumberList(runs)}`;
   const passes = reruns.every(
     ({ departsAt, passesChecks }) => departsAt === undefined || passesChecks,
   );

@@ -4,9 +4,15 @@ import type { Run } from '../../cluster/run.ts';
 import type { Step } from '../../cluster/step.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import { list } from '../../trace/words.ts';
-import { currentLeader, leaderOf, expectReplicated, stillLeads, waitFor } from './expectations.ts';
-import { expect, leads, miss, others } from '../trial.ts';
+import { list } from '../../trace/format-values.ts';
+import {
+  findOrWaitForLeader,
+  findAgreedLeader,
+  expectReplicated,
+  stillLeads,
+  waitFor,
+} from './expectations.ts';
+import { expectGoal, leads, missGoal, nodesExcept } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 /** How long the administrator waits for a change before asking again, and how often it asks. */
@@ -38,8 +44,8 @@ export const isChangeInProgress = (run: Run): boolean =>
   });
 
 /** Whether exactly these nodes are the voters, all of them know it, and one of them leads. */
-export function areVoters(run: Run, voters: readonly NodeId[]): boolean {
-  const leader = leaderOf(run);
+export function hasSettledOnVoters(run: Run, voters: readonly NodeId[]): boolean {
+  const leader = findAgreedLeader(run);
   return leader !== undefined && voters.includes(leader.id) && allAgreeOnVoters(run, voters);
 }
 
@@ -52,7 +58,7 @@ function allAgreeOnVoters(run: Run, voters: readonly NodeId[]): boolean {
 
 /** Crashes the nodes that are not members. Without PreVote, their terms would grow without end (thesis §4.2.3). */
 export function crashAllExcept(run: Run, voters: readonly NodeId[]): void {
-  for (const node of others(run, ...voters)) run.attempt({ type: 'crash', node });
+  for (const node of nodesExcept(run, ...voters)) run.attempt({ type: 'crash', node });
 }
 
 /** Asks every leader for a random change: it draws a node twice, and each time removes it if it is a voter, or else adds it. */
@@ -73,16 +79,16 @@ export const changeVotersTo = (
   voters: readonly NodeId[],
   isFarEnough: (run: Run) => boolean = () => false,
 ): void =>
-  expect(run, symptoms.changeNeverEnds, (run) => {
+  expectGoal(run, symptoms.changeNeverEnds, (run) => {
     let refusals = 0;
     let isRefused = false;
     for (let times = 0; times < retries.max; times++) {
-      const members = votersOf(run, currentLeader(run).id);
+      const members = votersOf(run, findOrWaitForLeader(run).id);
       // Until all members have a configuration, a new leader may truncate it, and then the former members are needed again.
       if (allAgreeOnVoters(run, members)) crashAllExcept(run, [...members, ...voters]);
       // Write first, because a leader may change the members only after it has committed an entry of its own term.
       expectReplicated(run, `before-change=${run.steps}`);
-      const leader = currentLeader(run);
+      const leader = findOrWaitForLeader(run);
       // After two refusals, change one voter at a time, which may be all that the node supports (thesis §4.1).
       const nextVoters =
         refusals < 2 ? voters : nextSingleServerChange(votersOf(run, leader.id), voters);
@@ -98,20 +104,20 @@ export const changeVotersTo = (
         waitFor(
           run,
           retries.waitMs,
-          () => areVoters(run, nextVoters) || isDeposed() || isFarEnough(run),
+          () => hasSettledOnVoters(run, nextVoters) || isDeposed() || isFarEnough(run),
         );
         if (isFarEnough(run)) return;
         // A joining node may have deposed the leader with its higher term. Crash it, or it could depose the next one, too.
         if (isChangeLost()) crashAllExcept(run, members);
       }
-      if (areVoters(run, voters)) return;
+      if (hasSettledOnVoters(run, voters)) return;
     }
-    const { id } = currentLeader(run);
+    const { id } = findOrWaitForLeader(run);
     // A faulty node may list a voter again with each change that it begins.
     const groups = run.stateOf(id).configuration?.map((group) => [...new Set(group)].join(' ')) ?? [
       'unknown',
     ];
-    miss(
+    missGoal(
       `the voters should be ${list(voters)}, but ${id} leads with the voters ${groups.join(' and ')}${isRefused ? ', and refuses the change' : ''}`,
     );
   });

@@ -3,14 +3,14 @@
 import { Run } from '../../cluster/run.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import { Steering } from './steering.ts';
-import { missedIn, nodesNamed } from '../trial.ts';
+import { catchMissedGoal, firstNodeIds } from '../trial.ts';
 
 const maxMeasurableBatch = 100;
 
 const batchSizes = new WeakMap<RaftNode, number | undefined>();
 
 /** The most entries that a leader sends at once, or undefined if no limit shows. It is measured in a separate run. */
-export function batchSizeOf(node: RaftNode): number | undefined {
+export function measureBatchSize(node: RaftNode): number | undefined {
   // Measure with a short log first, because long logs are slow to grade.
   if (!batchSizes.has(node))
     batchSizes.set(
@@ -29,17 +29,17 @@ function batchLimitIn(batches: readonly number[]): number | undefined {
 
 /** The sizes of the batches in which a follower gets a log of up to `lag` entries. */
 function measureBatches(node: RaftNode, lag: number): number[] {
-  const steer = new Steering(new Run(node, { nodes: nodesNamed(2) }));
+  const steer = new Steering(new Run(node, { nodes: firstNodeIds(2) }));
   const batches: number[] = [];
   let lastSeenIndex = 0;
   steer.run.listen(() => {
     if (steer.lastIndex('B') > lastSeenIndex) batches.push(steer.lastIndex('B') - lastSeenIndex);
     lastSeenIndex = steer.lastIndex('B');
   });
-  missedIn(() => {
+  catchMissedGoal(() => {
     steer.elect('A', 'B');
     // Go on with a shorter log if the leader refuses commands while many are uncommitted.
-    missedIn(() => steer.appendUpTo('A', lag));
+    catchMissedGoal(() => steer.appendUpTo('A', lag));
     steer.replicateWithoutLastAck('A', 'B');
   });
   return batches;

@@ -9,8 +9,8 @@ import type { NodeEvent, NodeId } from '../../node/contract.ts';
 import { timeoutEvent } from '../../node/contract.ts';
 import { sameContent } from '../../node/canonical.ts';
 import { afterWrites } from '../../node/disk.ts';
-import { currentLeader, expectReplicated } from './expectations.ts';
-import { isolate, others } from '../trial.ts';
+import { findOrWaitForLeader, expectReplicated } from './expectations.ts';
+import { isolate, nodesExcept } from '../trial.ts';
 
 /** A point in a step at which a node has made some of its disk writes, but not all. */
 interface CrashPoint {
@@ -21,7 +21,7 @@ interface CrashPoint {
 }
 
 /** The crash points of the step that a node would take for this event. The step is not taken. */
-export function crashPointsOf(cluster: Cluster, node: NodeId, event: NodeEvent): CrashPoint[] {
+export function listCrashPoints(cluster: Cluster, node: NodeId, event: NodeEvent): CrashPoint[] {
   const { effects = [] } = cluster.ask(cluster.stateOf(node), event) ?? {};
   const writes = effects.flatMap((effect, index) =>
     effect.type === 'persist' ? { fields: Object.keys(effect.fields).join(), end: index + 1 } : [],
@@ -40,14 +40,17 @@ const phaseMs = 600;
  * with entries or with a snapshot.
  */
 export function crashBetweenWrites(run: Run, lostCount: number, keptCount: number): void {
-  const advance = crashOncePerPoint(run);
+  const advance = createCrashingRunner(run);
   advance(phaseMs);
-  const oldLeader = currentLeader(run).id;
+  const oldLeader = findOrWaitForLeader(run).id;
   isolate(run, oldLeader);
   for (let value = 1; value <= lostCount; value++) run.request(oldLeader, `lost=${value}`);
   advance(phaseMs);
   for (let value = 1; value <= keptCount; value++) {
-    run.request(currentLeader(run, others(run, oldLeader)).id, `kept${value % 3}=${value}`);
+    run.request(
+      findOrWaitForLeader(run, nodesExcept(run, oldLeader)).id,
+      `kept${value % 3}=${value}`,
+    );
     advance(30);
   }
   run.heal();
@@ -59,14 +62,16 @@ export function crashBetweenWrites(run: Run, lostCount: number, keptCount: numbe
  * Returns a function that runs the cluster for a while, and crashes a node at each kind of crash point that it has not tried
  * yet. The node restarts at once. It may never take the same step again, so `from` chooses which point of a step to try first.
  */
-export function crashOncePerPoint(
+export function createCrashingRunner(
   run: Run,
   from: 'first' | 'last' = 'first',
 ): (forMs: number) => void {
   const { cluster } = run;
   const triedKinds = new Set<string>();
   const handle = (act: NodeAct, node: NodeId, event: NodeEvent) => {
-    const points = crashPointsOf(cluster, node, event).filter(({ kind }) => !triedKinds.has(kind));
+    const points = listCrashPoints(cluster, node, event).filter(
+      ({ kind }) => !triedKinds.has(kind),
+    );
     // A node may end a step with a write that changes nothing, and a crash before that one shows nothing.
     const losesSomething = ({ crashAfter }: CrashPoint) => {
       const { effects = [] } = cluster.ask(cluster.stateOf(node), event) ?? {};

@@ -5,8 +5,8 @@ import type { Run } from '../../cluster/run.ts';
 import type { Message, NodeId, NodeState } from '../../node/contract.ts';
 import { isReply } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import { crashPointsOf } from './crash-points.ts';
-import { leads, miss } from '../trial.ts';
+import { listCrashPoints } from './crash-points.ts';
+import { leads, missGoal } from '../trial.ts';
 
 /** Makes the nodes of a group lose contact with their leader, and then makes `candidate` start an election. */
 export function startElection(run: Run, group: readonly NodeId[], candidate: NodeId): void {
@@ -19,7 +19,7 @@ export function startElection(run: Run, group: readonly NodeId[], candidate: Nod
 }
 
 /** The most elections to start for one candidate. In the first, it may only learn that its term is stale. */
-export const maxElections = 4;
+export const maxElectionAttempts = 4;
 
 /** Starts elections until `candidate` wins a new term. `deliver` is the network: it delivers the messages of one election. */
 export function winElection(
@@ -28,14 +28,14 @@ export function winElection(
   voters: readonly NodeId[],
   deliver: () => void,
 ): void {
-  for (let tries = 0; tries < maxElections && !run.violation; tries++) {
+  for (let tries = 0; tries < maxElectionAttempts && !run.violation; tries++) {
     // Some nodes ignore RequestVote until their own election timer runs out (leader stickiness, thesis §4.2.3).
     if (tries === 2) timeOutAndDropRequests(run, voters);
     startElection(run, [candidate, ...voters], candidate);
     deliver();
     if (leads(run, candidate)) return;
   }
-  miss(`${candidate} is not elected`);
+  missGoal(`${candidate} is not elected`);
 }
 
 function timeOutAndDropRequests(run: Run, nodes: readonly NodeId[]): void {
@@ -48,7 +48,7 @@ function timeOutAndDropRequests(run: Run, nodes: readonly NodeId[]): void {
   }
 }
 
-export interface RandomDelivery {
+export interface RandomDeliveryOptions {
   /** The chance that a message is delivered. Otherwise, it stays in flight. */
   readonly arrive: number;
   /** The chance that the network duplicates a message that it delivers. */
@@ -70,7 +70,15 @@ export function deliverAtRandom(
   run: Run,
   random: Random,
   group: readonly NodeId[],
-  { arrive, duplicate, lateIds, delaysFollowUps, until, crashes = 0, ...limits }: RandomDelivery,
+  {
+    arrive,
+    duplicate,
+    lateIds,
+    delaysFollowUps,
+    until,
+    crashes = 0,
+    ...limits
+  }: RandomDeliveryOptions,
 ): void {
   const { cluster } = run;
   const consideredIds = new Set<number>();
@@ -146,12 +154,12 @@ export function deliverInOrder(
 
 /** A random `crashAfter` between two disk writes of the receiver; undefined if the message causes fewer than two. */
 function pickCrashPoint({ cluster }: Run, random: Random, message: Message): number | undefined {
-  const points = crashPointsOf(cluster, message.to, message);
+  const points = listCrashPoints(cluster, message.to, message);
   return points.length > 0 ? random.pick(points).crashAfter : undefined;
 }
 
 /** The node with the most up-to-date log (§5.4.1). */
-export function mostUpToDateOf(states: readonly NodeState[]): NodeId {
+export function findMostUpToDateNode(states: readonly NodeState[]): NodeId {
   const compareLogs = (one: NodeState, other: NodeState) => {
     const mine = logOf(one);
     const theirs = logOf(other);

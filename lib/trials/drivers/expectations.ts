@@ -4,7 +4,7 @@ import type { Run } from '../../cluster/run.ts';
 import type { Load } from '../../cluster/schedule.ts';
 import type { ClientAnswer, ClientCommand, NodeId, NodeState } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import { expect, logAt, miss, missedIn } from '../trial.ts';
+import { expectGoal, logAt, missGoal, catchMissedGoal } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 /** Once nothing disturbs it, a cluster follows one leader within this time. */
@@ -29,15 +29,15 @@ export function waitFor<T>(run: Run, withinMs: number, find: () => T): T {
 }
 
 /** Combines the expectations in `check` and their setup, such as a client load, so that the shrinker repeats all of it. */
-export function expectAsWhole(run: Run, check: (run: Run) => unknown): void {
+export function expectAsOneCheck(run: Run, check: (run: Run) => unknown): void {
   const after = run.steps;
-  const missed = missedIn(() => check(run));
+  const missed = catchMissedGoal(() => check(run));
   if (!missed) return;
   missed.expectation = { symptom: missed.symptom, after, check };
   throw missed;
 }
 
-export interface Leader {
+export interface ElectedLeader {
   readonly id: NodeId;
   readonly term: number;
 }
@@ -52,7 +52,7 @@ function membersUp({ cluster }: Run, among = cluster.nodes): NodeState[] {
 }
 
 /** The leader that every running member follows, or every one among some nodes. */
-export function leaderOf(run: Run, among?: readonly NodeId[]): Leader | undefined {
+export function findAgreedLeader(run: Run, among?: readonly NodeId[]): ElectedLeader | undefined {
   const up = membersUp(run, among);
   const [leader, ...rivals] = up.filter(({ role }) => role === 'leader');
   if (!leader || rivals.length > 0) return undefined;
@@ -64,7 +64,7 @@ export function leaderOf(run: Run, among?: readonly NodeId[]): Leader | undefine
   return allFollow ? { id, term } : undefined;
 }
 
-export const stillLeads = (run: Run, { id, term }: Leader): boolean => {
+export const stillLeads = (run: Run, { id, term }: ElectedLeader): boolean => {
   const { role, currentTerm = 0 } = run.stateOf(id);
   return run.cluster.isUp(id) && role === 'leader' && currentTerm === term;
 };
@@ -82,32 +82,34 @@ export const waitForLeader = (
   run: Run,
   among?: readonly NodeId[],
   withinMs = leaderWithinMs,
-): Leader =>
-  expect(run, symptoms.noLeader, (run) => {
-    let leader = leaderOf(run, among);
+): ElectedLeader =>
+  expectGoal(run, symptoms.noLeader, (run) => {
+    let leader = findAgreedLeader(run, among);
     let sinceMs = 0;
     for (let waitedMs = 10; leader || waitedMs <= withinMs; waitedMs += 10) {
       run.runFor(10);
-      const now = leaderOf(run, among);
+      const now = findAgreedLeader(run, among);
       if (!leader || now?.id !== leader.id || now.term !== leader.term) {
         [leader, sinceMs] = [waitedMs > withinMs ? undefined : now, waitedMs];
       } else if (waitedMs - sinceMs >= settlesWithinMs) return leader;
     }
-    return miss(`after ${withinMs} ms without a new fault, ${describeRoles(run, among)}`);
+    return missGoal(`after ${withinMs} ms without a new fault, ${describeRoles(run, among)}`);
   });
 
 /** The leader that the nodes follow now, or else the next one. */
-export const currentLeader = (run: Run, among?: readonly NodeId[]): Leader =>
-  leaderOf(run, among) ?? waitForLeader(run, among);
+export const findOrWaitForLeader = (run: Run, among?: readonly NodeId[]): ElectedLeader =>
+  findAgreedLeader(run, among) ?? waitForLeader(run, among);
 
 /** Lets the cluster run for a while, in which its leader must not change. */
-export const expectStableLeader = (run: Run, forMs: number, load: Load = {}): Leader =>
-  expect(run, symptoms.unstableLeader, (run) => {
-    const leader = currentLeader(run);
+export const expectStableLeader = (run: Run, forMs: number, load: Load = {}): ElectedLeader =>
+  expectGoal(run, symptoms.unstableLeader, (run) => {
+    const leader = findOrWaitForLeader(run);
     for (let waitedMs = 0; waitedMs < forMs; waitedMs += 100) {
       run.runFor(100, load);
       if (!stillLeads(run, leader))
-        miss(`without a new fault, ${leader.id} stopped leading, and now ${describeRoles(run)}`);
+        missGoal(
+          `without a new fault, ${leader.id} stopped leading, and now ${describeRoles(run)}`,
+        );
     }
     return leader;
   });
@@ -125,7 +127,7 @@ export class TrackedCommand {
   private readonly run: Run;
   /** Whether the client retries only after a refusal, and never after a timeout. For runs in which no message is lost. */
   private readonly retriesOnlyIfRefused: boolean;
-  private lastAttempt: (Leader & { readonly atMs: number }) | undefined;
+  private lastAttempt: (ElectedLeader & { readonly atMs: number }) | undefined;
 
   constructor(run: Run, request: string | ClientCommand, { retriesOnlyIfRefused = false } = {}) {
     this.run = run;
@@ -146,7 +148,7 @@ export class TrackedCommand {
     });
   }
 
-  sendTo(leader: Leader): void {
+  sendTo(leader: ElectedLeader): void {
     this.lastAttempt = { ...leader, atMs: this.run.cluster.now };
     this.index = this.answer = undefined;
     this.run.request(leader.id, this.request);
@@ -159,14 +161,16 @@ export class TrackedCommand {
     const { commitIndex = 0 } = this.run.stateOf(id);
     const { index, answer, request } = this;
     const leader = `after ${waitedMs} ms, the leader ${id}`;
-    if (answer) return miss(`${leader} refuses ${request.command}`);
+    if (answer) return missGoal(`${leader} refuses ${request.command}`);
     // Other clients may have sent the same command, so no entry shows what has become of this one.
     if (this.retriesOnlyIfRefused && request.client !== undefined)
-      return miss(`${leader} has not answered ${request.client}, who has sent ${request.command}`);
+      return missGoal(
+        `${leader} has not answered ${request.client}, who has sent ${request.command}`,
+      );
     if (index === undefined)
-      return miss(`${leader} has neither appended nor answered ${request.command}`);
-    if (index > commitIndex) return miss(`${leader} has not committed ${request.command}`);
-    return miss(`${leader} has committed ${request.command}, but has not answered it`);
+      return missGoal(`${leader} has neither appended nor answered ${request.command}`);
+    if (index > commitIndex) return missGoal(`${leader} has not committed ${request.command}`);
+    return missGoal(`${leader} has committed ${request.command}, but has not answered it`);
   }
 
   /** Waits until every running member has applied the command. */
@@ -179,8 +183,9 @@ export class TrackedCommand {
     const state = findLaggard();
     const { command } = this.request;
     if (!state) return;
-    if (this.index === undefined) miss(`after ${waitedMs} ms, ${id} has not appended ${command}`);
-    miss(
+    if (this.index === undefined)
+      missGoal(`after ${waitedMs} ms, ${id} has not appended ${command}`);
+    missGoal(
       `after ${waitedMs} ms, ${state.id} has not applied ${command} at index ${this.index}: ` +
         `its log ends at ${logOf(state).lastIndex}, and its commitIndex is ${state.commitIndex}`,
     );
@@ -191,7 +196,7 @@ export class TrackedCommand {
     const { run } = this;
     for (let leaders = 1; ; leaders++) {
       const isSent = this.lastAttempt && stillLeads(run, this.lastAttempt);
-      const leader = (isSent && this.lastAttempt) || currentLeader(run, among);
+      const leader = (isSent && this.lastAttempt) || findOrWaitForLeader(run, among);
       if (!isSent) this.sendTo(leader);
       const { lastIndex } = logAt(run, leader.id);
       const withinMs = appliedWithinMs + repairPerEntryMs * lastIndex;
@@ -208,7 +213,7 @@ export class TrackedCommand {
       }
       if (isDone() || stillLeads(run, leader)) return { id: leader.id, waitedMs };
       if (leaders === 5)
-        miss(`five leaders in a row are gone before they finish ${this.request.command}`);
+        missGoal(`five leaders in a row are gone before they finish ${this.request.command}`);
     }
   }
 
@@ -226,10 +231,12 @@ export const expectAnswered = (
   request: string | ClientCommand,
   among?: readonly NodeId[],
 ) =>
-  expect(run, symptoms.neverAnswered, (run) =>
+  expectGoal(run, symptoms.neverAnswered, (run) =>
     new TrackedCommand(run, request).untilAnswered(among),
   );
 
 /** Sends a command to the leader, and expects every running member to apply it, and all entries before it. */
 export const expectReplicated = (run: Run, command: string, among?: readonly NodeId[]): void =>
-  expect(run, symptoms.neverApplied, (run) => new TrackedCommand(run, command).untilApplied(among));
+  expectGoal(run, symptoms.neverApplied, (run) =>
+    new TrackedCommand(run, command).untilApplied(among),
+  );

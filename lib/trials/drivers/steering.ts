@@ -6,7 +6,7 @@ import type { Envelope, Step } from '../../cluster/step.ts';
 import type { Message, NodeId } from '../../node/contract.ts';
 import { fireHeartbeat, startElection, winElection } from './deliver.ts';
 import type { ShortRun } from '../trial.ts';
-import { leads, logAt, miss, missedIn, oneRunOfEach } from '../trial.ts';
+import { leads, logAt, missGoal, catchMissedGoal, oneRunOfEach } from '../trial.ts';
 
 /** The step limit of a script: enough for a leader to back off through the longest log twice, by one entry per heartbeat. */
 const maxSteeredSteps = 2000;
@@ -56,7 +56,7 @@ export class Steering {
     const { message } = envelope;
     const { effects = [] } = run.cluster.ask(run.stateOf(message.to), message) ?? {};
     const writePositions = [...effects.keys()].filter((at) => effects[at]?.type === 'persist');
-    const position = writePositions[nthWrite - 1] ?? miss(`${message.to} makes too few writes`);
+    const position = writePositions[nthWrite - 1] ?? missGoal(`${message.to} makes too few writes`);
 
     const copy = this.copy(envelope);
     run.crashAfter(position + 1);
@@ -132,7 +132,7 @@ export class Steering {
     run.request(leader, `x=${1000 + run.steps}`);
     // Fire a heartbeat if nothing was appended, because a leader may buffer commands until then.
     if (this.lastIndex(leader) === before) fireHeartbeat(run, leader);
-    if (this.lastIndex(leader) === before) miss(`${leader} takes no more commands`);
+    if (this.lastIndex(leader) === before) missGoal(`${leader} takes no more commands`);
   }
 
   /** Makes the leader append a command, and commit and apply its whole log with this group. */
@@ -161,7 +161,7 @@ export class Steering {
   fireHeartbeat(leader: NodeId): void {
     this.checkLimits();
     if (!leads(this.run, leader) || !fireHeartbeat(this.run, leader))
-      miss(`${leader} sends no heartbeat`);
+      missGoal(`${leader} sends no heartbeat`);
   }
 
   private isCaughtUp(leader: NodeId, follower: NodeId): boolean {
@@ -170,16 +170,16 @@ export class Steering {
   }
 
   private checkLimits(): void {
-    if (this.run.violation || this.run.steps > maxSteeredSteps) miss('the run is over');
+    if (this.run.violation || this.run.steps > maxSteeredSteps) missGoal('the run is over');
   }
 }
 
 /** A run that follows a steering script. If the nodes can't be steered any further, it ends without a failure. */
-export const steeredRun = (
+export const defineSteeredRun = (
   name: string,
   nodes: number,
   script: (steer: Steering) => void,
 ): ShortRun => ({
   name,
-  ...oneRunOfEach({ size: nodes, play: (run) => missedIn(() => script(new Steering(run))) }),
+  ...oneRunOfEach({ size: nodes, play: (run) => catchMissedGoal(() => script(new Steering(run))) }),
 });

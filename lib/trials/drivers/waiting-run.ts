@@ -9,8 +9,8 @@ import { noOp } from '../../node/key-value.ts';
 import type { Entry } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import type { RuleNode } from '../../rules/node.ts';
-import { TrackedCommand, currentLeader } from './expectations.ts';
-import { Missed } from '../trial.ts';
+import { TrackedCommand, findOrWaitForLeader } from './expectations.ts';
+import { MissedGoalError } from '../trial.ts';
 
 /** A chapter's reference node. A run infers `State` from it, but its `step` takes any state, so that any node can wrap it. */
 export interface Solution<State extends NodeState = NodeState> extends RuleNode {
@@ -96,7 +96,7 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
   // This overload lets a subclass written for 0.1.0 keep its own `leader()`: only with overloads is `Any` compared as `any`.
   leader<Any extends never = never>(...none: []): NodeId | Any;
   leader(): NodeId {
-    return this.explainingWait(() => currentLeader(this, largestGroup(this)).id);
+    return this.explainingWait(() => findOrWaitForLeader(this, largestGroup(this)).id);
   }
 
   /** A node's log as a plain list, from its first entry after the snapshot. */
@@ -129,7 +129,7 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
       const isReported = error instanceof Error && error.cause === this.violation;
       if (this.violation && !isReported)
         throw new Error(describeViolation(this.violation), { cause: error });
-      if (error instanceof Missed && this.hasEqualTimeouts)
+      if (error instanceof MissedGoalError && this.hasEqualTimeouts)
         error.message += '. Give the run a seed: without one, all election timeouts are equal.';
       throw error;
     }

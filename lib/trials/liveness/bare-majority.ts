@@ -3,7 +3,7 @@
 
 import type { Timing } from '../../cluster/random.ts';
 import {
-  electionTimeout,
+  electionTimeoutRangeMs,
   heartbeatInterval,
   randomFrom,
   scriptedTiming,
@@ -11,13 +11,13 @@ import {
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
 import type { NodeId } from '../../node/contract.ts';
-import type { Leader } from '../drivers/expectations.ts';
+import type { ElectedLeader } from '../drivers/expectations.ts';
 import {
   appliedWithinMs,
-  expectAsWhole,
+  expectAsOneCheck,
   TrackedCommand,
-  currentLeader,
-  leaderOf,
+  findOrWaitForLeader,
+  findAgreedLeader,
   leaderWithinMs,
   expectAnswered,
   stillLeads,
@@ -25,7 +25,14 @@ import {
 } from '../drivers/expectations.ts';
 import { symptoms } from '../symptoms.ts';
 import type { ShortRun } from '../trial.ts';
-import { expect, logAt, miss, missedIn, nodesNamed, others } from '../trial.ts';
+import {
+  expectGoal,
+  logAt,
+  missGoal,
+  catchMissedGoal,
+  firstNodeIds,
+  nodesExcept,
+} from '../trial.ts';
 
 /** With scripted timing, a request and its reply take this long. */
 const roundTripMs = 20;
@@ -35,7 +42,7 @@ const roundTripMs = 20;
  * because a correct leader may wait a few heartbeats before it repeats a request.
  */
 function longElectionTimeouts(): Timing {
-  const { low, high } = electionTimeout;
+  const { low, high } = electionTimeoutRangeMs;
   const random = randomFrom(0);
   let draws = 0;
   const election = () => (draws++ === 0 ? low : random.between(high - heartbeatInterval, high));
@@ -44,21 +51,21 @@ function longElectionTimeouts(): Timing {
 
 const threeNodeSetup = {
   ignoresAbilities: true,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   timing: longElectionTimeouts,
   namesCircumstances: true,
 } as const;
 
 /** Waits for a leader in fewer steps than `waitForLeader`, which also checks that the leader lasts. */
 function awaitLeader(run: Run): void {
-  waitFor(run, leaderWithinMs, () => leaderOf(run));
+  waitFor(run, leaderWithinMs, () => findAgreedLeader(run));
   run.runFor(roundTripMs);
 }
 
 /** Leaves a bare majority up: `survivor`, and the nodes with the last IDs, which a smaller cluster lacks. For example, A, E, F, and G of seven. */
 function crashMinority(run: Run, survivor: NodeId): void {
   const followersNeeded = Math.floor(run.cluster.nodes.length / 2);
-  for (const id of others(run, survivor).slice(0, -followersNeeded)) run.crash(id);
+  for (const id of nodesExcept(run, survivor).slice(0, -followersNeeded)) run.crash(id);
 }
 
 function electWithoutC(run: Run): void {
@@ -66,9 +73,9 @@ function electWithoutC(run: Run): void {
   awaitLeader(run);
 }
 
-const expectToLead = (run: Run, leader: Leader) =>
-  expect(run, symptoms.unstableLeader, (run) => {
-    if (!stillLeads(run, leader)) miss(`${leader.id} stops leading term ${leader.term}`);
+const expectToLead = (run: Run, leader: ElectedLeader) =>
+  expectGoal(run, symptoms.unstableLeader, (run) => {
+    if (!stillLeads(run, leader)) missGoal(`${leader.id} stops leading term ${leader.term}`);
   });
 
 /** Runs `check` as one expectation, and prefixes a failure with its circumstances, such as "2 of 3 nodes are up". `check` may add more. */
@@ -76,11 +83,11 @@ function expectWithCircumstances(
   run: Run,
   check: (run: Run, circumstances: string[]) => void,
 ): void {
-  expectAsWhole(run, (run) => {
+  expectAsOneCheck(run, (run) => {
     const { nodes } = run.cluster;
     const up = nodes.filter((id) => run.cluster.isUp(id));
     const circumstances = [`${up.length} of ${nodes.length} nodes are up`];
-    const missed = missedIn(() => check(run, circumstances));
+    const missed = catchMissedGoal(() => check(run, circumstances));
     if (!missed) return;
     missed.message = `${circumstances.join(', and ')}; ${missed.message}`;
     throw missed;
@@ -92,7 +99,7 @@ const sizes = [3, 2, 4, 5, 6, 7];
 
 const atEverySize = {
   runs: sizes.length,
-  nodes: (seed: number) => nodesNamed(sizes[seed % sizes.length] ?? 3),
+  nodes: (seed: number) => firstNodeIds(sizes[seed % sizes.length] ?? 3),
   namesCircumstances: true,
 } as const;
 
@@ -107,16 +114,16 @@ export const electionQuorums: ShortRun = {
   play(run) {
     crashMinority(run, 'A');
     expectWithCircumstances(run, (run) => {
-      waitFor(run, leaderWithinMs, () => leaderOf(run));
-      currentLeader(run);
+      waitFor(run, leaderWithinMs, () => findAgreedLeader(run));
+      findOrWaitForLeader(run);
     });
-    run.crash(currentLeader(run).id);
-    run.runFor(electionTimeout.high + 2 * roundTripMs);
+    run.crash(findOrWaitForLeader(run).id);
+    run.runFor(electionTimeoutRangeMs.high + 2 * roundTripMs);
   },
 };
 
 /** The deadline for stepping down. It exceeds the four election timeouts for which our CheckQuorum check lets a leader lack a majority. */
-const stepsDownWithinMs = 5 * electionTimeout.high;
+const stepsDownWithinMs = 5 * electionTimeoutRangeMs.high;
 
 const readRequest = (read: 'index' | 'lease', sequence: number) =>
   ({ client: read, sequence, command: 'x?', read }) as const;
@@ -130,18 +137,18 @@ export const leaderQuorums: ShortRun = {
   name: 'leader-quorums',
   play(run, seed, { checkQuorum, clients }) {
     awaitLeader(run);
-    const leader = currentLeader(run);
+    const leader = findOrWaitForLeader(run);
     crashMinority(run, leader.id);
     expectWithCircumstances(run, (run) => {
-      const leader = currentLeader(run);
+      const leader = findOrWaitForLeader(run);
       expectAnswered(run, 'x=1');
       if (clients)
         for (const read of ['index', 'lease'] as const) expectAnswered(run, readRequest(read, 1));
       // Wait for two quorum checks, because the first may still count replies from before the crashes.
-      if (checkQuorum) run.runFor(2 * electionTimeout.high);
+      if (checkQuorum) run.runFor(2 * electionTimeoutRangeMs.high);
       expectToLead(run, leader);
     });
-    run.crash(others(run, leader.id).at(-1) ?? 'B');
+    run.crash(nodesExcept(run, leader.id).at(-1) ?? 'B');
     run.request(leader.id, 'x=2');
     if (clients) run.request(leader.id, readRequest('index', 2));
     // Wait for two heartbeats, because some leaders send at one, and count the replies at the next.
@@ -190,10 +197,10 @@ export const singleFaults: ShortRun = {
   name: 'single-faults',
   runs: cases.length,
   play(run, seed) {
-    const { fault, index } = cases[seed % cases.length] ?? miss('there is no such case');
+    const { fault, index } = cases[seed % cases.length] ?? missGoal('there is no such case');
     electWithoutC(run);
     expectWithCircumstances(run, (run, circumstances) => {
-      const leader = currentLeader(run);
+      const leader = findOrWaitForLeader(run);
       const command = new TrackedCommand(run, 'x=1');
       const messages: Envelope[] = [];
       run.listen(({ sent = [] }) =>
@@ -208,8 +215,8 @@ export const singleFaults: ShortRun = {
       }
       run.runFor(2 * heartbeatInterval + roundTripMs);
       expectToLead(run, leader);
-      expect(run, symptoms.neverAnswered, () => command.untilAnswered());
-      expect(run, symptoms.neverApplied, () => command.untilApplied());
+      expectGoal(run, symptoms.neverAnswered, () => command.untilAnswered());
+      expectGoal(run, symptoms.neverApplied, () => command.untilApplied());
       // Write once more, because a fault after the commit can stall only the next write.
       expectAnswered(run, 'x=2');
       expectToLead(run, leader);
@@ -233,12 +240,12 @@ export const constantWrites: ShortRun = {
   play(run) {
     electWithoutC(run);
     expectWithCircumstances(run, (run, circumstances) => {
-      const leader = currentLeader(run);
+      const leader = findOrWaitForLeader(run);
       const { id } = leader;
       const commitIndex = () => run.stateOf(id).commitIndex ?? 0;
       const target = logAt(run, id).lastIndex + entriesToCommit;
       circumstances.push(`${id} gets a write every ${writeEveryMs} ms`);
-      expect(run, symptoms.commitStarves, (run) => {
+      expectGoal(run, symptoms.commitStarves, (run) => {
         let highest = commitIndex();
         for (let value = 1, stalledMs = 0; highest < target; value++) {
           run.request(id, `x=${value}`);
@@ -247,7 +254,7 @@ export const constantWrites: ShortRun = {
           stalledMs = commitIndex() > highest ? 0 : stalledMs + writeEveryMs;
           highest = Math.max(highest, commitIndex());
           if (stalledMs < appliedWithinMs) continue;
-          miss(
+          missGoal(
             `for ${appliedWithinMs} ms, its commitIndex does not get past ${highest}, and its log now ends at ${logAt(run, id).lastIndex}`,
           );
         }

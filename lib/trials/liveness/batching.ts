@@ -4,12 +4,12 @@ import type { Run } from '../../cluster/run.ts';
 import type { ClientCommand } from '../../node/contract.ts';
 import {
   TrackedCommand,
-  currentLeader,
+  findOrWaitForLeader,
   expectReplicated,
   waitFor,
 } from '../drivers/expectations.ts';
 import type { Trial } from '../trial.ts';
-import { expect, isolate, miss, nodesNamed, others } from '../trial.ts';
+import { expectGoal, isolate, missGoal, firstNodeIds, nodesExcept } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 /** Starts counting the messages sent to a node, and returns a function that reads the count. */
@@ -31,10 +31,10 @@ function expectBatching(
   kind: 'read' | 'write',
   requestOf: (number: number) => ClientCommand,
 ): void {
-  expect(run, symptoms[`${kind}Flood`], (run) => {
+  expectGoal(run, symptoms[`${kind}Flood`], (run) => {
     expectReplicated(run, 'x=0');
-    const leader = currentLeader(run);
-    const [follower = leader.id] = others(run, leader.id);
+    const leader = findOrWaitForLeader(run);
+    const [follower = leader.id] = nodesExcept(run, leader.id);
     const sent = countMessagesTo(run, follower);
     for (let number = 1; number < requestCount; number++) {
       run.request(leader.id, requestOf(number));
@@ -42,7 +42,7 @@ function expectBatching(
     }
     new TrackedCommand(run, requestOf(requestCount)).untilAnswered();
     if (2 * sent() <= requestCount) return;
-    miss(
+    missGoal(
       `for ${requestCount} ${kind}s, ${follower} was sent ${sent()} messages; expected at most ${requestCount / 2}`,
     );
   });
@@ -55,7 +55,7 @@ export const batchedWrites: Trial = {
   paper: 'thesis §10.2.2',
   says: `Clients send ${requestCount} writes, one each millisecond. The leader sends each follower at most half as many messages.`,
   runs: 1,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play: (run) => expectBatching(run, 'write', (number) => ({ command: `x=${number}` })),
 };
 
@@ -66,7 +66,7 @@ export const batchedReads: Trial = {
   paper: 'thesis §6.4',
   says: `Clients send ${requestCount} reads, one each millisecond. The leader sends each follower at most half as many messages.`,
   runs: 1,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play: (run) =>
     expectBatching(run, 'read', (number) => ({
       client: `C${number}`,
@@ -86,19 +86,19 @@ export const largeMessages: Trial = {
   paper: 'thesis §10.2.2',
   says: `A follower misses ${missedEntries} entries. The leader needs at most ${maxMessages} messages to send them.`,
   runs: 1,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play: (run) =>
-    expect(run, symptoms.slowCatchUp, (run) => {
+    expectGoal(run, symptoms.slowCatchUp, (run) => {
       expectReplicated(run, 'x=0');
-      const leader = currentLeader(run);
-      const [follower = leader.id] = others(run, leader.id);
+      const leader = findOrWaitForLeader(run);
+      const [follower = leader.id] = nodesExcept(run, leader.id);
       isolate(run, follower);
       for (let value = 1; value <= missedEntries; value++) run.request(leader.id, `x=${value}`);
       run.heal();
       const sent = countMessagesTo(run, follower);
       waitFor(run, 3000, () => (run.stateOf(follower).lastApplied ?? 0) > missedEntries);
       if (sent() > maxMessages)
-        miss(
+        missGoal(
           `${follower} was sent ${sent()} messages for ${missedEntries} entries; expected at most ${maxMessages}`,
         );
     }),

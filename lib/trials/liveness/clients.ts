@@ -1,12 +1,17 @@
 // Trials of client sessions and reads: a retried command is executed once, and its client gets an answer.
 
 import type { Run } from '../../cluster/run.ts';
-import { sayValue } from '../../trace/words.ts';
-import { TrackedCommand, currentLeader, expectAnswered, waitFor } from '../drivers/expectations.ts';
+import { formatValue } from '../../trace/format-values.ts';
+import {
+  TrackedCommand,
+  findOrWaitForLeader,
+  expectAnswered,
+  waitFor,
+} from '../drivers/expectations.ts';
 import { leadAgainAfterRead } from '../safety/interrupted-reads.ts';
 import { crashBeforeCommit } from './replication.ts';
 import type { Trial } from '../trial.ts';
-import { expect, leads, miss, nodesNamed } from '../trial.ts';
+import { expectGoal, leads, missGoal, firstNodeIds } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 const appendRequest = { client: 'Ann', sequence: 1, command: 'x+=a' };
@@ -18,15 +23,15 @@ export const exactlyOnce: Trial = {
   paper: '§8, thesis §6.3',
   says: 'A client appends to a key, and sends the same command again. A read shows that it was executed once.',
   runs: 1,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play: (run) =>
-    expect(run, symptoms.unsafeRetry, (run) => {
+    expectGoal(run, symptoms.unsafeRetry, (run) => {
       expectAnswered(run, appendRequest);
       expectAnswered(run, appendRequest);
       const { result } = expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x?' });
-      if (result === undefined) miss('the answer to x? has no result');
+      if (result === undefined) missGoal('the answer to x? has no result');
       if (result !== 'a')
-        miss(`Ann sent x+=a twice with one number, and x? gives ${sayValue(result)}`);
+        missGoal(`Ann sent x+=a twice with one number, and x? gives ${formatValue(result)}`);
     }),
 };
 
@@ -37,13 +42,13 @@ export const clientRetries: Trial = {
   paper: '§8, thesis §6.3, §6.4',
   says: 'A leader crashes before it answers. The client asks only the next leader, before or after that has committed anything, and gets its answer. So does every kind of read, even if that node has led before.',
   runs: 4,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play(run, seed) {
     // Seed 0: the old leader commits the entry. 1: the new leader does, before the retry. 2: after the retry. 3: a leader is reelected.
     if (seed % 4 === 3) leadAgainAfterRead(run);
     else if (seed % 4 === 0) {
       expectAnswered(run, appendRequest);
-      run.crash(currentLeader(run).id);
+      run.crash(findOrWaitForLeader(run).id);
     } else crashBeforeCommit(run, new TrackedCommand(run, appendRequest));
     if (seed % 4 === 2) retryAtNewLeader(run);
     expectAnswered(run, appendRequest);

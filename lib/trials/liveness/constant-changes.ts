@@ -3,12 +3,12 @@
 
 import { Clients } from '../../cluster/clients.ts';
 import type { Random } from '../../cluster/random.ts';
-import { randomFrom, seededTiming } from '../../cluster/random.ts';
+import { randomFrom, createSeededTiming } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import { isChangeInProgress, isJoint, votersOf } from '../drivers/administrator.ts';
 import { expectMinimalQuorumServes } from '../nemesis/interrupted-changes.ts';
 import type { Abilities, Trial } from '../trial.ts';
-import { leads, nodesNamed } from '../trial.ts';
+import { leads, firstNodeIds } from '../trial.ts';
 
 /** How long the administrators send requests. After `low`, they stop as soon as a change is in progress, and at `high` in any case. */
 const busyMs = { low: 2000, high: 2600 };
@@ -24,16 +24,16 @@ export const constantChanges: Trial = {
     'One change follows another, and leaders hand over in the middle of them. Messages are late, and some leaders are hardly ' +
     'heard. In the end, a bare majority of each group of voters finishes the last change and serves its clients.',
   runs: 3,
-  nodes: () => nodesNamed(5),
+  nodes: () => firstNodeIds(5),
   // One message in ten is so slow that it may arrive under the next leader.
   timing: (random) => ({
-    ...seededTiming(random),
+    ...createSeededTiming(random),
     latency: () => (random.chance(0.1) ? random.between(20, 400) : random.between(1, 20)),
   }),
   play(run, seed, abilities) {
     const random = randomFrom(seed);
     const load = abilities.clients
-      ? { clients: new Clients(['Ann'], random, { pause: 150 }) }
+      ? { clients: new Clients(['Ann'], random, { maxPauseMs: 150 }) }
       : { requestEveryMs: 20 };
     while (!isOver(run) && !run.violation) {
       run.runFor(random.between(1, 25), { duplicate: 0.1, ...load });

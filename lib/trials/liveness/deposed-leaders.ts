@@ -7,16 +7,16 @@ import type { NodeId } from '../../node/contract.ts';
 import { changeVotersTo, crashAllExcept, isJoint, votersOf } from '../drivers/administrator.ts';
 import {
   appliedWithinMs,
-  currentLeader,
+  findOrWaitForLeader,
   expectAnswered,
-  expectAsWhole,
+  expectAsOneCheck,
   stillLeads,
   waitFor,
 } from '../drivers/expectations.ts';
 import { Steering } from '../drivers/steering.ts';
 import { symptoms } from '../symptoms.ts';
 import type { ShortRun } from '../trial.ts';
-import { isolate, leads, miss, missedIn, nodesNamed, others } from '../trial.ts';
+import { isolate, leads, missGoal, catchMissedGoal, firstNodeIds, nodesExcept } from '../trial.ts';
 
 /** What an administrator asks of A. */
 interface Operation {
@@ -40,7 +40,7 @@ type Interruption =
   | 'cut off';
 
 /** The voters when A gets the request. */
-const founders = nodesNamed(3);
+const founders = firstNodeIds(3);
 
 /** A leader may advance an operation only with its heartbeats, and a change has several phases. */
 const maxHeartbeats = 6;
@@ -117,10 +117,11 @@ function interruptAtEachStage(operation: Operation): ShortRun {
     runs: interruptions.length,
     ignoresAbilities: true,
     namesCircumstances: true,
-    nodes: () => nodesNamed(nodes),
+    nodes: () => firstNodeIds(nodes),
     play(run, seed) {
-      const interruption = interruptions[seed % interruptions.length] ?? miss('there is no stage');
-      expectAsWhole(run, (run) => expectRecovery(run, operation, interruption));
+      const interruption =
+        interruptions[seed % interruptions.length] ?? missGoal('there is no stage');
+      expectAsOneCheck(run, (run) => expectRecovery(run, operation, interruption));
     },
   };
 }
@@ -136,14 +137,14 @@ function expectRecovery(run: Run, operation: Operation, interruption: Interrupti
   });
 
   // Nodes that can't be steered into the situation have done nothing wrong.
-  if (missedIn(() => deposeAndReelect(new Steering(run), operation, interruption))) return;
+  if (catchMissedGoal(() => deposeAndReelect(new Steering(run), operation, interruption))) return;
 
-  const missed = missedIn(() => {
+  const missed = catchMissedGoal(() => {
     expectAnswered(run, 'y=1');
     operation.expectAnother(run);
   });
   if (!missed) return;
-  miss(
+  missGoal(
     `A is asked to ${operation.request} in step ${askedInStep}, ` +
       `steps down in step ${steppedDownInStep}, and is elected again. Then, ${missed.message}. ` +
       'Check that a leader that steps down resets all that such a request has set',
@@ -154,7 +155,7 @@ function expectRecovery(run: Run, operation: Operation, interruption: Interrupti
 function deposeAndReelect(steer: Steering, operation: Operation, interruption: Interruption): void {
   const { run } = steer;
   const { nodes } = run.cluster;
-  const followers = others(run, 'A');
+  const followers = nodesExcept(run, 'A');
 
   steer.elect('A', ...followers);
   steer.commitWrite('A', nodes);
@@ -163,7 +164,7 @@ function deposeAndReelect(steer: Steering, operation: Operation, interruption: I
   if (interruption === 'cut off') {
     isolate(run, 'A');
     run.runFor(silenceBeforeRequestMs);
-    if (!leads(run, 'A')) miss('A steps down before the request');
+    if (!leads(run, 'A')) missGoal('A steps down before the request');
     operation.begin(run);
     waitFor(run, appliedWithinMs, () => !leads(run, 'A'));
     run.heal();
@@ -174,7 +175,7 @@ function deposeAndReelect(steer: Steering, operation: Operation, interruption: I
 
   // Another node leads for a while, and repairs A's log, so that A can win again.
   const successor = followers.find((id) => leads(run, id)) ?? 'B';
-  if (!leads(run, successor)) steer.elect(successor, ...others(run, 'A', successor));
+  if (!leads(run, successor)) steer.elect(successor, ...nodesExcept(run, 'A', successor));
   steer.commitWrite(successor, nodes);
   steer.replicate(successor, 'A');
 
@@ -188,7 +189,7 @@ function deposeAndReelect(steer: Steering, operation: Operation, interruption: I
 function deliverUntil(steer: Steering, isReached: (run: Run) => boolean): void {
   const { run } = steer;
   for (let heartbeats = 0; !isReached(run); heartbeats++) {
-    if (heartbeats > maxHeartbeats) miss('A does not get that far');
+    if (heartbeats > maxHeartbeats) missGoal('A does not get that far');
     if (heartbeats > 0) steer.fireHeartbeat('A');
     for (let [next] = steer.waiting; next && !isReached(run); [next] = steer.waiting) {
       steer.act('deliver', next);
@@ -199,20 +200,20 @@ function deliverUntil(steer: Steering, isReached: (run: Run) => boolean): void {
 
 /** Expects the leader to do its part of a transfer. Other runs test that the target then wins. */
 function expectTransfer(run: Run): void {
-  const leader = currentLeader(run);
-  const [target = leader.id] = others(run, leader.id);
+  const leader = findOrWaitForLeader(run);
+  const [target = leader.id] = nodesExcept(run, leader.id);
   const hasHandedOver = () => isTimeoutNowInFlight(run) || !stillLeads(run, leader);
   for (let requests = 0; requests < maxTransferRequests; requests++) {
     run.transfer(leader.id, target);
     if (waitFor(run, appliedWithinMs / 2, hasHandedOver)) return;
   }
-  miss(
+  missGoal(
     `${leader.id} is asked ${maxTransferRequests} times to hand over to ${target}, but does not`,
   );
 }
 
 function expectRemoval(run: Run): void {
-  const { id } = currentLeader(run);
+  const { id } = findOrWaitForLeader(run);
   const voters = votersOf(run, id);
   const removed = voters.findLast((voter) => voter !== id);
   changeVotersTo(

@@ -11,7 +11,15 @@ import {
   waitFor,
 } from '../drivers/expectations.ts';
 import type { Trial } from '../trial.ts';
-import { expect, isolate, leads, miss, missedIn, nodesNamed, others } from '../trial.ts';
+import {
+  expectGoal,
+  isolate,
+  leads,
+  missGoal,
+  catchMissedGoal,
+  firstNodeIds,
+  nodesExcept,
+} from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 /** Exposes an election timer that never starts a new election, or that heartbeats don't reset. */
@@ -21,13 +29,13 @@ export const leaderCrashes: Trial = {
   paper: '§5.2',
   says: 'The leader crashes, and so does the next one. Each time, the others soon follow a new leader, which stays.',
   runs: 2,
-  nodes: () => nodesNamed(5),
+  nodes: () => firstNodeIds(5),
   play(run) {
     const awaitStableLeader = () => {
       // Allow several tries: nodes that don't implement voting yet may produce two leaders at once, and both may step down.
       for (let tries = 1; tries < 5; tries++) {
         const leader = waitForLeader(run);
-        if (!missedIn(() => expectStableLeader(run, 500))) return leader;
+        if (!catchMissedGoal(() => expectStableLeader(run, 500))) return leader;
       }
       return expectStableLeader(run, 500);
     };
@@ -44,33 +52,33 @@ export const oldLeader: Trial = {
   paper: '§5.1',
   says: 'A leader is cut off, and the others elect one in a newer term. When the old one comes back, it is the one that steps down.',
   runs: 2,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play: (run) =>
-    expect(run, symptoms.leadersConfused, (run) => {
+    expectGoal(run, symptoms.leadersConfused, (run) => {
       const old = waitForLeader(run);
       isolate(run, old.id);
-      const next = waitForLeader(run, others(run, old.id));
-      if (next.term <= old.term) miss(`${old.id} and ${next.id} both lead term ${next.term}`);
+      const next = waitForLeader(run, nodesExcept(run, old.id));
+      if (next.term <= old.term) missGoal(`${old.id} and ${next.id} both lead term ${next.term}`);
       const isContested = stillLeads(run, old);
       run.heal();
       // The stale leader's heartbeat is the first message after the partition heals.
       fireHeartbeat(run, old.id);
       waitForLeader(run);
       if (isContested && !stillLeads(run, next))
-        miss(`${next.id} led term ${next.term}, and gave way to ${old.id} of term ${old.term}`);
+        missGoal(`${next.id} led term ${next.term}, and gave way to ${old.id} of term ${old.term}`);
     }),
 };
 
 /** Splits the network. No node in a group that is not a majority may become leader. */
 const expectNoMinorityLeader = (run: Run, forMs: number, ...groups: NodeId[][]) =>
-  expect(run, symptoms.minorityLeads, (run) => {
+  expectGoal(run, symptoms.minorityLeads, (run) => {
     const { nodes } = run.cluster;
     const minorityNodes = groups.filter((group) => 2 * group.length <= nodes.length).flat();
     run.partition(...groups);
     const leader = waitFor(run, forMs, () => minorityNodes.find((id) => leads(run, id)));
     const group = groups.find((each) => leader !== undefined && each.includes(leader));
     if (group)
-      miss(`${leader} leads, but it reaches only ${group.length} of ${nodes.length} nodes`);
+      missGoal(`${leader} leads, but it reaches only ${group.length} of ${nodes.length} nodes`);
   });
 
 /** Exposes a quorum that is too small or too large, as when a candidate doesn't count its own vote. */
@@ -81,7 +89,7 @@ export const majorityElects: Trial = {
   says: 'Five nodes are split into three and two. The three elect a leader, and the two do not.',
   runs: 1,
   ignoresAbilities: true,
-  nodes: () => nodesNamed(5),
+  nodes: () => firstNodeIds(5),
   play(run) {
     expectNoMinorityLeader(run, 1000, ['A', 'B', 'C'], ['D', 'E']);
     waitForLeader(run, ['A', 'B', 'C']);
@@ -96,12 +104,12 @@ export const evenSplit: Trial = {
   says: 'Four nodes are split into two halves, so nobody can win. When the network heals, somebody does.',
   runs: 2,
   ignoresAbilities: true,
-  nodes: () => nodesNamed(4),
+  nodes: () => firstNodeIds(4),
   play(run) {
     expectNoMinorityLeader(run, 900, ['A', 'B'], ['C', 'D']);
     // A is paired with each other node in turn. It may get all of their votes, but not in one term.
     for (const other of ['C', 'D', 'B', 'C', 'D']) {
-      run.partition(['A', other], others(run, 'A', other));
+      run.partition(['A', other], nodesExcept(run, 'A', other));
       run.runFor(400);
     }
     run.heal();
@@ -117,13 +125,13 @@ export const scatteredTerms: Trial = {
   says: 'Two of five nodes crash while they lead. One of the other three was cut off and has missed an election. These three elect a leader.',
   runs: 2,
   ignoresAbilities: true,
-  nodes: () => nodesNamed(5),
+  nodes: () => firstNodeIds(5),
   play(run) {
     const first = waitForLeader(run).id;
-    const [isolatedNode = 'A'] = others(run, first);
+    const [isolatedNode = 'A'] = nodesExcept(run, first);
     run.crash(first);
     isolate(run, isolatedNode);
-    run.crash(waitForLeader(run, others(run, isolatedNode)).id);
+    run.crash(waitForLeader(run, nodesExcept(run, isolatedNode)).id);
     run.heal();
     waitForLeader(run, undefined, 2 * leaderWithinMs);
     expectStableLeader(run, 400);

@@ -4,16 +4,21 @@
 import type { Run } from '../../cluster/run.ts';
 import type { Act } from '../../cluster/step.ts';
 import type { NodeId } from '../../node/contract.ts';
-import { onRefusal, areVoters, crashAllExcept, votersOf } from '../drivers/administrator.ts';
+import {
+  onRefusal,
+  hasSettledOnVoters,
+  crashAllExcept,
+  votersOf,
+} from '../drivers/administrator.ts';
 import {
   appliedWithinMs,
-  currentLeader,
+  findOrWaitForLeader,
   expectReplicated,
   stillLeads,
   waitFor,
 } from '../drivers/expectations.ts';
 import type { Abilities } from '../trial.ts';
-import { expect, leads, miss, others } from '../trial.ts';
+import { expectGoal, leads, missGoal, nodesExcept } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 /** How to retry a change. A leader may refuse it until it has applied the previous change, and told its followers. */
@@ -41,12 +46,14 @@ function submit(run: Run, request: Act, isDone: () => boolean): 'done' | 'refuse
 }
 
 const requestVoters = (run: Run, node: NodeId, voters: readonly NodeId[]) =>
-  submit(run, { type: 'change', node, voters: voters.toSorted() }, () => areVoters(run, voters));
+  submit(run, { type: 'change', node, voters: voters.toSorted() }, () =>
+    hasSettledOnVoters(run, voters),
+  );
 
 /** Exposes a leader that needs a client's command between two changes. */
 const removeTwoInARow = (run: Run) =>
-  expect(run, symptoms.changeNeedsCommand, (run) => {
-    const leader = currentLeader(run);
+  expectGoal(run, symptoms.changeNeedsCommand, (run) => {
+    const leader = findOrWaitForLeader(run);
     // Write first, so that the leader has committed an entry of its own term, as a change requires.
     expectReplicated(run, 'x=2');
     for (const voter of followersOf(run, leader.id).slice(0, 2)) {
@@ -54,7 +61,7 @@ const removeTwoInARow = (run: Run) =>
       for (let times = 1; requestVoters(run, leader.id, voters) !== 'done'; times++) {
         if (!stillLeads(run, leader)) return;
         if (times === retries.max)
-          miss(`${leader.id} is asked ${times} times to remove ${voter}, and does not`);
+          missGoal(`${leader.id} is asked ${times} times to remove ${voter}, and does not`);
         run.runFor(retries.pauseMs);
       }
       crashAllExcept(run, voters);
@@ -63,49 +70,53 @@ const removeTwoInARow = (run: Run) =>
 
 /** Exposes a leader that waits for a crashed voter, although only the new node has to catch up (thesis §4.2.1). It may refuse instead. */
 const addWhileVoterIsDown = (run: Run) =>
-  expect(run, symptoms.changeNeedsSpareNode, (run) => {
-    const { id } = currentLeader(run);
+  expectGoal(run, symptoms.changeNeedsSpareNode, (run) => {
+    const { id } = findOrWaitForLeader(run);
     const [down, ...rest] = followersOf(run, id);
-    const [newNode] = others(run, ...votersOf(run, id));
+    const [newNode] = nodesExcept(run, ...votersOf(run, id));
     if (down === undefined || newNode === undefined || rest.length === 0) return;
     run.crash(down);
     expectReplicated(run, 'x=3');
-    const leader = currentLeader(run);
+    const leader = findOrWaitForLeader(run);
     run.attempt({ type: 'restart', node: newNode });
     const outcome = requestVoters(run, leader.id, [...votersOf(run, leader.id), newNode]);
     if (outcome === 'unanswered' && stillLeads(run, leader))
-      miss(`while ${down} is down, ${leader.id} neither adds ${newNode} nor refuses`);
+      missGoal(`while ${down} is down, ${leader.id} neither adds ${newNode} nor refuses`);
     run.restart(down);
     expectReplicated(run, 'x=4');
   });
 
 /** Exposes an unanswered transfer to a crashed node. The leader must refuse, or abort after about an election timeout (thesis §3.10). */
 const transferToCrashedNode = (run: Run) =>
-  expect(run, symptoms.transferFailsSilently, (run) => {
-    const leader = currentLeader(run);
+  expectGoal(run, symptoms.transferFailsSilently, (run) => {
+    const leader = findOrWaitForLeader(run);
     const [target] = followersOf(run, leader.id);
     if (target === undefined) return;
     run.crash(target);
     const isOver = () => !stillLeads(run, leader);
     if (submit(run, { type: 'transfer', node: leader.id, target }, isOver) === 'unanswered')
-      miss(`${leader.id} is asked to hand over to ${target}, which is down, and never answers`);
+      missGoal(`${leader.id} is asked to hand over to ${target}, which is down, and never answers`);
     run.restart(target);
     expectReplicated(run, 'x=5');
   });
 
 /** Exposes a follower that ignores an administrator. It must refuse (thesis Fig. 4.1), or forward the request. */
 const administerAtFollower = (run: Run, transfers: boolean) =>
-  expect(run, symptoms.followerIgnoresAdministrator, (run) => {
-    const leader = currentLeader(run).id;
+  expectGoal(run, symptoms.followerIgnoresAdministrator, (run) => {
+    const leader = findOrWaitForLeader(run).id;
     const [node, voter] = followersOf(run, leader);
     if (node === undefined || voter === undefined) return;
     const voters = votersOf(run, leader).filter((id) => id !== voter);
     if (requestVoters(run, node, voters) === 'unanswered')
-      miss(`the follower ${node} is asked to remove ${voter}, and neither refuses nor has it done`);
+      missGoal(
+        `the follower ${node} is asked to remove ${voter}, and neither refuses nor has it done`,
+      );
     const hasMoved = () => !leads(run, leader);
     if (
       transfers &&
       submit(run, { type: 'transfer', node, target: node }, hasMoved) === 'unanswered'
     )
-      miss(`the follower ${node} is asked for another leader, and neither refuses nor has it done`);
+      missGoal(
+        `the follower ${node} is asked for another leader, and neither refuses nor has it done`,
+      );
   });

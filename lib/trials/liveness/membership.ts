@@ -1,12 +1,12 @@
 // Trials of membership changes: each change finishes, and quorums follow the new configuration.
 
 import { groupsOf, isSameConfiguration } from '../../checks/quorums.ts';
-import { electionTimeout, seededTiming } from '../../cluster/random.ts';
+import { electionTimeoutRangeMs, createSeededTiming } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
 import {
   onRefusal,
-  areVoters,
+  hasSettledOnVoters,
   changeVotersTo,
   isJoint,
   crashAllExcept,
@@ -14,7 +14,7 @@ import {
 } from '../drivers/administrator.ts';
 import {
   appliedWithinMs,
-  currentLeader,
+  findOrWaitForLeader,
   waitForLeader,
   expectStableLeader,
   expectReplicated,
@@ -26,11 +26,20 @@ import { interruptChanges } from '../nemesis/interrupted-changes.ts';
 import { changeWhileIdle } from './idle-changes.ts';
 import { stallChanges } from './stalled-changes.ts';
 import type { Trial } from '../trial.ts';
-import { expect, isolate, leads, logAt, miss, nodesNamed, others, restartAll } from '../trial.ts';
+import {
+  expectGoal,
+  isolate,
+  leads,
+  logAt,
+  missGoal,
+  firstNodeIds,
+  nodesExcept,
+  restartAll,
+} from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-const leaderId = (run: Run): NodeId => currentLeader(run).id;
-const followers = (run: Run): NodeId[] => others(run, leaderId(run));
+const leaderId = (run: Run): NodeId => findOrWaitForLeader(run).id;
+const followers = (run: Run): NodeId[] => nodesExcept(run, leaderId(run));
 
 /** Exposes a node that still computes its quorum from the original members. */
 export const removeAndAdd: Trial = {
@@ -39,15 +48,15 @@ export const removeAndAdd: Trial = {
   paper: '§6, thesis §4.1',
   says: 'Two of five nodes are removed, one after the other, so two nodes are enough to commit. Then one is added again, and catches up.',
   runs: 1,
-  nodes: () => nodesNamed(5),
+  nodes: () => firstNodeIds(5),
   play(run) {
     const [first = '', second = '', third = ''] = followers(run);
-    changeVotersTo(run, others(run, first));
-    changeVotersTo(run, others(run, first, second));
-    crashAllExcept(run, others(run, first, second, third));
+    changeVotersTo(run, nodesExcept(run, first));
+    changeVotersTo(run, nodesExcept(run, first, second));
+    crashAllExcept(run, nodesExcept(run, first, second, third));
     expectReplicated(run, 'x=1');
     run.restart(third);
-    changeVotersTo(run, others(run, first));
+    changeVotersTo(run, nodesExcept(run, first));
     expectReplicated(run, 'x=2');
   },
 };
@@ -66,15 +75,15 @@ export const changesOfMembers: Trial = {
     'A leader that steps down during a change, and is elected again, serves its clients and can change the members. ' +
     'A change needs no commands, and an administrator is told if a request is refused or given up.',
   runs: 4,
-  nodes: (seed) => nodesNamed(hasConstantWrites(seed) ? 3 : 5),
+  nodes: (seed) => firstNodeIds(hasConstantWrites(seed) ? 3 : 5),
   // Constant writes come as fast as messages arrive, so the highest of the usual latencies keeps that run short.
   timing: (random, seed) =>
-    seededTiming(random, hasConstantWrites(seed) ? { low: 15, high: 15 } : undefined),
+    createSeededTiming(random, hasConstantWrites(seed) ? { low: 15, high: 15 } : undefined),
   play(run, seed, abilities) {
     if (hasConstantWrites(seed)) return stallChanges(run, abilities);
     if (seed % 8 === 3) return changeWhileIdle(run, abilities);
     if (seed % 2 === 1) return interruptChanges(run, abilities);
-    changeVotersTo(run, others(run, followers(run)[0] ?? ''));
+    changeVotersTo(run, nodesExcept(run, followers(run)[0] ?? ''));
     // The removed node still runs, and may not know that it was removed.
     expectStableLeader(run, 500);
     changeVotersTo(run, followers(run));
@@ -89,10 +98,10 @@ export const changesOfMembers: Trial = {
 
 /** Exposes a catch-up that is never retried. The leader is asked once to add a node, which is down for longer than a round may take. */
 const addDespiteLosses = (run: Run) =>
-  expect(run, symptoms.changeStuckAfterLoss, (run) => {
+  expectGoal(run, symptoms.changeStuckAfterLoss, (run) => {
     expectReplicated(run, 'before-losses=1');
-    const leader = currentLeader(run);
-    const [newNode] = others(run, ...votersOf(run, leader.id));
+    const leader = findOrWaitForLeader(run);
+    const [newNode] = nodesExcept(run, ...votersOf(run, leader.id));
     if (newNode === undefined) return;
     const voters = [...votersOf(run, leader.id), newNode];
     run.attempt({ type: 'crash', node: newNode });
@@ -100,12 +109,12 @@ const addDespiteLosses = (run: Run) =>
     onRefusal(run, () => (isRefused = true));
     run.change(leader.id, ...voters);
     run.dropAll();
-    run.runFor(electionTimeout.high + 100);
+    run.runFor(electionTimeoutRangeMs.high + 100);
     run.restart(newNode);
     // The leader may also abort the change, if it tells the administrator (thesis §4.2.1).
-    const isOver = () => areVoters(run, voters) || isRefused || !stillLeads(run, leader);
+    const isOver = () => hasSettledOnVoters(run, voters) || isRefused || !stillLeads(run, leader);
     if (waitFor(run, 3 * appliedWithinMs, isOver)) return;
-    miss(
+    missGoal(
       `the first messages to ${newNode} were lost, and ${leader.id} neither adds it nor gives up`,
     );
   });
@@ -117,22 +126,22 @@ export const unreachableNode: Trial = {
   paper: 'thesis §3.10, §4.2.1',
   says: 'One of three members is down. The cluster keeps working, even if a new node or the chosen next leader never replies. Then the member that is down can still be removed.',
   runs: 1,
-  nodes: () => nodesNamed(4),
+  nodes: () => firstNodeIds(4),
   play(run, seed, { transfers }) {
     const [member = '', newNode = ''] = followers(run);
-    changeVotersTo(run, others(run, newNode));
+    changeVotersTo(run, nodesExcept(run, newNode));
     // Write while the new node is down, so that it has to catch up.
-    crashAllExcept(run, others(run, newNode));
+    crashAllExcept(run, nodesExcept(run, newNode));
     expectAnswered(run, 'x=1');
-    crashAllExcept(run, others(run, member, newNode));
-    run.change(leaderId(run), ...nodesNamed(4));
+    crashAllExcept(run, nodesExcept(run, member, newNode));
+    run.change(leaderId(run), ...firstNodeIds(4));
     run.runFor(200);
     expectAnswered(run, 'x=2');
     if (transfers) {
       run.transfer(leaderId(run), member);
       expectAnswered(run, 'x=3');
     }
-    changeVotersTo(run, others(run, member, newNode));
+    changeVotersTo(run, nodesExcept(run, member, newNode));
   },
 };
 
@@ -143,13 +152,13 @@ export const newMemberLeads: Trial = {
   paper: 'thesis §4.1',
   says: 'One node misses that another one is added. Then the leader crashes, and only the new node has the whole log. It needs the vote of the node that does not know it.',
   runs: 1,
-  nodes: () => nodesNamed(4),
+  nodes: () => firstNodeIds(4),
   play(run) {
     const [newNode = '', staleVoter = '', other = ''] = followers(run);
-    changeVotersTo(run, others(run, newNode));
+    changeVotersTo(run, nodesExcept(run, newNode));
     expectReplicated(run, 'x=1');
     const leader = leaderId(run);
-    crashAllExcept(run, others(run, newNode, staleVoter));
+    crashAllExcept(run, nodesExcept(run, newNode, staleVoter));
     addWhileMemberIsDown(run, staleVoter, newNode);
     isolate(run, other);
     run.request(leader, 'x=2');
@@ -159,9 +168,9 @@ export const newMemberLeads: Trial = {
     run.dropAll();
     run.heal();
     run.restart(staleVoter);
-    expect(run, symptoms.outsiderGetsNoVote, (run) => {
-      if (waitFor(run, 6000, () => others(run, leader).some((id) => leads(run, id)))) return;
-      miss(
+    expectGoal(run, symptoms.outsiderGetsNoVote, (run) => {
+      if (waitFor(run, 6000, () => nodesExcept(run, leader).some((id) => leads(run, id)))) return;
+      missGoal(
         `only ${newNode} can win, and it needs the vote of ${staleVoter}, whose configuration lacks it`,
       );
     });
@@ -173,7 +182,7 @@ export const newMemberLeads: Trial = {
 function addWhileMemberIsDown(run: Run, down: NodeId, newNode: NodeId): void {
   run.restart(newNode);
   run.change(leaderId(run), ...run.cluster.nodes);
-  waitFor(run, appliedWithinMs, () => areVoters(run, run.cluster.nodes));
+  waitFor(run, appliedWithinMs, () => hasSettledOnVoters(run, run.cluster.nodes));
   expectReplicated(run, `without=${down}`);
 }
 
@@ -184,15 +193,15 @@ export const twoNodeChanges: Trial = {
   paper: 'thesis §4.1, §4.2.2, Fig. 4.6',
   says: 'A leader removes itself or adds the other node, and both crash after each entry of that change, before the other hears of it. When they are back, somebody leads.',
   runs: 1,
-  nodes: () => nodesNamed(2),
+  nodes: () => firstNodeIds(2),
   play(run) {
     crashAfterEachConfiguration(run, followers(run));
-    changeVotersTo(run, nodesNamed(2));
+    changeVotersTo(run, firstNodeIds(2));
     changeVotersTo(run, [leaderId(run)]);
     crashAllExcept(run, [leaderId(run)]);
     // Enough entries for a snapshot, from which the removed node knows even after a restart that it is no voter.
     for (let value = 0; value < 20; value++) run.request(leaderId(run), `x=${value}`);
-    crashAfterEachConfiguration(run, nodesNamed(2));
+    crashAfterEachConfiguration(run, firstNodeIds(2));
   },
 };
 

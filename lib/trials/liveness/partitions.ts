@@ -11,7 +11,15 @@ import {
   waitFor,
 } from '../drivers/expectations.ts';
 import type { Trial } from '../trial.ts';
-import { expect, isolate, leads, miss, nodesNamed, others, restartAll } from '../trial.ts';
+import {
+  expectGoal,
+  isolate,
+  leads,
+  missGoal,
+  firstNodeIds,
+  nodesExcept,
+  restartAll,
+} from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 /** Less than the shortest election timeout. */
@@ -24,23 +32,23 @@ export const deafLeader: Trial = {
   paper: 'thesis §6.2',
   says: 'A leader still reaches its followers, but hears back from too few voters. It steps down, and the others elect a new leader.',
   runs: 2,
-  nodes: () => nodesNamed(5),
+  nodes: () => firstNodeIds(5),
   play(run, seed, { changes, clients }) {
     const withReads = clients === true && seed % 2 === 1;
     const withNewNodes = changes === true && seed % 2 === 1;
-    if (withNewNodes) changeVotersTo(run, nodesNamed(3));
-    const oldLeader = expect(run, symptoms.leaderBlocks, (run) => {
+    if (withNewNodes) changeVotersTo(run, firstNodeIds(3));
+    const oldLeader = expectGoal(run, symptoms.leaderBlocks, (run) => {
       const { id } = waitForLeader(run);
       // A leader serves a read without the log only once it has committed an entry of its term (§8).
       if (withReads) waitFor(run, requestEveryMs, () => (run.stateOf(id).commitIndex ?? 0) > 0);
       const voters = run.stateOf(id).configuration?.flat() ?? run.cluster.nodes;
       const heardNodes = withNewNodes
         ? addStuckLearner(run, id, voters)
-        : others(run, id).slice(0, 1);
-      const unheardNodes = others(run, id, ...heardNodes);
+        : nodesExcept(run, id).slice(0, 1);
+      const unheardNodes = nodesExcept(run, id, ...heardNodes);
       for (const each of unheardNodes) run.cut(each, id);
       const isReplaced = () =>
-        others(run, id).some((each) => run.cluster.isUp(each) && leads(run, each));
+        nodesExcept(run, id).some((each) => run.cluster.isUp(each) && leads(run, each));
       for (let waitedMs = 0; waitedMs < leaderWithinMs; waitedMs += requestEveryMs) {
         // In odd seeds, clients keep asking, which must not put off the leader's check.
         if (seed % 2 === 1 && leads(run, id)) run.request(id, `y=${waitedMs}`);
@@ -53,14 +61,14 @@ export const deafLeader: Trial = {
         if (waitFor(run, leaderWithinMs, isReplaced)) return id;
       }
       const which = withNewNodes ? 'a node that is not a voter' : 'one of four others';
-      return miss(
+      return missGoal(
         `${id} has heard only from ${which} for ${leaderWithinMs} ms, but nobody has replaced it`,
       );
     });
     if (withNewNodes) return;
     // Isolate the old leader in both directions. Without PreVote, it would keep disrupting the others with new terms.
     isolate(run, oldLeader);
-    expectReplicated(run, 'x=1', others(run, oldLeader));
+    expectReplicated(run, 'x=1', nodesExcept(run, oldLeader));
   },
 };
 
@@ -72,7 +80,7 @@ function askToRead(run: Run, leader: NodeId, sequence: number): void {
 /** Asks the leader to add two nodes. One stays down, so the other remains a learner. Returns that learner. */
 function addStuckLearner(run: Run, leader: NodeId, voters: readonly NodeId[]): NodeId[] {
   restartAll(run);
-  const [learner, ...down] = others(run, ...voters);
+  const [learner, ...down] = nodesExcept(run, ...voters);
   for (const id of down) run.crash(id);
   run.change(leader, ...run.cluster.nodes);
   return learner === undefined ? [] : [learner];
@@ -85,15 +93,15 @@ export const rejoinWithoutDisruption: Trial = {
   paper: 'thesis §9.6',
   says: 'A node comes back after it was cut off for a long time. The leader stays.',
   runs: 3,
-  nodes: (seed) => nodesNamed(seed % 3 === 2 ? 5 : 3),
+  nodes: (seed) => firstNodeIds(seed % 3 === 2 ? 5 : 3),
   play(run, seed) {
     // A node whose log has fallen behind could not win anyway, so some runs have no requests.
     const load = seed % 3 === 1 ? { requestEveryMs: 100 } : {};
     for (let round = 0; round < 2; round++) {
-      expect(run, symptoms.leaderDeposed, (run) => {
+      expectGoal(run, symptoms.leaderDeposed, (run) => {
         const { cluster } = run;
         const leader = waitForLeader(run);
-        const follower = others(run, leader.id)[seed % 2] ?? leader.id;
+        const follower = nodesExcept(run, leader.id)[seed % 2] ?? leader.id;
         isolate(run, follower);
         run.runFor(450, load);
         // Heal the partition 1 ms before the follower's election timeout, so that it most likely times out before the next heartbeat.
@@ -102,7 +110,7 @@ export const rejoinWithoutDisruption: Trial = {
         run.heal();
         if (!waitFor(run, 200, () => !stillLeads(run, leader))) return;
         const { currentTerm } = run.stateOf(leader.id);
-        miss(
+        missGoal(
           `${leader.id} led term ${leader.term} until ${follower} came back, and is now in term ${currentTerm}`,
         );
       });

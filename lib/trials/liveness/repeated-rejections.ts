@@ -1,22 +1,22 @@
 // Exposes a leader that never recovers from backing off too far. After a repair, so many duplicates of a rejection arrive that
 // nextIndex may fall by more than one batch.
 
-import { field, mayBeRejection } from '../../meaning/messages.ts';
+import { messageField, mayBeRejection } from '../../meaning/messages.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
-import { batchSizeOf } from '../drivers/batch-size.ts';
+import { measureBatchSize } from '../drivers/batch-size.ts';
 import { TrackedCommand } from '../drivers/expectations.ts';
 import { Steering } from '../drivers/steering.ts';
-import { expect, miss, missedIn } from '../trial.ts';
+import { expectGoal, missGoal, catchMissedGoal } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 /** Replays a stale rejection in a cluster of three. The leader may back off as far as it likes, but must commit the next command. */
 export function repeatRejections(run: Run, repair = repairAndCommit): void {
-  const batchSize = batchSizeOf(run.cluster.node);
+  const batchSize = measureBatchSize(run.cluster.node);
   // Without a batch limit, every request reaches the end of the log, wherever it starts.
   if (batchSize === undefined) return;
   const steer = new Steering(run);
-  const setupFailure = missedIn(() => {
+  const setupFailure = catchMissedGoal(() => {
     const rejection = repair(steer, batchSize);
     for (let copies = 0; copies <= batchSize; copies++) {
       steer.act('deliver', steer.copy(rejection));
@@ -27,7 +27,7 @@ export function repeatRejections(run: Run, repair = repairAndCommit): void {
     steer.fireHeartbeat('A');
     steer.deliverWithin(['A', 'C']);
   });
-  if (!setupFailure) expect(run, symptoms.neverApplied, commitAgain);
+  if (!setupFailure) expectGoal(run, symptoms.neverApplied, commitAgain);
 }
 
 /** B is down, and A has repaired C's log and committed more than a batch. Returns a copy of C's first rejection. */
@@ -50,8 +50,8 @@ function repairAndCommit(steer: Steering, batchSize: number): Envelope {
   // Give A a chance to commit: some leaders do so only at a heartbeat.
   steer.fireHeartbeat('A');
   steer.deliverWithin(['A', 'C']);
-  if (run.stateOf('A').commitIndex !== steer.lastIndex('A')) miss('A does not commit');
-  return rejection ?? miss('C rejects nothing');
+  if (run.stateOf('A').commitIndex !== steer.lastIndex('A')) missGoal('A does not commit');
+  return rejection ?? missGoal('C rejects nothing');
 }
 
 /** Like `repairAndCommit`, but stops once C's log reaches the index that it rejected, so that the stale rejection looks current. */
@@ -69,19 +69,19 @@ export function repairUpToRejection(steer: Steering, batchSize: number): Envelop
       return envelope.message.to === 'A' || steer.lastIndex('C') < batchSize;
     });
   }
-  return rejection ?? miss('C rejects nothing');
+  return rejection ?? missGoal('C rejects nothing');
 }
 
 /** Expects one more command to be applied. Raft sets no minimum speed, so the wait restarts while the leader probes new indexes. */
 function commitAgain(run: Run): void {
   const probedIndexes = new Set<unknown>();
   run.listen(({ sent = [] }) => {
-    for (const { message } of sent) probedIndexes.add(field(message, 'prevLogIndex'));
+    for (const { message } of sent) probedIndexes.add(messageField(message, 'prevLogIndex'));
   });
   const command = new TrackedCommand(run, 'new=1');
   for (;;) {
     const before = probedIndexes.size;
-    const missed = missedIn(() => command.untilApplied());
+    const missed = catchMissedGoal(() => command.untilApplied());
     if (!missed) return;
     if (probedIndexes.size === before) throw missed;
   }

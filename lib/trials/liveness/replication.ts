@@ -5,7 +5,7 @@ import type { NodeId } from '../../node/contract.ts';
 import {
   appliedWithinMs,
   TrackedCommand,
-  currentLeader,
+  findOrWaitForLeader,
   waitForLeader,
   leaderWithinMs,
   expectReplicated,
@@ -13,7 +13,15 @@ import {
 } from '../drivers/expectations.ts';
 import { repairUpToRejection, repeatRejections } from './repeated-rejections.ts';
 import type { Trial } from '../trial.ts';
-import { expect, isolate, logAt, miss, nodesNamed, oneRunOfEach, others } from '../trial.ts';
+import {
+  expectGoal,
+  isolate,
+  logAt,
+  missGoal,
+  firstNodeIds,
+  oneRunOfEach,
+  nodesExcept,
+} from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 /** Exposes replication that fails even without faults, such as a follower that never stores an entry. */
@@ -24,7 +32,7 @@ export const replicates: Trial = {
   says: 'Nothing goes wrong. Clients send commands, one after the other, and every node applies them.',
   runs: 1,
   ignoresAbilities: true,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play(run) {
     for (const value of [1, 2, 3]) expectReplicated(run, `x=${value}`);
   },
@@ -45,11 +53,11 @@ function electNewerLog(run: Run): void {
   const first = waitForLeader(run).id;
   isolate(run, first);
   for (let value = 1; value <= 6; value++) run.request(first, `lost=${value}`);
-  expectReplicated(run, 'kept=1', others(run, first));
-  const second = currentLeader(run, others(run, first)).id;
+  expectReplicated(run, 'kept=1', nodesExcept(run, first));
+  const second = findOrWaitForLeader(run, nodesExcept(run, first)).id;
   // Every node is isolated for a long time. Then the other two hear from the third once more, and learn its term if that is newer.
   // It crashes, so they have to elect one of themselves.
-  const [third = second] = others(run, first, second);
+  const [third = second] = nodesExcept(run, first, second);
   run.partition([first], [second], [third]);
   run.runFor(1000);
   run.heal();
@@ -59,11 +67,12 @@ function electNewerLog(run: Run): void {
   run.runFor(400);
   run.crash(third);
   run.heal();
-  expect(run, symptoms.staleLogWins, (run) => {
+  expectGoal(run, symptoms.staleLogWins, (run) => {
     const lastTermOf = (id: NodeId) => logAt(run, id).lastTerm;
     const isOlder = lastTermOf(first) < lastTermOf(second);
     const { id } = waitForLeader(run, undefined, 2 * leaderWithinMs);
-    if (isOlder && id === first) miss(`${first} leads, although the log of ${second} was newer`);
+    if (isOlder && id === first)
+      missGoal(`${first} leads, although the log of ${second} was newer`);
   });
 }
 
@@ -73,11 +82,11 @@ function electDespiteNewerTerm(run: Run): void {
   isolate(run, first.id);
   run.request(first.id, 'kept=1');
   const candidate = () =>
-    others(run, first.id).find((id) => (run.stateOf(id).currentTerm ?? 0) > first.term);
+    nodesExcept(run, first.id).find((id) => (run.stateOf(id).currentTerm ?? 0) > first.term);
   for (let waitedMs = 0; waitedMs < leaderWithinMs && !candidate(); waitedMs++) run.runFor(1);
   const second = candidate();
   if (second === undefined) return;
-  for (const id of others(run, first.id, second)) run.crash(id);
+  for (const id of nodesExcept(run, first.id, second)) run.crash(id);
   // With CheckQuorum, the old leader steps down, so no reply to a heartbeat tells it the term.
   run.runFor(1000);
   run.heal();
@@ -88,8 +97,8 @@ function electDespiteNewerTerm(run: Run): void {
 export function crashBeforeCommit(run: Run, command: TrackedCommand): void {
   // Let the replies to earlier entries arrive first.
   run.runFor(60);
-  const leader = currentLeader(run);
-  const followers = others(run, leader.id).filter((id) => run.cluster.isUp(id));
+  const leader = findOrWaitForLeader(run);
+  const followers = nodesExcept(run, leader.id).filter((id) => run.cluster.isUp(id));
   for (const id of followers) run.cut(id, leader.id);
   command.sendTo(leader);
   const hasEntry = (id: NodeId) => logAt(run, id).lastIndex >= (command.index ?? Infinity);
@@ -106,13 +115,13 @@ export const successorCommits: Trial = {
   says: 'The leader crashes after all others have stored an entry, but before they can tell it. The next leader commits that entry together with a new one.',
   runs: 2,
   ignoresAbilities: true,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play(run) {
-    expect(run, symptoms.neverApplied, (run) => {
+    expectGoal(run, symptoms.neverApplied, (run) => {
       const leader = waitForLeader(run);
       const last = new TrackedCommand(run, 'x=6');
       // Cut off one follower, so that it lags by more entries than our own nodes send in one batch.
-      run.cut(leader.id, others(run, leader.id)[0] ?? leader.id);
+      run.cut(leader.id, nodesExcept(run, leader.id)[0] ?? leader.id);
       for (let value = 1; value < 6; value++) run.request(leader.id, `x=${value}`);
       last.sendTo(leader);
       // Heal the link before the follower's election timeout.
@@ -140,12 +149,12 @@ export const repairsLogs: Trial = {
 
 function returnTwoLeadersLater(run: Run): void {
   expectReplicated(run, 'x=1');
-  const first = currentLeader(run).id;
-  const rest = others(run, first);
+  const first = findOrWaitForLeader(run).id;
+  const rest = nodesExcept(run, first);
   isolate(run, first);
   for (const value of [1, 2, 3]) run.request(first, `lost=${value}`);
   for (const value of [2, 3, 4, 5]) expectReplicated(run, `x=${value}`, rest);
-  run.crash(currentLeader(run, rest).id);
+  run.crash(findOrWaitForLeader(run, rest).id);
   waitForLeader(run, rest);
   run.heal();
   expectReplicated(run, 'x=6');
@@ -158,15 +167,15 @@ export const inheritedEntries: Trial = {
   paper: '§5.4.2, §8',
   says: 'The leader crashes after all others have stored an entry. The next leader commits it, although no client sends another command.',
   runs: 1,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play(run) {
     crashBeforeCommit(run, new TrackedCommand(run, 'x=1'));
-    expect(run, symptoms.commitNeedsCommand, (run) => {
+    expectGoal(run, symptoms.commitNeedsCommand, (run) => {
       const { id } = waitForLeader(run);
       const { lastIndex } = logAt(run, id);
       const commitIndex = () => run.stateOf(id).commitIndex ?? 0;
       if (waitFor(run, appliedWithinMs, () => commitIndex() >= lastIndex)) return;
-      miss(
+      missGoal(
         `${id} leads with a log that ends at ${lastIndex}, but its commitIndex stays at ${commitIndex()}`,
       );
     });

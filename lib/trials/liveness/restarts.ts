@@ -1,18 +1,18 @@
 // Runs in which nodes restart: a power failure must lose nothing that clients were told, and a follower's restart must not depose
 // the leader.
 
-import { electionTimeout } from '../../cluster/random.ts';
+import { electionTimeoutRangeMs } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import {
   TrackedCommand,
-  currentLeader,
+  findOrWaitForLeader,
   waitForLeader,
   expectReplicated,
   stillLeads,
   waitFor,
 } from '../drivers/expectations.ts';
 import type { ShortRun, Trial } from '../trial.ts';
-import { expect, logAt, miss, nodesNamed, others } from '../trial.ts';
+import { expectGoal, logAt, missGoal, firstNodeIds, nodesExcept } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 /** Exposes a node that never writes its entries to disk, or doesn't read them back when it restarts. */
@@ -22,7 +22,7 @@ export const powerFailure: Trial = {
   paper: '§5.2, §5.4, Fig. 2 Persistent state, thesis §3.8',
   says: 'All nodes crash at once and restart. They elect a leader, and still have every command that they had applied.',
   runs: 2,
-  nodes: (seed) => nodesNamed(3 + 2 * (seed % 2)),
+  nodes: (seed) => firstNodeIds(3 + 2 * (seed % 2)),
   play(run) {
     for (const key of ['a', 'b']) {
       run.runFor(200, { requestEveryMs: 25 });
@@ -32,11 +32,11 @@ export const powerFailure: Trial = {
 };
 
 const survivePowerFailure = (run: Run, key: string) =>
-  expect(run, symptoms.commandLost, (run) => {
+  expectGoal(run, symptoms.commandLost, (run) => {
     const tracked = new TrackedCommand(run, `${key}=1`);
     tracked.untilApplied();
     // This command is still in flight when the power fails.
-    run.request(currentLeader(run).id, `${key}=2`);
+    run.request(findOrWaitForLeader(run).id, `${key}=2`);
     run.runFor(10);
     for (const node of run.cluster.nodes) run.attempt({ type: 'crash', node });
     run.runFor(100);
@@ -51,7 +51,7 @@ const survivePowerFailure = (run: Run, key: string) =>
       const log = logAt(run, id);
       if (index <= log.lastIncludedIndex || log.entryAt(index)?.command === request.command)
         continue;
-      miss(
+      missGoal(
         `every node had applied ${request.command} at index ${index}, but ${id} no longer has it`,
       );
     }
@@ -65,17 +65,17 @@ export const followerRestarts: ShortRun = {
   runs: 1,
   ignoresAbilities: true,
   namesCircumstances: true,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play: (run) =>
-    expect(run, symptoms.leaderDeposed, (run) => {
+    expectGoal(run, symptoms.leaderDeposed, (run) => {
       const leader = waitForLeader(run);
-      const [follower = 'B'] = others(run, leader.id);
+      const [follower = 'B'] = nodesExcept(run, leader.id);
       run.crash(follower);
       run.runFor(downtimeMs);
       const wasLeaderAtRestart = stillLeads(run, leader);
       run.restart(follower);
-      if (!waitFor(run, 2 * electionTimeout.high, () => !stillLeads(run, leader))) return;
-      miss(
+      if (!waitFor(run, 2 * electionTimeoutRangeMs.high, () => !stillLeads(run, leader))) return;
+      missGoal(
         `${follower} restarts after ${downtimeMs} ms, and no message is lost; ` +
           `${leader.id} stops leading term ${leader.term} ${wasLeaderAtRestart ? 'after' : 'even before'} that`,
       );

@@ -9,29 +9,37 @@ import {
   sumOfLastApplied,
   appliedWithinMs,
   TrackedCommand,
-  currentLeader,
+  findOrWaitForLeader,
   waitForLeader,
-  leaderOf,
+  findAgreedLeader,
   expectReplicated,
   waitFor,
 } from '../drivers/expectations.ts';
 import { jitteryTiming } from '../nemesis/fault-mixes.ts';
 import type { Trial } from '../trial.ts';
-import { expect, isolate, logAt, miss, nodesNamed, others, restartAll } from '../trial.ts';
+import {
+  expectGoal,
+  isolate,
+  logAt,
+  missGoal,
+  firstNodeIds,
+  nodesExcept,
+  restartAll,
+} from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 /** Isolates `laggard` while the others commit `count` commands that write `keys` different keys. Returns the leader. */
 function commitWithout(run: Run, laggard: NodeId, count: number, keys: number): NodeId {
-  const connected = others(run, laggard);
+  const connected = nodesExcept(run, laggard);
   isolate(run, laggard);
-  const leader = currentLeader(run, connected).id;
+  const leader = findOrWaitForLeader(run, connected).id;
   for (let number = 1; number < count; number++) {
     run.request(leader, `k${number % keys}=${run.steps}`);
     run.runFor(5);
   }
   expectReplicated(run, `k0=${run.steps}`, connected);
   run.heal();
-  return currentLeader(run, connected).id;
+  return findOrWaitForLeader(run, connected).id;
 }
 
 /** Exposes a leader that sends no snapshot when a follower needs compacted entries, or doesn't retransmit a lost chunk. */
@@ -43,9 +51,9 @@ export const catchUpBySnapshot: Trial = {
     'A node is cut off until the others have discarded entries that it needs. It comes back while messages are lost and ' +
     'clients keep sending commands, and ends up in the same state as the others.',
   runs: 2,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play(run, seed) {
-    const [laggard = 'A', other = 'B'] = others(run, waitForLeader(run).id);
+    const [laggard = 'A', other = 'B'] = nodesExcept(run, waitForLeader(run).id);
     commitWithout(run, laggard, 24, 3);
     // In odd seeds, the other follower crashes, so the quorum needs the lagging one.
     if (seed % 2 === 1) run.crash(other);
@@ -58,10 +66,10 @@ export const catchUpBySnapshot: Trial = {
 /** Exposes an off-by-one at a snapshot's boundary. In each round, a follower lags by one entry, which may be the last of a snapshot. */
 function lagByOneEntry(run: Run): void {
   for (let round = 1; round <= 6; round++) {
-    expect(run, symptoms.neverApplied, (run) => {
-      const leader = currentLeader(run);
+    expectGoal(run, symptoms.neverApplied, (run) => {
+      const leader = findOrWaitForLeader(run);
       const command = new TrackedCommand(run, `y=${round}`);
-      isolate(run, others(run, leader.id)[0] ?? leader.id);
+      isolate(run, nodesExcept(run, leader.id)[0] ?? leader.id);
       command.sendTo(leader);
       run.runFor(60);
       run.heal();
@@ -127,9 +135,9 @@ const manyKeys = 24;
 /** A follower falls so far behind that it needs a snapshot, and `interrupt` disturbs the transfer. */
 const interruptedTransfer =
   (keys: number, interrupt: (run: Run, nodes: TransferNodes) => void) => (run: Run) => {
-    const [laggard = 'B'] = others(run, currentLeader(run).id);
+    const [laggard = 'B'] = nodesExcept(run, findOrWaitForLeader(run).id);
     const leader = commitWithout(run, laggard, Math.max(12, keys), keys);
-    const [other = 'C'] = others(run, leader, laggard);
+    const [other = 'C'] = nodesExcept(run, leader, laggard);
     interrupt(run, { leader, laggard, other });
     run.heal();
     expectReplicated(run, `x=${run.steps}`);
@@ -138,25 +146,25 @@ const interruptedTransfer =
 
 /** Exposes a leader that restarts the transfer at each new snapshot. Clients write so fast that it would never finish one. */
 function catchUpUnderWrites(run: Run): void {
-  const [laggard = 'B'] = others(run, currentLeader(run).id);
+  const [laggard = 'B'] = nodesExcept(run, findOrWaitForLeader(run).id);
   commitWithout(run, laggard, 20, 12);
-  expect(run, symptoms.neverCatchesUp, (run) => {
-    const targetIndex = Math.max(...others(run).map((id) => run.stateOf(id).lastApplied ?? 0));
+  expectGoal(run, symptoms.neverCatchesUp, (run) => {
+    const targetIndex = Math.max(...nodesExcept(run).map((id) => run.stateOf(id).lastApplied ?? 0));
     const applied = () => run.stateOf(laggard).lastApplied ?? 0;
     // Allow five seconds, because the follower may need two snapshots, each in many small chunks.
     for (let count = 0; count < 250 && applied() < targetIndex; count++) {
-      const leader = leaderOf(run, others(run, laggard));
+      const leader = findAgreedLeader(run, nodesExcept(run, laggard));
       if (leader) run.request(leader.id, `k${count % 12}=${count}`);
       run.runFor(20);
     }
     if (applied() < targetIndex)
-      miss(`${laggard} has missed ${targetIndex} entries, and is stuck at ${applied()}`);
+      missGoal(`${laggard} has missed ${targetIndex} entries, and is stuck at ${applied()}`);
   });
 }
 
 /** Crashes the leader when each follower's whole log is compacted, so that the election depends on lastIncludedTerm (§7). */
 function electFromSnapshot(run: Run): void {
-  const followers = () => others(run, currentLeader(run).id);
+  const followers = () => nodesExcept(run, findOrWaitForLeader(run).id);
   const isCompacted = (id: NodeId) => {
     const { lastIncludedIndex, lastIndex } = logAt(run, id);
     return lastIncludedIndex > 0 && lastIncludedIndex === lastIndex;
@@ -164,7 +172,7 @@ function electFromSnapshot(run: Run): void {
   // Write until the followers have compacted their whole logs. The loop is bounded, because that may never happen.
   for (let count = 0; count < 20 && !followers().every(isCompacted); count++)
     expectReplicated(run, `x=${count}`);
-  const leader = currentLeader(run).id;
+  const leader = findOrWaitForLeader(run).id;
   const rest = followers();
   run.crash(leader);
   waitForLeader(run, rest);
@@ -190,7 +198,7 @@ export const interruptedSnapshots: Trial = {
     'A node needs a snapshot. While it arrives, one of the three nodes crashes, the leader is cut off, a reply is lost, or ' +
     'clients keep writing. The node catches up in the end. Nodes whose whole log is in a snapshot elect a leader.',
   runs: rounds.length,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   timing: jitteryTiming,
   play(run, seed) {
     for (const round of rounds[seed % rounds.length] ?? []) round(run);
@@ -206,7 +214,7 @@ export const lostAcknowledgments: Trial = {
     "A follower's replies are lost for a while. Then the other follower crashes, so the leader needs the first one to " +
     'commit anything.',
   runs: 1,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play(run, seed) {
     const random = randomFrom(seed);
     // After some rounds, the nodes have compacted their logs at different indexes.
@@ -216,8 +224,8 @@ export const lostAcknowledgments: Trial = {
 
 /** Both followers acknowledge two commands. For two more, the replies of one are lost. Then the other follower crashes. */
 function loseReplies(run: Run, random: Random, round: number): void {
-  const leader = currentLeader(run).id;
-  const followers = others(run, leader);
+  const leader = findOrWaitForLeader(run).id;
+  const followers = nodesExcept(run, leader);
   const [laggard = 'B', other = 'C'] = round % 2 === 0 ? followers : followers.toReversed();
   const writeTwice = (key: string) => {
     for (const value of [1, 2]) {
@@ -249,18 +257,18 @@ export const logCompaction: Trial = {
   paper: '§7, Fig. 12',
   says: `Clients send ${maxCommands} commands. By then, each node has replaced some of them with a snapshot.`,
   runs: 1,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play: (run) =>
-    expect(run, symptoms.logGrowsForever, (run) => {
+    expectGoal(run, symptoms.logGrowsForever, (run) => {
       const findUncompacted = () =>
-        others(run).find((id) => logAt(run, id).lastIncludedIndex === 0);
+        nodesExcept(run).find((id) => logAt(run, id).lastIncludedIndex === 0);
       for (let value = 1; value <= maxCommands && findUncompacted(); value++) {
-        run.request(currentLeader(run).id, `x=${value}`);
+        run.request(findOrWaitForLeader(run).id, `x=${value}`);
         // No follower falls behind, so none gets the leader's snapshot in place of taking its own.
         for (let hops = 0; hops < hopsPerCommand; hops++) run.deliverAll();
         run.runFor(1);
       }
-      const lastIndex = Math.max(...others(run).map((id) => logAt(run, id).lastIndex));
+      const lastIndex = Math.max(...nodesExcept(run).map((id) => logAt(run, id).lastIndex));
       // Raft sets no minimum speed, so nodes that are still applying these commands get more time.
       for (let applied = -1; applied < sumOfLastApplied(run, lastIndex);) {
         applied = sumOfLastApplied(run, lastIndex);
@@ -268,7 +276,7 @@ export const logCompaction: Trial = {
       }
       const id = findUncompacted();
       if (id)
-        miss(
+        missGoal(
           `${id} has lastApplied ${run.stateOf(id).lastApplied}, and still keeps all of its entries`,
         );
     }),

@@ -4,10 +4,10 @@ import { heartbeatInterval } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { NodeId } from '../../node/contract.ts';
-import { list } from '../../trace/words.ts';
+import { list } from '../../trace/format-values.ts';
 import {
   onRefusal,
-  areVoters,
+  hasSettledOnVoters,
   changeVotersTo,
   isChangeInProgress,
   nextSingleServerChange,
@@ -16,25 +16,25 @@ import {
 } from '../drivers/administrator.ts';
 import {
   appliedWithinMs,
-  currentLeader,
+  findOrWaitForLeader,
   leaderWithinMs,
   expectReplicated,
   stillLeads,
   waitFor,
 } from '../drivers/expectations.ts';
 import type { Abilities, ShortRun } from '../trial.ts';
-import { expect, logAt, miss, nodesNamed, others } from '../trial.ts';
+import { expectGoal, logAt, missGoal, firstNodeIds, nodesExcept } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 /** One of three nodes is removed and added again. Then the leader removes itself. */
 export function stallChanges(run: Run, { transfers }: Abilities): void {
-  const { id } = currentLeader(run);
-  const voters = [id, ...others(run, id).slice(1)];
+  const { id } = findOrWaitForLeader(run);
+  const voters = [id, ...nodesExcept(run, id).slice(1)];
   changeVotersTo(run, voters);
   crashAllExcept(run, voters);
   addUnderWrites(run);
   // The last part needs CheckQuorum. `transfers` implies it, whereas membership changes can be graded without it.
-  if (transfers && waitFor(run, appliedWithinMs, () => areVoters(run, run.cluster.nodes)))
+  if (transfers && waitFor(run, appliedWithinMs, () => hasSettledOnVoters(run, run.cluster.nodes)))
     removeDeafLeader(run);
 }
 
@@ -73,11 +73,11 @@ class BusyClient {
 
 /** Exposes a leader that promotes a learner only once its matchIndex reaches the end of the log. */
 const addUnderWrites = (run: Run): void =>
-  expect(run, symptoms.neverPromoted, (run) => {
+  expectGoal(run, symptoms.neverPromoted, (run) => {
     expectReplicated(run, 'before-writes=1');
-    const leader = currentLeader(run);
+    const leader = findOrWaitForLeader(run);
     const voters = votersOf(run, leader.id);
-    const [learner] = others(run, ...voters);
+    const [learner] = nodesExcept(run, ...voters);
     if (learner === undefined) return;
     run.attempt({ type: 'restart', node: learner });
     let mustRequest = true;
@@ -97,7 +97,7 @@ const addUnderWrites = (run: Run): void =>
     // Raft sets no minimum speed, so the leader fails only if it promotes the learner as soon as the writes stop.
     if (client.writes < catchUpAllowance.writes || !waitFor(run, 2 * heartbeatInterval, isVoter))
       return;
-    miss(
+    missGoal(
       `in ${catchUpAllowance.waitMs} ms, ${learner} reached the end of ${leader.id}'s log ${client.writes} times, but ${leader.id} made it a voter only when the writes stopped. ` +
         `Each time, a new command arrived before ${learner}'s reply. A new node has caught up if it takes less than an election ` +
         'timeout to get the entries that the leader had when the catch-up round began (thesis §4.2.1)',
@@ -117,12 +117,12 @@ export const removalUnderWrites: ShortRun = {
   runs: 1,
   ignoresAbilities: true,
   namesCircumstances: true,
-  nodes: () => nodesNamed(5),
+  nodes: () => firstNodeIds(5),
   play: (run) =>
-    expect(run, symptoms.changeStarves, (run) => {
+    expectGoal(run, symptoms.changeStarves, (run) => {
       expectReplicated(run, 'before-writes=1');
-      const leader = currentLeader(run);
-      const followers = others(run, leader.id).slice(0, 2);
+      const leader = findOrWaitForLeader(run);
+      const followers = nodesExcept(run, leader.id).slice(0, 2);
       const goal = [leader.id, ...followers];
       crashAllExcept(run, goal);
       const client = new BusyClient(run, leader.id, followers);
@@ -142,13 +142,14 @@ export const removalUnderWrites: ShortRun = {
         run.runFor(1);
         dropDuplicates(run);
         if (!stillLeads(run, leader)) return;
-        if (!nextVoters || isChangeInProgress(run) || !areVoters(run, nextVoters)) continue;
+        if (!nextVoters || isChangeInProgress(run) || !hasSettledOnVoters(run, nextVoters))
+          continue;
         if (nextVoters.length === goal.length) return;
         nextVoters = undefined;
       }
       const groups = run.stateOf(leader.id).configuration?.map((group) => group.join(' '));
-      miss(
-        `${list(others(run, ...goal))} are down, and ${leader.id} is asked to remove them while a client keeps writing; ` +
+      missGoal(
+        `${list(nodesExcept(run, ...goal))} are down, and ${leader.id} is asked to remove them while a client keeps writing; ` +
           `after ${removedWithinMs} ms, ${refusals > 2 ? `it has refused ${refusals} times, and ` : ''}its voters are ${groups?.join(' and ') ?? 'unknown'}`,
       );
     }),
@@ -164,9 +165,9 @@ function dropDuplicates(run: Run): void {
 
 /** Exposes a removed leader that counts itself in CheckQuorum. It hears from half of the voters, which is a majority only with itself. */
 const removeDeafLeader = (run: Run): void =>
-  expect(run, symptoms.removalBlocks, (run) => {
+  expectGoal(run, symptoms.removalBlocks, (run) => {
     expectReplicated(run, 'before-removal=1');
-    const leader = currentLeader(run);
+    const leader = findOrWaitForLeader(run);
     const { id } = leader;
     const voters = votersOf(run, id).filter((voter) => voter !== id);
     if (voters.length < 2) return;
@@ -176,9 +177,9 @@ const removeDeafLeader = (run: Run): void =>
     if (!waitFor(run, appliedWithinMs, () => hasSteppedDown() || !votersOf(run, id).includes(id)))
       return;
     const heardVoters = voters.slice(0, Math.floor(voters.length / 2));
-    for (const each of others(run, id, ...heardVoters)) run.cut(each, id);
+    for (const each of nodesExcept(run, id, ...heardVoters)) run.cut(each, id);
     if (waitFor(run, leaderWithinMs, hasSteppedDown)) return;
-    miss(
+    missGoal(
       `${id} has appended a configuration with the voters ${list(voters)}. It has heard only from ${list(heardVoters)} for ${leaderWithinMs} ms, ` +
         'but still leads. A leader that is not a voter must not count itself when it checks whether it hears from a majority ' +
         '(thesis §4.2.2, §6.2)',

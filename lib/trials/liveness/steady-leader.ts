@@ -6,13 +6,13 @@ import type { ClientAnswer, ClientCommand, NodeId } from '../../node/contract.ts
 import {
   appliedWithinMs,
   TrackedCommand,
-  currentLeader,
+  findOrWaitForLeader,
   waitForLeader,
   expectStableLeader,
   waitFor,
 } from '../drivers/expectations.ts';
 import type { Trial } from '../trial.ts';
-import { expect, miss, nodesNamed, others } from '../trial.ts';
+import { expectGoal, missGoal, firstNodeIds, nodesExcept } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 export const steadyLeader: Trial = {
@@ -21,13 +21,13 @@ export const steadyLeader: Trial = {
   paper: '§5.2, §5.3, §5.6',
   says: 'A leader is elected and stays. When it crashes, the next one stays, too. A bare majority is enough, in a cluster of up to seven nodes. Every client gets an answer without asking again, even if many ask at once, or ask a follower. Once there is a log, neither constant writes nor one lost, duplicated, or late message stalls the cluster or deposes the leader. Once nodes can restart, a follower that does so leaves the leader in place.',
   runs: 3,
-  nodes: (seed) => nodesNamed(3 + (seed % 3)),
+  nodes: (seed) => firstNodeIds(3 + (seed % 3)),
   play(run, seed, { commands, clients }) {
     const first = waitForLeader(run).id;
     expectStableLeader(run, 400);
     // Crash as many nodes as the cluster can tolerate, starting with the leader.
     const maxFailures = Math.floor((run.cluster.nodes.length - 1) / 2);
-    for (const id of [first, ...others(run, first)].slice(0, maxFailures)) run.crash(id);
+    for (const id of [first, ...nodesExcept(run, first)].slice(0, maxFailures)) run.crash(id);
     waitForLeader(run);
     expectStableLeader(run, 400, commands ? { requestEveryMs: 40 } : {});
     if (!commands) return;
@@ -64,8 +64,8 @@ function requestsOfEveryKind(sequence: number): ClientCommand[] {
 
 /** Exposes a leader that answers only one of the requests that commit together. The clients don't retry, which would hide that. */
 const serveTogether = (run: Run, requests: readonly ClientCommand[]) =>
-  expect(run, symptoms.neverAnswered, (run) => {
-    const leader = currentLeader(run);
+  expectGoal(run, symptoms.neverAnswered, (run) => {
+    const leader = findOrWaitForLeader(run);
     const commands = requests.map(
       (request) => new TrackedCommand(run, request, { retriesOnlyIfRefused: true }),
     );
@@ -82,11 +82,11 @@ const serveDespiteLoss = (
   text: string,
   link: (leader: NodeId, follower: NodeId) => readonly [from: NodeId, to: NodeId],
 ) =>
-  expect(run, symptoms.commandStuckAfterLoss, (run) => {
-    const leader = currentLeader(run);
+  expectGoal(run, symptoms.commandStuckAfterLoss, (run) => {
+    const leader = findOrWaitForLeader(run);
     const command = new TrackedCommand(run, text);
     run.dropAll();
-    for (const id of others(run, leader.id)) run.cut(...link(leader.id, id));
+    for (const id of nodesExcept(run, leader.id)) run.cut(...link(leader.id, id));
     command.sendTo(leader);
     run.runFor(lossMs);
     run.heal();
@@ -96,12 +96,14 @@ const serveDespiteLoss = (
 
 /** Exposes a follower that ignores clients. It must refuse or forward a request (thesis §6.2). A property checks its leader hint. */
 const expectFollowersAnswer = (run: Run, requests: readonly ClientCommand[]) =>
-  expect(run, symptoms.followerIgnoresClient, (run) => {
+  expectGoal(run, symptoms.followerIgnoresClient, (run) => {
     let answers: ClientAnswer[] = [];
     run.listen(({ effects = [] }) =>
       answers.push(...effects.filter((each) => each.type === 'answer')),
     );
-    const followers = others(run, currentLeader(run).id).filter((id) => run.cluster.isUp(id));
+    const followers = nodesExcept(run, findOrWaitForLeader(run).id).filter((id) =>
+      run.cluster.isUp(id),
+    );
     for (const follower of followers) {
       for (const request of requests) {
         const { command, client, sequence } = request;
@@ -115,7 +117,7 @@ const expectFollowersAnswer = (run: Run, requests: readonly ClientCommand[]) =>
         const problem = answers.some((answer) => answer.command === command)
           ? `no answer has the client ${client} and the sequence ${sequence}`
           : 'it has not been answered';
-        miss(
+        missGoal(
           `the follower ${follower} receives ${command}, and after ${appliedWithinMs} ms, ${problem}`,
         );
       }

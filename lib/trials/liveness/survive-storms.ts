@@ -1,16 +1,16 @@
 // Exposes bugs that need a combination of faults, which nemesis/storm.ts and nemesis/big-moves.ts inject. The goal has a separate
 // name for each set of abilities that a chapter adds, because lists of points use those names.
 
-import { electionTimeout, seededTiming } from '../../cluster/random.ts';
+import { electionTimeoutRangeMs, createSeededTiming } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import { crashBetweenWrites } from '../drivers/crash-points.ts';
-import { BigMoves } from '../nemesis/big-moves.ts';
+import { BigMovesNemesis } from '../nemesis/big-moves.ts';
 import { expectStableLeader, expectReplicated, expectAnswered } from '../drivers/expectations.ts';
-import type { Workload } from '../nemesis/fault-mixes.ts';
-import { gradedWorkloads, faultMixesOf } from '../nemesis/fault-mixes.ts';
+import type { StormWorkload } from '../nemesis/fault-mixes.ts';
+import { gradedWorkloads, buildFaultMixes } from '../nemesis/fault-mixes.ts';
 import { Storm } from '../nemesis/storm.ts';
 import type { Abilities, ShortRun, Trial } from '../trial.ts';
-import { nodesNamed } from '../trial.ts';
+import { firstNodeIds } from '../trial.ts';
 
 /** Scripts for the cases that no random mix of faults reaches. */
 const scriptedCases: readonly { size: number; play: (run: Run, abilities: Abilities) => void }[] = [
@@ -21,14 +21,14 @@ const scriptedCases: readonly { size: number; play: (run: Run, abilities: Abilit
 ];
 
 /** The scripted cases, and then storms with these workloads. The first `runs` seeds cover every pair of choices in a fault mix. */
-export function stormsOf(workloads: readonly Workload[]): Omit<ShortRun, 'name'> {
-  const mixes = faultMixesOf(workloads);
+export function buildStormRuns(workloads: readonly StormWorkload[]): Omit<ShortRun, 'name'> {
+  const mixes = buildFaultMixes(workloads);
   const mixOf = (seed: number) => mixes.of(seed - scriptedCases.length);
   return {
     runs: scriptedCases.length + mixes.covering.length,
-    nodes: (seed) => nodesNamed((scriptedCases[seed] ?? mixOf(seed)).size),
+    nodes: (seed) => firstNodeIds((scriptedCases[seed] ?? mixOf(seed)).size),
     timing: (random, seed) =>
-      (scriptedCases[seed] ? seededTiming : mixOf(seed).workload.timing)(random),
+      (scriptedCases[seed] ? createSeededTiming : mixOf(seed).workload.timing)(random),
     play(run, seed, abilities) {
       if (scriptedCases[seed]) scriptedCases[seed].play(run, abilities);
       else new Storm(run, seed, mixOf(seed), abilities).play();
@@ -39,7 +39,7 @@ export function stormsOf(workloads: readonly Workload[]): Omit<ShortRun, 'name'>
 /** Exposes a node that looks for a quorum only when a reply arrives. A single node gets no replies, but must still lead and commit. */
 function serveAsSingleNode(run: Run, { clients }: Abilities): void {
   expectAnswered(run, 'alone=1');
-  expectStableLeader(run, 2 * electionTimeout.high);
+  expectStableLeader(run, 2 * electionTimeoutRangeMs.high);
   run.crash('A');
   run.restart('A');
   expectReplicated(run, 'alone=2');
@@ -48,7 +48,7 @@ function serveAsSingleNode(run: Run, { clients }: Abilities): void {
   }
 }
 
-const storms = stormsOf(gradedWorkloads);
+const storms = buildStormRuns(gradedWorkloads);
 
 /**
  * The storms, and then `count` runs of big moves, chosen to make grading about a tenth longer. The storms use only the abilities in
@@ -62,12 +62,12 @@ function withBigMoves(count: number, stormAbilities?: Abilities): Omit<ShortRun,
   return {
     runs,
     nodes: (seed) =>
-      isStorm(seed) ? storms.nodes(seed) : nodesNamed(3 + ((seed - storms.runs) % 3)),
+      isStorm(seed) ? storms.nodes(seed) : firstNodeIds(3 + ((seed - storms.runs) % 3)),
     timing: (random, seed) =>
-      (isStorm(seed) && storms.timing?.(random, seed)) || seededTiming(random),
+      (isStorm(seed) && storms.timing?.(random, seed)) || createSeededTiming(random),
     play(run, seed, abilities) {
       if (isStorm(seed)) storms.play(run, seed, stormAbilities ?? abilities);
-      else if (isMostDemanding(abilities)) new BigMoves(run, abilities).play();
+      else if (isMostDemanding(abilities)) new BigMovesNemesis(run, abilities).play();
     },
   };
 }

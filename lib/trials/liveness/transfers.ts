@@ -7,15 +7,15 @@ import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { votersOf } from '../drivers/administrator.ts';
 import {
-  currentLeader,
+  findOrWaitForLeader,
   waitForLeader,
-  leaderOf,
+  findAgreedLeader,
   expectAnswered,
   stillLeads,
   waitFor,
 } from '../drivers/expectations.ts';
 import type { Abilities, Trial } from '../trial.ts';
-import { expect, leads, logAt, miss, nodesNamed, others } from '../trial.ts';
+import { expectGoal, leads, logAt, missGoal, firstNodeIds, nodesExcept } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 export const transferUnderLoad: Trial = {
@@ -24,7 +24,7 @@ export const transferUnderLoad: Trial = {
   paper: 'thesis §3.10, §4.2.3, §6.4.1',
   says: "The chosen node leads soon, no matter how many commands arrive in the meantime. If it is too far behind to catch up in time, the leader may give up, and is asked again later. If the node crashes instead, or never hears that it should start an election, the cluster serves its clients again. It also does after administrators have repeated their requests and got in each other's way. A leader that steps down during a transfer, and is elected again, serves its clients and can hand over.",
   runs: 2,
-  nodes: (seed) => nodesNamed(seed % 2 === 0 ? 3 : 5),
+  nodes: (seed) => firstNodeIds(seed % 2 === 0 ? 3 : 5),
   play(run, seed, abilities) {
     if (seed % 2 === 1) {
       repeatTransferRequests(run, randomFrom(seed), abilities);
@@ -43,9 +43,9 @@ export const transferUnderLoad: Trial = {
 const catchUpMs = 6000;
 
 const transferDuringWrites = (run: Run) =>
-  expect(run, symptoms.transferStarves, (run) => {
+  expectGoal(run, symptoms.transferStarves, (run) => {
     const leader = waitForLeader(run);
-    const [target = leader.id] = others(run, leader.id);
+    const [target = leader.id] = nodesExcept(run, leader.id);
     const sendWrites = (count: number) => {
       for (let remaining = count; remaining > 0 && stillLeads(run, leader); remaining--) {
         run.request(leader.id, `x=${run.steps}`);
@@ -73,7 +73,7 @@ const transferDuringWrites = (run: Run) =>
       sendWrites(100);
       if (hasTakenOver()) return;
     }
-    miss(`${leader.id} was asked to hand over to ${target}, but ${target} does not lead`);
+    missGoal(`${leader.id} was asked to hand over to ${target}, but ${target} does not lead`);
   });
 
 /** Starts a transfer, and injects a fault. After about an election timeout, the leader must abort it (thesis §3.10). */
@@ -82,8 +82,8 @@ function failTransfer(
   command: string,
   injectFault: (run: Run, target: NodeId) => unknown,
 ) {
-  const leader = currentLeader(run).id;
-  const [target = leader] = others(run, leader);
+  const leader = findOrWaitForLeader(run).id;
+  const [target = leader] = nodesExcept(run, leader);
   run.transfer(leader, target);
   injectFault(run, target);
   expectAnswered(run, command);
@@ -114,7 +114,7 @@ export function repeatTransferRequests(run: Run, random: Random, { changes }: Ab
     const removedNode = random.pick(nodes);
     const voters = nodes.filter((id) => id !== removedNode);
     for (let count = 0; count < 5; count++) {
-      const leader = leaderOf(run)?.id;
+      const leader = findAgreedLeader(run)?.id;
       if (leader !== undefined) {
         const requests: (() => unknown)[] = [() => run.transfer(leader, target)];
         if (changes) requests.push(() => run.change(leader, ...voters));

@@ -7,10 +7,15 @@ import type { NodeId } from '../../node/contract.ts';
 import { isReply } from '../../node/contract.ts';
 import { requestRandomChange, isChangeInProgress } from '../drivers/administrator.ts';
 import { leaderWithinMs, expectReplicated, waitFor } from '../drivers/expectations.ts';
-import { healAndRestartAll, canWin, hasMajority, leadersAmong } from './minimal-quorum.ts';
+import {
+  healAndRestartAll,
+  canWinElectionWith,
+  hasMajority,
+  listRunningLeaders,
+} from './minimal-quorum.ts';
 import { expectAnswersDespiteFaults } from './lasting-faults.ts';
 import type { Abilities } from '../trial.ts';
-import { isolate, others } from '../trial.ts';
+import { isolate, nodesExcept } from '../trial.ts';
 
 /** How long to try to get a chosen node elected. */
 const electWithinMs = 900;
@@ -21,7 +26,7 @@ const tickMs = 4;
 /** No round begins after this many steps, so that a design that sends many messages stays far below `maxSteps`. */
 const lastMoveAtStep = 1500;
 
-export class BigMoves {
+export class BigMovesNemesis {
   private readonly run: Run;
   private readonly abilities: Abilities;
   private readonly formerLeaders = new Set<NodeId>();
@@ -72,10 +77,10 @@ export class BigMoves {
     const subsetOf = (nodes: readonly NodeId[]) => nodes.filter(() => random.chance(0.5));
     const crash = (node: NodeId) => run.attempt({ type: 'crash', node });
     return [
-      (side = subsetOf(cluster.nodes)) => run.partition(side, others(run, ...side)),
+      (side = subsetOf(cluster.nodes)) => run.partition(side, nodesExcept(run, ...side)),
       () => isolate(run, victim()),
-      (deaf = victim()) => subsetOf(others(run, deaf)).map((id) => run.cut(id, deaf)),
-      (mute = victim()) => subsetOf(others(run, mute)).map((id) => run.cut(mute, id)),
+      (deaf = victim()) => subsetOf(nodesExcept(run, deaf)).map((id) => run.cut(id, deaf)),
+      (mute = victim()) => subsetOf(nodesExcept(run, mute)).map((id) => run.cut(mute, id)),
       () => subsetOf(cluster.nodes).map(crash),
       (id = victim()) => crash(id) && run.restart(id),
       () => run.runFor(100, { drop: 0.2, duplicate: 0.2 }),
@@ -88,7 +93,7 @@ export class BigMoves {
     if (leader === undefined) return;
     const heardNodes = [leader];
     const isOneWay = run.random.chance(0.5);
-    for (let remaining = others(run, leader); remaining.length > 0;) {
+    for (let remaining = nodesExcept(run, leader); remaining.length > 0;) {
       const id = run.random.pick(remaining);
       remaining = remaining.filter((each) => each !== id);
       if (hasMajority(run, leader, [...heardNodes, id])) {
@@ -101,7 +106,7 @@ export class BigMoves {
   /** The running leader with the latest term. */
   private get leader(): NodeId | undefined {
     const termOf = (id: NodeId) => this.run.stateOf(id).currentTerm ?? 0;
-    return leadersAmong(this.run).sort((one, other) => termOf(other) - termOf(one))[0];
+    return listRunningLeaders(this.run).sort((one, other) => termOf(other) - termOf(one))[0];
   }
 
   /** The running nodes that can exchange messages with this one, including itself. */
@@ -140,7 +145,8 @@ export class BigMoves {
     const { run, leader } = this;
     const { cluster, random } = run;
     const electable = cluster.nodes.filter(
-      (id) => id !== leader && cluster.isUp(id) && canWin(run, id, this.reachableFrom(id)),
+      (id) =>
+        id !== leader && cluster.isUp(id) && canWinElectionWith(run, id, this.reachableFrom(id)),
     );
     if (electable.length === 0) return;
     const former = electable.filter((id) => this.formerLeaders.has(id));
@@ -163,6 +169,6 @@ export class BigMoves {
     const { run } = this;
     const hasQuorum = (id: NodeId) => hasMajority(run, id, this.reachableFrom(id));
     if (this.abilities.checkQuorum)
-      waitFor(run, leaderWithinMs, () => leadersAmong(run).every(hasQuorum));
+      waitFor(run, leaderWithinMs, () => listRunningLeaders(run).every(hasQuorum));
   }
 }

@@ -1,12 +1,12 @@
 // Lists the parameters of a storm (storm.ts): cluster size, workload, network, and faults. Pairwise testing chooses the mixes.
 
 import type { Random, Timing } from '../../cluster/random.ts';
-import { seededTiming } from '../../cluster/random.ts';
+import { createSeededTiming } from '../../cluster/random.ts';
 import { PairwiseCombinations } from './pairwise.ts';
 
 /** Latencies vary enough to reorder messages, and one message in twenty is delayed by up to 400 ms more. */
 export const jitteryTiming = (random: Random): Timing => ({
-  ...seededTiming(random, { low: 1, high: 60 }),
+  ...createSeededTiming(random, { low: 1, high: 60 }),
   latency: () => random.between(1, 60) + (random.chance(0.05) ? random.between(0, 400) : 0),
 });
 
@@ -15,7 +15,7 @@ const distanceMs = 25;
 
 /** B is far from the others. */
 export function distantTiming(random: Random): Timing {
-  const near = seededTiming(random);
+  const near = createSeededTiming(random);
   return {
     ...near,
     latency: (message) =>
@@ -24,7 +24,7 @@ export function distantTiming(random: Random): Timing {
 }
 
 /** A client load and a network. They are chosen together, because a slow network carries less load. */
-export interface Workload {
+export interface StormWorkload {
   readonly timing: (random: Random) => Timing;
   /** The number of clients. Each has one request outstanding at a time. */
   readonly clients: number;
@@ -36,16 +36,16 @@ export interface Workload {
 }
 
 /** Workloads that are light enough for the paper's Raft, and for the rules of our earlier releases. */
-export const gradedWorkloads: readonly Workload[] = [
-  { timing: seededTiming, clients: 3, pauseMs: 150, keys: 1, earlyClients: 0 },
-  { timing: seededTiming, clients: 2, pauseMs: 300, keys: 2, earlyClients: 10 },
+export const gradedWorkloads: readonly StormWorkload[] = [
+  { timing: createSeededTiming, clients: 3, pauseMs: 150, keys: 1, earlyClients: 0 },
+  { timing: createSeededTiming, clients: 2, pauseMs: 300, keys: 2, earlyClients: 10 },
   { timing: distantTiming, clients: 2, pauseMs: 400, keys: 2, earlyClients: 0 },
   { timing: jitteryTiming, clients: 2, pauseMs: 400, keys: 3, earlyClients: 0 },
 ];
 
 export interface FaultMix {
   readonly size: number;
-  readonly workload: Workload;
+  readonly workload: StormWorkload;
   /** Whether messages and answers are lost or arrive twice. */
   readonly isLossy: boolean;
   readonly crashes: 'none' | 'between steps' | 'within steps';
@@ -58,7 +58,7 @@ export interface FaultMix {
   readonly minority: 'down' | 'cut off';
 }
 
-export const faultMixesOf = (workloads: readonly Workload[]) =>
+export const buildFaultMixes = (workloads: readonly StormWorkload[]) =>
   new PairwiseCombinations<FaultMix>({
     size: [3, 5, 2],
     workload: workloads,

@@ -9,7 +9,7 @@ import type { NodeId } from '../../node/contract.ts';
 import { changeVotersTo, isJoint, votersOf } from '../drivers/administrator.ts';
 import {
   appliedWithinMs,
-  currentLeader,
+  findOrWaitForLeader,
   expectAnswered,
   stillLeads,
   waitFor,
@@ -17,7 +17,7 @@ import {
 import type { Outage } from './minimal-quorum.ts';
 import { withMinimalQuorum } from './minimal-quorum.ts';
 import type { Abilities } from '../trial.ts';
-import { expect, miss, others } from '../trial.ts';
+import { expectGoal, missGoal, nodesExcept } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 interface Interruption extends Pick<Outage, 'leader'> {
@@ -36,16 +36,16 @@ const interruptions: readonly Interruption[] = [
 
 /** Three of five nodes are the voters. They are replaced again and again, and each change is interrupted. */
 export function interruptChanges(run: Run, abilities: Abilities): void {
-  const { id } = currentLeader(run);
-  changeVotersTo(run, [id, ...others(run, id).slice(0, 2)]);
+  const { id } = findOrWaitForLeader(run);
+  changeVotersTo(run, [id, ...nodesExcept(run, id).slice(0, 2)]);
   for (const interruption of interruptions) interrupt(run, interruption, abilities);
 }
 
 /** Starts a change. Once a majority of the old voters stores its first entry, drops all messages and crashes all but a minimal quorum. */
 function interrupt(run: Run, interruption: Interruption, abilities: Abilities): void {
-  const { id } = currentLeader(run);
+  const { id } = findOrWaitForLeader(run);
   const oldVoters = votersOf(run, id);
-  const nodes = [...new Set([id, ...oldVoters, ...others(run, id)])];
+  const nodes = [...new Set([id, ...oldVoters, ...nodesExcept(run, id)])];
   const voters = nodes.filter((_, index) => interruption.voterIndexes.includes(index));
   changeVotersTo(run, voters, (run) => {
     const hasChanged = (node: NodeId) =>
@@ -57,7 +57,7 @@ function interrupt(run: Run, interruption: Interruption, abilities: Abilities): 
 }
 
 /** Makes clients pause before a redirect. Otherwise, redirects to a crashed leader would use up most steps of a run. */
-export const slowRedirects = { redirect: 40 };
+export const slowRedirects = { redirectDelayMs: 40 };
 
 /** Crashes all nodes but a minimal quorum, and expects progress from it while a client keeps writing. */
 export function expectMinimalQuorumServes(
@@ -69,15 +69,19 @@ export function expectMinimalQuorumServes(
     const clients = new Clients(['Wes'], randomFrom(run.steps), {
       ...slowRedirects,
       keys: ['w'],
-      pause: 150,
+      maxPauseMs: 150,
       isAnonymous: true,
     });
-    run.underLoad({ clients }, () => expectProgress(run, quorum, abilities));
+    run.underLoad({ clients }, () => expectQuorumProgress(run, quorum, abilities));
   });
 }
 
 /** Expects these nodes to serve a write and every kind of read, and to end a joint configuration that is in their leader's log. */
-export function expectProgress(run: Run, among: readonly NodeId[], { clients }: Abilities): void {
+export function expectQuorumProgress(
+  run: Run,
+  among: readonly NodeId[],
+  { clients }: Abilities,
+): void {
   expectAnswered(run, `my-value=${run.steps}`, among);
   if (among.some((id) => isJoint(run, id))) expectJointEnds(run, among);
   for (const read of clients ? (['index', 'lease'] as const) : []) {
@@ -86,11 +90,11 @@ export function expectProgress(run: Run, among: readonly NodeId[], { clients }: 
 }
 
 const expectJointEnds = (run: Run, among: readonly NodeId[]): void =>
-  expect(run, symptoms.stuckInJoint, (run) => {
+  expectGoal(run, symptoms.stuckInJoint, (run) => {
     for (let leaders = 0; leaders < 3; leaders++) {
-      const leader = currentLeader(run, among);
+      const leader = findOrWaitForLeader(run, among);
       const isOver = () => !isJoint(run, leader.id) || !stillLeads(run, leader);
-      if (!waitFor(run, appliedWithinMs, isOver)) miss(`${leader.id} leads, but never ends it`);
+      if (!waitFor(run, appliedWithinMs, isOver)) missGoal(`${leader.id} leads, but never ends it`);
       expectAnswered(run, `after-change=${run.steps}`, among);
       if (!isJoint(run, leader.id)) return;
     }

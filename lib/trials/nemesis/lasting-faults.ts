@@ -3,12 +3,12 @@
 
 import type { Run } from '../../cluster/run.ts';
 import type { ClientCommand, NodeId } from '../../node/contract.ts';
-import { list } from '../../trace/words.ts';
-import { expectAsWhole, leaderWithinMs, repairPerEntryMs } from '../drivers/expectations.ts';
+import { list } from '../../trace/format-values.ts';
+import { expectAsOneCheck, leaderWithinMs, repairPerEntryMs } from '../drivers/expectations.ts';
 import type { Outage } from './minimal-quorum.ts';
-import { findMinimalQuorum, leadersAmong, whileQuorumHolds } from './minimal-quorum.ts';
+import { findMinimalQuorum, listRunningLeaders, whileQuorumHolds } from './minimal-quorum.ts';
 import type { Abilities } from '../trial.ts';
-import { logAt, miss, others } from '../trial.ts';
+import { logAt, missGoal, nodesExcept } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 const retryEveryMs = 300;
@@ -20,8 +20,8 @@ export function expectAnswersDespiteFaults(
   abilities: Abilities,
 ): void {
   const quorum = findMinimalQuorum(run, run.cluster.nodes, { leader });
-  repairOnly(run, quorum, abilities);
-  expectAsWhole(run, (run) =>
+  repairOnlyQuorum(run, quorum, abilities);
+  expectAsOneCheck(run, (run) =>
     whileQuorumHolds(run, quorum, () => {
       for (const request of [{ command: 'my-value=1' }, ...latestRequests(run)])
         retryAtEveryLeader(run, request);
@@ -34,7 +34,7 @@ export function expectAnswersDespiteFaults(
  * PreVote and CheckQuorum. Without PreVote, a node that hears no leader deposes one after another (thesis §9.6). Without
  * CheckQuorum, a leader that hears no replies keeps its followers from electing another (thesis §6.2).
  */
-export function repairOnly(run: Run, quorum: readonly NodeId[], abilities: Abilities): void {
+export function repairOnlyQuorum(run: Run, quorum: readonly NodeId[], abilities: Abilities): void {
   const { cluster } = run;
   const toleratesPartialCuts = abilities.preVote && abilities.checkQuorum;
   const isCut = (from: NodeId, to: NodeId) =>
@@ -42,7 +42,7 @@ export function repairOnly(run: Run, quorum: readonly NodeId[], abilities: Abili
   const cuts = cluster.nodes.flatMap((from) =>
     cluster.nodes.filter((to) => isCut(from, to)).map((to) => ({ from, to })),
   );
-  const rest = others(run, ...quorum);
+  const rest = nodesExcept(run, ...quorum);
   if (toleratesPartialCuts || rest.length === 0) run.heal();
   else run.partition(rest, [...quorum]);
   for (const { from, to } of cuts) if (cluster.connected(from, to)) run.cut(from, to);
@@ -78,7 +78,7 @@ function retryAtEveryLeader(run: Run, request: ClientCommand): void {
   const withinMs = 2 * leaderWithinMs + repairPerEntryMs * entries;
   const sentAtMs = new Map<NodeId, number>();
   for (let waitedMs = 0; waitedMs < withinMs; waitedMs += 5) {
-    for (const id of leadersAmong(run)) {
+    for (const id of listRunningLeaders(run)) {
       if (waitedMs - (sentAtMs.get(id) ?? -Infinity) < retryEveryMs) continue;
       sentAtMs.set(id, waitedMs);
       run.request(id, request);
@@ -86,9 +86,9 @@ function retryAtEveryLeader(run: Run, request: ClientCommand): void {
     if (!isAnswered) run.runFor(5);
     if (isAnswered) return;
   }
-  const leaders = leadersAmong(run);
+  const leaders = listRunningLeaders(run);
   const who = `${list(leaders) || 'nobody'} ${leaders.length > 1 ? 'lead' : 'leads'}`;
-  miss(
+  missGoal(
     `a client has sent ${command} to every leader for ${withinMs} ms, but has no result. Now ${who}`,
     symptoms.neverAnswered,
   );

@@ -11,12 +11,12 @@ import {
   startElection,
 } from '../drivers/deliver.ts';
 import type { Abilities } from '../trial.ts';
-import { others } from '../trial.ts';
+import { nodesExcept } from '../trial.ts';
 
 /** What happens to the first leader while the messages are delayed. There is one run for each. */
-export const leaderFates = ['stays', 'restarts', 'is deposed'] as const;
+export const leaderFaults = ['stays', 'restarts', 'is deposed'] as const;
 
-type LeaderFate = (typeof leaderFates)[number];
+type LeaderFate = (typeof leaderFaults)[number];
 
 /** The heartbeats that make a leader abort a transfer, because together they exceed an election timeout (thesis §3.10). */
 const heartbeatsToAbortTransfer = 7;
@@ -27,7 +27,7 @@ const oldestAndNewest = 3;
 const routeOf = ({ message: { type, from, to } }: Envelope) => `${type} ${from} ${to}`;
 
 /** A run of three nodes with stale messages of all types. No client reads, because timers that fire in any order break leases. */
-export class LateMessages {
+export class LateMessagesNemesis {
   private readonly run: Run;
   private readonly abilities: Abilities;
   private readonly lateIds = new Set<number>();
@@ -43,7 +43,7 @@ export class LateMessages {
     const { run } = this;
     const { nodes } = run.cluster;
     const first = run.random.pick(nodes);
-    const second = run.random.pick(others(run, first));
+    const second = run.random.pick(nodesExcept(run, first));
     this.elect(first, nodes);
     this.writeAndReplicate(first, nodes, 2);
     this.isCopying = false;
@@ -59,7 +59,7 @@ export class LateMessages {
   /** The leader commits more entries without `target`, after a failed transfer to `target` if it supports transfers. */
   private transferToUnreachable(target: NodeId, leader: NodeId): void {
     const { run } = this;
-    const rest = others(run, target);
+    const rest = nodesExcept(run, target);
     if (this.abilities.transfers) {
       run.transfer(leader, target);
       for (let remaining = heartbeatsToAbortTransfer; remaining > 0; remaining--)
@@ -73,7 +73,7 @@ export class LateMessages {
   private depose(first: NodeId, second: NodeId): void {
     const { run } = this;
     const { nodes } = run.cluster;
-    const third = run.random.pick(others(run, first, second));
+    const third = run.random.pick(nodesExcept(run, first, second));
     this.write(first, 1);
     this.elect(second, [second, third]);
     this.heartbeatWithin(second, nodes);

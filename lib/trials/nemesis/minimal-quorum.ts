@@ -6,9 +6,9 @@ import { isUpToDate } from '../../checks/steps.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
 import type { Configuration } from '../../node/log.ts';
-import { list, sayVoters } from '../../trace/words.ts';
-import { expectAsWhole } from '../drivers/expectations.ts';
-import { leads, logAt, missedIn, others, restartAll } from '../trial.ts';
+import { list, formatVoters } from '../../trace/format-values.ts';
+import { expectAsOneCheck } from '../drivers/expectations.ts';
+import { leads, logAt, catchMissedGoal, nodesExcept, restartAll } from '../trial.ts';
 
 export interface Outage {
   /** What happens to the nodes outside the quorum. */
@@ -35,10 +35,10 @@ export function withMinimalQuorum(
     if (!isStillQuorum) healAndRestartAll(run);
     const smallest = findMinimalQuorum(run, isStillQuorum ? quorum : run.cluster.nodes, outage);
     if (smallest.length === quorum.length && isStillQuorum) break;
-    const rest = others(run, ...smallest);
+    const rest = nodesExcept(run, ...smallest);
     if (outage.rest === 'down') for (const node of rest) run.attempt({ type: 'crash', node });
     else if (rest.length > 0) run.partition(rest, [...smallest]);
-    expectAsWhole(run, (run) => whileQuorumHolds(run, smallest, () => check(run, smallest)));
+    expectAsOneCheck(run, (run) => whileQuorumHolds(run, smallest, () => check(run, smallest)));
     quorum = smallest;
   }
   healAndRestartAll(run);
@@ -52,7 +52,7 @@ export function healAndRestartAll(run: Run): void {
 const groupsOf = (run: Run, id: NodeId): Configuration =>
   run.stateOf(id).configuration ?? [run.cluster.nodes];
 
-export const leadersAmong = (run: Run, nodes = run.cluster.nodes): NodeId[] =>
+export const listRunningLeaders = (run: Run, nodes = run.cluster.nodes): NodeId[] =>
   nodes.filter((id) => run.cluster.isUp(id) && leads(run, id));
 
 /** Whether these nodes are a majority of each group in one node's configuration. */
@@ -60,7 +60,7 @@ export const hasMajority = (run: Run, id: NodeId, nodes: readonly NodeId[]): boo
   isMajority(groupsOf(run, id), new Set(nodes));
 
 /** Whether a node is a voter that can win an election with the votes of these nodes. */
-export function canWin(run: Run, id: NodeId, nodes: readonly NodeId[]): boolean {
+export function canWinElectionWith(run: Run, id: NodeId, nodes: readonly NodeId[]): boolean {
   const voters = nodes.filter((voter) => isUpToDate(run.stateOf(id), run.stateOf(voter)));
   return groupsOf(run, id).flat().includes(id) && hasMajority(run, id, voters);
 }
@@ -73,8 +73,8 @@ export function canWin(run: Run, id: NodeId, nodes: readonly NodeId[]): boolean 
  * voter must be able to win. Nothing is expected of a node without a vote, which may be a learner or know that it was removed.
  */
 function quorumWitness(run: Run, nodes: readonly NodeId[]): NodeId | undefined {
-  const leaders = leadersAmong(run, nodes);
-  if (leaders.length === 0) return nodes.find((id) => canWin(run, id, nodes));
+  const leaders = listRunningLeaders(run, nodes);
+  if (leaders.length === 0) return nodes.find((id) => canWinElectionWith(run, id, nodes));
   return leaders.every((id) => hasMajority(run, id, nodes)) ? leaders[0] : undefined;
 }
 
@@ -88,7 +88,7 @@ export function findMinimalQuorum(
   { leader }: Pick<Outage, 'leader'>,
 ): readonly NodeId[] {
   const isUnwanted = (some: readonly NodeId[]) =>
-    Number(leadersAmong(run, some).length > 0 !== (leader === 'stays'));
+    Number(listRunningLeaders(run, some).length > 0 !== (leader === 'stays'));
   const entries = (some: readonly NodeId[]) =>
     some.reduce((sum, id) => sum + logAt(run, id).lastIndex, 0);
   const [smallest = nodes] = nodes
@@ -108,7 +108,7 @@ class QuorumLost extends Error {}
 
 /** Runs `check`, but abandons it without a failure if a pending membership change makes these nodes too few for a quorum. */
 export function whileQuorumHolds(run: Run, quorum: readonly NodeId[], check: () => void): void {
-  if (others(run, ...quorum).length === 0) return check();
+  if (nodesExcept(run, ...quorum).length === 0) return check();
   let witness = quorumWitness(run, quorum);
   if (witness === undefined) return;
   let isWatching = true;
@@ -118,7 +118,7 @@ export function whileQuorumHolds(run: Run, quorum: readonly NodeId[], check: () 
     if (witness === undefined) throw new QuorumLost();
   });
   try {
-    const missed = missedIn(check);
+    const missed = catchMissedGoal(check);
     if (!missed) return;
     missed.message = `${missed.message}. ${explainQuorum(run, quorum, witness)}`;
     throw missed;
@@ -131,7 +131,7 @@ export function whileQuorumHolds(run: Run, quorum: readonly NodeId[], check: () 
 
 function describeOutage(run: Run, quorum: readonly NodeId[]): string {
   const { cluster } = run;
-  const rest = others(run, ...quorum);
+  const rest = nodesExcept(run, ...quorum);
   const subject = `${list(quorum)} ${quorum.length > 1 ? 'are' : 'is'}`;
   if (!rest.some((id) => cluster.isUp(id))) return `Only ${subject} up`;
   if (
@@ -152,5 +152,5 @@ function explainQuorum(run: Run, quorum: readonly NodeId[], witness: NodeId): st
     configuration.length > 1
       ? `each group of voters in ${witness}'s joint`
       : `the voters in ${witness}'s latest`;
-  return `${enough} ${voters} configuration: ${sayVoters(configuration)} (§6)`;
+  return `${enough} ${voters} configuration: ${formatVoters(configuration)} (§6)`;
 }

@@ -3,7 +3,7 @@
 // 2. Only a minimal quorum is left, and must serve the clients.
 // 3. All nodes return, and must catch up, complete membership changes if they support them, and answer every client.
 
-import type { Habits } from '../../cluster/clients.ts';
+import type { ClientWorkload } from '../../cluster/clients.ts';
 import { Clients } from '../../cluster/clients.ts';
 import { heartbeatInterval, randomFrom } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -16,17 +16,17 @@ import {
   crashAllExcept,
 } from '../drivers/administrator.ts';
 import {
-  expectAsWhole,
-  currentLeader,
+  expectAsOneCheck,
+  findOrWaitForLeader,
   expectReplicated,
   expectAnswered,
   waitFor,
 } from '../drivers/expectations.ts';
 import { withMinimalQuorum } from './minimal-quorum.ts';
-import { expectProgress, slowRedirects } from './interrupted-changes.ts';
+import { expectQuorumProgress, slowRedirects } from './interrupted-changes.ts';
 import type { FaultMix } from './fault-mixes.ts';
 import type { Abilities } from '../trial.ts';
-import { expect, isolate, leads, miss, others } from '../trial.ts';
+import { expectGoal, isolate, leads, missGoal, nodesExcept } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 /** How long the faults last: enough for several elections. */
@@ -60,14 +60,14 @@ export class Storm {
     withMinimalQuorum(
       run,
       { rest: mix.minority, leader: this.seed % 2 === 0 ? 'stays' : 'goes' },
-      (run, quorum) => this.underLoad(run, () => expectProgress(run, quorum, abilities)),
+      (run, quorum) => this.underLoad(run, () => expectQuorumProgress(run, quorum, abilities)),
     );
     this.expectUnderLoad((run) => expectReplicated(run, 'everybody=1'));
     if (abilities.changes && !mix.hasAdminRequests) this.removeMembers();
     // This also ends any change that is left over from the storm.
     if (abilities.changes) this.expectUnderLoad((run) => changeVotersTo(run, run.cluster.nodes));
     // A stale duplicate of the very first request arrives. With sessions, it must not be executed again.
-    if (firstRequest) run.request(currentLeader(run).id, firstRequest);
+    if (firstRequest) run.request(findOrWaitForLeader(run).id, firstRequest);
     this.expectUnderLoad(expectAllAnswered);
   }
 
@@ -78,7 +78,7 @@ export class Storm {
       ...(this.abilities.clients && { client: `Early${number}`, sequence: 1 }),
     }));
     for (const request of requests) {
-      this.run.request(currentLeader(this.run).id, request);
+      this.run.request(findOrWaitForLeader(this.run).id, request);
       this.run.runFor(heartbeatInterval / 2);
     }
     return requests[0];
@@ -87,14 +87,18 @@ export class Storm {
   private injectFaults(): void {
     const { run, mix, abilities } = this;
     const { changes, transfers = false } = abilities;
-    const clients = this.clientsFor(run, mix.isLossy ? { deaf: 0.1, late: 0.1 } : {});
+    const clients = this.clientsFor(
+      run,
+      mix.isLossy ? { answerLossChance: 0.1, lateDuplicateChance: 0.1 } : {},
+    );
     const adminRequests = changes && mix.hasAdminRequests && { administerEveryMs: 150, transfers };
     const deafNode =
       mix.hasDeafNode && mix.size > 2 ? run.random.pick(run.cluster.nodes) : undefined;
     for (let timeMs = 0; timeMs < stormDurationMs; timeMs += phaseMs) {
       const leader = run.cluster.nodes.findLast((id) => leads(run, id));
       if (mix.partitions === 'around the leader' && leader !== undefined) isolate(run, leader);
-      if (deafNode !== undefined) for (const id of others(run, deafNode)) run.cut(id, deafNode);
+      if (deafNode !== undefined)
+        for (const id of nodesExcept(run, deafNode)) run.cut(id, deafNode);
       run.runFor(phaseMs, { ...faultsOf(mix), ...adminRequests, clients });
     }
     if (adminRequests) this.beginChange({ ...faultsOf(mix), clients });
@@ -113,18 +117,20 @@ export class Storm {
   private removeMembers(): void {
     const { run } = this;
     const { nodes } = run.cluster;
-    const rest = others(run, run.random.pick(nodes));
+    const rest = nodesExcept(run, run.random.pick(nodes));
     this.expectUnderLoad((run) => changeVotersTo(run, rest));
     if (rest.length > 1) {
       this.expectUnderLoad((run) => expectAnswered(run, 'removed=1'));
       crashAllExcept(run, rest);
-      run.change(currentLeader(run).id, ...nodes);
+      run.change(findOrWaitForLeader(run).id, ...nodes);
       this.expectUnderLoad((run) => changeVotersTo(run, rest.slice(1)));
     }
   }
 
   private expectUnderLoad(expectation: (run: Run, clients: Clients) => unknown): void {
-    expectAsWhole(this.run, (run) => this.underLoad(run, (clients) => expectation(run, clients)));
+    expectAsOneCheck(this.run, (run) =>
+      this.underLoad(run, (clients) => expectation(run, clients)),
+    );
   }
 
   /** Runs `play` under client load. The clients are rebuilt from the acts, so that the shrinker can replay a failing run. */
@@ -133,11 +139,11 @@ export class Storm {
     run.underLoad({ clients }, () => play(clients));
   }
 
-  private clientsFor(run: Run, habits: Partial<Habits> = {}): Clients {
+  private clientsFor(run: Run, habits: Partial<ClientWorkload> = {}): Clients {
     const { clients, pauseMs, keys } = this.mix.workload;
     return new Clients(clientNames.slice(0, clients), randomFrom(this.seed + run.steps), {
       keys: Array.from({ length: keys }, (_, key) => `k${key}`),
-      pause: pauseMs,
+      maxPauseMs: pauseMs,
       isAnonymous: !this.abilities.clients,
       ...habits,
     });
@@ -152,8 +158,8 @@ const faultsOf = ({ isLossy, crashes, partitions }: FaultMix): Faults => ({
 });
 
 const expectAllAnswered = (run: Run, clients: Clients) =>
-  expect(run, symptoms.neverAnswered, (run) => {
+  expectGoal(run, symptoms.neverAnswered, (run) => {
     const startMs = run.cluster.now;
     if (waitFor(run, answeredWithinMs, () => !clients.unansweredSince(startMs))) return;
-    miss(`${clients.unansweredSince(startMs)} asks again and again, but gets no answer`);
+    missGoal(`${clients.unansweredSince(startMs)} asks again and again, but gets no answer`);
   });

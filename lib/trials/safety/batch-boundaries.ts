@@ -5,9 +5,9 @@ import type { Envelope } from '../../cluster/step.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import { batchSizeOf } from '../drivers/batch-size.ts';
+import { measureBatchSize } from '../drivers/batch-size.ts';
 import type { Steering } from '../drivers/steering.ts';
-import { steeredRun } from '../drivers/steering.ts';
+import { defineSteeredRun } from '../drivers/steering.ts';
 import { logAt } from '../trial.ts';
 
 /** A run whose script gets the node's batch size. A node without a limit gets 2, because only its heartbeats end before its log does. */
@@ -15,7 +15,10 @@ const fittedToBatch = (
   name: string,
   size: number,
   script: (steer: Steering, batchSize: number) => void,
-) => steeredRun(name, size, (steer) => script(steer, batchSizeOf(steer.run.cluster.node) ?? 2));
+) =>
+  defineSteeredRun(name, size, (steer) =>
+    script(steer, measureBatchSize(steer.run.cluster.node) ?? 2),
+  );
 
 /**
  * Exposes a follower that commits beyond the last entry of a request. All nodes share one batch of C's term, which nobody knows to

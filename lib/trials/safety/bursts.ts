@@ -2,19 +2,19 @@
 // leaders and their bursts of writes, and rejoins in the middle of the next burst. These heavy runs have no deadlines, so even with
 // a slow node, logs can match and diverge for more than one batch.
 
-import { entriesOf } from '../../meaning/messages.ts';
+import { messageEntriesOf } from '../../meaning/messages.ts';
 import type { Random, Timing } from '../../cluster/random.ts';
-import { heartbeatInterval, seededTiming } from '../../cluster/random.ts';
+import { heartbeatInterval, createSeededTiming } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
 import type { ClientCommand, Message, NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import type { BurstCase, BurstSize } from './burst-cases.ts';
 import { burstCases, burstSizes } from './burst-cases.ts';
-import { leaderFates, LateMessages } from '../nemesis/late-messages.ts';
-import { crashOncePerPoint } from '../drivers/crash-points.ts';
+import { leaderFaults, LateMessagesNemesis } from '../nemesis/late-messages.ts';
+import { createCrashingRunner } from '../drivers/crash-points.ts';
 import type { Abilities, ShortRun } from '../trial.ts';
-import { logAt, nodesNamed, others, restartAll } from '../trial.ts';
+import { logAt, firstNodeIds, nodesExcept, restartAll } from '../trial.ts';
 
 /** The timeout of each wait, after which the script goes on anyway. It allows for 60 entries at one per heartbeat. */
 const maxWaitMs = 3000;
@@ -24,11 +24,11 @@ const maxSteps = 1500;
 
 const burstCaseOf = (seed: number): BurstCase =>
   burstCases[seed % burstCases.length] ?? burstCases[0];
-const leaderFateOf = (seed: number) => leaderFates[seed - burstCases.length];
+const leaderFateOf = (seed: number) => leaderFaults[seed - burstCases.length];
 
 /** A duplicate arrives two heartbeats late. With random faults, one message in ten takes up to 400 ms. */
 function timingOf(random: Random, { hasRandomFaults }: BurstCase): Timing {
-  const base = seededTiming(random);
+  const base = createSeededTiming(random);
   const seenMessages = new WeakSet<Message>();
   const latency = (message: Message) => {
     if (seenMessages.has(message)) return 2 * heartbeatInterval + base.latency(message);
@@ -38,17 +38,17 @@ function timingOf(random: Random, { hasRandomFaults }: BurstCase): Timing {
   return { ...base, latency };
 }
 
-const entryCountOf = ({ message }: Envelope): number => entriesOf(message)?.length ?? 0;
+const entryCountOf = ({ message }: Envelope): number => messageEntriesOf(message)?.length ?? 0;
 
 /** The first seeds play the burst cases, and the rest play the scripts of nemesis/late-messages.ts. */
 export const bursts: ShortRun = {
   name: 'bursts',
-  runs: burstCases.length + leaderFates.length,
-  nodes: (seed) => nodesNamed(!leaderFateOf(seed) && burstCaseOf(seed).secondAbsentNode ? 5 : 3),
+  runs: burstCases.length + leaderFaults.length,
+  nodes: (seed) => firstNodeIds(!leaderFateOf(seed) && burstCaseOf(seed).secondAbsentNode ? 5 : 3),
   timing: (random, seed) => timingOf(random, burstCaseOf(seed)),
   play(run, seed, abilities) {
     const fate = leaderFateOf(seed);
-    if (fate) new LateMessages(run, abilities).play(fate);
+    if (fate) new LateMessagesNemesis(run, abilities).play(fate);
     else new Bursts(run, burstCaseOf(seed), abilities).play();
   },
 };
@@ -81,9 +81,9 @@ class Bursts {
     if (secondAbsentNode === 'misses all') this.partitionAway(run.random.pick(run.cluster.nodes));
     const first = this.electAndCommit(committedFirst);
     if (first === undefined) return;
-    const follower = run.random.pick(others(run, first, ...this.minority));
+    const follower = run.random.pick(nodesExcept(run, first, ...this.minority));
     if (unacknowledged) {
-      for (const id of others(run, first)) this.act(() => run.cut(id, first));
+      for (const id of nodesExcept(run, first)) this.act(() => run.cut(id, first));
       this.sendBurst(first, unacknowledged);
       this.wait(heartbeatInterval);
     }
@@ -139,7 +139,7 @@ class Bursts {
   /** Ends a leader's term. If the others need its vote and lack its last entries, it wins the next term, too. */
   private depose(leader: NodeId, size: BurstSize): void {
     const { run, abilities } = this;
-    const rest = others(run, leader, ...this.minority);
+    const rest = nodesExcept(run, leader, ...this.minority);
     const term = run.stateOf(leader).currentTerm;
     const isDeposed = () => this.leader() !== leader || run.stateOf(leader).currentTerm !== term;
     this.split([leader]);
@@ -184,7 +184,7 @@ class Bursts {
   /** Nodes crash between their disk writes until the repair of `node`'s log has begun, with entries or with a snapshot. */
   private crashDuringRepair(node: NodeId): void {
     const { run } = this;
-    const advance = crashOncePerPoint(run, 'last');
+    const advance = createCrashingRunner(run, 'last');
     const logBounds = () => {
       const { lastIncludedIndex, lastIndex } = logAt(run, node);
       return `${lastIncludedIndex} ${lastIndex}`;
@@ -250,7 +250,7 @@ class Bursts {
     const sides = [...groups, [...this.minority]].filter(({ length }) => length > 0);
     const { run } = this;
     this.act(() =>
-      sides.length > 0 ? run.partition(...sides, others(run, ...sides.flat())) : run.heal(),
+      sides.length > 0 ? run.partition(...sides, nodesExcept(run, ...sides.flat())) : run.heal(),
     );
   }
 
@@ -261,7 +261,7 @@ class Bursts {
   /** The running leader with the highest term outside the minority. */
   private leader(): NodeId | undefined {
     const { run } = this;
-    return others(run, ...this.minority)
+    return nodesExcept(run, ...this.minority)
       .filter((id) => run.cluster.isUp(id))
       .map((id) => run.stateOf(id))
       .filter(({ role }) => role === 'leader')

@@ -5,7 +5,7 @@ import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
 import { Steering } from '../drivers/steering.ts';
 import type { ShortRun } from '../trial.ts';
-import { logAt, miss, missedIn, oneRunOfEach } from '../trial.ts';
+import { logAt, missGoal, catchMissedGoal, oneRunOfEach } from '../trial.ts';
 
 /** The most writes to send while waiting for a snapshot. Nodes decide for themselves when to compact, and may never do so. */
 const maxWrites = 40;
@@ -33,7 +33,7 @@ export const crossedSnapshots: ShortRun = {
   ...oneRunOfEach(
     ...cases.map((snapshotCase) => ({
       size: 3,
-      play: (run: Run) => missedIn(() => interleaveChunks(new Steering(run), snapshotCase)),
+      play: (run: Run) => catchMissedGoal(() => interleaveChunks(new Steering(run), snapshotCase)),
     })),
   ),
 };
@@ -84,7 +84,7 @@ function writeUntilCompacted(
     for (const envelope of requests) steer.act(deliversToC ? 'deliver' : 'drop', envelope);
     steer.deliverWithin(['A', 'C']);
   }
-  return miss('A takes no snapshot');
+  return missGoal('A takes no snapshot');
 }
 
 /** Drops the chunk that would complete the snapshot. Returns a delayed copy of each chunk, including that one. */

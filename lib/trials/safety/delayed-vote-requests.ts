@@ -15,7 +15,7 @@ import {
   sendUniqueWrite,
 } from '../drivers/deliver.ts';
 import type { ShortRun } from '../trial.ts';
-import { leads, logAt, nodesNamed } from '../trial.ts';
+import { leads, logAt, firstNodeIds } from '../trial.ts';
 
 /** The steps to interrupt: a timeout, and a round trip each for the pre-vote, the vote, rejected entries, and accepted ones. */
 const stepsToInterrupt = 9;
@@ -25,7 +25,7 @@ export const delayedVoteRequests: ShortRun = {
   name: 'awkward-requests',
   runs: stepsToInterrupt,
   ignoresAbilities: true,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play(run, seed) {
     divergeLogs(run);
     // C asks for the term that A is about to win, and then for the next one.

@@ -3,10 +3,10 @@
 // may be higher than any in the snapshot.
 
 import type { Steering } from '../drivers/steering.ts';
-import { steeredRun } from '../drivers/steering.ts';
-import { logAt, miss, nodesNamed } from '../trial.ts';
+import { defineSteeredRun } from '../drivers/steering.ts';
+import { logAt, missGoal, firstNodeIds } from '../trial.ts';
 
-const everyone = nodesNamed(3);
+const everyone = firstNodeIds(3);
 
 /** Nodes decide for themselves when to compact, and may never do so. */
 const maxWrites = 60;
@@ -14,7 +14,7 @@ const maxWrites = 60;
 /** A leader may need some heartbeats to learn what A lacks, and more to send the snapshot. */
 const maxHeartbeats = 10;
 
-export const discardedConfiguration = steeredRun(
+export const discardedConfiguration = defineSteeredRun(
   'discarded-configuration',
   3,
   replaceLogBySnapshot,
@@ -34,7 +34,7 @@ function replaceLogBySnapshot(steer: Steering): void {
 
   steer.elect('B', 'C');
   for (let writes = 0; logAt(run, 'B').lastIncludedIndex <= sharedIndex; writes++) {
-    if (writes === maxWrites) miss('B takes no snapshot');
+    if (writes === maxWrites) missGoal('B takes no snapshot');
     steer.commitWrite('B', ['B', 'C']);
   }
 

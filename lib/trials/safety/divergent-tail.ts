@@ -11,14 +11,14 @@ import {
   sendUniqueWrite,
 } from '../drivers/deliver.ts';
 import type { ShortRun } from '../trial.ts';
-import { leads, nodesNamed } from '../trial.ts';
+import { leads, firstNodeIds } from '../trial.ts';
 
 export const divergentTail: ShortRun = {
   name: 'old-tail',
   runs: 5,
   ignoresAbilities: true,
   runsBesideHeavy: 3,
-  nodes: (seed) => nodesNamed(seed % 3 === 2 ? 5 : 3),
+  nodes: (seed) => firstNodeIds(seed % 3 === 2 ? 5 : 3),
   play: (run) => repairDivergentTail(run, run.random),
 };
 

@@ -3,27 +3,27 @@
 
 import { Clients } from '../../cluster/clients.ts';
 import type { Random } from '../../cluster/random.ts';
-import { electionTimeout, heartbeatInterval } from '../../cluster/random.ts';
+import { electionTimeoutRangeMs, heartbeatInterval } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { Act } from '../../cluster/step.ts';
 import type { NodeId } from '../../node/contract.ts';
-import type { RandomDelivery } from '../drivers/deliver.ts';
+import type { RandomDeliveryOptions } from '../drivers/deliver.ts';
 import {
   fireHeartbeat,
-  mostUpToDateOf,
+  findMostUpToDateNode,
   deliverAtRandom,
   delayAllInFlight,
   startElection,
 } from '../drivers/deliver.ts';
 import { waitForLeader, expectReplicated, expectAnswered } from '../drivers/expectations.ts';
 import type { Abilities, ShortRun, Trial } from '../trial.ts';
-import { leads, nodesNamed } from '../trial.ts';
+import { leads, firstNodeIds } from '../trial.ts';
 
 /** Runs of eight rounds. They check only safety, because a membership change may leave too few voters to make progress. */
 const roundsOf = (name: string, size: number, runs: number): ShortRun => ({
   name,
   runs,
-  nodes: () => nodesNamed(size),
+  nodes: () => firstNodeIds(size),
   play(run, seed, abilities) {
     if (abilities.changes) changeMembers(run, run.random);
     playRounds(run, run.random, 8, abilities);
@@ -46,7 +46,7 @@ export const recovery: Trial = {
   paper: '§5.2, §5.3, §5.6',
   says: 'Leaders come and go, and each reaches only some of the others. When the faults stop, the nodes follow one leader. If they repair their logs, it serves its clients and every node catches up.',
   runs: 12,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play(run, seed, abilities) {
     playRounds(run, run.random, 4, abilities);
     // Start one more election, so that a new leader has to find out how far the logs agree.
@@ -54,7 +54,7 @@ export const recovery: Trial = {
     const states = nodes.map((id) => run.stateOf(id));
     const followers = states.filter(({ role }) => role !== 'leader');
     if (abilities.clients) expireLeases(run);
-    startElection(run, nodes, mostUpToDateOf(followers.length > 0 ? followers : states));
+    startElection(run, nodes, findMostUpToDateNode(followers.length > 0 ? followers : states));
     deliverAtRandom(run, run.random, nodes, { arrive: 1, duplicate: 0 });
     waitForLeader(run);
     if (!abilities.repairs) return;
@@ -109,7 +109,7 @@ function playRounds(run: Run, random: Random, count: number, abilities: Abilitie
     if (random.chance(0.3)) stepDown(run, random, { arrive, duplicate });
     // The same candidate may lose several times in a row. It can win only if its log is up to date, so we favor the best log.
     if (!group.includes(candidate) || random.chance(0.5)) candidate = random.pick(group);
-    if (random.chance(0.7)) candidate = mostUpToDateOf(group.map((id) => run.stateOf(id)));
+    if (random.chance(0.7)) candidate = findMostUpToDateNode(group.map((id) => run.stateOf(id)));
     startElection(run, group, candidate);
     // In some rounds, a new leader's first AppendEntries are delayed.
     const isIsolated = !isLast && (isNextToLast || random.chance(isolationChance));
@@ -137,7 +137,7 @@ function playRounds(run: Run, random: Random, count: number, abilities: Abilitie
 }
 
 /** A round's leader, and how likely its messages are to be lost or duplicated. */
-interface RoundLeader extends RandomDelivery {
+interface RoundLeader extends RandomDeliveryOptions {
   readonly id: NodeId;
   /** The nodes that took part in the election. */
   readonly group: readonly NodeId[];
@@ -151,7 +151,11 @@ interface RoundLeader extends RandomDelivery {
 
 /** Creates two clients with sessions, which retry until they are answered. */
 function createClients(run: Run, random: Random): RoundLeader['nextRequest'] {
-  const clients = new Clients(['Ann', 'Ben'], random, { keys: ['x'], deaf: 0.1, late: 0.1 });
+  const clients = new Clients(['Ann', 'Ben'], random, {
+    keys: ['x'],
+    answerLossChance: 0.1,
+    lateDuplicateChance: 0.1,
+  });
   run.listen((step) => clients.see(step));
   return (node) => {
     const act = clients.ask(run.cluster);
@@ -160,7 +164,7 @@ function createClients(run: Run, random: Random): RoundLeader['nextRequest'] {
 }
 
 /** Makes a leader step down by CheckQuorum (thesis §6.2), and then delivers delayed messages, such as replies to it. */
-function stepDown(run: Run, random: Random, chances: RandomDelivery): void {
+function stepDown(run: Run, random: Random, chances: RandomDeliveryOptions): void {
   const { nodes } = run.cluster;
   const leader = nodes.find((id) => leads(run, id));
   if (leader === undefined) return;
@@ -185,7 +189,7 @@ function changeMembers(run: Run, random: Random): void {
 /** Expires leases before an election (thesis §6.4.1). These rounds have no clock, so it fires an election timeout's worth of heartbeats. */
 function expireLeases(run: Run): void {
   for (const node of run.cluster.nodes) {
-    for (let elapsedMs = 0; elapsedMs < electionTimeout.low; elapsedMs += heartbeatInterval)
+    for (let elapsedMs = 0; elapsedMs < electionTimeoutRangeMs.low; elapsedMs += heartbeatInterval)
       fireHeartbeat(run, node);
   }
 }

@@ -6,7 +6,7 @@ import type { Random, Timing } from '../../cluster/random.ts';
 import { randomFrom } from '../../cluster/random.ts';
 import type { Faults, Load } from '../../cluster/schedule.ts';
 import type { Abilities, ShortRun } from '../trial.ts';
-import { nodesNamed } from '../trial.ts';
+import { firstNodeIds } from '../trial.ts';
 
 const stepsPerRun = 200;
 
@@ -15,7 +15,7 @@ export const extremeTiming: ShortRun = {
   runs: 12,
   runsBesideHeavy: 8,
   isVaried: true,
-  nodes: (seed) => nodesNamed([3, 5, 4][seed % 3] ?? 3),
+  nodes: (seed) => firstNodeIds([3, 5, 4][seed % 3] ?? 3),
   timing: drawTiming,
   play(run, seed, abilities) {
     const conditions = drawFaultsAndLoad(randomFrom(seed), abilities);
@@ -43,9 +43,9 @@ function drawTiming(random: Random): Timing {
 const clientOptions = {
   keys: ['x'],
   reads: ['index'],
-  deaf: 0.1,
-  late: 0.1,
-  patience: 200,
+  answerLossChance: 0.1,
+  lateDuplicateChance: 0.1,
+  maxRetryTimeoutMs: 200,
 } as const;
 
 /** Swarm testing: each run draws its own subset of faults and load, because one kind of fault can keep a run from exploring another. */

@@ -1,15 +1,15 @@
 // Exposes a follower that adopts leaderCommit even if the request brings only some of the committed entries.
 
-import { batchSizeOf } from '../drivers/batch-size.ts';
-import { steeredRun } from '../drivers/steering.ts';
+import { measureBatchSize } from '../drivers/batch-size.ts';
+import { defineSteeredRun } from '../drivers/steering.ts';
 
 /** The heartbeats that C gets. It needs several, because a leader may probe first, and send entries only at a later heartbeat. */
 const heartbeatsToCatchUp = 3;
 
 /** C misses more than one batch, so leaderCommit is beyond the entries that it gets (Fig. 2 AppendEntries 5). No logs conflict. */
-export const farBehind = steeredRun('far-behind', 3, (steer) => {
+export const farBehind = defineSteeredRun('far-behind', 3, (steer) => {
   // Without a batch limit, only a heartbeat ends before the log does, and a short log is enough.
-  const batchSize = batchSizeOf(steer.run.cluster.node) ?? 2;
+  const batchSize = measureBatchSize(steer.run.cluster.node) ?? 2;
   steer.elect('A', 'B', 'C');
   while (steer.lastIndex('A') <= batchSize) {
     steer.append('A');

@@ -3,19 +3,19 @@
 import type { Run } from '../../cluster/run.ts';
 import { startElection } from '../drivers/deliver.ts';
 import {
-  currentLeader,
+  findOrWaitForLeader,
   waitForLeader,
   expectReplicated,
   expectAnswered,
 } from '../drivers/expectations.ts';
 import type { ShortRun } from '../trial.ts';
-import { isolate, nodesNamed, others, restartAll } from '../trial.ts';
+import { isolate, firstNodeIds, nodesExcept, restartAll } from '../trial.ts';
 
 /** Exposes a stale read after a restart: even a single node's state machine is behind until the node learns what is committed. */
 export const readsAfterRestart: ShortRun = {
   name: 'reads-after-restart',
   runs: 2,
-  nodes: (seed) => nodesNamed(seed % 2 === 0 ? 1 : 3),
+  nodes: (seed) => firstNodeIds(seed % 2 === 0 ? 1 : 3),
   play(run, seed, { restarts }) {
     if (!restarts) return;
     expectAnswered(run, { client: 'Ann', sequence: 1, command: 'x=1' });
@@ -36,14 +36,14 @@ const firstTermMs = 3000;
 /** Exposes a pending read that survives its term and blocks later reads. A leader is deposed during a read, and is elected again. */
 export function leadAgainAfterRead(run: Run): void {
   run.runFor(firstTermMs);
-  const first = currentLeader(run).id;
+  const first = findOrWaitForLeader(run).id;
   isolate(run, first);
   run.request(first, { client: 'Cleo', sequence: 1, command: 'x?', read: 'index' });
-  waitForLeader(run, others(run, first));
+  waitForLeader(run, nodesExcept(run, first));
   run.heal();
   expectReplicated(run, 'y=1');
-  const second = currentLeader(run).id;
+  const second = findOrWaitForLeader(run).id;
   if (second === first) return;
   run.crash(second);
-  startElection(run, others(run, second), first);
+  startElection(run, nodesExcept(run, second), first);
 }

@@ -7,7 +7,7 @@
 import type { Envelope } from '../../cluster/step.ts';
 import { Steering } from '../drivers/steering.ts';
 import type { ShortRun } from '../trial.ts';
-import { miss, missedIn, nodesNamed } from '../trial.ts';
+import { missGoal, catchMissedGoal, firstNodeIds } from '../trial.ts';
 
 /** One write each for the term and the vote, in a design that writes them separately. */
 const writesToInterrupt = 2;
@@ -17,8 +17,8 @@ export const interruptedVotes: ShortRun = {
   name: 'interrupted-vote',
   runs: writesToInterrupt,
   ignoresAbilities: true,
-  nodes: () => nodesNamed(5),
-  play: (run, seed) => missedIn(() => askAcrossCrash(new Steering(run), seed + 1)),
+  nodes: () => firstNodeIds(5),
+  play: (run, seed) => catchMissedGoal(() => askAcrossCrash(new Steering(run), seed + 1)),
 };
 
 /** D and E have no entries, so they grant every pre-vote. */
@@ -63,5 +63,7 @@ function forgetLeader(steer: Steering, { message }: Envelope): void {
 }
 
 function findRequestToB(requests: readonly Envelope[]): Envelope {
-  return requests.find(({ message }) => message.to === 'B') ?? miss('B is not asked for its vote');
+  return (
+    requests.find(({ message }) => message.to === 'B') ?? missGoal('B is not asked for its vote')
+  );
 }

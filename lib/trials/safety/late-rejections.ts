@@ -15,14 +15,14 @@ import {
   sendUniqueWrite,
 } from '../drivers/deliver.ts';
 import type { ShortRun } from '../trial.ts';
-import { leads, nodesNamed } from '../trial.ts';
+import { leads, firstNodeIds } from '../trial.ts';
 
 /** Exposes a leader that steps down at any rejection. A leads, then B, then A again, and only then do A's first heartbeats arrive. */
 export const lateHeartbeats: ShortRun = {
   name: 'late-heartbeats',
   runs: 1,
   ignoresAbilities: true,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play(run) {
     const { nodes } = run.cluster;
     const lateIds = new Set<number>();
@@ -48,7 +48,7 @@ export const lateRejections: ShortRun = {
   name: 'late-rejections',
   runs: 2,
   ignoresAbilities: true,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play(run, seed) {
     const { nodes } = run.cluster;
     const append = (node: NodeId, group: readonly NodeId[]) => {
@@ -85,7 +85,7 @@ export const excessiveBackoff: ShortRun = {
   name: 'sent-too-far-back',
   runs: 1,
   ignoresAbilities: true,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play(run) {
     const { cluster } = run;
     const lateIds = new Set<number>();

@@ -11,13 +11,13 @@ import {
   sendUniqueWrite,
 } from '../drivers/deliver.ts';
 import type { Abilities, ShortRun } from '../trial.ts';
-import { logAt, nodesNamed } from '../trial.ts';
+import { logAt, firstNodeIds } from '../trial.ts';
 
 /** Exposes a follower that installs a stale snapshot, and so rolls back its state. */
 export const lateSnapshots: ShortRun = {
   name: 'late-snapshots',
   runs: 4,
-  nodes: (seed) => nodesNamed(seed % 4 === 3 ? 5 : 3),
+  nodes: (seed) => firstNodeIds(seed % 4 === 3 ? 5 : 3),
   play: (run, seed, abilities) => delaySnapshots(run, run.random, abilities),
 };
 
@@ -96,7 +96,7 @@ function delaySnapshots(run: Run, random: Random, { clients }: Abilities): void 
 export const duplicateSnapshot: ShortRun = {
   name: 'snapshot-again',
   runs: 1,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play: repeatSnapshot,
 };
 
@@ -130,7 +130,7 @@ function repeatSnapshot(run: Run): void {
 export const voteAfterSnapshot: ShortRun = {
   name: 'vote-after-snapshot',
   runs: 1,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play: requestVoteAfterCompaction,
 };
 

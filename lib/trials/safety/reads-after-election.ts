@@ -12,12 +12,12 @@ import {
   startElection,
 } from '../drivers/deliver.ts';
 import type { ShortRun } from '../trial.ts';
-import { leads, nodesNamed } from '../trial.ts';
+import { leads, firstNodeIds } from '../trial.ts';
 
 export const readsAfterElection: ShortRun = {
   name: 'reads-after-election',
   runs: 3,
-  nodes: (seed) => nodesNamed(seed % 3 === 2 ? 5 : 3),
+  nodes: (seed) => firstNodeIds(seed % 3 === 2 ? 5 : 3),
   play: (run, seed) => readAfterElection(run, run.random, seed % 3 === 0),
 };
 

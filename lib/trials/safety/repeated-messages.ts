@@ -6,13 +6,13 @@
 // the followers restart, each node gets the oldest and the newest message of each kind once more.
 
 import type { Envelope } from '../../cluster/step.ts';
-import { entriesOf, mayBeRejection } from '../../meaning/messages.ts';
+import { messageEntriesOf, mayBeRejection } from '../../meaning/messages.ts';
 import type { Message } from '../../node/contract.ts';
 import { Steering } from '../drivers/steering.ts';
 import type { ShortRun } from '../trial.ts';
-import { logAt, miss, missedIn, nodesNamed } from '../trial.ts';
+import { logAt, missGoal, catchMissedGoal, firstNodeIds } from '../trial.ts';
 
-const everyone = nodesNamed(3);
+const everyone = firstNodeIds(3);
 
 /** The most writes to send while waiting for a snapshot. A node may never compact its log. */
 const maxWrites = 60;
@@ -25,7 +25,7 @@ export const repeatedMessages: ShortRun = {
   runs: 1,
   ignoresAbilities: true,
   nodes: () => everyone,
-  play: (run) => missedIn(() => repeatAfterSnapshot(new Steering(run))),
+  play: (run) => catchMissedGoal(() => repeatAfterSnapshot(new Steering(run))),
 };
 
 function repeatAfterSnapshot(steer: Steering): void {
@@ -56,7 +56,7 @@ function leaveCBehind(steer: Steering, copies: Envelope[]): void {
   const isBehindSnapshot = () => logAt(steer.run, 'A').lastIncludedIndex > steer.lastIndex('C');
 
   for (let count = 0; !isBehindSnapshot(); count++) {
-    if (count === maxWrites) miss('A takes no snapshot');
+    if (count === maxWrites) missGoal('A takes no snapshot');
 
     const reachesC = count === 0;
     steer.append('A');
@@ -71,7 +71,7 @@ function sendSnapshotToC(steer: Steering, copies: Envelope[]): void {
   const hasInstalled = () => logAt(steer.run, 'C').lastIncludedIndex > lastIndexBefore;
 
   for (let count = 0; !hasInstalled(); count++) {
-    if (count === maxHeartbeats) miss('C installs no snapshot');
+    if (count === maxHeartbeats) missGoal('C installs no snapshot');
 
     steer.fireHeartbeat('A');
     deliverAndKeep(steer, copies, () => !hasInstalled());
@@ -108,6 +108,6 @@ function repeatEachKind(steer: Steering, copies: readonly Envelope[]): void {
 /** Tells apart messages that take different paths through a node, as heartbeats and entries do. */
 function kindOf(message: Message): string {
   const { type, from, to } = message;
-  const hasEntries = (entriesOf(message)?.length ?? 0) > 0;
+  const hasEntries = (messageEntriesOf(message)?.length ?? 0) > 0;
   return [type, from, to, hasEntries, mayBeRejection(message)].join(' ');
 }

@@ -4,14 +4,14 @@ import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { deliverInOrder, delayAllInFlight, startElection } from '../drivers/deliver.ts';
 import type { ShortRun } from '../trial.ts';
-import { nodesNamed } from '../trial.ts';
+import { firstNodeIds } from '../trial.ts';
 
 /** A and B campaign at once. In odd seeds, the voters hear from the winner, A, before B's requests arrive. */
 export const rivalCandidates: ShortRun = {
   name: 'rivals',
   runs: 2,
   ignoresAbilities: true,
-  nodes: () => nodesNamed(5),
+  nodes: () => firstNodeIds(5),
   play(run, seed) {
     const requestIdsOfA = becomeCandidate(run, 'A');
     const lateIds = becomeCandidate(run, 'B', requestIdsOfA);
@@ -30,7 +30,7 @@ export const rivalCandidates: ShortRun = {
 export const rivalOfTransferTarget: ShortRun = {
   name: 'rival-of-successor',
   runs: 2,
-  nodes: () => nodesNamed(5),
+  nodes: () => firstNodeIds(5),
   play(run, seed) {
     const { nodes } = run.cluster;
     startElection(run, nodes, 'A');

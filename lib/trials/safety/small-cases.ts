@@ -1,5 +1,5 @@
 // Enumerates every small case of committing, resending, voting, and log repair. The scripts control only the network, the timers, and the
-// clients, and read no design's own fields, so they fit any design. A run that can't reach its case ends with `miss`.
+// clients, and read no design's own fields, so they fit any design. A run that can't reach its case ends with `missGoal`.
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -7,13 +7,20 @@ import {
   fireHeartbeat,
   deliverInOrder,
   delayAllInFlight,
-  maxElections,
+  maxElectionAttempts,
   startElection,
   winElection,
   sendUniqueWrite,
 } from '../drivers/deliver.ts';
 import type { SmallCases } from '../trial.ts';
-import { tooManyStepsMessage, leads, logAt, miss, oneRunOfEach, others } from '../trial.ts';
+import {
+  describeTooManySteps,
+  leads,
+  logAt,
+  missGoal,
+  oneRunOfEach,
+  nodesExcept,
+} from '../trial.ts';
 
 /** The most entries that a log has when a case is set up. */
 const maxEntries = 3;
@@ -34,7 +41,7 @@ function casesOf<Case>(
   const scripts = cases.map((each) => ({
     size: each.size,
     play(run: Run) {
-      run.listen(() => run.steps > maxSteps && miss(tooManyStepsMessage(maxSteps)));
+      run.listen(() => run.steps > maxSteps && missGoal(describeTooManySteps(maxSteps)));
       play(run, each);
     },
   }));
@@ -62,7 +69,7 @@ function fillLog(run: Run, node: NodeId, length: number): void {
     sendUniqueWrite(run, node);
   // Fire a heartbeat if entries are missing, because some leaders buffer commands until then.
   if (logAt(run, node).lastIndex < length) fireHeartbeat(run, node);
-  if (logAt(run, node).lastIndex !== length) miss(`${node} does not have ${length} entries`);
+  if (logAt(run, node).lastIndex !== length) missGoal(`${node} does not have ${length} entries`);
 }
 
 /**
@@ -90,7 +97,7 @@ function replicateTo(
     if (delaysLastAck) delayAllInFlight(run, lateIds);
     return;
   }
-  miss(`${follower} does not get the log of ${leader}`);
+  missGoal(`${follower} does not get the log of ${leader}`);
 }
 
 /**
@@ -112,7 +119,7 @@ export const smallCommits = casesOf(
   },
   commitCases,
   (run, { withFirstEntry, withAllEntries }) => {
-    const followers = others(run, 'A');
+    const followers = nodesExcept(run, 'A');
     const lateIds = new Set<number>();
     // Some leaders advance commitIndex only at a heartbeat.
     const letLeaderCommit = () =>
@@ -192,12 +199,12 @@ function depose(run: Run, leader: NodeId, rival: NodeId, lateIds: Set<number>): 
   const hasLaterTerm = () =>
     (run.stateOf(rival).currentTerm ?? 0) > (run.stateOf(leader).currentTerm ?? 0);
   if (!leads(run, leader)) return;
-  for (let tries = 0; tries < maxElections && !hasLaterTerm() && !run.violation; tries++) {
+  for (let tries = 0; tries < maxElectionAttempts && !hasLaterTerm() && !run.violation; tries++) {
     startElection(run, [rival, 'C'], rival);
     deliverInOrder(run, [rival, 'C'], { lateIds, until: hasLaterTerm });
     delayAllInFlight(run, lateIds);
   }
-  if (!hasLaterTerm()) miss(`${rival} begins no later term`);
+  if (!hasLaterTerm()) missGoal(`${rival} begins no later term`);
   const request = run.cluster.inFlight.findLast(
     ({ message: { type, from, to } }) => type === 'RequestVote' && from === rival && to === leader,
   );
@@ -207,7 +214,7 @@ function depose(run: Run, leader: NodeId, rival: NodeId, lateIds: Set<number>): 
   if (leads(run, leader)) fireHeartbeat(run, leader);
   deliverInOrder(run, [leader, rival], { lateIds });
   delayAllInFlight(run, lateIds);
-  if (leads(run, leader)) miss(`${leader} does not step down`);
+  if (leads(run, leader)) missGoal(`${leader} does not step down`);
 }
 
 /** Gives A and B their logs. Then the candidate asks the other for a vote, and wins in any case, because C has no entries. */
@@ -235,7 +242,7 @@ function buildLogsAndVote(
   depose(run, 'B', 'A', lateIds);
   const { currentTerm: term } = run.stateOf(voter);
   elect(run, candidate, [voter, 'C'], lateIds);
-  if (run.stateOf(candidate).currentTerm === term) miss(`${voter} may have voted already`);
+  if (run.stateOf(candidate).currentTerm === term) missGoal(`${voter} may have voted already`);
   return voter;
 }
 

@@ -6,10 +6,10 @@ import type { NodeId } from '../../node/contract.ts';
 import type { Log } from '../../node/log.ts';
 import { Steering } from '../drivers/steering.ts';
 import type { Abilities, ShortRun } from '../trial.ts';
-import { logAt, miss, missedIn, nodesNamed } from '../trial.ts';
+import { logAt, missGoal, catchMissedGoal, firstNodeIds } from '../trial.ts';
 
 /** With four nodes, A can commit without B, both before and after it removes D. */
-const everyone = nodesNamed(4);
+const everyone = firstNodeIds(4);
 const withoutB = ['A', 'C', 'D'];
 
 /** A leader may need one heartbeat to learn what B lacks, and more to send the snapshot. */
@@ -23,7 +23,7 @@ export const snapshotOfPrefix: ShortRun = {
   runs: 1,
   nodes: () => everyone,
   play: (run, seed, abilities) =>
-    missedIn(() => sendSnapshotOfPrefix(new Steering(run), abilities)),
+    catchMissedGoal(() => sendSnapshotOfPrefix(new Steering(run), abilities)),
 };
 
 /**
@@ -67,7 +67,7 @@ function writeUntilCompacted(steer: Steering): Log {
     const log = logAt(steer.run, 'A');
     if (log.lastIncludedIndex > before.lastIncludedIndex) return log;
   }
-  return miss('A takes no snapshot');
+  return missGoal('A takes no snapshot');
 }
 
 /** Sends commands until A's log ends at this index, and lets A commit and apply them with this group. */

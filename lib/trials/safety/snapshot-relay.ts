@@ -4,16 +4,16 @@
 import { sameContent } from '../../node/canonical.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { afterWrites } from '../../node/disk.ts';
-import { crashPointsOf } from '../drivers/crash-points.ts';
+import { listCrashPoints } from '../drivers/crash-points.ts';
 import type { Steering } from '../drivers/steering.ts';
-import { steeredRun } from '../drivers/steering.ts';
+import { defineSteeredRun } from '../drivers/steering.ts';
 import { logAt } from '../trial.ts';
 
 /** The number of entries that we recommend between two snapshots. */
 const entriesPerRound = 10;
 
 /** The snapshot goes from A to D to E. D and E reach no quorum while they repair a log, so they apply no entry of their own first. */
-export const snapshotRelay = steeredRun('relay', 5, (steer) => {
+export const snapshotRelay = defineSteeredRun('relay', 5, (steer) => {
   steer.elect('A', 'B', 'C');
   while (logAt(steer.run, 'A').lastIncludedIndex === 0) commitRound(steer, 'A', 'B', 'C');
   steer.replicate('A', 'D');
@@ -51,7 +51,7 @@ function replicateWithCrash(steer: Steering, leader: NodeId, follower: NodeId): 
     if (hasCrashed || run.violation || message.type !== 'InstallSnapshot') return true;
     const disk = cluster.diskOf(follower);
     const { effects = [] } = cluster.ask(cluster.stateOf(follower), message) ?? {};
-    const point = crashPointsOf(cluster, follower, message).find(
+    const point = listCrashPoints(cluster, follower, message).find(
       ({ crashAfter }) =>
         !sameContent(
           afterWrites(disk, effects.slice(0, crashAfter)).synced.snapshot,

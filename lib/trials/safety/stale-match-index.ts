@@ -1,10 +1,10 @@
 // Exposes a leader that keeps matchIndex from an earlier term, or counts that term's acknowledgments, whatever it calls its fields.
 
 import type { Envelope } from '../../cluster/step.ts';
-import { steeredRun } from '../drivers/steering.ts';
+import { defineSteeredRun } from '../drivers/steering.ts';
 
 /** B acknowledges three entries, which C truncates from A's log. A leads again, and replicates only to D. It must not count B. */
-export const staleMatchIndex = steeredRun('leads-again', 5, (steer) => {
+export const staleMatchIndex = defineSteeredRun('leads-again', 5, (steer) => {
   const staleReplies: Envelope[] = [];
   steer.elect('A', 'B', 'C');
   steer.appendUpTo('A', 3);

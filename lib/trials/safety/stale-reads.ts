@@ -1,30 +1,34 @@
 // Runs in which clients read at a leader that has been replaced without knowing it (thesis §6.4).
 
 import type { Random, Timing } from '../../cluster/random.ts';
-import { electionTimeout, heartbeatInterval, seededTiming } from '../../cluster/random.ts';
+import {
+  electionTimeoutRangeMs,
+  heartbeatInterval,
+  createSeededTiming,
+} from '../../cluster/random.ts';
 import { Run } from '../../cluster/run.ts';
 import type { NodeId, RaftNode } from '../../node/contract.ts';
 import { changeVotersTo } from '../drivers/administrator.ts';
 import {
   TrackedCommand,
   waitForLeader,
-  leaderOf,
+  findAgreedLeader,
   expectAnswered,
   waitFor,
 } from '../drivers/expectations.ts';
 import type { ShortRun } from '../trial.ts';
-import { leads, missedIn, nodesNamed, others, restartAll } from '../trial.ts';
+import { leads, catchMissedGoal, firstNodeIds, nodesExcept, restartAll } from '../trial.ts';
 
 /** The worst timing for a lease: elections start as early as they may, and take almost no time. */
 const earliestElections = (random: Random): Timing => ({
-  ...seededTiming(random, { low: 1, high: 3 }),
-  election: () => electionTimeout.low + random.between(0, 30),
+  ...createSeededTiming(random, { low: 1, high: 3 }),
+  election: () => electionTimeoutRangeMs.low + random.between(0, 30),
 });
 
 /** A client writes as soon as there is a new leader, and then others read at the old one. */
 function readAtOldLeader(run: Run, oldLeader: NodeId): void {
   const write = new TrackedCommand(run, { client: 'Ben', sequence: 2, command: 'x=2' });
-  const findNewLeader = () => others(run, oldLeader).find((id) => leads(run, id));
+  const findNewLeader = () => nodesExcept(run, oldLeader).find((id) => leads(run, id));
   const id = waitFor(run, 1000, findNewLeader);
   if (id === undefined) return;
   write.sendTo({ id, term: run.stateOf(id).currentTerm ?? 0 });
@@ -49,16 +53,16 @@ const sizes = [3, 3, 3, 4, 5, 6, 7];
 export const readsAtOldLeader: ShortRun = {
   name: 'reads-at-old-leader',
   runs: sizes.length,
-  nodes: (seed) => nodesNamed(sizes[seed % sizes.length] ?? 3),
+  nodes: (seed) => firstNodeIds(sizes[seed % sizes.length] ?? 3),
   timing: earliestElections,
   play(run) {
     expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x=1' });
     const oldLeader = waitForLeader(run).id;
-    const minority = [oldLeader, ...others(run, oldLeader).toReversed()].slice(
+    const minority = [oldLeader, ...nodesExcept(run, oldLeader).toReversed()].slice(
       0,
       (run.cluster.nodes.length - 1) / 2,
     );
-    const majority = others(run, ...minority);
+    const majority = nodesExcept(run, ...minority);
     passQuorumCheck(run, oldLeader);
     run.partition(minority, majority);
     // Only the first node of the majority can win. A split vote would give the old leader time to step down.
@@ -75,12 +79,12 @@ export const readsAtOldLeader: ShortRun = {
 export const leaseWithLearners: ShortRun = {
   name: 'lease-with-learners',
   runs: 2,
-  nodes: () => nodesNamed(7),
+  nodes: () => firstNodeIds(7),
   timing: earliestElections,
   play(run, seed, { clients }) {
     if (!clients) return;
     const oldLeader = waitForLeader(run).id;
-    const [second = '', third = '', stuckLearner = '', ...learners] = others(run, oldLeader);
+    const [second = '', third = '', stuckLearner = '', ...learners] = nodesExcept(run, oldLeader);
     changeVotersTo(run, [oldLeader, second, third]);
     expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x=1' });
     if (waitForLeader(run).id !== oldLeader) return;
@@ -95,9 +99,9 @@ export const leaseWithLearners: ShortRun = {
 
 /** Whether a leader answers a read without contacting its followers. Only then does it matter how soon they may vote for another. */
 export function usesLeases(node: RaftNode): boolean {
-  const run = new Run(node, { nodes: nodesNamed(3), seed: 1 });
-  if (missedIn(() => expectAnswered(run, 'x=1'))) return false;
-  const leader = leaderOf(run)?.id ?? 'A';
+  const run = new Run(node, { nodes: firstNodeIds(3), seed: 1 });
+  if (catchMissedGoal(() => expectAnswered(run, 'x=1'))) return false;
+  const leader = findAgreedLeader(run)?.id ?? 'A';
   // Try five reads, because the leader may hold a lease for only a part of each heartbeat interval.
   return [1, 2, 3, 4, 5].some((sequence) => {
     run.runFor(12);

@@ -3,7 +3,7 @@
 import type { Envelope } from '../../cluster/step.ts';
 import { logOf } from '../../node/log.ts';
 import type { Steering } from '../drivers/steering.ts';
-import { steeredRun } from '../drivers/steering.ts';
+import { defineSteeredRun } from '../drivers/steering.ts';
 
 /** Whether a message is for A, or leaves the length of its receiver's log unchanged. */
 function bringsNoEntry({ run }: Steering, { message }: Envelope): boolean {
@@ -45,12 +45,12 @@ function requestVotesAfterElection(steer: Steering, restarts: boolean): void {
 }
 
 /** Exposes a voter that clears votedFor when it hears from the leader of its term. */
-export const lateRival = steeredRun('late-rival', 5, (steer) =>
+export const lateRival = defineSteeredRun('late-rival', 5, (steer) =>
   requestVotesAfterElection(steer, false),
 );
 
 /** Exposes a voter that doesn't restore votedFor after a restart. */
-export const rivalAfterRestart = steeredRun('rival-after-restart', 5, (steer) =>
+export const rivalAfterRestart = defineSteeredRun('rival-after-restart', 5, (steer) =>
   requestVotesAfterElection(steer, true),
 );
 
@@ -58,7 +58,7 @@ export const rivalAfterRestart = steeredRun('rival-after-restart', 5, (steer) =>
  * Exposes a leader that counts acknowledgments of an earlier term. A leader that numbers its requests may reuse the numbers after a
  * restart, and then only the term shows that a reply is stale.
  */
-export const repliesAfterRestart = steeredRun('replies-after-restart', 3, (steer) => {
+export const repliesAfterRestart = defineSteeredRun('replies-after-restart', 3, (steer) => {
   const { run } = steer;
   const staleReplies: Envelope[] = [];
   const lead = (arrives: (envelope: Envelope) => boolean) => {

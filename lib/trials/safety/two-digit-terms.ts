@@ -10,7 +10,7 @@ import {
   sendUniqueWrite,
 } from '../drivers/deliver.ts';
 import type { ShortRun } from '../trial.ts';
-import { nodesNamed } from '../trial.ts';
+import { firstNodeIds } from '../trial.ts';
 
 /**
  * Exposes terms that are compared as text, where "9" comes after "10". Leaders take turns up to term 9. That term's leader misses
@@ -19,7 +19,7 @@ import { nodesNamed } from '../trial.ts';
 export const twoDigitTerms: ShortRun = {
   name: 'two-digit-terms',
   runs: 1,
-  nodes: () => nodesNamed(3),
+  nodes: () => firstNodeIds(3),
   play(run, seed, { commands }) {
     const lateIds = new Set<number>();
     const lead = (leader: NodeId, ...voters: NodeId[]) =>

@@ -4,13 +4,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import * as api from '../../../apps/api/index.ts';
-import { within } from '../../../apps/website/markdown/files.ts';
-import { textOf } from '../../../lib/root.ts';
+import { listProjectFilesIn } from '../../../apps/website/markdown/files.ts';
+import { readPackageFile } from '../../../lib/root.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
 import { emptyFolder } from '../database/folders.ts';
 
 test('docs/api.md names every function and class, and each method that it lists exists', (t) => {
-  const page = textOf('docs/api.md');
+  const page = readPackageFile('docs/api.md');
   t.deepEqual(
     Object.keys(api).filter((name) => !new RegExp(`[\`{ ]${name}\\b`).test(page)),
     [],
@@ -78,12 +78,12 @@ test('a wait that a violation has stopped names the violation', (t) => {
 });
 
 test('docs/api.md lists everything of a Log that the rules of a chapter use', (t) => {
-  const rules = within('chapters')
+  const rules = listProjectFilesIn('chapters')
     .filter((file) => /\/(exercise|bug)\.ts$/.test(file))
-    .map(textOf)
+    .map(readPackageFile)
     .join('');
   const used = new Set([...rules.matchAll(/\blog\s*\.(\w+)/g)].map(([, name]) => name));
-  const page = textOf('docs/api.md');
+  const page = readPackageFile('docs/api.md');
   t.ok(used.has('firstConflict'));
   t.deepEqual(
     [...used].filter((name) => name in api.Log.empty && !page.includes(`\`${name}`)),

@@ -2,9 +2,9 @@
 
 import test from 'tape';
 import { analyzeLogs, Run, solution } from '../../../apps/api/index.ts';
-import { compare, startsWith } from '../../../lib/logs/logs.ts';
-import { limits } from '../../../lib/logs/limits.ts';
-import { parseLogs } from '../../../lib/logs/parse.ts';
+import { compareUpToDate, logStartsWith } from '../../../lib/log-puzzles/logs.ts';
+import { logPuzzleLimits } from '../../../lib/log-puzzles/limits.ts';
+import { parseLogs } from '../../../lib/log-puzzles/parse.ts';
 import { figure7 } from '../../../tools/bench/logs.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -47,7 +47,7 @@ longTest(
       let earlier: number[][] = [];
       run.listen(() => {
         committed = Math.max(committed, ...nodes.map((node) => run.stateOf(node).commitIndex));
-        if (!run.leaders().every((node) => startsWith(logOf(node), safe)))
+        if (!run.leaders().every((node) => logStartsWith(logOf(node), safe)))
           wrong.add(`${seed}: a leader lacks a safe entry`);
       });
       for (let round = 0; round < 25; round++) {
@@ -58,16 +58,21 @@ longTest(
         run.settle();
         for (const node of nodes) run.restart(node);
         const logs = nodes.map(logOf);
-        if (logs.some((log) => log.length > limits.entries || Math.max(...log) > limits.term))
+        if (
+          logs.some(
+            (log) =>
+              log.length > logPuzzleLimits.entries || Math.max(...log) > logPuzzleLimits.term,
+          )
+        )
           break;
         const { possible, safeUpTo = -1 } = analyzeLogs(logs);
         if (!possible) wrong.add(`${seed}: not possible`);
         if (safeUpTo < Math.max(committed, safe.length)) wrong.add(`${seed}: too little is safe`);
         seen.grids++;
         if (committed > 0) seen.committed++;
-        if (earlier.some((old) => !logs.some((log) => startsWith(log, old)))) seen.lost++;
+        if (earlier.some((old) => !logs.some((log) => logStartsWith(log, old)))) seen.lost++;
         earlier = logs;
-        safe = logs.toSorted(compare).at(-1)!.slice(0, safeUpTo);
+        safe = logs.toSorted(compareUpToDate).at(-1)!.slice(0, safeUpTo);
       }
     }
     t.deepEqual([...wrong], []);

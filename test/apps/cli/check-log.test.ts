@@ -7,31 +7,34 @@ import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import test from 'tape';
-import { checkLogs, headings } from '../../../apps/cli/check-log.ts';
-import { print } from '../../../apps/cli/common/log-files.ts';
-import { logPage } from '../../../apps/etcd-logs/page.ts';
-import { root } from '../../../lib/root.ts';
+import { checkLogs, logTopicHeadings } from '../../../apps/cli/check-log.ts';
+import { formatTerminalSummary } from '../../../apps/cli/common/log-files.ts';
+import { renderLogReportPage } from '../../../apps/etcd-logs/page.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { linesIn } from '../etcd-logs/logs.ts';
 import { longTest } from '../../tiers.ts';
 
 test('the result in the documentation is what the command prints', async (t) => {
-  const documentation = readFileSync(join(root, 'docs/etcd-logs.md'), 'utf8');
+  const documentation = readFileSync(join(packageRoot, 'docs/etcd-logs.md'), 'utf8');
   const [, shown = 'nothing'] = /```text\n(two-leaders.*?)```/s.exec(documentation) ?? [];
-  const file = join(root, 'docs/etcd-logs/two-leaders.ndjson.gz');
-  const printed = stripVTControlCharacters(print(await checkLogs([file]), 100));
+  const file = join(packageRoot, 'docs/etcd-logs/two-leaders.ndjson.gz');
+  const printed = stripVTControlCharacters(formatTerminalSummary(await checkLogs([file]), 100));
   t.equal(printed.slice(0, shown.length), shown);
 });
 
 const log = 'May 06 10:00:00 host etcd[7]: a1 became leader at term 2\r\n';
 
 const piped = (input: string | Uint8Array, ...args: string[]) =>
-  spawnSync(process.execPath, [join(root, 'bin/raft-notebook.js'), 'check-log', ...args], {
+  spawnSync(process.execPath, [join(packageRoot, 'bin/raft-notebook.js'), 'check-log', ...args], {
     input,
     encoding: 'utf8',
   });
 
 longTest('a pipe is read, and the exit code tells the result', (t) => {
-  const broken = piped(readFileSync(join(root, 'docs/etcd-logs/two-leaders.ndjson.gz')), '-');
+  const broken = piped(
+    readFileSync(join(packageRoot, 'docs/etcd-logs/two-leaders.ndjson.gz')),
+    '-',
+  );
   t.deepEqual([broken.status, broken.stdout.includes('Broken: Election Safety')], [1, true]);
   const fine = piped(log);
   t.deepEqual([fine.status, fine.stdout.includes('a1 leads from May 06 10:00:00')], [0, true]);
@@ -45,7 +48,7 @@ test('a log is read however it was saved, and a damaged archive is refused', asy
   t.teardown(() => rmSync(folder, { recursive: true }));
   const read = async (bytes: Uint8Array) => {
     writeFileSync(join(folder, 'log'), bytes);
-    return print(await checkLogs([join(folder, 'log')]), 100);
+    return formatTerminalSummary(await checkLogs([join(folder, 'log')]), 100);
   };
   const wide = Buffer.from(`\ufeff${log}`, 'utf16le');
   const forms = [Buffer.from(`\ufeff${log}`), wide, Buffer.from(wide).swap16(), gzipSync(wide)];
@@ -58,10 +61,12 @@ longTest('line endings and the layout of JSON change nothing in the result', asy
   t.teardown(() => rmSync(folder, { recursive: true }));
   const read = async (text: string) => {
     writeFileSync(join(folder, 'log'), text);
-    return print(await checkLogs([join(folder, 'log')]), 100);
+    return formatTerminalSummary(await checkLogs([join(folder, 'log')]), 100);
   };
   const logs = [
-    readFileSync(join(root, 'chapters/14-operations/logs/m3.jsonl'), 'utf8').trim().split('\n'),
+    readFileSync(join(packageRoot, 'chapters/14-operations/logs/m3.jsonl'), 'utf8')
+      .trim()
+      .split('\n'),
     linesIn('two-leaders'),
   ];
   for (const lines of logs) {
@@ -85,7 +90,7 @@ longTest('line endings and the layout of JSON change nothing in the result', asy
 });
 
 longTest('wildcards work without a shell, and a missing file gets one message', async (t) => {
-  const lesson = join(root, 'chapters/14-operations');
+  const lesson = join(packageRoot, 'chapters/14-operations');
   for (const pattern of ['logs/*.jsonl', 'l*s/m?.jsonl'])
     t.match((await checkLogs([join(lesson, pattern)])).title, /^m1.jsonl, m2.jsonl, m3.jsonl:/);
   const refusals = {
@@ -110,20 +115,21 @@ longTest('a line of a gigabyte gets one message', (t) => {
 });
 
 test("the lesson's log links to the lesson: with a command in a terminal, and a link in a page", async (t) => {
-  const files = [1, 2, 3].map((n) => join(root, `chapters/14-operations/logs/m${n}.jsonl`));
+  const files = [1, 2, 3].map((n) => join(packageRoot, `chapters/14-operations/logs/m${n}.jsonl`));
   const result = await checkLogs(files);
   t.match(
-    print(result, 100),
+    formatTerminalSummary(result, 100),
     /slow fdatasync[^]*notebook.* .14#a-slow-disk.\n[^]*End: lost majority[^]*14#a-majority-is-gone/,
   );
   t.match(
-    logPage(result.title, result.summary),
+    renderLogReportPage(result.title, result.summary),
     /<a href="file:[^"]*14-operations[^"]*#a-slow-disk">A slow disk<\/a>/,
   );
 });
 
 test('each heading that a report links to is in the lesson', (t) => {
-  const lesson = readFileSync(join(root, 'chapters/14-operations/README.md'), 'utf8');
-  for (const heading of Object.values(headings)) t.ok(lesson.includes(`# ${heading}\n`), heading);
+  const lesson = readFileSync(join(packageRoot, 'chapters/14-operations/README.md'), 'utf8');
+  for (const heading of Object.values(logTopicHeadings))
+    t.ok(lesson.includes(`# ${heading}\n`), heading);
   t.end();
 });

@@ -4,11 +4,11 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
 import type { Test } from 'tape';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { runWarm } from './warm.ts';
 import { nextCheck, withMarks } from './watch/marks.js';
 
-export const bin = join(root, 'bin/raft-notebook.js');
+export const bin = join(packageRoot, 'bin/raft-notebook.js');
 
 /** After an npm script, the command would work in the checkout. */
 export const outsideNpm = { ...process.env, npm_package_name: '' };

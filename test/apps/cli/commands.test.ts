@@ -6,14 +6,14 @@ import { text } from 'node:stream/consumers';
 import test from 'tape';
 import type { Command } from 'commander';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
-import { run, UsageError } from '../../../lib/terminal/flags.ts';
-import { stepper } from '../../../lib/stepper/open.ts';
+import { parseAndRunCommand, UsageError } from '../../../lib/terminal/flags.ts';
+import { buildStepperCommand } from '../../../lib/stepper/open.ts';
 import { bench } from '../../../tools/bench.ts';
-import { chapterFrom } from '../../../apps/cli/common/choose-chapter.ts';
+import { parseChapterArgument } from '../../../apps/cli/common/choose-chapter.ts';
 import { command as checkLogCommand } from '../../../apps/cli/check-log.ts';
 import { command as cluster } from '../../../apps/cli/database/cluster.ts';
 import { generate } from '../../../tools/generate.ts';
-import { gradeCommand } from '../../../apps/cli/grade/grade.ts';
+import { createGradeCommand } from '../../../apps/cli/grade/grade.ts';
 import { command as hint } from '../../../apps/cli/hint.ts';
 import { command as node } from '../../../apps/cli/database/node.ts';
 import { command as progress } from '../../../apps/cli/progress.ts';
@@ -27,8 +27,8 @@ import { zoo } from '../../../tools/zoo.ts';
 import { chapterNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
 
-const grade = gradeCommand(() => undefined);
-const steps = stepper(chapterNamed('03-voting'));
+const grade = createGradeCommand(() => undefined);
+const steps = buildStepperCommand(chapterNamed('03-voting'));
 
 const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
   ...[
@@ -124,7 +124,9 @@ const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
 longTest('a mistake on a command line is answered with what is right', async (t) => {
   for (const [command, args, says] of mistakes) {
     const words = Array.from(args.matchAll(/"(.+)"|\S+/g), ([word, quoted = word]) => quoted);
-    const error: unknown = await run(command, words).catch((error: unknown) => error);
+    const error: unknown = await parseAndRunCommand(command, words).catch(
+      (error: unknown) => error,
+    );
     const message = error instanceof UsageError ? error.message : `no mistake: ${String(error)}`;
     t.ok(message.includes(says), `${command.name()} ${args}: ${message}`);
     t.notOk(message.includes('\n'), 'in one line');
@@ -145,7 +147,7 @@ longTest('the help of grade names every milestone, and loads no chapter', (t) =>
 
 test('a chapter is found by its number, its topic, and its folder', (t) => {
   for (const name of ['3', '03', 'voting', '03-voting']) {
-    t.equal(chapterFrom(name), chapterNamed('03-voting'), name);
+    t.equal(parseChapterArgument(name), chapterNamed('03-voting'), name);
   }
   t.end();
 });

@@ -2,13 +2,13 @@
 
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { findTodoLines } from '../../../lib/exercise/gaps.ts';
-import { textOf } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/root.ts';
 import { chapterNamed } from '../../support.ts';
 import { solutionText, withRules } from './solutions.ts';
 
 /** Today's exercise, with our code in its gaps. */
 export function answerTo(name: string): string {
-  const blank = textOf(exerciseFile({ name }));
+  const blank = readPackageFile(exerciseFile({ name }));
   return withRules(blank, [...findTodoLines(blank).keys()], solutionText(chapterNamed(name)));
 }
 

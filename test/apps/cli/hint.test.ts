@@ -1,11 +1,11 @@
 // What `npm run hint` prints.
 
 import test from 'tape';
-import { hintOf, listOf } from '../../../apps/cli/hint.ts';
+import { formatRuleHint, formatGapList } from '../../../apps/cli/hint.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
-import { gapsOf, findTodoLines } from '../../../lib/exercise/gaps.ts';
-import { textOf } from '../../../lib/root.ts';
+import { listGaps, findTodoLines } from '../../../lib/exercise/gaps.ts';
+import { readPackageFile } from '../../../lib/root.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from '../grader/handed-in.ts';
 import { typedIn } from './command.ts';
@@ -15,14 +15,17 @@ const voting = chapterNamed('03-voting');
 const plain = (text: string) => text.replace(/\s+/g, ' ');
 
 test('a chapter alone lists its gaps with what each rule is for', (t) => {
-  for (const { name, says } of gapsOf(voting).map(({ rule }) => rule))
-    t.ok(plain(listOf(voting)).includes(`${name} ${voting.tasks[name]?.purpose ?? says}`), name);
+  for (const { name, says } of listGaps(voting).map(({ rule }) => rule))
+    t.ok(
+      plain(formatGapList(voting)).includes(`${name} ${voting.tasks[name]?.purpose ?? says}`),
+      name,
+    );
   t.end();
 });
 
 test('each level gives its hint and says how to get the next', (t) => {
   const hint = voting.hints['grant-vote'] ?? [];
-  const texts = ['1', '2', '3'].map((level) => hintOf(voting, 'grant-vote', level));
+  const texts = ['1', '2', '3'].map((level) => formatRuleHint(voting, 'grant-vote', level));
   for (const [index, text] of texts.entries()) {
     t.ok(
       plain(text).includes(`General hint ${index + 1} of 3. ${hint[index]}`),
@@ -42,7 +45,7 @@ test('each level gives its hint and says how to get the next', (t) => {
 
 test('a refined rule says what it says in this chapter, but not before the second hint', (t) => {
   const texts = ['1', '2'].map((level) =>
-    hintOf(chapterNamed('04-replication'), 'grant-vote', level),
+    formatRuleHint(chapterNamed('04-replication'), 'grant-vote', level),
   );
   t.deepEqual(
     texts.map((text) => plain(text).includes('whose log is at least as up to date as mine')),
@@ -53,8 +56,9 @@ test('a refined rule says what it says in this chapter, but not before the secon
 
 test('the list has every gap of an exercise from an earlier release', (t) => {
   const file = 'test/released/6ed37a5d/blank-10.ts.txt';
-  const list = listOf(chapterNamed('10-snapshots'), file);
-  for (const rule of findTodoLines(textOf(file)).keys()) t.ok(list.includes(`\n  ${rule} `), rule);
+  const list = formatGapList(chapterNamed('10-snapshots'), file);
+  for (const rule of findTodoLines(readPackageFile(file)).keys())
+    t.ok(list.includes(`\n  ${rule} `), rule);
   t.end();
 });
 
@@ -63,7 +67,7 @@ const listed = (chapter: string, text: string) =>
   typedIn(holding({ [`chapters/${chapter}/exercise.ts`]: text }), ['hint', chapter]).stdout;
 
 longTest('a solved exercise has no gaps, but its rules still have hints', (t) => {
-  const list = listed('03-voting', textOf('chapters/03-voting/voting.ts'));
+  const list = listed('03-voting', readPackageFile('chapters/03-voting/voting.ts'));
   t.match(list, /no gaps are left in/);
   t.match(list, /watch 3\n[^]*become-leader[^]*hint 3 grant-vote/);
   t.end();
@@ -74,7 +78,7 @@ longTest('a rule that is written is no gap', (t) => {
   const [written, next] = new Set(chapter.attacks.map(({ rule }) => rule));
   const list = listed(
     chapter.name,
-    textOf(exerciseFile(chapter)).replaceAll(`todo('${written}')`, 'true'),
+    readPackageFile(exerciseFile(chapter)).replaceAll(`todo('${written}')`, 'true'),
   );
   t.notOk(list.includes(`\n  ${written} `), `${written} is not listed`);
   t.ok(list.includes(`\n  ${next} `), `${next} is listed`);
@@ -82,16 +86,16 @@ longTest('a rule that is written is no gap', (t) => {
 });
 
 longTest('the name of a function in an exercise leads to the rule that has its hints', (t) => {
-  t.throws(() => hintOf(voting, 'majority', '1'), /Did you mean become-leader\?/);
+  t.throws(() => formatRuleHint(voting, 'majority', '1'), /Did you mean become-leader\?/);
   for (const chapter of gradedChapters)
-    for (const declaration of textOf(exerciseFile(chapter)).split(
+    for (const declaration of readPackageFile(exerciseFile(chapter)).split(
       /^(?:export )?(?:const|function) /m,
     )) {
       const [name = ''] = declaration.split(/\W/);
       const [rule] = findTodoLines(declaration).keys();
       if (rule && rule !== name)
         t.throws(
-          () => hintOf(chapter, name, '1', exerciseFile(chapter)),
+          () => formatRuleHint(chapter, name, '1', exerciseFile(chapter)),
           RegExp(`Did you mean ${rule}\\?`),
           `${chapter.name}: ${name}`,
         );

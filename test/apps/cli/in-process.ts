@@ -1,13 +1,13 @@
 // Grades in the process of the test, because a new thread takes longer to warm up than to grade a small chapter.
 
-import { work } from '../../../apps/grader/jobs/worker.ts';
+import { runGradingJob } from '../../../apps/grader/jobs/worker.ts';
 import { Workers } from '../../../apps/grader/jobs/workers.ts';
 import { outcomeOf } from './solutions.ts';
 
 /** One job at a time, because a job blocks the process, and the limits of the others would run out meanwhile. */
 export function workersThat({ skipsSandbox }): Workers {
   let last: Promise<unknown> = Promise.resolve();
-  const run = (job) => (last = last.then(() => work({ ...job, skipsSandbox })));
+  const run = (job) => (last = last.then(() => runGradingJob({ ...job, skipsSandbox })));
   return Object.assign(new Workers(0), { run });
 }
 

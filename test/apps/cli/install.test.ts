@@ -7,15 +7,15 @@ import { buildSync } from 'esbuild';
 import test from 'tape';
 import { list } from 'tar';
 import {
-  missingSettings,
-  npmSettings,
-  outsidePath,
-  sourceFor,
+  listMissingNpmSettings,
+  buildNpmrcFiles,
+  findExternalPackagePath,
+  preparePackageSource,
 } from '../../../apps/cli/init/package-source.ts';
-import { contentsOf } from '../../../apps/grader/intake/contents.ts';
-import type { Folder } from '../../../apps/grader/intake/items.ts';
-import { itemAt } from '../../../apps/grader/intake/items.ts';
-import { root } from '../../../lib/root.ts';
+import { listSubmissionContents } from '../../../apps/grader/intake/contents.ts';
+import type { IntakeFolder } from '../../../apps/grader/intake/items.ts';
+import { openIntakeItem } from '../../../apps/grader/intake/items.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { holding } from '../grader/handed-in.ts';
 import { scratchFolder } from '../stress/command.ts';
 import { longTest } from '../../tiers.ts';
@@ -23,7 +23,7 @@ import { longTest } from '../../tiers.ts';
 function asVersion(version: string, file: string) {
   const code = `Object.defineProperty(process.versions, 'node', { value: '${version}' });
     process.on('exit', () => console.log(String(Object.keys(require.cache).length)));
-    require(${JSON.stringify(join(root, 'bin', file))});`;
+    require(${JSON.stringify(join(packageRoot, 'bin', file))});`;
   return spawnSync(process.execPath, ['--eval', code], { encoding: 'utf8' });
 }
 
@@ -49,25 +49,28 @@ test("a project's .npmrc allows what its source needs, and no more", (t) => {
     'file:.vendor/raft.tgz': undefined,
     '^0.2.0': undefined,
   }))
-    t.deepEqual(npmSettings(source)['.npmrc']?.match(/^[^#\n].*/gm), expected, source);
+    t.deepEqual(buildNpmrcFiles(source)['.npmrc']?.match(/^[^#\n].*/gm), expected, source);
   t.end();
 });
 
 test("what a project's own .npmrc lacks is named", (t) => {
   const folder = scratchFolder(t);
   writeFileSync(join(folder, '.npmrc'), '\uFEFFallow-remote = all\r\n# allow-git=root\r\n');
-  t.deepEqual(missingSettings(folder, 'https://example.com/raft.tgz'), ['allow-git=root']);
-  t.deepEqual(missingSettings(folder, '^0.2.0'), []);
+  t.deepEqual(listMissingNpmSettings(folder, 'https://example.com/raft.tgz'), ['allow-git=root']);
+  t.deepEqual(listMissingNpmSettings(folder, '^0.2.0'), []);
   t.end();
 });
 
 test('a project carries the tarball that it is made from, where the grader does not look', async (t) => {
   const home = holding({ 'raft.tgz': 'packed' });
   const project = join(home, 'new');
-  const source = sourceFor(project, relative('', join(home, 'raft.tgz')));
+  const source = preparePackageSource(project, relative('', join(home, 'raft.tgz')));
   t.equal(source, 'file:.vendor/raft.tgz');
   t.equal(readFileSync(join(project, '.vendor/raft.tgz'), 'utf8'), 'packed');
-  t.deepEqual(await contentsOf(itemAt(project) as Folder), { files: [], problems: [] });
+  t.deepEqual(await listSubmissionContents(openIntakeItem(project) as IntakeFolder), {
+    files: [],
+    problems: [],
+  });
   t.end();
 });
 
@@ -79,7 +82,7 @@ test("the tarball of an installation has pnpm's hard links as files, and no depe
   });
   linkSync(join(installed, 'a.js'), join(installed, 'b.js'));
   const project = scratchFolder(t);
-  t.equal(sourceFor(project, installed), 'file:.vendor/raft-notebook-1.2.3.tgz');
+  t.equal(preparePackageSource(project, installed), 'file:.vendor/raft-notebook-1.2.3.tgz');
   const entries: string[] = [];
   list({
     file: join(project, '.vendor/raft-notebook-1.2.3.tgz'),
@@ -87,7 +90,7 @@ test("the tarball of an installation has pnpm's hard links as files, and no depe
     onReadEntry: ({ type, path }) => void entries.push(`${type} ${path}`),
   });
   t.deepEqual(entries, ['File package/a.js', 'File package/b.js', 'File package/package.json']);
-  t.throws(() => sourceFor(project, join(installed, 'node_modules')), /not a copy of/);
+  t.throws(() => preparePackageSource(project, join(installed, 'node_modules')), /not a copy of/);
   t.end();
 });
 
@@ -100,14 +103,14 @@ test('a source that a clone would lack is found', (t) => {
     'github:course/raft': undefined,
   })) {
     const manifest = JSON.stringify({ dependencies: { 'raft-notebook': source } });
-    t.equal(outsidePath(holding({ 'package.json': manifest })), expected, source);
+    t.equal(findExternalPackagePath(holding({ 'package.json': manifest })), expected, source);
   }
   t.end();
 });
 
 longTest('started as an ES module, as a newer Node.js does, a chapter points to tsx', (t) => {
   const cwd = scratchFolder(t);
-  const entryPoints = [join(root, 'lib/root.ts')];
+  const entryPoints = [join(packageRoot, 'lib/root.ts')];
   const outfile = join(cwd, 'run.mjs');
   buildSync({ entryPoints, outfile, bundle: true, format: 'esm', platform: 'node' });
   const { status, stderr } = spawnSync(process.execPath, ['run.mjs'], { cwd, encoding: 'utf8' });
@@ -120,6 +123,6 @@ test('a project that exists keeps its source', (t) => {
   const folder = scratchFolder(t);
   const dependencies = { 'raft-notebook': 'github:course/raft' };
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies }));
-  t.equal(sourceFor(folder), 'github:course/raft');
+  t.equal(preparePackageSource(folder), 'github:course/raft');
   t.end();
 });

@@ -6,12 +6,12 @@ import test from 'tape';
 import { command as checkLog } from '../../../apps/cli/check-log.ts';
 import { command as search } from '../../../apps/cli/search.ts';
 import { command as stress } from '../../../apps/cli/stress/stress.ts';
-import { logPage } from '../../../apps/etcd-logs/page.ts';
-import { formats } from '../../../lib/grader/report/formats.ts';
-import { stepper } from '../../../lib/stepper/open.ts';
-import { run, UsageError } from '../../../lib/terminal/flags.ts';
-import { mustBeReplaceable } from '../../../lib/terminal/output.ts';
-import { writeWhole } from '../../../lib/trace/files.ts';
+import { renderLogReportPage } from '../../../apps/etcd-logs/page.ts';
+import { reportFormats } from '../../../lib/grader/report/formats.ts';
+import { buildStepperCommand } from '../../../lib/stepper/open.ts';
+import { parseAndRunCommand, UsageError } from '../../../lib/terminal/flags.ts';
+import { assertReplaceable } from '../../../lib/terminal/overwrite-guard.ts';
+import { writeAtomically } from '../../../lib/trace/files.ts';
 import { allPassed, brokenSubmission, empty, honest } from '../../lib/grader/report/reports.ts';
 import { chapterNamed } from '../../support.ts';
 import { emptyFolder } from '../database/folders.ts';
@@ -19,8 +19,8 @@ import { graded } from './short-gradings.ts';
 import { longTest } from '../../tiers.ts';
 
 const story = (file: string) =>
-  run(
-    stepper(chapterNamed('01-roles'), () => {}),
+  parseAndRunCommand(
+    buildStepperCommand(chapterNamed('01-roles'), () => {}),
     ['--out', file],
   );
 
@@ -41,10 +41,10 @@ longTest('a file of the user is refused before anything is written', async (t) =
     ['README.md', story],
     ['figure.svg', (_, folder) => story(join(folder, 'figure.md'))],
     ['figure.step-2.svg', (_, folder) => story(join(folder, 'figure.md'))],
-    ['rules.ts', (file) => run(search, ['1', '--out', file])],
-    ['etcd.log', (file) => run(checkLog, [file, '--page', file])],
-    ['index.html', (file) => run(checkLog, [work, '--page', file])],
-    ['moment.html', (_, folder) => run(stress, [work, '--out', folder])],
+    ['rules.ts', (file) => parseAndRunCommand(search, ['1', '--out', file])],
+    ['etcd.log', (file) => parseAndRunCommand(checkLog, [file, '--page', file])],
+    ['index.html', (file) => parseAndRunCommand(checkLog, [work, '--page', file])],
+    ['moment.html', (_, folder) => parseAndRunCommand(stress, [work, '--out', folder])],
   ];
   for (const [name, slip] of slips) {
     const folder = emptyFolder(t);
@@ -63,7 +63,7 @@ longTest(
     const file = join(emptyFolder(t), 'earlier.md');
     const check = (text: string, kind: 'result' | 'page') => () => {
       writeFileSync(file, text);
-      mustBeReplaceable(file, kind);
+      assertReplaceable(file, kind);
     };
     const reports = [
       honest,
@@ -72,15 +72,15 @@ longTest(
       empty,
       { ...empty, isUngraded: true as const },
     ];
-    for (const [name, { write }] of Object.entries(formats))
+    for (const [name, { write }] of Object.entries(reportFormats))
       for (const report of reports) t.doesNotThrow(check(write(report), 'result'), name);
     for (const text of ['', '\n', '{}', '{ "score": 0, "output": "Timed out" }'])
       t.doesNotThrow(check(text, 'result'), text);
-    t.doesNotThrow(check(logPage('etcd.log', []), 'page'));
+    t.doesNotThrow(check(renderLogReportPage('etcd.log', []), 'page'));
     t.doesNotThrow(() =>
-      mustBeReplaceable(join(__dirname, '../../released/search.trace.jsonl'), 'trace'),
+      assertReplaceable(join(__dirname, '../../released/search.trace.jsonl'), 'trace'),
     );
-    const quoting = `# My report\n\n${formats.text.write(honest)}\nI could not fix it.\n`;
+    const quoting = `# My report\n\n${reportFormats.text.write(honest)}\nI could not fix it.\n`;
     for (const text of [
       quoting,
       '{ "version": "1.0.0" }',
@@ -101,8 +101,8 @@ test(
     const folder = emptyFolder(t);
     const log = openSync(join(folder, 'job.log'), 'a');
     writeFileSync(log, 'before\n');
-    mustBeReplaceable(`/dev/fd/${log}`, 'result');
-    writeWhole(`/dev/fd/${log}`, 'result\n');
+    assertReplaceable(`/dev/fd/${log}`, 'result');
+    writeAtomically(`/dev/fd/${log}`, 'result\n');
     closeSync(log);
     t.equal(readFileSync(join(folder, 'job.log'), 'utf8'), 'before\nresult\n');
     t.end();

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { chapterNames } from '../../../apps/cli/common/chapter-names.ts';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { holding } from '../grader/handed-in.ts';
 import { outsideNpm, typedIn } from './command.ts';
 
@@ -25,12 +25,12 @@ test("a checkout's run.ts has the flags of `run`, and plays an exercise as it do
       process.execPath,
       [require.resolve('tsx/cli'), 'chapters/02-terms/run.ts', ...flags],
       {
-        cwd: root,
+        cwd: packageRoot,
         env: outsideNpm,
         encoding: 'utf8',
       },
     ).stdout;
-  const run = (...flags: string[]) => typedIn(root, ['run', '2', ...flags]).stdout;
+  const run = (...flags: string[]) => typedIn(packageRoot, ['run', '2', ...flags]).stdout;
   t.deepEqual(tsx('--help').match(/^ {2}--\w+/gm), run('--help').match(/^ {2}--\w+/gm));
   const printed = tsx('--own');
   t.match(printed, /with your node/);
@@ -46,7 +46,7 @@ const commandsIn = (folder: string, ...args: string[]) =>
     .map((line) => line.split(' '));
 
 test('the commands at the end of a printed chapter work in a checkout and in a project', (t) => {
-  for (const folder of [root, project]) {
+  for (const folder of [packageRoot, project]) {
     const [step, watch] = commandsIn(folder, '1');
     t.match(typedIn(folder, step).stdout, /^Chapter 1: Roles\n.*\(first-to-time-out\)\n/);
     t.match(typedIn(folder, [...watch, '--once']).stdout, /01-roles\/exercise\.ts/);
@@ -100,7 +100,7 @@ test('the grader does not take a run.ts for an exercise', (t) => {
 });
 
 test('a node with a faulty init is told so in one line, instead of being played', (t) => {
-  const solution = readFileSync(join(root, 'chapters/01-roles/roles.ts'), 'utf8');
+  const solution = readFileSync(join(packageRoot, 'chapters/01-roles/roles.ts'), 'utf8');
   for (const [fields, says] of [
     ['peers', /Your init must return a state with its id and peers\./],
     ['id', /Your init must return a state with its id and peers\./],

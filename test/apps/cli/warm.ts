@@ -4,7 +4,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { killTree } from '../../../lib/grader/sandbox/command.ts';
+import { killProcessTree } from '../../../lib/grader/sandbox/command.ts';
 import { v8Flags } from '../../../tools/test-processes.ts';
 
 /** A process for each environment, because threads keep the one that they started with. */
@@ -28,7 +28,7 @@ function start(env: NodeJS.ProcessEnv): string {
   child.unref();
   // Tape's own listener calls process.exit, so one that comes after it would never run.
   process.prependOnceListener('exit', () => {
-    if (child.exitCode === null) killTree(child.pid);
+    if (child.exitCode === null) killProcessTree(child.pid);
     rmSync(folder, { recursive: true, force: true });
   });
   return folder;

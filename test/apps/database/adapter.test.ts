@@ -4,8 +4,8 @@ import test from 'tape';
 import { persistence } from '../../../chapters/08-persistence/persistence.ts';
 import { clients } from '../../../chapters/09-clients/clients.ts';
 import { database } from '../../../chapters/13-database/database.ts';
-import { changesMembers, hasSessions } from '../../../apps/database/abilities.ts';
-import { adapted } from '../../../apps/database/adapter.ts';
+import { supportsMembershipChanges, probeForSessions } from '../../../apps/database/abilities.ts';
+import { adaptToDatabase } from '../../../apps/database/adapter.ts';
 import type { Effect, Message, NodeEvent, RaftNode } from '../../../lib/node/contract.ts';
 import { Log } from '../../../lib/node/log.ts';
 import figure2 from '../../plain/figure-2.ts';
@@ -13,7 +13,7 @@ import { textbookNode } from '../../plain/family/textbook.ts';
 
 /** Three adapted nodes, of which A leads. Messages wait until `deliver`. */
 function clusterOf(own: RaftNode) {
-  const node = adapted(own);
+  const node = adaptToDatabase(own);
   const ids = ['A', 'B', 'C'];
   const othersThan = (id: string) => ids.filter((other) => other !== id);
   const states = Object.fromEntries(ids.map((id) => [id, node.init(id, othersThan(id))]));
@@ -93,7 +93,7 @@ test('a node with snapshots but no sessions gets its store from a snapshot', (t)
 });
 
 test('a node that changes its state in place changes only a copy', (t) => {
-  const node = adapted({
+  const node = adaptToDatabase({
     init: (id, peers) => ({ id, peers, role: 'leader', log: [] }),
     step(state) {
       if (Array.isArray(state.log)) state.log.push({ term: 1, command: 'x=1' });
@@ -109,22 +109,26 @@ test('a node that changes its state in place changes only a copy', (t) => {
 test('a disk with sessions or a snapshot is refused', (t) => {
   const entry = { term: 1, command: 'x=1', client: 'ann', sequence: 1 };
   for (const log of [Log.of([entry]), Log.empty.compactedTo(5, 1)])
-    t.throws(() => adapted(figure2).init('A', [], { log }), /another --data/);
+    t.throws(() => adaptToDatabase(figure2).init('A', [], { log }), /another --data/);
   t.end();
 });
 
 test('only a node without sessions needs the adapter', (t) => {
   const without = [figure2, persistence, textbookNode(['prevote', 'snapshots'])];
-  t.deepEqual(without.map(hasSessions), [false, false, false]);
-  t.deepEqual([clients, database, textbookNode(['sessions'])].map(hasSessions), [true, true, true]);
-  const nodes: RaftNode[] = [adapted(figure2), clients, database];
-  const changes = nodes.map((node) => changesMembers(node.init('A', ['B', 'C'])));
+  t.deepEqual(without.map(probeForSessions), [false, false, false]);
+  t.deepEqual([clients, database, textbookNode(['sessions'])].map(probeForSessions), [
+    true,
+    true,
+    true,
+  ]);
+  const nodes: RaftNode[] = [adaptToDatabase(figure2), clients, database];
+  const changes = nodes.map((node) => supportsMembershipChanges(node.init('A', ['B', 'C'])));
   t.deepEqual(changes, [false, false, true]);
   t.end();
 });
 
 test('the refusal of another command does not answer a request that the node takes', (t) => {
-  const node = adapted({
+  const node = adaptToDatabase({
     init: (id, peers) => ({ id, peers, role: 'leader', log: [] }),
     step: (state) => ({
       state: { ...state, log: [{ term: 1, command: 'x=1' }] },

@@ -5,22 +5,22 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { withCluster } from './clusters.ts';
 import { emptyFolder } from './folders.ts';
 
-const python = `python3 "${join(root, 'test/plain/raft.py')}"`;
+const python = `python3 "${join(packageRoot, 'test/plain/raft.py')}"`;
 const needsPython = { skip: spawnSync('python3', ['--version']).status !== 0 };
 const slow = { timeout: 240_000 };
 
 function run(...args: string[]) {
-  const program = [join(root, 'bin/raft-notebook.js'), ...args];
+  const program = [join(packageRoot, 'bin/raft-notebook.js'), ...args];
   const { status, stdout, stderr } = spawnSync(process.execPath, program, { encoding: 'utf8' });
   return { status, output: stdout + stderr };
 }
 
 const nodes = [
-  ['TypeScript', ['--node', join(root, 'test/plain/figure-2.ts')], slow],
+  ['TypeScript', ['--node', join(packageRoot, 'test/plain/figure-2.ts')], slow],
   ['Python', ['--exec', python], { ...slow, ...needsPython }],
 ] as const;
 

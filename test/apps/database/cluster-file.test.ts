@@ -4,8 +4,8 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import { mock } from 'node:test';
 import test from 'tape';
-import { newCluster } from '../../../apps/cli/database/cluster.ts';
-import { readCluster, writeCluster } from '../../../apps/database/cluster-file.ts';
+import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
+import { readClusterFile, writeClusterFile } from '../../../apps/database/cluster-file.ts';
 import { emptyFolder } from './folders.ts';
 
 test('cluster.json is synced before it gets its name, and its folder afterward', (t) => {
@@ -16,9 +16,9 @@ test('cluster.json is synced before it gets its name, and its folder afterward',
     synced.push(`${kind} ${fs.existsSync(path) ? 'after' : 'before'}`);
   });
   t.teardown(() => sync.mock.restore());
-  const cluster = newCluster(3, 8000);
-  writeCluster(path, cluster);
+  const cluster = createClusterConfig(3, 8000);
+  writeClusterFile(path, cluster);
   t.deepEqual(synced, ['file before', 'folder after']);
-  t.deepEqual(readCluster(path), cluster);
+  t.deepEqual(readClusterFile(path), cluster);
   t.end();
 });

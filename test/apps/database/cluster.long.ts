@@ -9,13 +9,13 @@ import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
 import { replayBehavior } from '../../../lib/chapter/replay.ts';
-import { newCluster } from '../../../apps/cli/database/cluster.ts';
+import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { port, processesOf, withProcesses } from './clusters.ts';
 
 const data = mkdtempSync(join(tmpdir(), 'cluster-'));
 // The operating system gives higher ports to connections.
-const cluster = newCluster(3, port);
+const cluster = createClusterConfig(3, port);
 const processes = processesOf(cluster, data);
 const urls = cluster.voters.map((id) => processes.urlOf(id));
 const [url = ''] = urls;

@@ -2,14 +2,14 @@
 
 import fs from 'node:fs';
 import { join } from 'node:path';
-import { newCluster } from '../../../apps/cli/database/cluster.ts';
+import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { Client } from '../../../apps/database/client.ts';
 import type { ClusterFile } from '../../../apps/database/cluster-file.ts';
-import { readCluster } from '../../../apps/database/cluster-file.ts';
-import { Processes } from '../../../apps/database/processes.ts';
-import { root } from '../../../lib/root.ts';
+import { readClusterFile } from '../../../apps/database/cluster-file.ts';
+import { ClusterProcesses } from '../../../apps/database/processes.ts';
+import { packageRoot } from '../../../lib/root.ts';
 
-type Use = (processes: Processes, client: Client) => Promise<void>;
+type Use = (processes: ClusterProcesses, client: Client) => Promise<void>;
 
 const slot = process.pid % 400;
 
@@ -22,11 +22,11 @@ export const port = 17_000 + 200 * Math.floor(slot / 10) + 10 * (slot % 10);
 /** Writes the file of the cluster into the folder. No node is started yet. */
 export function processesOf(cluster: ClusterFile, data: string, flags: readonly string[] = []) {
   fs.writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
-  return new Processes(cluster, [...nodeProgram(data), ...flags], () => undefined);
+  return new ClusterProcesses(cluster, [...nodeProgram(data), ...flags], () => undefined);
 }
 
 export const nodeProgram = (data: string) => [
-  join(root, 'bin/raft-notebook.js'),
+  join(packageRoot, 'bin/raft-notebook.js'),
   'node',
   '--data',
   data,
@@ -35,13 +35,13 @@ export const nodeProgram = (data: string) => [
 /** Runs a cluster in the folder. One that is there already gets other addresses. */
 export async function withCluster(data: string, flags: readonly string[], use: Use): Promise<void> {
   const file = join(data, 'cluster.json');
-  const fresh = newCluster(3, port);
-  const cluster = fs.existsSync(file) ? { ...readCluster(file), nodes: fresh.nodes } : fresh;
+  const fresh = createClusterConfig(3, port);
+  const cluster = fs.existsSync(file) ? { ...readClusterFile(file), nodes: fresh.nodes } : fresh;
   await withProcesses(processesOf(cluster, data, flags), use);
 }
 
 /** Runs the voters, from when they have a leader until `use` is done. */
-export async function withProcesses(processes: Processes, use: Use): Promise<void> {
+export async function withProcesses(processes: ClusterProcesses, use: Use): Promise<void> {
   const { voters } = processes.cluster;
   for (const id of voters) processes.start(id);
   try {

@@ -2,11 +2,11 @@
 // bounded if it never does.
 
 import test from 'tape';
-import { useLimits } from '../../../apps/database/commands.ts';
-import { databaseAt, limitedDatabase } from '../../../apps/database/limits.ts';
+import { useLimitsCommand } from '../../../apps/database/commands.ts';
+import { buildDatabaseAtRevision, limitedDatabase } from '../../../apps/database/limits.ts';
 import { foundedBy } from '../../../chapters/11-membership/state.ts';
 import { database } from '../../../chapters/13-database/database.ts';
-import { seededTiming } from '../../../lib/cluster/random.ts';
+import { createSeededTiming } from '../../../lib/cluster/random.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { tableOf } from '../../../lib/node/table.ts';
 
@@ -26,14 +26,14 @@ const withTable = (node) => ({
 function startWithoutC(node, load, voters = ['A', 'B', 'C']) {
   const nodes = ['A', 'B', 'C'];
   const timing = (random) => ({
-    ...seededTiming(random),
+    ...createSeededTiming(random),
     latency: ({ from, to }) => (from === 'C' || to === 'C' ? roundTripMs / 2 : 1),
   });
   const run = new Run(node, { nodes, seed: 1, timing, start: foundedBy(voters, nodes) });
   run.crash('C');
   run.timeout('A');
   run.settle();
-  run.request('A', useLimits);
+  run.request('A', useLimitsCommand);
 
   let writes = 0;
   const writeFor = (roundTrips) => {
@@ -67,7 +67,7 @@ for (const { name, node, before, load, roundTrips } of [
   {
     name: 'the real database',
     node: limitedDatabase,
-    before: databaseAt(7),
+    before: buildDatabaseAtRevision(7),
     load: largeWrites,
     roundTrips: 400,
   },

@@ -3,9 +3,9 @@
 import fs from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { lineOf, readDisk } from '../../../apps/database/disk-format.ts';
+import { formatDiskLine, parseDiskFile } from '../../../apps/database/disk-format.ts';
 import { DiskFile } from '../../../apps/database/disk.ts';
-import { parseLong } from '../../../apps/database/long-json.ts';
+import { parseLongJson } from '../../../apps/database/long-json.ts';
 import { SessionTable } from '../../../apps/database/session-table.ts';
 import type { Snapshot } from '../../../lib/node/contract.ts';
 import { tableOf, withValue } from '../../../lib/node/table.ts';
@@ -13,7 +13,7 @@ import { emptyFolder } from './folders.ts';
 import { longTest } from '../../tiers.ts';
 
 const owner = { node: 'A', cluster: 'c' };
-const read = (path: string) => readDisk(fs.readFileSync(path), path);
+const read = (path: string) => parseDiskFile(fs.readFileSync(path), path);
 
 const snapshotOf = (keys: number): Snapshot => ({
   lastIncludedIndex: 1,
@@ -69,7 +69,7 @@ test('the changes of version 2 list all clients', (t) => {
     [1, { snapshot: snapshotOf(1) }],
     [2, { snapshotChanges }],
   ];
-  fs.writeFileSync(path, lines.map(lineOf).join(''));
+  fs.writeFileSync(path, lines.map(formatDiskLine).join(''));
   t.deepEqual(Object.entries(read(path).saved.snapshot.sessions), [
     ['ann', { sequence: 1, result: 'a' }],
     ['cleo', cleo],
@@ -80,7 +80,7 @@ test('the changes of version 2 list all clients', (t) => {
 test('a line that is too long for a string is parsed in parts', (t) => {
   const json = String.raw`[7,{"a\":,":"]\\","__proto__":{"é":[[],{},null,"\\\"{"]},"b":-1.5},true]`;
   for (let most = 0; most <= json.length; most++)
-    t.equal(JSON.stringify(parseLong(Buffer.from(json), most)), json);
+    t.equal(JSON.stringify(parseLongJson(Buffer.from(json), most)), json);
   t.end();
 });
 
@@ -89,19 +89,22 @@ longTest('a large file is compacted over many writes, and keeps those, too', (t)
   const disk = new DiskFile(path, owner);
   let snapshot = snapshotOf(2000);
   const grow = () => {
-    snapshot = { ...snapshot, machine: withValue(snapshot.machine, `n${disk.lines}`, '1') };
+    snapshot = {
+      ...snapshot,
+      machine: withValue(snapshot.machine, `n${disk.lastLineNumber}`, '1'),
+    };
     disk.write([{ snapshot }]);
   };
   grow();
-  while (!fs.existsSync(`${path}.part`) && disk.lines < 500)
+  while (!fs.existsSync(`${path}.part`) && disk.lastLineNumber < 500)
     disk.write([{ votedFor: 'B'.repeat(50_000) }]);
-  const begun = disk.lines;
+  const begun = disk.lastLineNumber;
   t.equal(read(path).last, begun, 'the old file counts meanwhile');
   while (fs.existsSync(`${path}.part`)) grow();
-  t.ok(disk.lines > begun + 3);
+  t.ok(disk.lastLineNumber > begun + 3);
   grow();
   const { first, last, saved } = read(path);
-  t.deepEqual([first, last], [begun, disk.lines]);
+  t.deepEqual([first, last], [begun, disk.lastLineNumber]);
   t.ok(JSON.stringify(saved?.snapshot) === JSON.stringify(snapshot));
   t.end();
 });
@@ -109,7 +112,10 @@ longTest('a large file is compacted over many writes, and keeps those, too', (t)
 test('a file of version 1 opens whole', (t) => {
   const path = join(emptyFolder(t), 'disk.log');
   const snapshot = snapshotOf(2);
-  fs.writeFileSync(path, lineOf({ version: 1, ...owner, first: 1 }) + lineOf([1, { snapshot }]));
+  fs.writeFileSync(
+    path,
+    formatDiskLine({ version: 1, ...owner, first: 1 }) + formatDiskLine([1, { snapshot }]),
+  );
   t.equal(JSON.stringify(new DiskFile(path, owner).saved?.snapshot), JSON.stringify(snapshot));
   t.equal(read(path).header?.version, 3);
   t.end();

@@ -3,7 +3,7 @@
 import { readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { readDisk } from '../../../apps/database/disk-format.ts';
+import { parseDiskFile } from '../../../apps/database/disk-format.ts';
 import { DiskFile } from '../../../apps/database/disk.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import { canonical } from '../../../lib/node/canonical.ts';
@@ -52,7 +52,7 @@ test('a last write that is cut off anywhere is as if it had never begun', (t) =>
   for (let size = begin; size < bytes.length; size++) {
     // If only the line break is missing, everything is there.
     const expected = size === bytes.length - 1 ? 3 : 2;
-    const { saved } = readDisk(bytes.subarray(0, size), path);
+    const { saved } = parseDiskFile(bytes.subarray(0, size), path);
     if (lastIndexOf(saved) !== expected) t.fail(`cut at ${size}`);
   }
   truncateSync(path, begin + 20);
@@ -67,18 +67,18 @@ test('a last write whose beginning never reached the disk is as if it had never 
   const begin = bytes.lastIndexOf('\n', bytes.length - 2) + 1;
   for (const missing of [1, 2, 20]) {
     const torn = Buffer.from(bytes).fill(0, begin, begin + missing);
-    t.equal(lastIndexOf(readDisk(torn, path).saved), 2, `${missing} bytes`);
+    t.equal(lastIndexOf(parseDiskFile(torn, path).saved), 2, `${missing} bytes`);
   }
   const earlier = Buffer.from(bytes);
   earlier[bytes.lastIndexOf('\n', begin - 2) + 1] = 0;
-  t.throws(() => readDisk(earlier, path), /damaged/, 'in an earlier write, it is damage');
+  t.throws(() => parseDiskFile(earlier, path), /damaged/, 'in an earlier write, it is damage');
   t.end();
 });
 
 longTest('a bit that flips anywhere is noticed, or does not matter', (t) => {
   const path = usedDisk(t);
   const bytes = written(path);
-  const expected = canonical(readDisk(bytes, path).saved);
+  const expected = canonical(parseDiskFile(bytes, path).saved);
   const random = randomFrom(1);
   let refused = 0;
   for (let count = 0; count < 10_000; count++) {
@@ -86,7 +86,7 @@ longTest('a bit that flips anywhere is noticed, or does not matter', (t) => {
     const place = random.between(0, bytes.length - 1);
     damaged[place] = (bytes[place] ?? 0) ^ (1 << random.between(0, 7));
     try {
-      const { saved } = readDisk(damaged, path);
+      const { saved } = parseDiskFile(damaged, path);
       if (canonical(saved) !== expected) t.fail(`byte ${place} was silently wrong`);
     } catch (error) {
       refused += 1;

@@ -12,7 +12,7 @@ import type { Operation } from '../../../lib/checks/operation.ts';
 import { findLinearization } from '../../../lib/checks/linearizability/search.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import { Client } from '../../../apps/database/client.ts';
-import { newCluster } from '../../../apps/cli/database/cluster.ts';
+import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { isNightly } from '../../tiers.ts';
 import { nodeProgram, processesOf } from './clusters.ts';
@@ -22,7 +22,7 @@ const seed = Number(process.env.FAULT_SEED ?? Date.now() % 1_000_000);
 const random = randomFrom(seed);
 
 const data = mkdtempSync(join(tmpdir(), 'faults-'));
-const cluster = newCluster(3, 15_000);
+const cluster = createClusterConfig(3, 15_000);
 const processes = processesOf(cluster, data);
 const nodes = ['A', 'B', 'C', 'D'];
 

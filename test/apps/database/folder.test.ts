@@ -4,24 +4,24 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import { mock } from 'node:test';
 import test from 'tape';
-import { newCluster } from '../../../apps/cli/database/cluster.ts';
-import { lineOf, readDisk } from '../../../apps/database/disk-format.ts';
-import { openFolder, ownerOf } from '../../../apps/database/folder.ts';
-import { Recorder } from '../../../apps/database/record.ts';
+import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
+import { formatDiskLine, parseDiskFile } from '../../../apps/database/disk-format.ts';
+import { openNodeFolder, computeDiskOwner } from '../../../apps/database/folder.ts';
+import { NodeRecorder } from '../../../apps/database/record.ts';
 import { canonical } from '../../../lib/node/canonical.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { emptyFolder, filesIn, releasedFolder } from './folders.ts';
 import { longTest } from '../../tiers.ts';
 
-const cluster = newCluster(3, 8000);
-const [a, b] = [ownerOf('A', cluster), ownerOf('B', cluster)];
+const cluster = createClusterConfig(3, 8000);
+const [a, b] = [computeDiskOwner('A', cluster), computeDiskOwner('B', cluster)];
 const diskIn = (data: string) => join(data, 'A', 'disk.log');
 
 /** A and B have each made four writes. */
 function usedFolder(t: test.Test): string {
   const data = emptyFolder(t);
   for (const owner of [a, b]) {
-    const disk = openFolder(data, owner);
+    const disk = openNodeFolder(data, owner);
     for (const currentTerm of [1, 2, 3, 4]) disk.write([{ currentTerm }]);
   }
   return data;
@@ -42,7 +42,7 @@ function refuses(t: test.Test, data: string, says: RegExp, owner = a): string {
   const before = filesIn(data);
   let message = '';
   try {
-    openFolder(data, owner);
+    openNodeFolder(data, owner);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     ({ message } = error);
@@ -79,7 +79,7 @@ const faults: [what: string, cause: (data: string) => void, says: RegExp][] = [
   ['has no line feeds', withoutBreaks, /disk.log:1: the checksum does not match/],
   [
     'is from a later version',
-    changed((lines) => lines.with(0, lineOf({ version: 4, ...a, first: 1 }))),
+    changed((lines) => lines.with(0, formatDiskLine({ version: 4, ...a, first: 1 }))),
     /format version 4.*Update/,
   ],
   [
@@ -101,41 +101,44 @@ for (const [what, cause, says] of faults) {
 test('a folder of another cluster is refused, until someone says that only the secret has changed', (t) => {
   const data = usedFolder(t);
   t.deepEqual(
-    ownerOf('A', { ...newCluster(5, 9000), secret: cluster.secret }),
+    computeDiskOwner('A', { ...createClusterConfig(5, 9000), secret: cluster.secret }),
     a,
     'with other nodes',
   );
-  const other = ownerOf('A', newCluster(3, 8000));
+  const other = computeDiskOwner('A', createClusterConfig(3, 8000));
   const message = refuses(t, data, /belongs to another cluster/, other);
   const [, line = '', file = ''] = /add the line (\w+) to (.*)\.$/.exec(message) ?? [];
   fs.writeFileSync(file, `${line}\r\n`);
-  t.equal(openFolder(data, other).saved?.currentTerm, 4);
+  t.equal(openNodeFolder(data, other).saved?.currentTerm, 4);
   fs.rmSync(file);
-  t.equal(openFolder(data, other).saved?.currentTerm, 4, 'it is needed only once');
+  t.equal(openNodeFolder(data, other).saved?.currentTerm, 4, 'it is needed only once');
   t.end();
 });
 
 test('a write that a crash has torn, or that a lying disk has lost, is no reason to refuse', (t) => {
   const data = usedFolder(t);
-  const disk = openFolder(data, a);
+  const disk = openNodeFolder(data, a);
   disk.isFull = true;
   t.throws(() => disk.write([{ currentTerm: 5 }]), /ENOSPC/);
-  openFolder(data, a, true).write([{ currentTerm: 6 }]);
-  t.equal(openFolder(data, a).saved?.currentTerm, 4);
+  openNodeFolder(data, a, true).write([{ currentTerm: 6 }]);
+  t.equal(openNodeFolder(data, a).saved?.currentTerm, 4);
   t.end();
 });
 
 longTest('a compacted disk keeps its owner and its numbers', (t) => {
   const data = usedFolder(t);
-  const disk = openFolder(data, a);
+  const disk = openNodeFolder(data, a);
   disk.write([{ log: { from: 1, entries: [{ term: 4, command: 'x'.repeat(8_000_000) }] } }]);
   disk.write([{ currentTerm: 5 }]);
-  const { header, last } = readDisk(fs.readFileSync(diskIn(data)), '');
+  const { header, last } = parseDiskFile(fs.readFileSync(diskIn(data)), '');
   t.deepEqual([header, last], [{ version: 3, ...a, first: 5 }, 6]);
   // Without its header, it is what the released version left after a compaction.
   changed((lines) => lines.slice(1))(data);
   fs.rmSync(join(data, 'A.receipt'));
-  t.deepEqual([openFolder(data, a).lines, openFolder(data, a).saved?.log?.lastIndex], [6, 1]);
+  t.deepEqual(
+    [openNodeFolder(data, a).lastLineNumber, openNodeFolder(data, a).saved?.log?.lastIndex],
+    [6, 1],
+  );
   t.end();
 });
 
@@ -143,22 +146,22 @@ longTest('a released folder is migrated whole, wherever a crash interrupts that'
   for (const call of ['writeSync', 'fsyncSync', 'renameSync'] as const) {
     for (let nth = 0, hasCrashed = true; hasCrashed; nth++) {
       const data = releasedFolder(t);
-      const expected = canonical(readDisk(fs.readFileSync(diskIn(data)), '').saved);
+      const expected = canonical(parseDiskFile(fs.readFileSync(diskIn(data)), '').saved);
       hasCrashed = false;
       mock.method(fs, call).mock.mockImplementationOnce(() => {
         hasCrashed = true;
         throw new Error('crash');
       }, nth);
       try {
-        openFolder(data, a);
+        openNodeFolder(data, a);
       } catch (error) {
         if (!hasCrashed) throw error;
       } finally {
         mock.reset();
       }
-      const { saved } = openFolder(data, a);
+      const { saved } = openNodeFolder(data, a);
       t.ok(canonical(saved) === expected && saved?.log?.lastIndex === 6, `${call} ${nth}`);
-      t.equal(readDisk(fs.readFileSync(diskIn(data)), '').header?.node, 'A');
+      t.equal(parseDiskFile(fs.readFileSync(diskIn(data)), '').header?.node, 'A');
     }
   }
   t.end();
@@ -179,16 +182,16 @@ test('nothing is lost if the system takes only a few bytes at a time', (t) => {
   const { writeSync } = fs;
   t.teardown(() => mock.reset());
   const step = { event: { type: 'ElectionTimeout' }, line: 1, safe: 1, effects: 0 } as const;
-  const recorder = new Recorder(join(data, 'record.jsonl'));
+  const recorder = new NodeRecorder(join(data, 'record.jsonl'));
   recorder.note(step);
   mock.method(fs, 'writeSync', (file, bytes, offset = 0, length = bytes.length, at = null) =>
     writeSync(file, Buffer.from(bytes), offset, Math.min(length, 7), at),
   );
   recorder.write();
-  openFolder(data, a);
+  openNodeFolder(data, a);
   mock.reset();
   t.deepEqual(JSON.parse(fs.readFileSync(join(data, 'record.jsonl'), 'utf8')).event, step.event);
-  t.doesNotThrow(() => openFolder(data, a));
+  t.doesNotThrow(() => openNodeFolder(data, a));
   t.end();
 });
 
@@ -197,7 +200,7 @@ test('the parent of each new folder is synced', { skip: process.platform === 'wi
   const synced: number[] = [];
   t.teardown(() => mock.reset());
   mock.method(fs, 'fsyncSync', (file) => synced.push(fs.fstatSync(file).ino));
-  openFolder(join(parent, 'data'), a);
+  openNodeFolder(join(parent, 'data'), a);
   mock.reset();
   for (const folder of ['.', 'data', 'data/A']) {
     t.ok(synced.includes(fs.statSync(join(parent, folder)).ino), folder);

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { Test } from 'tape';
-import { isLitter } from '../../../apps/grader/intake/items.ts';
+import { isJunkFile } from '../../../apps/grader/intake/items.ts';
 
 export function emptyFolder(t: Test): string {
   const data = mkdtempSync(join(tmpdir(), 'folder-'));
@@ -17,7 +17,7 @@ export function emptyFolder(t: Test): string {
 export const filesIn = (folder: string): Map<string, Buffer> =>
   new Map(
     readdirSync(folder, { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile() && !isLitter(entry))
+      .filter((entry) => entry.isFile() && !isJunkFile(entry))
       .map(({ parentPath, name }) => join(parentPath, name))
       .sort()
       .map((path) => [relative(folder, path), readFileSync(path)]),

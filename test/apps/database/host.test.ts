@@ -7,7 +7,7 @@ import { elect } from '../../../chapters/08-persistence/scenarios/lead.ts';
 import { database } from '../../../chapters/13-database/database.ts';
 import { DiskFile } from '../../../apps/database/disk.ts';
 import { Host } from '../../../apps/database/host.ts';
-import { Recorder } from '../../../apps/database/record.ts';
+import { NodeRecorder } from '../../../apps/database/record.ts';
 import type { RaftNode, Write } from '../../../lib/node/contract.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { emptyFolder } from './folders.ts';
@@ -38,7 +38,7 @@ test('a leader sends a command while it writes it, and sends all that wait in on
   disk.write([{ currentTerm: 1 }, { log: { from: 1, entries: [{ term: 1, command: 'no-op' }] } }]);
   const host = new Host(timeless, run.stateOf('A'), {
     disk,
-    recorder: new Recorder(join(folder, 'record.jsonl')),
+    recorder: new NodeRecorder(join(folder, 'record.jsonl')),
     changed: () => undefined,
     answer: ({ command }) => happened.push(`${command} answered`),
     send(message) {

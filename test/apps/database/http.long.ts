@@ -10,15 +10,15 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
-import { newCluster } from '../../../apps/cli/database/cluster.ts';
+import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { Client } from '../../../apps/database/client.ts';
-import { readable } from '../../../apps/database/commands.ts';
+import { unescapeForDisplay } from '../../../apps/database/commands.ts';
 import { port, processesOf } from './clusters.ts';
 
 const data = mkdtempSync(join(tmpdir(), 'http-'));
 // With a single voter, a busy machine causes no elections.
-const cluster = newCluster(1, port);
+const cluster = createClusterConfig(1, port);
 const processes = processesOf(cluster, data);
 const client = new Client(() => processes.urls());
 
@@ -138,8 +138,8 @@ test('the key __proto__ of an older folder keeps its value', async (t) => {
 });
 
 test('text is shown as it was written, unless that would change a command', (t) => {
-  t.equal(readable('caf%C3%A9=a%20b%2Fc'), 'café=a b/c');
-  t.equal(readable('x=a%20if%20x%3D1'), 'x=a%20if x%3D1');
-  t.equal(readable('x=%1B%C2%9B%20a'), 'x=%1B%C2%9B a', 'a terminal would obey these');
+  t.equal(unescapeForDisplay('caf%C3%A9=a%20b%2Fc'), 'café=a b/c');
+  t.equal(unescapeForDisplay('x=a%20if%20x%3D1'), 'x=a%20if x%3D1');
+  t.equal(unescapeForDisplay('x=%1B%C2%9B%20a'), 'x=%1B%C2%9B a', 'a terminal would obey these');
   t.end();
 });

@@ -4,11 +4,11 @@ import test from 'tape';
 import { piecesOf } from '../../../chapters/10-snapshots/state.ts';
 import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
 import { limitedDatabase, maxMessageBytes } from '../../../apps/database/limits.ts';
-import { earlierMaxSessions } from '../../../apps/database/store.ts';
+import { legacyMaxSessions } from '../../../apps/database/store.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import type { Message, NodeEvent } from '../../../lib/node/contract.ts';
 import { changesSince } from '../../../lib/node/table.ts';
-import { mustHold } from '../../../lib/chapter/scenario.ts';
+import { listChapterProperties } from '../../../lib/chapter/scenario.ts';
 import { longTest } from '../../tiers.ts';
 
 const ids = ['A', 'B', 'C'];
@@ -95,14 +95,14 @@ longTest(
   (t) => {
     const { stateOf, away, write, beat } = cluster();
     away.add('C');
-    for (let number = 0; number < earlierMaxSessions + 5; number++) {
+    for (let number = 0; number < legacyMaxSessions + 5; number++) {
       write('x=1', { client: `c${number}`, sequence: 1 });
       if (number === 500) write('x=2', { client: 'c0', sequence: 2 });
     }
     away.clear();
     beat(2);
     const { sessions } = stateOf('A');
-    t.equal(Object.keys(sessions).length, earlierMaxSessions);
+    t.equal(Object.keys(sessions).length, legacyMaxSessions);
     t.deepEqual(
       ['c0', 'c5', 'c6'].map((client) => client in sessions),
       [true, false, true],
@@ -143,7 +143,11 @@ test('a snapshot has the pieces of the chapter, but a chunk reads only its own',
 });
 
 longTest('every property holds with faults and large values', (t) => {
-  const run = new Run(limitedDatabase, { nodes: ids, seed: 1, properties: mustHold(chapter) });
+  const run = new Run(limitedDatabase, {
+    nodes: ids,
+    seed: 1,
+    properties: listChapterProperties(chapter),
+  });
   for (let number = 0; number < 150; number++) {
     const id = ids.find((each) => run.stateOf(each).role === 'leader');
     if (id) run.request(id, `k${number % 9}=${number}${value.slice(0, 40_000)}`);

@@ -5,9 +5,9 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { lockFolder } from '../../../apps/database/folder.ts';
+import { lockNodeFolder } from '../../../apps/database/folder.ts';
 import { tryLock } from '../../../apps/database/lock.ts';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { emptyFolder } from './folders.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -29,7 +29,7 @@ longTest('a paused process keeps its lock, and a killed one leaves nothing behin
   const folder = emptyFolder(t);
   const script = `require('./apps/database/lock.ts').tryLock(process.argv[1]).then(console.log); process.stdin.resume()`;
   const child = spawn(process.execPath, ['--require', 'tsx/cjs', '-e', script, folder], {
-    cwd: root,
+    cwd: packageRoot,
   });
   t.teardown(() => void child.kill('SIGKILL'));
   await once(child.stdout, 'data');
@@ -45,8 +45,8 @@ longTest('a paused process keeps its lock, and a killed one leaves nothing behin
 
 test('a node that does not start leaves no empty folder', async (t) => {
   const data = emptyFolder(t);
-  const unlock = await lockFolder(data, 'A');
-  t.match(await lockFolder(data, 'A').then(String, String), /is in use/);
+  const unlock = await lockNodeFolder(data, 'A');
+  t.match(await lockNodeFolder(data, 'A').then(String, String), /is in use/);
   unlock();
   t.deepEqual(fs.readdirSync(data), []);
 });

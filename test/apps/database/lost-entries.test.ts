@@ -4,7 +4,7 @@ import test from 'tape';
 import { elect } from '../../../chapters/08-persistence/scenarios/lead.ts';
 import type { MembershipState } from '../../../chapters/11-membership/state.ts';
 import { limitedDatabase } from '../../../apps/database/limits.ts';
-import { LostEntries } from '../../../apps/database/lost-entries.ts';
+import { LostEntryDetector } from '../../../apps/database/lost-entries.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { isMessage } from '../../../lib/node/contract.ts';
@@ -19,7 +19,7 @@ function watched(seed: number, forgetful?: string) {
   const watchers = new Map(
     nodes.map((id) => [
       id,
-      new LostEntries(
+      new LostEntryDetector(
         () => states.get(id)!,
         (text) => said.push(text),
       ),
@@ -75,7 +75,7 @@ test('a follower that has lost entries is named once, and gets only heartbeats u
 test('a rejection proves a loss only if its round began after the acknowledgment had arrived', (t) => {
   const { run } = watched(1);
   const leader = { ...(run.stateOf('A') as MembershipState), round: 5 };
-  const lost = new LostEntries(
+  const lost = new LostEntryDetector(
     () => leader,
     () => undefined,
   );

@@ -6,7 +6,7 @@ import { connect as connectTo, createServer, Socket } from 'node:net';
 import { mock } from 'node:test';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import test from 'tape';
-import { Peers } from '../../../apps/database/peers.ts';
+import { PeerConnections } from '../../../apps/database/peers.ts';
 import { longTest } from '../../tiers.ts';
 
 const message = { type: 'RequestVote', from: 'A', to: 'B', term: 1 };
@@ -16,7 +16,7 @@ const ours = { applyVersion: 1, isOwn: false };
 function peersOf(id: string, port: number, version = ours, warn = () => {}) {
   const address = { host: '127.0.0.1', port };
   const node = { clients: address, peers: address };
-  return new Peers(
+  return new PeerConnections(
     id,
     { voters: ['A', 'B'], nodes: { A: node, B: node }, secret: 'ours' },
     1,
@@ -63,7 +63,7 @@ async function until(isDone, meanwhile = () => {}) {
   }
 }
 
-const sendUntil = (peers: Peers, isDone) => until(isDone, () => peers.send(message));
+const sendUntil = (peers: PeerConnections, isDone) => until(isDone, () => peers.send(message));
 
 async function listening(t, server, port = 0) {
   const sockets: Socket[] = [];

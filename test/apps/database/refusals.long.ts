@@ -2,7 +2,7 @@
 
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
-import type { Processes } from '../../../apps/database/processes.ts';
+import type { ClusterProcesses } from '../../../apps/database/processes.ts';
 import { logOf } from '../../../lib/node/log.ts';
 import { withCluster } from './clusters.ts';
 import { emptyFolder } from './folders.ts';
@@ -15,7 +15,7 @@ async function put(url: string, body: string) {
 }
 
 /** Kills both followers, has the leader append Ann's write, and waits until it has stepped down. */
-async function strandWrite(processes: Processes) {
+async function strandWrite(processes: ClusterProcesses) {
   for (;;) {
     const { id } = await processes.leader(60_000);
     const followers = nodes.filter((node) => node !== id);

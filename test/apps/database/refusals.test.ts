@@ -4,9 +4,9 @@
 import { EventEmitter, once } from 'node:events';
 import { createServer } from 'node:http';
 import test from 'tape';
-import { adapted } from '../../../apps/database/adapter.ts';
+import { adaptToDatabase } from '../../../apps/database/adapter.ts';
 import { Host } from '../../../apps/database/host.ts';
-import { Front } from '../../../apps/database/http.ts';
+import { HttpApi } from '../../../apps/database/http.ts';
 import { limitedDatabase } from '../../../apps/database/limits.ts';
 import figure2 from '../../plain/figure-2.ts';
 
@@ -27,7 +27,7 @@ async function clusterOf(t, node) {
     },
   };
   const host = new Host(timeless, states.A, {
-    disk: { lines: 0, write() {} },
+    disk: { lastLineNumber: 0, write() {} },
     recorder: { note() {}, write: () => batches.emit('handled') },
     changed() {},
     send: (message) => inFlight.push(message),
@@ -41,7 +41,7 @@ async function clusterOf(t, node) {
   const clients = { host: '127.0.0.1', port: server.address().port };
   const cluster = { voters: ids, nodes: Object.fromEntries(ids.map((id) => [id, { clients }])) };
   const peers = { life: 1, refusals: new Map() };
-  const front = new Front('A', cluster, host, peers, {}, node === limitedDatabase);
+  const front = new HttpApi('A', cluster, host, peers, {}, node === limitedDatabase);
 
   async function step(id, event) {
     if (id === 'A') {
@@ -132,7 +132,7 @@ test('a node that refuses a write after appending it is not believed', async (t)
 });
 
 test('without sessions, each attempt gets the result of its own entry', async (t) => {
-  const { step, settle, send } = await clusterOf(t, adapted(figure2));
+  const { step, settle, send } = await clusterOf(t, adaptToDatabase(figure2));
 
   const first = await send('PUT', `/x?if=1&${ann}`, '2');
   const between = await send('PUT', '/x', '1');

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { clients } from '../../../chapters/09-clients/clients.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { withCluster } from './clusters.ts';
 import { emptyFolder, releasedFolder } from './folders.ts';
 
@@ -37,7 +37,7 @@ test('a released cluster goes on, also after a node has got a new disk', slow, a
 
 test('the run of an own node is replayed with that node', slow, async (t) => {
   const data = emptyFolder(t);
-  const flags = ['--node', join(root, 'chapters/09-clients/clients.ts')];
+  const flags = ['--node', join(packageRoot, 'chapters/09-clients/clients.ts')];
   await withCluster(data, flags, async (processes, client) => {
     await client.set('x', '1');
     await processes.crash((await processes.leader()).id);

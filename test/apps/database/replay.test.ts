@@ -6,7 +6,7 @@ import test from 'tape';
 import { latestRulesRevision } from '../../../compat/revisions.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { limitedDatabase } from '../../../apps/database/limits.ts';
-import { maxRecordBytes, Recorder } from '../../../apps/database/record.ts';
+import { maxRecordBytes, NodeRecorder } from '../../../apps/database/record.ts';
 import { emptyFolder, releasedFolder } from './folders.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -87,7 +87,7 @@ longTest('a record that is too large for a string is replayed up to the limit', 
 test('a record does not grow beyond its limit, also after a restart', (t) => {
   const path = join(emptyFolder(t), 'record.jsonl');
   for (const _life of [1, 2]) {
-    const recorder = new Recorder(path, 1000);
+    const recorder = new NodeRecorder(path, 1000);
     for (let line = 0; line < 100; line++) {
       recorder.note({ event: { type: 'ElectionTimeout' }, line, safe: line, effects: 0 });
       recorder.write();

@@ -3,15 +3,15 @@
 import fs from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { newCluster } from '../../../apps/cli/database/cluster.ts';
+import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
-import { lineOf } from '../../../apps/database/disk-format.ts';
-import { ownerOf } from '../../../apps/database/folder.ts';
+import { formatDiskLine } from '../../../apps/database/disk-format.ts';
+import { computeDiskOwner } from '../../../apps/database/folder.ts';
 import { port, processesOf, withProcesses } from './clusters.ts';
 import { emptyFolder } from './folders.ts';
 
 // With a single voter, a busy machine causes no elections.
-const cluster = newCluster(1, port);
+const cluster = createClusterConfig(1, port);
 
 function withNode(data, use) {
   const processes = processesOf(cluster, data);
@@ -65,8 +65,8 @@ test('a folder of version 2 above the size opens, refuses to grow, and accepts d
   fs.mkdirSync(join(data, 'A'));
   fs.writeFileSync(
     join(data, 'A/disk.log'),
-    lineOf({ version: 2, ...ownerOf('A', cluster), first: 1 }) +
-      lineOf([1, { currentTerm: 1, votedFor: 'A', snapshot, log }]),
+    formatDiskLine({ version: 2, ...computeDiskOwner('A', cluster), first: 1 }) +
+      formatDiskLine([1, { currentTerm: 1, votedFor: 'A', snapshot, log }]),
   );
   await withNode(data, async (ask, client) => {
     t.equal(await client.get('logged'), '1');

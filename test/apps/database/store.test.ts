@@ -1,21 +1,27 @@
 // The store and its sessions stay within their limits, and entries from before the limits give the state that they always gave.
 
 import test from 'tape';
-import { deleted, full, noSession, register, useLimits } from '../../../apps/database/commands.ts';
+import {
+  deletedMarker,
+  storeFullResult,
+  noSessionResult,
+  buildRegisterCommand,
+  useLimitsCommand,
+} from '../../../apps/database/commands.ts';
 import { SessionTable } from '../../../apps/database/session-table.ts';
 import {
-  earlierMaxSessions,
+  legacyMaxSessions,
   maxSessions,
   maxStoreBytes,
-  resultFrom,
-  Store,
+  restoreHashedResult,
+  LimitedStore,
 } from '../../../apps/database/store.ts';
 import { changesSince } from '../../../lib/node/table.ts';
 import { longTest } from '../../tiers.ts';
 
 function storeOf(machine = {}, isLimited = true) {
-  const store = new Store({ machine, sessions: {} });
-  if (isLimited) store.executeOnce({ command: useLimits });
+  const store = new LimitedStore({ machine, sessions: {} });
+  if (isLimited) store.executeOnce({ command: useLimitsCommand });
   return store;
 }
 
@@ -27,7 +33,7 @@ function othersWrite(store, count, prefix = 'c') {
 }
 
 const restarted = ({ machine, sessions }) =>
-  new Store(JSON.parse(JSON.stringify({ machine, sessions: sessions.asRecord() })));
+  new LimitedStore(JSON.parse(JSON.stringify({ machine, sessions: sessions.asRecord() })));
 
 /** A million bytes for each key, with what a key counts besides its text. */
 const large = 'v'.repeat(1_000_000 - 404);
@@ -53,11 +59,14 @@ longTest(
 
 longTest('a registered client is refused once its session is gone', (t) => {
   const [store, name] = [storeOf(), `session-${'0'.repeat(32)}`];
-  t.equal(write(store, 'x=1', name), noSession, 'or before it exists');
-  write(store, register(name), 'front');
+  t.equal(write(store, 'x=1', name), noSessionResult, 'or before it exists');
+  write(store, buildRegisterCommand(name), 'front');
   t.equal(write(store, 'x=1', name), '1');
   othersWrite(store, maxSessions);
-  t.deepEqual([write(store, 'x=1', name), write(store, 'x=2', name, 2)], [noSession, noSession]);
+  t.deepEqual(
+    [write(store, 'x=1', name), write(store, 'x=2', name, 2)],
+    [noSessionResult, noSessionResult],
+  );
   t.equal(store.machine.x, 'other');
   t.end();
 });
@@ -65,7 +74,7 @@ longTest('a registered client is refused once its session is gone', (t) => {
 test('entries from before the limits are executed as they were then', (t) => {
   const store = storeOf(megabytes(100), false);
   t.equal(write(store, 'x=ann', 'ann'), 'ann', 'beyond the size');
-  othersWrite(store, earlierMaxSessions);
+  othersWrite(store, legacyMaxSessions);
   write(store, 'x=ann', 'ann');
   t.equal(store.machine.x, 'ann', 'and twice');
   t.end();
@@ -74,24 +83,24 @@ test('entries from before the limits are executed as they were then', (t) => {
 test('a session does not keep a long value, and a retry still gets it', (t) => {
   const store = storeOf({}, false);
   write(store, `x=${large}`, 'ann');
-  store.executeOnce({ command: useLimits });
+  store.executeOnce({ command: useLimitsCommand });
   write(store, `y=${large}`, 'ben');
   t.ok(JSON.stringify(store.sessions.asRecord()).length < 300);
-  t.ok(resultFrom(write(store, `x=${large}`, 'ann'), `x=${large}`) === large);
+  t.ok(restoreHashedResult(write(store, `x=${large}`, 'ann'), `x=${large}`) === large);
   t.end();
 });
 
 test('a write beyond the size is refused, also when it is sent again after there is room', (t) => {
   const store = storeOf(megabytes(maxStoreBytes / 1e6 - 1));
   const { machine } = store;
-  t.equal(write(store, `last=${large}v`, 'ann'), full);
-  t.notEqual(write(store, `fits=${large}`, 'ben'), full);
-  t.equal(write(store, 'x=', 'ben', 2), full);
+  t.equal(write(store, `last=${large}v`, 'ann'), storeFullResult);
+  t.notEqual(write(store, `fits=${large}`, 'ben'), storeFullResult);
+  t.equal(write(store, 'x=', 'ben', 2), storeFullResult);
   t.equal(changesSince(machine, store.machine)?.length, 1, 'a refusal does not copy the store');
-  write(store, `k100=${deleted}`, 'ben', 3);
+  write(store, `k100=${deletedMarker}`, 'ben', 3);
   t.equal(write(store, 'x=1', 'ben', 4), '1');
-  write(store, `k101=${deleted}`, 'ben', 5);
-  t.equal(write(store, `last=${large}v`, 'ann'), full);
+  write(store, `k101=${deletedMarker}`, 'ben', 5);
+  t.equal(write(store, `last=${large}v`, 'ann'), storeFullResult);
   t.end();
 });
 
@@ -101,13 +110,13 @@ test('a store above the size can only shrink', (t) => {
     [
       'x=1',
       'k100=short',
-      `k101=${deleted}`,
+      `k101=${deletedMarker}`,
       'x=1',
-      `k102=${deleted}`,
-      `k103=${deleted}`,
+      `k102=${deletedMarker}`,
+      `k103=${deletedMarker}`,
       'x=1',
     ].map((command, place) => write(store, command, 'ann', place + 1)),
-    [full, 'short', deleted, full, deleted, deleted, '1'],
+    [storeFullResult, 'short', deletedMarker, storeFullResult, deletedMarker, deletedMarker, '1'],
   );
   t.end();
 });
@@ -115,7 +124,7 @@ test('a store above the size can only shrink', (t) => {
 test('deleted keys do not pile up, and a restart does not change when they go', (t) => {
   const remove = (store, from, to) => {
     for (let key = from; key < to; key++)
-      store.executeOnce({ command: `${key}${'k'.repeat(100_000)}=${deleted}` });
+      store.executeOnce({ command: `${key}${'k'.repeat(100_000)}=${deletedMarker}` });
     return Object.keys(store.machine).length;
   };
   const store = storeOf({ kept: '1' });

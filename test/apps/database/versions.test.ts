@@ -6,19 +6,23 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import test from 'tape';
-import { deleted, register, useLimits } from '../../../apps/database/commands.ts';
-import { Front } from '../../../apps/database/http.ts';
+import {
+  deletedMarker,
+  buildRegisterCommand,
+  useLimitsCommand,
+} from '../../../apps/database/commands.ts';
+import { HttpApi } from '../../../apps/database/http.ts';
 import { limitedDatabase } from '../../../apps/database/limits.ts';
 import { keepsAllSessions } from '../../../compat/unlimited-sessions.ts';
 import { applyVersion } from '../../../apps/database/versions.ts';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { longTest } from '../../tiers.ts';
 
 /** What each version makes of the logs below. Add a line for a new version, and never change one. */
 const outcomes = { 1: '23c90f6368978f61' };
 
 /** The code of the store, when somebody last decided whether it needs a new version. */
-const reviewedCode = 'a5651996012f5d78';
+const reviewedCode = '08dafe97e2f56df8';
 
 const hashOf = (text) => createHash('sha256').update(text).digest('hex').slice(0, 16);
 
@@ -36,11 +40,11 @@ function* longLog() {
   }
   yield { command: 'x=-1' };
   for (const count of [999, 1000]) yield* crowd(count);
-  yield* [{ command: useLimits }, { ...ann(register(session), 1001) }];
+  yield* [{ command: useLimitsCommand }, { ...ann(buildRegisterCommand(session), 1001) }];
   for (const count of [1002, 50_000]) yield* crowd(count);
   const large = 'v'.repeat(1_000_000);
   for (let key = 0; key < 101; key++) yield { command: `${key}=${large}` };
-  for (let key = 0; key < 12; key++) yield { command: `${key}${large}=${deleted}` };
+  for (let key = 0; key < 12; key++) yield { command: `${key}${large}=${deletedMarker}` };
 }
 
 function outcomeOf(commands) {
@@ -75,7 +79,7 @@ test('somebody has decided whether the code of the store needs a new version', (
     'apps/database/commands.ts',
     'lib/node/key-value.ts',
   ]
-    .map((file) => readFileSync(join(root, file), 'utf8'))
+    .map((file) => readFileSync(join(packageRoot, file), 'utf8'))
     .join('')
     .replace(/^\s*(\/\/|\/\*|\*).*$/gm, '')
     .replace(/\s/g, '');
@@ -96,7 +100,7 @@ longTest('no client is sent to a leader that is refused, and the status says why
   t.teardown(() => server.close().closeAllConnections());
   const clients = { host: '127.0.0.1', port: server.address().port };
   const cluster = { voters: ['A', 'B'], nodes: { A: { clients, peers: clients } } };
-  const front = new Front('B', cluster, host, peers, {}, true);
+  const front = new HttpApi('B', cluster, host, peers, {}, true);
   const get = (path) => fetch(`http://127.0.0.1:${clients.port}/${path}`, { redirect: 'manual' });
   t.equal((await get('x')).status, 307);
   peers.refusals.set('A', 'B refuses A.');

@@ -1,11 +1,11 @@
 // What is said about a trace is what the trace shows: no invented cause, and no false alarm.
 
 import test from 'tape';
-import { judgeTraces } from '../../../apps/etcd-logs/merge.ts';
-import { logPage } from '../../../apps/etcd-logs/page.ts';
-import { Story } from '../../../apps/etcd-logs/story.ts';
-import { summarizeEtcdLogs } from '../../../apps/etcd-logs/summary.ts';
-import { traceOf } from '../../../apps/etcd-logs/trace.ts';
+import { checkEtcdTraces } from '../../../apps/etcd-logs/merge.ts';
+import { renderLogReportPage } from '../../../apps/etcd-logs/page.ts';
+import { KeyEventCollector } from '../../../apps/etcd-logs/key-events.ts';
+import { summarizeEtcdTraces } from '../../../apps/etcd-logs/summary.ts';
+import { buildTraceFromKeyEvents } from '../../../apps/etcd-logs/trace.ts';
 import { judged, linesIn, sourceOf, textOf } from './logs.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -54,7 +54,7 @@ const beginning = [
 
 async function whyAfter(...lines: string[]) {
   const { timeline } = await judged([...beginning, ...lines]);
-  return timeline.reigns.map((reign) => timeline.why(reign)).at(-1) ?? '';
+  return timeline.leaderships.map((reign) => timeline.describeElectionCause(reign)).at(-1) ?? '';
 }
 
 test('a leader without events during an election was silent', async (t) => {
@@ -123,9 +123,9 @@ test('only a node that was removed may come back with an empty disk', async (t) 
 });
 
 test('a page shows a split network that a node joins later', async (t) => {
-  const story = new Story();
+  const story = new KeyEventCollector();
   const report = await judged([...linesIn('split'), event(6, 'InitState', 'Follower', 0)], story);
-  t.match(logPage('log', [], traceOf(story, report, 'log')), /<svg/);
+  t.match(renderLogReportPage('log', [], buildTraceFromKeyEvents(story, report, 'log')), /<svg/);
 });
 
 test("zap's console format is read, and its other lines are no damage", async (t) => {
@@ -149,11 +149,11 @@ function byNode(name: string, hasTimes: boolean): string[][] {
 }
 
 async function told(files: readonly (readonly string[])[]) {
-  const { report } = await judgeTraces(
+  const { report } = await checkEtcdTraces(
     files.map((lines, index) => sourceOf(`n${index + 1}`, lines)),
     true,
   );
-  return textOf(summarizeEtcdLogs(report));
+  return textOf(summarizeEtcdTraces(report));
 }
 
 test('the files of several nodes are merged, and lines keep their own numbers', async (t) => {

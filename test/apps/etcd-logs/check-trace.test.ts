@@ -1,20 +1,21 @@
 // Logs of etcd's Raft library: what breaks a property is found, and nothing else is.
 
 import test from 'tape';
-import type { Report } from '../../../apps/etcd-logs/check-trace.ts';
-import { summarizeEtcdLogs } from '../../../apps/etcd-logs/summary.ts';
+import type { LogCheckReport } from '../../../apps/etcd-logs/check-trace.ts';
+import { summarizeEtcdTraces } from '../../../apps/etcd-logs/summary.ts';
 import { judged, linesIn } from './logs.ts';
 import { longTest } from '../../tiers.ts';
 
-const broken = ({ violations }: Report): readonly string[] =>
+const broken = ({ violations }: LogCheckReport): readonly string[] =>
   [...violations.values()].map(
     ({ property, earlier, later }) =>
       `${property}: line ${earlier.step}: ${earlier.says}; line ${later.step}: ${later.says}`,
   );
 
-const leadersIn = ({ timeline }: Report): readonly string[] =>
-  timeline.reigns.map(
-    (reign) => `${reign.leader.term} ${reign.leader.node}: ${timeline.why(reign)}`,
+const leadersIn = ({ timeline }: LogCheckReport): readonly string[] =>
+  timeline.leaderships.map(
+    (reign) =>
+      `${reign.leader.term} ${reign.leader.node}: ${timeline.describeElectionCause(reign)}`,
   );
 
 test('a leader that is killed is followed by another one', async (t) => {
@@ -37,7 +38,7 @@ test('a leader that is cut off is followed by another one', async (t) => {
 
 test('two leaders of one term are found, and the vote that led to them', async (t) => {
   const report = await judged(linesIn('two-leaders'));
-  const [first, second] = summarizeEtcdLogs(report);
+  const [first, second] = summarizeEtcdTraces(report);
   t.equal(first?.heading, 'Broken: Election Safety (§5.2, Fig. 3)');
   t.deepEqual(first?.lines, [
     ['line 59', 'N3 leads term 1'],
@@ -60,7 +61,7 @@ longTest('damaged and missing lines hide nothing else, and accuse nobody', async
   const report = await judged(damaged);
   t.deepEqual(broken(report), []);
   t.deepEqual(
-    report.timeline.reigns.map(({ leader }) => leader.node),
+    report.timeline.leaderships.map(({ leader }) => leader.node),
     ['N4', 'N3'],
   );
   t.equal(report.unreadableCount, 48);

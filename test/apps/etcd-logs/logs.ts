@@ -3,18 +3,18 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { etcdReader } from '../../../apps/etcd-logs/etcd.ts';
-import type { Report } from '../../../apps/etcd-logs/check-trace.ts';
-import { judge } from '../../../apps/etcd-logs/check-trace.ts';
-import { factsIn } from '../../../apps/etcd-logs/ordinary/facts.ts';
-import { ordinarySummaryOf } from '../../../apps/etcd-logs/ordinary/summary.ts';
-import type { Source } from '../../../lib/lines.ts';
-import type { Story } from '../../../apps/etcd-logs/story.ts';
-import type { Section } from '../../../lib/terminal/section.ts';
-import { root } from '../../../lib/root.ts';
+import { createEtcdTraceReader } from '../../../apps/etcd-logs/trace-reader.ts';
+import type { LogCheckReport } from '../../../apps/etcd-logs/check-trace.ts';
+import { checkEventLog } from '../../../apps/etcd-logs/check-trace.ts';
+import { readServerLogs } from '../../../apps/etcd-logs/server-logs/facts.ts';
+import { summarizeServerLogs } from '../../../apps/etcd-logs/server-logs/summary.ts';
+import type { LineSource } from '../../../lib/lines.ts';
+import type { KeyEventCollector } from '../../../apps/etcd-logs/key-events.ts';
+import type { SummarySection } from '../../../lib/terminal/section.ts';
+import { packageRoot } from '../../../lib/root.ts';
 
 export const linesIn = (name: string): readonly string[] =>
-  gunzipSync(readFileSync(join(root, `docs/etcd-logs/${name}.ndjson.gz`)))
+  gunzipSync(readFileSync(join(packageRoot, `docs/etcd-logs/${name}.ndjson.gz`)))
     .toString()
     .trimEnd()
     .split('\n');
@@ -24,23 +24,25 @@ async function* atOnce(lines: readonly string[]) {
 }
 
 /** What a log shows that has these lines. */
-export const judged = (lines: readonly string[], story?: Story): Promise<Report> =>
-  judge(atOnce(lines), etcdReader(), story);
+export const judged = (
+  lines: readonly string[],
+  story?: KeyEventCollector,
+): Promise<LogCheckReport> => checkEventLog(atOnce(lines), createEtcdTraceReader(), story);
 
 /** A file that has these lines. */
-export const sourceOf = (name: string, lines: readonly string[]): Source => ({
+export const sourceOf = (name: string, lines: readonly string[]): LineSource => ({
   name,
   lines: () => atOnce(lines),
 });
 
 /** A summary as plain text, a line for each of its lines. */
-export const textOf = (summary: readonly Section[]): string =>
+export const textOf = (summary: readonly SummarySection[]): string =>
   summary
     .flatMap(({ heading, lines }) => [heading, ...lines.map((each) => each.join(' ').trim())])
     .join('\n');
 
 /** The summary of ordinary logs with these lines. In place of a link, it names the topic. */
 export async function toldOf(...files: (readonly string[])[]): Promise<string> {
-  const logs = await factsIn(files.map((lines, index) => sourceOf(`m${index}`, lines)));
-  return textOf(ordinarySummaryOf(logs, (topic) => ['lesson', topic]));
+  const logs = await readServerLogs(files.map((lines, index) => sourceOf(`m${index}`, lines)));
+  return textOf(summarizeServerLogs(logs, (topic) => ['lesson', topic]));
 }

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { kindOf } from '../../../apps/etcd-logs/kinds.ts';
+import { detectLogFileKind } from '../../../apps/etcd-logs/kinds.ts';
 import { sourceOf, toldOf } from './logs.ts';
 
 type Said = readonly [second: number, text: string];
@@ -167,7 +167,7 @@ test('the log of another system is named', async (t) => {
     'it is empty': '',
   };
   for (const [says, line] of Object.entries(logs)) {
-    const kind = await kindOf(sourceOf('log', [line]));
+    const kind = await detectLogFileKind(sourceOf('log', [line]));
     t.ok('says' in kind && kind.says.includes(says), says);
   }
 });

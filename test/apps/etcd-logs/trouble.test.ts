@@ -4,8 +4,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { filesUnder } from '../../../apps/website/markdown/files.ts';
-import { kindOf } from '../../../apps/etcd-logs/kinds.ts';
+import { listFilesRecursively } from '../../../apps/website/markdown/files.ts';
+import { detectLogFileKind } from '../../../apps/etcd-logs/kinds.ts';
 import { sourceOf, toldOf } from './logs.ts';
 
 const linesOf = (...path: string[]) =>
@@ -16,7 +16,9 @@ const linesOf = (...path: string[]) =>
 const caseOf = (name: string) => linesOf('cases', `${name}.txt`);
 
 const recorded = (run: string) =>
-  filesUnder(join(__dirname, 'recorded', run)).map((file) => linesOf('recorded', run, file));
+  listFilesRecursively(join(__dirname, 'recorded', run)).map((file) =>
+    linesOf('recorded', run, file),
+  );
 
 const at = (second: number, msg: string, fields = {}) =>
   JSON.stringify({
@@ -91,7 +93,7 @@ test('the temporary etcd of k3s is left out, but a cluster that an operator forc
 
 test("a member's journal is not taken for a client's", async (t) => {
   const lines = caseOf('k3s-member-called-client');
-  const kind = async (some: string[]) => (await kindOf(sourceOf('log', some))).is;
+  const kind = async (some: string[]) => (await detectLogFileKind(sourceOf('log', some))).is;
   t.equal(await kind(lines), 'ordinary');
   t.match(await toldOf(lines), /name no leader\.\n.*\n"prober detected unhealthy status"/);
   t.equal(await kind([lines[0], lines[3]]), 'quiet');

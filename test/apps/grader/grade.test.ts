@@ -3,30 +3,30 @@
 import { chmodSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import test from 'tape';
-import { sayReached } from '../../../apps/cli/grade/capstone.ts';
-import { withCompilerError } from '../../../apps/cli/watch/answer.ts';
-import { factsOf } from '../../../apps/cli/watch/exercise.ts';
+import { formatCapstoneReport } from '../../../apps/cli/grade/capstone.ts';
+import { gradeWithDiagnostics } from '../../../apps/cli/watch/answer.ts';
+import { collectExerciseFacts } from '../../../apps/cli/watch/exercise.ts';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
-import { gradeHandedIn } from '../../../apps/grader/capstone.ts';
-import { courseAt } from '../../../apps/grader/course/course.ts';
-import { grade } from '../../../apps/grader/grade.ts';
-import { submissionAt } from '../../../apps/grader/submission/submissions.ts';
-import { rowOf } from '../../../apps/grader/gradebook/summary.ts';
-import { work } from '../../../apps/grader/jobs/worker.ts';
+import { gradeAndCloseSubmission } from '../../../apps/grader/capstone.ts';
+import { loadCourse } from '../../../apps/grader/course/course.ts';
+import { gradeSubmission } from '../../../apps/grader/grade.ts';
+import { openSubmissionAtPath } from '../../../apps/grader/submission/submissions.ts';
+import { buildGradebookRow } from '../../../apps/grader/gradebook/summary.ts';
+import { runGradingJob } from '../../../apps/grader/jobs/worker.ts';
 import { Workers } from '../../../apps/grader/jobs/workers.ts';
-import { statusOf } from '../../../lib/grader/exercise-status.ts';
-import { formats } from '../../../lib/grader/report/formats.ts';
-import { sayPartialCredit } from '../../../lib/grader/report/partial-credit.ts';
+import { computeExerciseStatus } from '../../../lib/grader/exercise-status.ts';
+import { reportFormats } from '../../../lib/grader/report/formats.ts';
+import { describePartialCredit } from '../../../lib/grader/report/partial-credit.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
-import { passingResult } from '../../../lib/grader/report/results.ts';
-import { testsOf } from '../../../lib/grader/score/score.ts';
+import { buildPassingResult } from '../../../lib/grader/report/results.ts';
+import { listGradedTests } from '../../../lib/grader/score/score.ts';
 import { fakeClock } from '../../lib/grader/sandbox/fake-clock.ts';
 import { chapterNamed } from '../../support.ts';
 import { holding } from './handed-in.ts';
 import { longTest } from '../../tiers.ts';
 
 const roles = chapterNamed('01-roles');
-const allPassed = testsOf(roles).map((each) => passingResult(roles, each));
+const allPassed = listGradedTests(roles).map((each) => buildPassingResult(roles, each));
 const byClock = { stopped: 'it takes too long', wasTooSlow: true };
 const saysClock = /the clock decided/i;
 
@@ -36,9 +36,9 @@ export function step() { for (;;); }`;
 /** The report on a looping node, if `run` does its jobs. */
 async function reportBy(run, skipTypes = true, listener = {}) {
   const file = join(holding({ 'raft.ts': looping }), 'raft.ts');
-  const submission = await submissionAt(file, { chapters: [roles] });
-  const course = await courseAt(undefined, [roles]);
-  return grade(submission, {
+  const submission = await openSubmissionAtPath(file, { chapters: [roles] });
+  const course = await loadCourse(undefined, [roles]);
+  return gradeSubmission(submission, {
     course,
     seed: 1,
     skipTypes,
@@ -50,7 +50,7 @@ async function reportBy(run, skipTypes = true, listener = {}) {
 test('after the clock has stopped a job, only a second attempt alone counts', async (t) => {
   const report = await reportBy(({ isAlone }) => (isAlone ? { results: allPassed } : byClock));
   t.ok(report.tests.every(isPassed));
-  for (const { write } of Object.values(formats)) t.doesNotMatch(write(report), saysClock);
+  for (const { write } of Object.values(reportFormats)) t.doesNotMatch(write(report), saysClock);
 });
 
 test('any other limit gives no second attempt, and no points', async (t) => {
@@ -63,12 +63,16 @@ test('any other limit gives no second attempt, and no points', async (t) => {
 longTest('if the clock stops it again, every format says that the clock decided', async (t) => {
   fakeClock(t).msPerLook = 200;
   const underLoad = { results: allPassed.map((each) => ({ ...each, wasTooSlow: true })) };
-  for (const run of [work, () => byClock, () => underLoad]) {
+  for (const run of [runGradingJob, () => byClock, () => underLoad]) {
     const report = await reportBy(run);
-    for (const [name, { write }] of Object.entries(formats))
+    for (const [name, { write }] of Object.entries(reportFormats))
       t.match(write(report), saysClock, name);
-    t.match(rowOf('ada', 1, report, []).notes.join(), saysClock, 'the summary of a class');
-    t.match(sayReached([roles], report, false), saysClock, 'a capstone');
+    t.match(
+      buildGradebookRow('ada', 1, report, []).notes.join(),
+      saysClock,
+      'the summary of a class',
+    );
+    t.match(formatCapstoneReport([roles], report, false), saysClock, 'a capstone');
   }
 });
 
@@ -85,14 +89,14 @@ longTest(
     t.teardown(() => void (process.env.PATH = PATH));
     const asked = { chapters: milestones, isCapstone: true, allowsUnsandboxed: true };
     const folder = holding({ 'raft.go': 'package main\n\nfunc main() {}\n' });
-    const submission = await submissionAt(folder, asked);
+    const submission = await openSubmissionAtPath(folder, asked);
     for (const { submitted } of submission.exercises.values()) submitted.maxBuildSeconds = 0.1;
-    const course = await courseAt(undefined, milestones);
+    const course = await loadCourse(undefined, milestones);
     const grading = { course, seed: 1, workers: new Workers(0) };
-    const report = await gradeHandedIn(submission, asked, grading);
-    for (const [name, { write }] of Object.entries(formats))
+    const report = await gradeAndCloseSubmission(submission, asked, grading);
+    for (const [name, { write }] of Object.entries(reportFormats))
       t.match(write(report), /building it took more than 0\.1 s/, name);
-    t.match(rowOf('ada', 1, report, []).notes.join(), saysClock);
+    t.match(buildGradebookRow('ada', 1, report, []).notes.join(), saysClock);
   },
 );
 
@@ -123,9 +127,12 @@ test('if the type checker does not finish, the exercise keeps its points, but is
     [{ mistakes: [] }, 'solved'],
   ]) {
     const run = (job) => (job.kind === 'types' ? types : { results: allPassed });
-    const checked = await withCompilerError({}, (told) => reportBy(run, false, told));
+    const checked = await gradeWithDiagnostics({}, (told) => reportBy(run, false, told));
     t.ok(checked.report.tests.every(isPassed));
-    t.equal(statusOf(factsOf({ ...checked, text: '', attacks: [] })).kind, kind);
+    t.equal(
+      computeExerciseStatus(collectExerciseFacts({ ...checked, text: '', attacks: [] })).kind,
+      kind,
+    );
   }
 });
 
@@ -133,17 +140,17 @@ test('a course that hides safety still explains partial credit, in every format'
   const attacks = [{ name: 'a secret', rule: 'vote', status: 'survived' }];
   const results = allPassed.map((each) =>
     each.id === '01-roles/safety'
-      ? { ...each, status: 'failed', attacks, notes: [sayPartialCredit(attacks), 'A secret.'] }
+      ? { ...each, status: 'failed', attacks, notes: [describePartialCredit(attacks), 'A secret.'] }
       : { ...each, share: 0.5, ...(each.id === '01-roles/paper' && { status: 'failed' }) },
   );
-  const course = { ...(await courseAt(undefined, [roles])), hidden: ['01-roles/safety'] };
+  const course = { ...(await loadCourse(undefined, [roles])), hidden: ['01-roles/safety'] };
   const report = await reportBy(() => ({ results }), true, { course });
-  const { tests } = JSON.parse(formats.gradescope.write(report));
+  const { tests } = JSON.parse(reportFormats.gradescope.write(report));
   const shown = (name) =>
     name === 'gradescope'
       ? JSON.stringify(tests.filter(({ visibility }) => visibility === 'visible'))
-      : formats[name].write(report);
-  for (const name of Object.keys(formats)) {
+      : reportFormats[name].write(report);
+  for (const name of Object.keys(reportFormats)) {
     t.match(shown(name), /survives 1 of 1 attacks/, name);
     t.doesNotMatch(shown(name), /secret/, name);
   }

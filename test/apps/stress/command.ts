@@ -8,15 +8,15 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import type { Test } from 'tape';
-import { checks } from '../../../apps/stress/judge/checks.ts';
-import { root } from '../../../lib/root.ts';
-import { quoted } from '../../../lib/terminal/typed.ts';
+import { stressChecks } from '../../../apps/stress/judge/checks.ts';
+import { packageRoot } from '../../../lib/root.ts';
+import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { claimBuildFolder } from './build-folders.js';
 
 export const ownNode = (flags = '') =>
-  `node ${quoted(join(root, 'test/apps/stress/maelstrom/raft.js'))} ${flags}`;
+  `node ${quoteForShell(join(packageRoot, 'test/apps/stress/maelstrom/raft.js'))} ${flags}`;
 
-export const ownLab = join(root, 'test/apps/stress/lab');
+export const ownLab = join(packageRoot, 'test/apps/stress/lab');
 
 export function scratchFolder(t: Test) {
   const folder = mkdtempSync(join(tmpdir(), 'stress-test-'));
@@ -41,7 +41,7 @@ export function startStress(t: Test, args: string[], env = {}, cwd = scratchFold
   const command = [
     '--require',
     require.resolve('./build-folders.js'),
-    join(root, 'bin/raft-notebook.js'),
+    join(packageRoot, 'bin/raft-notebook.js'),
   ];
   const child = spawn(process.execPath, [...command, 'stress', ...args], {
     cwd,
@@ -83,38 +83,38 @@ export function withFiles(folder: string, files: Record<string, string>) {
 
 /** The rules that describe each bug. One that loses or changes entries can show in several ways. */
 export const describedBy = {
-  'votes-twice': [checks.oneVote],
-  'votes-for-stale-log': [checks.upToDate],
-  'leads-without-majority': [checks.majority],
-  'leads-after-stepping-down': [checks.electionSafety, checks.majority],
-  'obeys-old-term': [checks.olderTerm],
+  'votes-twice': [stressChecks.oneVote],
+  'votes-for-stale-log': [stressChecks.upToDate],
+  'leads-without-majority': [stressChecks.majority],
+  'leads-after-stepping-down': [stressChecks.electionSafety, stressChecks.majority],
+  'obeys-old-term': [stressChecks.olderTerm],
   // A lab may apply the wrong entry before its messages prove why.
-  'skips-prev-check': [checks.previousEntry, checks.stateMachineSafety],
-  'truncates-on-late-append': [checks.entriesAreKept, checks.upToDate],
-  'leader-overwrites': [checks.appendOnly],
-  'restamps-entries': [checks.logMatching, checks.entriesAreKept],
-  'leader-drops-entries': [checks.completeness, checks.appendOnly],
-  'commits-without-majority': [checks.commitMajority],
-  'commits-old-term': [checks.commitOwnTerm],
-  'forgets-vote': [checks.oneVote],
-  'forgets-log': [checks.entriesAreKept, checks.upToDate],
-  'stale-read': [checks.linearizability],
-  'stops-campaigning': [checks.progress],
+  'skips-prev-check': [stressChecks.previousEntry, stressChecks.stateMachineSafety],
+  'truncates-on-late-append': [stressChecks.entriesAreKept, stressChecks.upToDate],
+  'leader-overwrites': [stressChecks.appendOnly],
+  'restamps-entries': [stressChecks.logMatching, stressChecks.entriesAreKept],
+  'leader-drops-entries': [stressChecks.completeness, stressChecks.appendOnly],
+  'commits-without-majority': [stressChecks.commitMajority],
+  'commits-old-term': [stressChecks.commitOwnTerm],
+  'forgets-vote': [stressChecks.oneVote],
+  'forgets-log': [stressChecks.entriesAreKept, stressChecks.upToDate],
+  'stale-read': [stressChecks.linearizability],
+  'stops-campaigning': [stressChecks.progress],
 };
 
 /** Only a lab shows what it applies. */
 export const labOnly = {
-  followercommit: [checks.stateMachineSafety],
-  asyncapply: [checks.appliesInOrder],
-  keepapplied: [checks.appliesInOrder],
+  followercommit: [stressChecks.stateMachineSafety],
+  asyncapply: [stressChecks.appliesInOrder],
+  keepapplied: [stressChecks.appliesInOrder],
 };
 
 /** It takes virtual time to find these. The stale ones act on what they read before they released a lock. */
 export const virtualOnly = {
-  'ping-pong': [checks.catchesUp],
-  'keeps-conflicting-tail': [checks.conflictIsDiscarded],
-  'stale-vote': [checks.oneVote],
-  'stale-role': [checks.electionSafety, checks.majority],
+  'ping-pong': [stressChecks.catchesUp],
+  'keeps-conflicting-tail': [stressChecks.conflictIsDiscarded],
+  'stale-vote': [stressChecks.oneVote],
+  'stale-role': [stressChecks.electionSafety, stressChecks.majority],
 };
 
 export const hasGo = () => spawnSync('go', ['version']).status === 0;

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { hasGo, inParallel, ownLab, ownNode, runStress } from './command.ts';
 
 test('twenty runs of the correct nodes are clean on a busy machine', async (t) => {
@@ -14,7 +14,7 @@ test('twenty runs of the correct nodes are clean on a busy machine', async (t) =
     '--no-op',
     '--zero-based',
   ];
-  const odd = ['--names', join(root, 'test/apps/stress/odd-names.json')];
+  const odd = ['--names', join(packageRoot, 'test/apps/stress/odd-names.json')];
   await inParallel(
     Array.from({ length: 20 }, (_, run) => async () => {
       const spelling = ['snake', 'camel', 'odd'][run % 3];

@@ -3,8 +3,8 @@
 import { realpathSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import test from 'tape';
-import { findLab, sayChoice } from '../../../apps/stress/lab/find.ts';
-import { folderOf } from '../../../apps/stress/lab/imports.ts';
+import { findLab, describeChosenLab } from '../../../apps/stress/lab/find.ts';
+import { resolveGoImport } from '../../../apps/stress/lab/imports.ts';
 import { scratchFolder, withFiles } from './command.ts';
 
 const skeleton = `package raft
@@ -46,9 +46,9 @@ test('the most complete Raft comes first', (t) => {
 
 test('the choice names the Raft, and any others', (t) => {
   const top = repository(t, { a: skeleton, b: whole });
-  t.equal(sayChoice(findLab(join(top, 'a'))), `Testing the Raft in ${top}/a`);
+  t.equal(describeChosenLab(findLab(join(top, 'a'))), `Testing the Raft in ${top}/a`);
   t.equal(
-    sayChoice(findLab(top)),
+    describeChosenLab(findLab(top)),
     `Testing the Raft in ${top}/b\nTo test one of the others, name its folder:\n  ${top}/a`,
   );
   t.end();
@@ -76,7 +76,7 @@ test('imports from the days of GOPATH mean folders of the lab', (t) => {
   const top = repository(t, Object.fromEntries(folders.map((name) => [`src/${name}`, ''])));
   const meant = (path, text = '') => {
     const module = { goMod: { path: join(top, 'go.mod'), text }, module: undefined };
-    const folder = folderOf(path, join(top, 'src/raft'), module);
+    const folder = resolveGoImport(path, join(top, 'src/raft'), module);
     return folder && relative(top, folder);
   };
   for (const path of ['labrpc', '../labrpc', '6.824/src/labrpc', 'example.com/me/labs/src/labrpc'])

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import test from 'tape';
 import { checkFlagsOfRun } from '../../../apps/cli/stress/flags.ts';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { runStress } from './command.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -24,7 +24,7 @@ test('a flag that the kind of run cannot use is refused by its name', (t) => {
 });
 
 longTest('a recording takes no flag of a new run', async (t) => {
-  const recording = join(root, 'test/apps/stress/recordings/votes-twice.jsonl.gz');
+  const recording = join(packageRoot, 'test/apps/stress/recordings/votes-twice.jsonl.gz');
   const { code, says } = await runStress(t, [recording, '--real-time']);
   t.deepEqual(
     [code, says.trim()],

@@ -1,10 +1,10 @@
 // The marks that a student's file gets, so that a proof can name its lines.
 
 import test from 'tape';
-import { withMarks } from '../../../apps/stress/lab/marks.ts';
+import { instrumentGoSource } from '../../../apps/stress/lab/instrument.ts';
 
 const marked = (body: string, isVirtual = true) =>
-  withMarks(`package raft\n${body}`, isVirtual)
+  instrumentGoSource(`package raft\n${body}`, isVirtual)
     .replace(/.*\n/, '')
     .replaceAll(/adapter_(lines\.)?/g, '');
 

@@ -1,7 +1,7 @@
 // Nodes that flood the network are stopped. The test says when a second is over, so the speed of the machine doesn't matter.
 
 import test from 'tape';
-import { Nodes } from '../../../apps/stress/nodes.ts';
+import { StressNodes } from '../../../apps/stress/nodes.ts';
 import { scratchFolder } from './command.ts';
 
 test('three seconds in a row with more than 10,000 messages from a node are a flood', async (t) => {
@@ -15,7 +15,7 @@ test('three seconds in a row with more than 10,000 messages from a node are a fl
     fail: (says) => failures.push(says),
   };
   const command = `yes '{"dest":"n2","body":{"type":"ping"}}'`;
-  const nodes = new Nodes({ command }, scratchFolder(t), recorder);
+  const nodes = new StressNodes({ command }, scratchFolder(t), recorder);
   restore();
   const node = nodes.all.get('n1');
   const messagesBySecond = [10_001, 10_001, 10_000, 10_001, 10_001, 10_001];

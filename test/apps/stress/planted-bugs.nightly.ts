@@ -1,20 +1,20 @@
 // `stress` finds the bugs that are planted in our own two nodes.
 
 import test from 'tape';
-import { checks } from '../../../apps/stress/judge/checks.ts';
+import { stressChecks } from '../../../apps/stress/judge/checks.ts';
 import { inThisPart } from '../../tiers.ts';
 import { describedBy, hasGo, inParallel, labOnly, ownLab, ownNode, runStress } from './command.ts';
 
 /** In real time, chance decides which evidence of a bug comes first. */
 const provenFirst = {
   // The clients see a wrong entry before any message proves it.
-  'skips-prev-check': [checks.linearizability],
+  'skips-prev-check': [stressChecks.linearizability],
   // The entry that replaced another is first sent in a later term, so no two messages of one term disagree.
-  'leader-overwrites': [checks.logMatching],
+  'leader-overwrites': [stressChecks.logMatching],
   // A lab applies another command in place of a dropped one before its messages show the loss.
-  'leader-drops-entries': [checks.stateMachineSafety],
+  'leader-drops-entries': [stressChecks.stateMachineSafety],
   // A leader is deposed before it announces the commit, and shows it only when it leads again.
-  'commits-without-majority': [checks.commitOwnTerm],
+  'commits-without-majority': [stressChecks.commitOwnTerm],
 };
 
 for (const kind of inThisPart(['Maelstrom', '6.5840']))

@@ -3,15 +3,15 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../../../lib/root.ts';
-import { quoted } from '../../../lib/terminal/typed.ts';
+import { packageRoot } from '../../../lib/root.ts';
+import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { ownLab, runStress, unzipped } from './command.ts';
 import { nothingIsBroken } from '../../phrases.ts';
 
 const withGo = { skip: spawnSync('go', ['version']).status !== 0 };
 const envelope = [
   '--exec',
-  `node ${quoted(join(root, 'test/apps/stress/maelstrom/envelope.cjs'))}`,
+  `node ${quoteForShell(join(packageRoot, 'test/apps/stress/maelstrom/envelope.cjs'))}`,
   '--nodes',
   '3',
 ];

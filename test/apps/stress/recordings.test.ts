@@ -5,23 +5,23 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import GithubSlugger from 'github-slugger';
 import test from 'tape';
-import { filesUnder } from '../../../apps/website/markdown/files.ts';
-import { placeOf } from '../../../apps/stress/report/lessons.ts';
-import { sourceOf } from '../../../apps/cli/common/log-files.ts';
+import { listFilesRecursively } from '../../../apps/website/markdown/files.ts';
+import { findLessonHeading } from '../../../apps/stress/report/lessons.ts';
+import { openLogSource } from '../../../apps/cli/common/log-files.ts';
 import { judgeRecording } from '../../../apps/stress/judge/groups.ts';
-import { headerOf } from '../../../apps/stress/judge/recording.ts';
-import { checks } from '../../../apps/stress/judge/checks.ts';
+import { readRecordingHeader } from '../../../apps/stress/judge/recording.ts';
+import { stressChecks } from '../../../apps/stress/judge/checks.ts';
 import { summarizeStressRun } from '../../../apps/stress/report/summary.ts';
-import { root, textOf } from '../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../lib/root.ts';
 import { describedBy, labOnly, runStress, scratchFolder } from './command.ts';
 import { longTest } from '../../tiers.ts';
 
-const folder = join(root, 'test/apps/stress/recordings');
+const folder = join(packageRoot, 'test/apps/stress/recordings');
 const fileOf = (name: string) => join(folder, `${name}.jsonl.gz`);
 
 async function judged(file: string) {
-  const source = await sourceOf(file, 'recording');
-  return judgeRecording(source, (await headerOf(source))!);
+  const source = await openLogSource(file, 'recording');
+  return judgeRecording(source, (await readRecordingHeader(source))!);
 }
 
 longTest('in the recording of each bug, the first rule named describes it', async (t) => {
@@ -30,7 +30,7 @@ longTest('in the recording of each bug, the first rule named describes it', asyn
     t.ok(finding && fitting.includes(finding.rule), `${bug}: ${finding?.says}`);
   }
   t.equal(
-    filesUnder(folder).length,
+    listFilesRecursively(folder).length,
     Object.keys({ ...describedBy, ...labOnly }).length + 1,
     'and one with odd names',
   );
@@ -49,9 +49,13 @@ longTest('only a proof is called broken, and any other finding says what it assu
 });
 
 test("etcd's library is not accused when it tells a stale leader the newer term", async (t) => {
-  const judge = await judged(join(root, 'test/apps/stress/correct/etcd-prevote.jsonl.gz'));
+  const judge = await judged(join(packageRoot, 'test/apps/stress/correct/etcd-prevote.jsonl.gz'));
   t.equal(judge.finding?.says, undefined);
-  t.deepEqual(judge.vocabulary.lacks(checks.olderTerm), [], 'although that rule is on');
+  t.deepEqual(
+    judge.messageCoverage.listMissingFeatures(stressChecks.olderTerm),
+    [],
+    'although that rule is on',
+  );
 });
 
 longTest(
@@ -67,7 +71,7 @@ longTest(
     const named = await runStress(t, [
       ...args,
       '--names',
-      join(root, 'test/apps/stress/odd-names.json'),
+      join(packageRoot, 'test/apps/stress/odd-names.json'),
     ]);
     t.equal(named.code, 1);
     t.match(named.says, /Broken: An entry was committed without a majority/);
@@ -75,9 +79,10 @@ longTest(
 );
 
 longTest('the result in the documentation is what the command prints', async (t) => {
-  const [, shown = 'nothing'] = /```text\n(.*?)  lesson/s.exec(textOf('docs/stress.md')) ?? [];
+  const [, shown = 'nothing'] =
+    /```text\n(.*?)  lesson/s.exec(readPackageFile('docs/stress.md')) ?? [];
   const { says, code } = await runStress(t, [
-    join(root, 'test/apps/stress/cases/lab-with-lines.jsonl.gz'),
+    join(packageRoot, 'test/apps/stress/cases/lab-with-lines.jsonl.gz'),
     '--out',
     scratchFolder(t),
   ]);
@@ -111,10 +116,10 @@ longTest(
 
 test('each rule leads to a heading of a lesson', (t) => {
   const others = ['restart', 'catch-up', 'elections', 'timer', 'commands'] as const;
-  for (const topic of [...Object.values(checks), ...others]) {
-    const [chapter, anchor] = placeOf(topic);
+  for (const topic of [...Object.values(stressChecks), ...others]) {
+    const [chapter, anchor] = findLessonHeading(topic);
     const slugger = new GithubSlugger();
-    const headings = textOf(`chapters/${chapter}/README.md`).match(/(?<=^#+ ).*/gm) ?? [];
+    const headings = readPackageFile(`chapters/${chapter}/README.md`).match(/(?<=^#+ ).*/gm) ?? [];
     t.ok(
       headings.some((heading) => slugger.slug(heading) === anchor),
       `${chapter}#${anchor}`,

@@ -4,7 +4,7 @@ import * as chapter9 from '../../../chapters/09-clients/clients.ts';
 import { readByAnn, setByAnn } from '../../../chapters/09-clients/scenarios/requests.ts';
 import type { Clients } from '../../../chapters/09-clients/state.ts';
 import { whose } from '../../../chapters/09-clients/state.ts';
-import { deliverNewest, exchange, three } from '../../../lib/chapter/attack-moves.ts';
+import { deliverNewest, exchangeNewest, three } from '../../../lib/chapter/attack-moves.ts';
 import {
   answersFollowCommit,
   appliesInOrder,
@@ -111,7 +111,7 @@ export const clients: readonly Harm[] = [
         'When the second copy arrived, the first was not applied yet, so both are in the log. Now A executes both.',
         { A: { commitIndex: 3 } },
       );
-      exchange(run, 'AppendEntries', 'A', 'B');
+      exchangeNewest(run, 'AppendEntries', 'A', 'B');
       readX(run, 'A', 'B', 'Ann reads x and gets “aa”, although she meant to append one “a”.');
     },
     repair: {
@@ -133,7 +133,7 @@ export const clients: readonly Harm[] = [
       run.note('B stores both copies, so A commits them. It answers “a” both times.', {
         A: { commitIndex: 3 },
       });
-      exchange(run, 'AppendEntries', 'A', 'B');
+      exchangeNewest(run, 'AppendEntries', 'A', 'B');
       run.note(
         "A has found Ann's command in her session and skipped the second copy. B keeps no sessions and executes both, so x is “a” on A and “aa” on B.",
         { B: { commitIndex: 3 } },

@@ -3,12 +3,12 @@
 import test from 'tape';
 import { chapters } from '../../../chapters/chapters.ts';
 import { describeViolation } from '../../../lib/checks/property.ts';
-import { harmPageOf } from '../../../lib/checks/stakes.ts';
+import { harmPagePathOf } from '../../../lib/checks/stakes.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import type { Step } from '../../../lib/cluster/step.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
-import { differsAt } from '../../../lib/chapter/replay.ts';
-import { nodeOf } from '../../../lib/chapter/scenario.ts';
+import { findMismatchStep } from '../../../lib/chapter/replay.ts';
+import { resolveChapterNode } from '../../../lib/chapter/scenario.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
 import { harmTraceOf } from '../../../tools/harm.ts';
 import { guaranteesOf, violationsIn } from './harm.ts';
@@ -30,8 +30,8 @@ test('every unsafe check of every rubric has exactly one run, and no other check
     .flatMap(({ rubric }) => rubric.checks)
     .filter((c) => c.stake === 'unsafe');
   const properties = [...new Set(unsafe.map(({ property }) => property))];
-  const pages = harms.map(({ property }) => harmPageOf(property));
-  t.deepEqual(pages.toSorted(), properties.map(harmPageOf).sort());
+  const pages = harms.map(({ property }) => harmPagePathOf(property));
+  t.deepEqual(pages.toSorted(), properties.map(harmPagePathOf).sort());
   t.equal(new Set(pages).size, pages.length, 'no two checks share a page');
   t.end();
 });
@@ -90,8 +90,8 @@ test('no stale read by lease comes from a leader whose clock is slow', (t) => {
 longTest('the stepper explains a step by rules only if those rules do the same', (t) => {
   for (const { name, property, chapter, node, steps } of played) {
     const trace = readTrace(harmTraceOf(property));
-    const rules = nodeOf(chapter, trace.header);
-    t.equal(differsAt(trace, node), undefined, `${name}: the trace shows the mistaken node`);
+    const rules = resolveChapterNode(chapter, trace.header);
+    t.equal(findMismatchStep(trace, node), undefined, `${name}: the trace shows the mistaken node`);
     const isTrue = steps.every(({ before, event, effects = [], lost }, place) => {
       if (!before || !event) return true;
       const [did, explained] = [node.step(before, event), rules.step(before, event)];

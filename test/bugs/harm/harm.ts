@@ -8,7 +8,7 @@ import { nodeStepOf } from '../../../lib/cluster/run.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import type { Part } from '../../../lib/rules/node.ts';
 import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
-import { nodeOf, scenarioOf } from '../../../lib/chapter/scenario.ts';
+import { resolveChapterNode, getScenarioByName } from '../../../lib/chapter/scenario.ts';
 import { chapterNamed } from '../../support.ts';
 import { bugs } from '../bugs.ts';
 
@@ -52,7 +52,7 @@ export const inChapter = (name: string, node: RaftNode): Mistaken => ({
 /** The node of a chapter without a rule, or without one condition of it. */
 export function leavingOut(name: string, without: Part): Mistaken {
   const chapter = chapterNamed(name);
-  return { chapter, node: nodeOf(chapter, { without }), knownAs: { without } };
+  return { chapter, node: resolveChapterNode(chapter, { without }), knownAs: { without } };
 }
 
 /** A mistake of the zoo, with its sentence. */
@@ -68,9 +68,9 @@ export function fromLesson(
   scenario: string,
 ): Omit<Harm, 'property' | 'mistake' | 'repair'> {
   const chapter = chapterNamed(name);
-  const { nodes, start, script, variant, shows } = scenarioOf(chapter, scenario);
+  const { nodes, start, script, variant, shows } = getScenarioByName(chapter, scenario);
   if (variant === undefined) throw new Error(`expected a variant to run ${scenario}`);
-  const node = nodeOf(chapter, { variant });
+  const node = resolveChapterNode(chapter, { variant });
   return {
     chapter,
     node,

@@ -2,7 +2,7 @@
 
 import type { Partitions } from '../../../chapters/06-partitions/partitions.ts';
 import * as chapter6 from '../../../chapters/06-partitions/partitions.ts';
-import { deliverNewest, exchange, five, three } from '../../../lib/chapter/attack-moves.ts';
+import { deliverNewest, exchangeNewest, five, three } from '../../../lib/chapter/attack-moves.ts';
 import {
   commitNeedsMajority,
   commitNeedsOwnTerm,
@@ -46,8 +46,8 @@ function commitsWithD(run: Run): void {
   run.note("Only A and D store A's no-op, but A counts B, too, and commits it.", {
     A: { commitIndex: 2 },
   });
-  exchange(run, 'AppendEntries', 'A', 'D');
-  exchange(run, 'AppendEntries', 'A', 'D');
+  exchangeNewest(run, 'AppendEntries', 'A', 'D');
+  exchangeNewest(run, 'AppendEntries', 'A', 'D');
   connect(run, 'B', 'C', 'E');
   elect(run, 'C', 'B', 'E');
 }
@@ -146,7 +146,7 @@ export const leaders: readonly Harm[] = [
       );
       connect(run, 'A', 'B');
       elect(run, 'A', 'B');
-      exchange(run, 'AppendEntries', 'A', 'B');
+      exchangeNewest(run, 'AppendEntries', 'A', 'B');
       run.note(
         'A sends at most three entries per message, so B gets those of term 1 without the new no-op.',
       );
@@ -154,7 +154,7 @@ export const leaders: readonly Harm[] = [
         'Now two of three nodes have x=1 and x=2, and A commits them, although no entry of its own term is on a quorum.',
         { A: { commitIndex: 3 } },
       );
-      exchange(run, 'AppendEntries', 'A', 'B');
+      exchangeNewest(run, 'AppendEntries', 'A', 'B');
       connect(run, 'B', 'C');
       run.note(
         "When C asks for B's vote, its last entry is from term 2, and B's is from term 1. So C's log is more up to date.",

@@ -2,7 +2,7 @@
 // a slow clock breaks a lease without any mistake.
 
 import { setByBen } from '../../../chapters/09-clients/scenarios/requests.ts';
-import { exchange, three } from '../../../lib/chapter/attack-moves.ts';
+import { exchangeNewest, three } from '../../../lib/chapter/attack-moves.ts';
 import { votersHonorLeases } from '../../../lib/checks/properties/client.ts';
 import {
   noLeaseAfterTransfer,
@@ -43,7 +43,7 @@ export const leases: readonly Harm[] = [
       run.note("B's reply to A's next heartbeat renews A's lease, so B must not vote for a while.");
       beat(run, 'A', 'B');
       run.note("But C's request arrives, and B votes for C.");
-      exchange(run, 'RequestVote', 'C', 'B');
+      exchangeNewest(run, 'RequestVote', 'C', 'B');
       staleRead(run, 'A', 'C', 'B');
     },
     repair: {
@@ -73,7 +73,7 @@ export const leases: readonly Harm[] = [
       run.deliver('TimeoutNow', 'A', 'B');
       run.timeout('A', 'heartbeat');
       run.note('C votes for B although it hears from A, because A has asked for this election.');
-      exchange(run, 'RequestVote', 'B', 'C');
+      exchangeNewest(run, 'RequestVote', 'B', 'C');
       staleRead(run, 'A', 'B', 'C', ', although it has itself asked for an election');
     },
     repair: {
@@ -106,7 +106,7 @@ export const leases: readonly Harm[] = [
       run.prologue(() => {
         run.deliver('TimeoutNow', 'A', 'B');
         run.timeout('A', 'heartbeat');
-        exchange(run, 'RequestVote', 'B', 'A');
+        exchangeNewest(run, 'RequestVote', 'B', 'A');
       });
       run.note('B commits its no-op, and now holds a lease of its own.');
       run.prologue(() => {
@@ -121,7 +121,7 @@ export const leases: readonly Harm[] = [
       run.note(
         'A votes for C although it hears from B, because C claims that the leader has asked for this election.',
       );
-      exchange(run, 'RequestVote', 'C', 'A');
+      exchangeNewest(run, 'RequestVote', 'C', 'A');
       staleRead(run, 'B', 'C', 'A');
     },
     repair: {

@@ -1,7 +1,7 @@
 // What comes of mistakes about who the voters are: two majorities that have no node in common.
 
 import { foundedBy } from '../../../chapters/11-membership/state.ts';
-import { exchange, five, four, three } from '../../../lib/chapter/attack-moves.ts';
+import { exchangeNewest, five, four, three } from '../../../lib/chapter/attack-moves.ts';
 import {
   changesOverlap,
   configurationIsLatest,
@@ -100,8 +100,8 @@ export const members: readonly Harm[] = [
       );
 
       run.change('A', ...four);
-      exchange(run, 'AppendEntries', 'A', 'D');
-      exchange(run, 'AppendEntries', 'A', 'D');
+      exchangeNewest(run, 'AppendEntries', 'A', 'D');
+      exchangeNewest(run, 'AppendEntries', 'A', 'D');
       run.note('B and C are a quorum of the voters that they know, and neither stores x=1.');
       elect(run, 'B', 'C');
     },
@@ -127,7 +127,7 @@ export const members: readonly Harm[] = [
       run.prologue(() => {
         run.change('A', ...five);
         for (const node of ['D', 'D', 'E', 'E', 'B', 'D', 'B', 'D'])
-          exchange(run, 'AppendEntries', 'A', node);
+          exchangeNewest(run, 'AppendEntries', 'A', node);
         replicate(run, 'A', 'x=1', 'B', 'D', 'E');
       });
       connect(run, 'A', 'C');

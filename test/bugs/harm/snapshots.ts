@@ -1,7 +1,7 @@
 // What comes of mistakes in taking a snapshot, and in installing one.
 
 import { readByAnn, setByAnn } from '../../../chapters/09-clients/scenarios/requests.ts';
-import { deliverNewest, exchange, three } from '../../../lib/chapter/attack-moves.ts';
+import { deliverNewest, exchangeNewest, three } from '../../../lib/chapter/attack-moves.ts';
 import {
   oldSnapshotsChangeNothing,
   snapshotCoversLog,
@@ -76,7 +76,7 @@ export const snapshots: readonly Harm[] = [
       run.timeout('B');
       connect(run, 'A', 'B');
       elect(run, 'A', 'B');
-      exchange(run, 'AppendEntries', 'A', 'B');
+      exchangeNewest(run, 'AppendEntries', 'A', 'B');
     },
     repair: {
       does: 'Take lastIncludedTerm from the entry at lastIncludedIndex, before you discard it. It stands in for that entry in elections and in the consistency check.',
@@ -204,7 +204,7 @@ export const snapshots: readonly Harm[] = [
       run.timeout('A', 'heartbeat');
       run.note('A sends C the snapshot, and the network makes a copy of that message.');
       run.duplicate('InstallSnapshot', 'A', 'C');
-      exchange(run, 'InstallSnapshot', 'A', 'C');
+      exchangeNewest(run, 'InstallSnapshot', 'A', 'C');
       replicate(run, 'A', setByAnn, 'C');
       beat(run, 'A', 'C');
       run.note(

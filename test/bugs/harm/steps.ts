@@ -2,10 +2,10 @@
 
 import { loseContact } from '../../../chapters/08-persistence/scenarios/lead.ts';
 import { readByAnn } from '../../../chapters/09-clients/scenarios/requests.ts';
-import { campaign, deliverNewest, exchange } from '../../../lib/chapter/attack-moves.ts';
+import { campaign, deliverNewest, exchangeNewest } from '../../../lib/chapter/attack-moves.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { ClientCommand, NodeId } from '../../../lib/node/contract.ts';
-import { list } from '../../../lib/trace/words.ts';
+import { list } from '../../../lib/trace/format-values.ts';
 
 /** Unlike a write of a whole value, this shows how often it is executed. */
 export const appendByAnn = { command: 'x+=a', client: 'Ann', sequence: 1 };
@@ -57,7 +57,7 @@ export function replicate(
   ...followers: NodeId[]
 ): void {
   run.request(leader, request);
-  for (const follower of followers) exchange(run, 'AppendEntries', leader, follower);
+  for (const follower of followers) exchangeNewest(run, 'AppendEntries', leader, follower);
 }
 
 /** Ann reads x at the leader, which checks with a follower that it still leads. The note is about the answer. */
@@ -77,7 +77,7 @@ export function readX(
 /** The leader's next heartbeat reaches these followers, and their replies arrive. */
 export function beat(run: Run, leader: NodeId, ...followers: NodeId[]): void {
   run.timeout(leader, 'heartbeat');
-  for (const follower of followers) exchange(run, 'AppendEntries', leader, follower);
+  for (const follower of followers) exchangeNewest(run, 'AppendEntries', leader, follower);
 }
 
 /** Of five nodes, only A and B store x=1. Then the other three elect C. */

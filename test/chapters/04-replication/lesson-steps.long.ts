@@ -4,14 +4,14 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { chapter } from '../../../chapters/04-replication/teaching/chapter.ts';
-import { textOf } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/root.ts';
 import { typedIn } from '../../apps/cli/short-gradings.ts';
 import { holding } from '../../apps/grader/handed-in.ts';
 import { writeExercise } from '../attacks/student.ts';
 import { student } from '../attacks/students/04-replication.ts';
 
 test('after each step of lesson 4, the rules that it has asked for survive the attacks that it promises', (t) => {
-  const lesson = textOf('chapters/04-replication/README.md');
+  const lesson = readPackageFile('chapters/04-replication/README.md');
   const invitations = lesson.match(/(?<=^### Write the rules for step \d\n\n)[^#]*/gm);
   const promises = [
     [/first six attacks/, 6],

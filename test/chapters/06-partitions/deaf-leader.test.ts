@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { appendCommand } from '../../../chapters/04-replication/replication.ts';
-import { mustHold } from '../../../lib/chapter/scenario.ts';
+import { listChapterProperties } from '../../../lib/chapter/scenario.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
 import { deafLeader } from '../../../lib/trials/liveness/partitions.ts';
 import { playTrial } from '../../../lib/trials/trial.ts';
@@ -15,7 +15,10 @@ test('a deaf leader is replaced, whichever nodes clients ask', (t) => {
   const { node, trials, rubric } = chapter;
   const trial = trials.find(({ name }) => name === 'deaf-leader');
   for (const seed of [33, 67])
-    t.equal(playTrial(trial, node, seed, mustHold(chapter), rubric.abilities).problem, undefined);
+    t.equal(
+      playTrial(trial, node, seed, listChapterProperties(chapter), rubric.abilities).problem,
+      undefined,
+    );
   t.end();
 });
 

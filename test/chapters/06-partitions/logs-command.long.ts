@@ -4,13 +4,13 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { typedIn } from '../../apps/cli/command.ts';
 import { emptyFolder } from '../../apps/database/folders.ts';
 
 const node = (...args: string[]) =>
-  spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
-const notebook = (...args: string[]) => typedIn(root, args);
+  spawnSync(process.execPath, args, { cwd: packageRoot, encoding: 'utf8' });
+const notebook = (...args: string[]) => typedIn(packageRoot, args);
 const ask = (...args: string[]) => notebook('run', '6', '--logs', ...args);
 const figure8 = '1 2 4, 1 2, 1 2, 1, 1 3';
 

@@ -4,15 +4,19 @@ import test from 'tape';
 import { proofOf } from '../../../chapters/06-partitions/scenarios/proofs.ts';
 import { chapter } from '../../../chapters/06-partitions/teaching/chapter.ts';
 import { withoutNoOp } from '../../../chapters/06-partitions/teaching/without-no-op.ts';
-import { firstMismatch } from '../../../lib/chapter/replay.ts';
-import { aboutOf, nodeOf, recordRun } from '../../../lib/chapter/scenario.ts';
+import { findReplayMismatch } from '../../../lib/chapter/replay.ts';
+import {
+  buildScenarioHeader,
+  resolveChapterNode,
+  recordRun,
+} from '../../../lib/chapter/scenario.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import { Run } from '../../../lib/cluster/run.ts';
-import { analyze } from '../../../lib/logs/analyze.ts';
-import { afterMove, canWin, nodesWhere, startsWith } from '../../../lib/logs/logs.ts';
-import { formatLogs, gridOf } from '../../../lib/logs/grid.ts';
-import { parseLogs } from '../../../lib/logs/parse.ts';
-import { answersOf, proofsIn } from '../../../lib/logs/words.ts';
+import { analyzeLogPuzzle } from '../../../lib/log-puzzles/analyze.ts';
+import { afterMove, canWin, nodesWhere, logStartsWith } from '../../../lib/log-puzzles/logs.ts';
+import { formatLogs, buildLogGrid } from '../../../lib/log-puzzles/grid.ts';
+import { parseLogs } from '../../../lib/log-puzzles/parse.ts';
+import { buildPuzzleAnswers, listProofs } from '../../../lib/log-puzzles/answers.ts';
 import { differences, sameContent } from '../../../lib/node/canonical.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -27,7 +31,7 @@ function logsFrom(seed: number) {
       logs = afterMove(logs, { type: 'append', node, term });
     for (const to of logs.keys()) {
       const upTo = random.between(0, logs[node].length);
-      if (random.chance(0.5) && !startsWith(logs[to], logs[node].slice(0, upTo)))
+      if (random.chance(0.5) && !logStartsWith(logs[to], logs[node].slice(0, upTo)))
         logs = afterMove(logs, { type: 'copy', node, to, upTo });
     }
   }
@@ -36,7 +40,7 @@ function logsFrom(seed: number) {
 
 function faultsIn(grid, analysis, proof): string[] {
   const scenario = proofOf(grid, proof);
-  const about = aboutOf(chapter, scenario);
+  const about = buildScenarioHeader(chapter, scenario);
   const { run, trace } = recordRun(
     about,
     withoutNoOp,
@@ -57,7 +61,7 @@ function faultsIn(grid, analysis, proof): string[] {
       ([id, is]) => differences(is, run.stateOf(id)).length === 0,
     ),
     guarantees: !run.violation,
-    replay: !firstMismatch(trace, nodeOf(chapter, trace.header)),
+    replay: !findReplayMismatch(trace, resolveChapterNode(chapter, trace.header)),
     story: new Set(points).size === points.length && points.at(-1) === run.steps,
   };
   return Object.keys(holds)
@@ -82,10 +86,10 @@ longTest('each run ends as claimed, keeps the five guarantees, and replays', (t)
   const kinds = new Set();
   for (const grid of [
     ...known,
-    ...Array.from({ length: 70 }, (_, seed) => gridOf(logsFrom(seed))),
+    ...Array.from({ length: 70 }, (_, seed) => buildLogGrid(logsFrom(seed))),
   ]) {
-    const analysis = analyze(grid.logs);
-    const proofs = proofsIn(answersOf(grid, analysis));
+    const analysis = analyzeLogPuzzle(grid.logs);
+    const proofs = listProofs(buildPuzzleAnswers(grid, analysis));
     for (const { kind } of proofs) kinds.add(kind);
     t.deepEqual(
       proofs.flatMap((proof) => faultsIn(grid, analysis, proof)),

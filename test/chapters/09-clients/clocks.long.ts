@@ -6,7 +6,7 @@ import { chapter } from '../../../chapters/09-clients/teaching/chapter.ts';
 import { leaseRounds } from '../../../chapters/09-clients/clients.ts';
 import { linearizability, readsAreFresh } from '../../../lib/checks/properties/client.ts';
 import { Run } from '../../../lib/cluster/run.ts';
-import { electionTimeout, heartbeatInterval } from '../../../lib/cluster/random.ts';
+import { electionTimeoutRangeMs, heartbeatInterval } from '../../../lib/cluster/random.ts';
 
 const nodes = ['A', 'B', 'C'];
 
@@ -45,7 +45,7 @@ test('a leader whose clock is too slow breaks its lease, but not its reads by in
 });
 
 test('as long as clocks differ by less than assumed, a lease holds', (t) => {
-  const assumed = electionTimeout.low / (leaseRounds * heartbeatInterval);
+  const assumed = electionTimeoutRangeMs.low / (leaseRounds * heartbeatInterval);
   t.equal(assumed, 1.5, 'clocks may differ by a half');
   for (const rate of [1, 1.05 / assumed, 2]) t.equal(broken(rate, 'lease'), 0, `rate ${rate}`);
   t.end();

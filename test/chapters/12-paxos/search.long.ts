@@ -4,11 +4,11 @@ import test from 'tape';
 import { chapter as paxos } from '../../../chapters/12-paxos/teaching/chapter.ts';
 import { oneValueIsChosen } from '../../../chapters/12-paxos/teaching/properties.ts';
 import type { RuleNode } from '../../../lib/rules/node.ts';
-import { nodeOf } from '../../../lib/chapter/scenario.ts';
-import { explore } from '../../../lib/search/exhaustive/search.ts';
+import { resolveChapterNode } from '../../../lib/chapter/scenario.ts';
+import { runExhaustiveSearch } from '../../../lib/search/exhaustive/search.ts';
 
 const search = (node: RuleNode) =>
-  explore({
+  runExhaustiveSearch({
     node,
     nodes: ['A', 'B', 'C'],
     properties: [oneValueIsChosen],
@@ -21,7 +21,7 @@ const search = (node: RuleNode) =>
 test('Paxos chooses one value, but not without its safeguards', (t) => {
   const { outcome, isProof } = search(paxos.node);
   t.deepEqual([outcome, isProof], ['exhausted', true]);
-  const withoutPromises = nodeOf(paxos, { variant: 'without-promises' });
+  const withoutPromises = resolveChapterNode(paxos, { variant: 'without-promises' });
   const forgetful = paxos.node.without('accept', 'no newer term was promised');
   for (const unsafe of [withoutPromises, forgetful]) t.equal(search(unsafe).outcome, 'violation');
   t.end();

@@ -1,7 +1,7 @@
 // Lesson 13 teaches a leader to send an entry before it writes it. The old order is only slower.
 
 import test from 'tape';
-import { solutionText } from '../../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../../apps/grader/exercises/exercises.ts';
 import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
 import { leaderSendsBeforeWriting } from '../../../lib/checks/properties/advisory.ts';
 import { Run } from '../../../lib/cluster/run.ts';
@@ -15,7 +15,7 @@ const append = 'me.log = me.log.append([entry]);';
 const gradeBriefly = (node) => graded({ chapter: chapter.name, node }, 1, ['batched-writes 0']);
 
 test('a leader that writes an entry before it sends it gets a note, and loses nothing', async (t) => {
-  const text = withEdits(solutionText(chapter), [
+  const text = withEdits(readMergedSolution(chapter), [
     [write, ''],
     [append, append + write],
   ]);
@@ -33,7 +33,7 @@ test('a leader that writes an entry before it sends it gets a note, and loses no
 
 test('a leader that sends an entry before and after its write gets no note', async (t) => {
   const sendAgain = 'for (const peer of me.peers) sendNext(me, peer, act);';
-  const text = withEdits(solutionText(chapter), [[write, write + sendAgain]]);
+  const text = withEdits(readMergedSolution(chapter), [[write, write + sendAgain]]);
   const run = new Run(await loadExercise(chapter, text), {
     nodes: ['A', 'B', 'C'],
     properties: [leaderSendsBeforeWriting],

@@ -2,8 +2,8 @@
 
 import test from 'tape';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { gapsOf } from '../../../lib/exercise/gaps.ts';
-import { judgeAttack, withEnding } from '../../../lib/grader/judge/attacks.ts';
+import { listGaps } from '../../../lib/exercise/gaps.ts';
+import { judgeAttack, playOnToHarm } from '../../../lib/grader/judge/attacks.ts';
 import { byRule } from '../../../lib/rules/by-rule.ts';
 import { loadExercise } from '../../bugs/edited.ts';
 import { variants } from '../../bugs/variants/variants.ts';
@@ -20,7 +20,7 @@ export const slipsOf =
   });
 
 const outcomesOf = (chapter, node, rules = byRule(node)) =>
-  chapter.attacks.map((attack) => withEnding(judgeAttack(chapter, attack, node, rules)));
+  chapter.attacks.map((attack) => playOnToHarm(judgeAttack(chapter, attack, node, rules)));
 
 export function storyOf({ attack, status, loss }) {
   const text = loss ? `${loss.story.network} ${loss.story.node} ${loss.story.risk}` : '';
@@ -47,7 +47,7 @@ export function checkAttacks(chapter: Chapter, student: Student, mistakes: Mista
   test(`every rule that ${name} asks for is attacked, and loses if it never fires`, async (t) => {
     t.deepEqual(
       new Set(attacks.map(({ rule }) => rule)),
-      new Set(gapsOf(chapter).map(({ rule }) => rule.name)),
+      new Set(listGaps(chapter).map(({ rule }) => rule.name)),
     );
     for (const attack of attacks) {
       const never = { name: 'never', holds: () => false };

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { gradedChapters } from '../../../chapters/chapters.ts';
-import { plainText } from '../../../lib/terminal/text.ts';
+import { stripStyles } from '../../../lib/terminal/text.ts';
 import { screenAfter } from './screens.ts';
 import type { Student } from './student.ts';
 import { studentOf } from './student-of.ts';
@@ -17,7 +17,7 @@ async function endOf(place: string, code: ReturnType<Student> = {}) {
   const writes = (knows) => ({ ...student(knows), ...code });
   const { answer } = await screenAfter(chapter, writes, attack - 1, { hasOthersRight: true });
   const rows = answer.draw(80).map((row) =>
-    plainText(row)
+    stripStyles(row)
       .replace(/[▶\s]+/g, ' ')
       .trim(),
   );

@@ -3,9 +3,9 @@
 import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
 import test from 'tape';
-import { solutionText } from '../../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../../apps/grader/exercises/exercises.ts';
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
-import { assess } from '../../../lib/grader/assess.ts';
+import { assessNode } from '../../../lib/grader/assess.ts';
 import { judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import type { Edit } from '../../bugs/edited.ts';
@@ -49,8 +49,8 @@ for (const [name, rewrites] of Object.entries(tolerated)) {
 
   test(`an unusual solution of ${name} keeps its full marks, and survives every attack`, async (t) => {
     for (const [what, edits] of Object.entries(rewrites)) {
-      const node = await loadExercise(chapter, withEdits(solutionText(chapter), edits));
-      const results = assess(chapter, node, 1).unexplained();
+      const node = await loadExercise(chapter, withEdits(readMergedSolution(chapter), edits));
+      const results = assessNode(chapter, node, 1).unexplained();
       const statuses = new Set(results.at(-1).attacks.map(({ status }) => status));
       t.deepEqual([results.every(isPassed), [...statuses]], [true, ['survived']], what);
     }

@@ -1,7 +1,7 @@
 // What the screen says about common mistakes in chapters 3 to 5.
 
 import test from 'tape';
-import { solved } from '../../../apps/cli/watch/solved.ts';
+import { buildSolvedAnswer } from '../../../apps/cli/watch/solved.ts';
 import { chapter as voting } from '../../../chapters/03-voting/teaching/chapter.ts';
 import { chapter as replication } from '../../../chapters/04-replication/teaching/chapter.ts';
 import { chapter as backoff } from '../../../chapters/05-conflict-backoff/teaching/chapter.ts';
@@ -57,7 +57,7 @@ test('the drawing has the values of the story, and explains its marks', async (t
 test('each survived attack has its own row if there is room', (t) => {
   const attacks = replication.attacks.map(({ name, rule }) => ({ name, rule, status: 'survived' }));
   const report = { tests: [], submission: 'chapters/04-replication/exercise.ts' };
-  const { problem } = solved({
+  const { problem } = buildSolvedAnswer({
     chapter: replication,
     next: backoff,
     isBugHunt: false,

@@ -1,12 +1,12 @@
 // Counts how often one more repair lowers, keeps, or raises the points of an exercise.
 
-import { pointsFor } from '../../../apps/grader/course/points.ts';
+import { resolveAssignmentPoints } from '../../../apps/grader/course/points.ts';
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
-import { assess } from '../../../lib/grader/assess.ts';
+import { assessNode } from '../../../lib/grader/assess.ts';
 import { judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
-import { worstFailure } from '../../../lib/grader/judge/verdict.ts';
+import { findWorstFailure } from '../../../lib/grader/judge/verdict.ts';
 import { assignPoints } from '../../../lib/grader/report/manifest.ts';
-import { scoreOf } from '../../../lib/grader/report/report.ts';
+import { computeScore } from '../../../lib/grader/report/report.ts';
 import { loadExercise } from '../../bugs/edited.ts';
 import { writeExercise } from './student.ts';
 import { studentOf } from './student-of.ts';
@@ -40,19 +40,19 @@ export async function countRepairs(name: string, count = Infinity) {
 
 /** Once `safety` fails, other runs can't change the points. So the runs in which earlier nodes have failed it come first. */
 function quickGrader(chapter) {
-  const manifest = pointsFor([chapter]);
+  const manifest = resolveAssignmentPoints([chapter]);
   let witnesses = [];
   return (node) => {
     const attacks = judgeAttacks(chapter, node);
     const shortcuts = [...witnesses.map((plan) => ({ plans: [plan] })), { stopsAtFailure: true }];
     for (const options of [...shortcuts, {}]) {
-      const { verdict, unexplained } = assess(chapter, node, 1, { ...options, attacks });
-      const hasStopped = options.stopsAtFailure && worstFailure(verdict);
+      const { verdict, unexplained } = assessNode(chapter, node, 1, { ...options, attacks });
+      const hasStopped = options.stopsAtFailure && findWorstFailure(verdict);
       const failure =
         verdict.unsafe ?? chapter.rubric.idea.map((goal) => verdict.missed.get(goal)).find(Boolean);
       if (failure) witnesses = [...new Set([failure.plan, ...witnesses])];
       if (failure || !(options.plans || hasStopped))
-        return scoreOf(assignPoints(manifest, [chapter.name], unexplained())).points;
+        return computeScore(assignPoints(manifest, [chapter.name], unexplained())).points;
     }
   };
 }

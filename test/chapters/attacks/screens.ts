@@ -1,13 +1,13 @@
 // Draws the screen of `watch` for a student who has just made one more repair.
 
-import type { Answer } from '../../../apps/cli/watch/answer.ts';
-import { earlyAnswerTo } from '../../../apps/cli/watch/exercise.ts';
-import { screenOf } from '../../../apps/cli/watch/screen.ts';
+import type { WatchAnswer } from '../../../apps/cli/watch/answer.ts';
+import { buildEarlyAnswer } from '../../../apps/cli/watch/exercise.ts';
+import { layOutWatchScreen } from '../../../apps/cli/watch/screen.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { AttackOutcome } from '../../../lib/grader/judge/attacks.ts';
-import { judgeAttack, withEnding } from '../../../lib/grader/judge/attacks.ts';
+import { judgeAttack, playOnToHarm } from '../../../lib/grader/judge/attacks.ts';
 import { renderAttacks } from '../../../lib/grader/render/attacks.ts';
-import { plainText } from '../../../lib/terminal/text.ts';
+import { stripStyles } from '../../../lib/terminal/text.ts';
 import { loadExercise } from '../../bugs/edited.ts';
 import type { Student } from './student.ts';
 import { writeExercise } from './student.ts';
@@ -35,7 +35,7 @@ export async function screenAfter(
   // Only the attack on the screen is played. check-attacks.ts tests that the student meets them in order.
   const outcomes = (chapter.attacks ?? []).map((attack, place): AttackOutcome =>
     place === repairs
-      ? withEnding(judgeAttack(chapter, attack, node, rules))
+      ? playOnToHarm(judgeAttack(chapter, attack, node, rules))
       : { attack, status: known.includes(attack.name) ? 'survived' : 'lost' },
   );
   const attacks = renderAttacks(chapter, outcomes, node, source);
@@ -43,7 +43,7 @@ export async function screenAfter(
     .slice(0, repairs)
     .slice(-1)
     .map((each) => ({ ...each, status: 'lost' as const }));
-  const answer = earlyAnswerTo({
+  const answer = buildEarlyAnswer({
     chapter,
     ...source,
     attacks,
@@ -54,7 +54,7 @@ export async function screenAfter(
   return { answer, screen: drawScreen(answer, hint) };
 }
 
-export const drawScreen = (answer: Answer, hint = 0): string =>
-  screenOf(answer, { hint }, { columns: 80, rows: 24 })
-    .lines.map((line) => plainText(line).trimEnd())
+export const drawScreen = (answer: WatchAnswer, hint = 0): string =>
+  layOutWatchScreen(answer, { hint }, { columns: 80, rows: 24 })
+    .lines.map((line) => stripStyles(line).trimEnd())
     .join('\n');

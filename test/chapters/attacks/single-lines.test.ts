@@ -1,10 +1,10 @@
 // An answer with one wrong line loses an attack, unless that line is harmless, and the exercise gives it.
 
 import test from 'tape';
-import { solutionText } from '../../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../../apps/grader/exercises/exercises.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
-import { judgeAttack, withEnding } from '../../../lib/grader/judge/attacks.ts';
-import { textOf } from '../../../lib/root.ts';
+import { judgeAttack, playOnToHarm } from '../../../lib/grader/judge/attacks.ts';
+import { readPackageFile } from '../../../lib/root.ts';
 import { loadExercise, withEdits } from '../../bugs/edited.ts';
 import { chapterNamed } from '../../support.ts';
 import { storyOf } from './check-attacks.ts';
@@ -103,10 +103,10 @@ const mistakes = [
 for (const [name, rule, edit, cost, story] of mistakes)
   longTest(`a wrong line in ${rule} of ${name} loses as ${cost}: ${story.source}`, async (t) => {
     const chapter = chapterNamed(name);
-    const node = await loadExercise(chapter, withEdits(solutionText(chapter), [edit]));
+    const node = await loadExercise(chapter, withEdits(readMergedSolution(chapter), [edit]));
     const outcome = chapter.attacks
       .filter((attack) => attack.rule === rule)
-      .map((attack) => withEnding(judgeAttack(chapter, attack, node, node.byRule())))
+      .map((attack) => playOnToHarm(judgeAttack(chapter, attack, node, node.byRule())))
       .find(({ loss }) => loss);
     t.match(storyOf(outcome), story);
     t.ok(outcome.wholeLoss, 'the whole node loses, too');
@@ -115,7 +115,7 @@ for (const [name, rule, edit, cost, story] of mistakes)
 
 test('a harmless line comes ready-made, below a comment', (t) => {
   const givenIn = (name: string) =>
-    textOf(exerciseFile(chapterNamed(name))).match(/(?<=\/\/ Given: .*\n +)\S.*/g);
+    readPackageFile(exerciseFile(chapterNamed(name))).match(/(?<=\/\/ Given: .*\n +)\S.*/g);
   t.deepEqual(givenIn('01-roles'), ["'is not the leader': (me) => me.role !== 'leader',", timer]);
   t.deepEqual(givenIn('12-paxos'), [
     "'wants no value yet': (me) => me.wanted === null,",

@@ -2,9 +2,9 @@
 
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { todoCallsIn } from '../../../lib/exercise/gaps.ts';
-import { flattenTree, childOf, parseTree } from '../../../lib/exercise/tree.ts';
-import { textOf } from '../../../lib/root.ts';
+import { listTodoCalls } from '../../../lib/exercise/gaps.ts';
+import { flattenTree, childOf, parseSyntaxTree } from '../../../lib/exercise/lezer-tree.ts';
+import { readPackageFile } from '../../../lib/root.ts';
 
 /** What replaces a todo, or the whole body of the function that has it. */
 type Code = string | { readonly body: string };
@@ -20,9 +20,9 @@ export const all = (...conditions: (string | false | undefined)[]): string =>
 
 /** The exercise with this code. The other rules keep their todos. */
 export function writeExercise(chapter: Chapter, code: ReturnType<Student>): string {
-  const exercise = textOf(exerciseFile(chapter));
-  const tree = parseTree(exercise);
-  const todos = todoCallsIn(tree).filter(({ rule }) => rule in code);
+  const exercise = readPackageFile(exerciseFile(chapter));
+  const tree = parseSyntaxTree(exercise);
+  const todos = listTodoCalls(tree).filter(({ rule }) => rule in code);
   for (const rule of new Set([...todos.map((todo) => todo.rule), ...Object.keys(code)])) {
     const count = todos.filter((todo) => todo.rule === rule).length;
     if (count !== code[rule]?.length)

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { buildSync } from 'esbuild';
 import test from 'tape';
-import { root, textOf } from '../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../lib/root.ts';
 import { typedIn } from '../../apps/cli/command.ts';
 import { emptyFolder } from '../../apps/database/folders.ts';
 import type { Design } from '../../plain/family/design.ts';
@@ -50,7 +50,7 @@ const fileOf = (design: Design) =>
   buildSync({
     stdin: {
       contents: `import { nodeWith } from './node.ts'; export default nodeWith(${inspect(design)});`,
-      resolveDir: join(root, 'test/plain/family'),
+      resolveDir: join(packageRoot, 'test/plain/family'),
     },
     banner: { js: '// @ts-nocheck' },
     bundle: true,
@@ -59,7 +59,7 @@ const fileOf = (design: Design) =>
   }).outputFiles[0].text;
 
 for (const [file, text] of [
-  ['raft.py', textOf('test/cases/capstone/correct.py')],
+  ['raft.py', readPackageFile('test/cases/capstone/correct.py')],
   ['raft.ts', fileOf(retriesBlindly)],
 ]) {
   test(`a correct ${file} passes every milestone`, (t) => {

@@ -6,9 +6,9 @@ import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { withFeatures } from '../../../chapters/teaching/features.ts';
 import { isReached } from '../../../chapters/capstone/teaching/reached.ts';
-import { judge } from '../../../lib/grader/judge/judge.ts';
+import { computeVerdict } from '../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';
-import { play } from '../../../lib/grader/judge/play.ts';
+import { playPlan } from '../../../lib/grader/judge/play.ts';
 import { buildTestResults } from '../../../lib/grader/report/results.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
@@ -18,7 +18,7 @@ import { corruptingDisk, forgettingTimer, loaded, nodeAfter } from './partial.ts
 for (const [place, { title }] of milestones.entries()) {
   test(`a node that is written up to "${title}" passes exactly the milestones up to there`, (t) => {
     const node = loaded(nodeAfter(place + 1));
-    const results = milestones.map((each) => buildTestResults(each, judge(each, node, 1)));
+    const results = milestones.map((each) => buildTestResults(each, computeVerdict(each, node, 1)));
     const expected = milestones.map((_, other) => other <= place);
     t.deepEqual(
       results.map((those) => those.every(isPassed)),
@@ -75,9 +75,9 @@ test('every run of a milestone is a run of figure-2', (t) => {
       )
         return false;
       // It was left out because the other abilities should make no difference to it.
-      const { acts } = play(plan, figure2, rubric, watching);
+      const { acts } = playPlan(plan, figure2, rubric, watching);
       return !alike.some((other) =>
-        sameContent(play(other, figure2, whole.rubric, watching).acts, acts),
+        sameContent(playPlan(other, figure2, whole.rubric, watching).acts, acts),
       );
     });
     t.deepEqual(

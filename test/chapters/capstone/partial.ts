@@ -3,7 +3,7 @@
 import { compileFunction } from 'node:vm';
 import { transformSync } from 'esbuild';
 import type { RaftNode } from '../../../lib/node/contract.ts';
-import { textOf } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/root.ts';
 
 type Cut = readonly [part: RegExp, instead: string];
 
@@ -44,7 +44,7 @@ export const nodeAfter = (count: number): string =>
   cuts
     .slice(0, 5 - count)
     .flat()
-    .reduce(without, textOf('test/plain/figure-2.ts'));
+    .reduce(without, readPackageFile('test/plain/figure-2.ts'));
 
 /** A leader that steps down starts no election timer. That is safe. */
 export const forgettingTimer = (text: string): string =>

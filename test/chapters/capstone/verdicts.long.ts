@@ -7,15 +7,15 @@ import { plainRules } from '../../../chapters/capstone/teaching/plain-rules.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import { judgeJob } from '../../../apps/grader/jobs/judge-job.ts';
 import { termIsWrittenFirst } from '../../../lib/checks/properties/persistence.ts';
-import { harmRunOf } from '../../../lib/checks/stakes.ts';
+import { harmRunNameOf } from '../../../lib/checks/stakes.ts';
 import { hasHarmRun } from '../../../lib/grader/describe/harm-runs.ts';
-import { textOf } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/root.ts';
 import type { Edit } from '../../bugs/edited.ts';
 import { pythonWith } from '../../plain/python.ts';
 
 const skip = spawnSync('python3', ['--version']).status !== 0;
 const python = 'test/cases/capstone/correct.py';
-const correct = textOf(python);
+const correct = readPackageFile(python);
 const lineOf = (part: string) => 1 + correct.split('\n').findIndex((line) => line.includes(part));
 
 /** The main failure of correct.py after some replacements. */
@@ -149,9 +149,9 @@ test('a verdict offers only runs without features that come later', (t) => {
     const known = rulesOf({ rules: assignment.quotedRules ?? assignment.node.rules });
     const offered = assignment.rubric.checks.filter((check) => hasHarmRun(assignment, check));
     const tooEarly = offered
-      .map(({ property }) => harmRunOf(property))
+      .map(({ property }) => harmRunNameOf(property))
       .filter((run) => {
-        const [header] = textOf(`traces/harm/${run}.trace.jsonl`).split('\n');
+        const [header] = readPackageFile(`traces/harm/${run}.trace.jsonl`).split('\n');
         const { node } = chapters.find(({ name }) => name === JSON.parse(header).chapter);
         return rulesOf(node).some((rule) => !known.includes(rule));
       });

@@ -1,8 +1,12 @@
 // Makes the mutants of an answer to an exercise: copies with one small edit to the code that the student wrote.
 
 import ts from 'typescript';
-import { todoCount } from '../../../lib/exercise/gaps.ts';
-import { helpersOf, namesDeclared, parse } from '../../../lib/exercise/syntax.ts';
+import { countTodos } from '../../../lib/exercise/gaps.ts';
+import {
+  listHelperStatements,
+  listDeclaredNames,
+  parseTypeScript,
+} from '../../../lib/exercise/typescript-ast.ts';
 
 /** `code` replaces a node. `label` stands for it in the mutant's name. */
 interface Edit {
@@ -71,7 +75,7 @@ const flatten = (node: ts.Node): ts.Node[] => [node, ...node.getChildren().flatM
 /** A function, or a part of a rule, such as `grantVote.when`. */
 function placeOf(node: ts.Node): string {
   const file = node.getSourceFile();
-  const [name = ''] = namesDeclared(file.statements.find(({ end }) => end >= node.end)!);
+  const [name = ''] = listDeclaredNames(file.statements.find(({ end }) => end >= node.end)!);
   const part = ts.findAncestor(node, isPartOfRule);
   if (part) return `${name}.${part.name?.getText()}`;
   // Where we write `when: refusedInTime`, the exercise has those conditions in the rule itself.
@@ -94,7 +98,7 @@ function mutateDeclarations(declarations: Iterable<ts.Statement>): Map<string, s
   return mutants;
 }
 
-const statementsOf = (text: string) => parse({ file: 'exercise.ts', text }).statements;
+const statementsOf = (text: string) => parseTypeScript({ file: 'exercise.ts', text }).statements;
 
 export const mutateFile = (text: string) => mutateDeclarations(statementsOf(text));
 
@@ -102,10 +106,10 @@ export const mutateFile = (text: string) => mutateDeclarations(statementsOf(text
 export function mutateAnswer(exercise: string, answer: string): Map<string, string> {
   const given = statementsOf(exercise);
   const written = statementsOf(answer);
-  const asked = given.filter((each) => todoCount(each.getText()) > 0).flatMap(namesDeclared);
+  const asked = given.filter((each) => countTodos(each.getText()) > 0).flatMap(listDeclaredNames);
   const answered = written
-    .filter((each) => namesDeclared(each).some((name) => asked.includes(name)))
-    .flatMap((each) => [each, ...helpersOf(each, written)]);
+    .filter((each) => listDeclaredNames(each).some((name) => asked.includes(name)))
+    .flatMap((each) => [each, ...listHelperStatements(each, written)]);
   const mutants = mutateDeclarations(new Set(answered));
   // An edit that also fits the blank exercise is to a line that we supply.
   for (const name of mutateDeclarations(given).keys()) mutants.delete(name);

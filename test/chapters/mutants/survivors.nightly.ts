@@ -1,20 +1,20 @@
 // Mutates two correct answers to each exercise, and compares the mutants that are still solved with survivors.ts.
 
 import test from 'tape';
-import { filledInExercise } from '../../../apps/grader/exercises/exercises.ts';
-import { submittedText } from '../../../apps/grader/intake/imports.ts';
+import { fillInExercise } from '../../../apps/grader/exercises/exercises.ts';
+import { buildSubmittedFromText } from '../../../apps/grader/intake/imports.ts';
 import { tryInNextChapter } from '../../../apps/grader/next-chapter.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { nextChapterCheckFor } from '../../../chapters/teaching/exercises/next-chapter.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { assess } from '../../../lib/grader/assess.ts';
+import { assessNode } from '../../../lib/grader/assess.ts';
 import { judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
-import { typeMistakes } from '../../../lib/grader/sandbox/type-mistakes.ts';
+import { findTypeMistakes } from '../../../lib/grader/sandbox/type-mistakes.ts';
 import { settleForSafeNode } from '../../../lib/grader/score/attack-credit.ts';
-import { textOf } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/root.ts';
 import { workersThat } from '../../apps/cli/in-process.ts';
 import { loadExercise } from '../../bugs/edited.ts';
 import { inThisPart } from '../../tiers.ts';
@@ -30,24 +30,33 @@ async function isSolved(chapter: Chapter, text: string): Promise<boolean> {
   const node = await loadExercise(chapter, text);
   const attacks = judgeAttacks(chapter, node, text);
   if (attacks.some((each) => settleForSafeNode(each).loss)) return false;
-  const tests = assess(assignmentNamed(chapter.name), node, 1, { attacks, stopsAtFailure: true });
+  const tests = assessNode(assignmentNamed(chapter.name), node, 1, {
+    attacks,
+    stopsAtFailure: true,
+  });
   if (!tests.unexplained().every(isPassed)) return false;
   const check = nextChapterCheckFor(chapter);
   if (!check) return true;
-  const exercises = new Map([[chapter, { submitted: submittedText(chapter, text), notes: [] }]]);
+  const exercises = new Map([
+    [chapter, { submitted: buildSubmittedFromText(chapter, text), notes: [] }],
+  ]);
   const submission = { title: chapter.name, chapters: [chapter], exercises };
   return (await tryInNextChapter(check, submission, { workers })) === undefined;
 }
 
 for (const chapter of inThisPart(gradedChapters)) {
   test(`${chapter.name}: a mutant of a correct answer is solved only if we know why`, async (t) => {
-    const exercise = textOf(exerciseFile(chapter));
+    const exercise = readPackageFile(exerciseFile(chapter));
     const student = await studentOf(chapter);
     const repairedCode = student(() => true);
-    const ours = filledInExercise(chapter, exercise).text;
+    const ours = fillInExercise(chapter, exercise).text;
     const students = writeExercise(chapter, repairedCode);
     for (const answer of [ours, students]) {
-      t.deepEqual(typeMistakes(submittedText(chapter, answer)), [], 'the answer has no type error');
+      t.deepEqual(
+        findTypeMistakes(buildSubmittedFromText(chapter, answer)),
+        [],
+        'the answer has no type error',
+      );
       t.ok(await isSolved(chapter, answer), 'the answer is solved without a mutation');
     }
 

@@ -4,14 +4,18 @@ import test from 'tape';
 import type { VotingState } from '../../../chapters/03-voting/voting.ts';
 import { voting } from '../../../chapters/03-voting/voting.ts';
 import type { Effect, NodeEvent, RaftNode } from '../../../lib/node/contract.ts';
-import { compareEffects } from '../../../lib/chapter/effects.ts';
-import { differsAt, firstMismatch, replayBehavior } from '../../../lib/chapter/replay.ts';
-import { record, scenarioOf } from '../../../lib/chapter/scenario.ts';
+import { compareEffects } from '../../../lib/chapter/compare-effects.ts';
+import {
+  findMismatchStep,
+  findReplayMismatch,
+  replayBehavior,
+} from '../../../lib/chapter/replay.ts';
+import { recordScenario, getScenarioByName } from '../../../lib/chapter/scenario.ts';
 import { chapterNamed, traceOf as traceOfScript } from '../../support.ts';
 
 const chapter = chapterNamed('03-voting');
 const { properties } = chapter;
-const traceOf = (name: string) => record(chapter, scenarioOf(chapter, name)).trace;
+const traceOf = (name: string) => recordScenario(chapter, getScenarioByName(chapter, name)).trace;
 
 /** The same node with another last word on each step. */
 const changed = (
@@ -38,13 +42,13 @@ test('a node differs if it starts, acts or changes differently, or throws', (t) 
     ...voting,
     init: (id, peers) => ({ ...voting.init(id, peers), currentTerm: 1 }),
   };
-  t.equal(differsAt(traceOf('clean-election'), early), 0);
+  t.equal(findMismatchStep(traceOf('clean-election'), early), 0);
   const broken = changed(() => {
     throw new Error('I have no idea');
   });
-  t.equal(differsAt(traceOf('clean-election'), broken), 1);
+  t.equal(findMismatchStep(traceOf('clean-election'), broken), 1);
   const generous = voting.without('grant-vote', 'has not voted for another candidate this term');
-  t.equal(differsAt(traceOf('one-vote-a-term'), generous), 4);
+  t.equal(findMismatchStep(traceOf('one-vote-a-term'), generous), 4);
   t.end();
 });
 
@@ -59,7 +63,7 @@ test('a correct variant that differs from the record can still behave well', (t)
   }));
   const trace = traceOf('late-vote');
   const stale = traceOf('stale-candidate');
-  t.ok(differsAt(stale, silent), 'it does not answer');
+  t.ok(findMismatchStep(stale, silent), 'it does not answer');
   const { violation, unreached } = replayBehavior(trace, silent, properties);
   t.deepEqual([violation, unreached], [undefined, []]);
   t.equal(
@@ -77,7 +81,8 @@ test('a trace that names another node, message, copy, or state does not replay',
     run.deliver('RequestVote', 'A', 'B');
   });
   const mismatchAfter = (at, change) =>
-    firstMismatch({ header, steps: steps.with(at, { ...steps[at], ...change }) }, voting)?.field;
+    findReplayMismatch({ header, steps: steps.with(at, { ...steps[at], ...change }) }, voting)
+      ?.field;
   t.equal(mismatchAfter(2, { time: 999 }), undefined);
   t.equal(mismatchAfter(2, { node: 'C' }), 'node');
   t.equal(mismatchAfter(2, { message: 2 }), 'message');

@@ -4,7 +4,7 @@ import test from 'tape';
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';
-import { play } from '../../../lib/grader/judge/play.ts';
+import { playPlan } from '../../../lib/grader/judge/play.ts';
 import { harms } from '../../bugs/harm/harms.ts';
 import { stored } from '../../bugs/results.ts';
 import { failingNodes } from './failing-nodes.ts';
@@ -34,7 +34,7 @@ longTest('each listed node fails its check in a run of the grader, and our node 
       maxThrows: 1,
     };
     const firstFailing = (each, among) =>
-      among.find((plan) => play(plan, each, rubric, watching).broken.size > 0);
+      among.find((plan) => playPlan(plan, each, rubric, watching).broken.size > 0);
     const listed = plans.filter((plan) => nameOf(plan) === run);
     // If the listed run is wrong, the failure names a right one.
     const failing = firstFailing(node, listed) ?? firstFailing(node, plans);

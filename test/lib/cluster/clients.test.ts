@@ -25,7 +25,10 @@ test('a client repeats a command until it is answered, and goes where it is sent
     asked.push({ node, command, sequence, sentTo });
   });
   const faults = { drop: 0.1, crashEveryMs: 500, restartEveryMs: 300 };
-  run.runFor(4000, { ...faults, clients: new Clients(['Ann'], randomFrom(1), { deaf: 0.2 }) });
+  run.runFor(4000, {
+    ...faults,
+    clients: new Clients(['Ann'], randomFrom(1), { answerLossChance: 0.2 }),
+  });
 
   const pairs = asked.slice(1).map((now, place) => ({ now, before: asked[place] ?? now }));
   const repeated = pairs.filter(({ now, before }) => now.sequence === before.sequence);

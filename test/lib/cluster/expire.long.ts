@@ -1,17 +1,21 @@
 // "Time out" times out one node alone, keeps leases safe, and survives links and traces.
 
 import test from 'tape';
-import { addressOf, linkedIn } from '../../../apps/website/browser/run/address.ts';
-import { asRecorded, play, withLeadUp } from '../../../apps/website/browser/run/live-run.ts';
-import { runIn } from '../../../apps/website/browser/run/open-trace.ts';
+import { formatRunAddress, openRunLink } from '../../../apps/website/browser/run/address.ts';
+import {
+  createLiveRun,
+  playLiveRun,
+  withLeadUp,
+} from '../../../apps/website/browser/run/live-run.ts';
+import { parseLiveRun } from '../../../apps/website/browser/run/open-trace.ts';
 import * as playground from '../../../apps/website/browser/playground/address.ts';
 import { Simulation } from '../../../apps/website/browser/playground/simulation.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import { lessonFile } from '../../../lib/chapter/files.ts';
-import { makeMove, movesIn } from '../../../lib/cluster/moves.ts';
+import { makeMove, listPossibleMoves } from '../../../lib/cluster/moves.ts';
 import { Run } from '../../../lib/cluster/run.ts';
-import { textOf } from '../../../lib/root.ts';
-import { holdsLease } from '../../../lib/story/moment/leases.ts';
+import { readPackageFile } from '../../../lib/root.ts';
+import { holdsLease } from '../../../lib/presentation/moment/leases.ts';
 import { formatTrace } from '../../../lib/trace/format.ts';
 
 const powers = { expire: true };
@@ -32,11 +36,11 @@ function settled(name, seed) {
 function* figures() {
   const seen = new Set();
   for (const { name: lesson } of chapters) {
-    for (const [, path] of textOf(lessonFile(lesson)).matchAll(/^<!-- picture: (\S+)/gm)) {
+    for (const [, path] of readPackageFile(lessonFile(lesson)).matchAll(/^<!-- picture: (\S+)/gm)) {
       const [name, folder = lesson] = path.split('/').reverse();
       const chapter = chapterNamed(folder);
       const scenario = chapter.scenarios.find((each) => each.name === name);
-      if (!seen.has(scenario)) yield asRecorded(chapter, scenario);
+      if (!seen.has(scenario)) yield createLiveRun(chapter, scenario);
       seen.add(scenario);
     }
   }
@@ -44,12 +48,14 @@ function* figures() {
 
 test('in every figure, no other node times out for as long as an election takes', (t) => {
   for (const figure of figures()) {
-    const { moments, points } = play(figure);
+    const { moments, points } = playLiveRun(figure);
     const upTo = points[0].step;
-    const moves = movesIn(moments[upTo].world, powers).filter(({ label }) => label === 'Time out');
+    const moves = listPossibleMoves(moments[upTo].world, powers).filter(
+      ({ label }) => label === 'Time out',
+    );
     const found = moves.map(({ act }) => {
       const live = withLeadUp({ ...figure, upTo, moves: [act] });
-      const steps = play({ ...live, moves: [...live.moves, 30] }).trace.steps.slice(upTo);
+      const steps = playLiveRun({ ...live, moves: [...live.moves, 30] }).trace.steps.slice(upTo);
       const endMs = steps[live.moves.length - 1].time + 100;
       return timedOut(steps.filter(({ time }) => time <= endMs).map((step) => step.act));
     });
@@ -117,16 +123,19 @@ test('a lease is over before the node that it rests on times out, also after a r
 });
 
 test('a run with the move opens from its link, and from its trace', (t) => {
-  const did = (live) => play(live).trace.steps.map(({ act, changed }) => [act, changed]);
+  const did = (live) => playLiveRun(live).trace.steps.map(({ act, changed }) => [act, changed]);
   for (const name of ['01-roles', '09-clients']) {
     const chapter = chapterNamed(name);
-    const figure = asRecorded(chapter, chapter.scenarios[0]);
-    const { world } = play(figure).moments.at(-1);
-    const { act } = movesIn(world, powers).find((move) => move.name === 'expire C');
+    const figure = createLiveRun(chapter, chapter.scenarios[0]);
+    const { world } = playLiveRun(figure).moments.at(-1);
+    const { act } = listPossibleMoves(world, powers).find((move) => move.name === 'expire C');
     const moved = withLeadUp({ ...figure, moves: [act] });
     const live = { ...moved, moves: [...moved.moves, 20] };
-    t.deepEqual(did(linkedIn(addressOf({ live, step: 0 }), chapter).shared.live), did(live));
-    const opened = runIn(formatTrace(play(live).trace, 'mine'), 'mine', chapters);
+    t.deepEqual(
+      did(openRunLink(formatRunAddress({ live, step: 0 }), chapter).shared.live),
+      did(live),
+    );
+    const opened = parseLiveRun(formatTrace(playLiveRun(live).trace, 'mine'), 'mine', chapters);
     t.deepEqual([opened.own, did(opened)], [undefined, did(live)]);
   }
   t.end();
@@ -134,7 +143,7 @@ test('a run with the move opens from its link, and from its trace', (t) => {
 
 test('the playground offers only expire, and its links replay both moves', (t) => {
   const options = { chapter: chapterNamed('09-clients'), size: 5, without: [] };
-  const simulation = new Simulation(playground.setupOf(options));
+  const simulation = new Simulation(playground.buildSimulationSetup(options));
   for (const name of ['expire B', 'expire C', 'timeout D']) {
     simulation.advance(500);
     t.equal(
@@ -143,8 +152,10 @@ test('the playground offers only expire, and its links replay both moves', (t) =
     );
     simulation.make(name);
   }
-  t.equal(simulation.made.length, 3);
-  const { shared } = playground.open(playground.addressOf(options, simulation));
+  t.equal(simulation.readerMoves.length, 3);
+  const { shared } = playground.openPlaygroundLink(
+    playground.formatPlaygroundAddress(options, simulation),
+  );
   t.deepEqual(shared.simulation.run.acts, simulation.run.acts);
   t.end();
 });

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { withLinkMoves } from '../../../apps/website/browser/run/link-moves.ts';
-import { makeMove, movesIn } from '../../../lib/cluster/moves.ts';
+import { makeMove, listPossibleMoves } from '../../../lib/cluster/moves.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { worldOf } from '../../../lib/cluster/world.ts';
 import { chapterNamed } from '../../support.ts';
@@ -14,7 +14,7 @@ test('the moves on messages and links have the names that stored links use', (t)
   t.ok(makeMove(run, powers, 'copy RequestVote A B'));
   run.cut('B', 'A');
   const world = worldOf(run.cluster);
-  const moves = withLinkMoves(world, movesIn(world, powers));
+  const moves = withLinkMoves(world, listPossibleMoves(world, powers));
   t.same(
     moves.filter(({ act }) => act.type !== 'timeout').map(({ name, act }) => [name, act.type]),
     [

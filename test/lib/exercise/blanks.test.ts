@@ -22,7 +22,7 @@ export const countVote = rule({
 const blank = (task?: object) =>
   replaceWithTodos({ file: 'rules.ts', text }, new Map([['countVote', { name: 'count-vote' }]]), {
     comment: () => '',
-    earlier: () => [],
+    earlierStatements: () => [],
     tasks: task ? { 'count-vote': { purpose: 'Collect votes.', ...task } } : {},
   }).text;
 

@@ -4,7 +4,7 @@ import test from 'tape';
 import {
   findDeclarationLine,
   importsGivenRules,
-  listsRules,
+  hasRuleList,
   findTodoLines,
 } from '../../../lib/exercise/gaps.ts';
 
@@ -25,7 +25,7 @@ test('a list of rules and an import of the finished ones count only in code', (t
     ["export * from './finished.ts'; const rules = [a]; node({ rules });", true],
     ['const a = "from \'./finished.ts\'"; // rules: [a]', false],
   ])
-    t.deepEqual([importsGivenRules(text), listsRules(text)], [expected, expected], text);
+    t.deepEqual([importsGivenRules(text), hasRuleList(text)], [expected, expected], text);
   t.end();
 });
 

@@ -1,7 +1,7 @@
 // Where an import goes, with and without a student's earlier exercises.
 
 import test from 'tape';
-import { findCarriedFile, resolveImportPath } from '../../../lib/exercise/imports.ts';
+import { findEarlierExerciseFile, resolveImportPath } from '../../../lib/exercise/imports.ts';
 
 const text = 'export const appendEntries = 1;\n/*\nexport const acknowledge = 2;\n*/';
 const carried = [{ chapter: '04-replication', name: 'mine.ts', text, written: text }];
@@ -17,7 +17,7 @@ test('an import means the same place however it is spelled', (t) => {
 
 test("only another chapter's import of a solution gets the student's exports", (t) => {
   const imported = (path: string, importer: string) =>
-    findCarriedFile(resolveImportPath(path, importer, carried), carried)?.text;
+    findEarlierExerciseFile(resolveImportPath(path, importer, carried), carried)?.text;
   t.equal(
     imported('../04-replication/storing.ts', later),
     "export { appendEntries } from './exercise.ts';\nexport * from './storing.ts';\n",
@@ -54,7 +54,9 @@ test('a bridge has each value that an exercise exports, in whatever way', (t) =>
   ]) {
     const exercise = { chapter: '04-replication', name: 'mine.ts', text: written, written, files };
     t.equal(
-      findCarriedFile('chapters/04-replication/storing.own', [exercise]).text.split(' from ')[0],
+      findEarlierExerciseFile('chapters/04-replication/storing.own', [exercise]).text.split(
+        ' from ',
+      )[0],
       `export { ${names} }`,
       written,
     );

@@ -2,9 +2,9 @@
 
 import test from 'tape';
 import {
-  failingTestIn,
-  nextStage,
-  statusOf,
+  findFailingTest,
+  pickNextCheckingStage,
+  computeExerciseStatus,
   triageTypeErrors,
 } from '../../../lib/grader/exercise-status.ts';
 
@@ -28,14 +28,15 @@ const obstacles = [
 test('of any two problems, the more basic one is shown, and each keeps an exercise unsolved', (t) => {
   for (const [place, [kind, first]] of obstacles.entries())
     for (const [other, second] of obstacles.slice(place)) {
-      const status = statusOf(factsWith({ ...second, ...first }));
+      const status = computeExerciseStatus(factsWith({ ...second, ...first }));
       t.deepEqual([status.kind, status.problem?.says ?? kind], [kind, kind], `${kind}, ${other}`);
     }
   t.end();
 });
 
 test('a wrong function keeps a finished exercise unsolved, and comes after any failing run', (t) => {
-  const kindOf = (more) => statusOf(factsWith({ wrongFunction: about('half'), ...more })).kind;
+  const kindOf = (more) =>
+    computeExerciseStatus(factsWith({ wrongFunction: about('half'), ...more })).kind;
   t.deepEqual([{}, { hasTodos: true }, { testFailure: about('a run') }].map(kindOf), [
     'wrongFunction',
     'todo',
@@ -52,14 +53,15 @@ test('an exercise is solved once the tests and the next chapter have ended, befo
     [[], undefined, 'solved'],
   ]) {
     const facts = factsWith({ remaining, attacks: [attack('survived'), attack('disputed')] });
-    t.deepEqual([nextStage(facts), statusOf(facts).kind], [stage, kind]);
+    t.deepEqual([pickNextCheckingStage(facts), computeExerciseStatus(facts).kind], [stage, kind]);
   }
   t.end();
 });
 
 test('after any problem the tests still run, but no later stage does', (t) => {
   for (const [kind, given] of obstacles) {
-    const stageWith = (stage: string) => nextStage(factsWith({ ...given, remaining: [stage] }));
+    const stageWith = (stage: string) =>
+      pickNextCheckingStage(factsWith({ ...given, remaining: [stage] }));
     t.deepEqual(
       ['tests', 'nextChapter', 'ownRules'].map(stageWith),
       ['tests', undefined, undefined],
@@ -72,12 +74,15 @@ test('after any problem the tests still run, but no later stage does', (t) => {
 test('a slip comes before any failing run, a doubt before none, and neither holds back anything else', (t) => {
   for (const [kind, given] of [...obstacles, ['solved', {}]]) {
     const statusWith = (error: string) =>
-      statusOf(factsWith({ typeErrors: [{ kind: error }], ...given })).kind;
+      computeExerciseStatus(factsWith({ typeErrors: [{ kind: error }], ...given })).kind;
     const fails = !['todo', 'typeCheckerCrash', 'solved'].includes(kind);
     t.deepEqual([statusWith('slip'), statusWith('doubt')], [fails ? 'compilerError' : kind, kind]);
   }
   const typeErrors = [{ kind: 'slip' }, { kind: 'doubt' }];
-  t.equal(nextStage(factsWith({ typeErrors, remaining: ['nextChapter'] })), 'nextChapter');
+  t.equal(
+    pickNextCheckingStage(factsWith({ typeErrors, remaining: ['nextChapter'] })),
+    'nextChapter',
+  );
   t.end();
 });
 
@@ -96,7 +101,7 @@ test('what costs points comes before an attack in which the node is only slower'
   const slower = attack('lost', { problem: about('slower'), isOnlySlower: true });
   const harmful = attack('lost', { problem: about('harm') });
   const told = (attacks, testFailure?) =>
-    statusOf(factsWith({ attacks, testFailure })).problem.says;
+    computeExerciseStatus(factsWith({ attacks, testFailure })).problem.says;
   t.equal(told([slower]), 'slower');
   t.equal(told([slower], about('test')), 'test');
   t.equal(told([slower, harmful], about('test')), 'harm');
@@ -104,7 +109,7 @@ test('what costs points comes before an attack in which the node is only slower'
 });
 
 test('an attack that is lost without a story or an error names its rule', (t) => {
-  const { says, rules } = statusOf(factsWith({ attacks: [attack('lost')] })).problem;
+  const { says, rules } = computeExerciseStatus(factsWith({ attacks: [attack('lost')] })).problem;
   t.deepEqual([says, rules], ['Your vote does not survive a rival.', ['vote']]);
   t.end();
 });
@@ -118,9 +123,9 @@ test('a diagnosed test comes before a failed one, and that before one that never
     { status: 'failed', isMain: true },
   ];
   for (const [place, last] of tests.entries())
-    t.equal(failingTestIn(tests.slice(0, place + 1), {}), place === 0 ? undefined : last);
+    t.equal(findFailingTest(tests.slice(0, place + 1), {}), place === 0 ? undefined : last);
   const waiting = { status: 'failed', waitsForTodo: true };
-  t.equal(failingTestIn([waiting], { excusesTodos: true }), undefined);
-  t.equal(failingTestIn([waiting], { excusesTodos: false }), waiting);
+  t.equal(findFailingTest([waiting], { excusesTodos: true }), undefined);
+  t.equal(findFailingTest([waiting], { excusesTodos: false }), waiting);
   t.end();
 });

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import test from 'tape';
 import { underTest } from '../../../apps/api/suite.ts';
 import { runSuite } from '../../../lib/grader/suite.ts';
-import { root, textOf } from '../../../lib/root.ts';
-import { suiteFileAt } from '../../../apps/grader/course/suite-file.ts';
+import { packageRoot, readPackageFile } from '../../../lib/root.ts';
+import { compileSuiteFile } from '../../../apps/grader/course/suite-file.ts';
 import { outsideNpm, typedIn } from '../../apps/cli/command.ts';
 import { holding } from '../../apps/grader/handed-in.ts';
 import { writeExercise } from '../../chapters/attacks/student.ts';
@@ -73,7 +73,7 @@ test('a mistake in the name, the rule, or the targets of an attack is reported',
 });
 
 const [, documented] = /### Give an attack points.*?```ts\n(.*?)```/s.exec(
-  textOf('docs/course-reference.md'),
+  readPackageFile('docs/course-reference.md'),
 );
 const countsRefusals = writeExercise(
   voting,
@@ -106,13 +106,13 @@ longTest(
       'course.cjs': slower.replace(
         /import (.*) from '(.*)'/g,
         (_, names, from) =>
-          `const ${names} = require(${JSON.stringify(from === 'tape' ? require.resolve(from) : root)})`,
+          `const ${names} = require(${JSON.stringify(from === 'tape' ? require.resolve(from) : packageRoot)})`,
       ),
       'ada.ts': countsRefusals,
     });
     for (const args of [
-      [join(root, 'bin/raft-notebook.js'), 'test', 'course.ts', 'ada.ts'],
-      [join(root, 'node_modules/tape/bin/tape'), 'course.cjs'],
+      [join(packageRoot, 'bin/raft-notebook.js'), 'test', 'course.ts', 'ada.ts'],
+      [join(packageRoot, 'node_modules/tape/bin/tape'), 'course.cjs'],
       [require.resolve('tsx/cli'), 'course.cjs'],
     ]) {
       const env = { ...outsideNpm, SUBMISSION: 'ada.ts' };
@@ -121,7 +121,12 @@ longTest(
       t.equal(status, 0);
     }
     const node = voting.node.without('count-vote', 'the vote was granted');
-    const [, refusal] = await runSuite(voting, await suiteFileAt(join(cwd, 'course.ts')), node, 1);
+    const [, refusal] = await runSuite(
+      voting,
+      await compileSuiteFile(join(cwd, 'course.ts')),
+      node,
+      1,
+    );
     t.equal(refusal.status, 'failed');
   },
 );

@@ -4,7 +4,7 @@ import test from 'tape';
 import { persistedBeforePromised } from '../../../lib/checks/properties/persistence.ts';
 import { refusedPreVoteTeachesTerm } from '../../../lib/checks/requirements/servers.ts';
 import { diskOf } from '../../../lib/node/disk.ts';
-import { sayMessage } from '../../../lib/trace/words.ts';
+import { formatMessage } from '../../../lib/trace/format-values.ts';
 
 const old = { id: 'B', peers: ['A'], role: 'follower', currentTerm: 1, log: [], commitIndex: 0 };
 const zeros = { voteGranted: false, success: false };
@@ -63,12 +63,12 @@ test('a message is shown without the empty fields of other kinds, and an empty s
     matchIndex: 0,
     command: '',
   };
-  const shown = (type, fields) => sayMessage({ type, ...struct, ...fields });
+  const shown = (type, fields) => formatMessage({ type, ...struct, ...fields });
   t.equal(shown('RequestVote'), 'RequestVote (term 1, lastLogIndex 0, lastLogTerm 0)');
   t.equal(shown('AppendEntriesReply'), 'AppendEntriesReply (term 1, success false, matchIndex 0)');
   t.equal(
     shown('RequestVoteReply', { success: true }),
     'RequestVoteReply (term 1, voteGranted false, success true)',
   );
-  t.equal(sayMessage({ type: 'Forward', command: '' }), 'Forward (command "")');
+  t.equal(formatMessage({ type: 'Forward', command: '' }), 'Forward (command "")');
 });

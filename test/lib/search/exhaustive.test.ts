@@ -10,16 +10,16 @@ import type { Effect, RaftNode } from '../../../lib/node/contract.ts';
 import { isMessage } from '../../../lib/node/contract.ts';
 import { lacking, partName, partsOf } from '../../../lib/rules/node.ts';
 import type { SearchStep } from '../../../lib/search/exhaustive/counterexample.ts';
-import { runOf } from '../../../lib/search/exhaustive/counterexample.ts';
-import type { Bounds, SearchProblem } from '../../../lib/search/exhaustive/problem.ts';
-import { explore } from '../../../lib/search/exhaustive/search.ts';
+import { replaySearchSteps } from '../../../lib/search/exhaustive/counterexample.ts';
+import type { SearchBounds, SearchProblem } from '../../../lib/search/exhaustive/problem.ts';
+import { runExhaustiveSearch } from '../../../lib/search/exhaustive/search.ts';
 import { StateSpace } from '../../../lib/search/exhaustive/state-space.ts';
 import { persistence as diskBugs } from '../../bugs/persistence.ts';
 import { longTest } from '../../tiers.ts';
 
 const nodes = ['A', 'B', 'C'];
 
-const boundsOf = (bounds: Partial<Bounds>): Bounds => ({
+const boundsOf = (bounds: Partial<SearchBounds>): SearchBounds => ({
   terms: 2,
   log: 0,
   requests: 0,
@@ -32,11 +32,11 @@ const boundsOf = (bounds: Partial<Bounds>): Bounds => ({
 const count = (
   node: RaftNode,
   names: readonly string[],
-  bounds: Partial<Bounds>,
+  bounds: Partial<SearchBounds>,
   symmetry: boolean,
 ) => {
   const problem = { node, nodes: names, properties: [], bounds: boundsOf(bounds), symmetry };
-  return explore(problem).states;
+  return runExhaustiveSearch(problem).states;
 };
 
 /** Greets the others when its timer runs out, and remembers who greeted it. */
@@ -121,7 +121,8 @@ longTest('a search finds what a node forgets in a crash', (t) => {
     const { node = voting.node } = diskBugs.find(({ name }) => name === mistake) ?? {};
     const bounds = boundsOf({ log: 1, restarts: 1 });
     const { properties } = persistence;
-    const { violation, acts } = explore({ node, nodes, properties, bounds }).counterexample ?? {};
+    const { violation, acts } =
+      runExhaustiveSearch({ node, nodes, properties, bounds }).counterexample ?? {};
     t.deepEqual([violation?.property, violation?.later.step], [breaks, acts?.length], mistake);
   }
   t.end();
@@ -163,7 +164,7 @@ longTest(
       const bounds = boundsOf({ terms: 4, log: 4, requests: 5, restarts: 2 });
       const problem = { node: lacking(whole, part), nodes, properties, bounds };
       const { steps, isViolation } = walk(problem, seed);
-      const { violation, acts } = runOf(problem, steps);
+      const { violation, acts } = replaySearchSteps(problem, steps);
       if (isViolation) violations += 1;
       if (violation?.later.step === (isViolation ? acts.length : undefined)) continue;
       t.fail(`without ${partName(part)}: ${violation?.property} after ${steps.length} steps`);
@@ -184,7 +185,7 @@ for (const [{ name, node: whole, properties }, bounds] of [
       for (const { name: rule } of whole.rules) {
         const problem = { node: whole.without(rule), nodes, properties, bounds: boundsOf(bounds) };
         const [found, expected] = [true, false].map((symmetry) => {
-          const result = explore({ ...problem, symmetry });
+          const result = runExhaustiveSearch({ ...problem, symmetry });
           t.equal(result.symmetry, symmetry);
           return { outcome: result.outcome, depth: result.counterexample?.depth };
         });
@@ -204,8 +205,8 @@ test('a node that treats one name differently is searched without symmetry', (t)
         : voting.node.step(state, event),
   };
   const problem = { node: likesB, nodes, properties: [], bounds: boundsOf({ depth: 5 }) };
-  const result = explore(problem);
+  const result = runExhaustiveSearch(problem);
   t.notOk(result.symmetry);
-  t.equal(result.states, explore({ ...problem, symmetry: false }).states);
+  t.equal(result.states, runExhaustiveSearch({ ...problem, symmetry: false }).states);
   t.end();
 });

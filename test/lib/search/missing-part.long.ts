@@ -3,18 +3,21 @@
 import test from 'tape';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { partName } from '../../../lib/rules/node.ts';
-import { nodesFor, propertiesFor } from '../../../lib/search/missing-part.ts';
+import {
+  buildNodesForMissingPart,
+  listPropertiesForViolation,
+} from '../../../lib/search/missing-part.ts';
 import { runActs } from '../../../lib/search/shorten.ts';
 import { playTrial } from '../../../lib/trials/trial.ts';
-import { knownFindings } from '../../../apps/website/markdown/known-findings.ts';
+import { readKnownFindings } from '../../../apps/website/markdown/known-findings.ts';
 
 test('without a part, each run violates its property at the last step; with it, never', (t) => {
   for (const chapter of chapters) {
-    for (const finding of knownFindings(chapter)) {
+    for (const finding of readKnownFindings(chapter)) {
       if (!('acts' in finding)) continue;
       const { acts, violates } = finding;
-      const { node, whole } = nodesFor(chapter, finding);
-      const setting = { ...finding, properties: propertiesFor(chapter, violates) };
+      const { node, whole } = buildNodesForMissingPart(chapter, finding);
+      const setting = { ...finding, properties: listPropertiesForViolation(chapter, violates) };
       const { violation } = runActs({ ...setting, node }, acts);
       t.deepEqual(
         [violation?.property, violation?.later.step],
@@ -30,7 +33,7 @@ test('without a part, each run violates its property at the last step; with it, 
 // test/lib/trials/every-trial.long.ts has a node for each of the other trials, and checks that none is left out.
 test('each trial that a page names for a missing part fails without that part', (t) => {
   const findings = chapters.flatMap((chapter) =>
-    knownFindings(chapter).flatMap((finding) =>
+    readKnownFindings(chapter).flatMap((finding) =>
       'trial' in finding ? [{ ...finding, chapter }] : [],
     ),
   );
@@ -46,7 +49,7 @@ test('each trial that a page names for a missing part fails without that part', 
     if (!trial) throw new Error(`there is no trial ${name}`);
     const found = playTrial(
       trial,
-      nodesFor(chapter, finding).node,
+      buildNodesForMissingPart(chapter, finding).node,
       seed,
       chapter.properties,
       chapter.rubric.abilities,

@@ -7,13 +7,13 @@ import { chapter as snapshots } from '../../../chapters/10-snapshots/teaching/ch
 import { chapter as membership } from '../../../chapters/11-membership/teaching/chapter.ts';
 import { nodeError } from '../../../lib/cluster/run.ts';
 import type { Act } from '../../../lib/cluster/step.ts';
-import { mustHold } from '../../../lib/chapter/scenario.ts';
-import type { RandomSearch } from '../../../lib/search/random.ts';
+import { listChapterProperties } from '../../../lib/chapter/scenario.ts';
+import type { RandomSearchOptions } from '../../../lib/search/random.ts';
 import { searchRandomly } from '../../../lib/search/random.ts';
 import { runActs } from '../../../lib/search/shorten.ts';
 
 /** Searches this many runs, or until one of them violates a property. */
-function search(problem: Omit<RandomSearch, 'firstSeed'>) {
+function search(problem: Omit<RandomSearchOptions, 'firstSeed'>) {
   const running = searchRandomly({ ...problem, firstSeed: 1 });
   let next = running.next();
   while (!next.done) next = running.next(next.value.best !== undefined);
@@ -24,7 +24,12 @@ test('nodes that crash and restart with their disk violate nothing', (t) => {
   for (const chapter of [persistence, clients, snapshots, membership]) {
     const { abilities } = chapter.rubric;
     const { node } = chapter;
-    const { best } = search({ node, properties: mustHold(chapter), runs: 5, abilities });
+    const { best } = search({
+      node,
+      properties: listChapterProperties(chapter),
+      runs: 5,
+      abilities,
+    });
     t.deepEqual([abilities.restarts, best], [true, undefined], chapter.name);
   }
   t.end();

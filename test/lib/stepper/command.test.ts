@@ -1,8 +1,8 @@
 // What a chapter prints where there is no terminal. Mistakes on its command line are in test/apps/cli/commands.test.ts.
 
 import test from 'tape';
-import { nearestTo, run } from '../../../lib/terminal/flags.ts';
-import { stepper } from '../../../lib/stepper/open.ts';
+import { findNearestName, parseAndRunCommand } from '../../../lib/terminal/flags.ts';
+import { buildStepperCommand } from '../../../lib/stepper/open.ts';
 import { traceFile } from '../../../lib/chapter/files.ts';
 import { chapterNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
@@ -11,8 +11,8 @@ const chapter = chapterNamed('03-voting');
 
 async function printed(...args: string[]): Promise<string> {
   const texts: string[] = [];
-  await run(
-    stepper(chapter, (text) => void texts.push(text)),
+  await parseAndRunCommand(
+    buildStepperCommand(chapter, (text) => void texts.push(text)),
     ['--print', ...args],
   );
   return texts.join('');
@@ -41,7 +41,7 @@ test('a printed chapter names itself and its problem once, and lists its runs be
 });
 
 test('the nearest name begins with what was typed, or is most like it', (t) => {
-  t.equal(nearestTo('one-vote', ['late-vote', 'one-vote-a-term']), 'one-vote-a-term');
-  t.equal(nearestTo('lete-vote', ['late-vote', 'one-vote-a-term']), 'late-vote');
+  t.equal(findNearestName('one-vote', ['late-vote', 'one-vote-a-term']), 'one-vote-a-term');
+  t.equal(findNearestName('lete-vote', ['late-vote', 'one-vote-a-term']), 'late-vote');
   t.end();
 });

@@ -3,16 +3,19 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { solutionText, unformattedExercise } from '../../../apps/grader/exercises/exercises.ts';
-import { openingFor } from '../../../apps/grader/own-runs.ts';
-import { forExercise } from '../../../lib/stepper/exercise.ts';
-import { open } from '../../../lib/stepper/open.ts';
-import { sceneOf } from '../../../lib/stepper/scene.ts';
-import type { Turn } from '../../../lib/stepper/stage.ts';
-import { stageOf } from '../../../lib/stepper/stage.ts';
-import { printRun } from '../../../lib/stepper/print.ts';
-import { stepPage } from '../../../lib/stepper/step-page.ts';
-import { plainText } from '../../../lib/terminal/text.ts';
+import {
+  readMergedSolution,
+  generateExerciseSource,
+} from '../../../apps/grader/exercises/exercises.ts';
+import { loadOpeningFromFile } from '../../../apps/grader/student-runs.ts';
+import { hideExerciseSpoilers } from '../../../lib/stepper/exercise.ts';
+import { openStepper } from '../../../lib/stepper/open.ts';
+import { buildLoadedRun } from '../../../lib/stepper/loaded-run.ts';
+import type { PlayerTurn } from '../../../lib/stepper/interactive-run.ts';
+import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
+import { formatRunAsText } from '../../../lib/stepper/print.ts';
+import { drawStepPage } from '../../../lib/stepper/step-page.ts';
+import { stripStyles } from '../../../lib/terminal/text.ts';
 import { writeTrace } from '../../../lib/trace/files.ts';
 import { emptyFolder } from '../../apps/database/folders.ts';
 import { chapterNamed } from '../../support.ts';
@@ -21,18 +24,20 @@ import { whyThroughout } from './why.ts';
 async function scenesOf(t, chapter, text: string) {
   const file = join(emptyFolder(t), 'mine.ts');
   writeFileSync(file, text);
-  const { record, exercise } = await openingFor(chapter, file);
-  return chapter.scenarios.map((each) => forExercise(sceneOf(chapter, record(each)), exercise));
+  const { record, exercise } = await loadOpeningFromFile(chapter, file);
+  return chapter.scenarios.map((each) =>
+    hideExerciseSpoilers(buildLoadedRun(chapter, record(each)), exercise),
+  );
 }
 
 const voting = chapterNamed('03-voting');
 const votingWith = (t, ours: string, own: string) =>
-  scenesOf(t, voting, solutionText(voting).replace(ours, own));
+  scenesOf(t, voting, readMergedSolution(voting).replace(ours, own));
 
 test("moves run the student's node, and w shows its code and results", async (t) => {
   const [scene] = await votingWith(t, 'me.votedFor === null || ', '');
-  let stage = (stageOf(scene).turnAt(0) as Turn).make('expire B');
-  stage = (stage.turnAt(1) as Turn).make('talk B C');
+  let stage = (makeRunInteractive(scene).turnAt(0) as PlayerTurn).make('expire B');
+  stage = (stage.turnAt(1) as PlayerTurn).make('talk B C');
   t.equal(stage.scene.known.at(-1).world.states.B.role, 'candidate');
   const text = whyThroughout(stage.scene);
   t.match(text, /mine.ts:\d+ ✗ .*=> \d+ me.votedFor === request.from └ false: votedFor is none/);
@@ -45,13 +50,13 @@ test('each step shows what it printed, also after moves, and before an error', a
   const log = "console.log('votes for', request.from, 'in', me.currentTerm)";
   const printsOn = (scene) =>
     scene.moments
-      .flatMap((moment) => stepPage(scene, moment, [], 80, 20).map(plainText))
+      .flatMap((moment) => drawStepPage(scene, moment, [], 80, 20).map(stripStyles))
       .filter((line) => line.includes('printed'));
   for (const next of [vote, 'me.votes.push(1)']) {
     const [scene] = await votingWith(t, vote, `${log}; ${next}`);
-    t.match(printRun(scene), /Printed +\w: votes for \w in 1/);
-    const stage = (stageOf(scene).turnAt(0) as Turn).make('expire B');
-    const moved = (stage.turnAt(1) as Turn).make('talk B C').scene;
+    t.match(formatRunAsText(scene), /Printed +\w: votes for \w in 1/);
+    const stage = (makeRunInteractive(scene).turnAt(0) as PlayerTurn).make('expire B');
+    const moved = (stage.turnAt(1) as PlayerTurn).make('talk B C').scene;
     t.deepEqual(printsOn(moved), ['  printed by C: votes for B in 1']);
   }
 });
@@ -63,14 +68,14 @@ test('a rule that throws is shown with its error', async (t) => {
 
 test("an error names the exercise's file and line", async (t) => {
   const vote = 'me.votedFor = request.from';
-  const line = solutionText(voting).split(vote)[0].split('\n').length;
+  const line = readMergedSolution(voting).split(vote)[0].split('\n').length;
   const [{ trace }] = await votingWith(t, vote, "throw new Error('boom')");
   t.match(trace.header.outcome.says, new RegExp(`throws at step 3: boom \\(.*mine.ts:${line}\\)`));
 });
 
 test('a correct exercise differs in no run, even where the lesson plays a variant', async (t) => {
   const chapter = chapterNamed('05-conflict-backoff');
-  const headers = (await scenesOf(t, chapter, unformattedExercise(chapter))).map(
+  const headers = (await scenesOf(t, chapter, generateExerciseSource(chapter))).map(
     ({ trace }) => trace.header,
   );
   t.same(
@@ -85,7 +90,7 @@ test('a correct exercise differs in no run, even where the lesson plays a varian
 
 test('rules that stand in for todos give nothing away, not even from a file', async (t) => {
   const chapter = chapterNamed('07-prevote');
-  const scenes = await scenesOf(t, chapter, unformattedExercise(chapter));
+  const scenes = await scenesOf(t, chapter, generateExerciseSource(chapter));
   const texts = scenes.map(whyThroughout);
   const secret =
     /does not hear from a leader|it has recently heard|!me\.hearsLeader|request\.nextTerm|not found/;
@@ -94,7 +99,7 @@ test('rules that stand in for todos give nothing away, not even from a file', as
   const trace = join(emptyFolder(t), 'mine.trace.jsonl');
   writeTrace(scenes[refused].recorded, trace);
   let printed = '';
-  await open(
+  await openStepper(
     chapter,
     { trace, print: true },
     { write: (text) => (printed += text.replace(/\s+/g, ' ')) },

@@ -5,14 +5,18 @@ import { join } from 'node:path';
 import test from 'tape';
 import { record, solution, writeTrace } from '../../../apps/api/index.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';
-import { aboutOf, allScenarios } from '../../../lib/chapter/scenario.ts';
-import { forExercise, isForStudent, unsolved } from '../../../lib/stepper/exercise.ts';
-import { everything } from '../../../lib/stepper/moment.ts';
-import { openChallenge, toldScene } from '../../../lib/stepper/open-challenge.ts';
-import { open } from '../../../lib/stepper/open.ts';
-import { sceneOf } from '../../../lib/stepper/scene.ts';
-import { stageOf } from '../../../lib/stepper/stage.ts';
-import { stepPage } from '../../../lib/stepper/step-page.ts';
+import { buildScenarioHeader, listAllScenarios } from '../../../lib/chapter/scenario.ts';
+import {
+  hideExerciseSpoilers,
+  mayBeStudentRun,
+  buildUnsolvedView,
+} from '../../../lib/stepper/exercise.ts';
+import { allFieldsLines } from '../../../lib/stepper/stop-text.ts';
+import { openChallenge, addChallengeStory } from '../../../lib/stepper/open-challenge.ts';
+import { openStepper } from '../../../lib/stepper/open.ts';
+import { buildLoadedRun } from '../../../lib/stepper/loaded-run.ts';
+import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
+import { drawStepPage } from '../../../lib/stepper/step-page.ts';
 import { emptyFolder } from '../../apps/database/folders.ts';
 import { chapterNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
@@ -29,7 +33,7 @@ async function storyOf(t, run): Promise<string> {
   const folder = emptyFolder(t);
   const [trace, out] = ['own.trace.jsonl', 'own.md'].map((name) => join(folder, name));
   writeTrace(run, trace);
-  await open(voting, { trace, out }, { write() {} });
+  await openStepper(voting, { trace, out }, { write() {} });
   return readFileSync(out, 'utf8');
 }
 
@@ -40,9 +44,9 @@ test("the story of a teacher's recording hides no condition", async (t) => {
 longTest(
   'a run with moves from the stepper hides a condition only if the stepper did',
   async (t) => {
-    for (const exercise of [undefined, unsolved(voting)]) {
-      const scene = forExercise(sceneOf(voting, rivals()), exercise);
-      const { recorded } = stageOf(scene).turnAt(3).make('expire C').scene;
+    for (const exercise of [undefined, buildUnsolvedView(voting)]) {
+      const scene = hideExerciseSpoilers(buildLoadedRun(voting, rivals()), exercise);
+      const { recorded } = makeRunInteractive(scene).turnAt(3).make('expire C').scene;
       t.equal((await storyOf(t, recorded)).includes('yours to find'), exercise !== undefined);
     }
   },
@@ -52,10 +56,13 @@ test("a step's pages hide the condition, even if the node has a rule that we lac
   for (const added of [[], [{ rule: 'my-rule' }]]) {
     const trace = structuredClone(rivals());
     trace.steps.at(-1).fired.push(...added);
-    for (const exercise of [undefined, unsolved(voting)]) {
-      const scene = forExercise(sceneOf(voting, trace), exercise);
+    for (const exercise of [undefined, buildUnsolvedView(voting)]) {
+      const scene = hideExerciseSpoilers(buildLoadedRun(voting, trace), exercise);
       const last = scene.moments.at(-1);
-      for (const page of [stepPage(scene, last, [], 200, 50), everything(scene, last, 200)]) {
+      for (const page of [
+        drawStepPage(scene, last, [], 200, 50),
+        allFieldsLines(scene, last, 200),
+      ]) {
         const says = (words: string) => page.join().includes(words);
         t.deepEqual([says('has not voted for'), says('yours to find')], [!exercise, !!exercise]);
       }
@@ -67,12 +74,12 @@ test("a step's pages hide the condition, even if the node has a rule that we lac
 test('a saved scenario or challenge hides nothing', (t) => {
   for (const chapter of gradedChapters) {
     const headers = [
-      ...allScenarios(chapter).map((each) => aboutOf(chapter, each)),
+      ...listAllScenarios(chapter).map((each) => buildScenarioHeader(chapter, each)),
       ...(chapter.challenges ?? []).map(
-        ({ name }) => toldScene(openChallenge(chapter, name).session.stage).recorded.header,
+        ({ name }) => addChallengeStory(openChallenge(chapter, name).session.stage).recorded.header,
       ),
     ];
-    const hiding = headers.filter((each) => isForStudent(chapter, each));
+    const hiding = headers.filter((each) => mayBeStudentRun(chapter, each));
     t.deepEqual(
       hiding.map(({ scenario }) => scenario),
       [],

@@ -3,19 +3,19 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../../../lib/root.ts';
-import { viewOf } from '../../../lib/stepper/keys.ts';
-import { sessionOf } from '../../../lib/stepper/session.ts';
-import { stageOf } from '../../../lib/stepper/stage.ts';
-import { typed } from '../../../lib/terminal/typed.ts';
+import { packageRoot } from '../../../lib/root.ts';
+import { createStepperView } from '../../../lib/stepper/keys.ts';
+import { createStepperSession } from '../../../lib/stepper/session.ts';
+import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
+import { formatCommand } from '../../../lib/terminal/format-command.ts';
 import { chapterNamed } from '../../support.ts';
 import { playerOf } from './players.ts';
 import { sceneNamed } from './scenes.ts';
 
 function readerOf({ name, scenarios }, run = 0) {
-  const at = (place) => stageOf(sceneNamed(name, scenarios[place].name));
+  const at = (place) => makeRunInteractive(sceneNamed(name, scenarios[place].name));
   const stages = { count: scenarios.length, at };
-  return playerOf({ stages, session: sessionOf(stages, viewOf(run)) });
+  return playerOf({ stages, session: createStepperSession(stages, createStepperView(run)) });
 }
 
 for (const key of ['right', 'N']) {
@@ -31,9 +31,11 @@ for (const key of ['right', 'N']) {
     const ends = screens.filter((each) => each.includes('What this run showed'));
     for (const [place, { story }] of chapter.scenarios.entries()) {
       t.ok(ends[place].includes(story.teaches));
-      t.ok(ends[place].includes(chapter.scenarios[place + 1]?.title ?? `${typed('watch')} 1`));
+      t.ok(
+        ends[place].includes(chapter.scenarios[place + 1]?.title ?? `${formatCommand('watch')} 1`),
+      );
     }
-    t.ok(existsSync(join(root, /chapters\S+exercise\.ts/.exec(screens.at(-1))[0])));
+    t.ok(existsSync(join(packageRoot, /chapters\S+exercise\.ts/.exec(screens.at(-1))[0])));
     t.match(press('left'), /Step (\d+) of \1 .* ★ Now nobody leads/);
     t.end();
   });

@@ -1,10 +1,10 @@
 // What a reader finds by typing ordinary words into the list of moves, and what those moves do.
 
 import test from 'tape';
-import { allPowers, makeMove, movesIn } from '../../../lib/cluster/moves.ts';
+import { buildAllPowers, makeMove, listPossibleMoves } from '../../../lib/cluster/moves.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { islandsOf, worldOf } from '../../../lib/cluster/world.ts';
-import { choicesOf, matching } from '../../../lib/stepper/menu.ts';
+import { listMoveChoices, listMatchingMoves } from '../../../lib/stepper/menu.ts';
 import { chapterNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -14,10 +14,10 @@ function readerOf(chapter = '09-clients', limits = undefined) {
   const run = new Run(node, { nodes: [...'ABCDE'], properties });
   for (const name of ['expire B', 'talk A B C D E', 'heartbeat B'])
     makeMove(run, { expire: true }, name);
-  const powers = limits ?? allPowers(node.rules, 10);
+  const powers = limits ?? buildAllPowers(node.rules, 10);
   const world = () => worldOf(run.cluster);
   const turn = () => ({ world: world(), powers, step: run.steps, make: undefined });
-  const find = (typed) => matching({ turn: turn(), typed }).map(({ name }) => name);
+  const find = (typed) => listMatchingMoves({ turn: turn(), input: typed }).map(({ name }) => name);
   const type = (...moves) => moves.every((typed) => makeMove(run, powers, find(typed)[0]));
   return { run, powers, world, turn, find, type };
 }
@@ -81,7 +81,7 @@ test('before a noun, a is no node', (t) => {
 
 longTest('the name of a listed move finds that move first', (t) => {
   const { find, turn } = readerOf('11-membership');
-  const names = choicesOf(turn()).map(({ name }) => name);
+  const names = listMoveChoices(turn()).map(({ name }) => name);
   t.deepEqual(
     names.map((name) => find(name)[0]),
     names,
@@ -151,6 +151,9 @@ test('the words work in a challenge, but add nothing to its powers', (t) => {
 
 test('the moves that have to be typed are not in the menus of the browser', (t) => {
   const { world, powers } = readerOf();
-  t.deepEqual(movesIn(world(), powers), movesIn(world(), { ...powers, free: [] }));
+  t.deepEqual(
+    listPossibleMoves(world(), powers),
+    listPossibleMoves(world(), { ...powers, free: [] }),
+  );
   t.end();
 });

@@ -2,15 +2,15 @@
 
 import test from 'tape';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { stepper } from '../../../lib/stepper/open.ts';
-import { run, UsageError } from '../../../lib/terminal/flags.ts';
+import { buildStepperCommand } from '../../../lib/stepper/open.ts';
+import { parseAndRunCommand, UsageError } from '../../../lib/terminal/flags.ts';
 import { chapter, twice } from './players.ts';
 
 /** What is printed, or the message about a mistake. */
 async function answer(args: readonly string[], of: Chapter = chapter): Promise<string> {
   let printed = '';
-  const command = stepper(of, (text) => void (printed += text));
-  return run(command, ['--print', ...args]).then(
+  const command = buildStepperCommand(of, (text) => void (printed += text));
+  return parseAndRunCommand(command, ['--print', ...args]).then(
     () => printed,
     (error: unknown) => (error instanceof UsageError ? error.message : Promise.reject(error)),
   );

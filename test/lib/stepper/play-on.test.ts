@@ -2,9 +2,9 @@
 
 import test from 'tape';
 import { chapters } from '../../../chapters/chapters.ts';
-import { firstMismatch } from '../../../lib/chapter/replay.ts';
+import { findReplayMismatch } from '../../../lib/chapter/replay.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
-import { forExercise } from '../../../lib/stepper/exercise.ts';
+import { hideExerciseSpoilers } from '../../../lib/stepper/exercise.ts';
 import { openChallenge } from '../../../lib/stepper/open-challenge.ts';
 import { chapterNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
@@ -60,7 +60,7 @@ longTest('in every chapter, N comes to rest after a node is cut off, and the run
     const scene = firstRunOf(name);
     const reader = afterMoves(scene, 'cut A');
     t.match(stopsOf(reader).at(-1), /Nothing new/, name);
-    t.equal(firstMismatch(runOf(reader), scene.node), undefined);
+    t.equal(findReplayMismatch(runOf(reader), scene.node), undefined);
   }
   t.end();
 });
@@ -91,7 +91,7 @@ test('playing on says that it ends the stall of a disk', (t) => {
 function withOwnNode(onMessage: RaftNode['step']) {
   const step = (state, event) => ('from' in event ? onMessage : election.node.step)(state, event);
   const own = { node: { ...election.node, step }, byRule: undefined };
-  const reader = readerOf(forExercise(election, { module: undefined, hidden: [], own }));
+  const reader = readerOf(hideExerciseSpoilers(election, { module: undefined, hidden: [], own }));
   reader.press('g', '0', 'return');
   reader.move('expire A');
   return reader;

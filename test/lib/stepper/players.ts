@@ -2,14 +2,14 @@
 
 import { electionSafety } from '../../../lib/checks/properties/election.ts';
 import type { Challenge } from '../../../lib/chapter/challenge.ts';
-import { viewOf } from '../../../lib/stepper/keys.ts';
-import type { Scene } from '../../../lib/stepper/scene.ts';
-import type { Session } from '../../../lib/stepper/session.ts';
-import { pressIn, sessionOf } from '../../../lib/stepper/session.ts';
-import { sessionScreen } from '../../../lib/stepper/session-screen.ts';
-import type { Stages } from '../../../lib/stepper/stage.ts';
-import { stageOf } from '../../../lib/stepper/stage.ts';
-import { plainText } from '../../../lib/terminal/text.ts';
+import { createStepperView } from '../../../lib/stepper/keys.ts';
+import type { LoadedRun } from '../../../lib/stepper/loaded-run.ts';
+import type { StepperSession } from '../../../lib/stepper/session.ts';
+import { pressInSession, createStepperSession } from '../../../lib/stepper/session.ts';
+import { drawSessionScreen } from '../../../lib/stepper/session-screen.ts';
+import type { InteractiveRuns } from '../../../lib/stepper/interactive-run.ts';
+import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
+import { stripStyles } from '../../../lib/terminal/text.ts';
 import { chapterNamed } from '../../support.ts';
 
 export const twice: Challenge = {
@@ -34,18 +34,24 @@ export const chapter = {
   challenges: [twice, { ...twice, name: 'again', title: 'Do it again' }],
 };
 
-export function readerOf(scene: Scene) {
-  const stages = { count: 1, at: () => stageOf(scene) };
-  return playerOf({ stages, session: sessionOf(stages, viewOf()) });
+export function readerOf(scene: LoadedRun) {
+  const stages = { count: 1, at: () => makeRunInteractive(scene) };
+  return playerOf({ stages, session: createStepperSession(stages, createStepperView()) });
 }
 
 /** Each function returns what the screen shows afterward, without line breaks. */
-export function playerOf({ stages, session: first }: { stages: Stages; session: Session }) {
+export function playerOf({
+  stages,
+  session: first,
+}: {
+  stages: InteractiveRuns;
+  session: StepperSession;
+}) {
   let session = first;
-  const screen = () => sessionScreen(session, stages, { columns: 80, rows: 24 });
+  const screen = () => drawSessionScreen(session, stages, { columns: 80, rows: 24 });
   const press = (...keys: string[]) => {
-    for (const key of keys) session = pressIn(session, key, stages, screen().maxScroll, 19);
-    return screen().lines.map(plainText).join(' ').replace(/\s+/g, ' ');
+    for (const key of keys) session = pressInSession(session, key, stages, screen().maxScroll, 19);
+    return screen().lines.map(stripStyles).join(' ').replace(/\s+/g, ' ');
   };
   const move = (...names: readonly string[]) =>
     press(...names.flatMap((name) => ['m', ...name.split(''), 'return']));

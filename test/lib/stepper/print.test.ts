@@ -1,9 +1,9 @@
 // A printed run reads as a story.
 
 import test from 'tape';
-import { printMoment, printRun } from '../../../lib/stepper/print.ts';
-import { momentOfStep, sceneOf } from '../../../lib/stepper/scene.ts';
-import { plainText, widthOf } from '../../../lib/terminal/text.ts';
+import { formatStopAsText, formatRunAsText } from '../../../lib/stepper/print.ts';
+import { findStopOfStep, buildLoadedRun } from '../../../lib/stepper/loaded-run.ts';
+import { stripStyles, displayWidthOf } from '../../../lib/terminal/text.ts';
 import { chapterOf, variantMyths } from '../../../myths/myths.ts';
 import { scriptedTrace } from '../../../myths/runs.ts';
 import { chapterNamed, shownRuns, traceOf } from '../../support.ts';
@@ -26,11 +26,11 @@ longTest(
       shownRuns(chapterNamed(name)),
     )) {
       const { about, outcome, turningPoints, scenario, story } = trace.header;
-      const text = printRun(sceneOf(chapter, trace));
+      const text = formatRunAsText(buildLoadedRun(chapter, trace));
       const [opening] = text.split(/^Steps? 1\b/m);
       t.ok(countIn(opening, about) === 1 && /^ {4}A +\w/m.test(opening), scenario);
       t.same(
-        text.split('\n').filter((line) => widthOf(line) > 80 || line !== plainText(line)),
+        text.split('\n').filter((line) => displayWidthOf(line) > 80 || line !== stripStyles(line)),
         [],
       );
       t.same(
@@ -55,16 +55,16 @@ longTest(
 
 longTest('the printed run of a myth ends with what is true', (t) => {
   const myth = variantMyths.find((each) => 'script' in each);
-  const text = printRun(sceneOf(chapterOf(myth), scriptedTrace(myth)));
+  const text = formatRunAsText(buildLoadedRun(chapterOf(myth), scriptedTrace(myth)));
   t.ok(flat(text).endsWith(`${myth.truth} (${myth.paper})`));
   t.end();
 });
 
 longTest('a routine step has one line, and its fields and rules are printed with --step', (t) => {
   const scene = sceneNamed('07-prevote', 'returns-in-peace');
-  const text = printRun(scene);
+  const text = formatRunAsText(scene);
   t.match(text, /^Step 23,.*“would not”\.\nStep 24,.*\nStep 25,/m);
-  const step = printMoment(scene, scene.moments[momentOfStep(scene.moments, 6)]);
+  const step = formatStopAsText(scene, scene.moments[findStopOfStep(scene.moments, 6)]);
   for (const detail of ['nextIndex {}', 'prevLogIndex 1', '✓ acknowledge: Tell', 'did not apply'])
     t.same([flat(text).includes(detail), flat(step).includes(detail)], [false, true], detail);
   t.equal(countIn(text, scene.trace.steps[8].note), 0, 'a turning point replaces its note');
@@ -75,7 +75,7 @@ longTest('a routine step has one line, and its fields and rules are printed with
 
 test('what the narrator has said of a step, a note does not say again', (t) => {
   const scene = sceneNamed('03-voting', 'one-vote-a-term');
-  const text = printRun(scene);
+  const text = formatRunAsText(scene);
   t.equal(countIn(text, 'B refuses to vote for A'), 1);
   t.equal(countIn(text, scene.trace.steps[4].note), 0);
   t.end();
@@ -85,7 +85,9 @@ test('an answer that a later turning point gives is printed there, and only ther
   const { chapter, trace } = sceneNamed('03-voting', 'one-vote-a-term');
   const { answer } = trace.steps[3].question;
   const turningPoints = [{ step: 8, title: 'C has decided', says: answer }];
-  const text = printRun(sceneOf(chapter, { ...trace, header: { ...trace.header, turningPoints } }));
+  const text = formatRunAsText(
+    buildLoadedRun(chapter, { ...trace, header: { ...trace.header, turningPoints } }),
+  );
   t.match(text, /^★ Answer: C has decided$/m);
   t.equal(countIn(text, answer), 1);
   t.end();
@@ -104,7 +106,9 @@ test("the setup of an author's run shares a line, and so do rounds that repeat, 
     run.turningPoint('A stays leader', 'Nobody has timed out.');
   });
   const printWith = (story) =>
-    printRun(sceneOf(chapterNamed('03-voting'), { ...trace, header: { ...trace.header, story } }));
+    formatRunAsText(
+      buildLoadedRun(chapterNamed('03-voting'), { ...trace, header: { ...trace.header, story } }),
+    );
   const told = printWith({ stake: 'A leader must last.', teaches: 'Heartbeats keep it.' });
   t.match(told, /^Steps 1 to \d+, until \d+ ms: A leads term 1\.$/m);
   t.match(told, /^Steps \d+ to \d+, until \d+ ms: More steps like \d+ to \d+\.$/m);
@@ -114,7 +118,8 @@ test("the setup of an author's run shares a line, and so do rounds that repeat, 
 });
 
 test('a printed run says so if its script skips heartbeats, and only then', (t) => {
-  const skips = (name: string) => printRun(sceneNamed('01-roles', name)).match(/.*skips some.*/g);
+  const skips = (name: string) =>
+    formatRunAsText(sceneNamed('01-roles', name)).match(/.*skips some.*/g);
   t.same(skips('first-to-time-out'), ["(This run skips some heartbeats, such as A's at 250 ms.)"]);
   t.equal(skips('leader-crashes'), null);
   t.end();
@@ -127,7 +132,7 @@ test('a run without an author says each note and outcome once, at its step', (t)
   });
   const steps = trace.steps.map((each) => ({ ...each, note: `This is note ${each.step}.` }));
   for (const each of [trace, { ...trace, steps }]) {
-    const text = printRun(sceneOf(chapterNamed('03-voting'), each));
+    const text = formatRunAsText(buildLoadedRun(chapterNamed('03-voting'), each));
     t.equal(countIn(text, '2 of 3 votes'), 1);
     t.match(text, /★ A leads term 1/);
     t.same(
@@ -139,8 +144,14 @@ test('a run without an author says each note and outcome once, at its step', (t)
 });
 
 test('a printed run says what comes of a rejection, and what a crash has prevented', (t) => {
-  t.match(flat(printRun(sceneNamed('05-conflict-backoff', 'figure-7'))), /so L goes back to entry/);
-  t.match(printRun(sceneNamed('08-persistence', 'between-two-writes')), /^Prevented +writes/m);
+  t.match(
+    flat(formatRunAsText(sceneNamed('05-conflict-backoff', 'figure-7'))),
+    /so L goes back to entry/,
+  );
+  t.match(
+    formatRunAsText(sceneNamed('08-persistence', 'between-two-writes')),
+    /^Prevented +writes/m,
+  );
   t.end();
 });
 
@@ -151,11 +162,11 @@ test('a finding of a test is said once, without a recap of the steps before it',
     run.deliver('RequestVote', 'A', 'B');
   });
   const findings = [{ step: 3, title: 'It goes wrong', says: 'B should have refused.' }];
-  const scene = sceneOf(chapterNamed('03-voting'), {
+  const scene = buildLoadedRun(chapterNamed('03-voting'), {
     ...trace,
     header: { ...trace.header, findings },
   });
-  const text = printRun(scene);
+  const text = formatRunAsText(scene);
   t.match(text, /votes for\s+A\.\n★ It goes wrong\n {2}B should have refused\.\n/);
   t.equal(countIn(text, 'C crashes'), 1);
   t.end();
@@ -164,7 +175,7 @@ test('a finding of a test is said once, without a recap of the steps before it',
 test("only a chapter's first run opens with the chapter's problem", (t) => {
   const chapter = chapterNamed('01-roles');
   const counts = shownRuns(chapter).map(({ trace }) =>
-    countIn(printRun(sceneOf(chapter, trace)), `The problem: ${chapter.problem}`),
+    countIn(formatRunAsText(buildLoadedRun(chapter, trace)), `The problem: ${chapter.problem}`),
   );
   t.same(counts, [1, 0, 0, 0]);
   t.end();

@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import test from 'tape';
 import { readTrace, replay, writeWalkthrough } from '../../../apps/api/index.ts';
 import { chapters } from '../../../chapters/chapters.ts';
-import { viewOf } from '../../../lib/stepper/keys.ts';
-import { openChallenge, toldScene } from '../../../lib/stepper/open-challenge.ts';
+import { createStepperView } from '../../../lib/stepper/keys.ts';
+import { openChallenge, addChallengeStory } from '../../../lib/stepper/open-challenge.ts';
 import { saveRun } from '../../../lib/stepper/save.ts';
-import { sceneOf } from '../../../lib/stepper/scene.ts';
-import { pressIn, sessionOf } from '../../../lib/stepper/session.ts';
-import { stageOf } from '../../../lib/stepper/stage.ts';
+import { buildLoadedRun } from '../../../lib/stepper/loaded-run.ts';
+import { pressInSession, createStepperSession } from '../../../lib/stepper/session.ts';
+import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
 import { emptyFolder } from '../../apps/database/folders.ts';
 import { runNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
@@ -20,11 +20,15 @@ longTest('x saves a run with the moves of its reader, and never replaces a file'
   t.teardown(() => process.chdir(home));
   process.chdir(emptyFolder(t));
   const { chapter, trace } = runNamed('07-prevote', 'outvoted');
-  const stages = { count: 1, at: () => stageOf(sceneOf(chapter, trace)), save: saveRun };
+  const stages = {
+    count: 1,
+    at: () => makeRunInteractive(buildLoadedRun(chapter, trace)),
+    save: saveRun,
+  };
   const keys = ['m', ...'crash b', 'return', 'x', 'x'];
   const { view } = keys.reduce(
-    (now, key) => pressIn(now, key, stages, 0),
-    sessionOf(stages, viewOf()),
+    (now, key) => pressInSession(now, key, stages, 0),
+    createStepperSession(stages, createStepperView()),
   );
   t.match(view.notice, /test my-run-2.trace.jsonl$/);
   const saved = readTrace('my-run.trace.jsonl');
@@ -46,7 +50,7 @@ test('the story of a saved challenge tells its outcome once', async (t) => {
   const file = join(emptyFolder(t), 'story.md');
   for (const moves of [solution.slice(0, 1), solution]) {
     const { stage } = openChallenge(chapter, name, moves.join(', ')).session;
-    writeWalkthrough(toldScene(stage).recorded, file);
+    writeWalkthrough(addChallengeStory(stage).recorded, file);
     t.equal(readFileSync(file, 'utf8').match(/The challenge is/g).length, 1);
   }
 });

@@ -4,11 +4,11 @@ import test from 'tape';
 import { chapters } from '../../../chapters/chapters.ts';
 import type { Act } from '../../../lib/cluster/step.ts';
 import { recordActs } from '../../../lib/chapter/scenario.ts';
-import { viewOf } from '../../../lib/stepper/keys.ts';
-import { printRun } from '../../../lib/stepper/print.ts';
-import { screenOf } from '../../../lib/stepper/screen.ts';
-import { sceneOf } from '../../../lib/stepper/scene.ts';
-import { widthOf } from '../../../lib/terminal/text.ts';
+import { createStepperView } from '../../../lib/stepper/keys.ts';
+import { formatRunAsText } from '../../../lib/stepper/print.ts';
+import { drawStepperScreen } from '../../../lib/stepper/screen.ts';
+import { buildLoadedRun } from '../../../lib/stepper/loaded-run.ts';
+import { displayWidthOf } from '../../../lib/terminal/text.ts';
 import type { TraceStep } from '../../../lib/trace/trace.ts';
 import { shownRuns } from '../../support.ts';
 import { sceneNamed, screenAt } from './scenes.ts';
@@ -27,13 +27,13 @@ longTest('every screen fits its terminal, and scrolling reaches its end', (t) =>
   const wrong: string[] = [];
   // One moment of each run.
   for (const [index, { chapter, trace }] of chapters.flatMap(shownRuns).entries()) {
-    const scene = sceneOf(chapter, trace);
+    const scene = buildLoadedRun(chapter, trace);
     const moment = index % scene.moments.length;
     const size = sizes[index % sizes.length];
     for (const panel of ['step', 'why', 'fields', 'end'] as const) {
-      const view = { ...viewOf(0, moment), panel, scroll: Infinity };
-      const { lines } = screenOf(scene, view, 2, size);
-      const isWide = lines.some((line) => widthOf(line) > size.columns);
+      const view = { ...createStepperView(0, moment), panel, scroll: Infinity };
+      const { lines } = drawStepperScreen(scene, view, 2, size);
+      const isWide = lines.some((line) => displayWidthOf(line) > size.columns);
       const isCut = lines.at(-2)?.includes('(↓)');
       if (lines.length > size.rows || isWide || isCut) {
         wrong.push(`${trace.header.scenario}, moment ${moment}, ${size.columns} columns`);
@@ -83,7 +83,7 @@ test('only the latest split of the network is in effect, until it heals', (t) =>
     [['A'], ['B', 'C']],
   ].map((groups): Act => ({ type: 'partition', groups }));
   const twice = recordActs(trace.header, chapter.node, { nodes: ['A', 'B', 'C'] }, splits);
-  const screen = screenAt(sceneOf(chapter, twice.trace), 2, fields, 60);
+  const screen = screenAt(buildLoadedRun(chapter, twice.trace), 2, fields, 60);
   t.match(screen, /Network The network splits: A \| B C \(step 2\) ─/);
   t.ok(screenAt(healing, 9, fields, 60).includes('Network The network splits: A | B C (step 4)'));
   t.notOk(screenAt(healing, 10, fields, 60).includes('Network The'));
@@ -105,7 +105,7 @@ test('a stalled disk and a destroyed one are told in words', (t) => {
   const marked = (disk: 'stalls' | 'destroyed', isIt: (step: TraceStep) => boolean) => {
     const found = trace.steps.find(isIt);
     const steps = trace.steps.map((step) => (step === found ? { ...step, disk } : step));
-    return screenAt(sceneOf(chapter, { ...trace, steps }), found.step, fields, 50);
+    return screenAt(buildLoadedRun(chapter, { ...trace, steps }), found.step, fields, 50);
   };
   t.match(
     marked('stalls', ({ changed }) => changed?.votedFor === 'A'),
@@ -123,10 +123,10 @@ test('a run opens at its first turning point, and shows each with its words, als
     { step: 2, title: 'Two candidates', says: 'Both need C.' },
     { step: 3, title: 'C decides', says: 'It has one vote.' },
   ];
-  const scene = sceneOf(chapter, { ...trace, header: { ...trace.header, turningPoints } });
+  const scene = buildLoadedRun(chapter, { ...trace, header: { ...trace.header, turningPoints } });
   const opened = screenAt(scene, 0, { moment: undefined });
   t.match(opened, /Step 2 of .* ★ Two candidates Both need C\./);
-  t.match(printRun(scene), /RequestVote from A\.\n★ C decides\n  It has one vote\./);
+  t.match(formatRunAsText(scene), /RequestVote from A\.\n★ C decides\n  It has one vote\./);
   t.end();
 });
 
@@ -142,7 +142,7 @@ test('a node that crashes in the middle of a step says what it did not do', (t) 
 
 test('a trace of another program can have any fields, rules and characters', (t) => {
   const { chapter, trace } = sceneNamed('01-roles', 'first-to-time-out');
-  const scene = sceneOf(chapter, {
+  const scene = buildLoadedRun(chapter, {
     header: trace.header,
     steps: trace.steps.map((step) => ({
       ...step,
@@ -191,7 +191,7 @@ test('a low terminal has room for five nodes, and still tells what is below', (t
 
 test('a single step is counted in the singular', (t) => {
   const { chapter, trace } = sceneNamed('01-roles', 'first-to-time-out');
-  const scene = sceneOf(chapter, { ...trace, steps: trace.steps.slice(0, 1) });
+  const scene = buildLoadedRun(chapter, { ...trace, steps: trace.steps.slice(0, 1) });
   t.match(screenAt(scene, 0), /Start of 1 step ·/);
   t.end();
 });

@@ -1,11 +1,11 @@
 // The last line of the stepper offers only keys that do something.
 
-import { viewOf } from '../../../lib/stepper/keys.ts';
+import { createStepperView } from '../../../lib/stepper/keys.ts';
 import { openChallenge } from '../../../lib/stepper/open-challenge.ts';
-import { pressIn, sessionOf } from '../../../lib/stepper/session.ts';
-import { sessionScreen } from '../../../lib/stepper/session-screen.ts';
-import { stageOf } from '../../../lib/stepper/stage.ts';
-import { plainText } from '../../../lib/terminal/text.ts';
+import { pressInSession, createStepperSession } from '../../../lib/stepper/session.ts';
+import { drawSessionScreen } from '../../../lib/stepper/session-screen.ts';
+import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
+import { stripStyles } from '../../../lib/terminal/text.ts';
 import { longTest } from '../../tiers.ts';
 import { chapter, twice } from './players.ts';
 import { sceneNamed } from './scenes.ts';
@@ -13,11 +13,11 @@ import { sceneNamed } from './scenes.ts';
 /** The keys that are offered along a path, but leave the page as it is. */
 function idleKeysOn({ stages, session: first }, path: string[]): string[] {
   const linesOf = (at) =>
-    sessionScreen(at, stages, { columns: 200, rows: 40 }).lines.map(plainText);
+    drawSessionScreen(at, stages, { columns: 200, rows: 40 }).lines.map(stripStyles);
   const pageOf = (at) => linesOf(at).slice(0, -1).join('\n');
   let session = first;
   return ['escape', ...path].flatMap((pressed, place) => {
-    session = pressIn(session, pressed, stages, 0);
+    session = pressInSession(session, pressed, stages, 0);
     if (typeof session.page === 'object') return [];
     const hints = linesOf({ ...session, view: { ...session.view, notice: undefined } }).at(-1);
     return hints
@@ -26,7 +26,7 @@ function idleKeysOn({ stages, session: first }, path: string[]): string[] {
       .flatMap(([key]) => {
         let isSaved = false;
         const save = () => String((isSaved = true));
-        const next = pressIn(
+        const next = pressInSession(
           session,
           { '→': 'right', '←': 'left' }[key] ?? key,
           { ...stages, save },
@@ -44,9 +44,12 @@ const typing = (move: string) => ['m', ...move.split(''), 'return'];
 
 longTest('every key that is offered does something, in a run and in a challenge', (t) => {
   const scene = sceneNamed('01-roles', 'first-to-time-out');
-  const stages = { count: 1, at: () => stageOf(scene) };
+  const stages = { count: 1, at: () => makeRunInteractive(scene) };
   const reading = ['left', ...scene.moments.map(() => 'right'), ...typing('crash A')];
-  t.same(idleKeysOn({ stages, session: sessionOf(stages, viewOf()) }, reading), []);
+  t.same(
+    idleKeysOn({ stages, session: createStepperSession(stages, createStepperView()) }, reading),
+    [],
+  );
   const playing = [
     'h',
     'h',

@@ -2,11 +2,11 @@
 
 import test from 'tape';
 import { chapters } from '../../../chapters/chapters.ts';
-import { viewOf } from '../../../lib/stepper/keys.ts';
-import { sceneOf } from '../../../lib/stepper/scene.ts';
+import { createStepperView } from '../../../lib/stepper/keys.ts';
+import { buildLoadedRun } from '../../../lib/stepper/loaded-run.ts';
 import { openChallenge } from '../../../lib/stepper/open-challenge.ts';
-import { sessionOf } from '../../../lib/stepper/session.ts';
-import { stageOf } from '../../../lib/stepper/stage.ts';
+import { createStepperSession } from '../../../lib/stepper/session.ts';
+import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
 import { chapterNamed, shownRuns } from '../../support.ts';
 import { chapter, playerOf, readerOf, twice } from './players.ts';
 import { sceneNamed } from './scenes.ts';
@@ -14,7 +14,7 @@ import { longTest } from '../../tiers.ts';
 import { games } from '../../chapters/challenges-search.ts';
 
 const recorded = sceneNamed('01-roles', 'first-to-time-out');
-const election = sceneOf(recorded.chapter, recorded.trace, []);
+const election = buildLoadedRun(recorded.chapter, recorded.trace, []);
 
 test('Enter goes on in a recorded run, and lists the moves in a challenge', (t) => {
   t.equal(readerOf(election).press('return', 'return'), readerOf(election).press('right', 'right'));
@@ -29,7 +29,7 @@ test('a run that is taken over keeps its earlier turning points and disks, and n
     step.step === 1 ? { ...step, disk: 'stalls' as const } : step,
   );
   const trace = { header: { ...header, turningPoints }, steps: marked };
-  const { press, move } = readerOf(sceneOf(election.chapter, trace));
+  const { press, move } = readerOf(buildLoadedRun(election.chapter, trace));
   const moved = move('crash C');
   t.match(moved, /Step 2 of 2 .* A LEADER slow write/);
   t.doesNotMatch(moved, /Point 2/);
@@ -52,8 +52,11 @@ test('a move takes over the run at the moment in view, and u gives it back', (t)
 
 test('s and S ask before they discard moves, in a run and in a challenge', (t) => {
   const warning = /discards your moves\. Press s again/i;
-  const stages = { count: 2, at: () => stageOf(election) };
-  const { press, move } = playerOf({ stages, session: sessionOf(stages, viewOf()) });
+  const stages = { count: 2, at: () => makeRunInteractive(election) };
+  const { press, move } = playerOf({
+    stages,
+    session: createStepperSession(stages, createStepperView()),
+  });
   for (const key of ['s', 'S']) {
     move('crash C');
     t.match(press('right', key), warning);
@@ -104,15 +107,20 @@ test('a log, and a run of other nodes, say that they cannot be continued', (t) =
   const { header, steps } = election.trace;
   const log = { header: { ...header, log: true as const }, steps };
   const foreign = { header, steps: steps.map((step) => ({ ...step, effects: [] })) };
-  t.match(readerOf(sceneOf(election.chapter, log)).press('m'), /log of a real system/);
-  t.match(readerOf(sceneOf(election.chapter, foreign)).press('m'), /rules do not reproduce it/);
+  t.match(readerOf(buildLoadedRun(election.chapter, log)).press('m'), /log of a real system/);
+  t.match(
+    readerOf(buildLoadedRun(election.chapter, foreign)).press('m'),
+    /rules do not reproduce it/,
+  );
   t.end();
 });
 
 longTest('every scenario can be taken over at its end', (t) => {
   const refused = chapters.flatMap((each) =>
     shownRuns(each).filter(
-      ({ trace }) => typeof stageOf(sceneOf(each, trace)).turnAt(trace.steps.length) === 'string',
+      ({ trace }) =>
+        typeof makeRunInteractive(buildLoadedRun(each, trace)).turnAt(trace.steps.length) ===
+        'string',
     ),
   );
   t.same(

@@ -3,12 +3,12 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/root.ts';
 import { holding } from '../../apps/grader/handed-in.ts';
 
 test('under ts-node, the stepper can load the parts that it imports on demand', (t) => {
   const line = 'npx ts-node chapters/03-voting/run.ts --challenge --print';
-  const { stdout, stderr } = spawnSync(line, { cwd: root, shell: true, encoding: 'utf8' });
+  const { stdout, stderr } = spawnSync(line, { cwd: packageRoot, shell: true, encoding: 'utf8' });
   t.match(stdout + stderr, /^Chapter 3: Voting/);
   t.end();
 });
@@ -17,7 +17,7 @@ test('ts-node reports a type error only with --typeCheck', async (t) => {
   const file = join(holding({ 'typo.ts': "export const term: number = 'one';" }), 'typo.ts');
   const run = (flags) =>
     spawnSync(`npx ts-node --project tsconfig.json ${flags} "${file}"`, {
-      cwd: root,
+      cwd: packageRoot,
       shell: true,
       encoding: 'utf8',
     });

@@ -3,10 +3,10 @@
 import test from 'tape';
 import { withoutNoOp } from '../../../chapters/06-partitions/teaching/without-no-op.ts';
 import { chapters } from '../../../chapters/chapters.ts';
-import { ruleNamed } from '../../../lib/exercise/rule-source.ts';
-import { textOf } from '../../../lib/root.ts';
-import { forExercise, unsolved } from '../../../lib/stepper/exercise.ts';
-import { ourSource } from '../../../lib/stepper/sources.ts';
+import { findRuleInModule } from '../../../lib/exercise/rule-source.ts';
+import { readPackageFile } from '../../../lib/root.ts';
+import { hideExerciseSpoilers, buildUnsolvedView } from '../../../lib/stepper/exercise.ts';
+import { findPackageRuleSource } from '../../../lib/stepper/sources.ts';
 import { sceneNamed, screenAt } from './scenes.ts';
 import { whyAt, whyThroughout } from './why.ts';
 import { longTest } from '../../tiers.ts';
@@ -14,7 +14,7 @@ import { longTest } from '../../tiers.ts';
 longTest('every rule of every chapter and variant is found, with each part on its line', (t) => {
   const nodes = chapters.flatMap(({ node, variants = {} }) => [node, ...Object.values(variants)]);
   const wrong = [...new Set(nodes.flatMap(({ rules }) => rules))].filter((rule) => {
-    const source = ourSource(rule);
+    const source = findPackageRuleSource(rule);
     if (source?.name !== rule.name) return true;
     if (source.actions.length === 0 && !withoutNoOp.rules.includes(rule)) return true;
     const parts = [
@@ -22,7 +22,8 @@ longTest('every rule of every chapter and variant is found, with each part on it
       ...source.actions,
     ];
     return parts.some(
-      (part) => !part || !textOf(part.file).split('\n')[part.line - 1].includes(part.lines[0]),
+      (part) =>
+        !part || !readPackageFile(part.file).split('\n')[part.line - 1].includes(part.lines[0]),
     );
   });
   t.same(
@@ -61,7 +62,7 @@ test('where no rule was checked, w says so', (t) => {
 
 longTest("a student's trace shows neither the solution nor the name of a guard", (t) => {
   const scene = sceneNamed('07-prevote', 'outvoted');
-  const hidden = whyThroughout(forExercise(scene, unsolved(scene.chapter)));
+  const hidden = whyThroughout(hideExerciseSpoilers(scene, buildUnsolvedView(scene.chapter)));
   const whole = whyThroughout(scene);
   for (const secret of ['does not hear from a leader', 'request.nextTerm >'])
     t.same([whole.includes(secret), hidden.includes(secret)], [true, false], secret);
@@ -71,7 +72,9 @@ longTest("a student's trace shows neither the solution nor the name of a guard",
 test("a student's trace has the purpose of a rule with a task, and not its sentence", (t) => {
   const scene = sceneNamed('07-prevote', 'outvoted');
   const rule = scene.node.rules.find(({ name }) => name === 'grant-pre-vote');
-  const shown = whyThroughout(forExercise(scene, unsolved(scene.chapter))).replace(/\s+/g, ' ');
+  const shown = whyThroughout(
+    hideExerciseSpoilers(scene, buildUnsolvedView(scene.chapter)),
+  ).replace(/\s+/g, ' ');
   const sentences = [scene.chapter.tasks[rule.name].purpose, rule.says];
   t.same(
     sentences.map((each) => shown.includes(each)),
@@ -81,7 +84,8 @@ test("a student's trace has the purpose of a rule with a task, and not its sente
 });
 
 test('a rule is found in any layout, and a half-typed one is no error', (t) => {
-  const find = (text: string) => ruleNamed('a', { file: 'a.ts', text, imported: () => undefined });
+  const find = (text: string) =>
+    findRuleInModule('a', { file: 'a.ts', text, findImportedModule: () => undefined });
   const { conditions, actions } = find(
     `// rule({\r\nconst x = rule({ name: "a", when: { 'it\\'s }': () => "//)" },\r\n\tthen: () => {\r\n\t\tgo();\r\n\t} })`,
   );

@@ -1,15 +1,15 @@
 // What `w` shows, as plain text without line breaks.
 
-import type { Scene } from '../../../lib/stepper/scene.ts';
-import { momentOfStep } from '../../../lib/stepper/scene.ts';
+import type { LoadedRun } from '../../../lib/stepper/loaded-run.ts';
+import { findStopOfStep } from '../../../lib/stepper/loaded-run.ts';
 import { whyLines } from '../../../lib/stepper/why.ts';
-import { plainText } from '../../../lib/terminal/text.ts';
+import { stripStyles } from '../../../lib/terminal/text.ts';
 
-export const whyAt = (scene: Scene, step: number): string =>
-  whyLines(scene, scene.moments[momentOfStep(scene.moments, step)], 80)
-    .map(plainText)
+export const whyAt = (scene: LoadedRun, step: number): string =>
+  whyLines(scene, scene.moments[findStopOfStep(scene.moments, step)], 80)
+    .map(stripStyles)
     .join(' ')
     .replace(/\s+/g, ' ');
 
-export const whyThroughout = (scene: Scene): string =>
+export const whyThroughout = (scene: LoadedRun): string =>
   scene.trace.steps.map(({ step }) => whyAt(scene, step)).join('\n');

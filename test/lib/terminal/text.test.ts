@@ -1,12 +1,14 @@
 // Coloring and wrapping text for a terminal.
 
 import test from 'tape';
-import { fitted, inTermColor, styled, wrap } from '../../../lib/terminal/text.ts';
+import { fitToWidth, colorByTerm, applyStyle, wrapToColumns } from '../../../lib/terminal/text.ts';
 
 test('a long word is broken and stays whole, and a huge one is cut', (t) => {
   const long = 'x'.repeat(4000);
-  t.equal(wrap(long, 80).join(''), long);
-  t.deepEqual(wrap(`set ${'x'.repeat(300_000)} done`, 300), [`set ${'x'.repeat(200)}… done`]);
+  t.equal(wrapToColumns(long, 80).join(''), long);
+  t.deepEqual(wrapToColumns(`set ${'x'.repeat(300_000)} done`, 300), [
+    `set ${'x'.repeat(200)}… done`,
+  ]);
   t.end();
 });
 
@@ -20,8 +22,8 @@ function luminanceOf(channels: readonly number[]): number {
 
 test('every color has a contrast of at least 3.6 on white and on dark gray', (t) => {
   const texts = [
-    ...(['changed', 'good', 'bad', 'accent'] as const).map((style) => styled(style, style)),
-    ...[1, 2, 3, 4, 5].map((term) => inTermColor(term, 'term')),
+    ...(['changed', 'good', 'bad', 'accent'] as const).map((style) => applyStyle(style, style)),
+    ...[1, 2, 3, 4, 5].map((term) => colorByTerm(term, 'term')),
   ];
   for (const text of texts) {
     const inCube = Number(/38;5;(\d+)m/.exec(text)?.[1]) - 16;
@@ -37,7 +39,9 @@ test('every color has a contrast of at least 3.6 on white and on dark gray', (t)
 });
 
 test('a color goes on in the next line', (t) => {
-  const lines = wrap(styled('accent', 'one two'), 3).map((line) => fitted(line, 3));
-  t.same(lines, [styled('accent', 'one'), styled('accent', 'two')]);
+  const lines = wrapToColumns(applyStyle('accent', 'one two'), 3).map((line) =>
+    fitToWidth(line, 3),
+  );
+  t.same(lines, [applyStyle('accent', 'one'), applyStyle('accent', 'two')]);
   t.end();
 });

@@ -7,7 +7,11 @@ import test from 'tape';
 import { TraceError } from '../../../lib/trace/trace.ts';
 import { readTrace, writeTrace } from '../../../lib/trace/files.ts';
 import { formatTrace, parseTrace } from '../../../lib/trace/format.ts';
-import { downOf, inFlightOf, statesOf } from '../../../lib/trace/trace.ts';
+import {
+  computeDownNodesByStep,
+  computeInFlightByStep,
+  computeStatesByStep,
+} from '../../../lib/trace/trace.ts';
 import { scratchFolder } from '../../apps/stress/command.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -75,7 +79,11 @@ test('a trace that could not be read again is not written at all', (t) => {
 
 test('the states, the crashed nodes and the messages in flight follow from the steps', (t) => {
   const trace = readTrace('traces/02-terms/late-heartbeat.trace.jsonl');
-  const [states, down, flying] = [statesOf(trace), downOf(trace), inFlightOf(trace)];
+  const [states, down, flying] = [
+    computeStatesByStep(trace),
+    computeDownNodesByStep(trace),
+    computeInFlightByStep(trace),
+  ];
   t.deepEqual([states.length, down.length, flying.length], Array(3).fill(trace.steps.length + 1));
   const crash = trace.steps.findIndex(({ act }) => act.type === 'crash');
   t.deepEqual([down[crash]?.has('A'), down[crash + 1]?.has('A')], [false, true]);

@@ -2,13 +2,13 @@
 
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
-import { diagramOf } from '../../../lib/story/diagram/diagram.ts';
+import { renderDiagramSvg } from '../../../lib/presentation/diagram/diagram.ts';
 import { ValidatingNode } from '../../../lib/grader/contract/contract.ts';
-import { aboutOf, record, recordRun } from '../../../lib/chapter/scenario.ts';
-import { sceneOf } from '../../../lib/stepper/scene.ts';
-import { printRun } from '../../../lib/stepper/print.ts';
+import { buildScenarioHeader, recordScenario, recordRun } from '../../../lib/chapter/scenario.ts';
+import { buildLoadedRun } from '../../../lib/stepper/loaded-run.ts';
+import { formatRunAsText } from '../../../lib/stepper/print.ts';
 import { formatTrace, parseTrace } from '../../../lib/trace/format.ts';
-import { walkthroughOf } from '../../../lib/story/walkthrough/walkthrough.ts';
+import { buildWalkthrough } from '../../../lib/presentation/walkthrough/walkthrough.ts';
 import { pathsIn, plain, wrongValues } from '../grader/contract/malformed.ts';
 
 const chapters = [
@@ -61,21 +61,21 @@ export function outcomeOf(seed) {
   const random = randomFrom(seed);
   const chapter = random.pick(chapters);
   const scenario = random.pick(chapter.scenarios.filter(({ variant }) => !variant));
-  const { run, trace: ours } = record(chapter, scenario);
+  const { run, trace: ours } = recordScenario(chapter, scenario);
   const paths = ours.steps.flatMap(({ changed, effects }) => pathsIn({ state: changed, effects }));
   const kind = random.pick([...new Set(paths.map(([path]) => kindOf(path)))]);
   const field = random.chance(0.3) ? random.pick(unusedFields) : undefined;
   const value = wrongValues[random.between(0, wrongValues.length - 1)];
   const keeper = new ValidatingNode(withOwnForm(chapter.node, kind, field, value), chapter);
   try {
-    const { trace } = recordRun(aboutOf(chapter, scenario), keeper, scenario, (again) =>
+    const { trace } = recordRun(buildScenarioHeader(chapter, scenario), keeper, scenario, (again) =>
       run.acts.slice(0, 60).forEach((act) => again.attempt(act)),
     );
     if (keeper.broken) return 'refused';
     const opened = parseTrace(formatTrace(trace, 'run'), 'run');
-    diagramOf(opened);
-    printRun(sceneOf(chapter, opened));
-    walkthroughOf(opened, { node: chapter.node, name: 'run' });
+    renderDiagramSvg(opened);
+    formatRunAsText(buildLoadedRun(chapter, opened));
+    buildWalkthrough(opened, { node: chapter.node, name: 'run' });
     return 'shown';
   } catch (error) {
     if (keeper.broken) return 'refused';

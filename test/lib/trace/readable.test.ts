@@ -4,9 +4,9 @@ import test from 'tape';
 import { record, render } from '../../../apps/api/traces.ts';
 import { ProcessNode } from '../../../lib/grader/sandbox/process-node.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
-import { readable } from '../../../lib/trace/readable.ts';
+import { normalizeTrace } from '../../../lib/trace/readable.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
-import { statesOf } from '../../../lib/trace/trace.ts';
+import { computeStatesByStep } from '../../../lib/trace/trace.ts';
 import { pythonWith } from '../../plain/python.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -40,7 +40,7 @@ longTest(
     const opened = parseTrace(render(trace, 'jsonl'), 'run');
     t.match(render(opened, 'text'), /1:no-op/);
     t.match(render(opened, 'svg'), />no-op</);
-    const { log, snapshot } = statesOf(opened).at(-1).B;
+    const { log, snapshot } = computeStatesByStep(opened).at(-1).B;
     t.deepEqual(
       [log, snapshot],
       [[{ term: 1 }, { term: 1, command: 'x=1' }], { data: '' }],
@@ -60,7 +60,7 @@ longTest('null for a part of a log write deletes nothing', (t) => {
     ],
   ]);
   t.deepEqual(
-    statesOf(trace)
+    computeStatesByStep(trace)
       .at(-1)
       .B.log.map(({ command }) => command),
     ['x=1', 'x=1'],
@@ -71,6 +71,6 @@ longTest('null for a part of a log write deletes nothing', (t) => {
 
 test('a trace of ours is shown as it is', (t) => {
   const trace = readTrace('traces/08-persistence/vote-remembered.trace.jsonl');
-  t.equal(readable(trace), trace);
+  t.equal(normalizeTrace(trace), trace);
   t.end();
 });

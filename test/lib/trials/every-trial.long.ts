@@ -1,16 +1,16 @@
 // Every trial of every assignment has a node that fails it. A trial that nothing fails would only cost time.
 
 import test from 'tape';
-import { knownFindings } from '../../../apps/website/markdown/known-findings.ts';
+import { readKnownFindings } from '../../../apps/website/markdown/known-findings.ts';
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { withFeatures } from '../../../chapters/teaching/features.ts';
 import { featureNames } from '../../../chapters/teaching/feature-names.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';
-import { selectChecksForNode, play } from '../../../lib/grader/judge/play.ts';
+import { selectChecksForNode, playPlan } from '../../../lib/grader/judge/play.ts';
 import { twoDigitTerms } from '../../../lib/trials/safety/two-digit-terms.ts';
-import { Missed, playTrial } from '../../../lib/trials/trial.ts';
+import { MissedGoalError, playTrial } from '../../../lib/trials/trial.ts';
 import { bugs } from '../../bugs/bugs.ts';
 import { hosts } from '../../plain/family/hosts.ts';
 import { nodeWith } from '../../plain/family/node.ts';
@@ -31,7 +31,7 @@ const unbatched = {
 };
 
 /** test/lib/search/missing-part.long.ts plays these. */
-const failedWithoutPart = chapters.flatMap(knownFindings).flatMap(({ trial }) => trial ?? []);
+const failedWithoutPart = chapters.flatMap(readKnownFindings).flatMap(({ trial }) => trial ?? []);
 
 const failedBy = {
   'majority-elects': inZoo('own-vote-not-counted'),
@@ -99,8 +99,8 @@ const failedBy = {
 /** A node fails a goal by missing it, and any other run by breaking a check. */
 function fails(plan, node, rubric) {
   const checks = plan.goal ? [] : selectChecksForNode(node, rubric);
-  const { stopped, broken } = play(plan, node, rubric, { checks, maxThrows: 100 });
-  return plan.goal ? stopped instanceof Missed : broken.size > 0;
+  const { stopped, broken } = playPlan(plan, node, rubric, { checks, maxThrows: 100 });
+  return plan.goal ? stopped instanceof MissedGoalError : broken.size > 0;
 }
 
 test('no trial is left without a node that fails it', (t) => {

@@ -3,9 +3,9 @@
 import { chapter as chapter11 } from '../../../chapters/11-membership/teaching/chapter.ts';
 import { withFeatures } from '../../../chapters/teaching/features.ts';
 import { isAboutSafety } from '../../../lib/checks/stakes.ts';
-import { judge } from '../../../lib/grader/judge/judge.ts';
+import { computeVerdict } from '../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';
-import { selectChecksForNode, play } from '../../../lib/grader/judge/play.ts';
+import { selectChecksForNode, playPlan } from '../../../lib/grader/judge/play.ts';
 import { buildTestResults } from '../../../lib/grader/report/results.ts';
 import { safetyTest } from '../../../lib/grader/score/score.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
@@ -26,7 +26,7 @@ export const failuresOf = (
   seed: number,
   assignment = assignmentFor(design),
 ): string[] =>
-  buildTestResults(assignment, judge(assignment, nodeWith(design), seed))
+  buildTestResults(assignment, computeVerdict(assignment, nodeWith(design), seed))
     .filter((result) => !isPassed(result))
     .filter(({ id }) => !slownessOf(design) || id.endsWith(`/${safetyTest.name}`))
     .map(({ id, verdict, details }) => `${id}: ${verdict} ${details}`);
@@ -42,7 +42,7 @@ export function catchOf(
   const checks = selectChecksForNode(node, rubric).filter(isAboutSafety);
   // Without its goal, a run ends at the first violation.
   for (const { goal: _goal, ...plan } of plans.filter(({ kind }) => kind !== 'drawn')) {
-    const [check] = play(plan, node, rubric, { checks, maxThrows: 100 }).broken.keys();
+    const [check] = playPlan(plan, node, rubric, { checks, maxThrows: 100 }).broken.keys();
     if (check) return `"${check.property.name}" in ${plan.script.name} ${plan.seed}`;
   }
   return undefined;

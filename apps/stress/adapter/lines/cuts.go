@@ -40,7 +40,7 @@ func init() {
 	origin = func() []uintptr { return runtime.SimSelf().Origin[:] }
 }
 
-// Cut is put around slice expressions, such as rf.log[next:], by apps/stress/lab/marks.ts.
+// Cut is put around slice expressions, such as rf.log[next:], by apps/stress/lab/instrument.ts.
 func Cut[Slice any](slice Slice) Slice {
 	if IsOn {
 		noteCut(reflect.ValueOf(slice))

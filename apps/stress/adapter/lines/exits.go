@@ -1,4 +1,4 @@
-// Notes where a handler or Snapshot returns. apps/stress/lab/marks.ts adds the calls to the student's code.
+// Notes where a handler or Snapshot returns. apps/stress/lab/instrument.ts adds the calls to the student's code.
 
 package lines
 

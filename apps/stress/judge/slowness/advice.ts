@@ -1,27 +1,28 @@
 // What the judge says about a slow program. It is no proof, and doesn't change the verdict.
 
-import type { Exhibit, Lesson } from '../checks.ts';
+import type { EvidenceItem, LivelockLesson } from '../checks.ts';
 
-export type Delay = 'circle' | 'catch-up' | 'elections' | 'timer' | 'commands';
+export type SlownessTopic = 'circle' | 'catch-up' | 'elections' | 'timer' | 'commands';
 
-export interface Advice {
-  readonly topic: Delay;
+export interface SlownessAdvice {
+  readonly topic: SlownessTopic;
   /** Only what the messages show. */
   readonly says: string;
-  readonly exhibits: readonly Exhibit[];
+  readonly exhibits: readonly EvidenceItem[];
   /** What usually helps, unless the messages point to nothing in the program. */
   readonly remedy: string | undefined;
   /** The topic whose lesson teaches the remedy, if it is another one. */
-  readonly lesson?: Delay | Lesson;
+  readonly lesson?: SlownessTopic | LivelockLesson;
 }
 
-export const sayMs = (ms: number): string => `${Math.round(ms).toLocaleString('en-US')} ms`;
+export const formatRoundedMs = (ms: number): string =>
+  `${Math.round(ms).toLocaleString('en-US')} ms`;
 
 /** Enough for a steady median, and memory stays bounded. */
 const maxSamples = 1000;
 
 /** The latest measurements of a time. */
-export class Durations {
+export class DurationSamples {
   count = 0;
   private readonly samplesMs: number[] = [];
 

@@ -1,11 +1,11 @@
 // Counts the round trips that a leader needs to find where a follower's log matches its own.
 
-import type { Exhibit } from '../checks.ts';
-import type { AppendEntries, Sent } from '../message.ts';
-import { is } from '../message.ts';
-import type { Advice } from './advice.ts';
-import { Durations, sayMs } from './advice.ts';
-import { isRefusal } from './stuck-leaders.ts';
+import type { EvidenceItem } from '../checks.ts';
+import type { ParsedAppendEntries, RecordedMessage } from '../message.ts';
+import { hasMessageKind } from '../message.ts';
+import type { SlownessAdvice } from './advice.ts';
+import { DurationSamples, formatRoundedMs } from './advice.ts';
+import { isLogRefusal } from './stuck-leaders.ts';
 
 /** A leader that skips whole terms takes a step of one entry only now and then. */
 const manySingleSteps = 8;
@@ -16,9 +16,9 @@ const promptMs = 20;
 
 /** Only a refusal of another prevLogIndex counts, so that lost and repeated messages add nothing. */
 interface Search {
-  readonly first: readonly [request: Sent, refusal: Sent];
-  second?: Sent;
-  last: Sent<AppendEntries>;
+  readonly first: readonly [request: RecordedMessage, refusal: RecordedMessage];
+  second?: RecordedMessage;
+  last: RecordedMessage<ParsedAppendEntries>;
   prevIndex: number;
   /** Where and when the last refusal reached the leader. */
   heard: { readonly line: number; readonly ms: number };
@@ -30,33 +30,39 @@ interface Search {
   termSteps: number;
   /** True once prevLogIndex has gone up again. */
   hasRisen: boolean;
-  readonly pauses: Durations;
-  accepted?: Sent;
+  readonly pauses: DurationSamples;
+  accepted?: RecordedMessage;
 }
 
-export class CatchUps {
+export class SlowCatchUpDetector {
   private readonly searches = new Map<string, Search>();
   private longest: Search | undefined;
 
-  send(sent: Sent): void {
-    if (!is(sent, 'AppendEntries')) return;
+  send(sent: RecordedMessage): void {
+    if (!hasMessageKind(sent, 'AppendEntries')) return;
     const search = this.searchOf(sent);
     if (!search || search.isRetried) return;
     search.isRetried = true;
     search.pauses.add(sent.ms - search.heard.ms);
   }
 
-  deliver(reply: Sent, request: Sent | undefined, line: number, ms: number): void {
-    if (!request || !is(reply, 'Reply') || !is(request, 'AppendEntries')) return;
+  deliver(
+    reply: RecordedMessage,
+    request: RecordedMessage | undefined,
+    line: number,
+    ms: number,
+  ): void {
+    if (!request || !hasMessageKind(reply, 'Reply') || !hasMessageKind(request, 'AppendEntries'))
+      return;
     const key = `${request.from} ${request.to}`;
-    const prevIndex = request.says.prev?.index;
+    const prevIndex = request.parsed.prev?.index;
     const search = this.searchOf(request);
     if (prevIndex === undefined || (search && request.line < search.heard.line)) return;
-    if (search && reply.says.success) {
+    if (search && reply.parsed.success) {
       search.accepted = request;
       this.searches.delete(key);
     }
-    if (!isRefusal(reply, request) || prevIndex === search?.prevIndex) return;
+    if (!isLogRefusal(reply, request) || prevIndex === search?.prevIndex) return;
     const latest = { last: request, prevIndex, heard: { line, ms }, isRetried: false };
     if (!search) {
       const counts = {
@@ -64,13 +70,13 @@ export class CatchUps {
         singleSteps: 0,
         termSteps: 0,
         hasRisen: false,
-        pauses: new Durations(),
+        pauses: new DurationSamples(),
       };
       this.searches.set(key, { first: [request, reply], ...latest, ...counts });
       return;
     }
     search.refusals++;
-    const isSameTerm = request.says.prev?.term === search.last.says.prev?.term;
+    const isSameTerm = request.parsed.prev?.term === search.last.parsed.prev?.term;
     if (isSameTerm && prevIndex === search.prevIndex - 1) search.singleSteps++;
     search.hasRisen ||= prevIndex > search.prevIndex;
     if (!isSameTerm && !search.hasRisen) search.termSteps++;
@@ -81,7 +87,7 @@ export class CatchUps {
     if (isSlow && search.refusals > (this.longest?.refusals ?? 0)) this.longest = search;
   }
 
-  advice(): Advice | undefined {
+  advice(): SlownessAdvice | undefined {
     if (!this.longest) return undefined;
     const { first, second, last, refusals, singleSteps, hasRisen, pauses, accepted } = this.longest;
     const [request, refusal] = first;
@@ -93,7 +99,8 @@ export class CatchUps {
         ? `${leader} needed ${refusals + 1} round trips to find where the log of ${follower} matches its own.`
         : `After ${refusals} round trips, ${leader} had still not found where the log of ${follower} matches its own.`,
       isByOne && `It went back by a single entry ${singleSteps} times within a term.`,
-      pauseMs > promptMs && `After a refusal, it typically waited ${sayMs(pauseMs)} to try again.`,
+      pauseMs > promptMs &&
+        `After a refusal, it typically waited ${formatRoundedMs(pauseMs)} to try again.`,
     ];
     const remedy = [
       isByOne
@@ -101,7 +108,7 @@ export class CatchUps {
         : `One round trip for each conflicting term is enough (§5.3). Check how a refusal changes nextIndex${hasRisen ? ', and what raises it again' : ''}.`,
       pauseMs > promptMs && 'Retry at once, without waiting for the next heartbeat.',
     ];
-    const exhibits: (Exhibit | undefined)[] = [
+    const exhibits: (EvidenceItem | undefined)[] = [
       [request, 'the first try'],
       [refusal, `${follower} refuses`],
       second && [second, 'the second try'],
@@ -115,8 +122,8 @@ export class CatchUps {
     };
   }
 
-  private searchOf({ from, to, says }: Sent): Search | undefined {
+  private searchOf({ from, to, parsed: says }: RecordedMessage): Search | undefined {
     const search = this.searches.get(`${from} ${to}`);
-    return search?.last.says.term === says.term ? search : undefined;
+    return search?.last.parsed.term === says.term ? search : undefined;
   }
 }

@@ -1,10 +1,10 @@
 // Measures how long a leader keeps a client's write before it sends new entries, although a follower is ready for them.
 
 import type { NodeId } from '../../../../lib/node/contract.ts';
-import type { Sent } from '../message.ts';
-import { is } from '../message.ts';
-import type { Advice } from './advice.ts';
-import { Durations, sayMs } from './advice.ts';
+import type { RecordedMessage } from '../message.ts';
+import { hasMessageKind } from '../message.ts';
+import type { SlownessAdvice } from './advice.ts';
+import { DurationSamples, formatRoundedMs } from './advice.ts';
 
 /** Fewer writes than this have no telling median. */
 const minWrites = 8;
@@ -18,35 +18,36 @@ const offBeat = 0.75;
 const maxOpen = 100;
 
 interface Write {
-  readonly request: Sent;
+  readonly request: RecordedMessage;
   readonly arrivedMs: number;
   /** The first message with new entries after that. The write can't have been sent earlier. */
-  next?: Sent;
+  next?: RecordedMessage;
 }
 
 interface Leader {
   readonly term: number;
   lastIndex: number;
   /** The last request to each follower. */
-  readonly asked: Map<NodeId, Sent>;
+  readonly asked: Map<NodeId, RecordedMessage>;
   /** The followers that have acknowledged all that was sent. A leader that waits for one of the others may wait for the network. */
   readonly ready: Set<NodeId>;
   writes: Write[];
 }
 
-export class CommandWaits {
+export class CommandWaitDetector {
   private readonly leaders = new Map<NodeId, Leader>();
-  private readonly waits = new Durations();
-  private readonly answers = new Durations();
+  private readonly waits = new DurationSamples();
+  private readonly answers = new DurationSamples();
   /** The time since the previous request to a follower that is ready, for a heartbeat and for new entries. */
-  private readonly gaps = { heartbeat: new Durations(), entries: new Durations() };
+  private readonly gaps = { heartbeat: new DurationSamples(), entries: new DurationSamples() };
   /** The first writes that were measured, of which a typical one is shown. */
-  private readonly examples: { write: Sent; next: Sent; waitMs: number }[] = [];
+  private readonly examples: { write: RecordedMessage; next: RecordedMessage; waitMs: number }[] =
+    [];
 
-  send(sent: Sent, request: Sent | undefined): void {
+  send(sent: RecordedMessage, request: RecordedMessage | undefined): void {
     if (request) this.answers.add(sent.ms - request.ms);
-    if (!is(sent, 'AppendEntries') || !sent.says.prev) return;
-    const { term, prev, count } = sent.says;
+    if (!hasMessageKind(sent, 'AppendEntries') || !sent.parsed.prev) return;
+    const { term, prev, count } = sent.parsed;
     const known = this.leaders.get(sent.from);
     const leader: Leader =
       known?.term === term
@@ -64,16 +65,21 @@ export class CommandWaits {
     for (const write of leader.writes) write.next ??= sent;
   }
 
-  deliver(reply: Sent, request: Sent | undefined): void {
+  deliver(reply: RecordedMessage, request: RecordedMessage | undefined): void {
     const leader = this.leaders.get(reply.to);
     if (!request || leader?.asked.get(reply.from) !== request) return;
-    if (!is(request, 'AppendEntries') || !is(reply, 'Reply') || !reply.says.success) return;
-    const { prev, count } = request.says;
+    if (
+      !hasMessageKind(request, 'AppendEntries') ||
+      !hasMessageKind(reply, 'Reply') ||
+      !reply.parsed.success
+    )
+      return;
+    const { prev, count } = request.parsed;
     if (prev && prev.index + count === leader.lastIndex) leader.ready.add(reply.from);
   }
 
   /** Takes a message from or to a client. Only a write that succeeds is known to have become an entry. */
-  deliverOfClient(sent: Sent, ms: number): void {
+  deliverOfClient(sent: RecordedMessage, ms: number): void {
     const asked = this.leaders.get(sent.to);
     if (asked?.ready.size && (sent.type === 'write' || sent.type === 'cas'))
       asked.writes = [...asked.writes.slice(-maxOpen), { request: sent, arrivedMs: ms }];
@@ -94,7 +100,7 @@ export class CommandWaits {
     this.leaders.delete(node);
   }
 
-  advice(): Advice | undefined {
+  advice(): SlownessAdvice | undefined {
     const medianMs = this.waits.quantileMs(0.5);
     const usualMs = Math.max(promptMs, minRatio * this.answers.quantileMs(0.5));
     const [typical] = this.examples.toSorted(
@@ -109,10 +115,10 @@ export class CommandWaits {
         : 'The usual cause is that entries go out only with the next heartbeat.';
     return {
       topic: 'commands',
-      says: `A write typically waited ${sayMs(medianMs)} at the leader before any new entry was sent, although a follower was ready for it. That is the median of ${this.waits.count} writes.`,
+      says: `A write typically waited ${formatRoundedMs(medianMs)} at the leader before any new entry was sent, although a follower was ready for it. That is the median of ${this.waits.count} writes.`,
       exhibits: [
         [write, `a write for the leader, ${write.to}`],
-        [next, `its first new entry, ${sayMs(waitMs)} after the write arrived`],
+        [next, `its first new entry, ${formatRoundedMs(waitMs)} after the write arrived`],
       ],
       remedy: `${cause} Send AppendEntries as soon as a command is in the log; in a lab, let Start trigger it.`,
     };

@@ -1,11 +1,17 @@
 // Counts the elections in a row that nobody wins, and says why as far as the messages show it.
 
 import type { NodeId } from '../../../../lib/node/contract.ts';
-import type { Exhibit } from '../checks.ts';
-import type { AppendEntries, LogPosition, Reply, RequestVote, Sent } from '../message.ts';
-import { is, lastIn, termLedIn } from '../message.ts';
-import type { Advice } from './advice.ts';
-import { Durations, sayMs } from './advice.ts';
+import type { EvidenceItem } from '../checks.ts';
+import type {
+  ParsedAppendEntries,
+  IndexAndTerm,
+  ParsedReply,
+  ParsedRequestVote,
+  RecordedMessage,
+} from '../message.ts';
+import { hasMessageKind, findLastCarriedEntry, leaderTermOf } from '../message.ts';
+import type { SlownessAdvice } from './advice.ts';
+import { DurationSamples, formatRoundedMs } from './advice.ts';
 
 /** Each reason in words. If the candidates of a term failed for different ones, the first counts. */
 const reasons = {
@@ -31,14 +37,14 @@ const lateMs = 50;
 const maxOpenTerms = 64;
 
 interface Candidacy {
-  readonly request: Sent<RequestVote>;
+  readonly request: RecordedMessage<ParsedRequestVote>;
   /** The replies that have reached the candidate. */
-  readonly replies: Map<NodeId, Sent<Reply>>;
+  readonly replies: Map<NodeId, RecordedMessage<ParsedReply>>;
   /** The voters that have shown a log that is more up-to-date. */
   readonly ahead: Set<NodeId>;
   /** A request or reply that was lost, by voter. */
-  readonly lost: Map<NodeId, Sent>;
-  late?: Sent;
+  readonly lost: Map<NodeId, RecordedMessage>;
+  late?: RecordedMessage;
 }
 
 interface Election {
@@ -49,13 +55,13 @@ interface Election {
 
 interface Failure {
   readonly reason: Reason;
-  readonly exhibits: readonly Exhibit[];
+  readonly exhibits: readonly EvidenceItem[];
 }
 
 /** The elections between two leaders, with the first example of each reason. */
 interface Series {
   readonly failures: ReadonlyMap<Reason, Failure & { readonly count: number }>;
-  readonly winner?: Sent;
+  readonly winner?: RecordedMessage;
 }
 
 const countIn = ({ failures }: Series, only: readonly string[] = ranks) =>
@@ -67,15 +73,18 @@ const countIn = ({ failures }: Series, only: readonly string[] = ranks) =>
 /** The failures that the network is not known to have caused. */
 const ownIn = (series: Series) => countIn(series, ['split', 'behind', 'unknown']);
 
-const isAhead = (a: LogPosition, b: LogPosition) => (a.term - b.term || a.index - b.index) > 0;
+const isAhead = (a: IndexAndTerm, b: IndexAndTerm) => (a.term - b.term || a.index - b.index) > 0;
 
-export class FailedElections {
+export class FailedElectionDetector {
   private readonly majority: number;
   private readonly open = new Map<number, Election>();
   /** An entry that each node has shown in its latest term. Its log is at least that up-to-date. */
-  private readonly shown = new Map<NodeId, { readonly term: number; readonly last: LogPosition }>();
+  private readonly shown = new Map<
+    NodeId,
+    { readonly term: number; readonly last: IndexAndTerm }
+  >();
   /** For each node, the times from one of its elections that had no winner to its next. */
-  private readonly retries = new Map<NodeId, Durations>();
+  private readonly retries = new Map<NodeId, DurationSamples>();
   private closed: Series = { failures: new Map() };
   private worst: Series = { failures: new Map() };
   /** The elections up to this term are counted. */
@@ -85,34 +94,34 @@ export class FailedElections {
     this.majority = Math.floor(size / 2) + 1;
   }
 
-  send(sent: Sent, request: Sent | undefined): void {
-    const led = termLedIn(sent);
+  send(sent: RecordedMessage, request: RecordedMessage | undefined): void {
+    const led = leaderTermOf(sent);
     if (led !== undefined && led > this.closedTerm) this.elect(sent, led);
-    if (is(sent, 'RequestVote')) this.ask(sent);
-    if (is(sent, 'AppendEntries')) this.showEntries(sent.from, sent.says);
-    if (!request || !is(sent, 'Reply')) return;
-    if (is(request, 'AppendEntries') && sent.says.success)
-      this.showEntries(sent.from, request.says);
-    if (!is(request, 'RequestVote')) return;
-    const theirs = request.says.last;
+    if (hasMessageKind(sent, 'RequestVote')) this.ask(sent);
+    if (hasMessageKind(sent, 'AppendEntries')) this.showEntries(sent.from, sent.parsed);
+    if (!request || !hasMessageKind(sent, 'Reply')) return;
+    if (hasMessageKind(request, 'AppendEntries') && sent.parsed.success)
+      this.showEntries(sent.from, request.parsed);
+    if (!hasMessageKind(request, 'RequestVote')) return;
+    const theirs = request.parsed.last;
     const own = this.shown.get(sent.from)?.last;
-    if (sent.says.voteGranted) this.open.get(request.says.term)?.votes.set(sent.from, sent.to);
+    if (sent.parsed.voteGranted) this.open.get(request.parsed.term)?.votes.set(sent.from, sent.to);
     else if (theirs && own && isAhead(own, theirs)) this.candidacyOf(request)?.ahead.add(sent.from);
   }
 
-  deliver(sent: Sent, request: Sent | undefined, ms: number): void {
+  deliver(sent: RecordedMessage, request: RecordedMessage | undefined, ms: number): void {
     const candidacy = this.candidacyOf(request ?? sent);
     if (!candidacy) return;
     if (ms - sent.ms > lateMs) candidacy.late ??= sent;
-    if (is(sent, 'Reply')) candidacy.replies.set(sent.from, sent);
+    if (hasMessageKind(sent, 'Reply')) candidacy.replies.set(sent.from, sent);
   }
 
-  drop(sent: Sent, request: Sent | undefined): void {
+  drop(sent: RecordedMessage, request: RecordedMessage | undefined): void {
     this.candidacyOf(request ?? sent)?.lost.set((request ?? sent).to, sent);
   }
 
   /** If the cluster is down, the elections since its last leader matter, however few they are. */
-  advice(isDown: boolean, areTimersSuspect: boolean): Advice | undefined {
+  advice(isDown: boolean, areTimersSuspect: boolean): SlownessAdvice | undefined {
     // The latest election may still be going on.
     const current = this.seriesBefore(Math.max(...this.open.keys()));
     const isCurrent = (isDown && countIn(current) > 0) || ownIn(current) > ownIn(this.worst);
@@ -130,7 +139,7 @@ export class FailedElections {
     return {
       topic: 'elections',
       says: winner
-        ? `It took ${count + 1} elections until ${winner.from} led term ${winner.says.term}. The others had no winner: ${why}.`
+        ? `It took ${count + 1} elections until ${winner.from} led term ${winner.parsed.term}. The others had no winner: ${why}.`
         : `${count === 1 ? '1 election' : `${count} elections in a row`} had no winner, and no new leader followed: ${why}.`,
       exhibits: (main ?? failures[0])?.exhibits ?? [],
       remedy: main && ownIn(series) >= manyFailures ? remedies[main.reason] : undefined,
@@ -139,25 +148,25 @@ export class FailedElections {
   }
 
   private splitRemedy(node = ''): string {
-    const retries = this.retries.get(node) ?? new Durations();
+    const retries = this.retries.get(node) ?? new DurationSamples();
     const [shortMs, longMs] = [retries.quantileMs(0.25), retries.quantileMs(0.75)];
     // Even equal times don't prove a fixed timeout: there may be few of them, or a coarse ticker may round them.
     const advice =
       longMs - shortMs > jitterMs
-        ? `The timeouts of ${node} already vary, typically from ${sayMs(shortMs)} to ${sayMs(longMs)}. Check that the nodes don't draw the same numbers, as with a fixed seed, that they look at their timers often, and that the range is much wider than a round trip`
+        ? `The timeouts of ${node} already vary, typically from ${formatRoundedMs(shortMs)} to ${formatRoundedMs(longMs)}. Check that the nodes don't draw the same numbers, as with a fixed seed, that they look at their timers often, and that the range is much wider than a round trip`
         : 'Check that each election gets a new random timeout, from a range that is much wider than a round trip';
     return `Votes split again and again when nodes time out together. ${advice} (§5.2).`;
   }
 
-  private ask(request: Sent<RequestVote>): void {
-    const { term, last } = request.says;
+  private ask(request: RecordedMessage<ParsedRequestVote>): void {
+    const { term, last } = request.parsed;
     if (last) this.show(request.from, term, last);
     if (term <= this.closedTerm) return;
     const election: Election = this.open.get(term) ?? { candidacies: new Map(), votes: new Map() };
     this.open.set(term, election);
     if (election.candidacies.has(request.from)) return;
     const previous = this.open.get(term - 1)?.candidacies.get(request.from)?.request;
-    const retries = this.retries.get(request.from) ?? new Durations();
+    const retries = this.retries.get(request.from) ?? new DurationSamples();
     if (previous) retries.add(request.ms - previous.ms);
     this.retries.set(request.from, retries);
     const candidacy = { request, replies: new Map(), ahead: new Set<NodeId>(), lost: new Map() };
@@ -167,7 +176,7 @@ export class FailedElections {
     this.close(Math.min(...this.open.keys()) + 1);
   }
 
-  private elect(winner: Sent, term: number): void {
+  private elect(winner: RecordedMessage, term: number): void {
     this.close(term);
     if (ownIn(this.closed) > ownIn(this.worst)) this.worst = { ...this.closed, winner };
     this.closed = { failures: new Map() };
@@ -198,7 +207,7 @@ export class FailedElections {
   private failureOf(candidacy: Candidacy, { votes }: Election): Failure {
     const { request, replies, ahead, lost, late } = candidacy;
     const candidate = request.from;
-    const because = (reason: Reason, ...more: Exhibit[]): Failure => ({
+    const because = (reason: Reason, ...more: EvidenceItem[]): Failure => ({
       reason,
       exhibits: [[request, `${candidate} asks for votes`], ...more],
     });
@@ -212,7 +221,7 @@ export class FailedElections {
         return because(isCutOff ? 'unreachable' : 'lost', [loss, 'this is lost']);
     }
     if (given >= this.majority) return because('unknown');
-    const refusals = [...replies.values()].filter(({ says }) => says.voteGranted === false);
+    const refusals = [...replies.values()].filter(({ parsed: says }) => says.voteGranted === false);
     const outdated = refusals.find(({ from }) => ahead.has(from));
     if (outdated)
       return because('behind', [outdated, `${outdated.from} has shown a more up-to-date log`]);
@@ -224,21 +233,21 @@ export class FailedElections {
     }
     return because(
       'unknown',
-      ...refusals.slice(0, 1).map((no): Exhibit => [no, `${no.from} refuses`]),
+      ...refusals.slice(0, 1).map((no): EvidenceItem => [no, `${no.from} refuses`]),
     );
   }
 
-  private candidacyOf(request: Sent): Candidacy | undefined {
-    if (!is(request, 'RequestVote')) return undefined;
-    return this.open.get(request.says.term)?.candidacies.get(request.from);
+  private candidacyOf(request: RecordedMessage): Candidacy | undefined {
+    if (!hasMessageKind(request, 'RequestVote')) return undefined;
+    return this.open.get(request.parsed.term)?.candidacies.get(request.from);
   }
 
-  private showEntries(node: NodeId, says: AppendEntries): void {
-    const last = lastIn(says) ?? says.prev;
+  private showEntries(node: NodeId, says: ParsedAppendEntries): void {
+    const last = findLastCarriedEntry(says) ?? says.prev;
     if (last) this.show(node, says.term, last);
   }
 
-  private show(node: NodeId, term: number, last: LogPosition): void {
+  private show(node: NodeId, term: number, last: IndexAndTerm): void {
     const old = this.shown.get(node);
     if (!old || term > old.term || (term === old.term && isAhead(last, old.last)))
       this.shown.set(node, { term, last });

@@ -1,11 +1,11 @@
 // Finds nodes that put off their own election after they have refused a vote. Timers are not recorded, so it compares waits.
 
 import type { NodeId } from '../../../../lib/node/contract.ts';
-import type { Exhibit } from '../checks.ts';
-import type { Sent } from '../message.ts';
-import { is, termLedIn } from '../message.ts';
-import type { Advice } from './advice.ts';
-import { Durations, sayMs } from './advice.ts';
+import type { EvidenceItem } from '../checks.ts';
+import type { RecordedMessage } from '../message.ts';
+import { hasMessageKind, leaderTermOf } from '../message.ts';
+import type { SlownessAdvice } from './advice.ts';
+import { DurationSamples, formatRoundedMs } from './advice.ts';
 
 /** With fewer timeouts than this, their range is not known. */
 const minTimeouts = 8;
@@ -21,29 +21,29 @@ const maxWaits = 1000;
 
 /** The time since a node last had a reason to reset its election timer. */
 interface Wait {
-  readonly start: Exhibit;
+  readonly start: EvidenceItem;
   readonly startMs: number;
   refusals: number;
-  lastRefusal?: Sent;
+  lastRefusal?: RecordedMessage;
   /** The last refusal by which the node entered a new term. Many programs reset the timer only then. */
   newTermMs?: number;
-  campaign?: Sent;
+  campaign?: RecordedMessage;
 }
 
 const lengthMs = ({ startMs, campaign, lastRefusal }: Wait) =>
   ((campaign ?? lastRefusal)?.ms ?? startMs) - startMs;
 
-export class HeldTimers {
+export class HeldTimerDetector {
   /** No wait is known for a leader, or after anything that may have reset the timer. */
   private readonly waits = new Map<NodeId, Wait>();
   private readonly terms = new Map<NodeId, number>();
   /** The waits without a refusal that ended in an election. */
-  private readonly timeouts = new Durations();
+  private readonly timeouts = new DurationSamples();
   private readonly withRefusals: Wait[] = [];
 
-  send(sent: Sent, request: Sent | undefined): void {
-    const { from, says, ms } = sent;
-    const asked = request?.says.kind ?? (says.kind === 'Reply' ? says.to : undefined);
+  send(sent: RecordedMessage, request: RecordedMessage | undefined): void {
+    const { from, parsed: says, ms } = sent;
+    const asked = request?.parsed.kind ?? (says.kind === 'Reply' ? says.to : undefined);
     const isPreVote = says.kind === 'PreVote' || asked === 'PreVote';
     const isNewTerm = !isPreVote && (says.term ?? -1) > (this.terms.get(from) ?? -1);
     if (isNewTerm && says.term !== undefined) this.terms.set(from, says.term);
@@ -53,7 +53,7 @@ export class HeldTimers {
       if (wait?.refusals === 0) this.timeouts.add(ms - wait.startMs);
       if (isPreVote) this.waits.delete(from);
       else this.begin(from, [sent, `${from} starts an election`], ms);
-    } else if (says.kind === 'Unknown' || termLedIn(sent) !== undefined) this.waits.delete(from);
+    } else if (says.kind === 'Unknown' || leaderTermOf(sent) !== undefined) this.waits.delete(from);
     else if (says.kind !== 'Reply') return;
     else if (asked !== 'RequestVote') {
       if (isPreVote || !asked) this.waits.delete(from);
@@ -67,14 +67,15 @@ export class HeldTimers {
     }
   }
 
-  deliver(sent: Sent, ms: number): void {
+  deliver(sent: RecordedMessage, ms: number): void {
     const { to } = sent;
-    const led = termLedIn(sent);
+    const led = leaderTermOf(sent);
     const term = this.terms.get(to) ?? -1;
     // A candidate that a reply turns into a follower may start its timer anew.
-    const isDeposed = is(sent, 'Reply') && (sent.says.term ?? term) > term;
+    const isDeposed = hasMessageKind(sent, 'Reply') && (sent.parsed.term ?? term) > term;
     if (led !== undefined && led >= term) this.begin(to, [sent, `${to} hears from a leader`], ms);
-    else if (led !== undefined || isDeposed || is(sent, 'Unknown')) this.waits.delete(to);
+    else if (led !== undefined || isDeposed || hasMessageKind(sent, 'Unknown'))
+      this.waits.delete(to);
   }
 
   interrupt(node: NodeId): void {
@@ -86,7 +87,7 @@ export class HeldTimers {
     return this.heldWaits().length > 0;
   }
 
-  advice(): Advice | undefined {
+  advice(): SlownessAdvice | undefined {
     if (this.timeouts.count < minTimeouts) return undefined;
     const longMs = this.timeouts.quantileMs(shares.long);
     const held = this.heldWaits();
@@ -97,12 +98,12 @@ export class HeldTimers {
     const node = lastRefusal.from;
     const refused = refusals === 1 ? 'a vote request' : `${refusals} vote requests`;
     const often = held.length > 1 ? ` There were ${held.length} such waits.` : '';
-    const end: Exhibit[] = campaign ? [[campaign, `only now does ${node} ask for votes`]] : [];
+    const end: EvidenceItem[] = campaign ? [[campaign, `only now does ${node} ask for votes`]] : [];
     return {
       topic: 'timer',
       says:
-        `For ${sayMs(lengthMs(worst))}, ${node} heard from no leader and granted no vote, but started no election. In that time it refused ${refused}.${often} ` +
-        `Without a refusal, nine in ten elections started within ${sayMs(longMs)}.`,
+        `For ${formatRoundedMs(lengthMs(worst))}, ${node} heard from no leader and granted no vote, but started no election. In that time it refused ${refused}.${often} ` +
+        `Without a refusal, nine in ten elections started within ${formatRoundedMs(longMs)}.`,
       exhibits: [start, [lastRefusal, `the last refusal of ${node} in that time`], ...end],
       remedy:
         "The usual cause is resetting the election timer on every RequestVote, or on every newer term. Reset it only when you grant a vote, start an election, or hear from the current leader (Fig. 2). Otherwise, candidates that can't win hold back those that can.",
@@ -123,7 +124,7 @@ export class HeldTimers {
     return held.length > unheld.length ? held : [];
   }
 
-  private begin(node: NodeId, start: Exhibit, startMs: number): void {
+  private begin(node: NodeId, start: EvidenceItem, startMs: number): void {
     this.waits.set(node, { start, startMs, refusals: 0 });
   }
 }

@@ -2,36 +2,36 @@
 
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import type { Proof } from '../checks.ts';
-import { checks, stuckAssumption } from '../checks.ts';
-import type { Sent } from '../message.ts';
-import type { Advice } from './advice.ts';
-import { CatchUps } from './catch-ups.ts';
-import { Circles } from './circles.ts';
-import { CommandWaits } from './command-waits.ts';
-import { FailedElections } from './failed-elections.ts';
-import { HeldTimers } from './held-timers.ts';
-import type { Body, Ending, Header, Report } from '../recording.ts';
-import { StuckLeaders } from './stuck-leaders.ts';
+import { stressChecks, stuckAssumption } from '../checks.ts';
+import type { RecordedMessage } from '../message.ts';
+import type { SlownessAdvice } from './advice.ts';
+import { SlowCatchUpDetector } from './catch-ups.ts';
+import { LivelockDetector } from './livelock.ts';
+import { CommandWaitDetector } from './command-waits.ts';
+import { FailedElectionDetector } from './failed-elections.ts';
+import { HeldTimerDetector } from './held-timers.ts';
+import type { MessageBody, EndEvent, RecordingHeader, NodeReport } from '../recording.ts';
+import { StuckLeaderDetector } from './stuck-leaders.ts';
 
 /** In each method, `request` is the one that the message answers, if that is certain. */
-export class Slowness {
+export class SlownessAnalyzer {
   private readonly nodes: readonly NodeId[];
-  private readonly stuck = new StuckLeaders();
-  private readonly circles = new Circles();
+  private readonly stuck = new StuckLeaderDetector();
+  private readonly circles = new LivelockDetector();
   /** One that still turned when the run ended badly. */
-  private lastCircle: Advice | undefined;
-  private readonly catchUps = new CatchUps();
-  private readonly elections: FailedElections;
-  private readonly timers = new HeldTimers();
-  private readonly commands = new CommandWaits();
+  private lastCircle: SlownessAdvice | undefined;
+  private readonly catchUps = new SlowCatchUpDetector();
+  private readonly elections: FailedElectionDetector;
+  private readonly timers = new HeldTimerDetector();
+  private readonly commands = new CommandWaitDetector();
 
-  constructor({ nodes }: Header) {
+  constructor({ nodes }: RecordingHeader) {
     this.nodes = nodes;
-    this.elections = new FailedElections(nodes.length);
+    this.elections = new FailedElectionDetector(nodes.length);
   }
 
   /** Takes a message between two nodes. */
-  send(sent: Sent, request: Sent | undefined, body: Body): void {
+  send(sent: RecordedMessage, request: RecordedMessage | undefined, body: MessageBody): void {
     this.stuck.send(sent);
     this.circles.send(sent, body);
     this.catchUps.send(sent);
@@ -40,7 +40,12 @@ export class Slowness {
     this.commands.send(sent, request);
   }
 
-  deliver(sent: Sent, request: Sent | undefined, line: number, ms: number): Proof | undefined {
+  deliver(
+    sent: RecordedMessage,
+    request: RecordedMessage | undefined,
+    line: number,
+    ms: number,
+  ): Proof | undefined {
     if (!this.nodes.includes(sent.from) || !this.nodes.includes(sent.to)) {
       this.commands.deliverOfClient(sent, ms);
       return undefined;
@@ -51,29 +56,29 @@ export class Slowness {
     this.commands.deliver(sent, request);
     const circle = this.circles.deliver(sent, request, line, ms);
     const stuck = this.stuck.deliver(sent, request, line, ms);
-    const found = circle ? { rule: checks.catchesUp, ...circle } : stuck;
+    const found = circle ? { rule: stressChecks.catchesUp, ...circle } : stuck;
     return found && { ...found, assumes: stuckAssumption };
   }
 
-  report(report: Report & { readonly ms: number }, line: number): void {
+  report(report: NodeReport & { readonly ms: number }, line: number): void {
     this.circles.report(report, line);
   }
 
   /** If the cluster is down, a lasting circle says more than that does. */
-  end({ reason, failure }: Ending, ms: number): Proof | undefined {
+  end({ reason, failure }: EndEvent, ms: number): Proof | undefined {
     const found = reason === 'done' && !failure ? undefined : this.circles.at(ms);
     if (!found) return undefined;
     const { isLasting, ...circle } = found;
     if (reason === 'no-service' && isLasting) {
       const says = `${circle.says} No write has succeeded since the last fault.`;
-      return { rule: checks.catchesUp, ...circle, says, assumes: stuckAssumption };
+      return { rule: stressChecks.catchesUp, ...circle, says, assumes: stuckAssumption };
     }
     const says = `${circle.says} This was still going on when the run ended.`;
     this.lastCircle = { topic: 'circle', ...circle, says };
     return undefined;
   }
 
-  drop(sent: Sent, request: Sent | undefined): void {
+  drop(sent: RecordedMessage, request: RecordedMessage | undefined): void {
     this.elections.drop(sent, request);
   }
 
@@ -86,7 +91,7 @@ export class Slowness {
   }
 
   /** `isDown` says that the cluster did not serve at the end. */
-  advice(isDown: boolean): Advice[] {
+  advice(isDown: boolean): SlownessAdvice[] {
     return [
       this.lastCircle,
       this.catchUps.advice(),

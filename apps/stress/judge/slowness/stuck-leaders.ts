@@ -2,22 +2,22 @@
 
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import type { Proof } from '../checks.ts';
-import { checks } from '../checks.ts';
-import type { AppendEntries, Sent } from '../message.ts';
-import { endOf, is, termLedIn } from '../message.ts';
-import { sayMs } from './advice.ts';
+import { stressChecks } from '../checks.ts';
+import type { ParsedAppendEntries, RecordedMessage } from '../message.ts';
+import { lastCoveredIndex, hasMessageKind, leaderTermOf } from '../message.ts';
+import { formatRoundedMs } from './advice.ts';
 
 /** A leader may handle a refusal late, while its heartbeats go on. But not this many of them, for this long. */
-export const patience = { rounds: 30, ms: 2000 };
+export const stallThreshold = { rounds: 30, ms: 2000 };
 /** How long a leader may wait for a lost reply, or a follower may install a snapshot. A lost call of labrpc takes up to 7 s. */
-export const maxWaitMs = 10_000;
+export const maxExcusedWaitMs = 10_000;
 /** A leader that has more requests open than this is not judged until they are too old to matter. */
 const maxOpen = 1000;
 
 /** Refusals of one prevLogIndex. In each round, the request was sent after the refusal before it had reached the leader. */
 interface Streak {
-  readonly request: Sent;
-  readonly refusal: Sent;
+  readonly request: RecordedMessage;
+  readonly refusal: RecordedMessage;
   rounds: number;
   /** Where the last counted refusal was delivered. */
   heardLine: number;
@@ -32,7 +32,7 @@ interface Link {
   /** The first request since prevLogIndex last changed. */
   sinceLine: number;
   /** The requests whose reply has not reached the leader, by line. */
-  readonly open: Map<number, Sent>;
+  readonly open: Map<number, RecordedMessage>;
   /** Up to here, the follower may have acknowledged the log. A leader need not go back before its matchIndex. */
   matchIndex: number;
   excusedUntilMs: number;
@@ -40,17 +40,19 @@ interface Link {
 }
 
 /** True if a follower says no in the leader's own term, which is about its log. */
-export const isRefusal = ({ says }: Sent, request: Sent<AppendEntries>): boolean =>
-  says.kind === 'Reply' && says.success === false && says.term === request.says.term;
+export const isLogRefusal = (
+  { parsed: says }: RecordedMessage,
+  request: RecordedMessage<ParsedAppendEntries>,
+): boolean => says.kind === 'Reply' && says.success === false && says.term === request.parsed.term;
 
-export class StuckLeaders {
+export class StuckLeaderDetector {
   private readonly links = new Map<string, Link>();
   /** When each node last received what may be a snapshot. */
   private readonly snapshotMs = new Map<NodeId, number>();
 
-  send(sent: Sent): void {
+  send(sent: RecordedMessage): void {
     const key = `${sent.from} ${sent.to}`;
-    const term = termLedIn(sent);
+    const term = leaderTermOf(sent);
     if (term !== undefined && term > (this.links.get(key)?.term ?? -Infinity))
       this.links.set(key, {
         term,
@@ -62,8 +64,8 @@ export class StuckLeaders {
         streak: undefined,
       });
     const link = this.links.get(key);
-    if (!link || (term !== link.term && !is(sent, 'Unknown'))) return;
-    const prevIndex = is(sent, 'AppendEntries') ? sent.says.prev?.index : undefined;
+    if (!link || (term !== link.term && !hasMessageKind(sent, 'Unknown'))) return;
+    const prevIndex = hasMessageKind(sent, 'AppendEntries') ? sent.parsed.prev?.index : undefined;
     if (prevIndex === undefined || prevIndex !== link.prevIndex) {
       link.prevIndex = prevIndex;
       link.sinceLine = sent.line;
@@ -71,25 +73,30 @@ export class StuckLeaders {
     }
     if (link.open.size >= maxOpen) {
       link.open.clear();
-      link.excusedUntilMs = sent.ms + maxWaitMs;
+      link.excusedUntilMs = sent.ms + maxExcusedWaitMs;
     }
     link.open.set(sent.line, sent);
   }
 
   /** `request` is the one that the message answers, if that is certain. */
-  deliver(sent: Sent, request: Sent | undefined, line: number, ms: number): Proof | undefined {
-    const { says } = sent;
+  deliver(
+    sent: RecordedMessage,
+    request: RecordedMessage | undefined,
+    line: number,
+    ms: number,
+  ): Proof | undefined {
+    const { parsed: says } = sent;
     if (says.kind === 'InstallSnapshot' || (says.kind === 'Unknown' && says.mayHoldEntries))
       this.snapshotMs.set(sent.to, ms);
     const link = this.links.get(`${sent.to} ${sent.from}`);
     if (!link || (says.kind !== 'Reply' && says.kind !== 'Unknown')) return undefined;
     if (request && !link.open.delete(request.line)) return undefined;
-    if (request && is(request, 'AppendEntries') && isRefusal(sent, request))
+    if (request && hasMessageKind(request, 'AppendEntries') && isLogRefusal(sent, request))
       return this.refuse(link, request, sent, line, ms);
     if (says.kind === 'Reply' && !request && says.to?.endsWith('Vote')) return undefined;
     link.streak = undefined;
     if (request || says.kind === 'Unknown' || says.success !== false)
-      link.matchIndex = Math.max(link.matchIndex, endOf(request));
+      link.matchIndex = Math.max(link.matchIndex, lastCoveredIndex(request));
     return undefined;
   }
 
@@ -100,8 +107,8 @@ export class StuckLeaders {
 
   private refuse(
     link: Link,
-    request: Sent<AppendEntries>,
-    refusal: Sent,
+    request: RecordedMessage<ParsedAppendEntries>,
+    refusal: RecordedMessage,
     line: number,
     ms: number,
   ) {
@@ -119,22 +126,22 @@ export class StuckLeaders {
       return undefined;
     }
     streak.heardLine = line;
-    if (++streak.rounds <= patience.rounds / 2) streak.halfwayLine = line;
+    if (++streak.rounds <= stallThreshold.rounds / 2) streak.halfwayLine = line;
     const spanMs = request.ms - streak.refusal.ms;
-    if (streak.rounds < patience.rounds || spanMs < patience.ms) return undefined;
+    if (streak.rounds < stallThreshold.rounds || spanMs < stallThreshold.ms) return undefined;
     const { from: leader, to: follower } = request;
-    const isInstalling = ms < (this.snapshotMs.get(follower) ?? -Infinity) + maxWaitMs;
+    const isInstalling = ms < (this.snapshotMs.get(follower) ?? -Infinity) + maxExcusedWaitMs;
     // Heartbeats may go on, with their replies ignored, while the thread that repairs the log waits for a lost message.
     const isWaiting = [...link.open.values()].some(
-      (open) => open.line < streak.halfwayLine && ms < open.ms + maxWaitMs,
+      (open) => open.line < streak.halfwayLine && ms < open.ms + maxExcusedWaitMs,
     );
     if (isInstalling || isWaiting || ms < link.excusedUntilMs) return undefined;
-    const orHeartbeat = request.says.count === 0 ? ', also that of a heartbeat,' : ',';
+    const orHeartbeat = request.parsed.count === 0 ? ', also that of a heartbeat,' : ',';
     return {
-      rule: checks.backsUp,
+      rule: stressChecks.backsUp,
       indexes: [prevIndex],
       says:
-        `In term ${link.term}, ${leader} sent ${follower} prevLogIndex ${prevIndex} and received a refusal ${streak.rounds} times in a row, over ${sayMs(ms - streak.request.ms)}. ` +
+        `In term ${link.term}, ${leader} sent ${follower} prevLogIndex ${prevIndex} and received a refusal ${streak.rounds} times in a row, over ${formatRoundedMs(ms - streak.request.ms)}. ` +
         `In that time it tried no earlier entry, so ${follower} can't catch up. Check that every refusal lowers nextIndex${orHeartbeat} and that a follower's hint can't lead back to the same index.`,
       exhibits: [
         [streak.request, `${leader} asks whether ${follower} has entry ${prevIndex}`],

@@ -3,21 +3,24 @@
 import type { World } from '../../../../lib/cluster/world.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import type { Attempt } from '../../../../lib/chapter/game/attempt.ts';
-import { momentsOfAttempt } from '../../../../lib/chapter/game/attempt.ts';
-import { sayMoves } from '../../../../lib/chapter/game/move-words.ts';
-import { sayFailedCondition, sayRefusalsInTalk } from '../../../../lib/chapter/game/refusals.ts';
-import { sayConsequence } from '../../../../lib/story/narrator/consequence.ts';
-import { sayChanges } from '../../../../lib/story/narrator/outcome.ts';
-import { Sentence } from '../panels/story.tsx';
+import { listAttemptMoments } from '../../../../lib/chapter/game/attempt.ts';
+import { describeAttemptMoves } from '../../../../lib/chapter/game/describe-moves.ts';
+import {
+  describeRefusalCondition,
+  describeRefusalsInTalk,
+} from '../../../../lib/chapter/game/refusals.ts';
+import { describeConsequence } from '../../../../lib/presentation/narrator/consequence.ts';
+import { describeNodeChanges } from '../../../../lib/presentation/narrator/outcome.ts';
+import { StepSentence } from '../panels/narration.tsx';
 
 interface Props {
   readonly played: Attempt;
   readonly step: number;
 }
 
-export function Caption({ played, step }: Props) {
-  const { worlds, begins, moves, wonAt = Infinity } = played;
-  const moment = momentsOfAttempt(played)[step];
+export function AttemptCaption({ played, step }: Props) {
+  const { worlds, setupStepCount: begins, moves, wonAt = Infinity } = played;
+  const moment = listAttemptMoments(played)[step];
   if (!moment || step <= begins) return null;
   const move = moves.findIndex(({ ends }) => Math.min(ends, wonAt) === step);
   // After a talk, its last message says less than what has come of it all.
@@ -25,15 +28,15 @@ export function Caption({ played, step }: Props) {
   if (!start) {
     return (
       <>
-        <Sentence moment={moment} /> {sayFailedCondition(moment)}
+        <StepSentence moment={moment} /> {describeRefusalCondition(moment)}
       </>
     );
   }
 
-  const results = [summaryOf(start, moment.world), sayRefusalsInTalk(played, step)];
+  const results = [summaryOf(start, moment.world), describeRefusalsInTalk(played, step)];
   return (
     <>
-      <b>{sayMoves(played)[move]}</b>{' '}
+      <b>{describeAttemptMoves(played)[move]}</b>{' '}
       {results.filter(Boolean).join(' ') || (step < wonAt && 'Nothing changes.')}
     </>
   );
@@ -44,7 +47,7 @@ function summaryOf(before: World, after: World): string {
   const leads = (node: NodeId) => Number(after.states[node]?.role === 'leader');
   const changes = after.nodes
     .toSorted((one, other) => leads(other) - leads(one))
-    .map((node) => sayChanges(before.states[node], after.states[node]))
+    .map((node) => describeNodeChanges(before.states[node], after.states[node]))
     .filter(Boolean);
-  return sayConsequence(before, after) || changes.slice(0, 2).join(' ');
+  return describeConsequence(before, after) || changes.slice(0, 2).join(' ');
 }

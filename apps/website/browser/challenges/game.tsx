@@ -1,19 +1,19 @@
 // A challenge in the browser. It keeps the reader's moves while they play, and while they watch something else.
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { attempt } from '../../../../lib/chapter/game/attempt.ts';
+import { playAttempt } from '../../../../lib/chapter/game/attempt.ts';
 import type { Challenge } from '../../../../lib/chapter/challenge.ts';
 import { challengePage } from '../../../../lib/chapter/files.ts';
 import { isEmbedded } from '../lecture/embed.ts';
-import { usePresentation } from '../lecture/presentation.ts';
-import { continueAt, setWon } from '../platform/progress.ts';
-import { keepMoves, keptMoves } from './kept-moves.ts';
-import { Play } from './play.tsx';
-import { RealRules, Solution } from './replays.tsx';
-import type { Subject } from './screen.tsx';
-import { wayBack } from './way-back.ts';
+import { usePresentationMode } from '../lecture/presentation.ts';
+import { savePageToContinue, saveChallengeWin } from '../platform/progress.ts';
+import { saveMovesInHistory, readMovesFromHistory } from './saved-moves.ts';
+import { PlayerAttempt } from './play.tsx';
+import { RealRulesReplay, SolutionReplay } from './replays.tsx';
+import type { ChallengeProps } from './screen.tsx';
+import { findReturnLink } from './return-link.ts';
 
-interface Props extends Omit<Subject, 'presentation'> {
+interface Props extends Omit<ChallengeProps, 'presentation'> {
   readonly next: Pick<Challenge, 'name' | 'title'> | undefined;
   /** The very first challenge points at what to click. */
   readonly isFirst: boolean;
@@ -31,27 +31,30 @@ const sharedMoves = () =>
 /** A solution plays by itself. In a walk, it waits for the lecturer's keys. */
 type View = 'start' | 'own game' | 'solution' | 'walk' | 'real rules';
 
-export function Game({ next, isFirst, chapter, challenge }: Props) {
-  const subject = { chapter, challenge, presentation: usePresentation() };
-  const shared = useMemo(() => attempt(chapter, challenge, keptMoves() ?? sharedMoves()).moves, []);
+export function ChallengeGame({ next, isFirst, chapter, challenge }: Props) {
+  const subject = { chapter, challenge, presentation: usePresentationMode() };
+  const shared = useMemo(
+    () => playAttempt(chapter, challenge, readMovesFromHistory() ?? sharedMoves()).moves,
+    [],
+  );
   const linked = useMemo(() => shared.flatMap((move) => (move.isPossible ? move.name : [])), []);
   const [names, setNames] = useState<readonly string[]>(linked);
   const [view, setView] = useState<View>('start');
-  const played = useMemo(() => attempt(chapter, challenge, names), [names]);
+  const played = useMemo(() => playAttempt(chapter, challenge, names), [names]);
 
   useEffect(() => {
-    if (!isEmbedded()) continueAt(challengePage(challenge.name), challenge.title);
+    if (!isEmbedded()) savePageToContinue(challengePage(challenge.name), challenge.title);
   }, []);
 
   const playTo = (to: readonly string[]) => {
     setNames(to);
-    keepMoves(to);
-    if (attempt(chapter, challenge, to).wonAt === undefined) return;
-    setWon(challenge.name, to.length);
-    if (next) continueAt(challengePage(next.name), next.title);
+    saveMovesInHistory(to);
+    if (playAttempt(chapter, challenge, to).wonAt === undefined) return;
+    saveChallengeWin(challenge.name, to.length);
+    if (next) savePageToContinue(challengePage(next.name), next.title);
   };
   const leave = () => setView('own game');
-  const back = wayBack(chapter, challenge);
+  const back = findReturnLink(chapter, challenge);
   const onward = (
     <>
       {back && (
@@ -67,7 +70,7 @@ export function Game({ next, isFirst, chapter, challenge }: Props) {
   if (view === 'solution' || view === 'walk') {
     const isOnTheWay = names.every((name, place) => name === challenge.solution[place]);
     return (
-      <Solution
+      <SolutionReplay
         {...{ ...subject, leave }}
         made={view === 'walk' ? (isOnTheWay ? names.length : 0) + 1 : undefined}
         takeOver={(to) => {
@@ -78,9 +81,9 @@ export function Game({ next, isFirst, chapter, challenge }: Props) {
     );
   }
   if (view === 'real rules')
-    return <RealRules {...{ ...subject, names, leave }}>{onward}</RealRules>;
+    return <RealRulesReplay {...{ ...subject, names, leave }}>{onward}</RealRulesReplay>;
   return (
-    <Play
+    <PlayerAttempt
       {...{ ...subject, names, played, isFirst }}
       setNames={playTo}
       watch={setView}
@@ -88,6 +91,6 @@ export function Game({ next, isFirst, chapter, challenge }: Props) {
       isBack={view === 'own game'}
     >
       {onward}
-    </Play>
+    </PlayerAttempt>
   );
 }

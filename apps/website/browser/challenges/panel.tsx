@@ -1,9 +1,9 @@
 // What stands beside the stage of a challenge: the flawed rule, the goals, and what a win teaches.
 
 import type { Challenge } from '../../../../lib/chapter/challenge.ts';
-import { flawOf, whichNodeIn } from '../../../../lib/chapter/challenge.ts';
+import { findChallengeFlaw, selectChallengeNode } from '../../../../lib/chapter/challenge.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import { nodeOf } from '../../../../lib/chapter/scenario.ts';
+import { resolveChapterNode } from '../../../../lib/chapter/scenario.ts';
 
 interface FlawProps {
   readonly chapter: Chapter;
@@ -13,7 +13,7 @@ interface FlawProps {
 }
 
 function Flaw({ chapter, challenge, isRepaired }: FlawProps) {
-  const flaw = flawOf(challenge);
+  const flaw = findChallengeFlaw(challenge);
   const rule = chapter.node.rules.find(({ name }) => name === flaw?.rule);
   if (!flaw || !rule)
     return (
@@ -53,7 +53,7 @@ function Flaw({ chapter, challenge, isRepaired }: FlawProps) {
       </p>
     );
   }
-  const flawed = nodeOf(chapter, whichNodeIn(challenge));
+  const flawed = resolveChapterNode(chapter, selectChallengeNode(challenge));
   const instead = flawed.rules.find((each) => each.name === rule.name)?.says;
   return instead !== undefined && instead !== rule.says ? (
     <p class="flaw">
@@ -83,10 +83,10 @@ export const ChallengeTask = ({
   </>
 );
 
-export const Lesson = (props: Props) => (
+export const ChallengeLesson = (props: Props) => (
   <>
     <p>{props.challenge.lesson}</p>
-    {flawOf(props.challenge) && <Flaw {...props} isRepaired />}
+    {findChallengeFlaw(props.challenge) && <Flaw {...props} isRepaired />}
   </>
 );
 
@@ -97,7 +97,7 @@ const looks = {
   outOfReach: { sign: '☒', label: 'not done', style: 'wrong' },
 };
 
-export const Goals = ({
+export const ChallengeGoals = ({
   challenge,
   reached,
   isLost,

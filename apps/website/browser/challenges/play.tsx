@@ -2,20 +2,20 @@
 
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { movesIn } from '../../../../lib/cluster/moves.ts';
+import { listPossibleMoves } from '../../../../lib/cluster/moves.ts';
 import type { Attempt } from '../../../../lib/chapter/game/attempt.ts';
-import { flawOf } from '../../../../lib/chapter/challenge.ts';
-import { hintsFor } from '../../../../lib/chapter/game/hints.ts';
+import { findChallengeFlaw } from '../../../../lib/chapter/challenge.ts';
+import { listChallengeHints } from '../../../../lib/chapter/game/hints.ts';
 import { useClicker } from '../lecture/presentation.ts';
 import { prefersReducedMotion } from '../platform/motion.ts';
-import { Caption } from './caption.tsx';
-import { Lesson, ChallengeTask } from './panel.tsx';
-import { talkMs } from './playback.tsx';
-import type { Subject } from './screen.tsx';
-import { Screen } from './screen.tsx';
-import { Talk } from './talk.tsx';
+import { AttemptCaption } from './caption.tsx';
+import { ChallengeLesson, ChallengeTask } from './panel.tsx';
+import { talkStepMs } from './playback.tsx';
+import type { ChallengeProps } from './screen.tsx';
+import { ChallengeScreen } from './screen.tsx';
+import { TalkControls } from './talk.tsx';
 
-interface Props extends Subject {
+interface Props extends ChallengeProps {
   readonly names: readonly string[];
   readonly played: Attempt;
   readonly setNames: (names: readonly string[]) => void;
@@ -30,10 +30,10 @@ interface Props extends Subject {
   readonly children: ComponentChildren;
 }
 
-export function Play(props: Props) {
+export function PlayerAttempt(props: Props) {
   const { chapter, challenge, names, played, setNames, watch, isFirst, presentation } = props;
   const subject = { chapter, challenge, presentation };
-  const { trace, worlds, begins, wonAt, wonAt: end = trace.steps.length } = played;
+  const { trace, worlds, setupStepCount: begins, wonAt, wonAt: end = trace.steps.length } = played;
   const par = challenge.solution.length;
   /** The stage lags behind the moves, so that the eye can follow. */
   const [drawn, setDrawn] = useState(Infinity);
@@ -46,7 +46,7 @@ export function Play(props: Props) {
   /** Finding hints takes many replays, so it is not done after every move of a reader who has never asked for one. */
   const hintsHere = useMemo(() => {
     let found: readonly string[] | undefined;
-    return () => (found ??= hintsFor(chapter, challenge, names));
+    return () => (found ??= listChallengeHints(chapter, challenge, names));
   }, [names]);
   const hints = asked.length > 0 ? hintsHere() : [];
   const nextHint = () => hintsHere().find((hint) => !asked.includes(hint));
@@ -60,7 +60,7 @@ export function Play(props: Props) {
 
   useEffect(() => {
     if (step === end) return undefined;
-    const timer = setTimeout(() => setDrawn(step + 1), talkMs);
+    const timer = setTimeout(() => setDrawn(step + 1), talkStepMs);
     return () => clearTimeout(timer);
   }, [step, played]);
   useEffect(() => {
@@ -88,12 +88,13 @@ export function Play(props: Props) {
 
   const world = worlds[step];
   if (!world) return null;
-  const moves = wonAt === undefined && step === end ? movesIn(world, challenge.powers) : [];
+  const moves =
+    wonAt === undefined && step === end ? listPossibleMoves(world, challenge.powers) : [];
   const first = moves.find(({ on }) => typeof on === 'number') ?? moves[0];
   const task = !isWon && <ChallengeTask {...subject} hasFlaw={!isFirst} />;
   const caption = (
     <>
-      <Caption played={played} step={step} />
+      <AttemptCaption played={played} step={step} />
       {step === begins && <b>Click a node{world.inFlight.length > 0 && ' or a message'}.</b>}
       {isFirst && step > begins && !isWon && <b> Now click a message, and deliver it.</b>}
       {props.isDamaged && (
@@ -113,7 +114,7 @@ export function Play(props: Props) {
   );
   const controls = (
     <>
-      {!isFirst && <Talk world={worlds[end] ?? world} make={make} />}
+      {!isFirst && <TalkControls world={worlds[end] ?? world} make={make} />}
       <div class="controls">
         <span class="count">
           <b>{names.length}</b> {names.length === 1 ? 'move' : 'moves'}{' '}
@@ -141,7 +142,7 @@ export function Play(props: Props) {
     </>
   );
   return (
-    <Screen
+    <ChallengeScreen
       {...{
         ...subject,
         played,
@@ -164,13 +165,13 @@ export function Play(props: Props) {
           <h2 class="right">{sayWin(names.length, par)}</h2>
           <p class="choices" ref={onward}>
             {props.children}
-            {flawOf(challenge) && (
+            {findChallengeFlaw(challenge) && (
               <button type="button" onClick={() => watch('real rules')}>
                 Watch it fail against the real rules
               </button>
             )}
           </p>
-          <Lesson {...subject} />
+          <ChallengeLesson {...subject} />
         </>
       ) : (
         hints
@@ -188,7 +189,7 @@ export function Play(props: Props) {
           Watch a solution
         </button>
       </p>
-    </Screen>
+    </ChallengeScreen>
   );
 }
 

@@ -2,12 +2,12 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Attempt } from '../../../../lib/chapter/game/attempt.ts';
-import type { Direction } from '../lecture/presentation.ts';
+import type { StepDirection } from '../lecture/presentation.ts';
 import { useClicker } from '../lecture/presentation.ts';
 import { prefersReducedMotion } from '../platform/motion.ts';
 
 /** How long a step is shown while nodes talk. */
-export const talkMs = 320;
+export const talkStepMs = 320;
 /** How long the end of a move is shown: enough to read its caption. */
 const moveMs = 2200;
 
@@ -21,7 +21,7 @@ interface Options {
 }
 
 export function usePlayback(played: Attempt, { leave, isPresenting, halt, from }: Options) {
-  const { begins, moves, trace, wonAt: end = trace.steps.length } = played;
+  const { setupStepCount: begins, moves, trace, wonAt: end = trace.steps.length } = played;
   const stops = [begins, halt ?? begins, ...moves.map(({ ends }) => Math.min(ends, end))];
   const isStill = prefersReducedMotion() || from !== undefined;
   const [step, setStep] = useState(isStill ? (from ?? halt ?? begins) : begins);
@@ -37,12 +37,12 @@ export function usePlayback(played: Attempt, { leave, isPresenting, halt, from }
       if (step + 1 === halt) setPlay(false);
     };
     const isRead = stops.includes(step) && step !== begins && step !== halt;
-    const timer = setTimeout(advance, isRead ? moveMs : talkMs);
+    const timer = setTimeout(advance, isRead ? moveMs : talkStepMs);
     return () => clearTimeout(timer);
   }, [step, isPlaying]);
 
   const pause = () => setPlay(false);
-  const turn = (direction: Direction, isSingleStep = false) => {
+  const turn = (direction: StepDirection, isSingleStep = false) => {
     const places = isSingleStep ? [step + direction] : stops;
     pause();
     setStep(

@@ -2,19 +2,22 @@
 
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { movesIn } from '../../../../lib/cluster/moves.ts';
-import { attempt } from '../../../../lib/chapter/game/attempt.ts';
-import { sayMoves } from '../../../../lib/chapter/game/move-words.ts';
-import { preventionIn, sayRealOutcome } from '../../../../lib/chapter/game/prevention.ts';
-import { sayActBriefly } from '../../../../lib/trace/words.ts';
-import { Caption } from './caption.tsx';
-import { Lesson, ChallengeTask } from './panel.tsx';
+import { listPossibleMoves } from '../../../../lib/cluster/moves.ts';
+import { playAttempt } from '../../../../lib/chapter/game/attempt.ts';
+import { describeAttemptMoves } from '../../../../lib/chapter/game/describe-moves.ts';
+import {
+  findPrevention,
+  describeOutcomeWithRealRules,
+} from '../../../../lib/chapter/game/prevention.ts';
+import { describeActBriefly } from '../../../../lib/trace/format-values.ts';
+import { AttemptCaption } from './caption.tsx';
+import { ChallengeLesson, ChallengeTask } from './panel.tsx';
 import { usePlayback } from './playback.tsx';
-import type { Subject } from './screen.tsx';
-import { Screen } from './screen.tsx';
-import { Talk } from './talk.tsx';
+import type { ChallengeProps } from './screen.tsx';
+import { ChallengeScreen } from './screen.tsx';
+import { TalkControls } from './talk.tsx';
 
-interface Props extends Subject {
+interface Props extends ChallengeProps {
   readonly leave: () => void;
 }
 
@@ -25,10 +28,10 @@ interface SolutionProps extends Props {
   readonly takeOver: (names: readonly string[]) => void;
 }
 
-export function Solution({ leave, made, takeOver, ...subject }: SolutionProps) {
+export function SolutionReplay({ leave, made, takeOver, ...subject }: SolutionProps) {
   const { chapter, challenge, presentation } = subject;
   const { isPresenting, isFullSize } = presentation;
-  const played = useMemo(() => attempt(chapter, challenge, challenge.solution), []);
+  const played = useMemo(() => playAttempt(chapter, challenge, challenge.solution), []);
   const ends = played.moves.map((each) => Math.min(each.ends, played.wonAt ?? Infinity));
   const from = made === undefined ? undefined : ends[made - 1];
   const { step, isOver, isPlaying, pause, controls } = usePlayback(played, {
@@ -38,25 +41,29 @@ export function Solution({ leave, made, takeOver, ...subject }: SolutionProps) {
   });
   const names = challenge.solution.slice(0, ends.filter((end) => end <= step).length);
   const world = played.worlds[step];
-  const isBetweenMoves = [played.begins, ...ends].includes(step) && !isOver && !isPlaying;
-  const moves = world && isPresenting && isBetweenMoves ? movesIn(world, challenge.powers) : [];
+  const isBetweenMoves = [played.setupStepCount, ...ends].includes(step) && !isOver && !isPlaying;
+  const moves =
+    world && isPresenting && isBetweenMoves ? listPossibleMoves(world, challenge.powers) : [];
   const make = (name: string) => takeOver([...names, name]);
-  const words = sayMoves(played);
-  const move = step > played.begins ? played.moves.findIndex(({ ends }) => ends >= step) : -1;
+  const words = describeAttemptMoves(played);
+  const move =
+    step > played.setupStepCount ? played.moves.findIndex(({ ends }) => ends >= step) : -1;
   const caption = (
     <>
       <span class="quiet">
         {move < 0 ? `A solution in ${words.length} moves.` : `Move ${move + 1} of ${words.length}:`}
       </span>{' '}
-      <Caption played={played} step={step} />
+      <AttemptCaption played={played} step={step} />
     </>
   );
   return (
-    <Screen
+    <ChallengeScreen
       {...{ ...subject, played, names, step, caption, moves, make, pause }}
       controls={
         <>
-          {isPresenting && world && <Talk world={world} make={make} isOff={!isBetweenMoves} />}
+          {isPresenting && world && (
+            <TalkControls world={world} make={make} isOff={!isBetweenMoves} />
+          )}
           {controls}
         </>
       }
@@ -64,7 +71,7 @@ export function Solution({ leave, made, takeOver, ...subject }: SolutionProps) {
       turn={1}
     >
       {isFullSize ? (
-        isOver && <Lesson {...subject} />
+        isOver && <ChallengeLesson {...subject} />
       ) : (
         <>
           <h2>A solution</h2>
@@ -81,7 +88,7 @@ export function Solution({ leave, made, takeOver, ...subject }: SolutionProps) {
           <p class="key quiet">Watching does not count as a win. Your own moves are kept.</p>
         </>
       )}
-    </Screen>
+    </ChallengeScreen>
   );
 }
 
@@ -91,10 +98,10 @@ interface RealProps extends Props {
   readonly children: ComponentChildren;
 }
 
-export function RealRules({ names, leave, children, ...subject }: RealProps) {
+export function RealRulesReplay({ names, leave, children, ...subject }: RealProps) {
   const { chapter, challenge } = subject;
-  const played = useMemo(() => attempt(chapter, challenge, names, true), []);
-  const prevention = useMemo(() => preventionIn(chapter, challenge, played), []);
+  const played = useMemo(() => playAttempt(chapter, challenge, names, true), []);
+  const prevention = useMemo(() => findPrevention(chapter, challenge, played), []);
   const { isPresenting } = subject.presentation;
   const { step, isOver, pause, controls } = usePlayback(played, {
     leave,
@@ -106,7 +113,11 @@ export function RealRules({ names, leave, children, ...subject }: RealProps) {
   const caption = (
     <>
       <span class="quiet">With the real rules:</span>{' '}
-      {saved && record ? <b>{sayActBriefly(record)}.</b> : <Caption played={played} step={step} />}
+      {saved && record ? (
+        <b>{describeActBriefly(record)}.</b>
+      ) : (
+        <AttemptCaption played={played} step={step} />
+      )}
     </>
   );
   const news = (saved ?? isOver) && (
@@ -118,18 +129,18 @@ export function RealRules({ names, leave, children, ...subject }: RealProps) {
           </span>
         </p>
       )}
-      {isOver && <p class="note news saved">{sayRealOutcome(played)}</p>}
+      {isOver && <p class="note news saved">{describeOutcomeWithRealRules(played)}</p>}
     </>
   );
   return (
-    <Screen
+    <ChallengeScreen
       {...{ ...subject, played, names, step, caption, news, controls, pause }}
       marked={saved?.marks}
       turn={1}
     >
       <h2>Your moves against the real rules</h2>
-      <Lesson {...subject} />
+      <ChallengeLesson {...subject} />
       <p class="choices">{children}</p>
-    </Screen>
+    </ChallengeScreen>
   );
 }

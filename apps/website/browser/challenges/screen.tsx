@@ -3,29 +3,29 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Move } from '../../../../lib/cluster/moves.ts';
-import type { Mark } from '../../../../lib/story/moment/contradictions.ts';
-import { sceneAt } from '../../../../lib/story/picture/recorded.ts';
-import { bothTopics } from '../../../../lib/story/picture/topics.ts';
+import type { ContradictionMark } from '../../../../lib/presentation/moment/contradictions.ts';
+import { buildSceneAtStep } from '../../../../lib/presentation/picture/recorded.ts';
+import { mergeRunFeatures } from '../../../../lib/presentation/picture/run-features.ts';
 import type { Attempt } from '../../../../lib/chapter/game/attempt.ts';
 import type { Challenge } from '../../../../lib/chapter/challenge.ts';
-import { chapterNumber } from '../../../../lib/chapter/files.ts';
+import { parseChapterNumber } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 
-import { momentsOfAttempt } from '../../../../lib/chapter/game/attempt.ts';
-import { findingOf } from '../../../../lib/chapter/game/win.ts';
-import type { Presentation } from '../lecture/presentation.ts';
-import { Tools } from '../lecture/tools.tsx';
-import { ClusterStage } from '../stage/stage.tsx';
-import { stageFor, topicsOfPlayer } from './setting.ts';
-import { Goals } from './panel.tsx';
+import { listAttemptMoments } from '../../../../lib/chapter/game/attempt.ts';
+import { findWinEvidence } from '../../../../lib/chapter/game/win.ts';
+import type { PresentationMode } from '../lecture/presentation.ts';
+import { LectureTools } from '../lecture/tools.tsx';
+import { ClusterView } from '../stage/cluster-view.tsx';
+import { buildChallengeSetting, computePlayerFeatures } from './setting.ts';
+import { ChallengeGoals } from './panel.tsx';
 
-export interface Subject {
+export interface ChallengeProps {
   readonly chapter: Chapter;
   readonly challenge: Challenge;
-  readonly presentation: Presentation;
+  readonly presentation: PresentationMode;
 }
 
-interface Props extends Subject {
+interface Props extends ChallengeProps {
   readonly played: Attempt;
   readonly step: number;
   /** The moves of a link to this moment. */
@@ -38,7 +38,7 @@ interface Props extends Subject {
   /** What the reader must not miss. */
   readonly news?: ComponentChildren;
   readonly controls: ComponentChildren;
-  readonly marked?: readonly Mark[] | undefined;
+  readonly marked?: readonly ContradictionMark[] | undefined;
   readonly moves?: readonly Move[];
   readonly make?: (name: string) => void;
   readonly pause?: () => void;
@@ -49,15 +49,15 @@ interface Props extends Subject {
   readonly children: ComponentChildren;
 }
 
-export function Screen(props: Props) {
+export function ChallengeScreen(props: Props) {
   const { chapter, challenge, played, turn, isWon = false, isLost = false } = props;
   const { title } = challenge;
   const { step, names, presentation } = props;
   const { isFullSize } = presentation;
-  const { begins, reachedAt, wonAt } = played;
-  const { usual, scenes } = useMemo(() => stageFor(chapter, challenge), [challenge]);
-  const moments = momentsOfAttempt(played);
-  const finding = useMemo(() => findingOf(played), [played]);
+  const { setupStepCount: begins, reachedAt, wonAt } = played;
+  const { usual, scenes } = useMemo(() => buildChallengeSetting(chapter, challenge), [challenge]);
+  const moments = listAttemptMoments(played);
+  const finding = useMemo(() => findWinEvidence(played), [played]);
   const found = props.step === wonAt ? finding : undefined;
   const board = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -67,9 +67,9 @@ export function Screen(props: Props) {
   const moment = moments[step];
   if (!moment) return null;
   const soFar = moments.slice(begins + 1, step + 1);
-  const topics = bothTopics(usual.topics, topicsOfPlayer(moment, soFar));
+  const topics = mergeRunFeatures(usual.features, computePlayerFeatures(moment, soFar));
   const scene = {
-    ...sceneAt({ ...usual, topics }, moments, [{ step: begins }], step),
+    ...buildSceneAtStep({ ...usual, features: topics }, moments, [{ step: begins }], step),
     marks: props.marked ?? (moment.contradiction ? [] : found?.marks),
     showsEveryMessage: step !== wonAt,
   };
@@ -84,11 +84,11 @@ export function Screen(props: Props) {
         <header>
           <span class="quiet">
             <a href={`../chapters/${chapter.name}/index.html`} title={chapter.title}>
-              Chapter {chapterNumber(chapter.name)}
+              Chapter {parseChapterNumber(chapter.name)}
             </a>{' '}
             · challenge {place} of {chapter.challenges?.length}
           </span>
-          <Tools
+          <LectureTools
             {...{ presentation, title, scene }}
             name={`${challenge.name}.move-${names.length}`}
             hash={() =>
@@ -99,10 +99,10 @@ export function Screen(props: Props) {
         </header>
         <h1>{title}</h1>
         {props.task}
-        <Goals challenge={challenge} reached={reached} isLost={isLost} />
+        <ChallengeGoals challenge={challenge} reached={reached} isLost={isLost} />
       </div>
       <div class="board" ref={board}>
-        <ClusterStage
+        <ClusterView
           scene={scene}
           others={isFullSize ? scenes : undefined}
           mustFit={isFullSize}

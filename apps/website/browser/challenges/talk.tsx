@@ -1,11 +1,11 @@
 // The move that takes care of routine traffic: the chosen nodes exchange messages until they are quiet.
 
 import { useState } from 'preact/hooks';
-import { nextAmong, talkOf } from '../../../../lib/cluster/moves.ts';
+import { findNextMessageAmong, formatTalkMove } from '../../../../lib/cluster/moves.ts';
 import type { World } from '../../../../lib/cluster/world.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
 
-export function Talk({
+export function TalkControls({
   world,
   make,
   isOff = false,
@@ -16,7 +16,7 @@ export function Talk({
 }) {
   const [left, setLeft] = useState<readonly NodeId[]>([]);
   const among = world.nodes.filter((node) => !left.includes(node));
-  const isPossible = !isOff && nextAmong(world, among) !== undefined;
+  const isPossible = !isOff && findNextMessageAmong(world, among) !== undefined;
   return (
     <div class="talk" role="group" aria-label="Who talks">
       <small>Who talks:</small>
@@ -38,7 +38,7 @@ export function Talk({
         type="button"
         title="One move: deliver all messages between the checked nodes, until they are quiet"
         aria-disabled={!isPossible}
-        onClick={() => isPossible && make(talkOf(among))}
+        onClick={() => isPossible && make(formatTalkMove(among))}
       >
         Let them talk
       </button>

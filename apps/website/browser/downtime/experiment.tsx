@@ -14,7 +14,7 @@ import {
 } from '../../../../chapters/experiment/result.ts';
 import { prefersReducedMotion } from '../platform/motion.ts';
 import { RangeSlider } from './range.tsx';
-import type { Measurement, DowntimeRequest } from './worker.ts';
+import type { DowntimeMeasurement, DowntimeRequest } from './worker.ts';
 
 /** The code of the worker. The website puts it here, because a page that was opened from a disk may not load a worker's file. */
 declare const WORKER: string;
@@ -23,15 +23,15 @@ declare const WORKER: string;
 function useAnswer(
   { lowMs, highMs }: Range,
   isWanted: boolean,
-): Measurement | 'failed' | undefined {
-  const [answer, setAnswer] = useState<Measurement | 'failed'>();
+): DowntimeMeasurement | 'failed' | undefined {
+  const [answer, setAnswer] = useState<DowntimeMeasurement | 'failed'>();
   const worker = useRef<Worker>(undefined);
   useEffect(() => {
     if (!isWanted) return;
     worker.current ??= new Worker(
       URL.createObjectURL(new Blob([WORKER], { type: 'text/javascript' })),
     );
-    worker.current.onmessage = ({ data }: MessageEvent<Measurement>) => setAnswer(data);
+    worker.current.onmessage = ({ data }: MessageEvent<DowntimeMeasurement>) => setAnswer(data);
     worker.current.onerror = () => setAnswer('failed');
     // A chart that changes many times a second is an animation.
     const reportEveryMs = prefersReducedMotion() ? 2000 : 0;
@@ -43,7 +43,7 @@ function useAnswer(
   return answer;
 }
 
-export function Experiment() {
+export function DowntimeExperiment() {
   const [timeout, setTimeouts] = useState<Range>(littleRandomness);
   const [isNear, setNear] = useState(false);
   const [width, setWidth] = useState(0);

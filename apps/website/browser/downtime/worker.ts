@@ -9,7 +9,7 @@ export interface DowntimeRequest {
   readonly reportEveryMs: number;
 }
 
-export interface Measurement extends Result {
+export interface DowntimeMeasurement extends Result {
   readonly isComplete: boolean;
 }
 
@@ -21,7 +21,7 @@ onmessage = ({ data: { timeout, reportEveryMs } }: MessageEvent<DowntimeRequest>
   const crashes = downtimes(timeout);
   const downtimesMs: number[] = [];
   const report = (isComplete: boolean) =>
-    postMessage({ timeout, downtimesMs, isComplete } satisfies Measurement);
+    postMessage({ timeout, downtimesMs, isComplete } satisfies DowntimeMeasurement);
   let reportedAt = performance.now();
   const slice = () => {
     const end = performance.now() + sliceMs;

@@ -1,20 +1,20 @@
 // What a figure says below its picture: the question that is open, or what has just happened.
 
-import { reasonAgainst } from '../../../../lib/cluster/questions.ts';
-import { standingTitle } from '../../../../lib/story/narrator/standing.ts';
-import { endTitle } from '../../../../lib/story/narrator/turning-points.ts';
-import { QuestionPanel, verdicts } from '../panels/question.tsx';
-import { Story } from '../panels/story.tsx';
-import type { Player } from './player.ts';
+import { findReasonAgainstChoice } from '../../../../lib/cluster/questions.ts';
+import { clusterStatusTitle } from '../../../../lib/presentation/narrator/cluster-status.ts';
+import { runEndTitle } from '../../../../lib/presentation/narrator/turning-points.ts';
+import { QuestionPanel, feedbackLabels } from '../panels/question.tsx';
+import { StepNarration } from '../panels/narration.tsx';
+import type { FigurePlayer } from './player.ts';
 
 interface Props {
-  readonly player: Player;
+  readonly player: FigurePlayer;
   /** What the reader should know about the link that has led here. */
   readonly correction: string | undefined;
   readonly answer: (choice: string) => void;
 }
 
-export function Caption({ player, correction, answer }: Props) {
+export function FigureCaption({ player, correction, answer }: Props) {
   const { live, played, step, point, asking, choices, standing, go } = player;
   const { steps, header } = played.trace;
   const { question, note } = steps[step] ?? {};
@@ -22,7 +22,7 @@ export function Caption({ player, correction, answer }: Props) {
   const [longest] = player.points
     .map(({ step: at, title, says }) => {
       const [right] = played.choices.get(at) ?? [];
-      return `${right ? `${verdicts.wrong} ${right}. ` : ''}${title}. ${says}`;
+      return `${right ? `${feedbackLabels.wrong} ${right}. ` : ''}${title}. ${says}`;
     })
     .sort((one, other) => other.length - one.length);
   const outcome = player.isAtEnd && player.isRecorded ? live.scenario.outcome.says : undefined;
@@ -33,7 +33,7 @@ export function Caption({ player, correction, answer }: Props) {
     played.points.some((each) => each === point) &&
     !header.turningPoints?.some((each) => each.step === step);
   // A run that the reader has taken over doesn't end.
-  const goesOn = live.moves.length > 0 && !player.isAtEnd && point?.title === endTitle;
+  const goesOn = live.moves.length > 0 && !player.isAtEnd && point?.title === runEndTitle;
   const givesWay = isFound && (live.verdict || goesOn || (outcome && violations.length === 0));
   const told = live.verdict?.isTold && live.verdict.violation;
   if (!moment) return null;
@@ -55,13 +55,13 @@ export function Caption({ player, correction, answer }: Props) {
             />
           )
         ) : (
-          <Story
+          <StepNarration
             {...{ moment, outcome, go }}
             violations={violations.filter((each) => each !== told)}
             point={givesWay ? undefined : point}
             record={steps[step - 1]}
             answered={asking}
-            reason={reasonAgainst(
+            reason={findReasonAgainstChoice(
               player.position.chosen,
               steps.slice(0, step),
               live.scenario.whyNot,
@@ -71,7 +71,7 @@ export function Caption({ player, correction, answer }: Props) {
         )}
         {standing && (
           <p class="note standing">
-            <b>{standingTitle}:</b> {standing}
+            <b>{clusterStatusTitle}:</b> {standing}
           </p>
         )}
       </div>

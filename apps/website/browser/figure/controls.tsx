@@ -1,19 +1,19 @@
 // The slider of a figure with its turning points, and the buttons that move through the run.
 
 import type { ComponentChildren } from 'preact';
-import { Slider } from '../panels/slider.tsx';
-import { Speed } from '../panels/speed.tsx';
-import type { Player } from './player.ts';
+import { StepSlider } from '../panels/slider.tsx';
+import { SpeedSelect } from '../panels/speed.tsx';
+import type { FigurePlayer } from './player.ts';
 
 interface Props {
-  readonly player: Player;
+  readonly player: FigurePlayer;
   /** False if the marks count turning points instead. */
   readonly countsSteps: boolean;
   /** Further buttons. */
   readonly children: ComponentChildren;
 }
 
-export function Controls({ player, countsSteps, children }: Props) {
+export function FigureControls({ player, countsSteps, children }: Props) {
   const { played, points, step, go, asking, isAtEnd, isPlaying } = player;
   // A disabled button would lose the keyboard's focus, so these stay on and do nothing.
   const sign = (label: string, text: string, press: () => void, isOff = false) => (
@@ -31,7 +31,7 @@ export function Controls({ player, countsSteps, children }: Props) {
   );
   return (
     <>
-      <Slider
+      <StepSlider
         {...{ step, go }}
         first={Math.min(step, points[0]?.step ?? 0)}
         last={played.trace.steps.length}
@@ -52,7 +52,7 @@ export function Controls({ player, countsSteps, children }: Props) {
           {isPlaying ? 'Pause' : 'Play'}
         </button>
         {sign('One step forward', '+1', player.forward)}
-        {isPlaying && <Speed speed={player.speed} setSpeed={player.setSpeed} />}
+        {isPlaying && <SpeedSelect speed={player.speed} setSpeed={player.setSpeed} />}
         {player.canUndo && (
           <button type="button" onClick={player.undo}>
             Undo

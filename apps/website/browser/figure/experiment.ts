@@ -1,19 +1,19 @@
 // How far a reader has come with the experiment that a figure invites.
 
-import { hasFieldsOf } from '../../../../lib/chapter/invitation.ts';
+import { hasOutcomeFields } from '../../../../lib/chapter/invitation.ts';
 import { sameContent } from '../../../../lib/node/canonical.ts';
-import type { RunMoment } from '../run/address.ts';
+import type { RunPosition } from '../run/address.ts';
 import type { LiveRun } from '../run/live-run.ts';
-import { play } from '../run/live-run.ts';
-import { afterMove, movesAt } from '../run/moves.ts';
+import { playLiveRun } from '../run/live-run.ts';
+import { positionAfterMove, listMovesAt } from '../run/moves.ts';
 import type { Figure } from './marker.ts';
 
 /** True for the figure's own scenario with all of its rules. */
 export const hasSameRules = ({ original }: Figure, live: LiveRun): boolean =>
   live.scenario === original.live.scenario && live.without.length === 0;
 
-const actsUpTo = ({ live, step }: RunMoment) =>
-  play(live)
+const actsUpTo = ({ live, step }: RunPosition) =>
+  playLiveRun(live)
     .trace.steps.slice(0, step)
     .map(({ act }) => act);
 
@@ -24,10 +24,10 @@ function courseOf({ original, invitation }: Figure, live: LiveRun) {
   for (const move of live.upTo === step ? live.moves : []) {
     // One move of the menu may have become several acts.
     if (typeof move !== 'number' && step >= (madeAt.at(-1) ?? 0)) {
-      const invited = movesAt({ live, step }).find(
+      const invited = listMovesAt({ live, step }).find(
         ({ name }) => name === invitation?.moves[madeAt.length],
       );
-      const to = invited && afterMove({ live, step }, invited.act);
+      const to = invited && positionAfterMove({ live, step }, invited.act);
       if (!to || !sameContent(actsUpTo(to), actsUpTo({ live, step: to.step }))) break;
       madeAt.push(to.step);
     }
@@ -37,9 +37,9 @@ function courseOf({ original, invitation }: Figure, live: LiveRun) {
 }
 
 /** The invited moves that are still to be made. Undefined if the reader has done anything else, or has begun at another step. */
-export function movesLeft(
+export function listRemainingInvitedMoves(
   figure: Figure,
-  { live, step }: RunMoment,
+  { live, step }: RunPosition,
 ): readonly string[] | undefined {
   const { original, invitation } = figure;
   if (!hasSameRules(figure, live) || Math.min(step, live.upTo ?? step) !== original.step)
@@ -51,13 +51,13 @@ export function movesLeft(
 }
 
 /** The first step after the invited moves that shows their result. */
-export function resultStepIn(figure: Figure, live: LiveRun): number | undefined {
+export function findExperimentResultStep(figure: Figure, live: LiveRun): number | undefined {
   const { invitation } = figure;
   if (!invitation || !hasSameRules(figure, live)) return undefined;
   const { madeAt, lastStep } = courseOf(figure, live);
   const { outcome, when = () => true } = invitation;
   const first = madeAt[invitation.moves.length - 1] ?? Infinity;
-  return play(live)
+  return playLiveRun(live)
     .moments.slice(first, lastStep + 1)
-    .find((moment) => hasFieldsOf(outcome, moment) && when(moment))?.step;
+    .find((moment) => hasOutcomeFields(outcome, moment) && when(moment))?.step;
 }

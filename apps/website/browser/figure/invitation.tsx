@@ -2,35 +2,35 @@
 
 import { useRef } from 'preact/hooks';
 import type { Figure } from './marker.ts';
-import type { Player } from './player.ts';
-import { afterFlip } from './position.ts';
-import type { Progress, Prompt } from './prompt.ts';
-import { goBack, longestPrompt, progressAt, promptAt } from './prompt.ts';
+import type { FigurePlayer } from './player.ts';
+import { positionAfterFlip } from './position.ts';
+import type { ReaderProgress, FigurePrompt } from './prompt.ts';
+import { goBackLabel, findLongestPrompt, computeReaderProgress, choosePrompt } from './prompt.ts';
 import { isSwitchedOff } from './rule-switch.ts';
 
 interface Props {
-  readonly player: Player;
+  readonly player: FigurePlayer;
   readonly figure: Figure;
   /** Gives the keyboard's focus to the Next below the picture. */
   readonly focusNext: () => void;
 }
 
-const looks: Partial<Record<Prompt['kind'], string>> = {
+const looks: Partial<Record<FigurePrompt['kind'], string>> = {
   conclusion: 'right',
   'with rule': 'right',
   'without rule': 'wrong',
 };
 
-export function Invitation({ player, figure, focusNext }: Props) {
+export function InvitationPanel({ player, figure, focusNext }: Props) {
   const rule = figure.marker?.rule;
   const isOff = isSwitchedOff(figure, player.live);
-  const progress = useRef<Progress>('watching');
+  const progress = useRef<ReaderProgress>('watching');
   const words = useRef<HTMLElement>(null);
-  progress.current = progressAt(figure, player, progress.current);
-  const { kind, says } = promptAt(figure, player, progress.current);
+  progress.current = computeReaderProgress(figure, player, progress.current);
+  const { kind, says } = choosePrompt(figure, player, progress.current);
   const flip = () => {
     player.pause();
-    player.change(afterFlip(figure, player));
+    player.change(positionAfterFlip(figure, player));
   };
   const startOver = () => {
     player.pause();
@@ -52,11 +52,11 @@ export function Invitation({ player, figure, focusNext }: Props) {
           <span>{rule.label}</span>
         </label>
       )}
-      <p data-longest={longestPrompt(figure)}>
+      <p data-longest={findLongestPrompt(figure)}>
         <span class={looks[kind]} aria-live="polite" tabIndex={-1} ref={words}>
           {kind === 'go back' && (
             <button type="button" class="link" onClick={startOver}>
-              {goBack}
+              {goBackLabel}
             </button>
           )}
           {before}

@@ -2,35 +2,35 @@
 
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { chapters } from '../../../../chapters/chapters.ts';
-import { sceneAt } from '../../../../lib/story/picture/recorded.ts';
-import { chapterNumber } from '../../../../lib/chapter/files.ts';
+import { buildSceneAtStep } from '../../../../lib/presentation/picture/recorded.ts';
+import { parseChapterNumber } from '../../../../lib/chapter/files.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { chapterOf } from '../../../../lib/chapter/assignment.ts';
 import type { Figure } from './marker.ts';
-import type { RunMoment } from '../run/address.ts';
-import { addressOf, correctionIn, hasAddress } from '../run/address.ts';
-import { Details } from '../panels/details.tsx';
-import { Caption } from './caption.tsx';
-import { Controls } from './controls.tsx';
-import { Invitation } from './invitation.tsx';
-import { usePlayer } from './player.ts';
-import { placeInStory } from './position.ts';
-import { useRoom } from './room.ts';
+import type { RunPosition } from '../run/address.ts';
+import { formatRunAddress, describeChangesSinceLink, hasAddress } from '../run/address.ts';
+import { DetailsPanel } from '../panels/details.tsx';
+import { FigureCaption } from './caption.tsx';
+import { FigureControls } from './controls.tsx';
+import { InvitationPanel } from './invitation.tsx';
+import { useFigurePlayer } from './player.ts';
+import { findTakeoverPosition } from './position.ts';
+import { useFitInViewport } from './fit-in-viewport.ts';
 import { isSwitchedOff } from './rule-switch.ts';
-import { useWatch } from './watch.ts';
-import { useClicker, usePresentation } from '../lecture/presentation.ts';
-import { Tools } from '../lecture/tools.tsx';
+import { useRealClusterWatch } from './watch-real-cluster.ts';
+import { useClicker, usePresentationMode } from '../lecture/presentation.ts';
+import { LectureTools } from '../lecture/tools.tsx';
 import type { LiveRun } from '../run/live-run.ts';
-import { movesAt } from '../run/moves.ts';
-import { sayPart } from '../panels/part-picker.tsx';
+import { listMovesAt } from '../run/moves.ts';
+import { formatRulePart } from '../panels/part-picker.tsx';
 import { isAboutNodes } from '../panels/question.tsx';
 import { openRecording } from '../recording/open.ts';
-import { ClusterStage } from '../stage/stage.tsx';
-import { inSite } from '../platform/in-site.ts';
+import { ClusterView } from '../stage/cluster-view.tsx';
+import { siteUrl } from '../platform/site-url.ts';
 
 interface Props extends Figure {
   /** The moment that somebody shared, if any. */
-  readonly shared?: RunMoment | undefined;
+  readonly shared?: RunPosition | undefined;
   /** What is wrong with the link that has led here. */
   readonly warning?: string | undefined;
   /** True in the lesson of another chapter, where a link has to name the figure's own. */
@@ -39,11 +39,11 @@ interface Props extends Figure {
 
 const report = (error: unknown) => alert(error instanceof Error ? error.message : String(error));
 
-export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
+export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
   const { original, marker } = figure;
-  const player = usePlayer(figure, shared ?? original);
-  const watching = useWatch(player, report);
-  const presentation = usePresentation();
+  const player = useFigurePlayer(figure, shared ?? original);
+  const watching = useRealClusterWatch(player, report);
+  const presentation = usePresentationMode();
   const { isFullSize } = presentation;
   const lacksOthers = (run: LiveRun) => run.without.length > 0 && !isSwitchedOff(figure, run);
   const [wantsDetails, setDetails] = useState(shared !== undefined && lacksOthers(shared.live));
@@ -51,7 +51,7 @@ export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
   // A lesson skips the steps that set a run up, so their numbers would only puzzle its reader.
   const countsSteps = !marker || hasDetails || shared !== undefined;
   const box = useRef<HTMLElement>(null);
-  useRoom(box);
+  useFitInViewport(box);
   const { live, played, step, choices, go, change, pause } = player;
   const { chapter, scenario } = live;
   const { setting, moments, points } = played;
@@ -60,9 +60,9 @@ export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
   const isAsking =
     steps[step]?.question !== undefined ||
     (step === points[0]?.step && steps.slice(step).some(({ question }) => question));
-  const scene = { ...sceneAt(setting, moments, points, step), isAsking };
+  const scene = { ...buildSceneAtStep(setting, moments, points, step), isAsking };
   const scenes = useMemo(
-    () => points.map((each) => sceneAt(setting, moments, points, each.step)),
+    () => points.map((each) => buildSceneAtStep(setting, moments, points, each.step)),
     [played],
   );
   const { moment } = scene;
@@ -80,8 +80,8 @@ export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
     player.answer(choice);
     focusNext();
   };
-  const story = placeInStory(figure, live);
-  const returnTo = (place: RunMoment) => {
+  const story = findTakeoverPosition(figure, live);
+  const returnTo = (place: RunPosition) => {
     pause();
     change(place);
     focusNext();
@@ -90,7 +90,7 @@ export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
     if (!file || isFullSize) return;
     pause();
     if (box.current && (await openRecording(file, box.current))) return;
-    const { runInFile } = await import('../run/open-trace.ts');
+    const { readLiveRunFromFile: runInFile } = await import('../run/open-trace.ts');
     change({ live: await runInFile(file, chapters), step: 0 });
   };
 
@@ -124,9 +124,9 @@ export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
             </button>
           )}
           <strong>{scenario.title}</strong>{' '}
-          {isBorrowed && <span>with chapter {chapterNumber(chapter.name)}’s rules </span>}
+          {isBorrowed && <span>with chapter {parseChapterNumber(chapter.name)}’s rules </span>}
           {lacksOthers(live) && (
-            <span class="wrong">without {live.without.map(sayPart).join(' and ')} </span>
+            <span class="wrong">without {live.without.map(formatRulePart).join(' and ')} </span>
           )}
           {countsSteps && (
             <span class="quiet">
@@ -134,11 +134,11 @@ export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
             </span>
           )}
         </span>
-        <Tools
+        <LectureTools
           {...{ presentation, scene, pause }}
           title={scenario.title}
           name={`${scenario.name}.step-${step}`}
-          hash={hasAddress(live) ? () => addressOf({ live, step }, isBorrowed) : undefined}
+          hash={hasAddress(live) ? () => formatRunAddress({ live, step }, isBorrowed) : undefined}
         />
         {warning && (
           <p class="warning" role="alert">
@@ -146,24 +146,24 @@ export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
           </p>
         )}
         {marker && (marker.rule || !isFullSize) && (
-          <Invitation {...{ player, figure, focusNext }} />
+          <InvitationPanel {...{ player, figure, focusNext }} />
         )}
       </header>
-      <ClusterStage
+      <ClusterView
         scene={scene}
         others={scenes}
         mustFit={isFullSize}
-        moves={movesAt(player)}
+        moves={listMovesAt(player)}
         point={isPointedAt ? answer : undefined}
         make={({ act }) => player.move(act)}
         onMenu={(isOpen) => isOpen && pause()}
       />
-      <Caption
+      <FigureCaption
         {...{ player, answer }}
-        correction={shared?.live === live ? correctionIn(shared) : undefined}
+        correction={shared?.live === live ? describeChangesSinceLink(shared) : undefined}
       />
       <footer>
-        <Controls {...{ player, countsSteps }}>
+        <FigureControls {...{ player, countsSteps }}>
           {!isFullSize && (
             <button
               type="button"
@@ -174,10 +174,10 @@ export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
               Details
             </button>
           )}
-        </Controls>
+        </FigureControls>
       </footer>
       {hasDetails && (
-        <Details
+        <DetailsPanel
           {...{ live, played, moment, go, change, ...watching }}
           protocol={protocolOf(original.live.chapter)}
           open={(file) => void open(file).catch(report)}
@@ -189,4 +189,4 @@ export function Live({ shared, warning, isBorrowed, ...figure }: Props) {
 
 /** The page with the code of a chapter's rules. Chapter 14 and the capstone's milestones have none of their own. */
 const protocolOf = (chapter: Assignment): string =>
-  inSite(`traces/${(chapter.rulesFrom ?? chapterOf(chapter)).name}/protocol.html`);
+  siteUrl(`traces/${(chapter.rulesFrom ?? chapterOf(chapter)).name}/protocol.html`);

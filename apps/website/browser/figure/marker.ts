@@ -1,7 +1,7 @@
 // What a lesson adds to a run to make it a figure. Reads the marker `picture`, which names the run, and what to watch for.
 
 import type { Invitation, RuleSwitch } from '../../../../lib/chapter/invitation.ts';
-import type { RunMoment } from '../run/address.ts';
+import type { RunPosition } from '../run/address.ts';
 
 export interface FigureMarker {
   readonly run: string;
@@ -14,13 +14,13 @@ export interface FigureMarker {
 /** A run, with what its lesson adds to it. */
 export interface Figure {
   /** The run as it was recorded, where it gets interesting. */
-  readonly original: RunMoment;
+  readonly original: RunPosition;
   readonly marker?: FigureMarker | undefined;
   readonly invitation?: Invitation | undefined;
 }
 
 /** `argument` is what follows `picture:`, as in `late-vote | try: Press Next.` Throws if it makes no sense. */
-export function figureMarker(argument: string): FigureMarker {
+export function parseFigureMarker(argument: string): FigureMarker {
   const [, run, watchFor] = /^(\S+)(?: \| try: ([^|]+))?$/.exec(argument.trim()) ?? [];
   if (!run) throw new Error(`expected a run, and at most “ | try: …”, but got ${argument}`);
   return { run, watchFor };

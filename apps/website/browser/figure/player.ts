@@ -2,21 +2,21 @@
 
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Act } from '../../../../lib/cluster/step.ts';
-import type { RunMoment } from '../run/address.ts';
-import { play } from '../run/live-run.ts';
+import type { RunPosition } from '../run/address.ts';
+import { playLiveRun } from '../run/live-run.ts';
 import { prefersReducedMotion } from '../platform/motion.ts';
-import { afterMove } from '../run/moves.ts';
+import { positionAfterMove } from '../run/moves.ts';
 import type { Figure } from './marker.ts';
 import type { FigurePosition } from './position.ts';
 import {
-  afterAnswer,
-  afterNext,
-  afterStep,
+  positionAfterAnswer,
+  positionAfterNext,
+  positionAfterStep,
   isAtEnd,
-  isRecorded,
-  placeInStory,
-  pointsIn,
-  standingIn,
+  isRecordedRun,
+  findTakeoverPosition,
+  listFigureTurningPoints,
+  describeFigureClusterStatus,
 } from './position.ts';
 
 const stepMs = 1000;
@@ -33,26 +33,26 @@ interface Shown extends FigurePosition {
   readonly isWatching?: boolean;
 }
 
-export type Player = ReturnType<typeof usePlayer>;
+export type FigurePlayer = ReturnType<typeof useFigurePlayer>;
 
-export function usePlayer(figure: Figure, start: RunMoment) {
+export function useFigurePlayer(figure: Figure, start: RunPosition) {
   const [position, show] = useState<Shown>(start);
-  const [earlier, setEarlier] = useState<readonly RunMoment[]>([]);
+  const [earlier, setEarlier] = useState<readonly RunPosition[]>([]);
   const [isPlaying, setPlaying] = useState(false);
   const [speed, setSpeed] = useState(1);
   const { live, asking, way } = position;
-  const played = play(live);
-  const points = useMemo(() => pointsIn(figure, live), [live]);
+  const played = playLiveRun(live);
+  const points = useMemo(() => listFigureTurningPoints(figure, live), [live]);
   const { steps } = played.trace;
   const step = Math.min(position.step, steps.length);
   const point = points.find((each) => each.step === step);
   const choices = played.choices.get(step + 1) ?? [];
   const here = { live, step, asking };
   const isOver = isAtEnd(figure, here);
-  const standing = useMemo(() => standingIn(figure, here), [live, step]);
+  const standing = useMemo(() => describeFigureClusterStatus(figure, here), [live, step]);
   // Back in the story, Undo still leads to the moves that the reader has left behind.
   const canUndo =
-    !isRecorded(figure, live) || earlier.some((each) => placeInStory(figure, each.live));
+    !isRecordedRun(figure, live) || earlier.some((each) => findTakeoverPosition(figure, each.live));
 
   const go = (to: number) => show({ live, step: Math.max(0, Math.min(steps.length, to)) });
   const change = (to: FigurePosition) => {
@@ -64,20 +64,20 @@ export function usePlayer(figure: Figure, start: RunMoment) {
     setEarlier(earlier.slice(0, -1));
   };
   const move = (act: Act) => {
-    const to = afterMove(here, act);
+    const to = positionAfterMove(here, act);
     if (!to) setPlaying(false);
     else change(to);
   };
-  const answer = (choice: string) => show(afterAnswer(here, choice));
+  const answer = (choice: string) => show(positionAfterAnswer(here, choice));
   const forward = () => {
-    const to = afterStep(here);
+    const to = positionAfterStep(here);
     if (!to || to.asking === 'asked') setPlaying(false);
     if (to) show(to);
   };
   const next = () => {
     setPlaying(false);
     if (isOver) return;
-    const to = way?.to ?? afterNext(figure, here);
+    const to = way?.to ?? positionAfterNext(figure, here);
     if (way || prefersReducedMotion() || to.step <= step + 1) return show(to);
     const eachMs = Math.min(passingMs, longestWayMs / (to.step - step));
     show({ live: to.live, step: step + 1, way: { to, stepMs: eachMs } });
@@ -116,7 +116,7 @@ export function usePlayer(figure: Figure, start: RunMoment) {
 
   return {
     ...{ position, live, played, step, points, point, asking, choices, standing, canUndo },
-    ...{ isRecorded: isRecorded(figure, live), isAtEnd: isOver, isPlaying, speed, setSpeed },
+    ...{ isRecorded: isRecordedRun(figure, live), isAtEnd: isOver, isPlaying, speed, setSpeed },
     ...{ show, go, forward, next, previous, again, pause, resume, answer, move, change, undo },
   };
 }

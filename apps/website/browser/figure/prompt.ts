@@ -1,25 +1,25 @@
 // What a figure says above its picture: what to do next, or what has come of it.
 
-import { hasFieldsOf } from '../../../../lib/chapter/invitation.ts';
+import { hasOutcomeFields } from '../../../../lib/chapter/invitation.ts';
 import type { Move } from '../../../../lib/cluster/moves.ts';
-import { play } from '../run/live-run.ts';
-import { movesAt } from '../run/moves.ts';
-import { movesLeft, resultStepIn } from './experiment.ts';
+import { playLiveRun } from '../run/live-run.ts';
+import { listMovesAt } from '../run/moves.ts';
+import { listRemainingInvitedMoves, findExperimentResultStep } from './experiment.ts';
 import type { Figure } from './marker.ts';
 import type { FigurePosition } from './position.ts';
-import { isAtEnd, isRecorded } from './position.ts';
-import { decisionIn, isOnlySwitchedOff, isSwitchedOff } from './rule-switch.ts';
+import { isAtEnd, isRecordedRun } from './position.ts';
+import { findDivergingDecision, isOnlySwitchedOff, isSwitchedOff } from './rule-switch.ts';
 
-export interface Prompt {
+export interface FigurePrompt {
   /** `go back`: the words follow a button that leads to the step at which the figure opens. */
   readonly kind: 'hint' | 'go back' | 'conclusion' | 'with rule' | 'without rule';
   readonly says: string;
 }
 
 /** A reader is `watching` until the story has made its point, is then `invited` to change the run, and is `done` after doing so. */
-export type Progress = 'watching' | 'invited' | 'done';
+export type ReaderProgress = 'watching' | 'invited' | 'done';
 
-export const goBack = 'Go back to the start';
+export const goBackLabel = 'Go back to the start';
 
 const usual = {
   opening: 'Press Next to follow the run.',
@@ -31,26 +31,34 @@ const usual = {
   changed: 'This is your run now. Next lets it go on.',
 };
 
-const hint = (says: string): Prompt => ({ kind: 'hint', says });
+const hint = (says: string): FigurePrompt => ({ kind: 'hint', says });
 
 const sayMove = ({ on, label }: Move, isRepeated = false) =>
   `${on}${isRepeated ? ' again,' : ''} and choose “${label}.”`;
 
 /** How far a reader has come on reaching a position. */
-export function progressAt(figure: Figure, position: FigurePosition, before: Progress): Progress {
+export function computeReaderProgress(
+  figure: Figure,
+  position: FigurePosition,
+  before: ReaderProgress,
+): ReaderProgress {
   const hasResult = nextInExperiment(figure, position, before)?.kind === 'conclusion';
   if (before === 'done' || hasResult || isSwitchedOff(figure, position.live)) return 'done';
-  return isRecorded(figure, position.live) && isAtEnd(figure, position) ? 'invited' : before;
+  return isRecordedRun(figure, position.live) && isAtEnd(figure, position) ? 'invited' : before;
 }
 
-export function promptAt(figure: Figure, position: FigurePosition, progress: Progress): Prompt {
+export function choosePrompt(
+  figure: Figure,
+  position: FigurePosition,
+  progress: ReaderProgress,
+): FigurePrompt {
   const { marker } = figure;
   const { rule, watchFor } = marker ?? {};
   const { live, step } = position;
   const isOver = isAtEnd(figure, position);
   if (isOnlySwitchedOff(figure, live)) {
     if (isOver) return { kind: 'without rule', says: endingsOf(figure).off };
-    return hint(step === decisionIn(figure, live)?.step ? usual.decision : usual.off);
+    return hint(step === findDivergingDecision(figure, live)?.step ? usual.decision : usual.off);
   }
   const isInvited = progress === 'invited';
   const invited = nextInExperiment(figure, position, progress) ?? (isInvited && wayBack(figure));
@@ -58,7 +66,7 @@ export function promptAt(figure: Figure, position: FigurePosition, progress: Pro
   if (rule && isOver)
     return { kind: 'with rule', says: endingsOf(figure)[isInvited ? 'onAtFirst' : 'on'] };
   if (position.asking === 'asked') return hint(usual.asked);
-  if (!isRecorded(figure, live)) return hint(usual.changed);
+  if (!isRecordedRun(figure, live)) return hint(usual.changed);
   if (watchFor && !isOver) return hint(watchFor);
   if (progress === 'watching') return hint(usual.opening);
   return hint(rule && isInvited ? usual.switch : usual.later);
@@ -67,27 +75,27 @@ export function promptAt(figure: Figure, position: FigurePosition, progress: Pro
 function nextInExperiment(
   figure: Figure,
   position: FigurePosition,
-  progress: Progress,
-): Prompt | undefined {
-  const left = movesLeft(figure, position);
+  progress: ReaderProgress,
+): FigurePrompt | undefined {
+  const left = listRemainingInvitedMoves(figure, position);
   // While a question is open, a click on a node may answer it.
   if (!figure.invitation || !left || position.asking === 'asked') return undefined;
   const { moves, asks, outcome, afterward } = figure.invitation;
   if (progress === 'watching' && left.length === moves.length) return undefined;
   if (left.length === 0) {
-    const result = resultStepIn(figure, position.live) ?? Infinity;
+    const result = findExperimentResultStep(figure, position.live) ?? Infinity;
     if (position.step < result) return hint(`Now press Next. ${asks}`);
-    const holds = play(position.live)
+    const holds = playLiveRun(position.live)
       .moments.slice(result, position.step + 1)
-      .every(afterward ?? ((moment) => hasFieldsOf(outcome, moment)));
+      .every(afterward ?? ((moment) => hasOutcomeFields(outcome, moment)));
     return holds ? { kind: 'conclusion', says: outcome.says } : undefined;
   }
-  const move = movesAt(position).find(({ name }) => name === left[0]);
+  const move = listMovesAt(position).find(({ name }) => name === left[0]);
   return move && hint(`Click ${sayMove(move, moves.at(-left.length - 1) === move.name)} ${asks}`);
 }
 
-function wayBack({ original, invitation }: Figure): Prompt | undefined {
-  const move = invitation && movesAt(original).find(({ name }) => name === invitation.moves[0]);
+function wayBack({ original, invitation }: Figure): FigurePrompt | undefined {
+  const move = invitation && listMovesAt(original).find(({ name }) => name === invitation.moves[0]);
   return move && { kind: 'go back', says: `, then click ${sayMove(move)} ${invitation.asks}` };
 }
 
@@ -101,12 +109,12 @@ function endingsOf({ original, marker }: Figure) {
 }
 
 /** A figure keeps room for this, so that its picture stays where it is. */
-export function longestPrompt(figure: Figure): string {
+export function findLongestPrompt(figure: Figure): string {
   const { marker, invitation } = figure;
   return [
     usual.changed,
     marker?.watchFor ?? '',
-    ...(invitation ? [invitation.outcome.says, `${goBack}${wayBack(figure)?.says}`] : []),
+    ...(invitation ? [invitation.outcome.says, `${goBackLabel}${wayBack(figure)?.says}`] : []),
     ...(marker?.rule ? [usual.decision, ...Object.values(endingsOf(figure))] : []),
   ].reduce((one, other) => (other.length > one.length ? other : one));
 }

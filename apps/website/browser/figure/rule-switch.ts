@@ -1,15 +1,15 @@
 // The switch of a figure: the first decision that differs without its rule, how it differs, and the result.
 
-import { hasFieldsOf } from '../../../../lib/chapter/invitation.ts';
+import { hasOutcomeFields } from '../../../../lib/chapter/invitation.ts';
 import { sameContent } from '../../../../lib/node/canonical.ts';
-import type { Moment } from '../../../../lib/story/moment/moment.ts';
-import { tell } from '../../../../lib/story/narrator/narrator.ts';
+import type { Moment } from '../../../../lib/presentation/moment/moment.ts';
+import { narrateStep } from '../../../../lib/presentation/narrator/narrator.ts';
 import type { TurningPoint } from '../../../../lib/trace/trace.ts';
-import { list, midSentence } from '../../../../lib/trace/words.ts';
-import type { RunMoment } from '../run/address.ts';
+import { list, toMidSentenceCase } from '../../../../lib/trace/format-values.ts';
+import type { RunPosition } from '../run/address.ts';
 import type { LiveRun } from '../run/live-run.ts';
-import { play } from '../run/live-run.ts';
-import { firstDifference } from '../run/moves.ts';
+import { playLiveRun } from '../run/live-run.ts';
+import { findFirstDifferingStep } from '../run/moves.ts';
 import type { Figure } from './marker.ts';
 
 export const isSwitchedOff = ({ marker }: Figure, { without }: LiveRun): boolean =>
@@ -19,61 +19,61 @@ export const isSwitchedOff = ({ marker }: Figure, { without }: LiveRun): boolean
  * Where a run without the rule ends: at the first step, from the decision on, that has the facts of the switch's outcome.
  * Undefined if there is none, or if the reader has changed anything else.
  */
-export function switchedResultIn(figure: Figure, live: LiveRun): number | undefined {
+export function findSwitchResultStep(figure: Figure, live: LiveRun): number | undefined {
   const { original, marker } = figure;
   const outcome = marker?.rule?.outcome;
   const isSameStory = live.upTo === undefined && live.scenario === original.live.scenario;
   if (!outcome || !isSameStory || !isSwitchedOff(figure, live)) return undefined;
-  const played = play(live);
+  const played = playLiveRun(live);
   const { violates } = outcome;
-  const decision = firstDifference(play(original.live), played) ?? Infinity;
+  const decision = findFirstDifferingStep(playLiveRun(original.live), played) ?? Infinity;
   const broken = violates ? (played.violations.get(violates)?.later.step ?? Infinity) : 0;
   return played.moments
     .slice(Math.max(decision, broken))
-    .find((moment) => hasFieldsOf(outcome, moment))?.step;
+    .find((moment) => hasOutcomeFields(outcome, moment))?.step;
 }
 
 /** True for the run that the switch leads to. */
 export const isOnlySwitchedOff = (figure: Figure, live: LiveRun): boolean =>
-  switchedResultIn(figure, live) !== undefined;
+  findSwitchResultStep(figure, live) !== undefined;
 
 /** Either way, the switch leads to the step at which the two runs part. */
-export function flipped(figure: Figure, { live }: RunMoment): RunMoment {
+export function flipRuleSwitch(figure: Figure, { live }: RunPosition): RunPosition {
   const { original, marker } = figure;
   const { without = [], steps } = marker?.rule ?? {};
   const off = { ...original.live, without, moves: steps ? [steps] : [] };
   return {
     live: isSwitchedOff(figure, live) ? original.live : off,
-    step: firstDifference(play(original.live), play(off)) ?? original.step,
+    step: findFirstDifferingStep(playLiveRun(original.live), playLiveRun(off)) ?? original.step,
   };
 }
 
 /** That step as a turning point of the run without the rule. */
-export function decisionIn(figure: Figure, live: LiveRun): TurningPoint | undefined {
+export function findDivergingDecision(figure: Figure, live: LiveRun): TurningPoint | undefined {
   if (!isOnlySwitchedOff(figure, live)) return undefined;
-  const step = firstDifference(play(figure.original.live), play(live));
+  const step = findFirstDifferingStep(playLiveRun(figure.original.live), playLiveRun(live));
   if (step === undefined) return undefined;
-  const [on, off] = [figure.original.live, live].map((run) => play(run).moments[step]);
-  return on && off && { step, title: tell(off).what, says: sayDifference(on, off) };
+  const [on, off] = [figure.original.live, live].map((run) => playLiveRun(run).moments[step]);
+  return on && off && { step, title: narrateStep(off).what, says: sayDifference(on, off) };
 }
 
-const sentencesOf = (moment: Moment) => tell(moment).outcome.split(/(?<=\.) /);
+const sentencesOf = (moment: Moment) => narrateStep(moment).outcome.split(/(?<=\.) /);
 
 function sayDifference(on: Moment, off: Moment): string {
   const [before, after] = [sentencesOf(on), sentencesOf(off)];
   const onlyIn = (some: string[], others: string[]) =>
-    midSentence(some.filter((each) => !others.includes(each)).join(' '), on.world.nodes);
+    toMidSentenceCase(some.filter((each) => !others.includes(each)).join(' '), on.world.nodes);
   const [usual, now] = [onlyIn(before, after), onlyIn(after, before)];
   if (usual) return `With the rule, ${usual} Without it, ${now || 'that doesn’t happen.'}`;
   if (now) return `This happens only without the rule: ${now}`;
   // The narrator doesn't mention what a node sends or writes.
   const left = deedsIn(off);
   const omitted = deedsIn(on).filter((deed) => !left.includes(deed));
-  const lack = `Without the rule, ${off.happened?.node} doesn’t ${omitted.join(' or ')}.`;
+  const lack = `Without the rule, ${off.lastStep?.node} doesn’t ${omitted.join(' or ')}.`;
   return [...after, ...(omitted.length > 0 ? [lack] : [])].join(' ').trim();
 }
 
-function deedsIn({ happened }: Moment): string[] {
+function deedsIn({ lastStep: happened }: Moment): string[] {
   const { effects = [] } = happened ?? {};
   const sent = effects.flatMap((effect) => (effect.type === 'send' ? effect.message : []));
   const receivers = (kind: string) => sent.filter(({ type }) => type === kind).map(({ to }) => to);

@@ -3,15 +3,15 @@
 import { render } from 'preact';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { invitationsIn } from '../../../../chapters/teaching/invitations.ts';
-import { allScenarios } from '../../../../lib/chapter/scenario.ts';
-import { figureMarker } from './marker.ts';
-import { linkedIn } from '../run/address.ts';
+import { listAllScenarios } from '../../../../lib/chapter/scenario.ts';
+import { parseFigureMarker } from './marker.ts';
+import { openRunLink } from '../run/address.ts';
 import { isEmbedded } from '../lecture/embed.ts';
-import { asRecorded, play } from '../run/live-run.ts';
-import { Live } from './live.tsx';
-import { landOn } from '../platform/scroll-anchor.ts';
-import { boxInPlaceOf } from '../platform/still.ts';
-import { withRuns } from '../run/runs.ts';
+import { createLiveRun, playLiveRun } from '../run/live-run.ts';
+import { LiveFigure } from './live.tsx';
+import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';
+import { replaceStillPicture } from '../platform/still-picture.ts';
+import { loadChapterScenarios } from '../run/load-scenarios.ts';
 
 /** `…/traces/03-voting/one-vote-a-term.step-8.svg` */
 const pictureOfRun = /traces\/([a-z0-9-]+\/[a-z0-9-]+)\.step-\d+\.svg$/;
@@ -31,14 +31,14 @@ function markerBefore(place: Element) {
   let node = place.previousSibling;
   while (node instanceof Text) node = node.previousSibling;
   const [, argument] = /^ picture: (.+)/.exec(node instanceof Comment ? node.data : '') ?? [];
-  return argument === undefined ? undefined : figureMarker(argument);
+  return argument === undefined ? undefined : parseFigureMarker(argument);
 }
 
 async function runNamed(folder: string, name: string, linked: string | null) {
-  if (folder === 'myths') return (await import('../run/myth.ts')).mythRun(name);
+  if (folder === 'myths') return (await import('../run/myth.ts')).readMythRunFromPage(name);
   const bare = chapters.find((each) => each.name === folder);
-  const chapter = bare && (await withRuns(bare, linked));
-  const scenario = chapter && allScenarios(chapter).find((each) => each.name === name);
+  const chapter = bare && (await loadChapterScenarios(bare, linked));
+  const scenario = chapter && listAllScenarios(chapter).find((each) => each.name === name);
   return scenario && { chapter, scenario };
 }
 
@@ -66,18 +66,18 @@ export async function startFigures(address: string): Promise<void> {
   const linked = among.find(({ scenario }) => scenario.name === run) ?? among[0];
   // An old link may name a chapter from which the page no longer borrows.
   const lender = meant.length === 0 && chapters.find(({ name }) => name === fields.get('from'));
-  const formerChapter = lender ? await withRuns(lender, run) : undefined;
+  const formerChapter = lender ? await loadChapterScenarios(lender, run) : undefined;
   for (const figure of figures) {
     if (isEmbedded() && figure !== linked) continue;
     const { chapter, scenario, place, marker, invitation } = figure;
-    const live = asRecorded(chapter, scenario);
+    const live = createLiveRun(chapter, scenario);
     // The page of a run has an anchor for each step.
-    const [, step = play(live).points[0]?.step ?? 0] = /^step-(\d+)$/.exec(address) ?? [];
-    const box = boxInPlaceOf(place);
+    const [, step = playLiveRun(live).points[0]?.step ?? 0] = /^step-(\d+)$/.exec(address) ?? [];
+    const box = replaceStillPicture(place);
     render(
-      <Live
+      <LiveFigure
         original={{ live, step: Number(step) }}
-        {...(figure === linked && linkedIn(address, formerChapter ?? chapter))}
+        {...(figure === linked && openRunLink(address, formerChapter ?? chapter))}
         {...{ marker, invitation }}
         isBorrowed={lesson !== undefined && lesson !== chapter.name}
       />,
@@ -86,6 +86,6 @@ export async function startFigures(address: string): Promise<void> {
     // Shows each run as soon as it is ready, unless the address leads to a place further down.
     if (location.hash === '') await new Promise((resolve) => setTimeout(resolve));
     else if (figure === linked && run !== null && !isEmbedded())
-      requestAnimationFrame(() => landOn(box));
+      requestAnimationFrame(() => scrollToAndAnchor(box));
   }
 }

@@ -4,14 +4,14 @@ import { render } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { MissingPartResult } from '../../../../lib/search/missing-part.ts';
-import { sayMissing } from '../../../../lib/search/missing-part.ts';
-import { prologueOf } from '../../../../lib/trace/trace.ts';
-import { linkedIn } from '../run/address.ts';
-import { brokenRun, hasRun, runNameOf } from '../run/broken-run.ts';
+import { describeMissingPart } from '../../../../lib/search/missing-part.ts';
+import { countPrologueSteps } from '../../../../lib/trace/trace.ts';
+import { openRunLink } from '../run/address.ts';
+import { buildBrokenRun, hasBrokenRun, formatBrokenRunName } from '../run/broken-run.ts';
 import { isEmbedded } from '../lecture/embed.ts';
-import { landOn } from '../platform/scroll-anchor.ts';
-import { play } from '../run/live-run.ts';
-import { Live } from './live.tsx';
+import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';
+import { playLiveRun } from '../run/live-run.ts';
+import { LiveFigure } from './live.tsx';
 
 interface Props {
   readonly chapter: Chapter;
@@ -22,7 +22,7 @@ interface Props {
 }
 
 const isLinked = (finding: MissingPartResult, address: string) =>
-  new URLSearchParams(address).get('run') === runNameOf(finding);
+  new URLSearchParams(address).get('run') === formatBrokenRunName(finding);
 
 function Broken({ chapter, findings, address }: Props) {
   const [place, setPlace] = useState(
@@ -32,9 +32,9 @@ function Broken({ chapter, findings, address }: Props) {
     ),
   );
   const finding = findings[place];
-  const live = useMemo(() => finding && brokenRun(chapter, finding), [finding]);
+  const live = useMemo(() => finding && buildBrokenRun(chapter, finding), [finding]);
   const hasLink = finding !== undefined && isLinked(finding, address);
-  const linked = useMemo(() => live && hasLink && linkedIn(address, live.chapter), [live]);
+  const linked = useMemo(() => live && hasLink && openRunLink(address, live.chapter), [live]);
   return (
     <div class="broken-run">
       {findings.length > 1 && (
@@ -44,13 +44,17 @@ function Broken({ chapter, findings, address }: Props) {
         >
           {findings.map((each, index) => (
             <option key={index} selected={index === place}>
-              {sayMissing(chapter, each)}
+              {describeMissingPart(chapter, each)}
             </option>
           ))}
         </select>
       )}
       {live && (
-        <Live key={place} original={{ live, step: prologueOf(play(live).trace) }} {...linked} />
+        <LiveFigure
+          key={place}
+          original={{ live, step: countPrologueSteps(playLiveRun(live).trace) }}
+          {...linked}
+        />
       )}
     </div>
   );
@@ -67,7 +71,7 @@ export function startWhatBreaks(
 ): boolean {
   let isOpen = false;
   const offer = (opener: HTMLElement, rule: string, place: Element) => {
-    const findings = all.filter((each) => each.rule === rule && hasRun(each));
+    const findings = all.filter((each) => each.rule === rule && hasBrokenRun(each));
     if (findings.length === 0) return;
     if (!opener.isConnected) place.after(opener);
     const box = document.createElement('div');
@@ -76,7 +80,7 @@ export function startWhatBreaks(
       if (box.isConnected) return box.remove();
       (place.contains(opener) ? place : opener).after(box);
       render(<Broken {...{ chapter, findings, address }} />, box);
-      if (!isEmbedded()) requestAnimationFrame(() => landOn(box, 'nearest'));
+      if (!isEmbedded()) requestAnimationFrame(() => scrollToAndAnchor(box, 'nearest'));
     };
     opener.ariaExpanded = 'false';
     opener.addEventListener('click', (event) => {

@@ -1,14 +1,15 @@
 // Draws a history as SVG of any width: a bar and a dot for each operation, and below them the value of x over time.
 
 import { isRead } from '../../../../lib/node/key-value.ts';
-import { element, textElement } from '../../../../lib/story/diagram/svg.ts';
-import type { Placed } from './histories.ts';
-import { inOrder, sayOperation } from './histories.ts';
+import { element, textElement } from '../../../../lib/presentation/diagram/svg.ts';
+import type { PlacedOperation } from './histories.ts';
+import { executeInInstantOrder, describePlacedOperation } from './histories.ts';
 
 const rowPx = 52;
 /** The middle of a row's bar. */
 export const barY = (row: number) => row * rowPx + 36;
-export const heightOf = (operations: readonly Placed[]) => operations.length * rowPx + 58;
+export const computeHistoryHeight = (operations: readonly PlacedOperation[]) =>
+  operations.length * rowPx + 58;
 
 export const historyStyle = `
 .history text{fill:var(--text);font-size:14px;stroke:var(--page);stroke-width:5px;paint-order:stroke}
@@ -22,8 +23,8 @@ export const historyStyle = `
 
 const between = (from: number, to: number) => ({ x: `${from}%`, width: `${to - from}%` });
 
-export function drawHistory(operations: readonly Placed[]): string {
-  const order = inOrder(operations);
+export function drawExampleHistory(operations: readonly PlacedOperation[]): string {
+  const order = executeInInstantOrder(operations);
   const bottom = operations.length * rowPx + 12;
   const bars = order.map(({ invoked, answered, row }) =>
     element('rect', { class: 'span', ...between(invoked, answered), y: barY(row) - 7, height: 14 }),
@@ -35,7 +36,7 @@ export function drawHistory(operations: readonly Placed[]): string {
     const { command, invoked, instant, row, isExplained } = operation;
     const look = isExplained ? undefined : 'unexplained';
     const mark = isExplained ? ' ✓' : ' ✗';
-    const label = sayOperation(operation) + (isRead(command) ? mark : '');
+    const label = describePlacedOperation(operation) + (isRead(command) ? mark : '');
     return [
       textElement('text', { class: look, x: `${invoked}%`, y: barY(row) - 16 }, label),
       element('circle', { class: look, cx: `${instant}%`, cy: barY(row), r: 11 }),

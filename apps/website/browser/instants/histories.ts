@@ -5,23 +5,23 @@ import type { KeyValues } from '../../../../lib/node/key-value.ts';
 import { execute, isRead } from '../../../../lib/node/key-value.ts';
 
 /** An operation with an instant at which it takes effect. Times are percentages of the figure's width. */
-export type Placed = Required<Omit<Operation, 'sequence'>> & { readonly instant: number };
+export type PlacedOperation = Required<Omit<Operation, 'sequence'>> & { readonly instant: number };
 
 export interface ExampleHistory {
   readonly title: string;
   /** Placed as well as they can be. The still picture shows them like this. */
-  readonly operations: readonly Placed[];
+  readonly operations: readonly PlacedOperation[];
   readonly conclusion: string;
 }
 
 /** An instant moves this far at a time. Each request has its own remainder by it, so no two instants can tie. */
-export const stride = 4;
+export const instantStride = 4;
 
 const setByAnn = { client: 'Ann', command: 'x=1', result: '1', invoked: 0, answered: 20 };
 const setByBen = { client: 'Ben', command: 'x=2', result: '2', invoked: 25 };
 const readByAnn = { client: 'Ann', command: 'x?', result: '1' };
 
-export const histories: readonly ExampleHistory[] = [
+export const exampleHistories: readonly ExampleHistory[] = [
   {
     title: 'Two reads overlap a write',
     operations: [
@@ -46,7 +46,7 @@ export const histories: readonly ExampleHistory[] = [
 ];
 
 /** Executes the operations in the order of their instants, as a single server would. `x` is the value after each. */
-export function inOrder(operations: readonly Placed[]) {
+export function executeInInstantOrder(operations: readonly PlacedOperation[]) {
   let store: KeyValues = {};
   return operations
     .map((operation, row) => ({ ...operation, row }))
@@ -58,18 +58,18 @@ export function inOrder(operations: readonly Placed[]) {
     });
 }
 
-export const explainsAll = (operations: readonly Placed[]): boolean =>
-  inOrder(operations).every(({ isExplained }) => isExplained);
+export const explainsAllResults = (operations: readonly PlacedOperation[]): boolean =>
+  executeInInstantOrder(operations).every(({ isExplained }) => isExplained);
 
-export const sayOperation = ({ client, command, result }: Placed): string =>
+export const describePlacedOperation = ({ client, command, result }: PlacedOperation): string =>
   isRead(command) ? `${client} reads ${result}` : `${client} sets x to ${result}`;
 
-export const sayOrder = (operations: readonly Placed[]): string =>
-  `The order: ${inOrder(operations).map(sayOperation).join(', then ')}.`;
+export const describeInstantOrder = (operations: readonly PlacedOperation[]): string =>
+  `The order: ${executeInInstantOrder(operations).map(describePlacedOperation).join(', then ')}.`;
 
-export function sayVerdict(operations: readonly Placed[]): string {
-  const wrong = inOrder(operations)
+export function describePlacementVerdict(operations: readonly PlacedOperation[]): string {
+  const wrong = executeInInstantOrder(operations)
     .filter(({ isExplained }) => !isExplained)
-    .map((read) => `${sayOperation(read)}, but x is ${read.x} at that instant.`);
+    .map((read) => `${describePlacedOperation(read)}, but x is ${read.x} at that instant.`);
   return wrong.join(' ') || 'This order explains every answer.';
 }

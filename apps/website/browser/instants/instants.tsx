@@ -1,24 +1,31 @@
 // Replaces the still picture of linearizability with a figure in which the reader places each operation's instant.
 
 import { render } from 'preact';
-import { boxInPlaceOf } from '../platform/still.ts';
+import { replaceStillPicture } from '../platform/still-picture.ts';
 import { useState } from 'preact/hooks';
-import { barY, drawHistory, heightOf, historyStyle } from './drawing.ts';
-import type { ExampleHistory, Placed } from './histories.ts';
-import { explainsAll, histories, sayOperation, sayOrder, sayVerdict, stride } from './histories.ts';
+import { barY, drawExampleHistory, computeHistoryHeight, historyStyle } from './drawing.ts';
+import type { ExampleHistory, PlacedOperation } from './histories.ts';
+import {
+  explainsAllResults,
+  exampleHistories,
+  describePlacedOperation,
+  describeInstantOrder,
+  describePlacementVerdict,
+  instantStride,
+} from './histories.ts';
 
-function inTheMiddle(operation: Placed): Placed {
+function inTheMiddle(operation: PlacedOperation): PlacedOperation {
   const { invoked, answered } = operation;
-  const strides = Math.floor((answered - invoked) / stride / 2);
-  return { ...operation, instant: invoked + strides * stride };
+  const strides = Math.floor((answered - invoked) / instantStride / 2);
+  return { ...operation, instant: invoked + strides * instantStride };
 }
 
 function Puzzle({ title, operations: best, conclusion }: ExampleHistory) {
   const [operations, setOperations] = useState(best.map(inTheMiddle));
   // A reader has tried once a dot has gone as far as it can.
   const [hasTried, setHasTried] = useState(false);
-  const isOver = explainsAll(best) ? explainsAll(operations) : hasTried;
-  const move = (moved: Placed, instant: number) => {
+  const isOver = explainsAllResults(best) ? explainsAllResults(operations) : hasTried;
+  const move = (moved: PlacedOperation, instant: number) => {
     setOperations(operations.map((each) => (each === moved ? { ...each, instant } : each)));
     if (instant === moved.invoked || instant === moved.answered) setHasTried(true);
   };
@@ -28,8 +35,8 @@ function Puzzle({ title, operations: best, conclusion }: ExampleHistory) {
       <div class="bars">
         <svg
           aria-hidden="true"
-          height={heightOf(operations)}
-          dangerouslySetInnerHTML={{ __html: drawHistory(operations) }}
+          height={computeHistoryHeight(operations)}
+          dangerouslySetInnerHTML={{ __html: drawExampleHistory(operations) }}
         />
         {operations.map((operation, row) => {
           const { invoked, answered, instant } = operation;
@@ -39,9 +46,9 @@ function Puzzle({ title, operations: best, conclusion }: ExampleHistory) {
               type="range"
               min={invoked}
               max={answered}
-              step={stride}
+              step={instantStride}
               value={instant}
-              aria-label={sayOperation(operation)}
+              aria-label={describePlacedOperation(operation)}
               aria-valuetext={`at time ${instant}, in a bar from ${invoked} to ${answered}`}
               style={{ '--from': `${invoked}%`, '--to': `${answered}%`, top: `${barY(row)}px` }}
               onInput={({ currentTarget }) => move(operation, currentTarget.valueAsNumber)}
@@ -50,9 +57,9 @@ function Puzzle({ title, operations: best, conclusion }: ExampleHistory) {
         })}
       </div>
       <div role="status">
-        <p>{sayOrder(operations)}</p>
-        <p class={explainsAll(operations) ? 'explained' : 'unexplained'}>
-          {sayVerdict(operations)}
+        <p>{describeInstantOrder(operations)}</p>
+        <p class={explainsAllResults(operations) ? 'explained' : 'unexplained'}>
+          {describePlacementVerdict(operations)}
         </p>
         <p>
           <b>{isOver ? conclusion : 'Can you move the dots so that every read is explained?'}</b>
@@ -67,10 +74,10 @@ if (still) {
   render(
     <div class="instants">
       <style>{historyStyle}</style>
-      {histories.map((history) => (
+      {exampleHistories.map((history) => (
         <Puzzle key={history.title} {...history} />
       ))}
     </div>,
-    boxInPlaceOf(still),
+    replaceStillPicture(still),
   );
 }

@@ -3,14 +3,14 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { isEmbedded } from './embed.ts';
 
-export interface Presentation {
+export interface PresentationMode {
   readonly isPresenting: boolean;
   /** True if it is all that the window shows: presented, or embedded. */
   readonly isFullSize: boolean;
   readonly present: (isNow: boolean) => void;
 }
 
-export function usePresentation(): Presentation {
+export function usePresentationMode(): PresentationMode {
   const [isPresenting, present] = useState(false);
   useLayoutEffect(() => {
     if (!isPresenting) return undefined;
@@ -38,10 +38,10 @@ export function usePresentation(): Presentation {
   return { isPresenting, isFullSize: isPresenting || isEmbedded(), present };
 }
 
-export type Direction = 1 | -1;
+export type StepDirection = 1 | -1;
 
 /** A clicker sends Page Down and Page Up, or arrows. */
-const directions: Readonly<Record<string, Direction>> = {
+const directions: Readonly<Record<string, StepDirection>> = {
   ArrowRight: 1,
   ArrowDown: 1,
   PageDown: 1,
@@ -54,7 +54,7 @@ const directions: Readonly<Record<string, Direction>> = {
 /** Takes these keys away from whatever has the focus, which is only what the lecturer has clicked last. */
 export function useClicker(
   isOn: boolean,
-  turn: (direction: Direction, isSingleStep: boolean) => void,
+  turn: (direction: StepDirection, isSingleStep: boolean) => void,
 ): void {
   useLayoutEffect(() => {
     if (!isOn) return undefined;

@@ -1,12 +1,12 @@
 // The Share menu: a link to the moment that is shown, the code to embed it, and its picture as a file.
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { svgOf } from '../../../../lib/story/picture/file.ts';
-import type { Scene } from '../../../../lib/story/picture/scene.ts';
-import { download } from '../platform/download.ts';
-import { embedCode, linkTo } from './embed.ts';
+import { renderSceneSvg } from '../../../../lib/presentation/picture/svg-file.ts';
+import type { Scene } from '../../../../lib/presentation/picture/scene.ts';
+import { downloadFile } from '../platform/download.ts';
+import { buildEmbedCode, buildPageLink } from './embed.ts';
 
-export interface Shared {
+export interface ShareMenuProps {
   readonly title: string;
   readonly scene: Scene;
   /** The name of the picture's file, without its extension. */
@@ -29,7 +29,7 @@ async function pngOf(svg: string): Promise<Blob> {
   return canvas.convertToBlob();
 }
 
-export function Share(props: Shared & { readonly canEmbed: boolean }) {
+export function ShareMenu(props: ShareMenuProps & { readonly canEmbed: boolean }) {
   const { title, scene, name, hash, canEmbed } = props;
   const [isOpen, setOpen] = useState(false);
   const [copied, setCopied] = useState<string>();
@@ -90,14 +90,16 @@ export function Share(props: Shared & { readonly canEmbed: boolean }) {
       {isOpen && (
         <div class="ways" role="group" aria-label="Ways to share">
           {hash && (
-            <button type="button" onClick={() => void copyLink(linkTo(hash()))}>
+            <button type="button" onClick={() => void copyLink(buildPageLink(hash()))}>
               Copy a link to this moment
             </button>
           )}
           {hash && canEmbed && (
             <button
               type="button"
-              onClick={() => void copy(embedCode(linkTo(hash()), title), 'Embed code copied')}
+              onClick={() =>
+                void copy(buildEmbedCode(buildPageLink(hash()), title), 'Embed code copied')
+              }
             >
               Copy the embed code
             </button>
@@ -105,7 +107,7 @@ export function Share(props: Shared & { readonly canEmbed: boolean }) {
           <button
             type="button"
             onClick={() => {
-              download(`${name}.svg`, svgOf(scene, title), 'image/svg+xml');
+              downloadFile(`${name}.svg`, renderSceneSvg(scene, title), 'image/svg+xml');
               close();
             }}
           >
@@ -114,7 +116,9 @@ export function Share(props: Shared & { readonly canEmbed: boolean }) {
           <button
             type="button"
             onClick={() => {
-              void pngOf(svgOf(scene, title)).then((png) => download(`${name}.png`, png, png.type));
+              void pngOf(renderSceneSvg(scene, title)).then((png) =>
+                downloadFile(`${name}.png`, png, png.type),
+              );
               close();
             }}
           >

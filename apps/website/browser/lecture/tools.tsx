@@ -1,11 +1,14 @@
 // What a figure and a challenge offer in their header: Present, and Share. An embed leads to the notebook instead.
 
-import { isEmbedded, linkTo } from './embed.ts';
-import type { Presentation } from './presentation.ts';
-import type { Shared } from './share.tsx';
-import { Share } from './share.tsx';
+import { isEmbedded, buildPageLink } from './embed.ts';
+import type { PresentationMode } from './presentation.ts';
+import type { ShareMenuProps } from './share.tsx';
+import { ShareMenu } from './share.tsx';
 
-export function Tools({ presentation, ...shared }: Shared & { presentation: Presentation }) {
+export function LectureTools({
+  presentation,
+  ...shared
+}: ShareMenuProps & { presentation: PresentationMode }) {
   const { isPresenting, isFullSize, present } = presentation;
   return (
     <div class="tools">
@@ -16,8 +19,10 @@ export function Tools({ presentation, ...shared }: Shared & { presentation: Pres
       >
         {isPresenting ? 'Exit' : 'Present'}
       </button>
-      {!isFullSize && <Share {...shared} canEmbed />}
-      {isEmbedded() && !isPresenting && <a href={linkTo(shared.hash?.() ?? '')}>Raft notebook ↗</a>}
+      {!isFullSize && <ShareMenu {...shared} canEmbed />}
+      {isEmbedded() && !isPresenting && (
+        <a href={buildPageLink(shared.hash?.() ?? '')}>Raft notebook ↗</a>
+      )}
     </div>
   );
 }

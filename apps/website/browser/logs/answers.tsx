@@ -3,19 +3,19 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { proofOf } from '../../../../chapters/06-partitions/scenarios/proofs.ts';
 import { chapter } from '../../../../chapters/06-partitions/teaching/chapter.ts';
-import type { Grid } from '../../../../lib/logs/grid.ts';
-import type { Proof, Subject } from '../../../../lib/logs/words.ts';
-import { answerAbout } from '../../../../lib/logs/words.ts';
-import { asRecorded, play } from '../run/live-run.ts';
-import { Live } from '../figure/live.tsx';
+import type { Grid } from '../../../../lib/log-puzzles/grid.ts';
+import type { Proof, AnswerSubject } from '../../../../lib/log-puzzles/answers.ts';
+import { findAnswerAbout } from '../../../../lib/log-puzzles/answers.ts';
+import { createLiveRun, playLiveRun } from '../run/live-run.ts';
+import { LiveFigure } from '../figure/live.tsx';
 import { Crown } from './table.tsx';
-import type { Solution } from './worker.ts';
+import type { LogsSolution } from './worker.ts';
 
-export function Summary({
+export function AnswerSummary({
   analysis,
   answers,
   pick,
-}: Solution & { readonly pick: (subject: Subject) => void }) {
+}: LogsSolution & { readonly pick: (subject: AnswerSubject) => void }) {
   const isImpossible = analysis.possible.answer === 'impossible';
   return (
     <ul class="log-summary">
@@ -45,8 +45,8 @@ const settlingMs = 500;
 
 function ProofRun({ grid, proof }: { readonly grid: Grid; readonly proof: Proof }) {
   const original = useMemo(() => {
-    const live = asRecorded(chapter, proofOf(grid, proof));
-    return { live, step: play(live).points[0]?.step ?? 0 };
+    const live = createLiveRun(chapter, proofOf(grid, proof));
+    return { live, step: playLiveRun(live).points[0]?.step ?? 0 };
   }, []);
   const box = useRef<HTMLDivElement>(null);
   // Of a figure that is taller than the screen, the reader needs the bottom: the logs, the caption, and Next.
@@ -59,14 +59,18 @@ function ProofRun({ grid, proof }: { readonly grid: Grid; readonly proof: Proof 
   }, []);
   return (
     <div ref={box}>
-      <Live original={original} marker={{ run: original.live.scenario.name }} />
+      <LiveFigure original={original} marker={{ run: original.live.scenario.name }} />
     </div>
   );
 }
 
 /** "Show me" plays the run that proves the answer. */
-export function Explanation({ grid, answers, picked }: Solution & { readonly picked: Subject }) {
-  const answer = answerAbout(grid, answers, picked);
+export function AnswerExplanation({
+  grid,
+  answers,
+  picked,
+}: LogsSolution & { readonly picked: AnswerSubject }) {
+  const answer = findAnswerAbout(grid, answers, picked);
   const [shown, show] = useState<Proof>();
   const { verdict, reason, proof } = answer;
   const isShown = proof !== undefined && proof === shown;

@@ -2,20 +2,20 @@
 
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Analysis } from '../../../../lib/logs/analyze.ts';
-import type { Grid } from '../../../../lib/logs/grid.ts';
-import { nameIn } from '../../../../lib/logs/grid.ts';
-import type { Terms } from '../../../../lib/logs/logs.ts';
-import { letterOf } from '../../../../lib/logs/logs.ts';
-import { limits } from '../../../../lib/logs/limits.ts';
-import type { Subject } from '../../../../lib/logs/words.ts';
+import type { LogAnalysis } from '../../../../lib/log-puzzles/analyze.ts';
+import type { Grid } from '../../../../lib/log-puzzles/grid.ts';
+import { nameIn } from '../../../../lib/log-puzzles/grid.ts';
+import type { Terms } from '../../../../lib/log-puzzles/logs.ts';
+import { nodeLetter } from '../../../../lib/log-puzzles/logs.ts';
+import { logPuzzleLimits } from '../../../../lib/log-puzzles/limits.ts';
+import type { AnswerSubject } from '../../../../lib/log-puzzles/answers.ts';
 import { LogTable } from './table.tsx';
 
 interface Props {
   readonly grid: Grid;
-  readonly analysis: Analysis | undefined;
-  readonly picked: Subject;
-  readonly pick: (subject: Subject) => void;
+  readonly analysis: LogAnalysis | undefined;
+  readonly picked: AnswerSubject;
+  readonly pick: (subject: AnswerSubject) => void;
   /** Refuses logs that exceed a limit, and tells the reader why. */
   readonly change: (grid: Grid) => void;
   readonly paste: (text: string) => void;
@@ -34,12 +34,12 @@ const tool = (label: string, isPossible: boolean, act: () => void) => (
 function nextName({ names }: Grid): string {
   const [, prefix] = /^(\D+)\d+$/.exec(names.at(-1) ?? '') ?? [];
   const all = [...names, ''].map((_, place) =>
-    prefix ? `${prefix}${place + 1}` : letterOf(place),
+    prefix ? `${prefix}${place + 1}` : nodeLetter(place),
   );
   return all.find((name) => !names.includes(name)) ?? '';
 }
 
-export function Editor({ grid, analysis, picked, pick, change, paste, children }: Props) {
+export function LogGridEditor({ grid, analysis, picked, pick, change, paste, children }: Props) {
   const { logs, names, skipped } = grid;
   // The name of a node counts as the column before its first entry.
   const { node = 0, index = skipped } = picked;
@@ -63,7 +63,7 @@ export function Editor({ grid, analysis, picked, pick, change, paste, children }
 
   const moveTo = (row: number, column: number, entries = logs[row]) => {
     if (!entries) return;
-    const nearest = Math.min(column, entries.length + 1, skipped + limits.entries);
+    const nearest = Math.min(column, entries.length + 1, skipped + logPuzzleLimits.entries);
     pick(nearest > skipped ? { node: row, index: nearest } : { node: row });
   };
   const setLog = (row: number, to: Terms) => change({ ...grid, logs: logs.with(row, to) });
@@ -102,18 +102,18 @@ export function Editor({ grid, analysis, picked, pick, change, paste, children }
         <div ref={box} onKeyDown={onKeyDown}>
           <LogTable
             {...{ grid, analysis, picked, pick }}
-            append={{ to: append, most: limits.entries }}
+            append={{ to: append, most: logPuzzleLimits.entries }}
           />
         </div>
         {children}
       </div>
       <div class="log-tools">
         {tool('Lower term', term !== undefined && term > 1, () => setTerm((term ?? 0) - 1))}
-        {tool('Raise term', term !== undefined && term < limits.term, () =>
+        {tool('Raise term', term !== undefined && term < logPuzzleLimits.term, () =>
           setTerm((term ?? 0) + 1),
         )}
         {tool('Remove entry', term !== undefined, remove)}
-        {tool('Add a node', logs.length < limits.nodes, () =>
+        {tool('Add a node', logs.length < logPuzzleLimits.nodes, () =>
           change({
             ...grid,
             logs: [...logs, log.slice(0, skipped)],

@@ -1,20 +1,20 @@
 // Links to a grid, such as `#logs=1.2.4_1.2_-&nodes=3` or `#logs=3_3.4&names=S1.S2&first=10&nodes=2`, and to a practice problem, `#problem=7`.
 
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { landOn } from '../platform/scroll-anchor.ts';
-import type { Grid } from '../../../../lib/logs/grid.ts';
-import { hasOwnNames, shownIn } from '../../../../lib/logs/grid.ts';
-import { letterOf } from '../../../../lib/logs/logs.ts';
-import { UnclearLogs } from '../../../../lib/logs/limits.ts';
-import { parseLogs } from '../../../../lib/logs/parse.ts';
-import { linkTo } from '../lecture/embed.ts';
+import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';
+import type { Grid } from '../../../../lib/log-puzzles/grid.ts';
+import { hasOwnNames, listShownLogs } from '../../../../lib/log-puzzles/grid.ts';
+import { nodeLetter } from '../../../../lib/log-puzzles/logs.ts';
+import { UnclearLogsError } from '../../../../lib/log-puzzles/limits.ts';
+import { parseLogs } from '../../../../lib/log-puzzles/parse.ts';
+import { buildPageLink } from '../lecture/embed.ts';
 
-export const damagedLink = 'This link is incomplete or damaged. Ask for the whole link.';
+export const damagedLogsLinkWarning = 'This link is incomplete or damaged. Ask for the whole link.';
 
 /** The number of nodes comes last. Without it, a link that was cut off would pass for other logs. */
-export const addressOfLogs = (grid: Grid): string =>
+export const formatLogsAddress = (grid: Grid): string =>
   [
-    `logs=${shownIn(grid)
+    `logs=${listShownLogs(grid)
       .map((log) => log.join('.') || '-')
       .join('_')}`,
     ...(hasOwnNames(grid) ? [`names=${grid.names.join('.')}`] : []),
@@ -23,22 +23,22 @@ export const addressOfLogs = (grid: Grid): string =>
   ].join('&');
 
 /** Undefined if the link is damaged. */
-export function logsIn(fields: URLSearchParams): Grid | undefined {
+export function parseLogsAddress(fields: URLSearchParams): Grid | undefined {
   const logs = (fields.get('logs') ?? '').replaceAll('.', ' ').split('_');
-  const names = fields.get('names')?.split('.') ?? logs.map((_, node) => letterOf(node));
+  const names = fields.get('names')?.split('.') ?? logs.map((_, node) => nodeLetter(node));
   if (names.length !== logs.length || logs.includes('')) return undefined;
   const rows = logs.map((log, node) => `${names[node]}: ${log}`);
   try {
     const grid = parseLogs([`index ${fields.get('first') ?? 1}`, ...rows].join('\n'));
     return String(grid.logs.length) === fields.get('nodes') ? grid : undefined;
   } catch (error) {
-    if (error instanceof UnclearLogs) return undefined;
+    if (error instanceof UnclearLogsError) return undefined;
     throw error;
   }
 }
 
 /** Whenever the page's address has this field, opens it and scrolls to `place`. */
-export function useLink(
+export function useAddressField(
   field: string,
   place: Element,
   open: (fields: URLSearchParams) => void,
@@ -48,7 +48,7 @@ export function useLink(
       const fields = new URLSearchParams(location.hash.slice(1));
       if (!fields.has(field)) return;
       open(fields);
-      requestAnimationFrame(() => landOn(place));
+      requestAnimationFrame(() => scrollToAndAnchor(place));
     };
     follow();
     addEventListener('hashchange', follow);
@@ -57,17 +57,17 @@ export function useLink(
 }
 
 /** `address` is the part after `#`. */
-export function CopyLink({ address }: { readonly address: string }) {
+export function CopyLinkButton({ address }: { readonly address: string }) {
   const [last, setLast] = useState<{ address: string; says: string }>();
   const copy = async () => {
     try {
-      history.replaceState(null, '', linkTo(address));
-      await navigator.clipboard.writeText(linkTo(address));
+      history.replaceState(null, '', buildPageLink(address));
+      await navigator.clipboard.writeText(buildPageLink(address));
       setLast({ address, says: '✓ Link copied' });
     } catch {
       setLast({
         address,
-        says: `The browser won’t let us copy. Please copy this: ${linkTo(address)}`,
+        says: `The browser won’t let us copy. Please copy this: ${buildPageLink(address)}`,
       });
     }
   };

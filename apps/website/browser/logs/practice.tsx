@@ -1,25 +1,30 @@
 // One practice problem after another. The reader answers first, and then sees the answers on the grid.
 
 import { useState } from 'preact/hooks';
-import type { PracticeProblem } from '../../../../lib/logs/practice.ts';
-import { mistakesIn } from '../../../../lib/logs/practice.ts';
-import type { Subject } from '../../../../lib/logs/words.ts';
-import { restarted } from '../../../../lib/logs/words.ts';
-import { list } from '../../../../lib/trace/words.ts';
-import { countIn } from '../run/address.ts';
-import { Explanation, Summary } from './answers.tsx';
-import { addressOfLogs, CopyLink, damagedLink, useLink } from './link.tsx';
-import { useSolution } from './solution.ts';
+import type { PracticeProblem } from '../../../../lib/log-puzzles/practice.ts';
+import { listWrongChoices } from '../../../../lib/log-puzzles/practice.ts';
+import type { AnswerSubject } from '../../../../lib/log-puzzles/answers.ts';
+import { restartAssumption } from '../../../../lib/log-puzzles/answers.ts';
+import { list } from '../../../../lib/trace/format-values.ts';
+import { parseCountField } from '../run/address.ts';
+import { AnswerExplanation, AnswerSummary } from './answers.tsx';
+import {
+  formatLogsAddress,
+  CopyLinkButton,
+  damagedLogsLinkWarning,
+  useAddressField,
+} from './link.tsx';
+import { useLogsSolution } from './solution.ts';
 import { LogTable } from './table.tsx';
-import type { Solution } from './worker.ts';
+import type { LogsSolution } from './worker.ts';
 
-function Attempt({ problem, ...solution }: Solution & { readonly problem: PracticeProblem }) {
+function Attempt({ problem, ...solution }: LogsSolution & { readonly problem: PracticeProblem }) {
   const { question, choices, isMultiple } = problem;
   const { grid, analysis } = solution;
   const [chosen, setChosen] = useState<number[]>([]);
   const [wantsCheck, setWantsCheck] = useState(false);
-  const [picked, pick] = useState<Subject>({});
-  const mistakes = wantsCheck && chosen.length > 0 ? mistakesIn(problem, chosen) : undefined;
+  const [picked, pick] = useState<AnswerSubject>({});
+  const mistakes = wantsCheck && chosen.length > 0 ? listWrongChoices(problem, chosen) : undefined;
   const choose = (at: number) => {
     const others = isMultiple ? chosen.filter((each) => each !== at) : [];
     setChosen(chosen.includes(at) ? others : [...others, at]);
@@ -27,15 +32,18 @@ function Attempt({ problem, ...solution }: Solution & { readonly problem: Practi
   };
   const check = () => {
     setWantsCheck(true);
-    pick((mistakesIn(problem, chosen)[0] ?? choices.find(({ isRight }) => isRight))?.subject ?? {});
+    pick(
+      (listWrongChoices(problem, chosen)[0] ?? choices.find(({ isRight }) => isRight))?.subject ??
+        {},
+    );
   };
   const rightOnes = list(choices.filter(({ isRight }) => isRight).map(({ label }) => label));
   return (
     <>
-      <p class="log-note">Each box is an entry, and shows its term. {restarted}</p>
+      <p class="log-note">Each box is an entry, and shows its term. {restartAssumption}</p>
       <div class="log-board">
         <LogTable grid={grid} {...(mistakes && { analysis, picked, pick })} />
-        {mistakes && <Summary {...solution} pick={pick} />}
+        {mistakes && <AnswerSummary {...solution} pick={pick} />}
       </div>
       <fieldset>
         <legend>{question}</legend>
@@ -67,10 +75,10 @@ function Attempt({ problem, ...solution }: Solution & { readonly problem: Practi
       </div>
       {mistakes && (
         <>
-          <Explanation {...solution} picked={picked} />
+          <AnswerExplanation {...solution} picked={picked} />
           <p class="log-note">
             Pick a node or an entry to see why, or{' '}
-            <a href={`#${addressOfLogs(grid)}`} onClick={forgetLink}>
+            <a href={`#${formatLogsAddress(grid)}`} onClick={forgetLink}>
               edit these logs in the grid
             </a>
             .
@@ -84,12 +92,12 @@ function Attempt({ problem, ...solution }: Solution & { readonly problem: Practi
 /** A link to the address that the page already has would do nothing. */
 const forgetLink = () => history.replaceState(null, '', '#');
 
-export function Practice({ place }: { readonly place: Element }) {
+export function PracticePanel({ place }: { readonly place: Element }) {
   const [seed, setSeed] = useState<number | undefined>(
     () => 1 + Math.floor(Math.random() * 99_999),
   );
-  useLink('problem', place, (fields) => setSeed(countIn(fields.get('problem'))));
-  const { solution, isWorking } = useSolution({ seed: seed ?? 1 });
+  useAddressField('problem', place, (fields) => setSeed(parseCountField(fields.get('problem'))));
+  const { solution, isWorking } = useLogsSolution({ seed: seed ?? 1 });
   const problem = isWorking || seed === undefined ? undefined : solution?.problem;
   const next = () => {
     setSeed((seed ?? 0) + 1);
@@ -106,13 +114,13 @@ export function Practice({ place }: { readonly place: Element }) {
       {solution && problem ? (
         <Attempt key={seed} {...solution} problem={problem} />
       ) : (
-        <p class="log-waiting">{seed === undefined ? damagedLink : waiting}</p>
+        <p class="log-waiting">{seed === undefined ? damagedLogsLinkWarning : waiting}</p>
       )}
       <div class="log-tools">
         <button type="button" onClick={next}>
           Next problem
         </button>
-        {problem && <CopyLink address={`problem=${problem.seed}`} />}
+        {problem && <CopyLinkButton address={`problem=${problem.seed}`} />}
       </div>
     </section>
   );

@@ -1,19 +1,19 @@
 // Logs as a table, with a row for each node and a column for each index, and with the answers drawn on it.
 
-import type { Analysis } from '../../../../lib/logs/analyze.ts';
-import type { Grid } from '../../../../lib/logs/grid.ts';
-import { indexesIn, nameIn } from '../../../../lib/logs/grid.ts';
-import { markAt } from '../../../../lib/logs/marks.ts';
-import type { Subject } from '../../../../lib/logs/words.ts';
-import { termColor } from '../../../../lib/story/picture/colors.ts';
+import type { LogAnalysis } from '../../../../lib/log-puzzles/analyze.ts';
+import type { Grid } from '../../../../lib/log-puzzles/grid.ts';
+import { listGridIndexes, nameIn } from '../../../../lib/log-puzzles/grid.ts';
+import { findEntryMark } from '../../../../lib/log-puzzles/marks.ts';
+import type { AnswerSubject } from '../../../../lib/log-puzzles/answers.ts';
+import { termColor } from '../../../../lib/presentation/picture/colors.ts';
 
 interface Props {
   readonly grid: Grid;
   /** Without it, nothing is marked. */
-  readonly analysis?: Analysis | undefined;
-  readonly picked?: Subject;
+  readonly analysis?: LogAnalysis | undefined;
+  readonly picked?: AnswerSubject;
   /** Makes a button of each name and each entry. */
-  readonly pick?: ((subject: Subject) => void) | undefined;
+  readonly pick?: ((subject: AnswerSubject) => void) | undefined;
   /** Adds a button after each log that has fewer than `most` entries in view. The reader then moves among the buttons with the arrow keys. */
   readonly append?: { readonly to: (node: number) => void; readonly most: number };
 }
@@ -25,11 +25,11 @@ export const Crown = () => (
 );
 
 export function LogTable({ grid, analysis, picked = {}, pick, append }: Props) {
-  const indexes = indexesIn(grid);
+  const indexes = listGridIndexes(grid);
   const longest = Math.max(...grid.logs.map(({ length }) => length));
   if (append && longest === indexes.at(-1) && indexes.length < append.most)
     indexes.push(longest + 1);
-  const button = (subject: Subject, label: string, press = () => {}) => {
+  const button = (subject: AnswerSubject, label: string, press = () => {}) => {
     const isPicked = subject.node === picked.node && subject.index === picked.index;
     const isFirst = picked.node === undefined && subject.node === 0 && subject.index === undefined;
     return {
@@ -70,7 +70,7 @@ export function LogTable({ grid, analysis, picked = {}, pick, append }: Props) {
         </button>
       );
     if (term === undefined) return null;
-    const mark = analysis && markAt(analysis, node, index);
+    const mark = analysis && findEntryMark(analysis, node, index);
     const label = `${name}, index ${index}: term ${term}${mark ? `, ${mark}` : ''}`;
     return (
       <button

@@ -1,31 +1,31 @@
 // Analyzes logs and makes practice problems away from the page, because either may search for seconds.
 
-import type { Analysis } from '../../../../lib/logs/analyze.ts';
-import { analyze } from '../../../../lib/logs/analyze.ts';
-import type { Grid } from '../../../../lib/logs/grid.ts';
-import { gridOf } from '../../../../lib/logs/grid.ts';
-import type { PracticeProblem } from '../../../../lib/logs/practice.ts';
-import { problemFrom } from '../../../../lib/logs/practice.ts';
-import type { Answers } from '../../../../lib/logs/words.ts';
-import { answersOf } from '../../../../lib/logs/words.ts';
+import type { LogAnalysis } from '../../../../lib/log-puzzles/analyze.ts';
+import { analyzeLogPuzzle } from '../../../../lib/log-puzzles/analyze.ts';
+import type { Grid } from '../../../../lib/log-puzzles/grid.ts';
+import { buildLogGrid } from '../../../../lib/log-puzzles/grid.ts';
+import type { PracticeProblem } from '../../../../lib/log-puzzles/practice.ts';
+import { generatePracticeProblem } from '../../../../lib/log-puzzles/practice.ts';
+import type { PuzzleAnswers } from '../../../../lib/log-puzzles/answers.ts';
+import { buildPuzzleAnswers } from '../../../../lib/log-puzzles/answers.ts';
 
 export type LogsRequest = { readonly grid: Grid } | { readonly seed: number };
 
-export interface Solution {
+export interface LogsSolution {
   readonly grid: Grid;
-  readonly analysis: Analysis;
-  readonly answers: Answers;
+  readonly analysis: LogAnalysis;
+  readonly answers: PuzzleAnswers;
   readonly problem?: PracticeProblem;
 }
 
-function solve(question: LogsRequest): Solution {
+function solve(question: LogsRequest): LogsSolution {
   if ('seed' in question) {
-    const problem = problemFrom(question.seed);
-    return { ...solve({ grid: gridOf(problem.logs) }), problem };
+    const problem = generatePracticeProblem(question.seed);
+    return { ...solve({ grid: buildLogGrid(problem.logs) }), problem };
   }
   const { grid } = question;
-  const analysis = analyze(grid.logs);
-  return { grid, analysis, answers: answersOf(grid, analysis) };
+  const analysis = analyzeLogPuzzle(grid.logs);
+  return { grid, analysis, answers: buildPuzzleAnswers(grid, analysis) };
 }
 
 onmessage = ({ data }: MessageEvent<LogsRequest>) => postMessage(solve(data));

@@ -1,13 +1,13 @@
 // Shows what else the nodes remember: the fields that a run is about, such as votedFor.
 
 import { diskOf } from '../../../../lib/node/disk.ts';
-import { leaderIn, prologueOf } from '../../../../lib/trace/trace.ts';
-import type { States } from '../../../../lib/trace/trace.ts';
-import { sayValue } from '../../../../lib/trace/words.ts';
-import type { Played } from '../run/live-run.ts';
-import { statesOf } from '../../../../lib/trace/trace.ts';
-import type { Moment } from '../../../../lib/story/moment/moment.ts';
-import { votersIn } from '../../../../lib/story/picture/groups.ts';
+import { findNewestLeader, countPrologueSteps } from '../../../../lib/trace/trace.ts';
+import type { StatesByNode } from '../../../../lib/trace/trace.ts';
+import { formatValue } from '../../../../lib/trace/format-values.ts';
+import type { PlayedRun } from '../run/live-run.ts';
+import { computeStatesByStep } from '../../../../lib/trace/trace.ts';
+import type { Moment } from '../../../../lib/presentation/moment/moment.ts';
+import { findLeadingConfiguration } from '../../../../lib/presentation/picture/groups.ts';
 
 /** The pictures of the cluster and of the logs already show these. */
 const shownElsewhere = ['role', 'currentTerm', 'log', 'commitIndex', 'peers'];
@@ -20,17 +20,23 @@ const mostFields = 4;
 const longestValue = 24;
 
 /** Values that a reader may skip. */
-const nothing = new Set(['–', ...[null, [], {}].map((value) => sayValue(value))]);
+const nothing = new Set(['–', ...[null, [], {}].map((value) => formatValue(value))]);
 
-export function Fields({ played, moment }: { readonly played: Played; readonly moment: Moment }) {
+export function NodeFieldsTable({
+  played,
+  moment,
+}: {
+  readonly played: PlayedRun;
+  readonly moment: Moment;
+}) {
   const fields = fieldsOf(played);
   if (fields.length === 0) return null;
   const { nodes, down } = moment.world;
-  const recorded = statesOf(played.trace);
+  const recorded = computeStatesByStep(played.trace);
   const states = recorded[moment.step] ?? {};
   const before = recorded[moment.step - 1] ?? states;
-  const voters = votersIn(moment.world).flat();
-  const leader = leaderIn(states, down);
+  const voters = findLeadingConfiguration(moment.world).flat();
+  const leader = findNewestLeader(states, down);
   return (
     <table class="fields">
       <thead>
@@ -75,7 +81,7 @@ const isProgress = (field: string) => field === 'nextIndex' || field === 'matchI
 
 /** A field of a node. What the leader knows about each node stands with that node, as in the pictures of the lessons. */
 function sayField(
-  states: States,
+  states: StatesByNode,
   node: string,
   field: string,
   down: ReadonlySet<string> = new Set(),
@@ -85,25 +91,25 @@ function sayField(
     // Of a node that is down, only its disk is left.
     const left: object = down.has(node) ? diskOf(state).synced : state;
     // A pair such as `x 1` stays on one line.
-    const says = Object.hasOwn(left, field) ? sayValue(Reflect.get(left, field)) : '–';
+    const says = Object.hasOwn(left, field) ? formatValue(Reflect.get(left, field)) : '–';
     return says.replace(/(?<=\{.*)(?<!,) /g, '\u00a0');
   }
-  return String(leaderIn(states, down)?.[field]?.[node] ?? '–');
+  return String(findNewestLeader(states, down)?.[field]?.[node] ?? '–');
 }
 
-const known = new WeakMap<Played, string[]>();
+const known = new WeakMap<PlayedRun, string[]>();
 
-function fieldsOf(played: Played): string[] {
+function fieldsOf(played: PlayedRun): string[] {
   const found = known.get(played) ?? findFields(played);
   known.set(played, found);
   return found;
 }
 
 /** The fields that show how the run ends, and then the others that change once it gets interesting, in the order of the pages. */
-function findFields({ trace, node }: Played): string[] {
-  const states = statesOf(trace);
+function findFields({ trace, node }: PlayedRun): string[] {
+  const states = computeStatesByStep(trace);
   const { outcome, log } = trace.header;
-  const shown = trace.steps.slice(prologueOf(trace));
+  const shown = trace.steps.slice(countPrologueSteps(trace));
   const changed = new Set(shown.flatMap((step) => Object.keys(step.changed ?? {})));
   const isShort = (field: string) =>
     states.every((all) =>

@@ -27,7 +27,7 @@ const pages: Readonly<Record<string, number>> = {
 };
 
 /** Each part of a reference, with its address. */
-export function placesIn(paper: string): { readonly says: string; readonly href: string }[] {
+export function parsePaperLinks(paper: string): { readonly says: string; readonly href: string }[] {
   let book = raftPaper;
   let page = 1;
   return paper.split(', ').map((says) => {
@@ -41,10 +41,10 @@ export function placesIn(paper: string): { readonly says: string; readonly href:
   });
 }
 
-export function Paper({ paper }: { readonly paper: string }) {
+export function PaperLinks({ paper }: { readonly paper: string }) {
   return (
     <>
-      {placesIn(paper).map(({ says, href }, index) => (
+      {parsePaperLinks(paper).map(({ says, href }, index) => (
         <>
           {index > 0 && ', '}
           <a href={href}>{says}</a>

@@ -3,14 +3,14 @@
 import type { Part, RuleNode } from '../../../../lib/rules/node.ts';
 import { partName, partsOf } from '../../../../lib/rules/node.ts';
 
-export const samePart = (one: Part, other: Part): boolean => partName(one) === partName(other);
+export const isSamePart = (one: Part, other: Part): boolean => partName(one) === partName(other);
 
-export const toggled = (parts: readonly Part[], part: Part): readonly Part[] =>
-  parts.some((each) => samePart(each, part))
-    ? parts.filter((each) => !samePart(each, part))
+export const togglePart = (parts: readonly Part[], part: Part): readonly Part[] =>
+  parts.some((each) => isSamePart(each, part))
+    ? parts.filter((each) => !isSamePart(each, part))
     : [...parts, part];
 
-export const sayPart = ({ rule, condition, asBefore }: Part): string =>
+export const formatRulePart = ({ rule, condition, asBefore }: Part): string =>
   condition ? `“${condition}” in ${rule}` : asBefore ? `what is new in ${rule}` : rule;
 
 interface Props {
@@ -20,7 +20,7 @@ interface Props {
 }
 
 export function PartPicker({ node, without, toggle }: Props) {
-  const parts = partsOf(node).filter((part) => !without.some((each) => samePart(each, part)));
+  const parts = partsOf(node).filter((part) => !without.some((each) => isSamePart(each, part)));
   return (
     <div class="parts">
       <select
@@ -43,7 +43,7 @@ export function PartPicker({ node, without, toggle }: Props) {
           title="Switch it on again"
           onClick={() => toggle(part)}
         >
-          Without {sayPart(part)} ✕
+          Without {formatRulePart(part)} ✕
         </button>
       ))}
     </div>

@@ -1,16 +1,16 @@
 // Shows for each property of the chapter whether it still holds, and the two facts that contradict each other if not.
 
 import type { Violation } from '../../../../lib/checks/property.ts';
-import type { Played } from '../run/live-run.ts';
+import type { PlayedRun } from '../run/live-run.ts';
 
 interface Props {
   readonly names: readonly string[];
-  readonly played: Played;
+  readonly played: PlayedRun;
   readonly step: number;
   readonly go: (step: number) => void;
 }
 
-export function Properties({ names, played, step, go }: Props) {
+export function PropertiesPanel({ names, played, step, go }: Props) {
   const broken = [...played.violations.values()].filter(({ later }) => later.step <= step);
   const others = broken.map(({ property }) => property).filter((name) => !names.includes(name));
   const all = [...names, ...others];
@@ -37,14 +37,14 @@ export function Properties({ names, played, step, go }: Props) {
           // The story says it in the step where it happens.
           .filter(({ later }) => later.step < step)
           .map((violation) => (
-            <Contradiction key={violation.property} violation={violation} go={go} />
+            <ViolationNote key={violation.property} violation={violation} go={go} />
           ))}
       </div>
     </section>
   );
 }
 
-export function Contradiction({
+export function ViolationNote({
   violation,
   go,
 }: {

@@ -1,6 +1,6 @@
 // Asks the reader what will happen next, and says whether the answer was right.
 
-import { inShownOrder } from '../../../../lib/cluster/questions.ts';
+import { sortChoicesForDisplay } from '../../../../lib/cluster/questions.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
 
 /** Whether a click on a node in the picture answers a question with these choices. */
@@ -25,7 +25,7 @@ export function QuestionPanel({ note, asks, choices, nodes, answer }: Props) {
         {isAboutNodes(choices, nodes) && <span class="quiet">Click a node, or choose below.</span>}
       </p>
       <p class="choices" role="group" aria-label="Your answer">
-        {inShownOrder(choices).map((choice) => (
+        {sortChoicesForDisplay(choices).map((choice) => (
           <button type="button" key={choice} onClick={() => answer(choice)}>
             {choice}
           </button>
@@ -38,25 +38,25 @@ export function QuestionPanel({ note, asks, choices, nodes, answer }: Props) {
 const notQuite = '✗ Not quite.';
 const theAnswer = 'The answer:';
 
-export const verdicts = {
+export const feedbackLabels = {
   right: '✓ Right:',
   wrong: `${notQuite} ${theAnswer}`,
   revealed: theAnswer,
 };
 
-export type Answered = keyof typeof verdicts;
+export type AnswerOutcome = keyof typeof feedbackLabels;
 
 interface FeedbackProps {
-  readonly answered: Answered;
+  readonly answered: AnswerOutcome;
   readonly answer: string;
   /** Why the reader's own choice is wrong. */
   readonly reason?: string | undefined;
 }
 
 /** The question has already said what happens in the step, so the answer follows the verdict at once. */
-export const Feedback = ({ answered, answer, reason }: FeedbackProps) => (
+export const AnswerFeedback = ({ answered, answer, reason }: FeedbackProps) => (
   <>
-    <b class={answered}>{reason ? notQuite : verdicts[answered]}</b>{' '}
+    <b class={answered}>{reason ? notQuite : feedbackLabels[answered]}</b>{' '}
     {reason && (
       <>
         {reason} <b>{theAnswer}</b>{' '}

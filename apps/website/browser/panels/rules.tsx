@@ -3,15 +3,15 @@
 import type { Part } from '../../../../lib/rules/node.ts';
 import type { RuleInfo } from '../../../../lib/rules/rule.ts';
 import type { RuleDescription } from '../../../../lib/trace/describe.ts';
-import { describeStep, sayChange } from '../../../../lib/trace/describe.ts';
-import { prologueOf, statesOf } from '../../../../lib/trace/trace.ts';
-import type { Played } from '../run/live-run.ts';
-import type { Moment } from '../../../../lib/story/moment/moment.ts';
-import { Paper } from './paper.tsx';
-import { samePart } from './part-picker.tsx';
+import { describeStep, formatFieldChange } from '../../../../lib/trace/describe.ts';
+import { countPrologueSteps, computeStatesByStep } from '../../../../lib/trace/trace.ts';
+import type { PlayedRun } from '../run/live-run.ts';
+import type { Moment } from '../../../../lib/presentation/moment/moment.ts';
+import { PaperLinks } from './paper.tsx';
+import { isSamePart } from './part-picker.tsx';
 
 interface Props {
-  readonly played: Played;
+  readonly played: PlayedRun;
   /** The rules of the chapter, with those that are switched off. */
   readonly rules: readonly RuleInfo[];
   readonly moment: Moment;
@@ -24,12 +24,14 @@ interface Props {
   readonly askWhy: () => void;
 }
 
-export function Rules(props: Props) {
+export function RulesPanel(props: Props) {
   const { played, rules, moment, without, toggle, protocol, saysWhy, askWhy } = props;
-  const before = statesOf(played.trace)[moment.step - 1] ?? {};
+  const before = computeStatesByStep(played.trace)[moment.step - 1] ?? {};
   // Where a run gets interesting, nobody asks what happened just before.
   const record =
-    moment.step === prologueOf(played.trace) ? undefined : played.trace.steps[moment.step - 1];
+    moment.step === countPrologueSteps(played.trace)
+      ? undefined
+      : played.trace.steps[moment.step - 1];
   const step = record && describeStep(record, before[record.node ?? ''], played.node);
   const described = step?.rules ?? [];
   const shown = described.filter(({ outcome }) => outcome === 'fired' || outcome === 'refused');
@@ -37,7 +39,7 @@ export function Rules(props: Props) {
   const isVisible = ({ name }: RuleInfo) =>
     shown.some((each) => each.name === name) || without.some(({ rule }) => rule === name);
   const others = rules.filter((rule) => !isVisible(rule));
-  const isOff = (part: Part) => without.some((each) => samePart(each, part));
+  const isOff = (part: Part) => without.some((each) => isSamePart(each, part));
   const row = (rule: RuleInfo, isShown: boolean) => (
     <Rule
       key={rule.name}
@@ -68,7 +70,7 @@ export function Rules(props: Props) {
         </p>
       )}
       {step?.other.changes.map((change) => (
-        <p key={change.field}>{sayChange(change)}</p>
+        <p key={change.field}>{formatFieldChange(change)}</p>
       ))}
       {rules.filter(isVisible).map((rule) =>
         row(
@@ -99,7 +101,10 @@ function Rule({ rule, description, isShown, saysWhy, isOff, toggle, href }: Rule
   const { name, paper, says, conditions } = rule;
   const fired = description?.outcome === 'fired';
   const isPartlyOff = conditions.some((each) => isOff({ rule: name, condition: each.name }));
-  const work = [...(description?.changes.map(sayChange) ?? []), ...(description?.effects ?? [])];
+  const work = [
+    ...(description?.changes.map(formatFieldChange) ?? []),
+    ...(description?.effects ?? []),
+  ];
   return (
     <div class={`rule ${fired ? 'fired' : ''} ${isOff({ rule: name }) ? 'off' : ''}`}>
       {toggle && (
@@ -137,7 +142,7 @@ function Rule({ rule, description, isShown, saysWhy, isOff, toggle, href }: Rule
           );
         })}
         <p class="quiet">
-          {says} <Paper paper={paper} /> · <a href={href}>Code</a>
+          {says} <PaperLinks paper={paper} /> · <a href={href}>Code</a>
         </p>
       </details>
     </div>

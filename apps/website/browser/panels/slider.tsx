@@ -19,7 +19,7 @@ interface Props {
   readonly onGrab?: () => void;
 }
 
-export function Slider({ step, first, last, marks, go, onGrab }: Props) {
+export function StepSlider({ step, first, last, marks, go, onGrab }: Props) {
   const shareOf = (at: number) => (at - first) / Math.max(1, last - first);
   /** A few marks make room for each other. Many would only drift away from their steps. */
   const leftOf = (place: number) => {

@@ -2,7 +2,7 @@
 
 const speeds = [0.5, 1, 2, 5, 20] as const;
 
-export const Speed = (props: {
+export const SpeedSelect = (props: {
   readonly speed: number;
   readonly setSpeed: (speed: number) => void;
 }) => (

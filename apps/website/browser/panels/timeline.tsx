@@ -1,8 +1,8 @@
 // Shows a whole run at a glance: a line for each node, every message, who led when, and a handle to go anywhere.
 
-import { termColor } from '../../../../lib/story/picture/colors.ts';
-import { inFlightOf, prologueOf } from '../../../../lib/trace/trace.ts';
-import type { Played } from '../run/live-run.ts';
+import { termColor } from '../../../../lib/presentation/picture/colors.ts';
+import { computeInFlightByStep, countPrologueSteps } from '../../../../lib/trace/trace.ts';
+import type { PlayedRun } from '../run/live-run.ts';
 
 const width = 1000;
 const rowHeight = 20;
@@ -10,7 +10,7 @@ const rowHeight = 20;
 const cutsAt = 7;
 
 interface Props {
-  readonly played: Played;
+  readonly played: PlayedRun;
   readonly step: number;
   readonly go: (step: number) => void;
 }
@@ -21,7 +21,7 @@ export function Timeline({ played, step, go }: Props) {
   const { nodes } = trace.header;
   const last = trace.steps.length;
   // What only leads up to the point of the run takes no room, unless the reader goes back to it.
-  const prologue = prologueOf(trace);
+  const prologue = countPrologueSteps(trace);
   const first = step < prologue ? 0 : prologue;
   // Reaches one step further, to show where the last step led.
   const x = (at: number) => (width * (at - first)) / (last + 1 - first);
@@ -117,8 +117,8 @@ export function Timeline({ played, step, go }: Props) {
 }
 
 /** The messages that arrived or were lost after a step. */
-function flightsOf({ trace }: Played, first: number) {
-  const inFlight = inFlightOf(trace);
+function flightsOf({ trace }: PlayedRun, first: number) {
+  const inFlight = computeInFlightByStep(trace);
   return trace.steps.slice(first).flatMap(({ step: at, act, message }) => {
     if (act.type !== 'deliver' && act.type !== 'drop') return [];
     const found = inFlight[at - 1]?.find(({ id }) => id === message);

@@ -6,7 +6,7 @@ import type { Part } from '../../../../lib/rules/node.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import { PartPicker } from './part-picker.tsx';
 import type { SearchUpdate } from '../run/violation-search.ts';
-import { search } from '../run/violation-search.ts';
+import { startViolationSearch } from '../run/violation-search.ts';
 import { isFromDisk } from '../platform/from-disk.tsx';
 
 interface Props {
@@ -29,7 +29,7 @@ export function WhatIf({ chapter, without, toggle, show }: Props) {
   useEffect(() => reset, [rules]);
   const start = () => {
     setAnswer({ states: 0 });
-    stop.current = search({ chapter: chapter.name, without }, setAnswer);
+    stop.current = startViolationSearch({ chapter: chapter.name, without }, setAnswer);
   };
   return (
     <section class="what-if" aria-label="What if?">

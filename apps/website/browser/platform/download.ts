@@ -1,6 +1,6 @@
 // Lets the reader save a file.
 
-export function download(name: string, content: string | Blob, type = 'text/plain'): void {
+export function downloadFile(name: string, content: string | Blob, type = 'text/plain'): void {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(new Blob([content], { type }));
   link.download = name;

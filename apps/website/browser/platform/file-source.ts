@@ -1,9 +1,9 @@
 // Reads the lines of a file that a reader has given us, gzipped or not.
 
-import type { Source } from '../../../../lib/lines.ts';
+import type { LineSource } from '../../../../lib/lines.ts';
 import { isGzipped, readLineBatches } from '../../../../lib/lines.ts';
 
-export async function sourceOf(file: File): Promise<Source> {
+export async function openFileAsSource(file: File): Promise<LineSource> {
   const start = new Uint8Array(await file.slice(0, 2).arrayBuffer());
   const bytes = () =>
     isGzipped(start) ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream();

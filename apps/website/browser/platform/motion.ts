@@ -4,7 +4,7 @@ export const prefersReducedMotion = (): boolean =>
   matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 /** Calls `advance` with the time since the last frame, until the function that is returned is called. */
-export function eachFrame(advance: (seconds: number) => void): () => void {
+export function onEachFrame(advance: (seconds: number) => void): () => void {
   let last = performance.now();
   let request = requestAnimationFrame(function draw(now) {
     // A tab in the background gets no frames, and does not catch up afterward.

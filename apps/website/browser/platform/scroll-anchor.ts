@@ -4,7 +4,7 @@
 const landing = 'land';
 
 /** Scrolls to the place that a link names. It stays there until the reader scrolls or clicks. */
-export function landOn(place: Element, block: ScrollLogicalPosition = 'start'): void {
+export function scrollToAndAnchor(place: Element, block: ScrollLogicalPosition = 'start'): void {
   place.scrollIntoView({ block });
   place.dispatchEvent(new Event(landing, { bubbles: true }));
 }
@@ -17,7 +17,7 @@ const firstInSight = (main: Element): Element =>
     (each) => each.getBoundingClientRect().bottom > innerHeight / 8,
   ) ?? main;
 
-export function anchorScrolling(main: Element): void {
+export function installScrollAnchoring(main: Element): void {
   if (getComputedStyle(main).overflowAnchor === 'auto') return;
   let anchor = main;
   let onScreenPx = topOf(main);

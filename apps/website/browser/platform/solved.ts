@@ -1,11 +1,12 @@
 // Remembers in the browser which chapters a student has solved.
 
-import { store, stored } from './storage.ts';
+import { writeStorage, readStorage } from './storage.ts';
 
 const place = 'solved';
 
-export const solved = (): readonly string[] => (stored(place) ?? '').split(' ').filter(Boolean);
+export const readSolvedChapters = (): readonly string[] =>
+  (readStorage(place) ?? '').split(' ').filter(Boolean);
 
-export function setSolved(chapter: string): void {
-  store(place, [...new Set([...solved(), chapter])].join(' '));
+export function markChapterSolved(chapter: string): void {
+  writeStorage(place, [...new Set([...readSolvedChapters(), chapter])].join(' '));
 }

@@ -1,9 +1,9 @@
 // Everything that the notebook keeps in a browser goes through here. In a frame on another site, or if the reader blocks
 // cookies, even looking at the storage throws.
 
-import { inSite } from './in-site.ts';
+import { siteUrl } from './site-url.ts';
 
-export function stored(key: string): string | undefined {
+export function readStorage(key: string): string | undefined {
   try {
     return localStorage.getItem(key) ?? undefined;
   } catch {
@@ -12,7 +12,7 @@ export function stored(key: string): string | undefined {
 }
 
 /** False if the browser refuses, or has no room left. */
-export function store(key: string, text: string): boolean {
+export function writeStorage(key: string, text: string): boolean {
   try {
     localStorage.setItem(key, text);
     return true;
@@ -22,7 +22,7 @@ export function store(key: string, text: string): boolean {
 }
 
 /** False if the browser refuses. */
-export function forget(key: string): boolean {
+export function removeFromStorage(key: string): boolean {
   try {
     localStorage.removeItem(key);
     return true;
@@ -32,13 +32,13 @@ export function forget(key: string): boolean {
 }
 
 /** Tells what another page has stored under a key: one in another tab, or one that was open before the reader went back. */
-export function onStored(key: string, tell: (text: string | undefined) => void): void {
+export function onStorageChange(key: string, tell: (text: string | undefined) => void): void {
   let left: string | undefined;
-  window.addEventListener('storage', (event) => event.key === key && tell(stored(key)));
-  window.addEventListener('pagehide', () => (left = stored(key)));
+  window.addEventListener('storage', (event) => event.key === key && tell(readStorage(key)));
+  window.addEventListener('pagehide', () => (left = readStorage(key)));
   window.addEventListener(
     'pageshow',
-    ({ persisted }) => persisted && stored(key) !== left && tell(stored(key)),
+    ({ persisted }) => persisted && readStorage(key) !== left && tell(readStorage(key)),
   );
 }
 
@@ -55,7 +55,7 @@ export async function isWebsiteStored(): Promise<boolean | undefined> {
 
 /** Another website on the same host may have a worker for a folder above ours. */
 async function workerOf(): Promise<ServiceWorkerRegistration | undefined> {
-  const { href } = new URL(inSite('./'), location.href);
+  const { href } = new URL(siteUrl('./'), location.href);
   const found = await navigator.serviceWorker.getRegistration(href);
   return found?.scope === href ? found : undefined;
 }
@@ -65,14 +65,14 @@ export async function storeWebsite(): Promise<boolean> {
   // Another tab may have stored it meanwhile.
   const isStored = (await isWebsiteStored()) || (await installWorker());
   // An earlier worker with an empty cache would pass for a copy.
-  if (!isStored) await forgetWebsite().catch(() => undefined);
+  if (!isStored) await removeStoredWebsite().catch(() => undefined);
   return isStored;
 }
 
 /** The worker stores all files while it is being installed. */
 async function installWorker(): Promise<boolean> {
   // A removed worker lives on while its pages are open. Given the same address, the browser would revive it, and install nothing.
-  const registering = navigator.serviceWorker.register(inSite(`offline.js?${Date.now()}`));
+  const registering = navigator.serviceWorker.register(siteUrl(`offline.js?${Date.now()}`));
   const { installing } = (await registering.catch(() => undefined)) ?? {};
   if (!installing) return false;
   return new Promise((resolve) =>
@@ -83,7 +83,7 @@ async function installWorker(): Promise<boolean> {
   );
 }
 
-export async function forgetWebsite(): Promise<void> {
+export async function removeStoredWebsite(): Promise<void> {
   await (await workerOf())?.unregister();
   await caches.delete(cacheName);
 }

@@ -3,7 +3,7 @@
 
 import type { Step } from '../../../../lib/cluster/step.ts';
 import type { NodeId, NodeState } from '../../../../lib/node/contract.ts';
-import type { Exchange } from '../../../../lib/story/moment/clients.ts';
+import type { Exchange } from '../../../../lib/presentation/moment/clients.ts';
 
 /** The pause between an answer and the next write, in which a reader can see "done". */
 const pauseMs = 100;

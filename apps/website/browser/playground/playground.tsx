@@ -3,22 +3,24 @@
 import { useMemo, useState } from 'preact/hooks';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { chapter as persistence } from '../../../../chapters/08-persistence/teaching/chapter.ts';
-import { chapterNumber } from '../../../../lib/chapter/files.ts';
-import { sizes } from '../run/fresh-cluster.ts';
+import { parseChapterNumber } from '../../../../lib/chapter/files.ts';
+import { freshClusterSizes } from '../run/fresh-cluster.ts';
 import { SimulationView } from './simulation-view.tsx';
-import { PartPicker, toggled } from '../panels/part-picker.tsx';
-import type { Options } from './address.ts';
-import { addressOf, open, setupOf } from './address.ts';
-import { Rewind } from './rewind.tsx';
+import { PartPicker, togglePart } from '../panels/part-picker.tsx';
+import type { PlaygroundOptions } from './address.ts';
+import { formatPlaygroundAddress, openPlaygroundLink, buildSimulationSetup } from './address.ts';
+import { RewindControls } from './rewind.tsx';
 
-const usual: Options = { chapter: persistence, size: 5, without: [] };
+const usual: PlaygroundOptions = { chapter: persistence, size: 5, without: [] };
 
 export function Playground() {
-  const [{ shared, warning }, setOpened] = useState(() => open(location.hash.slice(1)));
+  const [{ shared, warning }, setOpened] = useState(() =>
+    openPlaygroundLink(location.hash.slice(1)),
+  );
   const [options, setOptions] = useState(shared?.options ?? usual);
   const { chapter, size, without } = options;
-  const setup = useMemo(() => setupOf(options), [options]);
-  const choose = (changed: Partial<Options>) => {
+  const setup = useMemo(() => buildSimulationSetup(options), [options]);
+  const choose = (changed: Partial<PlaygroundOptions>) => {
     setOpened({});
     setOptions({ ...options, ...changed });
   };
@@ -39,7 +41,7 @@ export function Playground() {
         >
           {chapters.map((each) => (
             <option key={each.name} value={each.name}>
-              Chapter {chapterNumber(each.name)}: {each.title}
+              Chapter {parseChapterNumber(each.name)}: {each.title}
             </option>
           ))}
         </select>
@@ -48,7 +50,7 @@ export function Playground() {
           value={size}
           onChange={({ currentTarget }) => choose({ size: Number(currentTarget.value) })}
         >
-          {sizes.map((each) => (
+          {freshClusterSizes.map((each) => (
             <option key={each} value={each}>
               {each} nodes
             </option>
@@ -57,14 +59,17 @@ export function Playground() {
         <PartPicker
           node={chapter.node}
           without={without}
-          toggle={(part) => choose({ without: toggled(without, part) })}
+          toggle={(part) => choose({ without: togglePart(without, part) })}
         />
       </div>
       <SimulationView
         {...setup}
         shared={shared?.simulation}
         controls={(player) => (
-          <Rewind {...player} hash={() => addressOf(options, player.simulation)} />
+          <RewindControls
+            {...player}
+            hash={() => formatPlaygroundAddress(options, player.simulation)}
+          />
         )}
       />
     </div>

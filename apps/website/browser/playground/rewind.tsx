@@ -1,19 +1,19 @@
 // The playground's controls for time: a step back, a step forward, a slider over all steps so far, and a link to this moment.
 
 import { worldOf } from '../../../../lib/cluster/world.ts';
-import { list } from '../../../../lib/trace/words.ts';
-import { Share } from '../lecture/share.tsx';
-import { singleCutsIn } from '../run/link-moves.ts';
-import type { Player } from './simulation-view.tsx';
-import { Slider } from '../panels/slider.tsx';
+import { list } from '../../../../lib/trace/format-values.ts';
+import { ShareMenu } from '../lecture/share.tsx';
+import { listSingleCuts } from '../run/link-moves.ts';
+import type { SimulationPlayer } from './simulation-view.tsx';
+import { StepSlider } from '../panels/slider.tsx';
 
-export function Rewind({
+export function RewindControls({
   simulation,
   isRunning,
   show,
   hash,
-}: Player & { readonly hash: () => string }) {
-  const { steps, lastStep, latest, isFull, run } = simulation;
+}: SimulationPlayer & { readonly hash: () => string }) {
+  const { steps, lastStep, latestStepText: latest, isFull, run } = simulation;
   const go = (step: number) => show(simulation.at(Math.max(0, step)));
   // A disabled button would lose the keyboard's focus, so these stay on and do nothing.
   const sign = (label: string, text: string, by: number, isOff: boolean) => (
@@ -27,13 +27,13 @@ export function Rewind({
       {text}
     </button>
   );
-  const cuts = singleCutsIn(worldOf(run.cluster)).map(({ from, to }) => `${from} to ${to}`);
+  const cuts = listSingleCuts(worldOf(run.cluster)).map(({ from, to }) => `${from} to ${to}`);
   return (
     <div class="rewind">
       <div class="controls">
         {sign('One step back', '◀', -1, steps === 0)}
         {sign('One step forward', '▶', 1, isFull || (steps === lastStep && !!simulation.violation))}
-        <Slider
+        <StepSlider
           step={steps}
           first={0}
           last={lastStep}
@@ -47,7 +47,7 @@ export function Rewind({
           // Or the end of the slider would move away under the pointer.
           onGrab={() => show(simulation)}
         />
-        <Share
+        <ShareMenu
           title="The playground"
           name={`playground.step-${steps}`}
           scene={simulation.scene}

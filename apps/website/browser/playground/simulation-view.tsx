@@ -2,27 +2,27 @@
 
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { Speed } from '../panels/speed.tsx';
-import type { Setup } from './simulation.ts';
+import { SpeedSelect } from '../panels/speed.tsx';
+import type { SimulationSetup } from './simulation.ts';
 import { Simulation } from './simulation.ts';
-import type { Caption } from '../../../../lib/story/narrator/caption.ts';
-import { nextCaption } from '../../../../lib/story/narrator/caption.ts';
-import { ClusterStage } from '../stage/stage.tsx';
-import { plainScene, sayPlainly } from '../stage/beginner-scene.ts';
-import { eachFrame, prefersReducedMotion } from '../platform/motion.ts';
+import type { Caption } from '../../../../lib/presentation/narrator/caption.ts';
+import { nextCaption } from '../../../../lib/presentation/narrator/caption.ts';
+import { ClusterView } from '../stage/cluster-view.tsx';
+import { buildBeginnerScene, describeForBeginner } from '../stage/beginner-scene.ts';
+import { onEachFrame, prefersReducedMotion } from '../platform/motion.ts';
 
 /** What further controls can see and do. */
-export interface Player {
+export interface SimulationPlayer {
   readonly simulation: Simulation;
   readonly isRunning: boolean;
   /** Pauses, and shows this run. */
   readonly show: (simulation: Simulation) => void;
 }
 
-interface Props extends Setup {
+interface Props extends SimulationSetup {
   /** A run to begin with, paused. */
   readonly shared?: Simulation | undefined;
-  readonly controls?: (player: Player) => ComponentChildren;
+  readonly controls?: (player: SimulationPlayer) => ComponentChildren;
   /** For a first visit: it has been running for a while, its words are plain, and a click crashes a node. */
   readonly isSimple?: boolean;
 }
@@ -35,7 +35,7 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
   const start = () => {
     const made = new Simulation({ ...setup, isSimple });
     if (isSimple) made.advance(warmUpMs);
-    made.news = '';
+    made.notice = '';
     return made;
   };
   // Other rules start a new run, at the same speed.
@@ -63,16 +63,16 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
   // It ends at once at a pause. An ordinary effect would let time pass for one more frame.
   useLayoutEffect(() => {
     if (!isRunning || isInMenu) return undefined;
-    return eachFrame((seconds) => {
+    return onEachFrame((seconds) => {
       simulation.advance(seconds * virtualMsPerSecond * speed);
       redraw();
     });
   }, [simulation, isRunning, isInMenu, speed]);
 
   const { world } = simulation.scene.moment;
-  const scene = isSimple ? plainScene(simulation.scene) : simulation.scene;
+  const scene = isSimple ? buildBeginnerScene(simulation.scene) : simulation.scene;
   const told = useMemo<{ caption?: Caption }>(() => ({}), [simulation]);
-  told.caption = nextCaption(told.caption, world, simulation.news);
+  told.caption = nextCaption(told.caption, world, simulation.notice);
   const invitation = isSimple
     ? 'Click a server to crash or restart it. Drag one away to cut it off.'
     : 'Click a node. Pause to click a message.';
@@ -81,8 +81,8 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
       class="live simulation"
       aria-label={isSimple ? 'Five running servers' : 'A running cluster'}
     >
-      <ClusterStage
-        scene={{ ...scene, wayOf: isRunning || isSimple ? simulation.wayOf : undefined }}
+      <ClusterView
+        scene={{ ...scene, progressOf: isRunning || isSimple ? simulation.wayOf : undefined }}
         moves={moves}
         make={({ name }) => {
           simulation.make(name);
@@ -104,7 +104,7 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
             </span>
           ) : (
             <>
-              <b>{isSimple ? sayPlainly(world) : told.caption.says}</b>{' '}
+              <b>{isSimple ? describeForBeginner(world) : told.caption.says}</b>{' '}
               <span class="quiet">{invitation}</span>
             </>
           )}
@@ -119,7 +119,7 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
               {isPlaying ? 'Pause' : 'Play'}
             </button>
           )}
-          {!isSimple && <Speed speed={speed} setSpeed={setSpeed} />}
+          {!isSimple && <SpeedSelect speed={speed} setSpeed={setSpeed} />}
           {!isSimple && (
             <button type="button" onClick={() => setSimulation(start())}>
               Start over

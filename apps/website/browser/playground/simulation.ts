@@ -2,26 +2,30 @@
 // reader's moves, and not on the frames in which it is shown, so that it can be rewound and shared.
 
 import type { Property, Violation } from '../../../../lib/checks/property.ts';
-import { leadUpTo } from '../../../../lib/cluster/expire.ts';
-import { allPowers, diskPowers, movesIn } from '../../../../lib/cluster/moves.ts';
+import { advanceToLoneTimeout } from '../../../../lib/cluster/expire.ts';
+import {
+  buildAllPowers,
+  detectDiskPowers,
+  listPossibleMoves,
+} from '../../../../lib/cluster/moves.ts';
 import type { Random } from '../../../../lib/cluster/random.ts';
-import { seededTiming } from '../../../../lib/cluster/random.ts';
+import { createSeededTiming } from '../../../../lib/cluster/random.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { nextAct, nextDueAt } from '../../../../lib/cluster/schedule.ts';
 import type { Act, Step } from '../../../../lib/cluster/step.ts';
-import type { Flying } from '../../../../lib/cluster/world.ts';
+import type { InFlightMessage } from '../../../../lib/cluster/world.ts';
 import { worldOf } from '../../../../lib/cluster/world.ts';
-import type { Moment } from '../../../../lib/story/moment/moment.ts';
-import { firstMoment, nextMoment } from '../../../../lib/story/moment/moment.ts';
-import { sayOutcome } from '../../../../lib/story/narrator/outcome.ts';
-import type { Event } from '../../../../lib/story/narrator/events.ts';
-import { eventBetween } from '../../../../lib/story/narrator/events.ts';
+import type { Moment } from '../../../../lib/presentation/moment/moment.ts';
+import { firstMoment, nextMoment } from '../../../../lib/presentation/moment/moment.ts';
+import { describeStepOutcome } from '../../../../lib/presentation/narrator/outcome.ts';
+import type { NotableEvent } from '../../../../lib/presentation/narrator/events.ts';
+import { findNotableEvent } from '../../../../lib/presentation/narrator/events.ts';
 import type { NodeState, RaftNode } from '../../../../lib/node/contract.ts';
-import type { Scene } from '../../../../lib/story/picture/scene.ts';
-import type { Topics } from '../../../../lib/story/picture/topics.ts';
-import { topicsIn } from '../../../../lib/story/picture/topics.ts';
+import type { Scene } from '../../../../lib/presentation/picture/scene.ts';
+import type { RunFeatures } from '../../../../lib/presentation/picture/run-features.ts';
+import { detectMomentFeatures } from '../../../../lib/presentation/picture/run-features.ts';
 import type { RuleInfo } from '../../../../lib/rules/rule.ts';
-import { sayAct } from '../../../../lib/trace/words.ts';
+import { describeAct } from '../../../../lib/trace/format-values.ts';
 import type { LinkMove } from '../run/link-moves.ts';
 import { withLinkMoves, withLoneCuts } from '../run/link-moves.ts';
 import { PatientClient } from './patient-client.ts';
@@ -44,7 +48,7 @@ const checkpointSteps = 100;
 /** Shortly before the earliest timeout, because nobody wants to wait for it. */
 const startMs = 130;
 
-export interface Setup {
+export interface SimulationSetup {
   readonly node: RaftNode;
   readonly rules: readonly RuleInfo[];
   readonly size: number;
@@ -61,7 +65,7 @@ export interface Setup {
 }
 
 /** A move of the reader, after how many steps, and when on the virtual clock. */
-export interface Made {
+export interface TimedMove {
   readonly step: number;
   readonly timeMs: number;
   readonly name: string;
@@ -77,11 +81,11 @@ export class Simulation {
   private checkpoints: readonly Recent[] = [];
   /** True while it replays the steps up to a checkpoint. */
   private isSkipping = false;
-  private topics: Topics;
+  private topics: RunFeatures;
   /** The crashes and elections, also those after this step if the run was rewound. */
-  events: readonly (Event & { readonly step: number })[] = [];
+  events: readonly (NotableEvent & { readonly step: number })[] = [];
   /** The latest thing that is worth telling. */
-  news = '';
+  notice = '';
   writes = 0;
   private readerWrites = 0;
   private nextWriteAt = 0;
@@ -92,27 +96,27 @@ export class Simulation {
   /** How many steps there were so far. A move of the reader is one, however many acts it takes. */
   steps = 0;
   /** What the latest of them did, in words. */
-  latest = '';
+  latestStepText = '';
   /** The reader's moves. After a rewind, the later ones happen again, until the reader makes another. */
-  made: readonly Made[];
+  readerMoves: readonly TimedMove[];
   /** The latest step that the run has seen. */
   lastStep = 0;
   /** Time that has passed, but not yet on the clock, which counts whole milliseconds. */
   private spareMs = 0;
-  private readonly setup: Setup;
+  private readonly setup: SimulationSetup;
 
-  constructor(setup: Setup, made: readonly Made[] = []) {
+  constructor(setup: SimulationSetup, made: readonly TimedMove[] = []) {
     this.setup = setup;
-    this.made = made;
+    this.readerMoves = made;
     this.patientClient = setup.isSimple ? new PatientClient() : undefined;
     const { node, size, properties = [] } = setup;
     const nodes = [...'ABCDEFG'].slice(0, size);
-    const timing = (random: Random) => seededTiming(random, latency);
+    const timing = (random: Random) => createSeededTiming(random, latency);
     this.run = new Run(node, { nodes, seed: size, timing, properties });
     this.run.listen((step) => this.see(step));
     this.run.cluster.advanceTo(startMs);
     this.recent = [firstMoment(worldOf(this.run.cluster))];
-    const { majorities = false } = topicsIn(this.recent[0], false);
+    const { majorities = false } = detectMomentFeatures(this.recent[0], false);
     const { hasClient: clients } = this;
     this.topics = { majorities, clients, logs: clients, timers: true, lastIndex: entriesShown };
   }
@@ -138,7 +142,7 @@ export class Simulation {
     const contradiction = moment.contradiction ?? broken;
     const exchanges = this.patientClient?.exchanges(this.leaders.length > 0) ?? moment.exchanges;
     const since = this.recent[0].before;
-    return { topics, moment: { ...moment, world, contradiction, exchanges }, since };
+    return { features: topics, moment: { ...moment, world, contradiction, exchanges }, since };
   }
 
   get violation(): Violation | undefined {
@@ -153,7 +157,7 @@ export class Simulation {
   get isFull(): boolean {
     const { most } = this.setup;
     if (!most) return false;
-    const lastMove = this.made[most.moves - 1]?.step ?? Infinity;
+    const lastMove = this.readerMoves[most.moves - 1]?.step ?? Infinity;
     const messages = this.run.cluster.inFlight.length;
     return this.steps >= most.steps || this.steps > lastMove || messages >= most.messages;
   }
@@ -181,8 +185,12 @@ export class Simulation {
     if (this.isFull) return [];
     const world = worldOf(this.run.cluster);
     const { node, rules, losesDisks } = this.setup;
-    const powers = { ...allPowers(rules), requests: this.hasClient ? [{ command }] : [] };
-    const moves = movesIn(world, { ...powers, expire, ...(losesDisks && diskPowers(node)) });
+    const powers = { ...buildAllPowers(rules), requests: this.hasClient ? [{ command }] : [] };
+    const moves = listPossibleMoves(world, {
+      ...powers,
+      expire,
+      ...(losesDisks && detectDiskPowers(node)),
+    });
     if (this.setup.isSimple) return withLoneCuts(world, moves);
     return this.setup.cutsLinks ? withLinkMoves(world, moves) : moves;
   }
@@ -195,7 +203,10 @@ export class Simulation {
     this.events = this.events.filter((each) => each.step <= step);
     this.checkpoints = this.checkpoints.slice(0, Math.floor(step / checkpointSteps) + 1);
     if (!this.carryOut(name)) return;
-    this.made = [...this.made.filter((each) => each.step < step), { step, timeMs, name }];
+    this.readerMoves = [
+      ...this.readerMoves.filter((each) => each.step < step),
+      { step, timeMs, name },
+    ];
     this.lastStep = this.steps;
   }
 
@@ -216,7 +227,7 @@ export class Simulation {
     if (this.isFull) return false;
     if (this.steps === this.checkpoints.length * checkpointSteps)
       this.checkpoints = [...this.checkpoints, this.recent];
-    const made = this.made.find(({ step }) => step === this.steps);
+    const made = this.readerMoves.find(({ step }) => step === this.steps);
     if (made) {
       if (made.timeMs > untilMs) return false;
       cluster.advanceTo(made.timeMs);
@@ -240,7 +251,7 @@ export class Simulation {
 
   /** The run after that step, or as near as it gets. An earlier step is replayed from the start, in a new run. */
   at(step: number): Simulation {
-    const simulation = step < this.steps ? new Simulation(this.setup, this.made) : this;
+    const simulation = step < this.steps ? new Simulation(this.setup, this.readerMoves) : this;
     simulation.lastStep = this.lastStep;
     simulation.events = this.events;
     simulation.checkpoints = this.checkpoints;
@@ -257,20 +268,20 @@ export class Simulation {
   }
 
   /** How far a message has come, from 0 to 1. */
-  readonly wayOf = ({ id }: Flying): number => {
+  readonly wayOf = ({ id }: InFlightMessage): number => {
     const { from = 0, to = 1 } = this.flights.get(id) ?? {};
     return Math.min(1, (this.run.cluster.now + this.spareMs - from) / Math.max(1, to - from));
   };
 
   private carryOut(name: string): boolean {
     const move = this.moveNamed(name);
-    if (move) leadUpTo(this.run, move.act);
+    if (move) advanceToLoneTimeout(this.run, move.act);
     if (!move || !this.count(move.act)) return false;
     if (move.act.type === 'request') this.readerWrites++;
-    const { news } = this;
+    const { notice: news } = this;
     for (const act of move.cutsAgain ?? []) this.run.act(act);
-    this.news = move.says ?? news;
-    if (move.cutsAgain) this.latest = move.says ?? this.latest;
+    this.notice = move.says ?? news;
+    if (move.cutsAgain) this.latestStepText = move.says ?? this.latestStepText;
     return true;
   }
 
@@ -282,7 +293,7 @@ export class Simulation {
     // A lost disk takes the node's term back by itself. The reader wants to see what comes of that.
     if (act.type === 'restart' && act.disk) this.run.violation = violation;
     this.lastStep = Math.max(this.lastStep, ++this.steps);
-    this.latest = `${sayAct({ act, node: step.node })}.`;
+    this.latestStepText = `${describeAct({ act, node: step.node })}.`;
     return true;
   }
 
@@ -294,12 +305,12 @@ export class Simulation {
     if (!this.isSkipping) this.remember(step);
     this.patientClient?.see(step);
     // Disks and members are drawn from the moment at which the reader meddles with them.
-    if (act.type === 'crash' && this.setup.losesDisks && diskPowers(this.setup.node).wipe)
+    if (act.type === 'crash' && this.setup.losesDisks && detectDiskPowers(this.setup.node).wipe)
       this.topics = { ...this.topics, disks: true };
     if (act.type === 'change') this.topics = { ...this.topics, members: true };
     if (['crash', 'restart', 'partition', 'heal'].includes(act.type))
-      this.news = `${sayAct(step)}.`;
-    else if (before?.role !== after?.role) this.news = sayOutcome(step, before, after);
+      this.notice = `${describeAct(step)}.`;
+    else if (before?.role !== after?.role) this.notice = describeStepOutcome(step, before, after);
   }
 
   private remember(step: Step): void {
@@ -311,7 +322,7 @@ export class Simulation {
     );
     this.recent = [oldest, ...others];
     const event =
-      (act.type === 'crash' || before?.role !== after?.role) && eventBetween(last, moment);
+      (act.type === 'crash' || before?.role !== after?.role) && findNotableEvent(last, moment);
     const isNew = this.steps >= (this.events.at(-1)?.step ?? 0);
     if (event && isNew && (event.kind === 'election' || act.type === 'crash'))
       this.events = [...this.events, { ...event, step: this.steps + 1 }].slice(-mostEvents);

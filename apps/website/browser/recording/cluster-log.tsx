@@ -1,51 +1,57 @@
 // Shows what the log of a real cluster tells: a file that a reader drops on a run. It is read here and sent nowhere.
 
 import { useState } from 'preact/hooks';
-import { judgeTraces } from '../../../etcd-logs/merge.ts';
-import { momentsOf } from '../../../../lib/story/moment/moment.ts';
-import { sceneAt } from '../../../../lib/story/picture/recorded.ts';
-import type { Section } from '../../../../lib/terminal/section.ts';
-import { summarizeEtcdLogs } from '../../../etcd-logs/summary.ts';
-import { logChapter, traceOf } from '../../../etcd-logs/trace.ts';
+import { checkEtcdTraces } from '../../../etcd-logs/merge.ts';
+import { listTraceMoments } from '../../../../lib/presentation/moment/moment.ts';
+import { buildSceneAtStep } from '../../../../lib/presentation/picture/recorded.ts';
+import type { SummarySection } from '../../../../lib/terminal/section.ts';
+import { summarizeEtcdTraces } from '../../../etcd-logs/summary.ts';
+import { logChapter, buildTraceFromKeyEvents } from '../../../etcd-logs/trace.ts';
 import type { Trace } from '../../../../lib/trace/trace.ts';
-import { Fields } from '../panels/fields.tsx';
-import { sourceOf } from '../platform/file-source.ts';
-import type { Played } from '../run/live-run.ts';
-import { ClusterStage } from '../stage/stage.tsx';
-import { Story } from '../panels/story.tsx';
+import { NodeFieldsTable } from '../panels/fields.tsx';
+import { openFileAsSource } from '../platform/file-source.ts';
+import type { PlayedRun } from '../run/live-run.ts';
+import { ClusterView } from '../stage/cluster-view.tsx';
+import { StepNarration } from '../panels/narration.tsx';
 import { Timeline } from '../panels/timeline.tsx';
 
-export interface ShownLog {
-  readonly played: Played;
-  readonly summary: readonly Section[];
+export interface ClusterLog {
+  readonly played: PlayedRun;
+  readonly summary: readonly SummarySection[];
 }
 
 /** Reads a log, gzipped or not; undefined if the file is no such log. */
-export async function logIn(file: File): Promise<ShownLog | undefined> {
-  const { report, story } = await judgeTraces([await sourceOf(file)], true);
+export async function readClusterLog(file: File): Promise<ClusterLog | undefined> {
+  const { report, story } = await checkEtcdTraces([await openFileAsSource(file)], true);
   if (!story || report.events === 0) return undefined;
   return {
-    played: playedOf(traceOf(story, report, file.name)),
-    summary: summarizeEtcdLogs(report),
+    played: playedOf(buildTraceFromKeyEvents(story, report, file.name)),
+    summary: summarizeEtcdTraces(report),
   };
 }
 
 /** The trace as the parts of a live run show it. */
-function playedOf(trace: Trace): Played {
-  const moments = momentsOf(trace);
+function playedOf(trace: Trace): PlayedRun {
+  const moments = listTraceMoments(trace);
   return {
     ...{ trace, moments, points: [], violations: new Map(), choices: new Map() },
     node: logChapter.node,
-    setting: { topics: {} },
+    setting: { features: {} },
   };
 }
 
-export function Log({ log, close }: { readonly log: ShownLog; readonly close: () => void }) {
+export function ClusterLogView({
+  log,
+  close,
+}: {
+  readonly log: ClusterLog;
+  readonly close: () => void;
+}) {
   const { played, summary } = log;
   const { header, steps } = played.trace;
   const [step, setStep] = useState(0);
   const go = (to: number) => setStep(Math.max(0, Math.min(steps.length, to)));
-  const scene = sceneAt(played.setting, played.moments, [], step);
+  const scene = buildSceneAtStep(played.setting, played.moments, [], step);
   const { moment } = scene;
   return (
     <article
@@ -63,10 +69,10 @@ export function Log({ log, close }: { readonly log: ShownLog; readonly close: ()
           step {step} of {steps.length} · line {moment.world.time}
         </span>
       </header>
-      <ClusterStage scene={scene} />
+      <ClusterView scene={scene} />
       <footer>
         <div class="story" aria-live="polite">
-          <Story
+          <StepNarration
             moment={moment}
             record={steps[step - 1]}
             outcome={step === steps.length ? header.outcome.says : undefined}
@@ -88,7 +94,7 @@ export function Log({ log, close }: { readonly log: ShownLog; readonly close: ()
       </footer>
       <div class="details">
         <Timeline played={played} step={step} go={go} />
-        <Fields played={played} moment={moment} />
+        <NodeFieldsTable played={played} moment={moment} />
       </div>
       {summary.map(({ heading, lines }) => (
         <section class="summary" key={heading}>

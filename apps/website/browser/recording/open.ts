@@ -1,10 +1,10 @@
 // Hands a file to the script that shows recordings of stress runs and logs of real clusters. That one is loaded only now, because few readers need it.
 
-import { inSite } from '../platform/in-site.ts';
+import { siteUrl } from '../platform/site-url.ts';
 
-export const openEvent = 'open-recording';
+export const openRecordingEvent = 'open-recording';
 
-export interface Handover {
+export interface OpenRecordingRequest {
   readonly file: File;
   readonly run: HTMLElement;
   /** Gets whether the file is a recording or a log. */
@@ -15,11 +15,15 @@ export interface Handover {
 export function openRecording(file: File, run: HTMLElement): Promise<boolean> {
   return new Promise((answer, reject) => {
     const loader = document.createElement('script');
-    loader.src = inSite('recording.js');
+    loader.src = siteUrl('recording.js');
     loader.addEventListener('error', () => reject(new Error(`${loader.src} could not be loaded.`)));
     loader.addEventListener('load', () => {
       // Only the script of this element listens to it, however many recordings have been opened.
-      loader.dispatchEvent(new CustomEvent<Handover>(openEvent, { detail: { file, run, answer } }));
+      loader.dispatchEvent(
+        new CustomEvent<OpenRecordingRequest>(openRecordingEvent, {
+          detail: { file, run, answer },
+        }),
+      );
       loader.remove();
     });
     document.head.append(loader);

@@ -1,20 +1,20 @@
 // Steps through the moment of a stress run: the stage, with each node's standard error beside it, and the diagram below.
 
 import { useMemo, useState } from 'preact/hooks';
-import type { StressMoment } from '../../../stress/report/moment.ts';
-import type { MomentRow } from '../../../stress/report/moment-rows.ts';
-import { sayFaults } from '../../../stress/report/moment-rows.ts';
-import { restOf, verdictOf } from '../../../stress/report/page.ts';
-import { diagramOf, linesIn } from '../../../stress/report/page-diagram.ts';
-import { logsOf } from '../../../stress/report/page-logs.ts';
-import { momentStyle } from '../../../stress/report/page-style.ts';
-import { serverOf } from '../../../stress/report/servers.ts';
-import { saySeconds } from '../../../stress/report/words.ts';
-import { Slider } from '../panels/slider.tsx';
-import { ClusterStage } from '../stage/stage.tsx';
-import { saySeen, sceneAfter } from './world.ts';
+import type { RecordingExcerpt } from '../../../stress/report/excerpt.ts';
+import type { ExcerptRow } from '../../../stress/report/excerpt-rows.ts';
+import { describeActiveFaults } from '../../../stress/report/excerpt-rows.ts';
+import { renderRemainingSections, renderExcerptVerdict } from '../../../stress/report/page.ts';
+import { renderExcerptDiagram, listStderrLines } from '../../../stress/report/page-diagram.ts';
+import { renderExcerptLogs } from '../../../stress/report/page-logs.ts';
+import { excerptCss } from '../../../stress/report/page-style.ts';
+import { formatLabServerName } from '../../../stress/report/servers.ts';
+import { formatMsAsSeconds } from '../../../stress/report/format.ts';
+import { StepSlider } from '../panels/slider.tsx';
+import { ClusterView } from '../stage/cluster-view.tsx';
+import { describeLastSeen, buildExcerptScene } from './excerpt-scene.ts';
 
-const style = `${momentStyle}
+const style = `${excerptCss}
 .moment { --below: 3.2rem; container-type: inline-size; }
 .moment .live { --stage-height: clamp(15rem, 100dvh - 30.5rem, 24rem); display: grid; grid-template-columns: minmax(0, 1fr); margin: 0.6rem 0; }
 .moment .live > footer { overflow-wrap: normal; }
@@ -33,20 +33,25 @@ const style = `${momentStyle}
 }`;
 
 interface Props {
-  readonly moment: StressMoment;
+  readonly moment: RecordingExcerpt;
   readonly close?: (() => void) | undefined;
 }
 
-export function Stepper({ moment, close }: Props) {
+export function ExcerptStepper({ moment, close }: Props) {
   const { rows, nodes } = moment;
-  const isProof = ({ kind, message }: MomentRow) =>
+  const isProof = ({ kind, message }: ExcerptRow) =>
     message?.exhibit !== undefined && kind === 'send';
   const [step, setStep] = useState(rows.some(isProof) ? rows.findIndex(isProof) : rows.length - 1);
   // These escape whatever a program has written.
   const [verdict, rest] = useMemo(
     () => [
-      { __html: verdictOf(moment) },
-      { __html: logsOf(moment) + diagramOf(moment) + restOf(moment) },
+      { __html: renderExcerptVerdict(moment) },
+      {
+        __html:
+          renderExcerptLogs(moment) +
+          renderExcerptDiagram(moment) +
+          renderRemainingSections(moment),
+      },
     ],
     [moment],
   );
@@ -70,14 +75,14 @@ export function Stepper({ moment, close }: Props) {
         }}
       >
         <header>
-          <span>{sayFaults(row.faults)}</span>
+          <span>{describeActiveFaults(row.faults)}</span>
           <span class="quiet">
-            step {step} of {rows.length - 1} · {saySeconds(row.ms)}
+            step {step} of {rows.length - 1} · {formatMsAsSeconds(row.ms)}
           </span>
         </header>
-        <ClusterStage
-          scene={sceneAfter(moment, past)}
-          describe={(node) => `${node}, ${saySeen(row, node)}`}
+        <ClusterView
+          scene={buildExcerptScene(moment, past)}
+          describe={(node) => `${node}, ${describeLastSeen(row, node)}`}
         />
         <footer>
           <div class={`story is-${kind}`} aria-live="polite">
@@ -104,7 +109,7 @@ export function Stepper({ moment, close }: Props) {
                 Next in the proof
               </button>
             )}
-            <Slider
+            <StepSlider
               {...{ step, go }}
               first={0}
               last={rows.length - 1}
@@ -132,7 +137,10 @@ export function Stepper({ moment, close }: Props) {
               <p>
                 <b>{node} stderr</b>{' '}
                 <span class="quiet">
-                  · {[serverOf(moment, node), saySeen(row, node)].filter(Boolean).join(' · ')}
+                  ·{' '}
+                  {[formatLabServerName(moment, node), describeLastSeen(row, node)]
+                    .filter(Boolean)
+                    .join(' · ')}
                 </span>
               </p>
               <Written node={node} past={past} />
@@ -146,11 +154,11 @@ export function Stepper({ moment, close }: Props) {
 }
 
 /** What a node has written so far. The lines of the last row stand out. */
-function Written({ node, past }: { readonly node: string; readonly past: readonly MomentRow[] }) {
+function Written({ node, past }: { readonly node: string; readonly past: readonly ExcerptRow[] }) {
   const lines = past.flatMap((row) =>
     row.stderr
       .filter((output) => output.node === node)
-      .flatMap(linesIn)
+      .flatMap(listStderrLines)
       .map((line) => ({ ...line, isNew: row === past.at(-1) })),
   );
   return (

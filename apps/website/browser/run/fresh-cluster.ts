@@ -1,9 +1,9 @@
 // A cluster that has just started, with which a reader can do anything.
 
 import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
-import { allScenarios } from '../../../../lib/chapter/scenario.ts';
+import { listAllScenarios } from '../../../../lib/chapter/scenario.ts';
 
-export const sizes = [3, 4, 5, 6, 7] as const;
+export const freshClusterSizes = [3, 4, 5, 6, 7] as const;
 
 const clusterOf = (size: number): Scenario => ({
   name: `fresh-${size}`,
@@ -15,11 +15,14 @@ const clusterOf = (size: number): Scenario => ({
   outcome: { says: '', nodes: {} },
 });
 
-const clusters = sizes.map(clusterOf);
+const clusters = freshClusterSizes.map(clusterOf);
 
-export const freshCluster = (size: number): Scenario =>
+export const freshClusterScenario = (size: number): Scenario =>
   clusters.find(({ nodes }) => nodes.length === size) ?? clusterOf(size);
 
 /** A run of a chapter, or a fresh cluster. */
-export const scenarioNamed = (chapter: Chapter, name: string | null): Scenario | undefined =>
-  [...allScenarios(chapter), ...clusters].find((each) => each.name === name);
+export const findScenarioOrFreshCluster = (
+  chapter: Chapter,
+  name: string | null,
+): Scenario | undefined =>
+  [...listAllScenarios(chapter), ...clusters].find((each) => each.name === name);

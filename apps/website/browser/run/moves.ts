@@ -1,23 +1,30 @@
 // Changes a live run: one more move after some step, or other rules.
 
 import type { Move } from '../../../../lib/cluster/moves.ts';
-import { allPowers, diskPowers, movesIn } from '../../../../lib/cluster/moves.ts';
-import { eventBetween } from '../../../../lib/story/narrator/events.ts';
-import { nextChangeOfStanding, sayStandingFor } from '../../../../lib/story/narrator/standing.ts';
-import type { RunMoment } from './address.ts';
-import type { LiveRun, ReaderMove, Played } from './live-run.ts';
-import { play, withLeadUp } from './live-run.ts';
+import {
+  buildAllPowers,
+  detectDiskPowers,
+  listPossibleMoves,
+} from '../../../../lib/cluster/moves.ts';
+import { findNotableEvent } from '../../../../lib/presentation/narrator/events.ts';
+import {
+  findNextStatusChange,
+  describeLastingStatus,
+} from '../../../../lib/presentation/narrator/cluster-status.ts';
+import type { RunPosition } from './address.ts';
+import type { LiveRun, ReaderMove, PlayedRun } from './live-run.ts';
+import { playLiveRun, withLeadUp } from './live-run.ts';
 
 /** What the menus of a figure offer at a step. */
-export function movesAt({ live, step }: RunMoment): Move[] {
-  const { moments, trace } = play(live);
+export function listMovesAt({ live, step }: RunPosition): Move[] {
+  const { moments, trace } = playLiveRun(live);
   const moment = moments[step];
   if (!moment) return [];
   const { node } = live.chapter;
   const calls = trace.steps.filter(({ act }) => /request|change|transfer/.test(act.type));
-  return movesIn(moment.world, {
-    ...allPowers(node.rules, calls.length + 1),
-    ...(!live.own && diskPowers(node)),
+  return listPossibleMoves(moment.world, {
+    ...buildAllPowers(node.rules, calls.length + 1),
+    ...(!live.own && detectDiskPowers(node)),
   }).filter(
     ({ on = '', act }) =>
       act.type !== 'restart' || act.disk || moment.diskFaults[on]?.type !== 'destroyed',
@@ -25,10 +32,14 @@ export function movesAt({ live, step }: RunMoment): Move[] {
 }
 
 /** The run with one more move after a step. What came after that step is gone. */
-export const withMove = (live: LiveRun, played: Played, step: number, next: ReaderMove): LiveRun =>
-  withLeadUp(appended(live, played, step, next));
+export const withMove = (
+  live: LiveRun,
+  played: PlayedRun,
+  step: number,
+  next: ReaderMove,
+): LiveRun => withLeadUp(appended(live, played, step, next));
 
-function appended(live: LiveRun, { trace }: Played, step: number, next: ReaderMove): LiveRun {
+function appended(live: LiveRun, { trace }: PlayedRun, step: number, next: ReaderMove): LiveRun {
   const { upTo = trace.steps.length, moves } = live;
   const hasOtherRules = live.without.length > 0;
   if (step === trace.steps.length && (!hasOtherRules || live.upTo !== undefined))
@@ -43,9 +54,12 @@ function appended(live: LiveRun, { trace }: Played, step: number, next: ReaderMo
 }
 
 /** Where a move leads, which may take several steps. Undefined if it is not possible now. */
-export function afterMove({ live, step }: RunMoment, move: ReaderMove): RunMoment | undefined {
-  const moved = withMove(live, play(live), step, move);
-  const { length } = play(moved).trace.steps;
+export function positionAfterMove(
+  { live, step }: RunPosition,
+  move: ReaderMove,
+): RunPosition | undefined {
+  const moved = withMove(live, playLiveRun(live), step, move);
+  const { length } = playLiveRun(moved).trace.steps;
   return length > step ? { live: moved, step: length } : undefined;
 }
 
@@ -60,33 +74,36 @@ const runsAhead = new WeakMap<LiveRun, LiveRun>();
 
 /** Lets the cluster go on by itself. `next` is the first step at which something important or awaited happens, or else at which the cluster stands differently. */
 function lookAhead(live: LiveRun, awaitedIn: Awaited) {
-  const played = play(live);
+  const played = playLiveRun(live);
   const last = played.trace.steps.length;
   const ahead = runsAhead.get(live) ?? withMove(live, played, last, stepsAhead);
   runsAhead.set(live, ahead);
-  const { moments } = play(ahead);
+  const { moments } = playLiveRun(ahead);
   const awaited = awaitedIn(ahead);
   const important = moments.find((moment, step) => {
     const before = moments[step - 1];
-    return step > last && before && (eventBetween(before, moment) || step === awaited);
+    return step > last && before && (findNotableEvent(before, moment) || step === awaited);
   });
-  return { last, moments, next: important?.step ?? nextChangeOfStanding(moments, last) };
+  return { last, moments, next: important?.step ?? findNextStatusChange(moments, last) };
 }
 
 /** The run after its cluster has gone on by itself up to that step, or for one step if there is none. */
-export function untilTurningPoint(live: LiveRun, awaitedIn: Awaited): LiveRun {
+export function extendToTurningPoint(live: LiveRun, awaitedIn: Awaited): LiveRun {
   const { last, next } = lookAhead(live, awaitedIn);
-  return withMove(live, play(live), last, next === undefined ? 1 : next - last);
+  return withMove(live, playLiveRun(live), last, next === undefined ? 1 : next - last);
 }
 
 /** Where the cluster stands at the end of a run that the reader has let go on. Undefined while more is about to happen. */
-export function standingAt({ live, step }: RunMoment, awaitedIn: Awaited): string | undefined {
+export function describeSettledCluster(
+  { live, step }: RunPosition,
+  awaitedIn: Awaited,
+): string | undefined {
   const hasGoneOn = live.upTo !== undefined && typeof live.moves.at(-1) === 'number';
-  if (!hasGoneOn || step < play(live).trace.steps.length) return undefined;
+  if (!hasGoneOn || step < playLiveRun(live).trace.steps.length) return undefined;
   const { last, moments, next } = lookAhead(live, awaitedIn);
   const now = moments[last];
   if (!now || next !== undefined) return undefined;
-  return sayStandingFor(now.world, moments.length - 1 - last);
+  return describeLastingStatus(now.world, moments.length - 1 - last);
 }
 
 /** The moves that make up the first steps after the reader took over. */
@@ -110,8 +127,8 @@ function joined(moves: readonly ReaderMove[], next: ReaderMove): readonly Reader
 }
 
 /** The first step at which the second run does something different from the first one. */
-export function firstDifference(one: Played, other: Played): number | undefined {
-  const say = ({ act, changed, effects }: Played['trace']['steps'][number]) =>
+export function findFirstDifferingStep(one: PlayedRun, other: PlayedRun): number | undefined {
+  const say = ({ act, changed, effects }: PlayedRun['trace']['steps'][number]) =>
     JSON.stringify([act, changed, effects]);
   const found = other.trace.steps.find((step, index) => {
     const before = one.trace.steps[index];

@@ -4,7 +4,7 @@ import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
 import type { VariantMyth } from '../../../../myths/myth.ts';
 import { chapterOf, variantMyths } from '../../../../myths/myths.ts';
 import { paperProperties } from '../../../../myths/runs.ts';
-import { runIn } from './open-trace.ts';
+import { parseLiveRun } from './open-trace.ts';
 
 interface MythRun {
   /** The chapter with the rules of the myth in place of its own. */
@@ -13,15 +13,15 @@ interface MythRun {
 }
 
 /** Undefined if the page is not about a myth. A search has found its run, so the page contains the trace. */
-export function mythRun(name: string): MythRun | undefined {
+export function readMythRunFromPage(name: string): MythRun | undefined {
   const text = document.querySelector('#trace')?.textContent;
   const myth = variantMyths.find((each) => each.name === name);
-  return text && myth ? mythRunIn(text, myth) : undefined;
+  return text && myth ? parseMythRun(text, myth) : undefined;
 }
 
-export function mythRunIn(text: string, myth: VariantMyth): MythRun {
+export function parseMythRun(text: string, myth: VariantMyth): MythRun {
   const believing = { ...chapterOf(myth), node: myth.node, properties: paperProperties };
-  const recorded = runIn(text, myth.name, [believing]).scenario;
+  const recorded = parseLiveRun(text, myth.name, [believing]).scenario;
   // The figure may be shown without its page, which says that the title is wrong.
   const scenario = { ...recorded, title: `Myth: ${recorded.title}` };
   return { chapter: { ...believing, scenarios: [scenario], testScenarios: [] }, scenario };

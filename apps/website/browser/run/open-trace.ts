@@ -1,32 +1,35 @@
 // Opens a trace as a live run.
 
-import { differsAt } from '../../../../lib/chapter/replay.ts';
+import { findMismatchStep } from '../../../../lib/chapter/replay.ts';
 import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
-import { nodeOf } from '../../../../lib/chapter/scenario.ts';
-import { sayTooLarge } from '../../../../lib/saved-text.ts';
+import { resolveChapterNode } from '../../../../lib/chapter/scenario.ts';
+import { describeFileTooLarge } from '../../../../lib/saved-text.ts';
 import { maxTraceBytes, parseTrace } from '../../../../lib/trace/format.ts';
-import { readable } from '../../../../lib/trace/readable.ts';
-import { sourceOf } from '../platform/file-source.ts';
+import { normalizeTrace } from '../../../../lib/trace/readable.ts';
+import { openFileAsSource } from '../platform/file-source.ts';
 import type { LiveRun } from './live-run.ts';
-import { asRecorded } from './live-run.ts';
+import { createLiveRun } from './live-run.ts';
 import { RecordedNode } from './recorded-node.ts';
 
 /** The run in a reader's file, gzipped or not. Throws if it is no trace. */
-export async function runInFile(file: File, chapters: readonly Chapter[]): Promise<LiveRun> {
+export async function readLiveRunFromFile(
+  file: File,
+  chapters: readonly Chapter[],
+): Promise<LiveRun> {
   if (file.size > maxTraceBytes)
-    throw new Error(`${file.name}: ${sayTooLarge(maxTraceBytes, file.size)}`);
+    throw new Error(`${file.name}: ${describeFileTooLarge(maxTraceBytes, file.size)}`);
   const batches = [];
   try {
-    for await (const lines of (await sourceOf(file)).lines()) batches.push(lines);
+    for await (const lines of (await openFileAsSource(file)).lines()) batches.push(lines);
   } catch (error) {
     throw new Error(`${file.name} is damaged, or too large for a trace.`, { cause: error });
   }
-  return runIn(batches.flat().join('\n'), file.name, chapters);
+  return parseLiveRun(batches.flat().join('\n'), file.name, chapters);
 }
 
 /** The run of a trace, with the acts that it records. Throws TraceError if the text is no trace. */
-export function runIn(text: string, name: string, chapters: readonly Chapter[]): LiveRun {
-  const trace = readable(parseTrace(text, name));
+export function parseLiveRun(text: string, name: string, chapters: readonly Chapter[]): LiveRun {
+  const trace = normalizeTrace(parseTrace(text, name));
   const { header, steps } = trace;
   const chapter = chapters.find((each) => each.name === header.chapter);
   if (!chapter) throw new Error(`${name}: there is no chapter ${header.chapter}`);
@@ -58,9 +61,9 @@ export function runIn(text: string, name: string, chapters: readonly Chapter[]):
     },
   };
   // A run that was graded shows what a student's nodes did, and not ours.
-  const isOwn = differsAt(trace, nodeOf(chapter, header)) !== undefined;
+  const isOwn = findMismatchStep(trace, resolveChapterNode(chapter, header)) !== undefined;
   return {
-    ...asRecorded(chapter, recorded),
+    ...createLiveRun(chapter, recorded),
     without: header.without ? [header.without] : [],
     ...(isOwn && { own: new RecordedNode(trace) }),
   };

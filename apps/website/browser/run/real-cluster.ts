@@ -1,29 +1,29 @@
 // Shows what the cluster of `npm run cluster` does at the moment. The notebook only reads from it.
 
 import { chapter } from '../../../../chapters/13-database/teaching/chapter.ts';
-import { forReaders } from '../../../database/commands.ts';
+import { unescapingReviver } from '../../../database/commands.ts';
 import type { NodeId, NodeState } from '../../../../lib/node/contract.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { LiveRun } from './live-run.ts';
-import { asRecorded } from './live-run.ts';
+import { createLiveRun } from './live-run.ts';
 
 const address = 'http://localhost:8008/';
 
 /** Whether a real cluster can run the rules of a chapter that a reader looks at. */
-export const isReal = ({ name }: Chapter): boolean => name === chapter.name;
+export const runsOnRealCluster = ({ name }: Chapter): boolean => name === chapter.name;
 
 /** A run that begins in the current states of the nodes. Whatever a reader does in it is only simulated. */
-export async function realCluster(): Promise<LiveRun> {
+export async function fetchRealClusterRun(): Promise<LiveRun> {
   const response = await fetch(address).catch(() => {
     throw new Error(
       'No cluster answers. Start one with npx raft-notebook cluster, and watch it from npx raft-notebook notebook. Other websites cannot see it.',
     );
   });
-  const states = JSON.parse(await response.text(), forReaders) as Readonly<
+  const states = JSON.parse(await response.text(), unescapingReviver) as Readonly<
     Record<NodeId, NodeState | null>
   >;
   const nodes = Object.keys(states);
-  return asRecorded(chapter, {
+  return createLiveRun(chapter, {
     name: 'real-cluster',
     title: 'A real cluster at this moment',
     about:

@@ -10,7 +10,11 @@ import type {
   StepResult,
 } from '../../../../lib/node/contract.ts';
 import type { Trace } from '../../../../lib/trace/trace.ts';
-import { disksOf, effectOf, statesOf } from '../../../../lib/trace/trace.ts';
+import {
+  computeDisksByStep,
+  effectFromRecord,
+  computeStatesByStep,
+} from '../../../../lib/trace/trace.ts';
 
 export class RecordedNode implements RaftNode {
   private readonly starts = new Map<string, NodeState>();
@@ -18,8 +22,8 @@ export class RecordedNode implements RaftNode {
 
   constructor(trace: Trace) {
     const { header, steps } = trace;
-    const states = statesOf(trace);
-    const disks = disksOf(trace);
+    const states = computeStatesByStep(trace);
+    const disks = computeDisksByStep(trace);
     for (const [id, state] of Object.entries(header.initial))
       this.starts.set(keyOf(id, undefined), state);
     for (const { step, act, node, event, effects, fired } of steps) {
@@ -32,7 +36,7 @@ export class RecordedNode implements RaftNode {
       if (!event || !effects) continue;
       const result = {
         state: after,
-        effects: effects.map(effectOf),
+        effects: effects.map(effectFromRecord),
         ...(fired && { fired }),
       };
       this.results.set(keyOf(before, event), result);

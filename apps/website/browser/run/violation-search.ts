@@ -4,8 +4,8 @@ import type { Act } from '../../../../lib/cluster/step.ts';
 import type { Part } from '../../../../lib/rules/node.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import { searchInPasses } from '../../../../lib/search/exhaustive/passes.ts';
-import { lackingAll } from './live-run.ts';
-import { inSite } from '../platform/in-site.ts';
+import { removeRuleParts } from './live-run.ts';
+import { siteUrl } from '../platform/site-url.ts';
 
 /** What a page asks the worker. */
 interface Question {
@@ -23,8 +23,8 @@ const mostStates = 3_000_000;
 const reportEveryMs = 200;
 
 /** Asks a new worker that runs the notebook's own script. The function that is returned stops it. */
-export function search(question: Question, listen: (answer: SearchUpdate) => void) {
-  const worker = new Worker(inSite('notebook.js'));
+export function startViolationSearch(question: Question, listen: (answer: SearchUpdate) => void) {
+  const worker = new Worker(siteUrl('notebook.js'));
   worker.onmessage = ({ data }: MessageEvent<SearchUpdate>) => {
     listen(data);
     if ('found' in data) worker.terminate();
@@ -34,13 +34,13 @@ export function search(question: Question, listen: (answer: SearchUpdate) => voi
 }
 
 /** Answers the question that a page asks this worker. */
-export function answerSearch(chapters: readonly Chapter[]): void {
+export function serveViolationSearch(chapters: readonly Chapter[]): void {
   const answer = (answer: SearchUpdate) => postMessage(answer);
   onmessage = ({ data }: MessageEvent<Question>) => {
     const chapter = chapters.find(({ name }) => name === data.chapter);
     if (!chapter) throw new Error(`there is no chapter ${data.chapter}`);
     const running = searchInPasses({
-      node: lackingAll(chapter.node, data.without),
+      node: removeRuleParts(chapter.node, data.without),
       nodes: searchedNodes,
       properties: chapter.properties,
       bounds: {

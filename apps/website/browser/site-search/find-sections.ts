@@ -3,17 +3,17 @@
 import type { SearchOptions } from 'minisearch';
 import MiniSearch from 'minisearch';
 import {
-  fillers,
-  gistOf,
-  namesIn,
+  stopWords,
+  extractKeywords,
+  splitIntoWords,
   splitIdentifier,
-  stemOf,
-  termsOf,
-  wordsIn,
+  stemWord,
+  listIndexTerms,
+  tokenizeForSearch,
 } from './search-words.ts';
 
 /** A section of a page, as the website lists it in `search.json`. */
-export interface Section {
+export interface SearchSection {
   /** Its page, with the anchor of the section. */
   readonly address: string;
   readonly page: string;
@@ -23,7 +23,7 @@ export interface Section {
   readonly text: string;
 }
 
-export interface Found extends Section {
+export interface SectionSearchResult extends SearchSection {
   /** The passage that fits the question best. Undefined if the reader should begin at the heading. */
   readonly passage: string | undefined;
   /** Where that passage has the most words of the question, or else the start of the section. */
@@ -47,12 +47,12 @@ const ruleCitation = / · .*(§|Fig\. ).*\n/g;
 /** No sentence begins after "Fig.", or with a citation in parentheses. */
 const sentenceBreak = /(?<=[.?!])(?<!\bFig\.) (?!\([^)]*(?:§|Fig\. ))/;
 
-const passagesOf = ({ text }: Section) => text.split('\n').filter(Boolean);
+const passagesOf = ({ text }: SearchSection) => text.split('\n').filter(Boolean);
 
-const isAnswer = ({ address }: Section) => address.startsWith('docs/questions');
+const isAnswer = ({ address }: SearchSection) => address.startsWith('docs/questions');
 
 /** The answers were written for questions, and lessons explain. Manuals and challenges use the same words for other matters. */
-function weightOf(section: Section): number {
+function weightOf(section: SearchSection): number {
   if (isAnswer(section)) return 1.2;
   return /^chapters\/|glossary|figure-2|myths/.test(section.address) ? 1 : 0.5;
 }
@@ -67,12 +67,18 @@ interface Match {
 }
 
 function indexOf(documents: readonly Readonly<Record<string, string>>[], fields: string[]) {
-  const index = new MiniSearch({ fields, tokenize: wordsIn, processTerm: termsOf });
+  const index = new MiniSearch({
+    fields,
+    tokenize: tokenizeForSearch,
+    processTerm: listIndexTerms,
+  });
   index.addAll(documents);
   return index;
 }
 
-export function searchIn(sections: readonly Section[]): (query: string) => Found[] {
+export function createSectionSearch(
+  sections: readonly SearchSection[],
+): (query: string) => SectionSearchResult[] {
   const passages = sections.map(passagesOf);
   // The top of a page has the title of the page.
   const headings = sections.map(({ title, page }, id) => ({
@@ -83,9 +89,9 @@ export function searchIn(sections: readonly Section[]): (query: string) => Found
     all.map((text, line) => ({ id: `${id} ${line}`, text })),
   );
   const indexes = [indexOf(headings, ['title', 'page']), indexOf(lines, ['text'])];
-  const titles = headings.map(({ title }) => gistOf(title));
+  const titles = headings.map(({ title }) => extractKeywords(title));
   const gists = passages.map((all, id) =>
-    all.map((text) => ` ${titles[id]?.join(' ')} | ${gistOf(text).join(' ')} `),
+    all.map((text) => ` ${titles[id]?.join(' ')} | ${extractKeywords(text).join(' ')} `),
   );
   const lookUp = (terms: readonly string[], options: SearchOptions = {}) =>
     indexes.flatMap((index) =>
@@ -102,23 +108,23 @@ export function searchIn(sections: readonly Section[]): (query: string) => Found
   const matchesOf = (name: string) => {
     const parts = splitIdentifier(name);
     const whole = parts.join('');
-    let found = lookUp([stemOf(whole)]);
-    if (found.length === 0) found = lookUp(parts.map(stemOf));
+    let found = lookUp([stemWord(whole)]);
+    if (found.length === 0) found = lookUp(parts.map(stemWord));
     if (found.length === 0) found = lookUp([`=${whole}`], { prefix: true });
     return found.length > 0 ? found : lookUp([`=${whole}`], { fuzzy: 0.2 });
   };
 
   return (typed) => {
     const query = typed.slice(0, longestQuery);
-    const all = [...new Set(namesIn(query))];
-    const telling = all.filter((name) => !fillers.has(name.toLowerCase()));
+    const all = [...new Set(splitIntoWords(query))];
+    const telling = all.filter((name) => !stopWords.has(name.toLowerCase()));
     const hits = new Map<number | undefined, Match[]>();
     for (const name of telling.length > 0 ? telling : all)
       for (const { id, terms, score } of matchesOf(name)) {
         const [section, line] = String(id).split(' ').map(Number);
         hits.set(section, [...(hits.get(section) ?? []), { name, terms, score, line }]);
       }
-    const gist = gistOf(query);
+    const gist = extractKeywords(query);
     const pairs = gist.slice(1).map((word, place) => ` ${gist[place]} ${word} `);
     return sections
       .flatMap((section, id) => {
@@ -145,7 +151,7 @@ export function searchIn(sections: readonly Section[]): (query: string) => Found
 }
 
 /** True for an answer, for the top of a page, and for a section whose heading has every word that was found. */
-function isReadFromStart(section: Section, matches: readonly Match[]): boolean {
+function isReadFromStart(section: SearchSection, matches: readonly Match[]): boolean {
   const inHeading = matches.filter(({ line }) => line === undefined).map(({ name }) => name);
   const isTop = !section.address.includes('#');
   return isAnswer(section) || isTop || matches.every(({ name }) => inHeading.includes(name));
@@ -174,7 +180,11 @@ function likeness(some: readonly string[], others: readonly string[]): number {
 }
 
 /** What the excerpt is cut from. A line of references, which dots separate, says less than the start of its section. */
-function textToShow(section: Section, line: number | undefined, terms: readonly string[]): string {
+function textToShow(
+  section: SearchSection,
+  line: number | undefined,
+  terms: readonly string[],
+): string {
   const textFrom = (first: number) =>
     passagesOf(section).slice(first).join('\n').replace(ruleCitation, ': ');
   if (line === undefined) return textFrom(0);
@@ -185,7 +195,7 @@ function textToShow(section: Section, line: number | undefined, terms: readonly 
 /** The text from the sentence with the most of those terms that the title does not show. */
 function fromBestSentence(text: string, title: string, terms: readonly string[]): string {
   const among = (some: readonly string[], words: string) => {
-    const there = wordsIn(words).flatMap(termsOf);
+    const there = tokenizeForSearch(words).flatMap(listIndexTerms);
     return some.filter((term) => there.includes(term));
   };
   const shown = among(terms, title);

@@ -1,26 +1,27 @@
 // The search box of every page, and its results.
 
 import { useState } from 'preact/hooks';
-import type { Found, Section } from './find-sections.ts';
-import { searchIn } from './find-sections.ts';
+import type { SectionSearchResult, SearchSection } from './find-sections.ts';
+import { createSectionSearch } from './find-sections.ts';
 import { isFromDisk, NeedsServer } from '../platform/from-disk.tsx';
-import { inSite } from '../platform/in-site.ts';
-import { addressOfPassage, showPassage } from './passage.ts';
+import { siteUrl } from '../platform/site-url.ts';
+import { formatPassageAddress, showPassage } from './passage.ts';
 
-const linkTo = ({ address, passage }: Found) => inSite(addressOfPassage(address, passage));
+const linkTo = ({ address, passage }: SectionSearchResult) =>
+  siteUrl(formatPassageAddress(address, passage));
 
 export function PageSearch() {
-  const [search, setSearch] = useState<ReturnType<typeof searchIn>>();
+  const [search, setSearch] = useState<ReturnType<typeof createSectionSearch>>();
   const [query, setQuery] = useState('');
   const [hasFailed, setFailed] = useState(false);
   const load = async () => {
     if (search || isFromDisk()) return;
-    const response = await fetch(inSite('search.json'));
-    const loaded = searchIn((await response.json()) as Section[]);
+    const response = await fetch(siteUrl('search.json'));
+    const loaded = createSectionSearch((await response.json()) as SearchSection[]);
     setSearch(() => loaded);
   };
   const results = search?.(query) ?? [];
-  const leaveFor = (found: Found) => {
+  const leaveFor = (found: SectionSearchResult) => {
     setQuery('');
     // The browser reports no change of address if the reader chooses the same result again.
     if (new URL(linkTo(found), location.href).href === location.href) setTimeout(showPassage);

@@ -1,12 +1,12 @@
 // Links to a passage of a page by its first words, and shows it, even if it is in a fold.
 
-import { landOn } from '../platform/scroll-anchor.ts';
+import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';
 
 /** The website changes quotes and spaces, so only letters and digits identify a passage. */
 const keyOf = (text: string): string => text.replace(/[^a-z\d]/gi, '').slice(0, 40);
 
 /** `address` is that of a section, with its anchor. */
-export const addressOfPassage = (address: string, passage: string | undefined): string =>
+export const formatPassageAddress = (address: string, passage: string | undefined): string =>
   passage === undefined ? address : `${address}&passage=${keyOf(passage)}`;
 
 /** Opens the folds around what the page's address names, and scrolls there. */
@@ -33,5 +33,5 @@ export function showPassage(isArriving: boolean): void {
   document.querySelector('.found-passage')?.classList.remove('found-passage');
   passage?.classList.add('found-passage');
   // Later, a plain anchor is left to the browser, which knows where the reader was before Back or Reload.
-  if (key !== null || isArriving) landOn(place);
+  if (key !== null || isArriving) scrollToAndAnchor(place);
 }

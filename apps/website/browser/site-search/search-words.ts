@@ -1,7 +1,7 @@
 // Turns a text into the words that the search compares: without fillers and endings, and with one word for all its synonyms.
 
 /** Words that make a question of its topic. "Raft" is on every page. */
-export const fillers = new Set(
+export const stopWords = new Set(
   `a about actually algorithm also am an and any are as at be because been being between but by can cannot cant could deal deals did difference
   do does doesnt dont explain for from get gets handle handles happen happens has have how i if in into is isnt it its just me mean means might mine must my
   necessary need needed needs not of on or our possible purpose question raft really required should so some still than that the
@@ -97,16 +97,16 @@ const sameAs = new Map(
 );
 
 /** What all forms of a word and of its synonyms have in common. */
-export function stemOf(word: string): string {
+export function stemWord(word: string): string {
   const stem = withoutEnding(word);
   return sameAs.get(stem) ?? stem;
 }
 
 /** The index keeps the whole word, too, so that one that is half typed or mistyped is found. */
-export const termsOf = (word: string): string[] => [stemOf(word), `=${word}`];
+export const listIndexTerms = (word: string): string[] => [stemWord(word), `=${word}`];
 
 /** The words of a text as they are written. A name such as `commitIndex` or `no-op` is one. */
-export const namesIn = (text: string): string[] =>
+export const splitIntoWords = (text: string): string[] =>
   phrases
     .reduce((sofar, [phrase, usual]) => sofar.replace(phrase, usual), text)
     .replace(/['’]s\b|['’]/g, '')
@@ -116,15 +116,15 @@ export const splitIdentifier = (name: string): string[] =>
   name.split(/-|(?<=[a-z])(?=[A-Z])/).map((part) => part.toLowerCase());
 
 /** A name is found as a whole, and by its parts. */
-export const wordsIn = (text: string): string[] =>
-  namesIn(text).flatMap((name) => {
+export const tokenizeForSearch = (text: string): string[] =>
+  splitIntoWords(text).flatMap((name) => {
     const parts = splitIdentifier(name);
     return parts.length > 1 ? [parts.join(''), ...parts] : parts;
   });
 
 /** The stems of the words that are no fillers, in their order. */
-export const gistOf = (text: string): string[] =>
-  namesIn(text)
+export const extractKeywords = (text: string): string[] =>
+  splitIntoWords(text)
     .flatMap(splitIdentifier)
-    .filter((word) => !fillers.has(word))
-    .map(stemOf);
+    .filter((word) => !stopWords.has(word))
+    .map(stemWord);

@@ -1,16 +1,16 @@
 // A cluster for somebody who knows none of Raft's words: what the picture leaves out, and the first page's caption.
 
 import type { World } from '../../../../lib/cluster/world.ts';
-import { reachesMajority, reachOf, runningIn } from '../../../../lib/story/moment/reach.ts';
+import { reachesMajority, reachOf, runningIn } from '../../../../lib/presentation/moment/reach.ts';
 import {
   carriesOnly,
-  entriesIn,
-  gistOf,
+  listSentEntries,
+  formatShortLabel,
   isRoutine,
-} from '../../../../lib/story/narrator/messages.ts';
+} from '../../../../lib/presentation/narrator/messages.ts';
 import type { Message, NodeId, NodeState } from '../../../../lib/node/contract.ts';
 import { noOp } from '../../../../lib/node/key-value.ts';
-import type { Scene } from '../../../../lib/story/picture/scene.ts';
+import type { Scene } from '../../../../lib/presentation/picture/scene.ts';
 
 /** The picture draws no terms for nodes that have none, and no role above a follower. */
 export function withoutTerms(world: World): World {
@@ -35,18 +35,18 @@ export function withoutTerms(world: World): World {
 }
 
 /** Empty for a message that needs no words. */
-export function plainWordsOn(message: Message): string {
+export function formatBeginnerLabel(message: Message): string {
   if (message.type === 'PreVote') return 'would you vote?';
   if (isRoutine(message) || carriesOnly(message, noOp)) return '';
-  const { length } = entriesIn(message);
-  return length > 1 ? `${length} writes` : gistOf(message);
+  const { length } = listSentEntries(message);
+  return length > 1 ? `${length} writes` : formatShortLabel(message);
 }
 
 /** Each server shows its data instead of its log. */
-export function plainScene({ moment }: Scene): Scene {
+export function buildBeginnerScene({ moment }: Scene): Scene {
   const world = withoutTerms(moment.world);
   return {
-    topics: { clients: true, stores: true, timers: true },
+    features: { clients: true, stores: true, timers: true },
     // An older write that got no answer would look like a second client, and “stepped down” would hide the data.
     moment: {
       ...moment,
@@ -55,12 +55,12 @@ export function plainScene({ moment }: Scene): Scene {
       exchanges: moment.exchanges.slice(-1),
       demotions: {},
     },
-    wordsOn: (message) => (world.down.has(message.to) ? '' : plainWordsOn(message)),
+    labelFor: (message) => (world.down.has(message.to) ? '' : formatBeginnerLabel(message)),
     isCalm: true,
   };
 }
 
-export function sayPlainly(world: World): string {
+export function describeForBeginner(world: World): string {
   const able = runningIn(world).filter((state) => reachesMajority(world, state));
   if (able.length === 0)
     return 'You stopped them. New writes wait until a majority can talk, and no finished write is lost.';

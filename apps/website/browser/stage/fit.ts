@@ -2,15 +2,15 @@
 
 import type { RefObject } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { Size } from '../../../../lib/story/picture/geometry.ts';
-import { clamp } from '../../../../lib/story/picture/geometry.ts';
-import { heightOf } from '../../../../lib/story/picture/picture.ts';
-import type { Scene } from '../../../../lib/story/picture/scene.ts';
+import type { PixelSize } from '../../../../lib/presentation/picture/geometry.ts';
+import { clamp } from '../../../../lib/presentation/picture/geometry.ts';
+import { measurePictureHeight } from '../../../../lib/presentation/picture/picture.ts';
+import type { Scene } from '../../../../lib/presentation/picture/scene.ts';
 import { useSize } from './pointer.ts';
 import { isOnSmallPhone } from './small-phone.ts';
 
 /** The size at which to draw, and how much to enlarge the drawing. */
-interface Fit extends Size {
+interface Fit extends PixelSize {
   readonly zoom: number;
   readonly isCompact: boolean;
 }
@@ -38,12 +38,16 @@ function limitsOf(room: HTMLElement | null, mustFit: boolean): Limits {
   };
 }
 
-function fitOf(scenes: readonly Scene[], room: Size, limits: Limits, isCompact: boolean): Fit {
-  const roomy = scenes.some(({ topics }) => topics.logs) ? roomyPx.withLogs : roomyPx.without;
+function fitOf(scenes: readonly Scene[], room: PixelSize, limits: Limits, isCompact: boolean): Fit {
+  const roomy = scenes.some(({ features: topics }) => topics.logs)
+    ? roomyPx.withLogs
+    : roomyPx.without;
   let zoom = Math.min(Math.max(1, room.width / roomy), room.width / narrowestPx);
   for (;;) {
     const width = Math.floor(room.width / zoom);
-    const height = Math.max(...scenes.map((scene) => heightOf({ ...scene, isCompact }, width)));
+    const height = Math.max(
+      ...scenes.map((scene) => measurePictureHeight({ ...scene, isCompact }, width)),
+    );
     // On a large screen, there is height to spare.
     const sparePx = room.width > roomyPx.withLogs ? clamp(room.height / zoom - height, 0, 70) : 0;
     const isTooTall = isCompact && height * zoom > room.height + limits.overflowPx;
@@ -57,7 +61,7 @@ function fitOf(scenes: readonly Scene[], room: Size, limits: Limits, isCompact: 
 }
 
 /** `others` are scenes that will be shown in the same place. The fit changes only for a scene that needs more. */
-export function useFit(
+export function usePictureFit(
   scene: Scene,
   others: readonly Scene[] | undefined,
   box: RefObject<HTMLElement | null>,
@@ -71,7 +75,8 @@ export function useFit(
   if (room.width === 0) return undefined;
   if (
     !kept.fit ||
-    heightOf({ ...scene, isCompact: kept.fit.isCompact }, kept.fit.width) > kept.fit.height
+    measurePictureHeight({ ...scene, isCompact: kept.fit.isCompact }, kept.fit.width) >
+      kept.fit.height
   ) {
     const scenes = [scene, ...(kept.largest ? [kept.largest] : []), ...(others ?? [])];
     kept.fit = fitOf(scenes, room, limitsOf(box.current, mustFit), isOnSmallPhone(box.current));

@@ -2,10 +2,10 @@
 
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Move } from '../../../../lib/cluster/moves.ts';
-import type { Box, Size } from '../../../../lib/story/picture/geometry.ts';
-import { clamp } from '../../../../lib/story/picture/geometry.ts';
+import type { Box, PixelSize } from '../../../../lib/presentation/picture/geometry.ts';
+import { clamp } from '../../../../lib/presentation/picture/geometry.ts';
 
-export interface Offer {
+export interface MoveMenuSection {
   readonly title: string;
   readonly moves: readonly Move[];
 }
@@ -13,14 +13,14 @@ export interface Offer {
 interface Props {
   /** What it belongs to. */
   readonly at: Box;
-  readonly stage: Size;
+  readonly stage: PixelSize;
   /** One for a node, and one for each message of a link. */
-  readonly offers: readonly Offer[];
+  readonly offers: readonly MoveMenuSection[];
   readonly make: (move: Move) => void;
   readonly close: () => void;
 }
 
-export function Menu({ at, stage, offers, make, close }: Props) {
+export function MoveMenu({ at, stage, offers, make, close }: Props) {
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (!box.current) return;

@@ -3,9 +3,9 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { NodeId } from '../../../../lib/node/contract.ts';
-import type { Point, Size } from '../../../../lib/story/picture/geometry.ts';
+import type { Point, PixelSize } from '../../../../lib/presentation/picture/geometry.ts';
 
-export function useSize(box: RefObject<HTMLElement | null>): Size {
+export function useSize(box: RefObject<HTMLElement | null>): PixelSize {
   const [size, setSize] = useState({ width: 0, height: 0 });
   useLayoutEffect(() => {
     const { current } = box;

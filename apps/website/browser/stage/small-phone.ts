@@ -5,6 +5,6 @@ export const isOnSmallPhone = (element: Element | null): boolean =>
   element !== null && getComputedStyle(element).getPropertyValue('--stage-compact') !== '';
 
 /** Scrolls `bottomPx` of the screen to its lower edge, but never `first` past its upper one. */
-export function showFrom(first: Element, bottomPx: number): void {
+export function scrollDownWithoutHiding(first: Element, bottomPx: number): void {
   scrollBy(0, Math.min(first.getBoundingClientRect().top, bottomPx - innerHeight));
 }

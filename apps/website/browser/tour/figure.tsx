@@ -4,19 +4,19 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { TourChoice, Stop } from '../../../../chapters/tour/stop.ts';
 import { labelOf, Visit } from '../../../../chapters/tour/stop.ts';
 import type { Move } from '../../../../lib/cluster/moves.ts';
-import type { Scene } from '../../../../lib/story/picture/scene.ts';
+import type { Scene } from '../../../../lib/presentation/picture/scene.ts';
 import { prefersReducedMotion } from '../platform/motion.ts';
-import { isOnSmallPhone, showFrom } from '../stage/small-phone.ts';
-import { ClusterStage } from '../stage/stage.tsx';
+import { isOnSmallPhone, scrollDownWithoutHiding } from '../stage/small-phone.ts';
+import { ClusterView } from '../stage/cluster-view.tsx';
 import { useFilm } from './film.ts';
-import { sceneOf } from './scene.ts';
+import { buildTourScene } from './scene.ts';
 
 /** The scenes on the way to the goal, so that the picture keeps its size. */
 function scenesOf(stop: Stop): Scene[] {
   const visit = new Visit(stop);
   const scenes = [];
   for (;;) {
-    scenes.push(sceneOf(visit, visit.play.moment));
+    scenes.push(buildTourScene(visit, visit.play.moment));
     if (visit.state === 'choosing') visit.showMe();
     else if (visit.isLast) return scenes;
     else visit.goOn();
@@ -28,7 +28,7 @@ const withBold = (says: string) =>
     .split('**')
     .map((words, place) => (place % 2 === 1 ? <dfn key={words}>{words}</dfn> : words));
 
-export function Figure({ stop, next }: { readonly stop: Stop; readonly next: string }) {
+export function TourFigure({ stop, next }: { readonly stop: Stop; readonly next: string }) {
   const visit = useMemo(() => new Visit(stop), [stop]);
   const others = useMemo(() => scenesOf(stop), [stop]);
   const [isPaused, setPaused] = useState(prefersReducedMotion);
@@ -55,7 +55,10 @@ export function Figure({ stop, next }: { readonly stop: Stop; readonly next: str
       const cluster = section?.querySelector('.cluster');
       const last = hasActed.current ? section : section?.querySelector('.choices');
       if (last && cluster && isOnSmallPhone(last))
-        showFrom(cluster, Math.max(innerHeight, last.getBoundingClientRect().bottom + 4));
+        scrollDownWithoutHiding(
+          cluster,
+          Math.max(innerHeight, last.getBoundingClientRect().bottom + 4),
+        );
     });
     return () => cancelAnimationFrame(frame);
   }, [state, step, outcome, isHinting]);
@@ -81,10 +84,10 @@ export function Figure({ stop, next }: { readonly stop: Stop; readonly next: str
   return (
     <article class="live" aria-label={stop.title} data-state={state}>
       <div class={isPaused || play.leaders.length > 0 ? undefined : 'leaderless'}>
-        <ClusterStage
+        <ClusterView
           scene={{
-            ...sceneOf(visit, film.moment),
-            wayOf: ({ id, message }) => play.wayOf(id, message, film.moment.world.time),
+            ...buildTourScene(visit, film.moment),
+            progressOf: ({ id, message }) => play.wayOf(id, message, film.moment.world.time),
           }}
           others={others}
           moves={moves}

@@ -4,7 +4,7 @@ import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Frame } from '../../../../chapters/tour/play.ts';
 import { postponeTimers } from '../../../../chapters/tour/play.ts';
 import type { Visit } from '../../../../chapters/tour/stop.ts';
-import { eachFrame } from '../platform/motion.ts';
+import { onEachFrame } from '../platform/motion.ts';
 
 interface Reel {
   frames: Frame[];
@@ -21,7 +21,7 @@ export function useFilm(visit: Visit, isMoving: boolean) {
 
   useLayoutEffect(() => {
     if (!isMoving) return undefined;
-    return eachFrame((seconds) => {
+    return onEachFrame((seconds) => {
       reel.seconds += seconds;
       while (reel.frames[0] && reel.seconds >= reel.frames[0].seconds)
         reel.seconds -= reel.frames.shift()?.seconds ?? 0;

@@ -3,12 +3,15 @@
 import { commandsOf, lostWriteIn } from '../../../../chapters/tour/play.ts';
 import type { Step, Visit } from '../../../../chapters/tour/stop.ts';
 import type { World } from '../../../../lib/cluster/world.ts';
-import type { Exchange } from '../../../../lib/story/moment/clients.ts';
-import type { Contradiction, Mark } from '../../../../lib/story/moment/contradictions.ts';
-import type { Moment } from '../../../../lib/story/moment/moment.ts';
-import { isHeartbeat } from '../../../../lib/story/narrator/messages.ts';
-import type { Scene } from '../../../../lib/story/picture/scene.ts';
-import { plainWordsOn, withoutTerms } from '../stage/beginner-scene.ts';
+import type { Exchange } from '../../../../lib/presentation/moment/clients.ts';
+import type {
+  Contradiction,
+  ContradictionMark,
+} from '../../../../lib/presentation/moment/contradictions.ts';
+import type { Moment } from '../../../../lib/presentation/moment/moment.ts';
+import { isHeartbeat } from '../../../../lib/presentation/narrator/messages.ts';
+import type { Scene } from '../../../../lib/presentation/picture/scene.ts';
+import { formatBeginnerLabel, withoutTerms } from '../stage/beginner-scene.ts';
 
 /** The two disasters that the tour knows. */
 function alarmOf(moment: Moment): Contradiction | undefined {
@@ -40,7 +43,7 @@ function withPlanned({ planned = {} }: Step, { exchanges, step }: Moment): Excha
 }
 
 /** Where nodes that have all writes hold different ones. */
-function disorderIn(world: World): Mark[] {
+function disorderIn(world: World): ContradictionMark[] {
   const logs = world.nodes.map((node) => ({ node, commands: commandsOf(world, node) }));
   if (new Set(logs.map(({ commands }) => commands.toSorted().join())).size > 1) return [];
   const isDisputed = (place: number) => new Set(logs.map((log) => log.commands[place])).size > 1;
@@ -49,29 +52,29 @@ function disorderIn(world: World): Mark[] {
   );
 }
 
-export function sceneOf({ shown, since, step }: Visit, moment: Moment): Scene {
+export function buildTourScene({ shown, since, step }: Visit, moment: Moment): Scene {
   const { terms, verdicts, ...topics } = shown;
   const plain = terms ? (world: World) => world : withoutTerms;
   const world = plain(moment.world);
   const contradiction = alarmOf(moment);
   const exchanges = withPlanned(step, moment);
   return {
-    topics,
+    features: topics,
     moment: {
       ...moment,
       world,
       before: world,
-      happened: undefined,
+      lastStep: undefined,
       lost: [],
       contradiction,
       exchanges,
     },
     marks: disorderIn(world),
     twoMajorities: step.twoMajorities?.(world),
-    wordsOn(message) {
+    labelFor(message) {
       if (world.down.has(message.to)) return '';
       // Beside writes, heartbeats are only arrows.
-      return !topics.logs && isHeartbeat(message) ? 'heartbeat' : plainWordsOn(message);
+      return !topics.logs && isHeartbeat(message) ? 'heartbeat' : formatBeginnerLabel(message);
     },
     since: plain(since),
     isAsking: !verdicts,

@@ -1,8 +1,8 @@
 // Says how many attacks the node survives, and what the last change has won or lost. It names none that is ahead.
 
-import { countSurvived, firstLost } from '../../../../lib/exercise/attack-progress.ts';
-import { list } from '../../../../lib/trace/words.ts';
-import type { Tried } from './tried.ts';
+import { countSurvived, chooseLossToShow } from '../../../../lib/exercise/attack-progress.ts';
+import { list } from '../../../../lib/trace/format-values.ts';
+import type { GradingState } from './grading-state.ts';
 
 /** More names would push the hints out of view. */
 const maxNames = 2;
@@ -10,9 +10,9 @@ const maxNames = 2;
 const sayAttacks = (names: readonly string[], many: string) =>
   names.length > maxNames ? `${names.length} ${many}` : list(names);
 
-export function AttackProgress({ attacks, news, skippedTo }: Tried) {
+export function AttackProgressView({ attacks, attackChanges: news, skippedTo }: GradingState) {
   if (attacks.length === 0) return null;
-  const current = skippedTo ?? firstLost(attacks);
+  const current = skippedTo ?? chooseLossToShow(attacks);
   return (
     <>
       <p class="attack-progress">

@@ -5,64 +5,71 @@ import {
   isCarriedWhole,
   nextChapterCheckFor,
 } from '../../../../chapters/teaching/exercises/next-chapter.ts';
-import { chapterNumber, exerciseFile } from '../../../../lib/chapter/files.ts';
+import { parseChapterNumber, exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import type { StudentShare } from '../../../../lib/exercise/share.ts';
-import { compatibleExercises, isBlank } from '../../../../lib/exercise/carry.ts';
+import type { Authorship } from '../../../../lib/exercise/authorship.ts';
+import {
+  selectCompatibleExercises,
+  isBlankExercise,
+} from '../../../../lib/exercise/earlier-exercises.ts';
 import {
   blameExercise,
-  chapterAtFault,
+  findChapterAtFault,
   findFaultyExercise,
 } from '../../../../lib/exercise/faulty-exercise.ts';
-import { measureStudentShare } from '../../../../lib/exercise/share.ts';
-import type { CarriedExercise } from '../../../../lib/exercise/imports.ts';
+import { measureAuthorship } from '../../../../lib/exercise/authorship.ts';
+import type { EarlierExerciseSource } from '../../../../lib/exercise/imports.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
-import { gapsOf, findTodoLines } from '../../../../lib/exercise/gaps.ts';
-import type { TextsByPath } from '../../../../lib/exercise/rule-code.ts';
+import { listGaps, findTodoLines } from '../../../../lib/exercise/gaps.ts';
+import type { TextsByPath } from '../../../../lib/exercise/merge-sources.ts';
 import type { AttackResult } from '../../../../lib/exercise/attack-progress.ts';
 import {
-  compareSaves,
-  firstLost,
-  settleAttacks,
+  diffAttackResults,
+  chooseLossToShow,
+  mergeSettledAttacks,
 } from '../../../../lib/exercise/attack-progress.ts';
 import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import type { CheckingStage } from '../../../../lib/grader/exercise-status.ts';
 import {
-  nextStage,
-  runFailureOf,
-  statusOf,
+  pickNextCheckingStage,
+  pickRunFailure,
+  computeExerciseStatus,
   triageTypeErrors,
 } from '../../../../lib/grader/exercise-status.ts';
 import { LimitError, ProgramError } from '../../../../lib/grader/sandbox/errors.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
-import { inSite } from '../platform/in-site.ts';
-import { stored } from '../platform/storage.ts';
-import { WorkerClient } from './ask.ts';
+import { siteUrl } from '../platform/site-url.ts';
+import { readStorage } from '../platform/storage.ts';
+import { WorkerClient } from './worker-client.ts';
 import type { Completion } from './completions.ts';
-import type { EarlierWork } from './earlier-work.ts';
-import { chaptersBefore, inOpenFile, sourceOn } from './earlier-work.ts';
+import type { EarlierExerciseFiles } from './earlier-exercises.ts';
+import {
+  listEarlierChapters,
+  attributeToEditorFile,
+  buildSourceWithEarlierExercises,
+} from './earlier-exercises.ts';
 import type { ExerciseData } from './exercise-data.ts';
-import { Graders } from './graders.ts';
-import type { Failed, GradingRequest, Judged } from './grading-worker.ts';
-import type { Linked } from './link.ts';
+import { GradingWorkerPool } from './grading-worker-pool.ts';
+import type { GradingFailure, GradingRequest, GradingResponse } from './grading-worker.ts';
+import type { BrowserBundle } from './bundler.ts';
 import type { LostAttack } from './lost-attack.ts';
-import { replayFirstLost } from './lost-attack.ts';
+import { replayFirstLostAttack } from './lost-attack.ts';
 import type { NextChapterFailure } from './next-chapter.ts';
-import { showNextChapterFailure } from './next-chapter.ts';
-import { withShorterRun } from './shorter-run.ts';
-import type { Tried } from './tried.ts';
-import { factsOf } from './tried.ts';
-import type { Checked, TypeQuestion } from './types.ts';
-import { storageKey } from './work.ts';
+import { buildNextChapterFailure } from './next-chapter.ts';
+import { preferShorterFailure } from './shorter-run.ts';
+import type { GradingState } from './grading-state.ts';
+import { buildGradingFacts } from './grading-state.ts';
+import type { CompiledExercise, TypeWorkerRequest } from './types.ts';
+import { exerciseStorageKey } from './exercise-files.ts';
 
 /** A solved chapter, built on the student's earlier exercises. */
-export type OwnRaft =
+export type EarlierExercisesResult =
   | { readonly kind: 'checking' }
   | { readonly kind: 'error'; readonly message: string }
   | {
       readonly kind: 'judged';
-      readonly share: StudentShare;
+      readonly share: Authorship;
       /** Whether any earlier exercise is part of it. */
       readonly isCarried: boolean;
       readonly problem: Problem | undefined;
@@ -70,7 +77,7 @@ export type OwnRaft =
       readonly faulty?: Chapter | undefined;
     };
 
-export type Verdict = { readonly mistakes: readonly ExplainedCompilerError[] } & (
+export type WorkshopVerdict = { readonly mistakes: readonly ExplainedCompilerError[] } & (
   | { readonly kind: 'loading' }
   /** Every rule is still to be written, so there is nothing to judge. */
   | { readonly kind: 'untouched' }
@@ -82,20 +89,20 @@ export type Verdict = { readonly mistakes: readonly ExplainedCompilerError[] } &
   | {
       readonly kind: 'judged';
       /** What the verdict is about. */
-      readonly tried: Tried;
+      readonly tried: GradingState;
       /** Each milestone that was judged, in order, if it is reached or begun. A chapter has one. */
-      readonly stages: readonly Tried[];
+      readonly stages: readonly GradingState[];
       /** The milestone to begin, once all of those are reached. */
       readonly offered: Assignment | undefined;
       readonly isSolved: boolean;
-      readonly own?: OwnRaft;
+      readonly own?: EarlierExercisesResult;
     }
 );
 
-export type Judgment = Extract<Verdict, { kind: 'judged' }>;
+export type JudgedVerdict = Extract<WorkshopVerdict, { kind: 'judged' }>;
 
 async function load<Content>(file: string): Promise<Content> {
-  const response = await fetch(inSite(file)).catch(() => undefined);
+  const response = await fetch(siteUrl(file)).catch(() => undefined);
   if (!response?.ok) throw new Error('The checker could not be loaded. Reload the page.');
   return (await response.json()) as Content;
 }
@@ -112,7 +119,7 @@ const loads = (program: string) =>
     },
   );
 
-export class Checker {
+export class ExerciseChecker {
   readonly data: Promise<ExerciseData>;
   /** Each asks for all that those before it do, so those that have once passed every test are left out when the student moves on. */
   private ahead: readonly [Assignment, ...Assignment[]];
@@ -122,16 +129,16 @@ export class Checker {
   private passed: Assignment | undefined;
   /** How the attacks stood after the last change. */
   private attacksSeen: readonly AttackResult[] = [];
-  private readonly types: WorkerClient<TypeQuestion>;
-  private readonly graders: Graders;
+  private readonly types: WorkerClient<TypeWorkerRequest>;
+  private readonly graders: GradingWorkerPool;
   private readonly ready: Promise<unknown>;
 
   /** `file` is the exercise. */
   constructor(assignments: readonly [Assignment, ...Assignment[]], file: string) {
-    const start = (name: string) => new Worker(inSite(`workshop/${name}.js`), { type: 'module' });
+    const start = (name: string) => new Worker(siteUrl(`workshop/${name}.js`), { type: 'module' });
     this.ahead = assignments;
     this.types = new WorkerClient(start('types'));
-    this.graders = new Graders(() => start('grading-worker'));
+    this.graders = new GradingWorkerPool(() => start('grading-worker'));
     this.data = dataOf(file);
     this.ready = Promise.all([this.data, load<TextsByPath>('workshop/language.json')]).then(
       ([open, language]) => this.types.ask({ open, language }),
@@ -143,7 +150,7 @@ export class Checker {
     return this.types.ask({ complete: text, at });
   }
 
-  async check(text: string): Promise<Checked> {
+  async check(text: string): Promise<CompiledExercise> {
     if (findTodoLines(text).size === 0) this.graders.prepare(this.ahead[0].name);
     await this.ready;
     return this.types.ask({ check: text });
@@ -159,16 +166,16 @@ export class Checker {
   /** `tell` hears what is known before the end. The signal cancels the work, and then this throws. */
   async judge(
     text: string,
-    checked: Checked,
+    checked: CompiledExercise,
     signal: AbortSignal,
-    tell: (verdict: Verdict) => void,
-  ): Promise<Verdict> {
+    tell: (verdict: WorkshopVerdict) => void,
+  ): Promise<WorkshopVerdict> {
     const { mistakes, program } = checked;
     const todos = findTodoLines(text).size;
     if (program === '') return { kind: 'unreadable', mistakes };
     const { ahead, begun } = this;
     const [assignment] = ahead;
-    if (todos > 0 && todos >= gapsOf(assignment, text).length) {
+    if (todos > 0 && todos >= listGaps(assignment, text).length) {
       this.attacksSeen = (assignment.attacks ?? []).map(({ name, rule }) => ({
         name,
         rule,
@@ -177,12 +184,15 @@ export class Checker {
       return { kind: 'untouched', mistakes };
     }
     // Attacks answer so soon that the verdict would only flicker.
-    if (!assignment.attacks || triageTypeErrors(inOpenFile(mistakes)).blocking.length > 0)
+    if (
+      !assignment.attacks ||
+      triageTypeErrors(attributeToEditorFile(mistakes)).blocking.length > 0
+    )
       tell({ kind: 'checking', mistakes });
     const isBegun = (stage: Assignment) =>
       stage === assignment || ahead.indexOf(stage) <= ahead.indexOf(begun ?? assignment);
-    const reached: Tried[] = [];
-    const verdictOn = (latest: Tried): Judgment => {
+    const reached: GradingState[] = [];
+    const verdictOn = (latest: GradingState): JudgedVerdict => {
       const stages =
         latest.isReached || isBegun(latest.assignment) ? [...reached, latest] : [...reached];
       const last = stages.at(-1) ?? latest;
@@ -190,7 +200,8 @@ export class Checker {
       const tried =
         (last.isReached || !last.failed ? stages.find(({ failed }) => failed) : undefined) ?? last;
       const offered = last.isReached ? ahead[stages.length] : undefined;
-      const isSolved = statusOf(factsOf(tried)).kind === 'solved' && !offered;
+      const isSolved =
+        computeExerciseStatus(buildGradingFacts(tried)).kind === 'solved' && !offered;
       return { kind: 'judged', mistakes, tried, stages, offered, isSolved };
     };
     const check = nextChapterCheckFor(assignment);
@@ -199,7 +210,10 @@ export class Checker {
     let nextChapter: Promise<NextChapterFailure | undefined> | undefined;
     const inNextChapter = async () =>
       (nextChapter ??= check && this.tryInNextChapter(check, text, untilEnd));
-    const from = async (stage: Assignment, later: readonly Assignment[]): Promise<Judgment> => {
+    const from = async (
+      stage: Assignment,
+      later: readonly Assignment[],
+    ): Promise<JudgedVerdict> => {
       const shared = {
         later: later.map(({ name }) => name),
         passed: reached.flatMap(({ passed = [] }) => passed),
@@ -207,7 +221,7 @@ export class Checker {
       const last = await this.tried(stage, { ...checked, ...shared, text }, signal, (first) => {
         tell(verdictOn(first));
         // That check takes as long as all others, so a second worker begins it early. If it throws, it does so again below.
-        if (nextStage({ ...factsOf(first), remaining: ['nextChapter'] }))
+        if (pickNextCheckingStage({ ...buildGradingFacts(first), remaining: ['nextChapter'] }))
           inNextChapter().catch(() => undefined);
       });
       const verdict = verdictOn(last);
@@ -223,27 +237,33 @@ export class Checker {
       // A student may have worked ahead.
       return from(next, rest);
     };
-    let verdict: Judgment;
+    let verdict: JudgedVerdict;
     try {
       verdict = await from(assignment, ahead.slice(1));
-      if (nextStage(factsOf(verdict.tried)) === 'nextChapter') {
+      if (pickNextCheckingStage(buildGradingFacts(verdict.tried)) === 'nextChapter') {
         tell(verdict);
         const nextChapterFailure = await inNextChapter();
         signal.throwIfAborted();
         const remaining = verdict.tried.remaining.filter((stage) => stage !== 'nextChapter');
         const tried = { ...verdict.tried, remaining, nextChapterFailure };
-        verdict = { ...verdict, tried, isSolved: statusOf(factsOf(tried)).kind === 'solved' };
+        verdict = {
+          ...verdict,
+          tried,
+          isSolved: computeExerciseStatus(buildGradingFacts(tried)).kind === 'solved',
+        };
       }
     } finally {
       // After a failure, nobody waits for the check that has begun early.
       grading.abort();
     }
-    if (nextStage(factsOf(verdict.tried)) !== 'ownRules') return verdict;
+    if (pickNextCheckingStage(buildGradingFacts(verdict.tried)) !== 'ownRules') return verdict;
     tell({ ...verdict, own: { kind: 'checking' } });
-    const own = await this.ownRaft(assignment, text, signal).catch((error: unknown): OwnRaft => {
-      signal.throwIfAborted();
-      return { kind: 'error', message: error instanceof Error ? error.message : String(error) };
-    });
+    const own = await this.ownRaft(assignment, text, signal).catch(
+      (error: unknown): EarlierExercisesResult => {
+        signal.throwIfAborted();
+        return { kind: 'error', message: error instanceof Error ? error.message : String(error) };
+      },
+    );
     return { ...verdict, own };
   }
 
@@ -257,18 +277,19 @@ export class Checker {
     const exercise = { chapter: chapter.name, name, written, text: written };
     const files = { ...(await this.data).files, ...(await dataOf(exerciseFile(next))).files };
     const earlier = { carried: [exercise], files };
-    if (!isCarriedWhole(check, exercise, sourceOn(earlier, next, text))) return undefined;
+    if (!isCarriedWhole(check, exercise, buildSourceWithEarlierExercises(earlier, next, text)))
+      return undefined;
     const failed = await this.failureOn(earlier, next, text, signal);
-    return failed && showNextChapterFailure(check, failed, await Sandbox.load(failed.program));
+    return failed && buildNextChapterFailure(check, failed, await Sandbox.load(failed.program));
   }
 
   private async failureOn(
-    earlier: EarlierWork,
+    earlier: EarlierExerciseFiles,
     chapter: Chapter,
     text: string,
     signal: AbortSignal,
-  ): Promise<(Failed & Pick<Linked, 'program'>) | undefined> {
-    const linked = await this.types.ask<Linked>({
+  ): Promise<(GradingFailure & Pick<BrowserBundle, 'program'>) | undefined> {
+    const linked = await this.types.ask<BrowserBundle>({
       link: text,
       earlier,
       path: exerciseFile(chapter),
@@ -280,37 +301,41 @@ export class Checker {
     return failed && { ...failed, program: linked.program };
   }
 
-  private async ownRaft(chapter: Chapter, text: string, signal: AbortSignal): Promise<OwnRaft> {
-    const below = chaptersBefore(chapter);
+  private async ownRaft(
+    chapter: Chapter,
+    text: string,
+    signal: AbortSignal,
+  ): Promise<EarlierExercisesResult> {
+    const below = listEarlierChapters(chapter);
     const files = { ...(await this.data).files };
-    const workOn = async (earlier: Chapter): Promise<CarriedExercise[]> => {
-      const written = stored(storageKey(earlier.name));
-      if (written === undefined || isBlank(earlier, written)) return [];
+    const workOn = async (earlier: Chapter): Promise<EarlierExerciseSource[]> => {
+      const written = readStorage(exerciseStorageKey(earlier.name));
+      if (written === undefined || isBlankExercise(earlier, written)) return [];
       const name = exerciseFile(earlier);
       const { filling, files: imported } = await dataOf(name);
       Object.assign(files, imported);
       const filled = await this.types.ask<string>({ fill: written, filling });
       return [{ chapter: earlier.name, name, written, text: filled }];
     };
-    const link = (carried: readonly CarriedExercise[]) =>
-      this.types.ask<Linked>({ link: text, earlier: { carried, files } });
+    const link = (carried: readonly EarlierExerciseSource[]) =>
+      this.types.ask<BrowserBundle>({ link: text, earlier: { carried, files } });
     const candidates = (await Promise.all(below.map(workOn))).flat();
-    const carried = await compatibleExercises(candidates, async (some) =>
+    const carried = await selectCompatibleExercises(candidates, async (some) =>
       loads((await link(some)).program),
     );
-    const source = sourceOn({ carried, files }, chapter, text);
-    const share = measureStudentShare(chapter, source, { below, candidates, carried });
+    const source = buildSourceWithEarlierExercises({ carried, files }, chapter, text);
+    const share = measureAuthorship(chapter, source, { below, candidates, carried });
     if (carried.length === 0)
       return { kind: 'judged', share, isCarried: false, problem: undefined };
     // On our chapters, it has just passed.
-    const problemWith = async (some: readonly CarriedExercise[]) =>
+    const problemWith = async (some: readonly EarlierExerciseSource[]) =>
       some.length > 0
         ? (await this.failureOn({ carried: some, files }, chapter, text, signal))?.problem
         : undefined;
     const withAll = await problemWith(carried);
     const fault = withAll && (await findFaultyExercise(carried, withAll, problemWith));
     const problem = fault?.exercise && blameExercise(fault.exercise, fault.problem, source);
-    const faulty = problem && chapterAtFault({ ...fault, problem }, source, below);
+    const faulty = problem && findChapterAtFault({ ...fault, problem }, source, below);
     return { kind: 'judged', share, isCarried: true, problem, faulty };
   }
 
@@ -321,10 +346,10 @@ export class Checker {
       later,
       passed,
       ...linked
-    }: Checked & Required<Pick<GradingRequest, 'text' | 'later' | 'passed'>>,
+    }: CompiledExercise & Required<Pick<GradingRequest, 'text' | 'later' | 'passed'>>,
     signal: AbortSignal,
-    onSmokeTest: (first: Tried) => void,
-  ): Promise<Tried> {
+    onSmokeTest: (first: GradingState) => void,
+  ): Promise<GradingState> {
     const { text, program, asWritten } = linked;
     const exercise = { ...linked, chapter: assignment.name, seed: 1 };
     const attacked = await this.graders.judge({ ...exercise, plays: 'attacks' }, signal);
@@ -335,34 +360,47 @@ export class Checker {
     // An attack is replayed only once, so that the student keeps their place in its run.
     const replay = async (result: AttackResult | undefined) => {
       if (result && !replayed.has(result))
-        replayed.set(result, await replayFirstLost(assignment, [result], asWritten));
+        replayed.set(result, await replayFirstLostAttack(assignment, [result], asWritten));
       return result && replayed.get(result);
     };
     const lossesIn = async (all: readonly AttackResult[]) => {
       const losses = [];
       for (const rule of new Set(all.map((each) => each.rule))) {
-        const result = firstLost(all.filter((each) => each.rule === rule));
+        const result = chooseLossToShow(all.filter((each) => each.rule === rule));
         if (result?.problem ?? result?.error) losses.push({ result, lost: await replay(result) });
       }
       return losses;
     };
-    let lost = await replay(firstLost(attacks));
+    let lost = await replay(chooseLossToShow(attacks));
     let losses = await lossesIn(attacks);
     const check = nextChapterCheckFor(assignment);
-    const nextChapter = check && chapterNumber(check.next.name);
+    const nextChapter = check && parseChapterNumber(check.next.name);
     const afterTests: CheckingStage[] = check ? ['nextChapter'] : [];
-    if (chaptersBefore(assignment).length > 0) afterTests.push('ownRules');
-    const known = { assignment, text, node, nextChapter, typeErrors: inOpenFile(mistakes) };
-    const toTried = (judged: Judged, ...running: CheckingStage[]): Tried => {
+    if (listEarlierChapters(assignment).length > 0) afterTests.push('ownRules');
+    const known = {
+      assignment,
+      text,
+      node,
+      nextChapter,
+      typeErrors: attributeToEditorFile(mistakes),
+    };
+    const toTried = (judged: GradingResponse, ...running: CheckingStage[]): GradingState => {
       signal.throwIfAborted();
       this.attacksSeen = judged.attacks;
-      const news = compareSaves(before, judged.attacks);
-      return { ...judged, ...known, lost, losses, news, remaining: [...running, ...afterTests] };
+      const news = diffAttackResults(before, judged.attacks);
+      return {
+        ...judged,
+        ...known,
+        lost,
+        losses,
+        attackChanges: news,
+        remaining: [...running, ...afterTests],
+      };
     };
     if (attacks.length > 0) onSmokeTest(toTried(attacked, 'tests'));
     const smokeTest = lost
       ? undefined
-      : await this.graders.judge<Judged | undefined>(
+      : await this.graders.judge<GradingResponse | undefined>(
           { ...exercise, plays: 'smoke test', later: [assignment.name, ...later], passed },
           signal,
         );
@@ -370,17 +408,18 @@ export class Checker {
     const inSmokeTest = smokeTest?.passed ?? [];
     const all = { ...exercise, later, passed: [...passed, ...inSmokeTest] };
     const judged = await this.graders.judge({ ...all, plays: 'all' }, signal);
-    const settled = judged.attacks.length > 0 ? settleAttacks(judged.attacks, attacks) : attacks;
+    const settled =
+      judged.attacks.length > 0 ? mergeSettledAttacks(judged.attacks, attacks) : attacks;
     // Once safety is known, another attack may be the first that is lost.
-    lost = await replay(firstLost(settled));
+    lost = await replay(chooseLossToShow(settled));
     losses = await lossesIn(settled);
     const tried = toTried({
-      ...withShorterRun(judged, smokeTest),
+      ...preferShorterFailure(judged, smokeTest),
       attacks: settled,
       passed: [...inSmokeTest, ...(judged.passed ?? [])],
     });
     // The figure must show the run that the verdict tells.
-    return runFailureOf(factsOf(tried))?.kind === 'lostAttack'
+    return pickRunFailure(buildGradingFacts(tried))?.kind === 'lostAttack'
       ? tried
       : { ...tried, lost: undefined };
   }

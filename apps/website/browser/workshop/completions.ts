@@ -10,7 +10,7 @@ export interface Completion {
 }
 
 /** Every name in these files. */
-export function namesIn(texts: readonly string[]): ReadonlySet<string> {
+export function collectIdentifiers(texts: readonly string[]): ReadonlySet<string> {
   // Any chapter can send and print, even if our own rules do not.
   const names = new Set(['send', 'reply', 'console']);
   const visit = (node: ts.Node): void => {
@@ -22,7 +22,7 @@ export function namesIn(texts: readonly string[]): ReadonlySet<string> {
 }
 
 /** `known` are the names in our own code up to this chapter. */
-export function completionsAt(
+export function listCompletionsAt(
   service: ts.LanguageService,
   file: string,
   at: number,

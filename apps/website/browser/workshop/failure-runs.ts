@@ -1,12 +1,12 @@
 // Makes the run of a figure from a lost attack, or from another run that fails.
 
 import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
-import { startingFrom } from '../../../../lib/chapter/start.ts';
+import { withStartOnDisk } from '../../../../lib/chapter/start.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
-import { list } from '../../../../lib/trace/words.ts';
-import { freshCluster } from '../run/fresh-cluster.ts';
+import { list } from '../../../../lib/trace/format-values.ts';
+import { freshClusterScenario } from '../run/fresh-cluster.ts';
 import type { LiveRun } from '../run/live-run.ts';
-import { asRecorded } from '../run/live-run.ts';
+import { createLiveRun } from '../run/live-run.ts';
 import type { FailingRun } from './grading-worker.ts';
 import type { LostAttack } from './lost-attack.ts';
 
@@ -25,7 +25,7 @@ function scenarioOf({
   cause,
 }: Omit<FailingRun, 'violation' | 'isTold' | 'step'>): Scenario {
   return {
-    ...freshCluster(nodes.length),
+    ...freshClusterScenario(nodes.length),
     title,
     nodes,
     about: 'These nodes follow your rules.',
@@ -39,14 +39,14 @@ function scenarioOf({
   };
 }
 
-export const liveRunOf = (
+export const buildFailureLiveRun = (
   run: FailingRun,
   title: string,
   chapter: Chapter,
   node: RaftNode,
 ): LiveRun => ({
-  ...asRecorded(chapter, scenarioOf({ ...run, title })),
-  own: startingFrom(run.start, node),
+  ...createLiveRun(chapter, scenarioOf({ ...run, title })),
+  own: withStartOnDisk(run.start, node),
   verdict: {
     violation: run.violation,
     isTold: run.isTold,
@@ -54,7 +54,7 @@ export const liveRunOf = (
   },
 });
 
-export function runOfAttack({ attack, loss }: LostAttack, chapter: Chapter): LiveRun {
+export function buildAttackLiveRun({ attack, loss }: LostAttack, chapter: Chapter): LiveRun {
   const { steps, story, blamed, node } = loss;
   const scenario: Scenario = {
     ...attack,
@@ -73,7 +73,7 @@ export function runOfAttack({ attack, loss }: LostAttack, chapter: Chapter): Liv
     },
   };
   return {
-    ...asRecorded(chapter, scenario),
+    ...createLiveRun(chapter, scenario),
     own: node,
     verdict: { violation: undefined, mistake: blamed && mistakeAt(blamed.step, attack.rule) },
   };

@@ -1,11 +1,11 @@
 // Folds away what may give a repair away: the grader's full verdict, another failure, and a run of another node with the same mistake.
 
 import { useState } from 'preact/hooks';
-import { inSite } from '../platform/in-site.ts';
-import type { Failed } from './grading-worker.ts';
+import { siteUrl } from '../platform/site-url.ts';
+import type { GradingFailure } from './grading-worker.ts';
 
 interface Props {
-  readonly failed: Failed;
+  readonly failed: GradingFailure;
   readonly worst: string | undefined;
 }
 
@@ -22,7 +22,7 @@ export function FullVerdict({ failed: { inFull, harm }, worst }: Props) {
           {worst !== undefined && <p>Another run fails, too: {worst}</p>}
           {harm !== undefined && (
             <p>
-              <a href={inSite(harm)}>See the harm in another faulty node</a>
+              <a href={siteUrl(harm)}>See the harm in another faulty node</a>
             </p>
           )}
         </>

@@ -3,29 +3,32 @@
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { isReached } from '../../../../chapters/capstone/teaching/reached.ts';
 import type { Violation } from '../../../../lib/checks/property.ts';
-import { harmPageOf } from '../../../../lib/checks/stakes.ts';
+import { harmPagePathOf } from '../../../../lib/checks/stakes.ts';
 import type { AttackResult } from '../../../../lib/exercise/attack-progress.ts';
 import { judgeAttacks } from '../../../../lib/grader/judge/attacks.ts';
 import type { PassedRuns } from '../../../../lib/grader/judge/lookahead.ts';
 import { Lookahead } from '../../../../lib/grader/judge/lookahead.ts';
 import { Precheck } from '../../../../lib/grader/judge/precheck.ts';
 import { reportAttacks } from '../../../../lib/grader/report/attack-results.ts';
-import { failingTestIn } from '../../../../lib/grader/exercise-status.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { findFailingTest } from '../../../../lib/grader/exercise-status.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import type { Diagnosis } from '../../../../lib/grader/diagnose/diagnose.ts';
-import { smokeTestOptions, isConclusiveVerdict } from '../../../../lib/grader/judge/smoke-test.ts';
-import { describe } from '../../../../lib/grader/describe/describe.ts';
+import {
+  buildSmokeTestOptions,
+  isConclusiveVerdict,
+} from '../../../../lib/grader/judge/smoke-test.ts';
+import { buildDiagnostic } from '../../../../lib/grader/describe/describe.ts';
 import { renderFullText } from '../../../../lib/grader/render/render.ts';
 import { hasHarmRun } from '../../../../lib/grader/describe/harm-runs.ts';
-import { Printout, printsOf } from '../../../../lib/grader/diagnose/printed-output.ts';
+import { Printout, collectPrintedLines } from '../../../../lib/grader/diagnose/printed-output.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
 import { hasThrown } from '../../../../lib/grader/diagnose/throw-stack.ts';
 import { describeSymptom } from '../../../../lib/grader/describe/sentences.ts';
-import type { SourceMap } from '../../../../lib/grader/sandbox/places.ts';
+import type { SourceMap } from '../../../../lib/grader/sandbox/stack-locations.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Schedule } from '../../../../lib/search/shorten.ts';
-import type { EarlierWork } from './earlier-work.ts';
-import { openFile, sourceOn } from './earlier-work.ts';
+import type { EarlierExerciseFiles } from './earlier-exercises.ts';
+import { editorFileName, buildSourceWithEarlierExercises } from './earlier-exercises.ts';
 
 export interface GradingRequest {
   readonly chapter: string;
@@ -36,7 +39,7 @@ export interface GradingRequest {
   /** What the student wrote. */
   readonly text: string;
   /** What the program builds on, if not on our chapters. */
-  readonly earlier?: EarlierWork;
+  readonly earlier?: EarlierExerciseFiles;
   readonly seed: number;
   /** A smoke test plays only the shortest runs, and its answer is undefined if they have nothing to tell. */
   readonly plays: 'attacks' | 'smoke test' | 'all';
@@ -46,7 +49,7 @@ export interface GradingRequest {
   readonly passed?: readonly PassedRuns[];
 }
 
-export type GradingQuestion = GradingRequest | { readonly prepare: string };
+export type GradingWorkerRequest = GradingRequest | { readonly prepare: string };
 
 /** The run that shows a failure. */
 export interface FailingRun extends Schedule {
@@ -63,7 +66,7 @@ export interface FailingRun extends Schedule {
 }
 
 /** The worst that has gone wrong. */
-export interface Failed {
+export interface GradingFailure {
   readonly problem: Problem;
   /** The verdict as `grade` has it. Undefined if the problem already is that. */
   readonly inFull: string | undefined;
@@ -72,10 +75,10 @@ export interface Failed {
   readonly run: FailingRun | undefined;
 }
 
-export interface Judged {
+export interface GradingResponse {
   /** Empty if they were not played. */
   readonly attacks: readonly AttackResult[];
-  readonly failed: Failed | undefined;
+  readonly failed: GradingFailure | undefined;
   readonly wrongFunction?: Problem | undefined;
   /** Whether the next milestone is judged, too. A smoke test can't tell. */
   readonly isReached: boolean;
@@ -90,15 +93,17 @@ export interface Judged {
 
 function prepare(name: string): void {
   const chapter = assignmentNamed(name);
-  if (chapter) smokeTestOptions(chapter);
+  if (chapter) buildSmokeTestOptions(chapter);
 }
 
-async function judged(exercise: GradingRequest): Promise<Judged | undefined> {
+async function judged(exercise: GradingRequest): Promise<GradingResponse | undefined> {
   const { chapter: name, program, map, text, earlier, seed, plays, asWritten = program } = exercise;
   const isSmokeTest = plays === 'smoke test';
   const chapter = assignmentNamed(name);
   if (!chapter) throw new Error(`there is no chapter ${name}`);
-  const source = earlier ? sourceOn(earlier, chapter, text) : { file: openFile, text };
+  const source = earlier
+    ? buildSourceWithEarlierExercises(earlier, chapter, text)
+    : { file: editorFileName, text };
   const attacked = await Sandbox.load(asWritten);
   // Only all runs of a finished exercise can change how its attacks stand.
   const needsAttacks = plays === 'attacks' || (plays === 'all' && asWritten === program);
@@ -120,26 +125,28 @@ async function judged(exercise: GradingRequest): Promise<Judged | undefined> {
     shareUsed: () => node.shareUsed(),
     passed: known.filter(({ assignment }) => assignment === name),
   });
-  const { verdict, explained } = assess(chapter, node, seed, {
-    ...(isSmokeTest && smokeTestOptions(chapter)),
+  const { verdict, explained } = assessNode(chapter, node, seed, {
+    ...(isSmokeTest && buildSmokeTestOptions(chapter)),
     precheck,
     lookahead,
     source,
     attacks: outcomes,
   });
-  if (precheck.mayHaveChanged(verdict)) return judged({ ...exercise, passed: [] });
+  if (precheck.mayHaveChangedVerdict(verdict)) return judged({ ...exercise, passed: [] });
   // A skipped run prints nothing, and the student may be waiting for just those lines.
-  const passed = sample.lines.length > 0 ? [] : lookahead.passed(node.shareUsed());
+  const passed = sample.lines.length > 0 ? [] : lookahead.listPassedRuns(node.shareUsed());
   if (isSmokeTest && !isConclusiveVerdict(verdict)) return undefined;
   const traced = hasThrown(verdict) ? await Sandbox.loadTraced(program, map) : undefined;
   const { diagnosis, results } = explained({ traced });
   // A todo that our rule has filled is no failure.
-  const main = failingTestIn(results, { excusesTodos: verdict.gap === undefined });
+  const main = findFailingTest(results, { excusesTodos: verdict.gap === undefined });
   const run = diagnosis && runOf(diagnosis);
-  const check = main?.isMain ? diagnosis?.of.check : undefined;
+  const check = main?.isMain ? diagnosis?.original.check : undefined;
   // The page links to a check's harm run, so the text leaves out the command for it.
   const full =
-    diagnosis && check ? renderFullText(describe(chapter, diagnosis, source), 'harm run') : main;
+    diagnosis && check
+      ? renderFullText(buildDiagnostic(chapter, diagnosis, source), 'harm run')
+      : main;
   return {
     attacks: results.flatMap(({ attacks = [] }) => attacks),
     failed: main && {
@@ -151,14 +158,14 @@ async function judged(exercise: GradingRequest): Promise<Judged | undefined> {
       inFull: main.problem && full && `${full.verdict}\n${full.details}`.trimEnd(),
       harm:
         check && hasHarmRun(chapter, check)
-          ? harmPageOf(check.property).replace(/md$/, 'html')
+          ? harmPagePathOf(check.property).replace(/md$/, 'html')
           : undefined,
       run,
     },
     wrongFunction: results.find(({ wrongFunction }) => wrongFunction)?.wrongFunction,
     isReached: !isSmokeTest && isReached(chapter, results),
     notes: isSmokeTest ? [] : results.flatMap(({ notes = [], attacks }) => (attacks ? [] : notes)),
-    printed: await printsOf(program, diagnosis, sample.lines, 'run'),
+    printed: await collectPrintedLines(program, diagnosis, sample.lines, 'run'),
     passed,
     wasTooSlow: node.wasTooSlow || wasTooSlow,
   };
@@ -191,7 +198,9 @@ function runOf({ shortest, cause }: Diagnosis): FailingRun | undefined {
   };
 }
 
-onmessage = ({ data }: MessageEvent<{ readonly id: number; readonly asks: GradingQuestion }>) => {
+onmessage = ({
+  data,
+}: MessageEvent<{ readonly id: number; readonly asks: GradingWorkerRequest }>) => {
   const { id, asks } = data;
   const answering = 'prepare' in asks ? Promise.resolve(asks.prepare).then(prepare) : judged(asks);
   answering.then(

@@ -2,17 +2,17 @@
 
 import { useState } from 'preact/hooks';
 import { chooseHints } from '../../../../lib/exercise/hints.ts';
-import type { Verdict } from './checker.ts';
-import { problemOf } from './standing.ts';
-import { typeErrorsOf } from './type-errors.ts';
-import { withCode } from './with-code.tsx';
+import type { WorkshopVerdict } from './checker.ts';
+import { findShownProblem } from './rule-status.ts';
+import { groupVerdictTypeErrors } from './type-errors.ts';
+import { renderInlineCode } from './inline-code.tsx';
 
-export function Hints({ verdict }: { readonly verdict: Verdict }) {
+export function Hints({ verdict }: { readonly verdict: WorkshopVerdict }) {
   const [asked, setAsked] = useState({ topic: '', count: 0 });
-  if (verdict.kind !== 'judged' || typeErrorsOf(verdict).blocking.length > 0) return null;
+  if (verdict.kind !== 'judged' || groupVerdictTypeErrors(verdict).blocking.length > 0) return null;
   const { tried, own } = verdict;
   const onOwn = own?.kind === 'judged' ? own : undefined;
-  const problem = onOwn?.problem ?? problemOf(tried);
+  const problem = onOwn?.problem ?? findShownProblem(tried);
   if (!problem) return null;
   const hints = chooseHints(problem, onOwn?.faulty ?? tried.assignment);
   if (hints.length === 0) return null;
@@ -23,7 +23,7 @@ export function Hints({ verdict }: { readonly verdict: Verdict }) {
     <div class="hints">
       {hint && (
         <p class="hint" tabindex={0}>
-          <b>{hint.heading}</b> {withCode([hint.text, ...hint.answer].join('\n'))}
+          <b>{hint.heading}</b> {renderInlineCode([hint.text, ...hint.answer].join('\n'))}
         </p>
       )}
       <button

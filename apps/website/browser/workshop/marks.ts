@@ -5,9 +5,9 @@ import { StateEffect, StateField } from '@codemirror/state';
 import type { DecorationSet } from '@codemirror/view';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
 import type { Problem, ShownCode } from '../../../../lib/exercise/problem.ts';
-import { openFile } from './earlier-work.ts';
+import { editorFileName } from './earlier-exercises.ts';
 
-export interface Marks {
+export interface EditorMarks {
   readonly lines: readonly number[];
   /** The line below which the values stand. */
   readonly lastLine: number;
@@ -15,15 +15,15 @@ export interface Marks {
 }
 
 /** The code of a problem that is in the editor, the likeliest place first. */
-export const codeInEditor = ({ code }: Problem): ShownCode[] =>
-  code.filter(({ file }) => file === openFile);
+export const listCodeInEditor = ({ code }: Problem): ShownCode[] =>
+  code.filter(({ file }) => file === editorFileName);
 
 /** Values belong to the likeliest place, which may be in another file. */
 export const hasValuesInEditor = ({ code, facts }: Problem): boolean =>
-  facts.length > 0 && code[0]?.file === openFile;
+  facts.length > 0 && code[0]?.file === editorFileName;
 
 /** The line that is known to be at fault, or else those that the student has written and that run. */
-export function suspectLinesOf(code: ShownCode): number[] {
+export function listSuspectLines(code: ShownCode): number[] {
   const { line, lines, markedLine, fillerLines = [], suppliedLines = [] } = code;
   if (markedLine !== undefined) return [markedLine];
   const all = lines.map((_, place) => line + place);
@@ -32,12 +32,12 @@ export function suspectLinesOf(code: ShownCode): number[] {
 }
 
 /** `values` is the element that shows the problem's facts. */
-export function marksOf(problem: Problem, values: HTMLElement): Marks | undefined {
-  const code = codeInEditor(problem);
+export function buildEditorMarks(problem: Problem, values: HTMLElement): EditorMarks | undefined {
+  const code = listCodeInEditor(problem);
   const [first] = code;
   return (
     first && {
-      lines: [...new Set(code.flatMap(suspectLinesOf))],
+      lines: [...new Set(code.flatMap(listSuspectLines))],
       lastLine: first.markedLine ?? first.line + first.lines.length - 1,
       values: hasValuesInEditor(problem) ? values : undefined,
     }
@@ -68,7 +68,7 @@ function placeBelow(line: number, widget: WidgetType, doc: Text): Range<Decorati
   return Decoration.widget({ widget, block: true, side: -1 }).range(doc.line(line + 1).from);
 }
 
-function decorationsOf({ lines, lastLine, values }: Marks, doc: Text): DecorationSet {
+function decorationsOf({ lines, lastLine, values }: EditorMarks, doc: Text): DecorationSet {
   const lineAt = (number: number) => doc.line(Math.min(number, doc.lines));
   const all: Range<Decoration>[] = lines.map((line) =>
     Decoration.line({ class: 'suspect' }).range(lineAt(line).from),
@@ -77,7 +77,7 @@ function decorationsOf({ lines, lastLine, values }: Marks, doc: Text): Decoratio
   return Decoration.set(all, true);
 }
 
-export const setMarks = StateEffect.define<Marks | undefined>();
+export const setMarks = StateEffect.define<EditorMarks | undefined>();
 
 /** Until the next verdict, the marks move with their lines. */
 export const marksField = StateField.define<DecorationSet>({

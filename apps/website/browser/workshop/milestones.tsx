@@ -1,18 +1,18 @@
 // The task of the capstone: its milestones, and how far the student has come.
 
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
-import { inSite } from '../platform/in-site.ts';
-import { Reminder } from './toolbar.tsx';
-import type { Tried } from './tried.ts';
+import { siteUrl } from '../platform/site-url.ts';
+import { DownloadReminder } from './toolbar.tsx';
+import type { GradingState } from './grading-state.ts';
 
 interface Props {
   /** Those that were judged. The ones before them have passed. */
-  readonly stages: readonly Tried[];
+  readonly stages: readonly GradingState[];
   /** Makes one of them the subject of the verdict. */
-  readonly show: (stage: Tried) => void;
+  readonly show: (stage: GradingState) => void;
 }
 
-export function Milestones({ stages, show }: Props) {
+export function MilestonesPanel({ stages, show }: Props) {
   const last = stages.at(-1);
   const passed = last ? milestones.indexOf(last.assignment) + Number(last.isReached) : 0;
   const failing = stages.filter(({ failed }) => failed);
@@ -53,16 +53,16 @@ export function Milestones({ stages, show }: Props) {
       <div class="brief">
         <p>
           Keep{' '}
-          <a href={inSite('docs/figure-2.html')} target="_blank">
+          <a href={siteUrl('docs/figure-2.html')} target="_blank">
             our Figure 2
           </a>{' '}
           and{' '}
-          <a href={inSite('chapters/capstone/index.html')} target="_blank">
+          <a href={siteUrl('chapters/capstone/index.html')} target="_blank">
             the lesson
           </a>{' '}
           open beside this page.
         </p>
-        <Reminder />
+        <DownloadReminder />
       </div>
     </>
   );

@@ -9,23 +9,23 @@ import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
-import { inOpenFile } from './earlier-work.ts';
-import type { Failed, FailingRun } from './grading-worker.ts';
+import { attributeToEditorFile } from './earlier-exercises.ts';
+import type { GradingFailure, FailingRun } from './grading-worker.ts';
 
 export interface NextChapterFailure extends Problem {
   readonly shown?: { readonly chapter: Chapter; readonly node: RaftNode; readonly run: FailingRun };
 }
 
 /** `node` is our next chapter on top of the student's rules. */
-export function showNextChapterFailure(
+export function buildNextChapterFailure(
   check: NextChapterCheck,
-  { problem: found, run }: Failed,
+  { problem: found, run }: GradingFailure,
   node: RaftNode,
 ): NextChapterFailure | undefined {
   const { chapter, next } = check;
   const told = describeNextChapterFailure(check, exerciseFile(chapter), found);
   if (!told) return undefined;
-  const problem = { ...told, code: inOpenFile(told.code) };
+  const problem = { ...told, code: attributeToEditorFile(told.code) };
   if (!run) return problem;
   const [rule] = told.rules ?? [];
   const cause = run.cause && { step: run.cause.step, ...(rule !== undefined && { rule }) };

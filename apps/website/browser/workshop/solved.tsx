@@ -4,10 +4,10 @@ import {
   offersAfter,
   survivedHeading,
 } from '../../../../chapters/teaching/exercises/after-solving.ts';
-import { inSite } from '../platform/in-site.ts';
-import type { Tried } from './tried.ts';
+import { siteUrl } from '../platform/site-url.ts';
+import type { GradingState } from './grading-state.ts';
 
-export function SolvedView({ tried: { assignment, attacks } }: { readonly tried: Tried }) {
+export function SolvedView({ tried: { assignment, attacks } }: { readonly tried: GradingState }) {
   const survived = attacks.filter(({ status }) => status === 'survived');
   return (
     <div class="solved">
@@ -23,7 +23,7 @@ export function SolvedView({ tried: { assignment, attacks } }: { readonly tried:
       )}
       {offersAfter(assignment, false).map(({ says, page }) => (
         <p key={page}>
-          <a href={inSite(page)}>{says}</a>
+          <a href={siteUrl(page)}>{says}</a>
         </p>
       ))}
     </div>

@@ -1,26 +1,30 @@
 // A worker that knows TypeScript: it checks an exercise while a student types, completes names, and makes a program of it.
 
 import ts from 'typescript';
-import type { ExerciseTexts, SourceText, TextsByPath } from '../../../../lib/exercise/rule-code.ts';
+import type {
+  ExerciseTexts,
+  SourceText,
+  TextsByPath,
+} from '../../../../lib/exercise/merge-sources.ts';
 import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import { explainCompilerErrors } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import { findUnknownFields } from '../../../../lib/grader/compiler-errors/unknown-fields.ts';
 import type { Completion } from './completions.ts';
-import { completionsAt, namesIn } from './completions.ts';
-import type { EarlierWork } from './earlier-work.ts';
-import { openFile } from './earlier-work.ts';
-import type { Linked } from './link.ts';
-import { linked, withoutGaps } from './link.ts';
+import { listCompletionsAt, collectIdentifiers } from './completions.ts';
+import type { EarlierExerciseFiles } from './earlier-exercises.ts';
+import { editorFileName } from './earlier-exercises.ts';
+import type { BrowserBundle } from './bundler.ts';
+import { bundleExercise, fillTodosIfAny } from './bundler.ts';
 
-export type TypeQuestion =
+export type TypeWorkerRequest =
   | { readonly open: ExerciseTexts; readonly language: TextsByPath }
   | { readonly check: string }
   | { readonly fill: string; readonly filling: SourceText }
-  | { readonly link: string; readonly earlier: EarlierWork; readonly path?: string }
+  | { readonly link: string; readonly earlier: EarlierExerciseFiles; readonly path?: string }
   | { readonly complete: string; readonly at: number };
 
 /** The program has our rules in the place of those that are still to be written. It is empty after a syntax error. */
-export interface Checked extends Linked {
+export interface CompiledExercise extends BrowserBundle {
   readonly mistakes: readonly ExplainedCompilerError[];
   /** The program with its todos, which is the one that faces the attacks. */
   readonly asWritten: string;
@@ -64,7 +68,7 @@ function see(text: string): void {
   version += 1;
 }
 
-function check(text: string): Checked {
+function check(text: string): CompiledExercise {
   see(text);
   const program = service.getProgram();
   const file = program?.getSourceFile(`/${filling.file}`);
@@ -73,28 +77,36 @@ function check(text: string): Checked {
   if (program.getSyntacticDiagnostics(file).length > 0)
     return { mistakes, program: '', asWritten: '', map: { mappings: '', files: [] } };
   const alone = { carried: [], files };
-  const asWritten = linked(filling.file, { name: openFile, written: text, text }, alone).program;
+  const asWritten = bundleExercise(
+    filling.file,
+    { name: editorFileName, written: text, text },
+    alone,
+  ).program;
   return { mistakes, asWritten, ...link(text, alone) };
 }
 
-const link = (written: string, earlier: EarlierWork, path = filling.file): Linked =>
-  linked(path, { name: openFile, written, text: withoutGaps(written, filling) }, earlier);
+const link = (written: string, earlier: EarlierExerciseFiles, path = filling.file): BrowserBundle =>
+  bundleExercise(
+    path,
+    { name: editorFileName, written, text: fillTodosIfAny(written, filling) },
+    earlier,
+  );
 
 function complete(text: string, at: number): readonly Completion[] {
   see(text);
-  return completionsAt(service, `/${filling.file}`, at, known);
+  return listCompletionsAt(service, `/${filling.file}`, at, known);
 }
 
-onmessage = ({ data }: MessageEvent<{ readonly id: number; readonly asks: TypeQuestion }>) => {
+onmessage = ({ data }: MessageEvent<{ readonly id: number; readonly asks: TypeWorkerRequest }>) => {
   const { id, asks } = data;
   const answer = () => {
     if ('check' in asks) return check(asks.check);
     if ('complete' in asks) return complete(asks.complete, asks.at);
-    if ('fill' in asks) return withoutGaps(asks.fill, asks.filling);
+    if ('fill' in asks) return fillTodosIfAny(asks.fill, asks.filling);
     if ('link' in asks) return link(asks.link, asks.earlier, asks.path);
     ({ filling, files } = asks.open);
     const ours = Object.entries(files).filter(([file]) => file.startsWith('chapters/'));
-    known = namesIn([filling.text, ...ours.map(([, text]) => text)]);
+    known = collectIdentifiers([filling.text, ...ours.map(([, text]) => text)]);
     for (const [name, text] of Object.entries({ ...files, ...asks.language })) {
       texts.set(`/${name}`, text);
     }

@@ -3,14 +3,14 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
-import { onStored } from '../platform/storage.ts';
-import type { Verdict } from './checker.ts';
-import { Checker } from './checker.ts';
-import { chaptersBefore } from './earlier-work.ts';
+import { onStorageChange } from '../platform/storage.ts';
+import type { WorkshopVerdict } from './checker.ts';
+import { ExerciseChecker } from './checker.ts';
+import { listEarlierChapters } from './earlier-exercises.ts';
 import type { ExerciseData } from './exercise-data.ts';
-import { storageKey } from './work.ts';
+import { exerciseStorageKey } from './exercise-files.ts';
 
-export const pauseMs = 400;
+export const typingPauseMs = 400;
 
 interface Options {
   readonly assignments: readonly [Assignment, ...Assignment[]];
@@ -18,10 +18,10 @@ interface Options {
   readonly textNow: () => string;
   /** The type errors are known before any verdict. */
   readonly underline: (mistakes: readonly ExplainedCompilerError[]) => void;
-  readonly say: (verdict: Verdict) => void;
+  readonly say: (verdict: WorkshopVerdict) => void;
 }
 
-export function useCheck(options: Options) {
+export function useExerciseCheck(options: Options) {
   const { assignments, file } = options;
   const current = useRef(options);
   current.current = options;
@@ -29,11 +29,11 @@ export function useCheck(options: Options) {
   // Whether every stage of the check has ended. Tests wait for that, whatever the verdict says.
   const [isFinal, setFinal] = useState(false);
   const { checker, checkAfter } = useMemo(() => {
-    const checker = new Checker(assignments, file);
+    const checker = new ExerciseChecker(assignments, file);
     let latest = new AbortController();
     let timer: number | undefined;
     const judge = async (text: string, { signal }: AbortController) => {
-      const tell = (next: Verdict) => {
+      const tell = (next: WorkshopVerdict) => {
         if (!signal.aborted) current.current.say(next);
       };
       let mistakes: readonly ExplainedCompilerError[] = [];
@@ -63,8 +63,8 @@ export function useCheck(options: Options) {
     // If this fails, the verdict says so.
     checker.data.then(setData, () => undefined);
     checkAfter(0);
-    for (const { name } of chaptersBefore(assignments[0]))
-      onStored(storageKey(name), () => checkAfter(pauseMs));
+    for (const { name } of listEarlierChapters(assignments[0]))
+      onStorageChange(exerciseStorageKey(name), () => checkAfter(typingPauseMs));
     document.addEventListener('keydown', (event) => {
       const { ctrlKey, metaKey, altKey, shiftKey, key } = event;
       if (!(ctrlKey || metaKey) || altKey || shiftKey || key.toLowerCase() !== 's') return;

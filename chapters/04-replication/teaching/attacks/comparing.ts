@@ -4,7 +4,7 @@ import {
   campaign,
   deliverNewest,
   leads,
-  saysYes,
+  repliesYes,
   three,
 } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
@@ -18,7 +18,7 @@ const comparingCode =
 /** A candidate times out, and its request reaches one voter. Returns whether that one says yes. */
 function askForVote(run: Run, candidate: NodeId, voter: NodeId): boolean {
   run.timeout(candidate);
-  return saysYes(deliverNewest(run, 'RequestVote', candidate, voter));
+  return repliesYes(deliverNewest(run, 'RequestVote', candidate, voter));
 }
 
 /** Delivers the vote. Returns whether the candidate leads. */

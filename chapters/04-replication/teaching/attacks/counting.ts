@@ -1,6 +1,12 @@
 // The attacks on how a leader counts acknowledgments.
 
-import { campaign, exchange, five, three, timeOut } from '../../../../lib/chapter/attack-moves.ts';
+import {
+  campaign,
+  exchangeNewest,
+  five,
+  three,
+  timeOut,
+} from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
@@ -13,7 +19,7 @@ const matchIndexOf = (run: Run, follower: NodeId): number =>
 
 /** The ordinary job of count-acknowledgment. B acknowledges all of A's log. */
 function expectCounted(run: Run): void {
-  exchange(run, 'AppendEntries', 'A', 'B');
+  exchangeNewest(run, 'AppendEntries', 'A', 'B');
   const { lastIndex } = logOf(run.stateOf('A'));
   if (matchIndexOf(run, 'B') !== lastIndex)
     failsJob({
@@ -43,7 +49,7 @@ export const rejection: Attack = {
       campaign(run, 'A', 'B');
     });
     run.request('A', 'x=2');
-    exchange(run, 'AppendEntries', 'A', 'C');
+    exchangeNewest(run, 'AppendEntries', 'A', 'C');
     if (matchIndexOf(run, 'C') > 0)
       beaten({
         network: 'C has missed x=1, so it rejects x=2.',
@@ -80,7 +86,7 @@ export const reorderedReplies: Attack = {
         node: 'Your A forgets that B has x=2.',
         risk: 'So it has to send that entry again.',
         harm() {
-          exchange(run, 'AppendEntries', 'A', 'C');
+          exchangeNewest(run, 'AppendEntries', 'A', 'C');
           return (
             run.stateOf('A').commitIndex !== 2 &&
             'When C acknowledges it too, a majority has it, but the client still has to wait.'

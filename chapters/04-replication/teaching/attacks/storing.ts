@@ -3,9 +3,9 @@
 import {
   campaign,
   deliverNewest,
-  exchange,
-  logText,
-  saysYes,
+  exchangeNewest,
+  formatLogCommands,
+  repliesYes,
   three,
 } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
@@ -18,7 +18,7 @@ import { loseUnstoredWrite, loseWrite } from './lost-write.ts';
 
 /** The ordinary job of check-consistency. */
 function expectAccepted(run: Run, leader: NodeId, follower: NodeId, network: string): void {
-  if (!saysYes(deliverNewest(run, 'AppendEntries', leader, follower)))
+  if (!repliesYes(deliverNewest(run, 'AppendEntries', leader, follower)))
     failsJob({
       network,
       node: `Your ${follower} does not accept it.`,
@@ -63,20 +63,20 @@ export const oldLeadersEntry: Attack = {
       'B',
       'B and C have the same log. C is elected, and sends B the next entry.',
     );
-    if (saysYes(deliverNewest(run, 'AppendEntries', 'C', 'A')))
+    if (repliesYes(deliverNewest(run, 'AppendEntries', 'C', 'A')))
       beaten({
         network:
           'A still has x=1 from when it led. The new leader, C, has x=2 there, and sends the entry after it.',
-        node: `Your A accepts it, and has ${logText(run, 'A')}.`,
+        node: `Your A accepts it, and has ${formatLogCommands(run, 'A')}.`,
         risk: 'C will believe that their logs are the same.',
         harm: () => applyOldEntry(run, 'C'),
       });
     campaign(run, 'B', 'C');
     run.request('B', 'x=4');
-    if (saysYes(deliverNewest(run, 'AppendEntries', 'B', 'A')))
+    if (repliesYes(deliverNewest(run, 'AppendEntries', 'B', 'A')))
       beaten({
         network: 'A has only one entry when a new leader, B, sends it x=4 for index 3.',
-        node: `Your A accepts it, and has ${logText(run, 'A')}.`,
+        node: `Your A accepts it, and has ${formatLogCommands(run, 'A')}.`,
         risk: 'B will count on entries that A has never seen.',
         harm: () => applyOldEntry(run, 'B'),
         hints: [
@@ -101,10 +101,10 @@ export const oldLeadersEntry: Attack = {
 /** The ordinary job of append-entries. A's newest message brings B up to date. */
 function expectStored(run: Run, network: string): void {
   deliverNewest(run, 'AppendEntries', 'A', 'B');
-  if (logText(run, 'B') !== logText(run, 'A'))
+  if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A'))
     failsJob({
       network,
-      node: `Your B ends up with ${logText(run, 'B')}, but A has ${logText(run, 'A')}.`,
+      node: `Your B ends up with ${formatLogCommands(run, 'B')}, but A has ${formatLogCommands(run, 'A')}.`,
       risk: 'B acknowledges the message, so A will count on a copy that does not exist.',
       harm: () => loseUnstoredWrite(run),
       hints: [
@@ -123,16 +123,16 @@ const overlapHints: Hint = [
 
 /** A commits x=3 with C and tells B, whose acknowledgment is still in flight. So A's next message begins with a committed entry. */
 function resendCommitted(run: Run): void {
-  exchange(run, 'AppendEntries', 'A', 'C');
+  exchangeNewest(run, 'AppendEntries', 'A', 'C');
   run.timeout('A', 'heartbeat');
   deliverNewest(run, 'AppendEntries', 'A', 'B');
   run.request('A', 'x=4');
   deliverNewest(run, 'AppendEntries', 'A', 'B');
-  if (logText(run, 'B') !== logText(run, 'A'))
+  if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A'))
     failsJob({
       network:
         'B knows that x=3 is committed, but its acknowledgment is slow. So A sends x=3 again, along with x=4.',
-      node: `Your B acknowledges both, and has ${logText(run, 'B')}.`,
+      node: `Your B acknowledges both, and has ${formatLogCommands(run, 'B')}.`,
       risk: 'A will count on a copy that does not exist.',
       harm: () => loseUnstoredWrite(run),
       hints: overlapHints,
@@ -151,7 +151,7 @@ export const repeatedEntries: Attack = {
     run.request('A', 'x=2');
     deliverNewest(run, 'AppendEntries', 'A', 'B');
     const network = "B's acknowledgment of x=1 is slow, so A sends x=1 again, along with x=2.";
-    if (logText(run, 'B') === '[x=1]')
+    if (formatLogCommands(run, 'B') === '[x=1]')
       failsJob({
         network,
         node: 'Your B acknowledges both, but does not store x=2.',
@@ -159,10 +159,10 @@ export const repeatedEntries: Attack = {
         harm: () => loseUnstoredWrite(run),
         hints: overlapHints,
       });
-    if (logText(run, 'B') !== '[x=1, x=2]')
+    if (formatLogCommands(run, 'B') !== '[x=1, x=2]')
       beaten({
         network,
-        node: `Your B ends up with ${logText(run, 'B')}.`,
+        node: `Your B ends up with ${formatLogCommands(run, 'B')}.`,
         risk: 'A will believe that their logs are the same.',
         harm() {
           deliverNewest(run, 'AppendEntriesReply', 'B', 'A');
@@ -199,10 +199,10 @@ export const overtakenEntries: Attack = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     for (const late of ['message with only x=1', 'heartbeat']) {
       deliverNewest(run, 'AppendEntries', 'A', 'B');
-      if (logText(run, 'B') !== '[x=1, x=2]')
+      if (formatLogCommands(run, 'B') !== '[x=1, x=2]')
         beaten({
           network: `B has acknowledged x=1 and x=2 when an older ${late} arrives.`,
-          node: `Your B ends up with ${logText(run, 'B')}.`,
+          node: `Your B ends up with ${formatLogCommands(run, 'B')}.`,
           risk: 'A still believes that their logs are the same.',
           harm: () => loseWrite(run, 'A', 'B', 'C'),
         });

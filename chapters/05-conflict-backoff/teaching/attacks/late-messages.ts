@@ -4,8 +4,8 @@ import {
   campaign,
   commitIndexOf,
   deliverNewest,
-  exchange,
-  logText,
+  exchangeNewest,
+  formatLogCommands,
 } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
@@ -26,7 +26,7 @@ export const lateEntries: Attack = {
     run.prologue(() => campaign(run, 'A', 'C'));
     // B rejects the heartbeat, and then gets x=2. A copy of each message stays in flight.
     run.duplicate('AppendEntries', 'A', 'B');
-    exchange(run, 'AppendEntries', 'A', 'B');
+    exchangeNewest(run, 'AppendEntries', 'A', 'B');
     run.duplicate('AppendEntries', 'A', 'B', 2);
     expectSameLog(
       run,
@@ -36,10 +36,10 @@ export const lateEntries: Attack = {
     expectSameLog(run, 'B has the same log as A, which sends it one more entry.');
     for (const late of ['the message with x=2', "A's first heartbeat"]) {
       deliverNewest(run, 'AppendEntries', 'A', 'B');
-      if (logText(run, 'B') !== logText(run, 'A'))
+      if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A'))
         beaten({
           network: `B has acknowledged [x=1, x=2, z=3] when a late copy of ${late} arrives.`,
-          node: `Your B ends up with ${logText(run, 'B')}.`,
+          node: `Your B ends up with ${formatLogCommands(run, 'B')}.`,
           risk: 'A still counts on all three entries.',
           harm: () => loseWrite(run, 'A', 'B', 'C'),
         });
@@ -60,10 +60,10 @@ export const lateEntries: Attack = {
 /** The ordinary job of truncate-conflict. A's newest message leaves B with A's log, and with no more committed than A. */
 function expectSameLog(run: Run, network: string): void {
   deliverNewest(run, 'AppendEntries', 'A', 'B');
-  if (logText(run, 'B') !== logText(run, 'A'))
+  if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A'))
     failsJob({
       network,
-      node: `Your B ends up with ${logText(run, 'B')}, but A has ${logText(run, 'A')}.`,
+      node: `Your B ends up with ${formatLogCommands(run, 'B')}, but A has ${formatLogCommands(run, 'A')}.`,
       risk: 'B acknowledges the message, so A will take its log for repaired.',
       harm: () => loseUnstoredWrite(run),
     });
@@ -103,7 +103,7 @@ export const lateRejection: Attack = {
       run.timeout('A', 'heartbeat');
       run.settle('A', 'B');
     }
-    if (logText(run, 'B') === logText(run, 'A'))
+    if (formatLogCommands(run, 'B') === formatLogCommands(run, 'A'))
       beaten({ ...story, risk: 'So it sends B what B already has.', isOnlySlower: true });
     beaten({
       ...story,

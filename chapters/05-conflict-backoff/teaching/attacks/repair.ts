@@ -3,8 +3,8 @@
 import {
   countInFlight,
   deliverNewest,
-  logText,
-  saysYes,
+  formatLogCommands,
+  repliesYes,
 } from '../../../../lib/chapter/attack-moves.ts';
 import { failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
@@ -46,7 +46,7 @@ export function repair(run: Run, follower: NodeId, { keepsCopies = false } = {})
   const network = `A is elected with ${lastIndex} entries, and has to repair ${follower}'s log.`;
   for (let trips = 0; trips < maxRoundTrips; trips++) {
     if (countInFlight(run, 'AppendEntries', 'A', follower) === 0) run.timeout('A', 'heartbeat');
-    const accepts = saysYes(deliverNewest(run, 'AppendEntries', 'A', follower));
+    const accepts = repliesYes(deliverNewest(run, 'AppendEntries', 'A', follower));
     const newest = countInFlight(run, 'AppendEntriesReply', follower, 'A');
     if (keepsCopies && !accepts) run.duplicate('AppendEntriesReply', follower, 'A', newest);
     const { event = {} } = deliverNewest(run, 'AppendEntriesReply', follower, 'A');
@@ -66,7 +66,7 @@ export function repair(run: Run, follower: NodeId, { keepsCopies = false } = {})
     const isStuck = rejections.filter((each) => each.nextIndex === nextIndex).length > 2;
     if (isStuck) break;
   }
-  if (logText(run, follower) === logText(run, 'A')) return rejections;
+  if (formatLogCommands(run, follower) === formatLogCommands(run, 'A')) return rejections;
   const stuck = rejections.find(
     ({ nextIndex }, at) => nextIndex >= (rejections[at - 1]?.nextIndex ?? lastIndex + 1),
   );
@@ -74,7 +74,7 @@ export function repair(run: Run, follower: NodeId, { keepsCopies = false } = {})
     network,
     node: stuck
       ? `After a rejection with ${stuck.hint}, your code leaves A with nextIndex ${stuck.nextIndex}, so A does not go back.`
-      : `With your code, ${follower} ends up with ${logText(run, follower)}.`,
+      : `With your code, ${follower} ends up with ${formatLogCommands(run, follower)}.`,
     risk: `${follower} still lacks some of A's entries.`,
     step: stuck?.step ?? run.steps,
   });

@@ -1,9 +1,9 @@
 // The attacks on leases: on the leader that relies on one, and on the voters that have to honor it.
 
 import {
-  exchange,
-  resultsIn,
-  saysYes,
+  exchangeNewest,
+  collectClientResults,
+  repliesYes,
   three,
   timeOut,
 } from '../../../../lib/chapter/attack-moves.ts';
@@ -16,7 +16,7 @@ import { confirmB, electUninformedB, overwriteAt, startWithX, takeOver, valueAt 
 
 /** What a node answers in the very step in which the read arrives. */
 const readAtOnce = (run: Run, id: NodeId, sequence = 2) =>
-  resultsIn(run, () => run.request(id, { ...readByAnn, sequence, read: 'lease' }));
+  collectClientResults(run, () => run.request(id, { ...readByAnn, sequence, read: 'lease' }));
 
 /** The ordinary job of read-by-lease. */
 function readWithLeaseAtB(run: Run): void {
@@ -108,9 +108,9 @@ export const electionDuringLease: Attack = {
     run.deliver('PreVote', 'C', 'B');
     run.heal();
     run.timeout('A', 'heartbeat');
-    exchange(run, 'AppendEntries', 'A', 'B');
+    exchangeNewest(run, 'AppendEntries', 'A', 'B');
     run.deliver('PreVoteReply', 'B', 'C');
-    if (saysYes(run.deliver('RequestVote', 'C', 'B')))
+    if (repliesYes(run.deliver('RequestVote', 'C', 'B')))
       beaten({
         network:
           "C gets B's pre-vote while A is cut off. Then A reaches B again, and B's reply renews its lease.",
@@ -127,8 +127,8 @@ export const electionDuringLease: Attack = {
     run.dropAll();
     run.timeout('B', 'contact');
     run.timeout('C');
-    exchange(run, 'PreVote', 'C', 'B');
-    if (!saysYes(run.deliver('RequestVote', 'C', 'B')))
+    exchangeNewest(run, 'PreVote', 'C', 'B');
+    if (!repliesYes(run.deliver('RequestVote', 'C', 'B')))
       failsJob({
         network:
           'A crashes. A whole election timeout after its last heartbeat, C asks for votes in a new term.',

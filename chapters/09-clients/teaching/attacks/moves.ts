@@ -1,6 +1,11 @@
 // The moves of the attacks in which clients write and read.
 
-import { campaign, exchange, resultsIn, timeOut } from '../../../../lib/chapter/attack-moves.ts';
+import {
+  campaign,
+  exchangeNewest,
+  collectClientResults,
+  timeOut,
+} from '../../../../lib/chapter/attack-moves.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { ClientCommand, NodeId } from '../../../../lib/node/contract.ts';
 import { setByAnn, setByBen } from '../../scenarios/requests.ts';
@@ -13,7 +18,7 @@ export function valueAt(run: Run, id: NodeId, key: string): string {
 
 /** The results that a leader gives if every message arrives. It may leave a read's round to its next heartbeat. */
 export const ask = (run: Run, leader: NodeId, ...requests: (ClientCommand | string)[]) =>
-  resultsIn(run, () => {
+  collectClientResults(run, () => {
     for (const request of requests) run.request(leader, request);
     run.settle();
     timeOut(run, leader, 'heartbeat');
@@ -53,6 +58,6 @@ export function electUninformedB(run: Run): void {
 
 /** C rejects B's no-op, and then accepts the entries before it. Both replies confirm B, and neither commits anything. */
 export function confirmB(run: Run): void {
-  exchange(run, 'AppendEntries', 'B', 'C');
-  exchange(run, 'AppendEntries', 'B', 'C');
+  exchangeNewest(run, 'AppendEntries', 'B', 'C');
+  exchangeNewest(run, 'AppendEntries', 'B', 'C');
 }

@@ -1,6 +1,6 @@
 // The attacks on ReadIndex: a read that bypasses the log must still see the latest write.
 
-import { resultsIn, three, timeOut } from '../../../../lib/chapter/attack-moves.ts';
+import { collectClientResults, three, timeOut } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Hint } from '../../../../lib/chapter/task.ts';
@@ -64,7 +64,7 @@ export const replacedLeader: Attack = {
     // ReadIndex assumes nothing about clocks, so A may stall for any time.
     takeOver(run, 'B', 'C');
     overwriteAt(run, 'B', 'C');
-    const results = resultsIn(run, () => {
+    const results = collectClientResults(run, () => {
       run.request('A', readByAnn);
       run.timeout('A', 'heartbeat');
     });
@@ -102,9 +102,9 @@ export const newLeader: Attack = {
         (effect) => effect.type === 'answer' && effect.command === readByAnn.command,
       );
     });
-    const results = resultsIn(run, () => run.request('B', readByAnn));
+    const results = collectClientResults(run, () => run.request('B', readByAnn));
     const readIndex = readIndexAt(run, 'B');
-    const laterResults = resultsIn(run, () => {
+    const laterResults = collectClientResults(run, () => {
       run.timeout('B', 'heartbeat');
       confirmB(run);
     });
@@ -163,7 +163,7 @@ export const lateReply: Attack = {
     run.request('A', readByAnn);
     // A leader may leave the read's round to its next heartbeat.
     run.timeout('A', 'heartbeat');
-    if (resultsIn(run, () => run.deliver('AppendEntriesReply', 'B', 'A')).includes('1'))
+    if (collectClientResults(run, () => run.deliver('AppendEntriesReply', 'B', 'A')).includes('1'))
       beaten({
         network:
           'The network holds a reply from B while A restarts, is elected again, and is replaced by C. It arrives just after Ann asks A for x.',

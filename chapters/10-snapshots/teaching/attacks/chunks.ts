@@ -1,6 +1,11 @@
 // The attacks on a follower that puts a snapshot together from its chunks.
 
-import { deliverNewest, electA, exchange, three } from '../../../../lib/chapter/attack-moves.ts';
+import {
+  deliverNewest,
+  electA,
+  exchangeNewest,
+  three,
+} from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Hint } from '../../../../lib/chapter/task.ts';
@@ -134,7 +139,7 @@ export const foreignChunk: Attack = {
     deliverFirstChunk(run);
     run.deliver('InstallSnapshotReply', 'C', 'A');
     // The delayed entries reach C after all, so A never finishes sending this snapshot.
-    exchange(run, 'AppendEntries', 'A', 'C');
+    exchangeNewest(run, 'AppendEntries', 'A', 'C');
     commitWithoutC(run, 'z=4', 'z=5', 'z=6', 'z=7');
     run.timeout('A', 'heartbeat');
     deliverFirstChunk(run);

@@ -4,10 +4,10 @@ import {
   campaign,
   countInFlight,
   deliverNewest,
-  exchange,
+  exchangeNewest,
   five,
   leads,
-  logText,
+  formatLogCommands,
   three,
   timeOut,
 } from '../../../../lib/chapter/attack-moves.ts';
@@ -64,7 +64,7 @@ function replaceConflictingLog(run: Run): void {
     beaten({
       network:
         "C is cut off as leader, and takes writes that are never committed. Then it gets A's snapshot, which ends in term 2.",
-      node: `Your C keeps ${logText(run, 'C')} from term 1 after it.`,
+      node: `Your C keeps ${formatLogCommands(run, 'C')} from term 1 after it.`,
       risk: 'Its log now looks older than it is, so it could vote for a node that lacks committed writes.',
       hints: conflictHints,
     });
@@ -86,8 +86,8 @@ function strandCInLaterTerm(run: Run): void {
   run.restart('E');
   elect(run, 'A');
   // A postpones its next snapshot while E is catching up.
-  exchange(run, 'AppendEntries', 'A', 'E');
-  exchange(run, 'InstallSnapshot', 'A', 'E');
+  exchangeNewest(run, 'AppendEntries', 'A', 'E');
+  exchangeNewest(run, 'InstallSnapshot', 'A', 'E');
   run.settle('A', 'B', 'D');
   run.settle();
   elect(run, 'E');
@@ -98,13 +98,14 @@ function strandCInLaterTerm(run: Run): void {
 function replaceLogOfLaterTerm(run: Run): void {
   run.prologue(() => strandCInLaterTerm(run));
   run.timeout('E', 'heartbeat');
-  if (countInFlight(run, 'AppendEntries', 'E', 'C') > 0) exchange(run, 'AppendEntries', 'E', 'C');
+  if (countInFlight(run, 'AppendEntries', 'E', 'C') > 0)
+    exchangeNewest(run, 'AppendEntries', 'E', 'C');
   run.deliver('InstallSnapshot', 'E', 'C');
   const { lastIncludedIndex, lastIncludedTerm, lastIndex } = logOf(run.stateOf('C'));
   if (lastIncludedIndex > 4 && lastIndex > lastIncludedIndex)
     beaten({
       network: `C is cut off as leader of term 3, and takes writes that are never committed. Then it gets E's snapshot, which ends in term ${lastIncludedTerm}.`,
-      node: `Your C keeps ${logText(run, 'C')} from term 3 after it.`,
+      node: `Your C keeps ${formatLogCommands(run, 'C')} from term 3 after it.`,
       risk: 'Its log now joins two histories, in a way that no leader ever had them.',
     });
 }
@@ -234,9 +235,9 @@ export const wrongEntries: Attack = {
     deliverNeededSnapshot(run);
     run.deliver('InstallSnapshotReply', 'C', 'A');
     writeX(run, 5);
-    exchange(run, 'AppendEntries', 'A', 'C');
+    exchangeNewest(run, 'AppendEntries', 'A', 'C');
     run.timeout('A', 'heartbeat');
-    exchange(run, 'AppendEntries', 'A', 'C');
+    exchangeNewest(run, 'AppendEntries', 'A', 'C');
     deliverOldSnapshot(
       run,
       "C replaces its log with A's snapshot, and applies one more write. Then the network delivers that snapshot again.",
@@ -261,7 +262,7 @@ export const lateSnapshot: Attack = {
       // C learns of three commits at once, so it compacts at 10, and not again when A does, at 12.
       writeX(run, 8, 9, 10);
       run.settle('A', 'B');
-      exchange(run, 'AppendEntries', 'A', 'C');
+      exchangeNewest(run, 'AppendEntries', 'A', 'C');
       run.dropAll();
       writeX(run, 11);
       run.settle();

@@ -6,7 +6,7 @@ import {
   electA,
   five,
   leads,
-  resultsIn,
+  collectClientResults,
   three,
   timeOut,
 } from '../../../../lib/chapter/attack-moves.ts';
@@ -24,7 +24,7 @@ import {
 
 /** The harm, if A decides without B and C, which are cut off from it. */
 function splitBrain(run: Run): string | false {
-  const results = resultsIn(run, () => {
+  const results = collectClientResults(run, () => {
     run.request('A', 'x=1');
     run.settle();
   });
@@ -96,7 +96,7 @@ export const rivalChange: Attack = {
         node: 'Your B does so right away.',
         risk: 'Now B and D are a majority, and so are A and C.',
         harm() {
-          const results = resultsIn(run, () => {
+          const results = collectClientResults(run, () => {
             run.request('B', 'x=1');
             run.settle('B', 'D');
           });

@@ -4,7 +4,7 @@ import {
   four,
   campaign,
   electA,
-  exchange,
+  exchangeNewest,
   five,
   leads,
   three,
@@ -21,8 +21,8 @@ import { loseLeader, replaceUnreachable } from './moves.ts';
 function voteForD(run: Run, ...voters: NodeId[]): void {
   run.dropAll();
   run.timeout('D');
-  for (const peer of run.stateOf('D').peers) exchange(run, 'PreVote', 'D', peer);
-  for (const voter of voters) if (!leads(run, 'D')) exchange(run, 'RequestVote', 'D', voter);
+  for (const peer of run.stateOf('D').peers) exchangeNewest(run, 'PreVote', 'D', peer);
+  for (const voter of voters) if (!leads(run, 'D')) exchangeNewest(run, 'RequestVote', 'D', voter);
 }
 
 const votesOfD = (run: Run) =>
@@ -30,7 +30,7 @@ const votesOfD = (run: Run) =>
 
 /** The ordinary job of become-leader. E's vote completes D's quorum. */
 function winWithE(run: Run, situation: string): void {
-  exchange(run, 'RequestVote', 'D', 'E');
+  exchangeNewest(run, 'RequestVote', 'D', 'E');
   if (!leads(run, 'D'))
     failsJob({
       network: `${situation} D gets the votes ${votesOfD(run)}.`,
@@ -125,9 +125,9 @@ export const disruptiveCandidate: Attack = {
     electA(run);
     loseLeader(run, 'B', 'C');
     run.timeout('C');
-    exchange(run, 'PreVote', 'C', 'B');
+    exchangeNewest(run, 'PreVote', 'C', 'B');
     run.timeout('A', 'heartbeat');
-    exchange(run, 'AppendEntries', 'A', 'B');
+    exchangeNewest(run, 'AppendEntries', 'A', 'B');
     const network =
       'C becomes a candidate during a short outage. When its requests arrive, A and B are in touch again.';
     run.deliver('RequestVote', 'C', 'B');
@@ -138,7 +138,7 @@ export const disruptiveCandidate: Attack = {
         risk: "It will reject A's next heartbeat.",
         harm() {
           run.timeout('A', 'heartbeat');
-          exchange(run, 'AppendEntries', 'A', 'B');
+          exchangeNewest(run, 'AppendEntries', 'A', 'B');
           return (
             !leads(run, 'A') &&
             'Its next reply deposes A, and clients have to wait for an election.'

@@ -4,7 +4,7 @@ import {
   countInFlight,
   five,
   reboot,
-  saysYes,
+  repliesYes,
   three,
 } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
@@ -34,7 +34,7 @@ export const lateProposal: Attack = {
   play(run) {
     prepare(run, 'A', 'x=1', 'B');
     prepare(run, 'C', 'x=2', 'B');
-    if (saysYes(run.deliver('Accept', 'A', 'B')))
+    if (repliesYes(run.deliver('Accept', 'A', 'B')))
       beaten({
         network: "The network holds A's proposal of x=1 until B has made a promise to C.",
         node: 'Your B says yes to A anyway.',

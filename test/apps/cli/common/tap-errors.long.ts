@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Parser } from 'tap-parser';
 import test from 'tape';
-import { root, textOf } from '../../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { holding } from '../../grader/handed-in.ts';
 import { bin, outsideNpm, typedIn } from '../command.ts';
@@ -66,13 +66,18 @@ test(
   "the guide's pipe passes only if the work does",
   { skip: process.platform === 'win32' },
   (t) => {
-    const [, pipe] = /## TAP\s+```sh\n(.*?)```/s.exec(textOf('docs/autograders.md'));
+    const [, pipe] = /## TAP\s+```sh\n(.*?)```/s.exec(readPackageFile('docs/autograders.md'));
     // This stands in for npx, which would download what the folder doesn't have.
     const npx = `npx() { if [ "$1" = raft-notebook ]; then "$NODE" "$BIN" "\${@:2}"; else "$TOOLS/$1" "\${@:2}"; fi; }`;
     const statusIn = (files: Record<string, string>, BIN = bin) =>
       spawnSync('bash', ['-c', `${npx}\n${pipe}`], {
         cwd: holding(files),
-        env: { ...outsideNpm, NODE: process.execPath, BIN, TOOLS: join(root, 'node_modules/.bin') },
+        env: {
+          ...outsideNpm,
+          NODE: process.execPath,
+          BIN,
+          TOOLS: join(packageRoot, 'node_modules/.bin'),
+        },
       }).status;
     t.equal(statusIn({ 'chapters/03-voting/exercise.ts': solution }), 0);
     t.equal(statusIn({}), 1, 'the reporter sees that nothing was graded');

@@ -4,9 +4,9 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { blankFiles } from '../../../../apps/grader/intake/own-program.ts';
-import { textOf } from '../../../../lib/root.ts';
-import { quoted } from '../../../../lib/terminal/typed.ts';
+import { readCapstoneStarters } from '../../../../apps/grader/intake/choose-program.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
+import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
 import { nodeAfter } from '../../../chapters/capstone/partial.ts';
 import { holding, zipped } from '../../grader/handed-in.ts';
 import { bin, outsideNpm } from '../command.ts';
@@ -27,16 +27,18 @@ const within = (folder: string, files: object) =>
 const programs = {
   ts: nodeAfter(1).replaceAll('../../', 'raft-notebook/'),
   // These two elect a leader. Then they lack a field, which is quick to find.
-  py: textOf('test/cases/capstone/correct.py').replaceAll('commitIndex', 'committed'),
-  go: textOf('test/cases/capstone/correct.go').replaceAll('commitIndex', 'committed'),
+  py: readPackageFile('test/cases/capstone/correct.py').replaceAll('commitIndex', 'committed'),
+  go: readPackageFile('test/cases/capstone/correct.go').replaceAll('commitIndex', 'committed'),
 };
 const folderWith = (ending: string) => ({
-  ...Object.fromEntries(blankFiles().map(([name, text]) => [name, text.replaceAll('\n', '\r\n')])),
+  ...Object.fromEntries(
+    readCapstoneStarters().map(([name, text]) => [name, text.replaceAll('\n', '\r\n')]),
+  ),
   [`raft.${ending}`]: programs[ending],
 });
 const projectWith = (ending: string) => ({
   ...within('capstone', folderWith(ending)),
-  'chapters/08-persistence/exercise.ts': textOf('chapters/08-persistence/exercise.ts'),
+  'chapters/08-persistence/exercise.ts': readPackageFile('chapters/08-persistence/exercise.ts'),
 });
 const usual = '--seed 1 --skip-types --format gradescope';
 const scoresOf = ({ tests }) => tests.map(({ name, score, max_score }) => [name, score, max_score]);
@@ -117,7 +119,7 @@ test("the commands in a student's result work from the course's folder", (t) => 
     spawnSync('sh', ['-c', `${npx}; ${line}`], { cwd: home, env: outsideNpm });
   const out = `-week  1's "best"`;
   shell(
-    `npx raft-notebook grade class --all --chapter elect --skip-types --out ${quoted(`./${out}`)}`,
+    `npx raft-notebook grade class --all --chapter elect --skip-types --out ${quoteForShell(`./${out}`)}`,
   );
   const name = readdirSync(join(home, out)).find((each) => each.endsWith('.txt'));
   const commands = readFileSync(join(home, out, name), 'utf8').match(/npx raft-notebook .*/g);

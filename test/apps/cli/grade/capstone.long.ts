@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { appendFileSync, cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import {
   forgettingTimer,
   nodeAfter,
@@ -25,7 +25,7 @@ const write = (text: string) =>
 
 test('a folder that is only called capstone is graded like any other', (t) => {
   const folder = join(project, 'capstone');
-  cpSync(join(root, 'chapters/01-roles/exercise.ts'), join(folder, '01-roles/exercise.ts'));
+  cpSync(join(packageRoot, 'chapters/01-roles/exercise.ts'), join(folder, '01-roles/exercise.ts'));
   t.match(typed('grade', 'capstone', '--skip-types').stdout, /01-roles: 0 of/);
   rmSync(folder, { recursive: true });
   t.end();

@@ -1,13 +1,13 @@
 // A terminal shows the first crash before the points are known.
 
 import test from 'tape';
-import { isInstalled } from '../../../../apps/grader/submission/toolchains.ts';
+import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
 import { inShell, skip as hasNoShell } from '../../../pseudo-terminal.ts';
 import { holding } from '../../grader/handed-in.ts';
 import { bin } from '../command.ts';
 import { withShortPlans } from '../short-gradings.ts';
 
-const skip = hasNoShell || !isInstalled('python3');
+const skip = hasNoShell || !isCommandInstalled('python3');
 
 const files = {
   'raft.ts': `export const init = (id, peers) => ({ id, peers, role: 'follower' });

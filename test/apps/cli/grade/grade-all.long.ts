@@ -4,13 +4,13 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { root, textOf } from '../../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { isShownIn } from '../../../grading-guide.ts';
 import { holding } from '../../grader/handed-in.ts';
 import { typedIn } from '../short-gradings.ts';
 
 function blocksUnder(heading, language) {
-  const section = textOf('docs/teaching.md')
+  const section = readPackageFile('docs/teaching.md')
     .split('\n## ')
     .find((each) => each.startsWith(heading));
   return [...section.matchAll(new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, 'gs'))].map(
@@ -24,7 +24,7 @@ test('a repaired submission joins the class, and still counts after a change of 
   // With a few seeds, Bob also fails the course's own test.
   writeFileSync(join(home, 'course.json'), '{ "seed": 1 }');
   mkdirSync(join(home, 'node_modules'));
-  symlinkSync(root, join(home, 'node_modules/raft-notebook'));
+  symlinkSync(packageRoot, join(home, 'node_modules/raft-notebook'));
   const follow = (heading) => {
     const [prepare, ...commands] = blocksUnder(heading, 'sh').join('').split('npx raft-notebook ');
     execFileSync('sh', ['-ec', prepare], { cwd: home });

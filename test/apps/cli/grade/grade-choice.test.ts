@@ -2,11 +2,11 @@
 
 import test from 'tape';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
-import { choiceOf } from '../../../../apps/cli/grade/grade-choice.ts';
+import { parseGradeChoice } from '../../../../apps/cli/grade/grade-choice.ts';
 import { UsageError } from '../../../../lib/terminal/flags.ts';
 
 const chosen = (words: string, chapter?: string, more = {}) =>
-  choiceOf(words.split(' ').filter(Boolean), { chapter: chapter?.split(','), ...more });
+  parseGradeChoice(words.split(' ').filter(Boolean), { chapter: chapter?.split(','), ...more });
 
 test('a milestone is named after capstone, or like a chapter', (t) => {
   for (const [words, chapter, path] of [
@@ -20,7 +20,7 @@ test('a milestone is named after capstone, or like a chapter', (t) => {
   ]) {
     const choice = chosen(words, chapter);
     t.deepEqual(
-      [choice.asked.chapters.map(({ name }) => name), choice.path, choice.isOwn],
+      [choice.asked.chapters.map(({ name }) => name), choice.path, choice.isLocalCapstone],
       [['capstone-repair'], path, path === undefined],
       `${words} ${chapter}`,
     );
@@ -31,7 +31,7 @@ test('a milestone is named after capstone, or like a chapter', (t) => {
 });
 
 test("a program outside the project's capstone folder is not trusted", (t) => {
-  const { isOwn, asked } = chosen('capstone test/cases/capstone/correct.py');
+  const { isLocalCapstone: isOwn, asked } = chosen('capstone test/cases/capstone/correct.py');
   t.deepEqual([isOwn, asked.allowsUnsandboxed, asked.chapters.length], [false, undefined, 5]);
   t.end();
 });

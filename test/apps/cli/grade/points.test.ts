@@ -3,12 +3,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { passingResult } from '../../../../lib/grader/report/results.ts';
-import { testsOf } from '../../../../lib/grader/score/score.ts';
+import { buildPassingResult } from '../../../../lib/grader/report/results.ts';
+import { listGradedTests } from '../../../../lib/grader/score/score.ts';
 import { validatePointsManifest, assignPoints } from '../../../../lib/grader/report/manifest.ts';
-import { scoreOf } from '../../../../lib/grader/report/report.ts';
-import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
-import { pointsFor } from '../../../../apps/grader/course/points.ts';
+import { computeScore } from '../../../../lib/grader/report/report.ts';
+import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
+import { resolveAssignmentPoints } from '../../../../apps/grader/course/points.ts';
 import { chapterNamed } from '../../../support.ts';
 import { holding } from '../../grader/handed-in.ts';
 import { graded, gradedInSandbox } from '../in-process.ts';
@@ -35,7 +35,7 @@ const withGaps = (...rules: [name: string, rule: string][]) =>
         new RegExp(`(const ${name} = .*?then\\(.*?\\) \\{)`, 's'),
         `$1 todo('${rule}');`,
       ),
-    `import { todo } from '../../lib/exercise/todo.ts';\n${solutionText(voting)}`,
+    `import { todo } from '../../lib/exercise/todo.ts';\n${readMergedSolution(voting)}`,
   );
 
 longTest('an unfinished exercise earns by the attacks on its written rules', async (t) => {
@@ -56,7 +56,7 @@ export default { init: () => todo('grant-vote'), step: () => todo('grant-vote') 
 
 longTest('a type error is a note, and the program is judged by what it does', async (t) => {
   const { text, points } = await gradedText(
-    `${solutionText(voting)}\nconst unused: number = 'one';`,
+    `${readMergedSolution(voting)}\nconst unused: number = 'one';`,
     [],
   );
   t.equal(points, 30);
@@ -88,7 +88,7 @@ longTest('a step that changes its state in place gets a note', async (t) => {
 longTest(
   'a verdict from the sandbox has the line, the values, and a command with the real path of its run',
   async (t) => {
-    const faulty = solutionText(voting).replace(
+    const faulty = readMergedSolution(voting).replace(
       'me.votedFor === null || me.votedFor === request.from',
       'me.votedFor !== me.id',
     );
@@ -112,13 +112,13 @@ longTest(
 test("a course's points from an earlier version keep their weights and their total", (t) => {
   const edited = { 'steady-leader': 1, 'even-split': 0, 'scattered-terms': 2.5, safety: 7 };
   const written = validatePointsManifest({ [voting.name]: edited }, 'points.json');
-  const results = testsOf(voting).map((each) => passingResult(voting, each));
-  const tests = assignPoints(pointsFor([voting], written), [voting.name], results);
+  const results = listGradedTests(voting).map((each) => buildPassingResult(voting, each));
+  const tests = assignPoints(resolveAssignmentPoints([voting], written), [voting.name], results);
   t.deepEqual(
     tests.slice(0, 4).map(({ points }) => points),
     Object.values(edited),
   );
-  t.deepEqual(scoreOf(tests), { points: 10.5, maxPoints: 10.5 });
+  t.deepEqual(computeScore(tests), { points: 10.5, maxPoints: 10.5 });
   t.end();
 });
 

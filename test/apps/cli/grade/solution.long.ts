@@ -3,20 +3,20 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { nodeOf } from '../../../../apps/grader/submission/load.ts';
-import { ourSolution } from '../../../../apps/grader/submission/our-solution.ts';
+import { loadSubmittedNode } from '../../../../apps/grader/submission/load.ts';
+import { buildReferenceSubmission } from '../../../../apps/grader/submission/reference-solution.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { featureNames } from '../../../../chapters/teaching/feature-names.ts';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
-import { root, textOf } from '../../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { holding } from '../../grader/handed-in.ts';
 import { typedIn } from '../short-gradings.ts';
 
 const course = holding({});
 typedIn(course, ['init', '.', '--course']);
 mkdirSync(join(course, 'node_modules'));
-symlinkSync(root, join(course, 'node_modules/raft-notebook'), 'junction');
+symlinkSync(packageRoot, join(course, 'node_modules/raft-notebook'), 'junction');
 
 const grade = (args: string) => typedIn(course, ['grade', ...args.split(' ')]);
 
@@ -24,10 +24,10 @@ const triggersIn = ({ rules }) => rules.map(({ name, on }) => `${name} on ${on}`
 
 test('for every assignment, the sandbox gets the rules on which a course is tried', async (t) => {
   const choices = featureNames.map((name) => withFeatures([name]));
-  const { exercises } = ourSolution([...gradedChapters, ...milestones, ...choices]);
+  const { exercises } = buildReferenceSubmission([...gradedChapters, ...milestones, ...choices]);
 
   for (const [assignment, { submitted }] of exercises) {
-    const loaded = await nodeOf(submitted);
+    const loaded = await loadSubmittedNode(submitted);
 
     t.deepEqual(triggersIn(loaded.byRule()), triggersIn(assignment.node), assignment.name);
     loaded.stop();
@@ -35,7 +35,9 @@ test('for every assignment, the sandbox gets the rules on which a course is trie
 });
 
 test("the guide's rehearsal gives our solution full marks, with the course's test", (t) => {
-  const [, args] = /^npx raft-notebook grade (.*--solution.*)$/m.exec(textOf('docs/teaching.md'));
+  const [, args] = /^npx raft-notebook grade (.*--solution.*)$/m.exec(
+    readPackageFile('docs/teaching.md'),
+  );
 
   const { status, stdout } = grade(args);
 

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Parser } from 'tap-parser';
 import test from 'tape';
-import { root, textOf } from '../../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { emptyFolder } from '../../database/folders.ts';
 import { typedIn } from '../short-gradings.ts';
@@ -30,7 +30,7 @@ const offeredIn = (tap) => /recorded this run.*: npx raft-notebook (.*)/.exec(ta
 test('the example in the manual goes from a run to a test and a page', async (t) => {
   const { folder, type } = terminal(t);
   const [, lines, shown] = /### Keep a run as a test.*?```sh\n(.*?)\n```.*?```text\n(.*?)```/s.exec(
-    textOf('docs/commands.md'),
+    readPackageFile('docs/commands.md'),
   );
   const said = lines.split('\n').map((line) => type(line.replace('npx raft-notebook ', '')));
   t.equal(said[1], shown);
@@ -62,7 +62,7 @@ test('the run of a faulty exercise fails with our rules, and repeats with the co
   write('chapters/03-voting/exercise.ts', solved.replace('me.votedFor = request.from;', ''));
   type('run 3 --exercise --out my-run.trace.jsonl');
   t.match(type(offeredIn(type('test my-run.trace.jsonl', 1))), /^ok 1 .*exercise\.ts$/m);
-  write('chapters/03-voting/exercise.ts', textOf('chapters/03-voting/exercise.ts'));
+  write('chapters/03-voting/exercise.ts', readPackageFile('chapters/03-voting/exercise.ts'));
   t.match(
     offeredIn(type('test my-run.trace.jsonl', 1)),
     / FILE$/,
@@ -72,8 +72,8 @@ test('the run of a faulty exercise fails with our rules, and repeats with the co
 
 test('a myth replays through its own rules, and what cannot be replayed is refused', async (t) => {
   const { type, write } = terminal(t);
-  t.match(type(`test '${root}/traces/myths/longest-log-leads.trace.jsonl'`), /as the myth/);
-  const text = textOf('traces/03-voting/clean-election.trace.jsonl');
+  t.match(type(`test '${packageRoot}/traces/myths/longest-log-leads.trace.jsonl'`), /as the myth/);
+  const text = readPackageFile('traces/03-voting/clean-election.trace.jsonl');
   write('cut.jsonl', text.slice(0, -20));
   write('other.jsonl', text.replace('03-voting', '99-other'));
   write('log.jsonl', text.replace('"version":1', '"version":1,"log":true'));

@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { textOf } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 import { emptyFolder } from '../../database/folders.ts';
 import { typedIn } from '../short-gradings.ts';
 
@@ -13,7 +13,7 @@ test("the commands in a new course's README grade a class and a late student", (
   typedIn(home, ['init', '.', '--course']);
   for (const [folder, file] of Object.entries({ submissions: 'ada.ts', late: 'bob.ts' })) {
     mkdirSync(join(home, folder));
-    writeFileSync(join(home, folder, file), textOf('chapters/03-voting/voting.ts'));
+    writeFileSync(join(home, folder, file), readPackageFile('chapters/03-voting/voting.ts'));
   }
   for (const [, command] of read('README.md').matchAll(/`npx raft-notebook (.*?)`/g)) {
     const { status, stderr } = typedIn(home, command.split(' '));
@@ -21,6 +21,6 @@ test("the commands in a new course's README grade a class and a late student", (
   }
   t.match(read('graded/summary.csv'), /ada[^,]*,35,35,[^]*bob[^,]*,35,35,/);
   const [, guide] = /`node_modules\/raft-notebook\/(.*?)`/.exec(read('README.md'));
-  t.match(textOf(guide), /^# Teach a course/);
+  t.match(readPackageFile(guide), /^# Teach a course/);
   t.end();
 });

@@ -3,9 +3,12 @@
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { filesUnder, pageFiles } from '../../../../apps/website/markdown/files.ts';
-import { pageNamed } from '../../../../apps/cli/notebook.ts';
-import { root, textOf } from '../../../../lib/root.ts';
+import {
+  listFilesRecursively,
+  listMarkdownPages,
+} from '../../../../apps/website/markdown/files.ts';
+import { resolveNotebookPage } from '../../../../apps/cli/notebook.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { typedIn } from '../short-gradings.ts';
 import { holding } from '../../grader/handed-in.ts';
@@ -14,7 +17,7 @@ import { solutionText } from '../solutions.ts';
 const project = holding({});
 
 const filesIn = (folder: string) =>
-  filesUnder(folder).filter((file) => statSync(join(folder, file)).isFile());
+  listFilesRecursively(folder).filter((file) => statSync(join(folder, file)).isFile());
 
 /** As npx starts it there. */
 function typed(...args: string[]): string {
@@ -31,7 +34,7 @@ function failingIn(text: string): string[] {
     ...found(/npm\s+(?:run\s+|(?=start|test))([\w-]+)/g, (name) => name in scripts),
     ...found(/npx (?!raft-notebook)(\S+)/g, (name) => name in dependencies),
     ...found(/npx tsx ([^\s`]+)/g, (file) => existsSync(join(project, file))),
-    ...found(/npx raft-notebook notebook ([\w./-]+)/g, pageNamed),
+    ...found(/npx raft-notebook notebook ([\w./-]+)/g, resolveNotebookPage),
   ];
 }
 
@@ -68,27 +71,27 @@ test('what the commands print leads to the notebook, and not into the package', 
 });
 
 test('the lessons and the runs in the notebook name only commands that a project has', (t) => {
-  for (const file of pageFiles().filter((each) => /^(chapters|traces)\//.test(each))) {
-    const failing = failingIn(textOf(file).replace(/<!--.*?-->/gs, ''));
+  for (const file of listMarkdownPages().filter((each) => /^(chapters|traces)\//.test(each))) {
+    const failing = failingIn(readPackageFile(file).replace(/<!--.*?-->/gs, ''));
     if (failing.length > 0) t.fail(`${file}: ${failing.join(', ')}`);
   }
-  const scripts = filesIn(join(root, 'apps/website/browser')).map((file) =>
-    textOf(`apps/website/browser/${file}`).replace(/^\/\/.*/gm, ''),
+  const scripts = filesIn(join(packageRoot, 'apps/website/browser')).map((file) =>
+    readPackageFile(`apps/website/browser/${file}`).replace(/^\/\/.*/gm, ''),
   );
   t.deepEqual(scripts.flatMap(failingIn), []);
   t.end();
 });
 
 test('a page has the name of its chapter or of its file', (t) => {
-  t.equal(pageNamed('3'), 'chapters/03-voting/index.html');
+  t.equal(resolveNotebookPage('3'), 'chapters/03-voting/index.html');
   t.equal(
-    pageNamed('5#on-the-follower'),
+    resolveNotebookPage('5#on-the-follower'),
     'chapters/05-conflict-backoff/index.html#on-the-follower',
   );
-  t.equal(pageNamed('capstone'), 'chapters/capstone/index.html');
+  t.equal(resolveNotebookPage('capstone'), 'chapters/capstone/index.html');
   for (const name of ['figure-2', 'docs/figure-2.md'])
-    t.equal(pageNamed(name), 'docs/figure-2.html');
+    t.equal(resolveNotebookPage(name), 'docs/figure-2.html');
   for (const name of ['15', 'run.jsonl', '../README', ''])
-    t.equal(pageNamed(name), undefined, name);
+    t.equal(resolveNotebookPage(name), undefined, name);
   t.end();
 });

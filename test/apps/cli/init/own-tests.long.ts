@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import { holding } from '../../grader/handed-in.ts';
 import { typedIn } from '../command.ts';
 
@@ -19,7 +19,7 @@ test("under tsx, a student's own test gets Node's util and assert in every folde
   const project = holding({});
   typedIn(project, ['init', '.']);
   mkdirSync(join(project, 'node_modules'));
-  symlinkSync(root, join(project, 'node_modules/raft-notebook'), 'junction');
+  symlinkSync(packageRoot, join(project, 'node_modules/raft-notebook'), 'junction');
 
   for (const folder of ['capstone', 'chapters']) {
     const cwd = join(project, folder);

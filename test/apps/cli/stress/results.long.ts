@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import { votesTwice } from '../../stress/report/moments.ts';
 import { runStress, scratchFolder } from '../../stress/command.ts';
 
@@ -23,7 +23,7 @@ test('the page goes beside the recording or into --out, and the verdict does not
 
 test('a draft of the names can be used as it is, and never replaces a file', async (t) => {
   const cwd = scratchFolder(t);
-  const recording = join(root, 'test/apps/stress/recordings/odd-names.jsonl.gz');
+  const recording = join(packageRoot, 'test/apps/stress/recordings/odd-names.jsonl.gz');
   const stress = (...flags: string[]) => runStress(t, [recording, '--out', '.', ...flags], {}, cwd);
   writeFileSync(join(cwd, 'names-draft.json'), 'mine');
   t.match((await stress()).says, /names-draft-2\.json is a draft.*--names names-draft-2\.json/);

@@ -2,13 +2,13 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { capstoneProgress } from '../../../../apps/cli/grade/capstone.ts';
-import { watchedCapstone } from '../../../../apps/cli/watch/capstone.ts';
-import { screenOf } from '../../../../apps/cli/watch/screen.ts';
+import { checkCapstoneProgress } from '../../../../apps/cli/grade/capstone.ts';
+import { createCapstoneWatchTarget } from '../../../../apps/cli/watch/capstone.ts';
+import { layOutWatchScreen } from '../../../../apps/cli/watch/screen.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
-import { passingResult } from '../../../../lib/grader/report/results.ts';
-import { testsOf } from '../../../../lib/grader/score/score.ts';
-import { textOf } from '../../../../lib/root.ts';
+import { buildPassingResult } from '../../../../lib/grader/report/results.ts';
+import { listGradedTests } from '../../../../lib/grader/score/score.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 import { holding } from '../../grader/handed-in.ts';
 
 /** Workers whose type checker returns `types`, and in whose results those that `isChanged` picks have `changes`. */
@@ -17,18 +17,20 @@ function workersWith(types, changes = {}, isChanged = (_id: string) => true) {
     if (kind === 'types') return types;
     const stage = milestones.find(({ name }) => name === chapter);
     return {
-      results: testsOf(stage)
-        .map((each) => passingResult(stage, each))
+      results: listGradedTests(stage)
+        .map((each) => buildPassingResult(stage, each))
         .map((each) => ({ ...each, ...(isChanged(each.id) && changes) })),
     };
   };
   return { run };
 }
 
-const begunCapstone = () => holding({ 'raft.ts': textOf('test/plain/figure-2.ts') });
+const begunCapstone = () => holding({ 'raft.ts': readPackageFile('test/plain/figure-2.ts') });
 
 const answerIf = async (...given) =>
-  (await watchedCapstone(join(begunCapstone(), 'raft.ts'), {}, workersWith(...given))).check({});
+  (
+    await createCapstoneWatchTarget(join(begunCapstone(), 'raft.ts'), {}, workersWith(...given))
+  ).check({});
 
 test('the first hint is about the failure, and does not repeat the task', async (t) => {
   const problem = { says: 'Two leaders.', facts: [], code: [], answer: ['Vote once.'] };
@@ -37,12 +39,12 @@ test('the first hint is about the failure, and does not repeat the task', async 
 });
 
 test('the screen of a later milestone says that an earlier one has lost points', async (t) => {
-  const minor = testsOf(milestones[0]).find(({ name }) => name !== 'safety');
+  const minor = listGradedTests(milestones[0]).find(({ name }) => name !== 'safety');
   const screenIf = async (...failed: string[]) => {
     const answer = await answerIf({ mistakes: [] }, { status: 'failed' }, (id) =>
       failed.includes(id),
     );
-    return screenOf(answer, { hint: 0 }, { columns: 80, rows: 24 }).lines.join('\n');
+    return layOutWatchScreen(answer, { hint: 0 }, { columns: 80, rows: 24 }).lines.join('\n');
   };
   t.match(
     await screenIf(`capstone-elect/${minor.name}`, 'capstone-repair/safety'),
@@ -74,7 +76,7 @@ test('a type error blocks the capstone as it does a chapter', async (t) => {
 
 test('progress calls a capstone solved when watch does', async (t) => {
   const lineIf = (kind) =>
-    capstoneProgress(
+    checkCapstoneProgress(
       begunCapstone(),
       workersWith({ mistakes: [{ kind, file: 'raft.ts', line: 7, message: '' }] }),
     );

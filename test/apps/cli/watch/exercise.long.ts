@@ -1,7 +1,7 @@
 // Which one problem `watch --once` ends with.
 
 import test from 'tape';
-import { textOf } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { chapterNamed } from '../../../support.ts';
 import { holding } from '../../grader/handed-in.ts';
@@ -51,7 +51,10 @@ test('a safe solution that does not do its task is solved, is told so, and can b
 
 test('a blank exercise names one rule to write, and shows its todo', (t) => {
   const chapter = chapterNamed('04-replication');
-  const { status, list, problem } = watched('4', textOf('chapters/04-replication/exercise.ts'));
+  const { status, list, problem } = watched(
+    '4',
+    readPackageFile('chapters/04-replication/exercise.ts'),
+  );
   const first = chapter.attacks[0].rule;
   t.equal(status, 1);
   t.match(problem, RegExp(`^→ Write ${first}\\.[^]*\\n> *\\d+ │ .*todo\\(`));
@@ -85,7 +88,7 @@ test('a node that is only slower is told so, and the help explains the exit code
 test('a lost attack comes with a guard in the action, its values, and its prints', (t) => {
   const { problem } = watched(
     '3',
-    textOf(exerciseFile(chapterNamed('03-voting')))
+    readPackageFile(exerciseFile(chapterNamed('03-voting')))
       .replace("todo('count-vote')", 'true')
       .replace(
         /me\.votesGranted = \[\.\.\./,

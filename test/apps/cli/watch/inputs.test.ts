@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { packageFolders } from '../../../../apps/cli/watch/inputs.ts';
+import { listProgramFolders } from '../../../../apps/cli/watch/inputs.ts';
 import { holding } from '../../grader/handed-in.ts';
 
 test('the packages that a program names are watched, but not its data, other code, or our output', (t) => {
@@ -13,6 +13,6 @@ test('the packages that a program names are watched, but not its data, other cod
     'venv/site.py': '',
     'graded/debug.py': '',
   });
-  t.deepEqual(packageFolders(folder), [folder, join(folder, 'parts/log')]);
+  t.deepEqual(listProgramFolders(folder), [folder, join(folder, 'parts/log')]);
   t.end();
 });

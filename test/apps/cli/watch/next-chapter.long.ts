@@ -2,18 +2,21 @@
 
 import { stripVTControlCharacters } from 'node:util';
 import test from 'tape';
-import { withFinding } from '../../../../apps/cli/watch/stepper.ts';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
-import { carryIntoNextChapter, tryInNextChapter } from '../../../../apps/grader/next-chapter.ts';
+import { withProblemAsFinding } from '../../../../apps/cli/watch/stepper.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
+import {
+  buildNextChapterSubmission,
+  tryInNextChapter,
+} from '../../../../apps/grader/next-chapter.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { nextChapterCheckFor } from '../../../../chapters/teaching/exercises/next-chapter.ts';
-import { exerciseFile, topicFile } from '../../../../lib/chapter/files.ts';
-import { gapsOf } from '../../../../lib/exercise/gaps.ts';
-import { conditionsAndActionsOf, ruleNamed } from '../../../../lib/exercise/rule-source.ts';
-import { forExercise } from '../../../../lib/stepper/exercise.ts';
-import { printStep } from '../../../../lib/stepper/print-step.ts';
-import { sceneOf } from '../../../../lib/stepper/scene.ts';
-import { ourModule } from '../../../../lib/stepper/sources.ts';
+import { exerciseFile, chapterRulesFile } from '../../../../lib/chapter/files.ts';
+import { listGaps } from '../../../../lib/exercise/gaps.ts';
+import { conditionsAndActionsOf, findRuleInModule } from '../../../../lib/exercise/rule-source.ts';
+import { hideExerciseSpoilers } from '../../../../lib/stepper/exercise.ts';
+import { printedStepLines } from '../../../../lib/stepper/print-step.ts';
+import { buildLoadedRun } from '../../../../lib/stepper/loaded-run.ts';
+import { readPackageModule } from '../../../../lib/stepper/sources.ts';
 import { whyLines } from '../../../../lib/stepper/why.ts';
 import { parseTrace } from '../../../../lib/trace/format.ts';
 import { chapterNamed } from '../../../support.ts';
@@ -35,15 +38,19 @@ test('an exercise is tried only if all of its own code runs in the next chapter'
     ['a renamed node, whose init is lost', six, 'const partitions', 'const mine', false],
     ['a changed action that ours replaces', four, 'act.reply(replyTo(', 'me.mine = 0; $&', false],
   ]) {
-    const own = submittedText(chapter, answerTo(chapter.name).replace(from, to));
-    t.equal(carryIntoNextChapter(nextChapterCheckFor(chapter), own) !== undefined, isTried, about);
+    const own = buildSubmittedFromText(chapter, answerTo(chapter.name).replace(from, to));
+    t.equal(
+      buildNextChapterSubmission(nextChapterCheckFor(chapter), own) !== undefined,
+      isTried,
+      about,
+    );
   }
   t.end();
 });
 
 /** The rules and conditions of the next exercise that are said, although the student's text doesn't have them. */
 const spoilersIn = (said: string, chapter, text: string) =>
-  gapsOf(nextChapterCheckFor(chapter).next)
+  listGaps(nextChapterCheckFor(chapter).next)
     .flatMap(({ rule }) => [rule, ...rule.conditions])
     .filter(({ name }) => said.includes(name) && !text.includes(name));
 
@@ -77,25 +84,27 @@ for (const [chapter, text, rule] of [
     const workers = new Workers(1);
     t.teardown(() => workers.stop());
     const check = nextChapterCheckFor(chapter);
-    const exercises = new Map([[chapter, { submitted: submittedText(chapter, text) }]]);
+    const exercises = new Map([[chapter, { submitted: buildSubmittedFromText(chapter, text) }]]);
     const { run, ...problem } = await tryInNextChapter(check, { exercises }, { workers });
     t.deepEqual([problem.rules, problem.code[0].file], [[rule], 'exercise.ts']);
     t.deepEqual(spoilersIn(JSON.stringify(problem), chapter, text), []);
 
-    const trace = withFinding(problem, parseTrace(run.trace, 'the run'), run.step);
+    const trace = withProblemAsFinding(problem, parseTrace(run.trace, 'the run'), run.step);
     const everyPage = (scene) =>
       scene.moments
-        .flatMap((each) => [...printStep(scene, each, 1000), ...whyLines(scene, each, 1000)])
+        .flatMap((each) => [...printedStepLines(scene, each, 1000), ...whyLines(scene, each, 1000)])
         .join('\n');
-    const scene = sceneOf(check.next, trace);
-    const shown = stripVTControlCharacters(everyPage(forExercise(scene, await run.exercise())));
+    const scene = buildLoadedRun(check.next, trace);
+    const shown = stripVTControlCharacters(
+      everyPage(hideExerciseSpoilers(scene, await run.exercise())),
+    );
     t.match(shown, /^ +exercise\.ts:\d+/m, "the student's code is shown");
-    const ours = ourModule(topicFile(check.next.name));
+    const ours = readPackageModule(chapterRulesFile(check.next.name));
     const wordsOf = ({ name, conditions }) => [
       ...conditions.map((each) => each.name),
-      ...conditionsAndActionsOf(ruleNamed(name, ours)).flatMap(({ lines }) => lines),
+      ...conditionsAndActionsOf(findRuleInModule(name, ours)).flatMap(({ lines }) => lines),
     ];
-    const asked = gapsOf(check.next).map((gap) => gap.rule);
+    const asked = listGaps(check.next).map((gap) => gap.rule);
     // Other rules have some of the same lines and conditions.
     const known = [
       text,

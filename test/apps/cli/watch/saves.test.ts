@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { mock } from 'node:test';
 import type { Test } from 'tape';
 import test from 'tape';
-import { inputFolders } from '../../../../apps/cli/watch/inputs.ts';
+import { listScriptInputFolders } from '../../../../apps/cli/watch/inputs.ts';
 import { checkEachSave } from '../../../../apps/cli/watch/saves.ts';
 import { holding } from '../../grader/handed-in.ts';
 
@@ -24,7 +24,8 @@ function watching(t: Test, script = 'raft.py') {
     stop.abort();
     mock.reset();
   });
-  const list = () => inputFolders([join(folder, script)]).filter((each) => each.startsWith(folder));
+  const list = () =>
+    listScriptInputFolders([join(folder, script)]).filter((each) => each.startsWith(folder));
   let checks = 0;
   void checkEachSave(list, stop.signal, () => {
     checks++;

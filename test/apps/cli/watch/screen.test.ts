@@ -1,12 +1,12 @@
 // What `watch` shows while it checks, and how an answer fits a screen.
 
 import test from 'tape';
-import { saying } from '../../../../apps/cli/watch/answer.ts';
-import { answerTo } from '../../../../apps/cli/watch/exercise.ts';
-import { answerText, screenOf } from '../../../../apps/cli/watch/screen.ts';
-import { earlyAnswers } from '../../../../apps/cli/watch/session.ts';
-import { withFinding } from '../../../../apps/cli/watch/stepper.ts';
-import { plainText } from '../../../../lib/terminal/text.ts';
+import { buildPlainProblem } from '../../../../apps/cli/watch/answer.ts';
+import { buildExerciseAnswer } from '../../../../apps/cli/watch/exercise.ts';
+import { formatWatchAnswer, layOutWatchScreen } from '../../../../apps/cli/watch/screen.ts';
+import { createEarlyAnswerListener } from '../../../../apps/cli/watch/session.ts';
+import { withProblemAsFinding } from '../../../../apps/cli/watch/stepper.ts';
+import { stripStyles } from '../../../../lib/terminal/text.ts';
 import { resultOf } from '../../../lib/grader/made-up.ts';
 
 const mistake = (kind: string) => ({
@@ -15,17 +15,17 @@ const mistake = (kind: string) => ({
   line: 1,
   expression: 'x',
   message: 'Odd.',
-  problem: saying('No such field.'),
+  problem: buildPlainProblem('No such field.'),
 });
 
 test('a type error is a note until it is known to block', (t) => {
   const saidAbout = (kind: string) => {
     const said = [];
-    const early = earlyAnswers('raft.ts', ({ problem, typeNotes }) =>
+    const early = createEarlyAnswerListener('raft.ts', ({ problem, typeNotes }) =>
       said.push(typeNotes ? `note, ${problem?.says}` : problem?.says),
     );
     early.onTypeErrors([mistake(kind)]);
-    early.onSmokeTest({ failure: saying('Two leaders.') });
+    early.onSmokeTest({ failure: buildPlainProblem('Two leaders.') });
     return said.slice(1);
   };
   t.deepEqual(saidAbout('misspelling'), ['No such field.']);
@@ -35,10 +35,12 @@ test('a type error is a note until it is known to block', (t) => {
 });
 
 test('a note stays on a full screen, but does not give a planted bug away', (t) => {
-  const problem = saying('Two leaders.', ...Array(40).fill('A fact.'));
+  const problem = buildPlainProblem('Two leaders.', ...Array(40).fill('A fact.'));
   const answer = { progress: '', kind: 'wrong', problem, typeNotes: ['Odd.'] };
   const shown = (isBugHunt: boolean) =>
-    screenOf({ ...answer, isBugHunt }, { hint: 0 }, { columns: 80, rows: 24 }).lines.join('\n');
+    layOutWatchScreen({ ...answer, isBugHunt }, { hint: 0 }, { columns: 80, rows: 24 }).lines.join(
+      '\n',
+    );
   t.match(shown(false), /Note: Odd/);
   t.doesNotMatch(shown(true), /Note: Odd/);
   t.end();
@@ -46,8 +48,10 @@ test('a note stays on a full screen, but does not give a planted bug away', (t) 
 
 test('a slip replaces an early failure, and no failure replaces it', (t) => {
   const said = [];
-  const early = earlyAnswers('raft.ts', (answer) => said.push(answerText(answer, false)));
-  const failure = saying('Two leaders.', 'Why.');
+  const early = createEarlyAnswerListener('raft.ts', (answer) =>
+    said.push(formatWatchAnswer(answer, false)),
+  );
+  const failure = buildPlainProblem('Two leaders.', 'Why.');
   early.onSmokeTest({ failure });
   early.onTypeErrors([mistake('slip')]);
   early.onSmokeTest({ failure });
@@ -62,20 +66,26 @@ test('a slip replaces an early failure, and no failure replaces it', (t) => {
 
 test('a crash stays until a failure explains more', (t) => {
   const said = [];
-  const early = earlyAnswers('raft.py', ({ problem }) => said.push(problem?.says));
-  early.onCrash(saying('KeyError'));
+  const early = createEarlyAnswerListener('raft.py', ({ problem }) => said.push(problem?.says));
+  early.onCrash(buildPlainProblem('KeyError'));
   early.onSmokeTest({ failure: undefined });
-  early.onSmokeTest({ failure: saying('Two leaders.') });
-  early.onCrash(saying('KeyError'));
+  early.onSmokeTest({ failure: buildPlainProblem('Two leaders.') });
+  early.onCrash(buildPlainProblem('KeyError'));
   t.deepEqual(said, [undefined, 'KeyError', 'Two leaders.']);
   t.end();
 });
 
 test('a lost attack stays while the tests run, and the screen says that they do', (t) => {
   const said = [];
-  const early = earlyAnswers('raft.ts', (answer) => said.push(answerText(answer, false)));
-  early.onEarlyAnswer({ progress: 'Chapter 3', kind: 'wrong', problem: saying('Attack 1') });
-  early.onSmokeTest({ failure: saying('Two leaders.') });
+  const early = createEarlyAnswerListener('raft.ts', (answer) =>
+    said.push(formatWatchAnswer(answer, false)),
+  );
+  early.onEarlyAnswer({
+    progress: 'Chapter 3',
+    kind: 'wrong',
+    problem: buildPlainProblem('Attack 1'),
+  });
+  early.onSmokeTest({ failure: buildPlainProblem('Two leaders.') });
   early.onSmokeTest({ failure: undefined });
   t.deepEqual(said.slice(1), ['Chapter 3   still running the tests…\n\n✗ Attack 1\n']);
   t.end();
@@ -85,7 +95,10 @@ const lines = Array.from({ length: 60 }, (_, index) => `line${index} ${'word '.r
 const answer = {
   progress: 'Chapter 3',
   kind: 'wrong',
-  problem: { ...saying('Two \x1b[2Jleaders.'), code: [{ file: 'raft.ts', line: 1, lines }] },
+  problem: {
+    ...buildPlainProblem('Two \x1b[2Jleaders.'),
+    code: [{ file: 'raft.ts', line: 1, lines }],
+  },
   hints: [{ heading: 'Hint.', text: 'Count the votes.', answer: [] }],
   tests: lines.join('\n'),
 } as const;
@@ -95,8 +108,8 @@ test('a long problem leaves room for the progress, the hint, and the keys', (t) 
     { columns: 80, rows: 24 },
     { columns: 36, rows: 14 },
   ]) {
-    const drawn = screenOf(answer, { hint: 1 }, size).lines;
-    const shown = drawn.map(plainText);
+    const drawn = layOutWatchScreen(answer, { hint: 1 }, size).lines;
+    const shown = drawn.map(stripStyles);
     t.equal(shown.length, size.rows);
     t.ok(shown.every(({ length }) => length <= size.columns));
     t.match(shown.join('\n'), /^Chapter 3\n\n✗ Two[^]*raft.ts:1[^]*Count the votes[^]*q quit$/);
@@ -107,7 +120,7 @@ test('a long problem leaves room for the progress, the hint, and the keys', (t) 
 
 test('the list of tests scrolls to its end, and no further', (t) => {
   t.match(
-    screenOf(answer, { hint: 0, scroll: 999 }, { columns: 120, rows: 24 }).lines[22],
+    layOutWatchScreen(answer, { hint: 0, scroll: 999 }, { columns: 120, rows: 24 }).lines[22],
     /line59/,
   );
   t.end();
@@ -127,11 +140,14 @@ const failing = {
 function answerWith(isBugHunt: boolean, result = failing) {
   const chapter = { name: '03-voting', hints: { vote: ['Who?', 'Once.', 'Write it.'] } };
   const report = { submission: 'ada', tests: [result] };
-  return { ...answerTo({ chapter, text: '', attacks: [], report, isBugHunt }), isBugHunt };
+  return {
+    ...buildExerciseAnswer({ chapter, text: '', attacks: [], report, isBugHunt }),
+    isBugHunt,
+  };
 }
 
 const shownOf = (given, view) =>
-  screenOf(given, view, { columns: 80, rows: 24 }).lines.map(plainText).join('\n');
+  layOutWatchScreen(given, view, { columns: 80, rows: 24 }).lines.map(stripStyles).join('\n');
 
 /** With none to three hints open, whether the screen has this. */
 const hasByHint = (given, wanted: RegExp, scroll?: number) =>
@@ -142,7 +158,7 @@ test('the answer waits for the second hint, also in the list of tests, but not i
   t.deepEqual(hasByHint(given, /return true/), [true, true, true, true]);
   t.deepEqual(hasByHint(given, /Ours asks more/), [false, false, true, false]);
   t.deepEqual(hasByHint(given, /In full/, 0), [false, false, true, true]);
-  t.match(answerText(given, false), /return true[^]*Ours asks more/);
+  t.match(formatWatchAnswer(given, false), /return true[^]*Ours asks more/);
   t.end();
 });
 
@@ -152,7 +168,7 @@ test('in a bug hunt, the rule, the line, and the answer are hints, but an error 
   t.deepEqual(hasByHint(given, /in vote/), [false, true, true, true]);
   t.deepEqual(hasByHint(given, /raft\.ts:7/), [false, false, true, true]);
   t.deepEqual(hasByHint(given, /Ours asks more/), [false, false, false, true]);
-  t.match(answerText(given, false), /in vote[^]*raft\.ts:7[^]*Ours asks more/);
+  t.match(formatWatchAnswer(given, false), /in vote[^]*raft\.ts:7[^]*Ours asks more/);
   const code = [{ ...failing.problem.code[0], markedLine: 7 }];
   const thrown = answerWith(true, { ...failing, problem: { ...failing.problem, code } });
   t.match(shownOf(thrown, { hint: 0 }), /in vote[^]*raft\.ts:7/);
@@ -162,7 +178,7 @@ test('in a bug hunt, the rule, the line, and the answer are hints, but an error 
 test('the stepper tells of a failing run what the screen does', (t) => {
   const story = { stake: 'Two leaders.', teaches: 'Vote once.' };
   const trace = { header: { steps: 5, story, findings: [{ step: 3, says: 'Ours asks more.' }] } };
-  const { header } = withFinding(failing.problem, trace, 3);
+  const { header } = withProblemAsFinding(failing.problem, trace, 3);
   t.deepEqual(
     header.findings.map(({ step, says }) => [step, says]),
     [[3, 'Two leaders. The cause is in vote.']],

@@ -3,14 +3,14 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { pageNamed } from '../../../../apps/cli/notebook.ts';
-import { screenOf } from '../../../../apps/cli/watch/screen.ts';
-import { solved } from '../../../../apps/cli/watch/solved.ts';
+import { resolveNotebookPage } from '../../../../apps/cli/notebook.ts';
+import { layOutWatchScreen } from '../../../../apps/cli/watch/screen.ts';
+import { buildSolvedAnswer } from '../../../../apps/cli/watch/solved.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import { root } from '../../../../lib/root.ts';
-import { plainText } from '../../../../lib/terminal/text.ts';
+import { packageRoot } from '../../../../lib/root.ts';
+import { stripStyles } from '../../../../lib/terminal/text.ts';
 import { chapterNamed } from '../../../support.ts';
 import { port } from '../../database/clusters.ts';
 import { runIn } from '../../database/terminal.ts';
@@ -21,7 +21,7 @@ import { solutionText } from '../solutions.ts';
 const persistence = chapterNamed('08-persistence');
 
 const findingFor = (chapter: Chapter, submission = exerciseFile(chapter)) =>
-  solved({
+  buildSolvedAnswer({
     chapter,
     next: gradedChapters[gradedChapters.indexOf(chapter) + 1],
     isBugHunt: false,
@@ -41,7 +41,7 @@ test('all of it fits 80 by 24, with the news about earlier chapters', (t) => {
     "Your code is in 10 of this node's 20 rules.",
     "Our code stands in for chapters 1 and 2, which you haven't written.",
   ];
-  const letters = (text: string) => plainText(text.replace(/\s/g, ''));
+  const letters = (text: string) => stripStyles(text.replace(/\s/g, ''));
   for (const chapter of gradedChapters) {
     const { problem } = findingFor(chapter);
     const answer = {
@@ -50,7 +50,9 @@ test('all of it fits 80 by 24, with the news about earlier chapters', (t) => {
       news: ['It survives.'],
       problem: { ...problem, background },
     };
-    const screen = letters(screenOf(answer, { hint: 0 }, { columns: 80, rows: 24 }).lines.join(''));
+    const screen = letters(
+      layOutWatchScreen(answer, { hint: 0 }, { columns: 80, rows: 24 }).lines.join(''),
+    );
     const attacks = (chapter.attacks ?? []).map(({ name }) => name);
     const all = [problem.says, ...problem.facts, ...attacks, ...background];
     t.deepEqual(
@@ -77,9 +79,9 @@ test('in a project, the challenge opens, the database runs, and the capstone has
   t.match(said, /Find a planted bug: .*watch.* 8 --bug/);
   const [{ title }] = persistence.challenges;
   t.ok(said.includes(title));
-  for (const folder of [project, root])
+  for (const folder of [project, packageRoot])
     t.ok(typedIn(folder, commandIn(said, 'run')).stdout.includes(title));
-  t.equal(pageNamed(commandIn(said, 'notebook')[1]), 'chapters/capstone/index.html');
+  t.equal(resolveNotebookPage(commandIn(said, 'notebook')[1]), 'chapters/capstone/index.html');
   const cluster = runIn(t, project, [...commandIn(said, 'cluster'), '--port', `${port}`]);
   await cluster.type('set x 1\nget x\n', /as of chapter 8[^]*^(get x: )?1$/m);
 });
@@ -90,6 +92,6 @@ test('a node that `cluster --own` would not find is sent to the manual', (t) => 
   t.match(said(), /cluster.* --own/);
   t.doesNotMatch(said('elsewhere/raft.ts'), /--own/);
   const [, page] = commandIn(said('elsewhere/raft.ts'), 'notebook');
-  t.equal(pageNamed(page), 'docs/database-own-node.html');
+  t.equal(resolveNotebookPage(page), 'docs/database-own-node.html');
   t.end();
 });

@@ -1,15 +1,15 @@
 // In the stepper of `watch`, a lost attack stops at its blamed step, and a move continues that very run.
 
 import test from 'tape';
-import { inAttack } from '../../../../apps/cli/watch/stepper.ts';
+import { withAttackLineup } from '../../../../apps/cli/watch/stepper.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
-import { judgeAttack, withEnding } from '../../../../lib/grader/judge/attacks.ts';
+import { judgeAttack, playOnToHarm } from '../../../../lib/grader/judge/attacks.ts';
 import { renderAttacks } from '../../../../lib/grader/render/attacks.ts';
-import { forExercise } from '../../../../lib/stepper/exercise.ts';
-import { sceneOf } from '../../../../lib/stepper/scene.ts';
-import { stageOf } from '../../../../lib/stepper/stage.ts';
+import { hideExerciseSpoilers } from '../../../../lib/stepper/exercise.ts';
+import { buildLoadedRun } from '../../../../lib/stepper/loaded-run.ts';
+import { makeRunInteractive } from '../../../../lib/stepper/interactive-run.ts';
 import { parseTrace } from '../../../../lib/trace/format.ts';
-import { statesOf } from '../../../../lib/trace/trace.ts';
+import { computeStatesByStep } from '../../../../lib/trace/trace.ts';
 import { loadExercise } from '../../../bugs/edited.ts';
 import { studentOf } from '../../../chapters/attacks/student-of.ts';
 import { writeExercise } from '../../../chapters/attacks/student.ts';
@@ -36,26 +36,26 @@ for (const chapter of gradedChapters.slice(0, 7))
       )) {
         const [{ run }] = renderAttacks(
           chapter,
-          [withEnding({ attack, status: 'lost', loss })],
+          [playOnToHarm({ attack, status: 'lost', loss })],
           node,
         );
         const trace = parseTrace(run.trace, attack.name);
-        const view = inAttack(
+        const view = withAttackLineup(
           { hidden: [], own: { node, byRule } },
           chapter,
           attack.name,
           run.lineup,
         );
-        const scene = forExercise(sceneOf(chapter, trace), view);
+        const scene = hideExerciseSpoilers(buildLoadedRun(chapter, trace), view);
         const about = `${attack.name}, ${run.lineup}`;
         t.ok(
           scene.moments.some(({ step, point }) => point && step === run.step),
           `${about}: N stops`,
         );
-        const turn = stageOf(scene).turnAt(trace.steps.length);
+        const turn = makeRunInteractive(scene).turnAt(trace.steps.length);
         t.deepEqual(
           asJson(turn.world.states),
-          asJson(statesOf(trace).at(-1)),
+          asJson(computeStatesByStep(trace).at(-1)),
           `${about}: the same states`,
         );
         const up = trace.header.nodes.find((id) => !turn.world.down.has(id));

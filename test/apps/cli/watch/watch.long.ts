@@ -3,12 +3,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { answerText } from '../../../../apps/cli/watch/screen.ts';
+import { formatWatchAnswer } from '../../../../apps/cli/watch/screen.ts';
 import { chapter as roles } from '../../../../chapters/01-roles/teaching/chapter.ts';
 import { chapter as voting } from '../../../../chapters/03-voting/teaching/chapter.ts';
-import { courseAt } from '../../../../apps/grader/course/course.ts';
-import { grade } from '../../../../apps/grader/grade.ts';
-import { submissionAt } from '../../../../apps/grader/submission/submissions.ts';
+import { loadCourse } from '../../../../apps/grader/course/course.ts';
+import { gradeSubmission } from '../../../../apps/grader/grade.ts';
+import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { watchIn } from '../command.ts';
 import { holding } from '../../grader/handed-in.ts';
@@ -21,10 +21,10 @@ const workers = new Workers(1);
 /** The tests of a report, without their times. */
 async function graded(chapter, text: string, options = {}) {
   writeFileSync(file, text);
-  const submission = await submissionAt(file, { chapters: [chapter] });
-  const course = await courseAt(undefined, [chapter]);
+  const submission = await openSubmissionAtPath(file, { chapters: [chapter] });
+  const course = await loadCourse(undefined, [chapter]);
   const runs = { folder: join(folder, 'runs') };
-  const { tests } = await grade(submission, {
+  const { tests } = await gradeSubmission(submission, {
     course,
     workers,
     seed: 1,
@@ -51,7 +51,7 @@ for (const [what, chapter, text, firstSays] of [
   test(`${what} gets a smoke test, and then the result that grade gives`, async (t) => {
     const smokeTests = [];
     const onSmokeTest = ({ failure }) =>
-      smokeTests.push(answerText({ kind: 'wrong', problem: failure }, false));
+      smokeTests.push(formatWatchAnswer({ kind: 'wrong', problem: failure }, false));
     const watched = await graded(chapter, text, { skipsSandbox: true, onSmokeTest });
     t.deepEqual(watched, await graded(chapter, text));
     t.match(smokeTests.at(-1), firstSays);

@@ -4,15 +4,15 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { courseAt } from '../../../../apps/grader/course/course.ts';
-import { grade } from '../../../../apps/grader/grade.ts';
-import { suiteFileAt } from '../../../../apps/grader/course/suite-file.ts';
-import { readCluster } from '../../../../apps/database/cluster-file.ts';
-import { formats } from '../../../../lib/grader/report/formats.ts';
-import { passingResult } from '../../../../lib/grader/report/results.ts';
+import { loadCourse } from '../../../../apps/grader/course/course.ts';
+import { gradeSubmission } from '../../../../apps/grader/grade.ts';
+import { compileSuiteFile } from '../../../../apps/grader/course/suite-file.ts';
+import { readClusterFile } from '../../../../apps/database/cluster-file.ts';
+import { reportFormats } from '../../../../lib/grader/report/formats.ts';
+import { buildPassingResult } from '../../../../lib/grader/report/results.ts';
 import { paperTest, safetyTest } from '../../../../lib/grader/score/score.ts';
 import { runSuite } from '../../../../lib/grader/suite.ts';
-import { root, textOf } from '../../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { parseTrace } from '../../../../lib/trace/format.ts';
 import { solutionText } from '../../cli/solutions.ts';
 import { graded } from '../../cli/short-gradings.ts';
@@ -24,7 +24,12 @@ const [roles, voting] = [chapterNamed('01-roles'), chapterNamed('03-voting')];
 const suiteOf = (tests, chapter = 1) =>
   `import test from 'tape';\nimport { underTest } from 'raft-notebook';\nconst { start } = underTest(${chapter});\n${tests}`;
 const resultsOf = async (text, chapter = roles, node = chapter.node) =>
-  runSuite(chapter, await suiteFileAt(join(holding({ 'course.ts': text }), 'course.ts')), node, 1);
+  runSuite(
+    chapter,
+    await compileSuiteFile(join(holding({ 'course.ts': text }), 'course.ts')),
+    node,
+    1,
+  );
 
 longTest('async tests, plans, ends, and subtests mean what they mean in tape', async (t) => {
   const tests = `test('async', async (t) => { await null; t.equal(start().leaders().length, 99); });
@@ -45,7 +50,7 @@ longTest('async tests, plans, ends, and subtests mean what they mean in tape', a
 });
 
 test("the tests on the instructor's page pass for our nodes of later chapters, too", async (t) => {
-  const [, text] = /```ts\n(.*?)```/s.exec(textOf('docs/course-reference.md'));
+  const [, text] = /```ts\n(.*?)```/s.exec(readPackageFile('docs/course-reference.md'));
   for (const name of ['04-replication', '08-persistence', '13-database']) {
     const results = await resultsOf(
       text.replace('underTest(4)', `underTest('${name}')`),
@@ -62,7 +67,7 @@ test("the tests on the instructor's page pass for our nodes of later chapters, t
 longTest(
   'our own checks are a suite, which fails for the node of the chapter before',
   async (t) => {
-    const text = textOf('suites/02-terms.ts');
+    const text = readPackageFile('suites/02-terms.ts');
     const failing = async (node) =>
       (await resultsOf(text, chapterNamed('02-terms'), node)).filter(
         ({ status }) => status !== 'passed',
@@ -95,7 +100,7 @@ test('a mistake in a course is found before anybody is graded, with its place', 
       /fails the course's test "Voting: One": .*laeder[^]*course\.ts:4/,
     ],
   ]) {
-    t.match(await courseAt(holding(files), [voting]).then(() => 'accepted', String), says);
+    t.match(await loadCourse(holding(files), [voting]).then(() => 'accepted', String), says);
   }
 });
 
@@ -104,16 +109,16 @@ test("a course's files may have comments and trailing commas", async (t) => {
     'points.json': '{ "03-voting": { /* "safety": 1, */ "safety": 7, }, }',
     'course.json': '// Fall term\n{ "seed": 42, }',
   };
-  const { seed, points } = await courseAt(holding(files), [voting]);
+  const { seed, points } = await loadCourse(holding(files), [voting]);
   t.deepEqual([seed, points.chapters.get('03-voting').get('safety')], [42, 7]);
 });
 
 test('whoever follows the message about points keeps our tests, and is told if they are worth nothing', async (t) => {
   const suite = { '03-voting/course.ts': suiteOf("test('One', async () => start());", 3) };
   const having = (tests) =>
-    courseAt(holding({ ...suite, 'points.json': `{ "03-voting": { ${tests} } }` }), [voting]);
+    loadCourse(holding({ ...suite, 'points.json': `{ "03-voting": { ${tests} } }` }), [voting]);
   const [, told] = /Add to "03-voting": (.*)/.exec(
-    await courseAt(holding(suite), [voting]).catch(String),
+    await loadCourse(holding(suite), [voting]).catch(String),
   );
   const followed = await having(told);
   t.deepEqual(followed.warnings, []);
@@ -131,7 +136,7 @@ test('a title keeps its letters in an id, and the id of an earlier version still
       'points.JSON': JSON.stringify({ '03-voting': { [id]: 3 } }),
       'Course.JSON': JSON.stringify({ hidden: [`03-voting/${id}`] }),
     };
-    const { points, hidden } = await courseAt(holding(files), [voting]);
+    const { points, hidden } = await loadCourse(holding(files), [voting]);
     t.deepEqual([...points.chapters.get('03-voting')], [['wählt-größte-gruppe', 3]]);
     t.deepEqual(hidden, ['03-voting/wählt-größte-gruppe']);
   }
@@ -146,10 +151,10 @@ test('a test that never ran keeps its title in every format, unless it is hidden
     'course.json': '{ "hidden": ["01-roles/secret"] }',
   });
   const exercises = new Map([[roles, { submitted: { command: [] }, notes: [] }]]);
-  const workers = { run: async () => ({ results: [passingResult(roles, paperTest)] }) };
-  const grading = { course: await courseAt(folder, [roles]), seed: 1, workers };
-  const report = await grade({ title: 'ada', chapters: [roles], exercises }, grading);
-  for (const [name, { write }] of Object.entries(formats)) {
+  const workers = { run: async () => ({ results: [buildPassingResult(roles, paperTest)] }) };
+  const grading = { course: await loadCourse(folder, [roles]), seed: 1, workers };
+  const report = await gradeSubmission({ title: 'ada', chapters: [roles], exercises }, grading);
+  for (const [name, { write }] of Object.entries(reportFormats)) {
     const written = write(report);
     for (const title of [safetyTest.title, 'B wins, not A', 'Hidden test 1'])
       t.ok(written.includes(title), `${name}: ${title}`);
@@ -163,12 +168,12 @@ test('files that people edit are read as they save them', async (t) => {
     'course.json': Buffer.from(saved('{ "seed": 7 }'), 'utf16le'),
     'points.json': saved('{ "03-voting":\n{ "safety": 2 } }'),
   };
-  const { seed, points } = await courseAt(holding(files), [voting]);
+  const { seed, points } = await loadCourse(holding(files), [voting]);
   t.deepEqual([seed, points.chapters.get('03-voting').get('safety')], [7, 2]);
   const cluster = { voters: [], nodes: {}, secret: '' };
   const home = holding({ 'cluster.json': saved(JSON.stringify(cluster, null, 2)) });
-  t.deepEqual(readCluster(join(home, 'cluster.json')), cluster);
-  const trace = textOf('traces/01-roles/two-leaders.trace.jsonl');
+  t.deepEqual(readClusterFile(join(home, 'cluster.json')), cluster);
+  const trace = readPackageFile('traces/01-roles/two-leaders.trace.jsonl');
   t.deepEqual(parseTrace(saved(trace), 'trace'), parseTrace(trace, 'trace'));
 });
 
@@ -217,7 +222,7 @@ longTest(
       /expected: 1\nactual: +0\nin the test at 01-roles\/course\.ts:4[^]*download="01-roles-leads[^]*<svg/,
     );
     t.match(page, /Hidden test 1 \(0 of 4\)/);
-    t.notOk(/secret/i.test(page) || page.includes('raft-handed-in') || page.includes(root));
+    t.notOk(/secret/i.test(page) || page.includes('raft-handed-in') || page.includes(packageRoot));
     t.deepEqual(
       readdirSync(join(out, 'runs/ben_3_4_exercise/01-roles')).filter((name) =>
         /leads|secret/.test(name),
@@ -239,7 +244,7 @@ longTest(
 longTest('a broken installation has its own exit code, and writes no score', (t) => {
   const home = holding({ '01-roles.ts': solutionText(roles) });
   for (const part of ['bin', 'dist/apps/cli'])
-    cpSync(join(root, part), join(home, part), { recursive: true });
+    cpSync(join(packageRoot, part), join(home, part), { recursive: true });
   const { status } = spawnSync(
     process.execPath,
     ['bin/raft-notebook.js', 'grade', '01-roles.ts', '--out', 'result'],

@@ -2,13 +2,13 @@
 
 import test from 'tape';
 import {
-  manifest,
+  readDefaultPoints,
   pointsFile,
-  pointsFiles,
-  pointsFor,
+  generatePointsFiles,
+  resolveAssignmentPoints,
 } from '../../../../apps/grader/course/points.ts';
 import { validatePointsManifest } from '../../../../lib/grader/report/manifest.ts';
-import { textOf } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 import { assignment as chapter } from '../../../lib/grader/made-up.ts';
 
 const features = { ...chapter, name: 'figure-2+prevote', standsIn: chapter };
@@ -25,7 +25,10 @@ test('points stay as a course has written them, and features have a default', (t
     ['a chapter has no default', chapter, undefined, undefined],
   ]) {
     const file = { other: { goal: 1 }, ...(written && { [assignment.name]: written }) };
-    const { chapters } = pointsFor([assignment], validatePointsManifest(file, 'points.json'));
+    const { chapters } = resolveAssignmentPoints(
+      [assignment],
+      validatePointsManifest(file, 'points.json'),
+    );
     const plain = [...chapters].map(([name, tests]) => [name, Object.fromEntries(tests)]);
     t.deepEqual(
       Object.fromEntries(plain),
@@ -37,11 +40,14 @@ test('points stay as a course has written them, and features have a default', (t
 });
 
 test('without a course, our file decides', (t) => {
-  t.deepEqual(pointsFor([]).chapters, manifest().chapters);
+  t.deepEqual(resolveAssignmentPoints([]).chapters, readDefaultPoints().chapters);
   t.end();
 });
 
 test('generating our file again changes no points', (t) => {
-  t.deepEqual(JSON.parse(pointsFiles().get(pointsFile)), JSON.parse(textOf(pointsFile)));
+  t.deepEqual(
+    JSON.parse(generatePointsFiles().get(pointsFile)),
+    JSON.parse(readPackageFile(pointsFile)),
+  );
   t.end();
 });

@@ -2,10 +2,10 @@
 
 import test from 'tape';
 import { record as recordAny } from '../../../../apps/api/traces.ts';
-import { writeRun } from '../../../../apps/grader/debug/write-run.ts';
+import { writeRunTrace } from '../../../../apps/grader/debug/write-run.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
-import { record, scenarioOf } from '../../../../lib/chapter/scenario.ts';
+import { recordScenario, getScenarioByName } from '../../../../lib/chapter/scenario.ts';
 import { emptyFolder } from '../../database/folders.ts';
 import { pythonWith } from '../../../plain/python.ts';
 import { chapterNamed } from '../../../support.ts';
@@ -15,12 +15,12 @@ longTest(
   'the diagram explains the step that went wrong, even if it seems to change nothing',
   (t) => {
     const chapter = chapterNamed('03-voting');
-    const { trace } = record(chapter, scenarioOf(chapter, 'split-vote'));
+    const { trace } = recordScenario(chapter, getScenarioByName(chapter, 'split-vote'));
     const runs = { folder: emptyFolder(t) };
     // A candidate refuses another's request, and is not the first to do so.
     const refusal = 7;
     const shows = (step?: number) =>
-      writeRun(trace, runs, step)
+      writeRunTrace(trace, runs, step)
         .picture.split(`data-step="${refusal}"`)[1]
         .split('</g>')[0]
         .includes('refuses');
@@ -43,7 +43,7 @@ test('the diagram of a node that votes twice has both votes, each with its label
       run.deliver('RequestVote', candidate, 'C');
     }
   });
-  const { picture } = writeRun(trace, { folder: emptyFolder(t) }, 2);
+  const { picture } = writeRunTrace(trace, { folder: emptyFolder(t) }, 2);
   t.equal(picture.match(/>my vote</g)?.length, 2);
   const words = picture.replace(/(<[^>]*>|\s)+/g, ' ');
   t.match(words, /Step 2: C votes for B in term 1.*Step 4: C votes for A in term 1/);

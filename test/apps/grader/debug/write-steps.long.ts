@@ -7,10 +7,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import test from 'tape';
-import { writeSteps } from '../../../../apps/grader/debug/write-steps.ts';
-import { root, textOf } from '../../../../lib/root.ts';
+import { writeDebugSteps } from '../../../../apps/grader/debug/write-steps.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { readTrace } from '../../../../lib/trace/files.ts';
-import { statesOf } from '../../../../lib/trace/trace.ts';
+import { computeStatesByStep } from '../../../../lib/trace/trace.ts';
 import { withEdits } from '../../../bugs/edited.ts';
 import { loaded, nodeAfter } from '../../../chapters/capstone/partial.ts';
 import { typedIn } from '../../cli/short-gradings.ts';
@@ -61,7 +61,7 @@ test('each request is what the node got, also after a restart, and the command s
     const request = JSON.parse(readFileSync(join(project, file, `../steps/${step}.json`), 'utf8'));
     if (request.init) {
       const { peers, saved } = request.init;
-      const recorded = statesOf(trace)[step]?.[id];
+      const recorded = computeStatesByStep(trace)[step]?.[id];
       t.deepEqual(
         [request.init.id, peers, saved.currentTerm],
         [id, recorded?.peers, recorded?.currentTerm],
@@ -131,7 +131,7 @@ function commandIn(t: test.Test, verdict: string): string {
 const quickly = ['--skip-types', '--seed', '1'];
 
 test('a verdict that marks no step offers no debugger', (t) => {
-  const resigns = withEdits(textOf('test/plain/figure-2.ts'), [
+  const resigns = withEdits(readPackageFile('test/plain/figure-2.ts'), [
     [
       "'leader') sendHeartbeats(node, out)",
       "'leader') { node.role = 'follower'; out.push({ type: 'restartTimer', timer: 'election' }) }",
@@ -145,7 +145,7 @@ test('a verdict that marks no step offers no debugger', (t) => {
 });
 
 /** One rule is written, and wrong. Its imports lead nowhere on the disk. */
-const begun = withEdits(textOf('chapters/03-voting/exercise.ts'), [
+const begun = withEdits(readPackageFile('chapters/03-voting/exercise.ts'), [
   ["=> todo('grant-vote')", '=> request.term > 0'],
   [
     "todo('grant-vote');\n  },\n  otherwise",
@@ -179,7 +179,7 @@ test('in an unfinished exercise, the command stops in the rule that is written',
 });
 
 test('in a bug hunt, the command stops in the file with the bug', async (t) => {
-  writeFileSync(join(project, 'bug.ts'), textOf('chapters/04-replication/bug.ts'));
+  writeFileSync(join(project, 'bug.ts'), readPackageFile('chapters/04-replication/bug.ts'));
   const command = commandIn(t, typed('watch', '4', 'bug.ts', '--bug', '--once'));
   t.match(await session(command, project, [/break in|disconnect/, '.exit']), /break in .*bug.ts/);
 });
@@ -203,7 +203,7 @@ test(
   { skip: !isUsable.python3 },
   async (t) => {
     mkdirSync(join(project, 'cy'));
-    const votesTwice = withEdits(textOf('test/cases/capstone/correct.py'), [
+    const votesTwice = withEdits(readPackageFile('test/cases/capstone/correct.py'), [
       ['self.votedFor = msg["from"]', 'pass'],
     ]);
     writeFileSync(join(project, 'cy/raft.py'), votesTwice);
@@ -230,12 +230,16 @@ for (const [ending, tool, prompt, functions] of [
   test(`${tool} stops in the functions of each released starter`, { skip }, async (t) => {
     const program = join(project, `raft.${ending}`);
     for (const starter of [
-      textOf(`test/released/6ed37a5d/starter.${ending}.txt`),
-      gunzipSync(readFileSync(join(root, `test/released/f3cd4f9e/starters/raft.${ending}.gz`))),
+      readPackageFile(`test/released/6ed37a5d/starter.${ending}.txt`),
+      gunzipSync(
+        readFileSync(join(packageRoot, `test/released/f3cd4f9e/starters/raft.${ending}.gz`)),
+      ),
     ]) {
       writeFileSync(program, starter);
       for (const [step, stop] of functions.entries()) {
-        const { debug } = writeSteps(requests, { folder: project, program }, 'chapter', [step]);
+        const { debug } = writeDebugSteps(requests, { folder: project, program }, 'chapter', [
+          step,
+        ]);
         const said = await session(
           `${debug?.command}${piped}`,
           '.',
@@ -250,14 +254,14 @@ for (const [ending, tool, prompt, functions] of [
 }
 
 test('dlv stops in a step that is in another file', { skip: !isUsable.dlv }, async (t) => {
-  const starter = textOf('starters/capstone/raft.go');
+  const starter = readPackageFile('starters/capstone/raft.go');
   const [step] = /^func step[^]*?^\}/m.exec(starter);
   const folder = holding({
     'raft.go': starter.replace(step, ''),
     'step.go': `package main\n${step}`,
     'old.go': starter,
   });
-  const { debug } = writeSteps(
+  const { debug } = writeDebugSteps(
     requests,
     { folder, program: join(folder, 'raft.go') },
     'chapter',
@@ -272,11 +276,11 @@ function debugging(name: string, text: string): string {
   const program = join(project, name);
   writeFileSync(program, text);
   // Only the compiled command writes a debug.cjs that plain Node can run.
-  const compiled: { writeSteps: typeof writeSteps } = require(
-    join(root, 'dist/apps/grader/debug/write-steps.js'),
+  const compiled: { writeDebugSteps: typeof writeDebugSteps } = require(
+    join(packageRoot, 'dist/apps/grader/debug/write-steps.js'),
   );
   return (
-    compiled.writeSteps(
+    compiled.writeDebugSteps(
       requests,
       { folder: project, program },
       'chapter',
@@ -299,7 +303,7 @@ class Entry:
     previous: Entry
 
 print(pickle.loads(pickle.dumps(Entry(2, None))), typing.get_type_hints(Entry)["previous"], vars(__main__) is globals())
-${textOf('starters/capstone/raft.py')}`;
+${readPackageFile('starters/capstone/raft.py')}`;
   const said = await session(debugging('main.py', text), '.', [/\(Pdb\)/, 'c']);
   t.match(said, /Entry\(term=2, previous=None\) <class '__main__.Entry'> True/);
   t.match(said, /main.py\(\d+\)step\(\)[^]*"effects"/);
@@ -307,7 +311,9 @@ ${textOf('starters/capstone/raft.py')}`;
 
 /** The commands in a column of the lesson's table, from top to bottom. */
 function lessonCommands(column: number): string[] {
-  const [, section = ''] = textOf('chapters/capstone/README.md').split('step in a debugger\n');
+  const [, section = ''] = readPackageFile('chapters/capstone/README.md').split(
+    'step in a debugger\n',
+  );
   const rows = /(^\|.*\n)+/m.exec(section)?.[0].trim().split('\n').slice(2) ?? [];
   return rows.flatMap(
     (row) =>
@@ -331,7 +337,7 @@ for (const [column, { ending, skip, flags = '', stop, prompt }] of [
 ].entries())
   test(`the lesson's commands work from the first stop in raft.${ending}`, { skip }, async (t) => {
     // The starter, with a few statements to step through, and with the end of its step on line 80.
-    const [head = '', tail = ''] = textOf(`starters/capstone/raft.${ending}`)
+    const [head = '', tail = ''] = readPackageFile(`starters/capstone/raft.${ending}`)
       .replaceAll('../../', 'raft-notebook/')
       .split(/^(?=[ \t]+return .*effects)/m);
     const statement = {

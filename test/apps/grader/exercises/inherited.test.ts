@@ -1,16 +1,16 @@
 // A task shows the code that it inherits, and asks only for what is new.
 
 import test from 'tape';
-import { inheritedIn } from '../../../../apps/grader/exercises/inherited.ts';
+import { collectInheritedCode } from '../../../../apps/grader/exercises/inherited.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { exercisePlans } from '../../../../chapters/teaching/exercises/exercise-plans.ts';
-import { isAction } from '../../../../lib/exercise/blanks.ts';
-import { gapsOf } from '../../../../lib/exercise/gaps.ts';
+import { isActionName } from '../../../../lib/exercise/blanks.ts';
+import { listGaps } from '../../../../lib/exercise/gaps.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
 test('a task shows what all earlier chapters do, and nothing of its solution', (t) => {
-  const { lines, task } = inheritedIn(chapterNamed('02-terms'))['start-election'];
+  const { lines, task } = collectInheritedCode(chapterNamed('02-terms'))['start-election'];
   t.match(lines.join('\n'), /role = 'candidate'/);
   t.doesNotMatch(lines.join('\n'), /currentTerm/);
   t.match(task, /only what is new: the node starts a new term/);
@@ -18,7 +18,7 @@ test('a task shows what all earlier chapters do, and nothing of its solution', (
 });
 
 test('a task shows `last` if its rule inherits that', (t) => {
-  const inherited = inheritedIn(chapterNamed('13-database'));
+  const inherited = collectInheritedCode(chapterNamed('13-database'));
 
   t.match(inherited['read-by-index'].lines.join('\n'), /^last: true, .*later rules don't see/m);
   t.doesNotMatch(inherited['append-command'].lines.join('\n'), /last: true/);
@@ -27,12 +27,12 @@ test('a task shows `last` if its rule inherits that', (t) => {
 
 longTest('each task shows the conditions that it keeps, and each `also` says what it adds', (t) => {
   for (const chapter of gradedChapters) {
-    const inherited = inheritedIn(chapter);
-    const rules = gapsOf(chapter).flatMap(({ rule }) => (rule.refines ? rule : []));
+    const inherited = collectInheritedCode(chapter);
+    const rules = listGaps(chapter).flatMap(({ rule }) => (rule.refines ? rule : []));
     for (const { name, conditions, refines } of rules) {
       const task = chapter.tasks?.[name];
       // The student writes only a function that this rule calls.
-      if (task && !task.when && !task.writes.some(isAction)) continue;
+      if (task && !task.when && !task.writes.some(isActionName)) continue;
       const code = inherited[name].lines.join('\n');
       t.deepEqual(
         conditions.filter((each) => code.includes(each.name)),

@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { choiceOf } from '../../../../apps/cli/grade/grade-choice.ts';
+import { parseGradeChoice } from '../../../../apps/cli/grade/grade-choice.ts';
 import { ResultsFolder } from '../../../../apps/grader/gradebook/results-folder.ts';
-import { classAt } from '../../../../apps/grader/intake/class.ts';
+import { openClassDownload } from '../../../../apps/grader/intake/class-download.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { outcomeOf } from '../../cli/solutions.ts';
 import { holding, zipped } from '../handed-in.ts';
@@ -73,7 +73,7 @@ test('a download named capstone is graded, or the teacher is told how to name it
   const home = process.cwd();
   process.chdir(holding(nodes('capstone/ada.ts', 'late/cy.ts')));
   t.teardown(() => process.chdir(home));
-  const chosen = (words, ...chapter) => choiceOf(words.split(' '), { all: true, chapter });
+  const chosen = (words, ...chapter) => parseGradeChoice(words.split(' '), { all: true, chapter });
   t.equal(chosen('capstone late', 'capstone').path, 'capstone');
   const advice = chosen('capstone late').warning?.split('write: ')[1];
   const { path, laterPaths, asked, warning } = chosen(`${advice} late`);
@@ -113,7 +113,10 @@ test('half of a Big5 character separates no folders, but a real backslash does',
     const standIns = names.map((name, index) => `${index}`.padEnd(name.length, '#'));
     let zip = (await zipped(nodes(...standIns))).toString('latin1');
     for (const [index, name] of names.entries()) zip = zip.replaceAll(standIns[index], name);
-    const { handedIn, close } = await classAt(saved(Buffer.from(zip, 'latin1')), 'graded');
+    const { handedIn, close } = await openClassDownload(
+      saved(Buffer.from(zip, 'latin1')),
+      'graded',
+    );
     close();
     t.equal(handedIn.length, 3);
   }

@@ -14,14 +14,17 @@ import fs, {
 import { basename, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import test from 'tape';
-import { isLitter } from '../../../../apps/grader/intake/items.ts';
-import { changesBetween, sayChanges } from '../../../../apps/grader/gradebook/grade-changes.ts';
-import { classAt } from '../../../../apps/grader/intake/class.ts';
+import { isJunkFile } from '../../../../apps/grader/intake/items.ts';
+import {
+  listGradeChanges,
+  describeGradeChanges,
+} from '../../../../apps/grader/gradebook/grade-changes.ts';
+import { openClassDownload } from '../../../../apps/grader/intake/class-download.ts';
 import { findLatestWork } from '../../../../apps/grader/gradebook/latest-work.ts';
 import { ResultsFolder } from '../../../../apps/grader/gradebook/results-folder.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
-import { root } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import { longTest } from '../../../tiers.ts';
 import { outcomeOf } from '../../cli/solutions.ts';
 import { releasedFolder } from '../../database/folders.ts';
@@ -74,7 +77,7 @@ const filesIn = (out) =>
   );
 
 const pagesIn = (out) =>
-  readdirSync(out).filter((name) => name.endsWith('.html') && !isLitter({ name }));
+  readdirSync(out).filter((name) => name.endsWith('.html') && !isJunkFile({ name }));
 
 /** Each student's points and the maximum, as Canvas gets them. */
 function gradesIn(files) {
@@ -441,7 +444,11 @@ test('a note replaces no work, in either order or in one folder, and also with -
   t.deepEqual([filesIn(second), filesIn(together)], [filesIn(first), filesIn(first)]);
   const settings = { commands: { command: 'true' } };
   const rows = new ResultsFolder(first, 'text').earlierRows;
-  const { latest, doubts } = await findLatestWork([await classAt(note, first)], rows, settings);
+  const { latest, reviewNotes: doubts } = await findLatestWork(
+    [await openClassDownload(note, first)],
+    rows,
+    settings,
+  );
   t.deepEqual([latest.length, doubts.length], [0, 1]);
 });
 
@@ -460,7 +467,7 @@ test('removals and falls come first, each with its cause', (t) => {
     row('flo', 10, { gradingHash: 'b' }),
     row('gus', 0, { contentHash: 'b' }),
   ];
-  t.deepEqual(sayChanges(changesBetween(before, after)).split('\n'), [
+  t.deepEqual(describeGradeChanges(listGradeChanges(before, after)).split('\n'), [
     'Grades that changed:',
     '  eve: 10 → removed, because no download has anything of theirs',
     '  di: 10 → no grade, although the work and the settings are the same',
@@ -495,7 +502,7 @@ test('without --continue, those who are removed are named, and can be brought ba
 
 test('the results of 0.7.0 open, and count as out of date', async (t) => {
   const out = holding({});
-  cpSync(join(root, 'test/released/710965f8/class'), out, { recursive: true });
+  cpSync(join(packageRoot, 'test/released/710965f8/class'), out, { recursive: true });
   const before = filesIn(out);
   const [ada, bob] = ['ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts'];
   t.match(
@@ -508,7 +515,7 @@ test('the results of 0.7.0 open, and count as out of date', async (t) => {
 
 test('the results of 0.8.0 open, with their seed and their students', async (t) => {
   const out = holding({});
-  cpSync(join(root, 'test/released/37762a6f/class'), out, { recursive: true });
+  cpSync(join(packageRoot, 'test/released/37762a6f/class'), out, { recursive: true });
   const resubmitted = classOf('ada_4001_90003_exercise.ts', 'bob_4002_90004_exercise.ts');
   t.match(await grade(resubmitted, out, '--continue'), /0 kept, 2 graded, 0 removed/);
   t.deepEqual(pagesIn(out), ['ada_4001_90003_exercise.html', 'bob_4002_90004_exercise.html']);

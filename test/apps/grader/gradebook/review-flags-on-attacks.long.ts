@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'tape';
-import { textOf } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 import { writeExercise } from '../../../chapters/attacks/student.ts';
 import { student } from '../../../chapters/attacks/students/03-voting.ts';
 import { chapterNamed } from '../../../support.ts';
@@ -12,7 +12,7 @@ import { typedIn } from '../../cli/short-gradings.ts';
 import { solutionText } from '../../cli/solutions.ts';
 import { holding } from '../handed-in.ts';
 
-const [steps] = /### Make the attacks count.*?\n## /s.exec(textOf('docs/grader.md'));
+const [steps] = /### Make the attacks count.*?\n## /s.exec(readPackageFile('docs/grader.md'));
 const [, beginning] = /```ts\n(.*?)```/s.exec(steps.replace(/^ {3}/gm, ''));
 const [, command] = /npx raft-notebook (.*)/.exec(steps);
 const [, exampleKey, worth] = /`"(attack-.*?)": (\d+)`/.exec(steps);
@@ -40,7 +40,7 @@ function courseWith(chapter: string, submissions: Record<string, string>) {
 
   function followSteps() {
     const copied = [
-      ...textOf(`suites/${chapter}.ts`).matchAll(/^test\("(Attack:.*?)".*?^}\);\n/gms),
+      ...readPackageFile(`suites/${chapter}.ts`).matchAll(/^test\("(Attack:.*?)".*?^}\);\n/gms),
     ];
     const file = `${chapter}/course.ts`;
     const head = existsSync(join(cwd, file))

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
-import { textOf } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 import { outcomeOf } from '../../cli/solutions.ts';
 import { holding } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
@@ -187,7 +187,7 @@ test('three other versions are graded, once, and the rest are listed', async (t)
 });
 
 test('full marks, identical copies, and our own files cost no grading', async (t) => {
-  const solution = textOf('chapters/01-roles/roles.ts');
+  const solution = readPackageFile('chapters/01-roles/roles.ts');
   const download = holding({
     'ada/exercise.ts': node(4),
     'ada/exercise-old.ts': node(1),

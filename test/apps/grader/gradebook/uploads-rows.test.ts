@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { prepareUploads } from '../../../../apps/grader/gradebook/uploads.ts';
+import { preparePlatformExports } from '../../../../apps/grader/gradebook/platform-exports.ts';
 import { holding } from '../handed-in.ts';
 
 const line = (name, id, points) => [
@@ -12,7 +12,7 @@ const line = (name, id, points) => [
 
 test('only a student with exactly one submission, which has points, gets a row', async (t) => {
   const out = holding({});
-  const { files, advice } = await prepareUploads(
+  const { files, advice } = await preparePlatformExports(
     [line('doe', '1', 20), line('doe', '1', 5), line('poe', '2', null), line('roe', '3', 0)],
     out,
     'Week 1',

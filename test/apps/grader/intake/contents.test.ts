@@ -5,15 +5,18 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import test from 'tape';
 import { create } from 'tar';
-import { contentsOf, limits } from '../../../../apps/grader/intake/contents.ts';
-import { itemAt } from '../../../../apps/grader/intake/items.ts';
+import {
+  listSubmissionContents,
+  submissionLimits,
+} from '../../../../apps/grader/intake/contents.ts';
+import { openIntakeItem } from '../../../../apps/grader/intake/items.ts';
 import { untar } from '../../../../apps/grader/intake/tar.ts';
-import { root } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import { holding } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
 async function found(files) {
-  const contents = await contentsOf(itemAt(holding(files)));
+  const contents = await listSubmissionContents(openIntakeItem(holding(files)));
   const texts = contents.files.map(
     async ({ path, file }) => `${path.join('/')}: ${await file.read().catch(String)}`,
   );
@@ -58,20 +61,21 @@ test('a tar file that is broken or past a limit is refused', async (t) => {
       (await found({ 'a.tgz': bytes })).join(),
       /^a\.tgz cannot be unpacked: .* Hand it in again/,
     );
-  const within = (less) => untar('a.tgz', gzipSync(tar), { ...limits, ...less }).catch(String);
+  const within = (less) =>
+    untar('a.tgz', gzipSync(tar), { ...submissionLimits, ...less }).catch(String);
   t.match(await within({ unpackedBytes: 4000 }), /unpacks to more than/);
   t.match(await within({ files: 2 }), /more than 2 files/);
 });
 
 test('a file of a tar file that was not kept is read in another pass', async (t) => {
-  const [modules] = (await untar('a.tar', tarOf({ 'node_modules/a.ts': 'late' }), limits))
+  const [modules] = (await untar('a.tar', tarOf({ 'node_modules/a.ts': 'late' }), submissionLimits))
     .items()
     .filter(({ kind }) => kind === 'folder');
   t.equal(String(await modules.items()[0].read()), 'late');
 });
 
 longTest('Deflate64 is read, and stopped if it is longer than it claims', async (t) => {
-  const zip = readFileSync(join(root, 'test/cases/archives/deflate64.zip'));
+  const zip = readFileSync(join(packageRoot, 'test/cases/archives/deflate64.zip'));
   t.match((await found({ 'a.zip': zip })).join(), /^a\.zip\/exercise\.ts: .*nodeFromRules/s);
   zip.writeUInt32LE(10, zip.indexOf('PK\x01\x02') + 24);
   t.match((await found({ 'a.zip': zip })).join(), /exercise\.ts cannot be unzipped/);

@@ -2,13 +2,13 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { sayCopies } from '../../../../apps/grader/gradebook/copies.ts';
-import { withEarlierWork } from '../../../../apps/grader/submission/earlier-exercises.ts';
-import { submissionAt } from '../../../../apps/grader/submission/submissions.ts';
-import { bundleSubmission } from '../../../../lib/grader/sandbox/program.ts';
+import { describeSolutionCopies } from '../../../../apps/grader/gradebook/copies.ts';
+import { buildOnEarlierExercises } from '../../../../apps/grader/submission/earlier-exercises.ts';
+import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
+import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { linkSubmittedSource } from '../../../../lib/grader/sandbox/submitted.ts';
 import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
-import { textOf } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { solutionText } from '../../cli/solutions.ts';
 import { holding, zipped } from '../handed-in.ts';
@@ -27,7 +27,7 @@ const project = {
 };
 
 async function submittedAt(path, chapter = replication) {
-  const { exercises } = await submissionAt(path, { chapters: [chapter] });
+  const { exercises } = await openSubmissionAtPath(path, { chapters: [chapter] });
   return exercises.get(chapter).submitted;
 }
 
@@ -61,7 +61,7 @@ test("the type check and the quoted source use the student's storing.ts", async 
     mistakes.map(({ file, expression }) => [file.endsWith('storing.ts'), expression]),
     [[true, 'mine']],
   );
-  t.equal(source.imported('./storing.ts').text, wronglyTyped);
+  t.equal(source.findImportedModule('./storing.ts').text, wronglyTyped);
 });
 
 test("no file of a clone's chapter becomes importable, even in a subfolder", async (t) => {
@@ -108,25 +108,29 @@ test('chapter 5 builds on a chapter 4 with its own storing.ts, and still gets ou
     [`${folder}/exercise.ts`]: `${solutionText(replication)}\nexport * from './storing.ts';`,
     'chapters/05-conflict-backoff/exercise.ts': solutionText(backoff),
   });
-  const submission = await submissionAt(path, { chapters: [backoff] });
+  const submission = await openSubmissionAtPath(path, { chapters: [backoff] });
 
-  const { carried, source } = await withEarlierWork(submission, backoff, path);
+  const { earlierExercises: carried, source } = await buildOnEarlierExercises(
+    submission,
+    backoff,
+    path,
+  );
 
   t.same(
     carried.map(({ chapter }) => chapter),
     ['04-replication'],
   );
-  t.equal(source.earlier[0].imported('./storing.ts').text, ownFile);
-  t.notEqual(source.imported('../04-replication/storing.ts').text, ownFile);
+  t.equal(source.earlier[0].findImportedModule('./storing.ts').text, ownFile);
+  t.notEqual(source.findImportedModule('../04-replication/storing.ts').text, ownFile);
 });
 
 test('the teacher is told of a copy of any file of our solution', async (t) => {
   const copied = holding({
     'exercise.ts': "export * from './storing.ts';",
-    'storing.ts': textOf(`${folder}/storing.ts`),
+    'storing.ts': readPackageFile(`${folder}/storing.ts`),
   });
 
-  const notes = sayCopies(replication, await submittedAt(copied));
+  const notes = describeSolutionCopies(replication, await submittedAt(copied));
 
   t.match(notes.join(), /storing\.ts is a copy of the notebook's solution, chapters\S+storing\.ts/);
 });

@@ -3,7 +3,7 @@
 import { rmSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { RememberingWorkers } from '../../../../apps/grader/jobs/caching-workers.ts';
+import { CachingWorkers } from '../../../../apps/grader/jobs/caching-workers.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { holding } from '../handed-in.ts';
 
@@ -17,7 +17,7 @@ function watching(t) {
     onAttacks?.([status]);
     return { results: [{ status, wasTooSlow: status === 'slow' }] };
   });
-  const workers = new RememberingWorkers(1);
+  const workers = new CachingWorkers(1);
   async function isGraded(text, more = {}, following = {}) {
     const before = gradings;
     const submitted = {

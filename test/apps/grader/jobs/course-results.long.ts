@@ -2,11 +2,11 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
-import type { Job } from '../../../../apps/grader/jobs/job.ts';
+import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
+import type { GradingJob } from '../../../../apps/grader/jobs/job.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
-import { isInstalled } from '../../../../apps/grader/submission/toolchains.ts';
+import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
 import { pythonWith } from '../../../plain/python.ts';
 import { chapterNamed } from '../../../support.ts';
 import { briefly } from '../../cli/short-gradings.ts';
@@ -22,7 +22,7 @@ test('secret', async (t) => {
 });
 test('open', async () => { start('X', 'Y', 'Z').timeout('X'); start('X', 'Y', 'N0'); });`;
 
-async function judged(submitted: Job['submitted'], hidden = ['01-roles/secret']) {
+async function judged(submitted: GradingJob['submitted'], hidden = ['01-roles/secret']) {
   const suite = join(holding({ 'course.ts': course }), 'course.ts');
   const job = { kind: 'runs', chapter: roles.name, seed: 1, waived: [], tellsCrash: true };
   const early = [];
@@ -33,7 +33,7 @@ async function judged(submitted: Job['submitted'], hidden = ['01-roles/secret'])
   return { secret, open: results.at(-1), shown: JSON.stringify(results), early };
 }
 
-const needsPython = { skip: !isInstalled('python3') };
+const needsPython = { skip: !isCommandInstalled('python3') };
 const starterWith = (code: string, before: string) =>
   pythonWith('starters/python/node.py', [[before, `    ${code}\n${before}`]]);
 
@@ -61,10 +61,10 @@ test('a crash in a hidden test is not told early', needsPython, async (t) => {
 });
 
 test('a hidden test uses up none of the limits of a visible one', async (t) => {
-  const text = solutionText(roles).replace(
+  const text = readMergedSolution(roles).replace(
     "me.role = 'candidate';",
     "$& if (me.peers.includes('SECRET')) new ArrayBuffer(1e8);",
   );
-  const { secret, open } = await judged(submittedText(roles, text));
+  const { secret, open } = await judged(buildSubmittedFromText(roles, text));
   t.deepEqual([secret.status, open.status], ['failed', 'passed']);
 });

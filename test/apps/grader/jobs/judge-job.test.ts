@@ -3,19 +3,19 @@
 import { join } from 'node:path';
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
-import { submissionAt } from '../../../../apps/grader/submission/submissions.ts';
-import { root } from '../../../../lib/root.ts';
+import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import { longTest } from '../../../tiers.ts';
 
 longTest(
   'a job tells the results before it explains them, and explaining changes none',
   async (t) => {
     const chapter = assignmentNamed('01-roles');
-    const file = join(root, 'starters/capstone/raft.ts');
-    const { submitted } = (await submissionAt(file, { chapters: [chapter] })).exercises.get(
+    const file = join(packageRoot, 'starters/capstone/raft.ts');
+    const { submitted } = (await openSubmissionAtPath(file, { chapters: [chapter] })).exercises.get(
       chapter,
     );
     const told = [];
@@ -33,8 +33,11 @@ longTest(
 test('a missing brace comes with the code of the block that lacks it', async (t) => {
   const chapter = assignmentNamed('03-voting');
   const opening = '    if (me.votedFor === null) {';
-  const text = solutionText(chapter).replace('    me.votedFor = request.from', `${opening}\n  $&`);
-  const submitted = submittedText(chapter, text);
+  const text = readMergedSolution(chapter).replace(
+    '    me.votedFor = request.from',
+    `${opening}\n  $&`,
+  );
+  const submitted = buildSubmittedFromText(chapter, text);
   const { results } = await judgeJob({ kind: 'runs', chapter: chapter.name, submitted, seed: 1 });
   const { says, code } = results[0].problem;
   t.match(says, /A `}` is missing/);

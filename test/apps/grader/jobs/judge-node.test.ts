@@ -1,9 +1,9 @@
 // When the first attempt to judge a program that starts slowly ends early.
 
 import test from 'tape';
-import { Pulse } from '../../../../apps/grader/jobs/job-signals.ts';
+import { StepWatchdog } from '../../../../apps/grader/jobs/step-watchdog.ts';
 import { judgeInFull } from '../../../../apps/grader/jobs/judge-node.ts';
-import { processRunner } from '../../../../apps/grader/jobs/runner.ts';
+import { createProcessRunner } from '../../../../apps/grader/jobs/runner.ts';
 import { isPassed } from '../../../../lib/grader/report/report.ts';
 import { timedProgram } from '../../../lib/grader/sandbox/timed-program.ts';
 import { chapterNamed } from '../../../support.ts';
@@ -15,9 +15,9 @@ async function attempt(t, chapter, limits, isAlone) {
   const { init, step } = assignment.node;
   let starts = 0;
   const secondsFor = (request) => (request.init ? (starts++, 1) : 0);
-  const runner = processRunner(timedProgram(t, { init, step }, secondsFor, limits));
+  const runner = createProcessRunner(timedProgram(t, { init, step }, secondsFor, limits));
   const job = { chapter, submitted: {}, seed: 1, waived: [], isAlone };
-  const judging = { assignment, job, pulse: new Pulse(), runner };
+  const judging = { assignment, job, pulse: new StepWatchdog(), runner };
   const outcome = await judgeInFull(judging, () => {}).catch((error) => ({ error }));
   return { ...outcome, starts };
 }

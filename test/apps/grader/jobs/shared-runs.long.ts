@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { gradeStages } from '../../../../apps/grader/capstone.ts';
-import { courseAt } from '../../../../apps/grader/course/course.ts';
+import { gradeCapstoneStages } from '../../../../apps/grader/capstone.ts';
+import { loadCourse } from '../../../../apps/grader/course/course.ts';
 import { shareRuns } from '../../../../apps/grader/jobs/shared-runs.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
@@ -16,11 +16,11 @@ test('in the sandbox, a milestone skips most runs that it shares with the one be
   const stages = milestones.slice(2, 4);
   const calls = t.capture(Lookahead.prototype, 'play', Lookahead.prototype.play);
   const path = join(holding({ 'raft.ts': nodeAfter(4) }), 'raft.ts');
-  const course = await courseAt(undefined, stages);
+  const course = await loadCourse(undefined, stages);
   const grading = { course, workers: new Workers(0), seed: 1, skipTypes: true };
   const steps = [];
   const countSteps = () => steps.push(calls().flatMap(({ returned }) => returned.acts).length);
-  const { tests } = await gradeStages({ path }, stages, grading, countSteps);
+  const { tests } = await gradeCapstoneStages({ path }, stages, grading, countSteps);
   t.ok(tests.every(isPassed));
   t.ok(steps[1] < steps[0] / 5, steps.join(' and '));
 });
@@ -28,7 +28,11 @@ test('in the sandbox, a milestone skips most runs that it shares with the one be
 test('what another program or another milestone has passed does not count', (t) => {
   const passed = [{ assignment: 'elect', program: 'one', places: [0], shareUsed: 0 }];
   const maySkip = (chapter, fingerprint) =>
-    shareRuns({ chapter, passed }, { fingerprint }, { shareUsed: () => 0 }).precheck.reaches(0);
+    shareRuns(
+      { chapter, passed },
+      { fingerprint },
+      { shareUsed: () => 0 },
+    ).precheck.advanceAndMaySkip(0);
   t.deepEqual(
     [maySkip('elect', 'one'), maySkip('elect', 'two'), maySkip('repair', 'one')],
     [true, false, false],

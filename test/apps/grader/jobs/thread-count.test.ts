@@ -1,9 +1,10 @@
 // The number of threads in a container.
 
 import test from 'tape';
-import { threadCount } from '../../../../apps/grader/jobs/thread-count.ts';
+import { computeThreadCount } from '../../../../apps/grader/jobs/thread-count.ts';
 
-const on16Cores = (maxBytes, files = {}) => threadCount(16, maxBytes, (name) => files[name] ?? '');
+const on16Cores = (maxBytes, files = {}) =>
+  computeThreadCount(16, maxBytes, (name) => files[name] ?? '');
 
 const version1 = (quota) => ({
   'cpu/cpu.cfs_quota_us': `${quota}\n`,

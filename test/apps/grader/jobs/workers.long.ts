@@ -4,7 +4,7 @@ import '../../../../bin/refresh.js';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { chapterNamed } from '../../../support.ts';
 import { holding } from '../handed-in.ts';
@@ -37,7 +37,7 @@ test(
     const folder = holding({});
     const waiting = workers.run(running('until [ -e go ]; do sleep 0.1; done', folder));
     // The engine cannot interrupt a single call.
-    const submitted = submittedText(
+    const submitted = buildSubmittedFromText(
       chapterNamed('01-roles'),
       "globalThis.at = 'a'.repeat(1e6).indexOf('a'.repeat(5e5) + 'b')",
     );

@@ -4,16 +4,16 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, rmSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { chosenNode } from '../../../../apps/cli/database/own-node.ts';
-import { begunIn } from '../../../../apps/grader/capstone.ts';
-import { textOf } from '../../../../lib/root.ts';
-import { quoted } from '../../../../lib/terminal/typed.ts';
+import { loadChosenNode } from '../../../../apps/cli/database/custom-node.ts';
+import { findBegunCapstoneFile } from '../../../../apps/grader/capstone.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
+import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
 import { typedIn } from '../../cli/short-gradings.ts';
 import { holding, zipped } from '../handed-in.ts';
 
 const skip = spawnSync('go', ['version']).status !== 0 && !process.env.NO_SKIPS;
 
-const whole = textOf('test/cases/capstone/correct.go');
+const whole = readPackageFile('test/cases/capstone/correct.go');
 const [stepFunction] = /^func step[^]*?^\}/m.exec(whole);
 const [rest, step] = [whole.replace(stepFunction, ''), `package main\n${stepFunction}`];
 const typo = `${step}\nvar x = missing`;
@@ -38,7 +38,9 @@ test(
     for (const files of [split, besideDraft, withTags]) {
       const home = projectWith(files);
       t.match(typedIn(home, ['grade', 'capstone', 'elect']).stdout, /raft.go passes Elect/);
-      const { rules, stop } = await chosenNode({ exec: quoted(join(home, 'capstone/raft')) });
+      const { rules, stop } = await loadChosenNode({
+        exec: quoteForShell(join(home, 'capstone/raft')),
+      });
       t.equal(rules.step(rules.init('A', []), { type: 'ElectionTimeout' }).state.role, 'leader');
       stop();
     }
@@ -49,7 +51,7 @@ test('watch follows the file that was saved last, and shows its error', { skip }
   const home = projectWith({ ...split, 'step.go': typo, 'raft.py': 'begun' });
   utimesSync(join(home, 'capstone/raft.go'), 1, 1);
   utimesSync(join(home, 'capstone/raft.py'), 2, 2);
-  t.equal(begunIn(join(home, 'capstone')), join(home, 'capstone/raft.go'));
+  t.equal(findBegunCapstoneFile(join(home, 'capstone')), join(home, 'capstone/raft.go'));
   t.match(
     typedIn(home, ['watch', 'capstone', '--once']).stdout,
     /capstone\/step.go[^]*var x = missing/,

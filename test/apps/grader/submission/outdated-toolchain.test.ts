@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
-import { doubtAbout } from '../../../../apps/grader/submission/outdated-toolchain.ts';
-import { commandsFrom } from '../../../../apps/grader/submission/programs.ts';
-import { rowOf } from '../../../../apps/grader/gradebook/summary.ts';
-import { quoted } from '../../../../lib/terminal/typed.ts';
+import { describeOutdatedToolchain } from '../../../../apps/grader/submission/outdated-toolchain.ts';
+import { parseProgramCommands } from '../../../../apps/grader/submission/programs.ts';
+import { buildGradebookRow } from '../../../../apps/grader/gradebook/summary.ts';
+import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
 import { holding } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
@@ -20,9 +20,9 @@ async function notesWith(tool: string, version: string, error: string) {
   const script = `#!/bin/sh\ncase $1 in *version) echo '${version}';; *) echo '${error}' >&2; exit 1;; esac`;
   const folder = holding({ [tool]: script });
   chmodSync(join(folder, tool), 0o755);
-  const command = `${quoted(join(folder, tool))} raft`;
+  const command = `${quoteForShell(join(folder, tool))} raft`;
   const flags = tool === 'go' ? { build: command, exec: './raft' } : { exec: command };
-  const submitted = { ...commandsFrom(flags, { chapters: [chapter] }), folder };
+  const submitted = { ...parseProgramCommands(flags, { chapters: [chapter] }), folder };
   const { results } = await judgeJob({
     kind: 'runs',
     chapter: chapter.name,
@@ -31,7 +31,7 @@ async function notesWith(tool: string, version: string, error: string) {
     waived: [],
   });
   const tests = results.map((result) => ({ ...result, points: 0, maxPoints: 5 }));
-  return rowOf('ada', 1, { submission: 'ada', seed: 1, tests }, []).notes.join('\n');
+  return buildGradebookRow('ada', 1, { submission: 'ada', seed: 1, tests }, []).notes.join('\n');
 }
 
 test('a build that fails in a line of code may be the fault of any Go', { skip }, async (t) => {
@@ -81,7 +81,8 @@ test('a crash is a doubt only if Python may lack something', (t) => {
     "TypeError: '<' not supported between instances of 'int' and 'NoneType'",
   ];
   for (const during of ['start', 'step']) {
-    const isDoubt = (says) => doubtAbout('Python 3.99.0', { during, says }) !== undefined;
+    const isDoubt = (says) =>
+      describeOutdatedToolchain('Python 3.99.0', { during, says }) !== undefined;
     t.deepEqual([...lacking, ...ordinary].filter(isDoubt), lacking);
   }
   t.end();

@@ -3,12 +3,12 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { classAt } from '../../../../apps/grader/intake/class.ts';
-import { nodeOf } from '../../../../apps/grader/submission/load.ts';
+import { openClassDownload } from '../../../../apps/grader/intake/class-download.ts';
+import { loadSubmittedNode } from '../../../../apps/grader/submission/load.ts';
 import {
-  submissionAt,
-  submissionIn,
-  textIn,
+  openSubmissionAtPath,
+  openSubmissionInFolder,
+  exerciseTextOf,
 } from '../../../../apps/grader/submission/submissions.ts';
 import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
 import { solutionText } from '../../cli/solutions.ts';
@@ -28,7 +28,7 @@ const messageOf = (promise) =>
 /** Whether the node starts an election, or else why not. */
 async function outcomeOf(submission) {
   try {
-    const node = await nodeOf(submission.exercises.get(voting).submitted);
+    const node = await loadSubmittedNode(submission.exercises.get(voting).submitted);
     return node.step(node.init('A', ['B', 'C']), { type: 'ElectionTimeout' }).state.role;
   } catch ({ message }) {
     return message;
@@ -37,8 +37,8 @@ async function outcomeOf(submission) {
 
 /** As the only student of a class, beside a classmate. */
 async function inClass(files) {
-  const { handedIn } = await classAt(holding({ ...files, 'zoe.ts': solution }), 'graded');
-  return submissionIn('ada', handedIn[0].folder, asked);
+  const { handedIn } = await openClassDownload(holding({ ...files, 'zoe.ts': solution }), 'graded');
+  return openSubmissionInFolder('ada', handedIn[0].folder, asked);
 }
 
 test('an exercise is found under any name, in any folder, and in zip files', async (t) => {
@@ -72,7 +72,7 @@ test('an exercise is found under any name, in any folder, and in zip files', asy
   ];
   for (const files of cases) {
     const submission = await inClass(files);
-    t.equal(textIn(submission, voting), solution, Object.keys(files)[0]);
+    t.equal(exerciseTextOf(submission, voting), solution, Object.keys(files)[0]);
     t.deepEqual(submission.exercises.get(voting).notes, []);
   }
 });
@@ -80,7 +80,7 @@ test('an exercise is found under any name, in any folder, and in zip files', asy
 test('of two copies, the finished one is graded, and the other is named', async (t) => {
   const blank = solution.replace('me.votedFor = me.id', "todo('start-election')");
   const submission = await inClass({ 'ada/exercise.ts': blank, 'ada/exercise (1).ts': solution });
-  t.equal(textIn(submission, voting), solution);
+  t.equal(exerciseTextOf(submission, voting), solution);
   t.match(
     submission.exercises.get(voting).notes[0],
     /exercise \(1\)\.ts was graded, and not exercise\.ts/,
@@ -90,7 +90,7 @@ test('of two copies, the finished one is graded, and the other is named', async 
 test('a path says of which chapter it is, and a folder counts for all', async (t) => {
   const home = holding({ '03-voting/exercise.ts': solution, '02-terms.ts': '', 'mine.ts': '' });
   const seen = async (path) => {
-    const { chapters, exercises } = await submissionAt(join(home, path), { chapters: [] });
+    const { chapters, exercises } = await openSubmissionAtPath(join(home, path), { chapters: [] });
     return [chapters.length, ...[...exercises.keys()].map(({ name }) => name)];
   };
   t.deepEqual(await seen('03-voting/exercise.ts'), [1, '03-voting']);
@@ -164,7 +164,7 @@ longTest(
     };
     const home = holding(project);
     for (const path of ['ada/chapters/03-voting/exercise.ts', 'ada/chapters', 'ada'])
-      t.equal(await outcomeOf(await submissionAt(join(home, path), asked)), 'own!', path);
+      t.equal(await outcomeOf(await openSubmissionAtPath(join(home, path), asked)), 'own!', path);
     t.equal(await outcomeOf(await inClass({ 'ada.zip': await zipped(project) })), 'own!');
     const canvas = {
       'ada_1_10_exercise-2.ts': exercise,
@@ -206,7 +206,7 @@ test("a submission gets neither a classmate's file, nor our solution", async (t)
   t.match(await outcomeOf(await inClass(clone)), /voting.ts cannot be imported/);
   const home = holding({ 'ada/notes.md': '', 'zoe.ts': solution });
   symlinkSync(join(home, 'zoe.ts'), join(home, 'ada/exercise.ts'));
-  t.match(await messageOf(submissionAt(join(home, 'ada'), asked)), /exercise.ts is a link/);
+  t.match(await messageOf(openSubmissionAtPath(join(home, 'ada'), asked)), /exercise.ts is a link/);
 });
 
 test('what cannot be graded is refused with its cause', async (t) => {
@@ -252,9 +252,12 @@ test('a top folder may be called test or dist, but one beside the work is skippe
       [`${top}/suites/02-terms.ts`]: solution,
     });
     const path = join(holding({ 'ada.zip': zip }), 'ada.zip');
-    t.deepEqual([...(await submissionAt(path, { chapters: [] })).exercises.keys()], [voting]);
+    t.deepEqual(
+      [...(await openSubmissionAtPath(path, { chapters: [] })).exercises.keys()],
+      [voting],
+    );
     const whole = { chapters: [{ ...voting, standsIn: voting }], isCapstone: true };
-    t.equal(textIn(await submissionAt(path, whole), whole.chapters[0]), solution);
+    t.equal(exerciseTextOf(await openSubmissionAtPath(path, whole), whole.chapters[0]), solution);
   }
 });
 
@@ -267,7 +270,7 @@ test('code in a Markdown fence is graded, with its lines where they were', async
     [`${solution}\n\`\`\``, solution],
     [inComment, inComment],
   ])
-    t.equal(textIn(await inClass({ 'ada.ts': text }), voting), code);
+    t.equal(exerciseTextOf(await inClass({ 'ada.ts': text }), voting), code);
   t.match(
     await outcomeOf(await inClass({ 'ada.ts': fenced + fenced })),
     /several blocks of Markdown/,

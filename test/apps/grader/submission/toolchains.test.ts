@@ -4,7 +4,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import { isInstalled, python, pythonNames } from '../../../../apps/grader/submission/toolchains.ts';
+import {
+  isCommandInstalled,
+  findPythonCommand,
+  pythonCommandNames,
+} from '../../../../apps/grader/submission/toolchains.ts';
 
 const skip = process.platform === 'win32';
 
@@ -23,9 +27,9 @@ function install(t, programs: Record<string, string>) {
 test('a python that only points to the store is passed over', { skip }, (t) => {
   const store = 'echo Python was not found >&2; exit 49';
   install(t, { python: store, python3: store, py: `printf '/Program Files/python.exe\\r\\n'` });
-  t.equal(python(pythonNames('win32')), "'/Program Files/python.exe'");
-  t.false(isInstalled('python3', 'win32'));
-  t.true(isInstalled('py', 'win32'));
+  t.equal(findPythonCommand(pythonCommandNames('win32')), "'/Program Files/python.exe'");
+  t.false(isCommandInstalled('python3', 'win32'));
+  t.true(isCommandInstalled('py', 'win32'));
   t.end();
 });
 
@@ -33,7 +37,7 @@ test('on Windows, a program is found by its ending, without a shell', { skip }, 
   install(t, { 'go.exe': '', 'npx.cmd': '', cargo: '' });
   const names = ['go', 'npx', 'cargo', 'cc', 'cd', 'raft.exe'];
   t.deepEqual(
-    names.filter((name) => isInstalled(name, 'win32')),
+    names.filter((name) => isCommandInstalled(name, 'win32')),
     ['go', 'npx', 'cd', 'raft.exe'],
   );
   t.end();

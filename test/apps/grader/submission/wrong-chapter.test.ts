@@ -5,15 +5,15 @@ import { findOtherChapter } from '../../../../apps/grader/submission/wrong-chapt
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
-import { textOf } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 import { longTest } from '../../../tiers.ts';
 
 const found = (graded, text) => findOtherChapter(assignmentNamed(graded), text)?.name;
-const terms = textOf('chapters/02-terms/exercise.ts');
+const terms = readPackageFile('chapters/02-terms/exercise.ts');
 
 longTest('each exercise is recognized in every chapter but its own', (t) => {
   for (const chapter of gradedChapters) {
-    const text = textOf(exerciseFile(chapter));
+    const text = readPackageFile(exerciseFile(chapter));
     t.deepEqual(
       gradedChapters.map(({ name }) => found(name, text)),
       gradedChapters.map((graded) => (graded === chapter ? undefined : chapter.name)),
@@ -24,7 +24,10 @@ longTest('each exercise is recognized in every chapter but its own', (t) => {
 });
 
 test('the name of a node alone does not make it belong to another chapter', (t) => {
-  const renamed = textOf('chapters/03-voting/exercise.ts').replace('const voting', 'const terms');
+  const renamed = readPackageFile('chapters/03-voting/exercise.ts').replace(
+    'const voting',
+    'const terms',
+  );
   const extended = `${terms}\nconst grantVote = rule({});`;
   for (const text of [renamed, extended, 'export const terms = { init, step };'])
     t.equal(found('03-voting', text), undefined);

@@ -1,10 +1,10 @@
 // What a lab applies is judged as the course's tester of its year would.
 
 import test from 'tape';
-import { checks } from '../../../../apps/stress/judge/checks.ts';
-import { isReport } from '../../../../apps/stress/judge/recording.ts';
-import { sayApplied } from '../../../../apps/stress/report/applied.ts';
-import { momentPage } from '../../../../apps/stress/report/page.ts';
+import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
+import { isNodeReport } from '../../../../apps/stress/judge/recording.ts';
+import { describeApplyCoverage } from '../../../../apps/stress/report/applied.ts';
+import { renderExcerptPage } from '../../../../apps/stress/report/page.ts';
 import { markedUp, Tape } from '../report/moments.ts';
 import { Script } from './script.ts';
 import { longTest } from '../../../tiers.ts';
@@ -42,9 +42,9 @@ class Lab extends Script {
 }
 
 const [safety, order, intact] = [
-  checks.stateMachineSafety.name,
-  checks.appliesInOrder.name,
-  checks.snapshotIsIntact.name,
+  stressChecks.stateMachineSafety.name,
+  stressChecks.appliesInOrder.name,
+  stressChecks.snapshotIsIntact.name,
 ];
 const fine = 'nothing';
 
@@ -165,9 +165,9 @@ longTest('in a long log, an entry is never compared with one at another index', 
 });
 
 test('the result says whether applies were checked', (t) => {
-  t.match(sayApplied(new Script().judge.applies), /^not checked/);
+  t.match(describeApplyCoverage(new Script().judge.applies), /^not checked/);
   const { applies } = new Lab().apply('n1', 1, 'ab').install('n2', 2).judge;
-  t.match(sayApplied(applies), /^2 entries checked .* 1 snapshot$/);
+  t.match(describeApplyCoverage(applies), /^2 entries checked .* 1 snapshot$/);
   t.end();
 });
 
@@ -179,8 +179,10 @@ test('a report that lacks a field is none', (t) => {
     { type: 'compact', node: 'n1', index: 1 },
   ];
   for (const report of reports) {
-    const needless = Object.keys(report).filter((key) => isReport({ ...report, [key]: undefined }));
-    t.deepEqual([isReport(report), needless], [true, []], report.type);
+    const needless = Object.keys(report).filter((key) =>
+      isNodeReport({ ...report, [key]: undefined }),
+    );
+    t.deepEqual([isNodeReport(report), needless], [true, []], report.type);
   }
   t.end();
 });
@@ -202,7 +204,7 @@ test('a moment shows the applies of the proof and no others, with commands as te
     ),
     ['1 n1 applies entry 2: b', `2 n2 applies entry 2: ${markedUp}`],
   );
-  t.notOk(momentPage(moment).includes('<img'));
+  t.notOk(renderExcerptPage(moment).includes('<img'));
 });
 
 test('a saved snapshot in another format is a proof only if the tester reads it', (t) => {

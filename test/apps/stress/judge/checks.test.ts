@@ -1,7 +1,7 @@
 // Each rule that shows in messages is noticed when it is broken, and a correct program that only looks like that is not accused.
 
 import test from 'tape';
-import { checks } from '../../../../apps/stress/judge/checks.ts';
+import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
 import { begun, Script } from './script.ts';
 import { stillActed } from '../../../phrases.ts';
 
@@ -10,7 +10,7 @@ const write = (value: number) => [{ term: 1, op: { type: 'write', key: 7, value 
 
 type Story = (run: Script) => unknown;
 
-const broken: readonly (readonly [keyof typeof checks, says: string, Story])[] = [
+const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story])[] = [
   [
     'oneVote',
     'n2 voted for both n1 and n3 in term 2.',
@@ -197,14 +197,14 @@ test('a broken rule is named, with one sentence and the messages that prove it',
     const run = begun();
     story(run);
     const { finding } = run.judge;
-    t.deepEqual([run.broken, finding?.says], [checks[rule].name, says]);
+    t.deepEqual([run.broken, finding?.says], [stressChecks[rule].name, says]);
     t.ok(
       finding?.exhibits.some(([sent]) => sent.line === finding.line),
       'up to the last one',
     );
   }
   t.match(broken.find(([rule]) => rule === 'onlyLeaders')[1], stillActed);
-  const unshown = Object.entries(checks).filter(
+  const unshown = Object.entries(stressChecks).filter(
     ([name]) => !broken.some(([rule]) => rule === name),
   );
   t.deepEqual(
@@ -227,7 +227,10 @@ test('a proof names a restart only if the node may have forgotten something in i
   const first = () => begun().elect('n1', 2, 'n2', [2, 1]);
   t.ok(first().restart('n2').elect('n3', 2, 'n2', [2, 1]).judge.finding?.restartMs);
   const before = begun().restart('n2').elect('n1', 2, 'n2', [2, 1]).elect('n3', 2, 'n2', [2, 1]);
-  t.deepEqual([before.broken, before.judge.finding?.restartMs], [checks.oneVote.name, undefined]);
+  t.deepEqual(
+    [before.broken, before.judge.finding?.restartMs],
+    [stressChecks.oneVote.name, undefined],
+  );
   t.end();
 });
 
@@ -360,7 +363,7 @@ test('every way to number a log is accepted, and a commit one too high is still 
     run.elect('n1', 3, 'n2', [base + 4 + voteExcess, 2]);
     t.equal(run.broken, 'nothing');
     run.append('n1', 'n2', 3, [base + 4, 2], [3], base + 5 + commitExcess);
-    t.equal(run.broken, checks.commitMajority.name);
+    t.equal(run.broken, stressChecks.commitMajority.name);
   }
   t.end();
 });
@@ -385,7 +388,7 @@ test('a reply without in_reply_to counts only if it is certain what it answers',
   const [sure, unsure] = [begun(), begun()];
   sure.deliver(sure.append('n1', 'n3', 1, [2, 1], [1]));
   answer(sure, yes);
-  t.equal(sure.broken, checks.previousEntry.name);
+  t.equal(sure.broken, stressChecks.previousEntry.name);
   unsure.deliver(unsure.append('n1', 'n3', 1, [2, 1], [1]));
   unsure.deliver(unsure.append('n1', 'n3', 1, [0, 0], [1]));
   answer(unsure, yes);

@@ -1,12 +1,12 @@
 // Only a lab that has led for a while without sending a command is said to have only elections.
 
 import test from 'tape';
-import { Judge } from '../../../../apps/stress/judge/judge.ts';
+import { StressJudge } from '../../../../apps/stress/judge/judge.ts';
 
 const heartbeat = { type: 'AppendEntries', Term: 1, PrevLogIndex: 0, PrevLogTerm: 0, Entries: [] };
 
 function isShown(header, ...bodiesByMs) {
-  const judge = new Judge({ nodes: ['n1', 'n2'], ...header });
+  const judge = new StressJudge({ nodes: ['n1', 'n2'], ...header });
   for (const [place, [ms, body]] of bodiesByMs.entries())
     judge.see({ type: 'send', ms, from: 'n1', to: 'n2', body }, place + 2);
   return judge.electionsOnly.isShown;

@@ -1,8 +1,8 @@
 // A recording with several Raft groups is judged group by group, and its moment shows the one that matters.
 
 import test from 'tape';
-import type { Happening } from '../../../../apps/stress/judge/recording.ts';
-import { momentPage } from '../../../../apps/stress/report/page.ts';
+import type { RecordedEvent } from '../../../../apps/stress/judge/recording.ts';
+import { renderExcerptPage } from '../../../../apps/stress/report/page.ts';
 import { losesEntry, Tape } from '../report/moments.ts';
 
 class GroupTape extends Tape {
@@ -20,7 +20,7 @@ class GroupTape extends Tape {
     return this;
   }
 
-  override see(happening: Happening) {
+  override see(happening: RecordedEvent) {
     return super.see({ ...(this.group && { group: this.group }), ...happening });
   }
 
@@ -51,7 +51,7 @@ test('the moment shows the first group that broke a rule, and nothing of the oth
   tape.in('gid 100').see({ type: 'kill', node: 'n2' });
   tape.in('gid 101').elect('n3', 1, 'n2');
   tape.in('gid 100').elect('n3', 1, 'n2');
-  const page = momentPage(await tape.ended());
+  const page = renderExcerptPage(await tape.ended());
   t.match(page, /Broken in gid 101: /);
   t.match(page, /<dt>gid 100<\/dt><dd>A node voted twice/, 'the other one is listed');
   t.match(page, /said by gid 101/);
@@ -61,10 +61,10 @@ test('the moment shows the first group that broke a rule, and nothing of the oth
   t.doesNotMatch(page, killed);
   const alone = new GroupTape('gid 100').in('gid 100');
   alone.see({ type: 'kill', node: 'n2' });
-  t.match(momentPage(await alone.ended()), killed, 'in the group that is shown');
+  t.match(renderExcerptPage(await alone.ended()), killed, 'in the group that is shown');
   const unsplit = /No partition/;
   t.doesNotMatch(page, unsplit, "the tester's are not recorded");
-  t.match(momentPage(await losesEntry(3).moment()), unsplit, 'our own are');
+  t.match(renderExcerptPage(await losesEntry(3).moment()), unsplit, 'our own are');
 });
 
 test('a panic shows its own group, but the stacks of a test that hangs choose none', async (t) => {
@@ -81,7 +81,7 @@ test('a panic shows its own group, but the stacks of a test that hangs choose no
 });
 
 test('a run in which no group has started has a page, too', async (t) => {
-  const page = momentPage(await new GroupTape().ended());
+  const page = renderExcerptPage(await new GroupTape().ended());
   t.match(page, /No server was seen to start/);
   t.doesNotMatch(page, /NaN|Infinity|undefined/);
 });

@@ -1,22 +1,25 @@
 // What clients are told is judged as Maelstrom's protocol defines it, and within a budget.
 
 import test from 'tape';
-import type { Body } from '../../../../apps/stress/judge/recording.ts';
-import { summarizeStressRun, verdictOf } from '../../../../apps/stress/report/summary.ts';
+import type { MessageBody } from '../../../../apps/stress/judge/recording.ts';
+import {
+  summarizeStressRun,
+  computeStressVerdict,
+} from '../../../../apps/stress/report/summary.ts';
 import type { Mail } from './script.ts';
 import { begun, Script } from './script.ts';
 import { longTest } from '../../../tiers.ts';
 
-const ask = (run: Script, client: string, body: Body) =>
+const ask = (run: Script, client: string, body: MessageBody) =>
   run.deliver(run.call(client, 'n1', { key: 7, ...body }));
 
-const tell = (run: Script, { from, body }: Mail, answer: Body) =>
+const tell = (run: Script, { from, body }: Mail, answer: MessageBody) =>
   run.deliver(
     run.send('n1', from, { type: `${String(body.type)}_ok`, in_reply_to: body.msg_id, ...answer }),
   );
 
 /** Operations one after the other, each by a client of its own. */
-function judged(...operations: [request: Body, answer?: Body][]) {
+function judged(...operations: [request: MessageBody, answer?: MessageBody][]) {
   const run = new Script();
   operations.forEach(([request, answer = {}], at) =>
     tell(run, ask(run, `c${at + 1}`, request), answer),
@@ -86,7 +89,7 @@ longTest('with too many operations at once, the answer is undecided', (t) => {
   for (const request of writes) tell(run, request, {});
   for (const value of [1, 2]) tell(run, ask(run, 'c1', read), { value });
   run.see({ type: 'end', reason: 'done' });
-  t.equal(verdictOf(run.judge), 'undecided');
+  t.equal(computeStressVerdict(run.judge), 'undecided');
   t.match(
     summarizeStressRun(run.judge, () => '')[0]?.lines[0]?.[1] ?? '',
     /^Linearizability is undecided for 1 key/,

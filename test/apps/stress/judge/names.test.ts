@@ -2,21 +2,21 @@
 
 import test from 'tape';
 import { FieldFinder } from '../../../../apps/stress/judge/fields.ts';
-import { messageOf, sayFields } from '../../../../apps/stress/judge/message.ts';
-import { namesIn } from '../../../../apps/stress/judge/names.ts';
-import type { Body } from '../../../../apps/stress/judge/recording.ts';
+import { parseRaftMessage, formatMessageFields } from '../../../../apps/stress/judge/message.ts';
+import { parseNameMapping } from '../../../../apps/stress/judge/names.ts';
+import type { MessageBody } from '../../../../apps/stress/judge/recording.ts';
 import { summarizeStressRun } from '../../../../apps/stress/report/summary.ts';
 import { Script } from './script.ts';
 
 function reader(names?: unknown) {
-  const finder = new FieldFinder(namesIn(names));
-  return (body: Body) => {
-    const says = messageOf(body, finder.of(body), finder);
+  const finder = new FieldFinder(parseNameMapping(names));
+  return (body: MessageBody) => {
+    const says = parseRaftMessage(body, finder.findFields(body), finder);
     const terms =
       says.kind === 'AppendEntries'
-        ? ` [${says.parts?.map(({ term }) => term).join() ?? '?'}]`
+        ? ` [${says.termRanges?.map(({ term }) => term).join() ?? '?'}]`
         : '';
-    return `${says.kind}: ${sayFields(says)}${terms}`;
+    return `${says.kind}: ${formatMessageFields(says)}${terms}`;
   };
 }
 
@@ -26,7 +26,7 @@ const appends = 'AppendEntries: term 3, prev 5 (term 2), entry 6, leaderCommit 4
 test('the usual spellings are read, with typos and in envelopes', (t) => {
   const last = { term: 3, last_log_index: 5, last_log_term: 2 };
   const prev = { term: 3, prevLogIndex: 5, prevLogTerm: 2, leaderCommit: 4 };
-  const cases: [Body, string][] = [
+  const cases: [MessageBody, string][] = [
     [{ type: 'RequestVoteRPC', Term: 3, LastLogIndex: 5, LastLogItem: 2 }, asks],
     [{ type: 'vote-request', 'candidate-term': 3, 'log-length': 5, 'last-term': 2 }, asks],
     [{ type: 'raft', msg: { RequestVote: last } }, asks],
@@ -81,7 +81,7 @@ test('fields are read in a nested object, unless it might be something else', (t
   };
   const last = { LastLogIndex: 5, LastLogTerm: 2 };
   const fields = { 'payload.PrevLogIndex': 'prevLogIndex', 'payload.at': 'lastLogIndex' };
-  const cases: [Body, string][] = [
+  const cases: [MessageBody, string][] = [
     [{ type: 'AppendEntries', term: 3, payload }, appends],
     [{ type: 'AppendEntries', payload, meta: {} }, appends],
     [{ type: 'AppendEntries', term: 4, payload }, 'Unknown: term 4'],
@@ -114,7 +114,7 @@ test('entries are read beside an empty snapshot, and with an odd name for their 
   };
   const snapshot = (index: number) => ({ metadata: { conf_state: { auto_leave: false }, index } });
   const unread = appends.replace('[3]', '[?]');
-  const cases: [Body, string][] = [
+  const cases: [MessageBody, string][] = [
     [{ snapshot: snapshot(0) }, appends],
     [{ snapshot: snapshot(5) }, unread],
     [{ store: { 7: 0 } }, unread],
@@ -134,7 +134,7 @@ test('entries are read beside an empty snapshot, and with an odd name for their 
 test('a request for votes with an odd name is one only if no other could be the real one', (t) => {
   const ask = (type: string) => ({ type, term: 3, lastLogIndex: 5, lastLogTerm: 2 });
   const lead = { type: 'append_entries', term: 3, leaderCommit: 0 };
-  const last = (...bodies: Body[]) => bodies.map(reader()).at(-1);
+  const last = (...bodies: MessageBody[]) => bodies.map(reader()).at(-1);
   t.equal(last(ask('poll'), lead, ask('poll')), asks);
   t.equal(last(ask('poll')), 'Unknown: term 3');
   t.equal(last(ask('poll'), ask('ballot'), lead, ask('poll')), 'Unknown: term 3');
@@ -193,11 +193,14 @@ test('a names file reaches nested and omitted fields, and a name that never occu
 });
 
 test('a wrong names file is refused with what was expected', (t) => {
-  t.throws(() => namesIn([], 'n.json'), /n\.json: expected an object with "types" and "fields"/);
-  t.throws(() => namesIn({ type: {} }), /expected "types" or "fields", found "type"/);
-  t.throws(() => namesIn({ types: [] }), /"types" must be an object/);
   t.throws(
-    () => namesIn({ fields: { term: 'epoch' } }),
+    () => parseNameMapping([], 'n.json'),
+    /n\.json: expected an object with "types" and "fields"/,
+  );
+  t.throws(() => parseNameMapping({ type: {} }), /expected "types" or "fields", found "type"/);
+  t.throws(() => parseNameMapping({ types: [] }), /"types" must be an object/);
+  t.throws(
+    () => parseNameMapping({ fields: { term: 'epoch' } }),
     /"term" must map to one of term, .*not "epoch"/,
   );
   t.end();

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { checks } from '../../../../apps/stress/judge/checks.ts';
+import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
 import { chapterNamed } from '../../../support.ts';
 import type { Mail } from './script.ts';
 import { Script } from './script.ts';
@@ -38,8 +38,10 @@ test('the messages of our own rules break no rule, and all rules are on', (t) =>
   const seeds = Number(process.env.SEEDS ?? (isLong ? 6 : 1));
   for (const chapter of ['08-persistence', '10-snapshots', '13-database'])
     for (let seed = 1; seed <= seeds; seed++) {
-      const { finding, vocabulary, elections } = watched(chapter, seed);
-      const off = Object.values(checks).flatMap((rule) => vocabulary.lacks(rule));
+      const { finding, messageCoverage: vocabulary, elections } = watched(chapter, seed);
+      const off = Object.values(stressChecks).flatMap((rule) =>
+        vocabulary.listMissingFeatures(rule),
+      );
       t.deepEqual([finding?.says, off], [undefined, []], `${chapter}, seed ${seed}`);
       t.ok(elections.leaders.size > 1, 'with several leaders');
     }

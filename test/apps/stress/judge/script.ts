@@ -1,21 +1,21 @@
 // Writes the events of a stress run by hand, and shows them to the judge.
 
-import { Judge } from '../../../../apps/stress/judge/judge.ts';
-import type { Body, Happening } from '../../../../apps/stress/judge/recording.ts';
+import { StressJudge } from '../../../../apps/stress/judge/judge.ts';
+import type { MessageBody, RecordedEvent } from '../../../../apps/stress/judge/recording.ts';
 import { recordingFormat } from '../../../../apps/stress/judge/recording.ts';
 
 export interface Mail {
   readonly line: number;
   readonly from: string;
   readonly to: string;
-  readonly body: Body;
+  readonly body: MessageBody;
 }
 
 /** An index and a term. */
 type At = readonly [number, number];
 
 export class Script {
-  readonly judge: Judge;
+  readonly judge: StressJudge;
   private line = 1;
 
   constructor(nodes: number | string[] = 3, names?: unknown) {
@@ -23,7 +23,7 @@ export class Script {
       ? nodes
       : Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
     const header = { program: 'script', nodes: ids, seed: 1, faults: [], names };
-    this.judge = new Judge({ format: recordingFormat, version: 1, ...header });
+    this.judge = new StressJudge({ format: recordingFormat, version: 1, ...header });
   }
 
   /** The name of the broken rule. */
@@ -31,12 +31,12 @@ export class Script {
     return this.judge.finding?.rule.name ?? 'nothing';
   }
 
-  see(happening: Happening, ms = this.line) {
+  see(happening: RecordedEvent, ms = this.line) {
     this.judge.see({ ...happening, ms }, ++this.line);
     return this.line;
   }
 
-  send(from: string, to: string, body: Body): Mail {
+  send(from: string, to: string, body: MessageBody): Mail {
     return { line: this.see({ type: 'send', from, to, body }), from, to, body };
   }
 
@@ -46,22 +46,22 @@ export class Script {
   }
 
   /** Sends a request, which stays on its way. */
-  call(from: string, to: string, body: Body) {
+  call(from: string, to: string, body: MessageBody) {
     return this.send(from, to, { ...body, msg_id: this.line });
   }
 
   /** Sends a reply, which stays on its way. Its term is that of the request, unless it says otherwise. */
-  reply({ from, to, body }: Mail, fields: Body) {
+  reply({ from, to, body }: Mail, fields: MessageBody) {
     const usual = { type: `${String(body.type)}_res`, term: body.term, in_reply_to: body.msg_id };
     return this.send(to, from, { ...usual, ...fields });
   }
 
   /** Delivers a request and its reply. */
-  answer(request: Mail, fields: Body) {
+  answer(request: Mail, fields: MessageBody) {
     return this.deliver(this.reply(this.deliver(request), fields));
   }
 
-  ask(from: string, to: string, term: number, [index, of]: At = [0, 0], more: Body = {}) {
+  ask(from: string, to: string, term: number, [index, of]: At = [0, 0], more: MessageBody = {}) {
     const last = { last_log_index: index, last_log_term: of };
     return this.call(from, to, { type: 'request_vote', term, ...last, ...more });
   }
@@ -80,7 +80,7 @@ export class Script {
     [index, of]: At,
     terms: number[],
     commit = 0,
-    more: Body = {},
+    more: MessageBody = {},
   ) {
     return this.call(from, to, {
       type: 'append_entries',

@@ -1,7 +1,7 @@
 // A tail that conflicts with a snapshot is proven, and a Raft that installs a snapshot late, or never, is not accused.
 
 import test from 'tape';
-import { checks } from '../../../../apps/stress/judge/checks.ts';
+import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
 import { Script } from './script.ts';
 
 /** n3 has entries 1 to 6 of term 1. n2 has replaced all but the first, and n3 has answered its snapshot up to entry 3 of term 2. */
@@ -31,7 +31,7 @@ const installAndHear = (run: Script) => [install(run), hear(run)];
 
 test('a candidate whose log goes on with an older term after its snapshot is proven wrong', (t) => {
   const { rule, says, exhibits } = after(installAndHear);
-  t.equal(rule, checks.conflictIsDiscarded);
+  t.equal(rule, stressChecks.conflictIsDiscarded);
   t.match(says, /^n3 installed .* entry 3 of term 2, and later .* ended with entry 6 of term 1\./);
   t.deepEqual(
     exhibits.map(([{ type }]) => type),

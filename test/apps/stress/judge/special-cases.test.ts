@@ -1,8 +1,8 @@
 // Each special case of the judge, under its name in the source, with a story of a program that would be accused without it.
 
 import test from 'tape';
-import { checks } from '../../../../apps/stress/judge/checks.ts';
-import type { Body } from '../../../../apps/stress/judge/recording.ts';
+import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
+import type { MessageBody } from '../../../../apps/stress/judge/recording.ts';
 import { begun, Script } from './script.ts';
 
 const [yes, no, vote] = [{ success: true }, { success: false }, { vote_granted: true }];
@@ -200,14 +200,14 @@ test('replies without in_reply_to prove something again once an older request is
   tell(run, 'n3', { ...no, term: 2 });
   run.deliver(run.append('n1', 'n3', 2, [2, 1], [2]));
   tell(run, 'n3', { ...yes, term: 2 });
-  t.equal(run.broken, checks.previousEntry.name);
+  t.equal(run.broken, stressChecks.previousEntry.name);
   t.end();
 });
 
 test('the proof of a lost entry cites every late request that may have deleted it, or none', (t) => {
   const snapshot = { type: 'install_snapshot', term: 1, last_included_index: 1 };
   const unreadable = { type: 'install_snapshot', term: 1, upto: 1 };
-  const cited = (bodies: Body[], appends: number) => {
+  const cited = (bodies: MessageBody[], appends: number) => {
     const run = begun().store('n1', 'n2', 1, [2, 1], [1, 1]);
     for (const body of bodies) run.answer(run.call('n1', 'n2', body), {});
     for (let count = 0; count < appends; count++) run.store('n1', 'n2', 1, [0, 0], [1]);

@@ -1,9 +1,12 @@
 // A result claims no more than was checked, and says what keeps the other rules off.
 
 import test from 'tape';
-import { namesIn } from '../../../../apps/stress/judge/names.ts';
-import { namesDraft } from '../../../../apps/stress/report/names-draft.ts';
-import { summarizeStressRun, verdictOf } from '../../../../apps/stress/report/summary.ts';
+import { parseNameMapping } from '../../../../apps/stress/judge/names.ts';
+import { draftNamesFile } from '../../../../apps/stress/report/names-draft.ts';
+import {
+  summarizeStressRun,
+  computeStressVerdict,
+} from '../../../../apps/stress/report/summary.ts';
 import { begun, Script } from '../judge/script.ts';
 import { couldNotJudge, linearizability, nothingIsBroken } from '../../../phrases.ts';
 
@@ -37,7 +40,7 @@ test('the headline counts the rules, and says that nothing is broken only if ele
   for (const claim of [nothingIsBroken, linearizability]) t.match(told(finished(begun())), claim);
   for (const [run, headline] of cases) {
     t.match(told(finished(run)), headline);
-    t.equal(verdictOf(run.judge), 'holds');
+    t.equal(computeStressVerdict(run.judge), 'holds');
   }
   t.end();
 });
@@ -58,7 +61,7 @@ test('what keeps a rule off is named, and a guess in the draft accuses nobody un
     told(run),
     /because no field of an entry is known to be its term\. Fields not read: entries\.epoch/,
   );
-  const draft = namesDraft(run.judge, namesIn({ types: { ping: 'Heartbeat' } })) ?? '';
+  const draft = draftNamesFile(run.judge, parseNameMapping({ types: { ping: 'Heartbeat' } })) ?? '';
   t.deepEqual(JSON.parse(draft), {
     types: { ping: 'Heartbeat' },
     fields: { 'entries.epoch': 'term?' },
@@ -75,7 +78,7 @@ test('a program that only elects is not asked for names', (t) => {
   });
   t.match(told(withEpochs()), /--names/);
   t.doesNotMatch(told(run), /--names/);
-  t.equal(namesDraft(run.judge, namesIn()), undefined);
+  t.equal(draftNamesFile(run.judge, parseNameMapping()), undefined);
   t.end();
 });
 
@@ -108,7 +111,7 @@ test("for etcd's messages, the confirmed draft turns the rules for logs on", (t)
     });
     return script;
   };
-  const draft = namesDraft(run().judge, namesIn()) ?? '';
+  const draft = draftNamesFile(run().judge, parseNameMapping()) ?? '';
   t.deepEqual(JSON.parse(draft), {
     types: { MsgApp: 'AppendEntries?' },
     fields: { 'MsgApp.index': 'prevLogIndex?', 'MsgApp.logTerm': 'prevLogTerm?' },
@@ -121,7 +124,7 @@ test("for etcd's messages, the confirmed draft turns the rules for logs on", (t)
 test('the draft guesses no meaning that another field has, and no term in a list of numbers', (t) => {
   const run = new Script();
   run.append('n1', 'n2', 1, [0, 0], [], 0, { entries: [[7, 1]], appendIndex: 1 });
-  t.deepEqual(JSON.parse(namesDraft(run.judge, namesIn()) ?? '').fields, {
+  t.deepEqual(JSON.parse(draftNamesFile(run.judge, parseNameMapping()) ?? '').fields, {
     'append_entries.appendIndex': '?',
     'entries.0': '?',
     'entries.1': '?',
@@ -136,7 +139,7 @@ test('a vote that is a number is named, and read only when the draft is confirme
     return run;
   };
   t.match(told(voted()), /request_vote_res is read only in part\. Fields not read: VoteGranted/);
-  const draft = namesDraft(voted().judge, namesIn()) ?? '';
+  const draft = draftNamesFile(voted().judge, parseNameMapping()) ?? '';
   t.equal(voted(JSON.parse(draft)).broken, 'nothing');
   t.equal(voted(JSON.parse(draft.replace('?', ''))).broken, 'One vote per term');
   t.end();

@@ -1,10 +1,10 @@
 // Small recordings for the tests of a moment.
 
 import { judgeRecording } from '../../../../apps/stress/judge/groups.ts';
-import { momentIn } from '../../../../apps/stress/report/moment.ts';
-import type { Body, Happening } from '../../../../apps/stress/judge/recording.ts';
-import { headerOf } from '../../../../apps/stress/judge/recording.ts';
-import { lessonOnSite } from '../../../../apps/stress/report/lessons.ts';
+import { readRecordingExcerpt } from '../../../../apps/stress/report/excerpt.ts';
+import type { MessageBody, RecordedEvent } from '../../../../apps/stress/judge/recording.ts';
+import { readRecordingHeader } from '../../../../apps/stress/judge/recording.ts';
+import { buildLessonSitePath } from '../../../../apps/stress/report/lessons.ts';
 import { sourceOf } from '../../etcd-logs/logs.ts';
 import { Script } from '../judge/script.ts';
 
@@ -13,7 +13,7 @@ export class Tape extends Script {
   ms = 0;
   readonly lines = [JSON.stringify({ ...this.judge.header, program: 'ruby <b>raft.rb</b>' })];
 
-  override see(happening: Happening) {
+  override see(happening: RecordedEvent) {
     this.lines.push(JSON.stringify({ ms: ++this.ms, ...happening }));
     return super.see(happening, this.ms);
   }
@@ -24,13 +24,13 @@ export class Tape extends Script {
 
   async moment() {
     const source = sourceOf('recording.jsonl', this.lines);
-    const judge = await judgeRecording(source, await headerOf(source));
-    return momentIn(source, judge, lessonOnSite);
+    const judge = await judgeRecording(source, await readRecordingHeader(source));
+    return readRecordingExcerpt(source, judge, buildLessonSitePath);
   }
 }
 
 /** n2 acknowledges entries of n1, and later refuses the next one. n3 gets them, too, and answers with `fromN3`. */
-export function losesEntry(count: number, fromN3?: Body): Tape {
+export function losesEntry(count: number, fromN3?: MessageBody): Tape {
   const tape = new Tape().elect('n1', 1, 'n2');
   for (let index = 0; index < count; index++) {
     const prev = [index, Math.min(index, 1)] as const;

@@ -4,8 +4,8 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import type { Test } from 'tape';
-import { root } from '../../../../lib/root.ts';
-import { checks } from '../../../../apps/stress/judge/checks.ts';
+import { packageRoot } from '../../../../lib/root.ts';
+import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
 import {
   edit,
   ownLab,
@@ -23,7 +23,7 @@ function labWithTester(t: Test, change = (text: string) => text) {
   const lab = scratchFolder(t);
   cpSync(ownLab, lab, { recursive: true });
   for (const file of ['labrpc/labrpc.go', 'raft/config.go', 'raft/raft_test.go']) {
-    const text = readFileSync(join(root, 'test/apps/stress/tester', file), 'utf8');
+    const text = readFileSync(join(packageRoot, 'test/apps/stress/tester', file), 'utf8');
     writeFileSync(join(lab, 'src', file), change(text));
   }
   return lab;
@@ -79,8 +79,8 @@ test('a test that hangs in a circle is stopped early', withNewGo, async (t) => {
 test('the judge names a broken rule in a run that the tester passes', withNewGo, async (t) => {
   const flags = '--tests 3C --runs 3 --seed 1';
   const { says, code } = await stressLab(t, labWithTester(t), flags, { BUG: 'asyncapply' });
-  t.ok(says.includes(`tester: passed judge: ${checks.appliesInOrder.wrong}`));
-  const heading = `Broken: ${checks.appliesInOrder.wrong}`;
+  t.ok(says.includes(`tester: passed judge: ${stressChecks.appliesInOrder.wrong}`));
+  const heading = `Broken: ${stressChecks.appliesInOrder.wrong}`;
   t.ok(says.includes(`(in virtual time) ${heading}`), 'the headline');
   t.match(says, /TestRestarts3C a rule is broken in \d of 3 runs;.* the tester passed 3/);
   t.match(says, new RegExp(`seed \\d ${heading} .* TestRestarts3C passed`));

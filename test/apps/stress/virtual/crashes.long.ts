@@ -4,17 +4,20 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import test from 'tape';
-import { sourceOf } from '../../../../apps/cli/common/log-files.ts';
-import { root } from '../../../../lib/root.ts';
+import { openLogSource } from '../../../../apps/cli/common/log-files.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import { judgeRecording } from '../../../../apps/stress/judge/groups.ts';
 import { recordingFormat, recordingVersion } from '../../../../apps/stress/judge/recording.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
-import { momentIn } from '../../../../apps/stress/report/moment.ts';
-import { momentPage } from '../../../../apps/stress/report/page.ts';
-import { summarizeStressRun, verdictOf } from '../../../../apps/stress/report/summary.ts';
-import { runOnce } from '../../../../apps/stress/virtual/run-once.ts';
-import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';
-import { runtimeEnvironment } from '../../../../apps/stress/virtual/toolchain.ts';
+import { readRecordingExcerpt } from '../../../../apps/stress/report/excerpt.ts';
+import { renderExcerptPage } from '../../../../apps/stress/report/page.ts';
+import {
+  summarizeStressRun,
+  computeStressVerdict,
+} from '../../../../apps/stress/report/summary.ts';
+import { runInVirtualTime } from '../../../../apps/stress/virtual/run-once.ts';
+import { buildLabScenario } from '../../../../apps/stress/virtual/scenario.ts';
+import { goRuntimeEnvironment } from '../../../../apps/stress/virtual/toolchain.ts';
 import { withNewGo } from './new-go.ts';
 import { ownLab, sharedFolder } from '../command.ts';
 
@@ -35,15 +38,15 @@ const lessonOf = () => '';
 let program: Promise<string> | undefined;
 
 async function run(bug: string, recording?: string) {
-  program ??= buildScenario(lab, folder);
+  program ??= buildLabScenario(lab, folder);
   const settings = { RAFT_SEED: '1', RAFT_SECONDS: '30', RAFT_NODES: '3', RAFT_FAULTS: '' };
   const env = {
-    ...runtimeEnvironment,
+    ...goRuntimeEnvironment,
     ...settings,
     BUG: bug,
     ...(recording && { RAFT_FLUSH: '1' }),
   };
-  return (await runOnce({ program: await program, env, header, recording })).judge;
+  return (await runInVirtualTime({ program: await program, env, header, recording })).judge;
 }
 
 const planted = readFileSync(join(lab.raft, 'crashes.go'), 'utf8').split('\n');
@@ -61,7 +64,7 @@ test("a crash is a result, with Go's words and only the student's lines", withNe
   ] as const) {
     const judge = await run(bug);
     const [stack] = judge.ending.stacks;
-    t.deepEqual([verdictOf(judge), judge.ending.reason], ['broken', 'panic'], bug);
+    t.deepEqual([computeStressVerdict(judge), judge.ending.reason], ['broken', 'panic'], bug);
     t.match(judge.finding.says, says);
     // Go's own limit for a stack is higher than ours.
     t.match(resultOf(judge).heading, bug === 'recursion' ? /^Check this: / : /^Broken: /);
@@ -86,10 +89,14 @@ test(
       summary,
       'no event is lost in a buffer',
     );
-    const source = await sourceOf(file, 'panic');
+    const source = await openLogSource(file, 'panic');
     const again = await judgeRecording(source, header);
     t.deepEqual(summarizeStressRun(again, lessonOf), summary);
-    t.ok(momentPage(await momentIn(source, again, lessonOf), []).includes(marked('panic')));
+    t.ok(
+      renderExcerptPage(await readRecordingExcerpt(source, again, lessonOf), []).includes(
+        marked('panic'),
+      ),
+    );
   },
 );
 
@@ -132,7 +139,7 @@ test('a loop that never waits is stopped, and its line is named', withNewGo, asy
 
 test('a lab that leaks is stopped, but not accused', withNewGo, async (t) => {
   const judge = await run('leak');
-  t.equal(verdictOf(judge), 'undecided');
+  t.equal(computeStressVerdict(judge), 'undecided');
   t.match(judge.ending.says, /more than \d+ MB\. Look for goroutines/);
 });
 
@@ -143,12 +150,12 @@ test(
     // The program shares a pipe with us, which ends only when it is gone.
     const script = `
     const { spawn } = require('node:child_process');
-    const folder = require('./apps/stress/virtual/guard.ts').guardedFolder('raft-run-');
+    const folder = require('./apps/stress/virtual/guarded-folder.ts').createGuardedFolder('raft-run-');
     const child = spawn('sleep', ['600'], { detached: true, stdio: 'inherit' });
     folder.guardGroup(child.pid);
     console.log(folder.path);`;
     const ours = spawn(process.execPath, [...process.execArgv, '-e', script], {
-      cwd: root,
+      cwd: packageRoot,
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     const path = await new Promise<string>((resolve) =>

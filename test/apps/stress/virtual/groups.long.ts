@@ -4,24 +4,24 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import type { Test } from 'tape';
-import { root } from '../../../../lib/root.ts';
-import { checks } from '../../../../apps/stress/judge/checks.ts';
+import { packageRoot } from '../../../../lib/root.ts';
+import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { summarizeStressRun } from '../../../../apps/stress/report/summary.ts';
-import { buildTests } from '../../../../apps/stress/virtual/course-tests.ts';
-import { runTest } from '../../../../apps/stress/virtual/test-run.ts';
+import { buildCourseTests } from '../../../../apps/stress/virtual/course-tests.ts';
+import { runCourseTest } from '../../../../apps/stress/virtual/test-run.ts';
 import { buildFolder, runStress, scratchFolder, unzipped } from '../command.ts';
 import { labWithServices } from '../services/lab.ts';
 import { withNewGo } from './new-go.ts';
 
 /** Builds once. The function that it returns runs one test, with these variables in the environment. */
 async function built(t: Test, src: string) {
-  const { program } = await buildTests(findLab(join(src, 'shardkv')), buildFolder(t), '.');
+  const { program } = await buildCourseTests(findLab(join(src, 'shardkv')), buildFolder(t), '.');
   return async (name: string, env: Record<string, string> = {}) => {
     const recording = join(scratchFolder(t), 'recording.jsonl.gz');
     const job = { program, title: 'lab', test: name, servers: 0, seed: 2 };
     Object.assign(process.env, env);
-    const running = runTest(job, undefined, recording);
+    const running = runCourseTest(job, undefined, recording);
     for (const variable of Object.keys(env)) delete process.env[variable];
     const { judge } = await running;
     const events = unzipped(recording);
@@ -31,7 +31,7 @@ async function built(t: Test, src: string) {
 
 test('each group has a judge, and its own prints and panics', withNewGo, async (t) => {
   const src = labWithServices(t);
-  cpSync(join(root, 'test/apps/stress/virtual/groups'), src, { recursive: true });
+  cpSync(join(packageRoot, 'test/apps/stress/virtual/groups'), src, { recursive: true });
   const run = await built(t, src);
 
   const { judge, events, says } = await run('TestGidAgain', { PRINTS: '1' });
@@ -50,7 +50,7 @@ test('each group has a judge, and its own prints and panics', withNewGo, async (
   t.equal(panic.judge.header.group, 'gid 101');
 
   const forgets = await run('TestTwoGroups5A', { BUG: 'forgets-log' });
-  const heading = `Broken in ${forgets.judge.header.group}: ${checks.entriesAreKept.wrong}`;
+  const heading = `Broken in ${forgets.judge.header.group}: ${stressChecks.entriesAreKept.wrong}`;
   t.ok(forgets.says.includes(heading), heading);
   const again = await runStress(t, [forgets.recording]);
   t.ok(again.says.includes(heading), 'the recording gives the same proof');

@@ -3,14 +3,14 @@
 import { cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { print } from '../../../../apps/cli/common/log-files.ts';
-import { root } from '../../../../lib/root.ts';
+import { formatTerminalSummary } from '../../../../apps/cli/common/log-files.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import { allFaults } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
-import { sayCode } from '../../../../apps/stress/report/words.ts';
+import { describeLabLines } from '../../../../apps/stress/report/format.ts';
 import { summarizeStressRun } from '../../../../apps/stress/report/summary.ts';
-import { runScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
-import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';
+import { runLabScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
+import { buildLabScenario } from '../../../../apps/stress/virtual/scenario.ts';
 import { edit, ownLab, recordingOf, sharedFolder, stressLab, unzipped } from '../command.ts';
 import { withNewGo } from './new-go.ts';
 import { stillActed } from '../../../phrases.ts';
@@ -18,7 +18,7 @@ import { stillActed } from '../../../phrases.ts';
 const folder = sharedFolder('lines-');
 const raft = join(folder, 'lab/src/raft');
 cpSync(ownLab, join(folder, 'lab'), { recursive: true });
-cpSync(join(root, 'test/apps/stress/tester'), join(folder, 'lab/src'), { recursive: true });
+cpSync(join(packageRoot, 'test/apps/stress/tester'), join(folder, 'lab/src'), { recursive: true });
 
 const plant = (file: string, at: string, becomes: string) => edit(join(raft, file), at, becomes);
 
@@ -65,17 +65,17 @@ let program: Promise<string> | undefined;
 /** The first proof that has these words. A search must find the same one, without any lines. */
 async function proofOf(t, bug: string, words: string) {
   mkdirSync(join(folder, 'build'), { recursive: true });
-  program ??= buildScenario(findLab(raft), join(folder, 'build'));
+  program ??= buildLabScenario(findLab(raft), join(folder, 'build'));
   const scenario = { program: await program, title: 'lab' };
   process.env.BUG = bug;
   t.teardown(() => delete process.env.BUG);
   for (let seed = 1; seed <= 200; seed++) {
     const job = { scenario, plan: { seed, seconds: 15, nodes: 3, faults: allFaults } };
-    const { finding } = (await runScenario(job)).judge;
+    const { finding } = (await runLabScenario(job)).judge;
     if (!finding) continue;
-    const { judge } = await runScenario(job, undefined, join(folder, 'recording.jsonl.gz'));
+    const { judge } = await runLabScenario(job, undefined, join(folder, 'recording.jsonl.gz'));
     const summary = summarizeStressRun(judge, () => 'a lesson').slice(0, 1);
-    const says = print({ summary }, 1000).replace(/\s+/g, ' ');
+    const says = formatTerminalSummary({ summary }, 1000).replace(/\s+/g, ' ');
     if (!says.includes(words)) continue;
     t.deepEqual([judge.finding.rule, judge.finding.ms], [finding.rule, finding.ms]);
     t.notOk(finding.exhibits.some(([sent]) => sent.code));
@@ -146,7 +146,7 @@ test("the course's tests and the page have the lines, too", withNewGo, async (t)
 test('in real time, messages and snapshots have their lines', withNewGo, async (t) => {
   const run = await stressLab(t, raft, '--real-time --faults none --nodes 3 --seconds 3');
   const events = unzipped(recordingOf(run));
-  const places = events.split('\n').map((line) => sayCode(JSON.parse(line || '{}').code));
+  const places = events.split('\n').map((line) => describeLabLines(JSON.parse(line || '{}').code));
   const sent = `sent at ${lineOf('replication.go', '.Call(')} in sendEntries`;
   includes(t, [...new Set(places)].join(), sent, acknowledged, 'Snapshot ran to its end');
 });

@@ -3,20 +3,20 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
-import { buildTests } from '../../../../apps/stress/virtual/course-tests.ts';
-import { runTest } from '../../../../apps/stress/virtual/test-run.ts';
+import { buildCourseTests } from '../../../../apps/stress/virtual/course-tests.ts';
+import { runCourseTest } from '../../../../apps/stress/virtual/test-run.ts';
 import { buildFolder } from '../command.ts';
 import { labWithServices } from '../services/lab.ts';
 import { withNewGo } from './new-go.ts';
 
 test('busy clerks share one machine, and the watchdog sees the clock', withNewGo, async (t) => {
   const src = labWithServices(t);
-  cpSync(join(root, 'test/apps/stress/virtual/load'), src, { recursive: true });
-  const { program } = await buildTests(findLab(join(src, 'kvraft')), buildFolder(t), '.');
+  cpSync(join(packageRoot, 'test/apps/stress/virtual/load'), src, { recursive: true });
+  const { program } = await buildCourseTests(findLab(join(src, 'kvraft')), buildFolder(t), '.');
   const judged = async (name: string) =>
-    (await runTest({ program, title: 'lab', test: name, servers: 0, seed: 1 })).judge;
+    (await runCourseTest({ program, title: 'lab', test: name, servers: 0, seed: 1 })).judge;
   const perVirtualSecond = async (name: string) =>
     Number((await judged(name)).ending?.failure?.words) / 2;
 

@@ -5,11 +5,11 @@ import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:
 import { join } from 'node:path';
 import test from 'tape';
 import type { Test } from 'tape';
-import { root } from '../../../../lib/root.ts';
-import { faultsIn } from '../../../../apps/stress/faults.ts';
+import { packageRoot } from '../../../../lib/root.ts';
+import { parseFaultList } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
-import { runScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
-import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';
+import { runLabScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
+import { buildLabScenario } from '../../../../apps/stress/virtual/scenario.ts';
 import { ownLab, recordingOf, scratchFolder, stressLab } from '../command.ts';
 import { digestOf } from './digest.ts';
 import { withNewGo } from './new-go.ts';
@@ -45,11 +45,13 @@ function releasedDigest(folder: string, flags: string): string | undefined {
   const [lab, out] = [join(folder, 'test/stress/lab'), join(folder, 'out')];
   if (!existsSync(folder)) {
     const archive = `${folder}.tar`;
-    if (spawnSync('git', ['archive', '--output', archive, release], { cwd: root }).status !== 0)
+    if (
+      spawnSync('git', ['archive', '--output', archive, release], { cwd: packageRoot }).status !== 0
+    )
       return undefined;
     mkdirSync(folder);
     execFileSync('tar', ['-xf', archive, '-C', folder]);
-    symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
+    symlinkSync(join(packageRoot, 'node_modules'), join(folder, 'node_modules'));
     cpSync(join(folder, 'test/stress/tester'), join(lab, 'src'), { recursive: true });
   }
   const args = [join(folder, 'bin/raft-notebook.js'), 'stress', lab, ...flags.split(' ')];
@@ -80,17 +82,17 @@ test(
     const build = scratchFolder(t);
     mkdirSync(join(build, 'adapter/virtual/scenario'), { recursive: true });
     writeFileSync(join(build, 'adapter/virtual/scenario/new-fault.go'), newFault);
-    const scenario = { program: await buildScenario(findLab(ownLab), build), title: '' };
+    const scenario = { program: await buildLabScenario(findLab(ownLab), build), title: '' };
     const [compare, recording] = [comparer(t), join(scratchFolder(t), 'recording.jsonl.gz')];
     for (const [seed, nodes, faults, pinned] of scenarios) {
-      const plan = { seed, nodes, seconds, faults: faultsIn(faults) };
-      await runScenario({ scenario, plan }, undefined, recording);
+      const plan = { seed, nodes, seconds, faults: parseFaultList(faults) };
+      await runLabScenario({ scenario, plan }, undefined, recording);
       const flags = `--seed ${seed} --nodes ${nodes} --seconds ${seconds} --faults ${faults}`;
       compare(recording, pinned, flags);
     }
     const digestWith = async (faults) => {
       const plan = { seed: 1, nodes: 3, seconds: 3, faults };
-      await runScenario({ scenario, plan }, undefined, recording);
+      await runLabScenario({ scenario, plan }, undefined, recording);
       return digestOf(recording);
     };
     t.notEqual(await digestWith(['new']), await digestWith([]), 'the new fault is there');
@@ -100,7 +102,7 @@ test(
 test("the pinned runs of the course's tests stay the same", withNewGo, async (t) => {
   const [compare, lab] = [comparer(t), scratchFolder(t)];
   cpSync(ownLab, lab, { recursive: true });
-  cpSync(join(root, 'test/apps/stress/tester'), join(lab, 'src'), { recursive: true });
+  cpSync(join(packageRoot, 'test/apps/stress/tester'), join(lab, 'src'), { recursive: true });
   for (const [seed, name, pinned] of tests) {
     const flags = `--tests ${name} --seed ${seed}`;
     compare(recordingOf(await stressLab(t, join(lab, 'src/raft'), flags)), pinned, flags);

@@ -9,8 +9,8 @@ import { text } from 'node:stream/consumers';
 import test from 'tape';
 import { allFaults } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
-import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';
-import { runtimeEnvironment } from '../../../../apps/stress/virtual/toolchain.ts';
+import { buildLabScenario } from '../../../../apps/stress/virtual/scenario.ts';
+import { goRuntimeEnvironment } from '../../../../apps/stress/virtual/toolchain.ts';
 import { buildFolder, ownLab, scratchFolder } from '../command.ts';
 import { withNewGo } from './new-go.ts';
 
@@ -43,7 +43,7 @@ function addPrints(raft: string) {
 async function run(program: string, env = {}) {
   const child = spawn(program, {
     env: {
-      ...runtimeEnvironment,
+      ...goRuntimeEnvironment,
       RAFT_SEED: '7',
       RAFT_SECONDS: seconds,
       RAFT_NODES: '5',
@@ -67,11 +67,11 @@ async function run(program: string, env = {}) {
 }
 
 test('ten runs of one seed give the same messages', withNewGo, async (t) => {
-  const plain = await buildScenario(findLab(labFolder), buildFolder(t));
+  const plain = await buildLabScenario(findLab(labFolder), buildFolder(t));
   const copy = scratchFolder(t);
   cpSync(labFolder, copy, { recursive: true });
   addPrints(findLab(copy).raft);
-  const printing = await buildScenario(findLab(copy), buildFolder(t));
+  const printing = await buildLabScenario(findLab(copy), buildFolder(t));
 
   const first = await run(plain);
   t.ok(first.events > 1000);

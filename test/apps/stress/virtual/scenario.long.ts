@@ -3,8 +3,8 @@
 import test from 'tape';
 import { allFaults } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
-import { runScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
-import { buildScenario } from '../../../../apps/stress/virtual/scenario.ts';
+import { runLabScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
+import { buildLabScenario } from '../../../../apps/stress/virtual/scenario.ts';
 import { describedBy, labOnly, ownLab, sharedFolder, virtualOnly } from '../command.ts';
 import { withNewGo } from './new-go.ts';
 
@@ -16,14 +16,14 @@ const maxSeeds = 400;
 const onlyForMaelstrom = new Set(['stale-read', 'stops-campaigning']);
 
 async function run(plan, { bug = '', onlyElections = '' } = {}) {
-  program ??= buildScenario(findLab(ownLab), folder);
+  program ??= buildLabScenario(findLab(ownLab), folder);
   const job = {
     scenario: { program: await program, title: 'lab' },
     plan: { seed: 1, seconds: 15, nodes: 5, faults: allFaults, ...plan },
   };
   Object.assign(process.env, { BUG: bug, ONLY_ELECTIONS: onlyElections });
   try {
-    return (await runScenario(job)).judge;
+    return (await runLabScenario(job)).judge;
   } finally {
     delete process.env.BUG;
     delete process.env.ONLY_ELECTIONS;

@@ -1,21 +1,27 @@
 // The search and the shortening decide by the results of runs alone, so these tests make the results up.
 
 import test from 'tape';
-import { allFaults, usualFaults } from '../../../../apps/stress/faults.ts';
-import { searchSummary, unrepeatedSections } from '../../../../apps/stress/report/search.ts';
-import type { Plan, Tried } from '../../../../apps/stress/virtual/scenario-run.ts';
-import { search } from '../../../../apps/stress/virtual/search.ts';
-import { shorten } from '../../../../apps/stress/virtual/shorten.ts';
+import { allFaults, defaultStressFaults } from '../../../../apps/stress/faults.ts';
+import {
+  summarizeSeedSearch,
+  buildNondeterminismSections,
+} from '../../../../apps/stress/report/search.ts';
+import type {
+  VirtualRunPlan,
+  ScenarioOutcome,
+} from '../../../../apps/stress/virtual/scenario-run.ts';
+import { searchLabSeeds } from '../../../../apps/stress/virtual/search.ts';
+import { shrinkFailingPlan } from '../../../../apps/stress/virtual/shrink.ts';
 import { Script } from '../judge/script.ts';
 import { unrepeated } from '../../../phrases.ts';
 
-const plan: Plan = { seed: 10, seconds: 30, nodes: 5, faults: allFaults };
+const plan: VirtualRunPlan = { seed: 10, seconds: 30, nodes: 5, faults: allFaults };
 
 const ending = (reason) => ({ ending: { type: 'end', reason } });
 const broken = (rule, ms) => ({ verdict: 'broken', rule, wrong: rule, ms, ...ending('proof') });
 const trouble = { verdict: 'undecided', ...ending('trouble') };
 
-const tried = (each: Plan, change = {}) =>
+const tried = (each: VirtualRunPlan, change = {}) =>
   ({
     ...{
       plan: each,
@@ -34,11 +40,11 @@ const tried = (each: Plan, change = {}) =>
     },
     ...{ rules: 13, advice: [], hasOnlyElections: false },
     ...change,
-  }) as Tried;
+  }) as ScenarioOutcome;
 
 /** `asked` gets each plan that is run. */
-const trying = (changeOf, asked: Plan[] = []) =>
-  async function* (plans: Iterable<Plan>) {
+const trying = (changeOf, asked: VirtualRunPlan[] = []) =>
+  async function* (plans: Iterable<VirtualRunPlan>) {
     for (const each of plans) {
       asked.push(each);
       yield tried(each, changeOf(each) || {});
@@ -46,7 +52,7 @@ const trying = (changeOf, asked: Plan[] = []) =>
   };
 
 const searched = (changeOf, runs: number, first = plan) =>
-  search(trying(changeOf), { plan: first, runs });
+  searchLabSeeds(trying(changeOf), { plan: first, runs });
 
 test('a search stops at the first seed that fails, and otherwise shows the last', async (t) => {
   const failing = await searched(({ seed }) => seed >= 13 && broken('A', 5), 9);
@@ -72,9 +78,13 @@ test('a lab with only elections is not blamed for what a restart does to it', as
     hasOnlyElections: true,
     ...(faults.includes('restart') ? broken('A', 5) : { verdict: 'undecided' }),
   }));
-  const spared = await search(tryPlans, { plan, runs: 5, electionFaults: usualFaults });
+  const spared = await searchLabSeeds(tryPlans, {
+    plan,
+    runs: 5,
+    electionFaults: defaultStressFaults,
+  });
   t.deepEqual([spared.runs, spared.failure, spared.undecided], [5, undefined, 0]);
-  t.equal((await search(tryPlans, { plan, runs: 5 })).failure?.seed, 10);
+  t.equal((await searchLabSeeds(tryPlans, { plan, runs: 5 })).failure?.seed, 10);
 });
 
 test('the seed after the highest is one that --seed accepts', async (t) => {
@@ -87,7 +97,7 @@ test('shortening keeps what the failure needs, and takes no other failure for it
     seed % 4 === 0 && seconds >= 3 && nodes === 5 && faults.includes('delay')
       ? broken('A', seconds * 1000 - 10)
       : broken('B', 1);
-  const best = await shorten(
+  const best = await shrinkFailingPlan(
     trying((each) => ({ ...changeOf(each), messages: 10 })),
     tried(plan, broken('A', 25_000)),
   );
@@ -95,10 +105,10 @@ test('shortening keeps what the failure needs, and takes no other failure for it
 });
 
 test('shortening gives up within its budget, and does not wait for a spin again', async (t) => {
-  const asked: Plan[] = [];
+  const asked: VirtualRunPlan[] = [];
   const found = tried(plan, broken('A', 25_000));
   t.equal(
-    await shorten(
+    await shrinkFailingPlan(
       trying(() => false, asked),
       found,
     ),
@@ -107,7 +117,7 @@ test('shortening gives up within its budget, and does not wait for a spin again'
   t.ok(asked.length > 16 && asked.length < 50, `${asked.length} runs`);
   const spin = tried(plan, { ...broken('A', 25_000), ...ending('spin') });
   t.equal(
-    await shorten(
+    await shrinkFailingPlan(
       trying(() => broken('A', 1)),
       spin,
     ),
@@ -117,9 +127,9 @@ test('shortening gives up within its budget, and does not wait for a spin again'
 
 test('a seed that gives another run the second time is reported with both', (t) => {
   const first = tried(plan, { ...broken('Two leaders', 500), says: 'n1 and n2 lead term 2.' });
-  t.deepEqual(unrepeatedSections(first, first), []);
-  t.equal(unrepeatedSections(tried(plan), tried(plan, { messages: 1 })).length, 1);
-  const [{ heading, lines }] = unrepeatedSections(first, tried(plan));
+  t.deepEqual(buildNondeterminismSections(first, first), []);
+  t.equal(buildNondeterminismSections(tried(plan), tried(plan, { messages: 1 })).length, 1);
+  const [{ heading, lines }] = buildNondeterminismSections(first, tried(plan));
   t.equal(heading, 'Seed 10 did not give the same run twice');
   t.match(heading, unrepeated);
   t.match(lines.join(' '), /Two leaders, after 0\.500 s.*n1 and n2 lead.*Nothing was broken/);
@@ -132,7 +142,7 @@ test('a run that fails sooner is not simpler if it has far more messages', async
     ...broken('A', nodes === 3 ? 5000 : 20_000),
     messages: nodes === 3 ? 100_000 : 8000,
   }));
-  t.ok((await shorten(flooding, found)).messages <= 8000);
+  t.ok((await shrinkFailingPlan(flooding, found)).messages <= 8000);
 });
 
 test('a run that is stopped for its memory hides nothing, and the lab is not blamed if it then ends well', async (t) => {
@@ -141,13 +151,13 @@ test('a run that is stopped for its memory hides nothing, and the lab is not bla
   const { judge } = new Script();
   judge.see({ ms: 0, ...trouble.ending, says: 'It needed too much.' }, 2);
   t.match(
-    JSON.stringify(searchSummary(tally, judge, String)),
+    JSON.stringify(summarizeSeedSearch(tally, judge, String)),
     /^\[{"heading":"1 of 30 runs could not be judged to the end, and no broken rule.*seed 11.*needed too much/,
   );
-  const twice = JSON.stringify(unrepeatedSections(tried(plan, stopped), tried(plan)));
+  const twice = JSON.stringify(buildNondeterminismSections(tried(plan, stopped), tried(plan)));
   t.match(twice, /near their limits/);
   const blame = /from outside/;
   t.doesNotMatch(twice, blame);
-  const unstopped = unrepeatedSections(tried(plan), tried(plan, { messages: 1 }));
+  const unstopped = buildNondeterminismSections(tried(plan), tried(plan, { messages: 1 }));
   t.match(JSON.stringify(unstopped), blame);
 });

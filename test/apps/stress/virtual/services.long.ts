@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import test from 'tape';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { summarizeStressRun } from '../../../../apps/stress/report/summary.ts';
-import { buildTests } from '../../../../apps/stress/virtual/course-tests.ts';
-import { runTest } from '../../../../apps/stress/virtual/test-run.ts';
+import { buildCourseTests } from '../../../../apps/stress/virtual/course-tests.ts';
+import { runCourseTest } from '../../../../apps/stress/virtual/test-run.ts';
 import { runStress, scratchFolder, sharedFolder, stressLab } from '../command.ts';
 import { labWithServices } from '../services/lab.ts';
 import { digestOf } from './digest.ts';
@@ -17,11 +17,11 @@ let built;
 
 /** One run of the sharded service. All share one build. */
 async function runSharded(t, bug = '', seed = 1) {
-  built ??= await buildTests(findLab(join(labWithServices(t), 'shardkv')), build, '');
+  built ??= await buildCourseTests(findLab(join(labWithServices(t), 'shardkv')), build, '');
   const recording = join(scratchFolder(t), 'recording.jsonl.gz');
   const job = { program: built.program, title: '', test: 'TestTwoGroups5A', servers: 0, seed };
   process.env.BUG = bug;
-  const run = runTest(job, undefined, recording);
+  const run = runCourseTest(job, undefined, recording);
   delete process.env.BUG;
   const sections = summarizeStressRun((await run).judge, () => '');
   const words = sections.flatMap(({ heading, lines }) => [heading, ...lines.flat()]);

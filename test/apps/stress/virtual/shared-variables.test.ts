@@ -1,7 +1,7 @@
 // Which package variables the result of the tests of 2026 names.
 
 import test from 'tape';
-import { packageVariablesIn } from '../../../../apps/stress/virtual/shared-variables.ts';
+import { listPackageVariables } from '../../../../apps/stress/virtual/shared-variables.ts';
 
 test('package variables are found with their lines, and nothing else is', (t) => {
   const text = `package raft
@@ -23,7 +23,7 @@ func f() {
 var local int
 }
 var last int`;
-  t.deepEqual(packageVariablesIn([{ path: '/lab/raft.go', text }]), [
+  t.deepEqual(listPackageVariables([{ path: '/lab/raft.go', text }]), [
     'a (raft.go:2)',
     'b (raft.go:2)',
     'names (raft.go:8)',

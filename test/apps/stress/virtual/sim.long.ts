@@ -4,19 +4,22 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import { copyLab, virtualTimeImports } from '../../../../apps/stress/lab/copy.ts';
-import { compile } from '../../../../apps/stress/lab/go.ts';
-import { runtimeEnvironment, virtualToolchain } from '../../../../apps/stress/virtual/toolchain.ts';
+import { compileLab } from '../../../../apps/stress/lab/go.ts';
+import {
+  goRuntimeEnvironment,
+  prepareVirtualToolchain,
+} from '../../../../apps/stress/virtual/toolchain.ts';
 import { withNewGo } from './new-go.ts';
 import { sharedFolder } from '../command.ts';
 
-const raft = join(root, 'test/apps/stress/virtual/probe');
+const raft = join(packageRoot, 'test/apps/stress/virtual/probe');
 const lab = { raft, goMod: undefined, module: undefined, others: [] };
 const folder = sharedFolder('a probe-');
 
 async function build() {
-  const { versions, flags } = await virtualToolchain(lab, folder);
+  const { versions, flags } = await prepareVirtualToolchain(lab, folder);
   // The oldest language that a lab's go.mod asks for.
   const probe = copyLab(lab, folder, 15, virtualTimeImports(''));
   writeFileSync(
@@ -25,7 +28,7 @@ async function build() {
 import ("os"; "lab/adapter/virtual/sim"; "${probe}")
 func main() { probe.Probes[os.Args[1]](); sim.End("done", "") }`,
   );
-  return compile(lab, folder, versions, flags);
+  return compileLab(lab, folder, versions, flags);
 }
 
 let program: Promise<string> | undefined;
@@ -33,7 +36,7 @@ let program: Promise<string> | undefined;
 async function run(probe: string, env = {}) {
   program ??= build();
   const { output, stdout, stderr, status } = spawnSync(await program, [probe], {
-    env: { ...runtimeEnvironment, RAFT_SEED: '1', ...env },
+    env: { ...goRuntimeEnvironment, RAFT_SEED: '1', ...env },
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     encoding: 'utf8',
     timeout: 60_000,

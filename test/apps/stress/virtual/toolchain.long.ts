@@ -6,7 +6,10 @@ import { delimiter, join } from 'node:path';
 import test from 'tape';
 import type { Test } from 'tape';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
-import { NoVirtualTime, virtualToolchain } from '../../../../apps/stress/virtual/toolchain.ts';
+import {
+  NoVirtualTimeError,
+  prepareVirtualToolchain,
+} from '../../../../apps/stress/virtual/toolchain.ts';
 import { edit, ownLab, scratchFolder } from '../command.ts';
 import { withNewGo } from './new-go.ts';
 
@@ -30,10 +33,10 @@ async function refusal(
   const { PATH } = process.env;
   process.env.PATH = `${folder}${delimiter}${PATH}`;
   try {
-    await virtualToolchain(findLab(ownLab), folder, platform);
+    await prepareVirtualToolchain(findLab(ownLab), folder, platform);
     return 'none';
   } catch (error) {
-    if (error instanceof NoVirtualTime) return error.message;
+    if (error instanceof NoVirtualTimeError) return error.message;
     throw error;
   } finally {
     process.env.PATH = PATH;

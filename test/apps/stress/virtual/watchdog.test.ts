@@ -1,11 +1,11 @@
 // The watchdog tells a lab that is stuck from one that only works for a long time.
 
 import test from 'tape';
-import { Watchdog } from '../../../../apps/stress/virtual/watchdog.ts';
+import { LabWatchdog } from '../../../../apps/stress/virtual/watchdog.ts';
 
 /** The first alarm for samples of virtual time, CPU time, and memory. */
 function alarmAfter(...samples) {
-  const watchdog = new Watchdog();
+  const watchdog = new LabWatchdog();
   return samples
     .map(([ms, cpuMs, megabytes]) => watchdog.see({ cpuMs, residentBytes: megabytes * 1e6 }, ms))
     .find(Boolean);

@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import type { Test } from 'tape';
 import { chapters } from '../../../../chapters/chapters.ts';
-import { traceText } from '../../../../lib/trace/format.ts';
-import { placeIn } from '../../../../apps/website/browser/run/address.ts';
-import { play } from '../../../../apps/website/browser/run/live-run.ts';
+import { formatTraceUnchecked } from '../../../../lib/trace/format.ts';
+import { parseRunAddress } from '../../../../apps/website/browser/run/address.ts';
+import { playLiveRun } from '../../../../apps/website/browser/run/live-run.ts';
 import { isNightly } from '../../../tiers.ts';
 import { smallPhone, openDetails, press, roleOf, share, tabTo, visit } from './in-browser.ts';
 
@@ -86,8 +86,8 @@ async function isReplayed(t: Test, live: Locator, page: Page, name: string): Pro
   // A lesson may begin with a figure of the chapter before it.
   const owner = new URLSearchParams(address).get('from') ?? name;
   const chapter = chapters.find((each) => each.name === owner);
-  const place = chapter && placeIn(address, chapter);
-  const replayed = place && traceText(play(place.live).trace);
+  const place = chapter && parseRunAddress(address, chapter);
+  const replayed = place && formatTraceUnchecked(playLiveRun(place.live).trace);
   t.ok(replayed === readFileSync(await saved.path(), 'utf8'), 'Node replays it to the same bytes');
 }
 

@@ -3,7 +3,7 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import test from 'tape';
 import { hasBrowser, startBrowser } from '../../../../tools/browser.ts';
-import { serve } from '../../../../apps/cli/notebook.ts';
+import { serveSiteFolder } from '../../../../apps/cli/notebook.ts';
 import { builtSite } from '../built.ts';
 
 interface Notebook {
@@ -19,7 +19,7 @@ let started: Promise<Notebook & { readonly stop: () => Promise<void> }> | undefi
 
 async function start() {
   const folder = await builtSite();
-  const [server, browser] = await Promise.all([serve(folder), startBrowser()]);
+  const [server, browser] = await Promise.all([serveSiteFolder(folder), startBrowser()]);
   const stop = async () => {
     await Promise.all([browser.close(), server.stop()]);
   };

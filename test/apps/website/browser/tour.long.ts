@@ -1,7 +1,7 @@
 // The tour in a real browser.
 
 import { stops } from '../../../../chapters/tour/stops.ts';
-import { smallestPx } from '../../../../lib/story/picture/shapes.ts';
+import { smallestFontPx } from '../../../../lib/presentation/picture/shapes.ts';
 import {
   barriersIn,
   outOfSight,
@@ -56,7 +56,7 @@ visit('the labels of the tour can be read on a small phone', 'tour.html', async 
     await page.goto(page.url().replace(/#.*|$/, `#${name}`));
     await page.reload();
     const zoom = await page.locator(`#${name} .picture`).evaluate((svg) => svg.getScreenCTM().a);
-    t.ok(zoom * smallestPx > 9.8, name);
+    t.ok(zoom * smallestFontPx > 9.8, name);
   }
 });
 

@@ -3,8 +3,8 @@
 import { posix } from 'node:path';
 import { readFileSync } from 'node:fs';
 import test from 'tape';
-import { within } from '../../../../apps/website/markdown/files.ts';
-import { textOf } from '../../../../lib/root.ts';
+import { listProjectFilesIn } from '../../../../apps/website/markdown/files.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 import { builtSite } from '../built.ts';
 import { outOfSight, screens, visit } from './in-browser.ts';
 
@@ -63,12 +63,13 @@ test('each picture for a phone shows what the wide one does', async (t) => {
   const folder = await builtSite();
   t.match(readFileSync(posix.join(folder, figure8), 'utf8'), /srcset/);
   const says = (svg) => /<desc.*<\/desc>/.exec(svg)[0];
-  const pictures = within('traces').filter((file) => /\.step-\d+\.svg$/.test(file));
+  const pictures = listProjectFilesIn('traces').filter((file) => /\.step-\d+\.svg$/.test(file));
   t.ok(pictures.length > 500);
   t.deepEqual(
     pictures.filter(
       (file) =>
-        says(readFileSync(posix.join(folder, 'phone', file), 'utf8')) !== says(textOf(file)),
+        says(readFileSync(posix.join(folder, 'phone', file), 'utf8')) !==
+        says(readPackageFile(file)),
     ),
     [],
   );

@@ -7,8 +7,8 @@ import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import test from 'tape';
-import { serve } from '../../../../apps/cli/notebook.ts';
-import { textOf } from '../../../../lib/root.ts';
+import { serveSiteFolder } from '../../../../apps/cli/notebook.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 import { builtSite } from '../built.ts';
 
 const skip =
@@ -56,7 +56,7 @@ async function startWebKit(t: test.Test) {
 }
 
 test('in WebKit, a link lands, a figure runs, and chapter 1 is solved', { skip }, async (t) => {
-  const site = await serve(await builtSite());
+  const site = await serveSiteFolder(await builtSite());
   const { run, at, goto } = await startWebKit(t);
   t.teardown(() => site.stop());
 
@@ -77,7 +77,7 @@ test('in WebKit, a link lands, a figure runs, and chapter 1 is solved', { skip }
   await run(
     'localStorage.setItem(...arguments)',
     'exercise:01-roles',
-    textOf('chapters/01-roles/roles.ts'),
+    readPackageFile('chapters/01-roles/roles.ts'),
   );
   await goto(`${site.address}chapters/01-roles/exercise.ts.html#L1`);
   t.match(await at('aside[data-final=true]', 'found.textContent'), /Solved/);

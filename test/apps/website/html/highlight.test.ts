@@ -1,11 +1,11 @@
 // The colors of code on the website.
 
 import test from 'tape';
-import { highlight, highlightDiff } from '../../../../apps/website/html/highlight.ts';
-import { textOf } from '../../../../lib/root.ts';
+import { highlightTypeScript, highlightDiff } from '../../../../apps/website/html/highlight.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 
 test('keywords, strings, numbers and comments get a color, and names do not', (t) => {
-  const html = highlight("// say\nconst text: string = `a ${x} b` + 'c' + 1; /* end */");
+  const html = highlightTypeScript("// say\nconst text: string = `a ${x} b` + 'c' + 1; /* end */");
   const colored = [...html.matchAll(/<span class="(\w+)">([^<]*)<\/span>/g)].map(
     ([, look, text]) => `${look} ${text?.trim()}`,
   );
@@ -23,8 +23,8 @@ test('keywords, strings, numbers and comments get a color, and names do not', (t
 });
 
 test('code keeps every character', (t) => {
-  const text = textOf('chapters/09-clients/clients.ts');
-  const plain = highlight(text)
+  const text = readPackageFile('chapters/09-clients/clients.ts');
+  const plain = highlightTypeScript(text)
     .replace(/<[^>]+>/g, '')
     .replaceAll('&lt;', '<')
     .replaceAll('&gt;', '>')

@@ -3,7 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import test from 'tape';
-import { filesUnder, pageFiles } from '../../../../apps/website/markdown/files.ts';
+import {
+  listFilesRecursively,
+  listMarkdownPages,
+} from '../../../../apps/website/markdown/files.ts';
 import { builtSite, repository } from '../built.ts';
 
 /** A browser shows or uses these files, and offers to save all others. */
@@ -11,13 +14,13 @@ const isShown = /\.(html|svg|png|css|js)$/;
 
 test('every link leads to a file that a browser shows, and to an anchor in it', async (t) => {
   const folder = await builtSite();
-  const files = new Set(filesUnder(folder));
+  const files = new Set(listFilesRecursively(folder));
   const shown = new Map(
     [...files]
       .filter((file) => file.endsWith('.html'))
       .map((file) => [file, readFileSync(join(folder, file), 'utf8')]),
   );
-  t.ok(shown.size >= pageFiles().length, 'every page is there');
+  t.ok(shown.size >= listMarkdownPages().length, 'every page is there');
   t.match(
     shown.get('index.html'),
     /action main" href="tour.html/,

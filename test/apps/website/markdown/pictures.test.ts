@@ -1,15 +1,15 @@
 // The stills in the Markdown of the lessons.
 
 import test from 'tape';
-import { pageFiles } from '../../../../apps/website/markdown/files.ts';
-import { mainPicture } from '../../../../apps/website/markdown/pictures.ts';
-import { textOf } from '../../../../lib/root.ts';
+import { listMarkdownPages } from '../../../../apps/website/markdown/files.ts';
+import { renderMainPicture } from '../../../../apps/website/markdown/pictures.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 import { runNamed } from '../../../support.ts';
 
 test('each still of a lesson has its caption', (t) => {
-  const stills = pageFiles()
+  const stills = listMarkdownPages()
     .filter((file) => file.startsWith('chapters/'))
-    .flatMap((file) => textOf(file).match(/^<!-- picture:.*?^<!-- \/picture/gms) ?? []);
+    .flatMap((file) => readPackageFile(file).match(/^<!-- picture:.*?^<!-- \/picture/gms) ?? []);
   const captioned = /!\[(.+?)\]\(.*\n\n\1\n\n/s;
   t.ok(stills.length > 50);
   t.deepEqual(
@@ -22,7 +22,7 @@ test('each still of a lesson has its caption', (t) => {
 test('a caption is folded only if the paragraph above asks a question or sets a task', (t) => {
   const { trace } = runNamed('04-replication', 'one-entry');
   const isFolded = (above) =>
-    mainPicture('README.md', trace, `${above}\n\n<!-- picture: one-entry -->`).includes(
+    renderMainPicture('README.md', trace, `${above}\n\n<!-- picture: one-entry -->`).includes(
       '<details>',
     );
   t.ok(isFolded('Who wins?'), 'a question');

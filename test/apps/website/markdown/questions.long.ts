@@ -2,29 +2,29 @@
 
 import { posix } from 'node:path';
 import test from 'tape';
-import { currentText } from '../../../../apps/website/markdown/files.ts';
-import { parser } from '../../../../apps/website/html/markdown.ts';
-import { searchEntries } from '../../../../apps/website/html/site.ts';
-import { textOf } from '../../../../lib/root.ts';
-import { searchIn } from '../../../../apps/website/browser/site-search/find-sections.ts';
+import { readProjectFileIfExists } from '../../../../apps/website/markdown/files.ts';
+import { createMarkdownParser } from '../../../../apps/website/html/markdown.ts';
+import { buildSiteSearchEntries } from '../../../../apps/website/html/site.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
+import { createSectionSearch } from '../../../../apps/website/browser/site-search/find-sections.ts';
 
-const entries = searchEntries();
-const search = searchIn(entries);
+const entries = buildSiteSearchEntries();
+const search = createSectionSearch(entries);
 const answers = entries.filter(({ address }) => address.startsWith('docs/questions.html#'));
 
 /** Whether the page exists, and has the heading or the anchor. */
 function lands(link) {
   const [path, anchor] = link.split('#');
-  const text = currentText(posix.join('docs', path));
+  const text = readProjectFileIfExists(posix.join('docs', path));
   if (text === undefined || anchor === undefined) return text !== undefined;
-  const hasHeading = parser()
+  const hasHeading = createMarkdownParser()
     .parse(text, {})
     .some((token) => token.attrGet('id') === anchor);
   return hasHeading || text.includes(`id="${anchor}"`);
 }
 
 test('every answer links to a run or to a section of a lesson, and the links land', (t) => {
-  const written = textOf('docs/questions.md').split(/^### /m).slice(1);
+  const written = readPackageFile('docs/questions.md').split(/^### /m).slice(1);
   t.equal(written.length, answers.length, 'the search has every answer');
   for (const answer of written) {
     const [question] = answer.split('\n');

@@ -1,10 +1,10 @@
 // Marked regions of a lesson.
 
 import test from 'tape';
-import type { Filler } from '../../../../apps/website/markdown/regions.ts';
+import type { RegionFiller } from '../../../../apps/website/markdown/regions.ts';
 import { fillRegions } from '../../../../apps/website/markdown/regions.ts';
 
-const fillers: Record<string, Filler> = {
+const fillers: Record<string, RegionFiller> = {
   rules: () => ['one', 'two'],
   terminal: (_, before) => [before],
   code: (argument) => {

@@ -2,17 +2,17 @@
 
 import { posix } from 'node:path';
 import test from 'tape';
-import { pageFiles, within } from '../../../../apps/website/markdown/files.ts';
-import { textOf } from '../../../../lib/root.ts';
+import { listMarkdownPages, listProjectFilesIn } from '../../../../apps/website/markdown/files.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 
-const runs = within('traces')
+const runs = listProjectFilesIn('traces')
   .filter((file) => file.endsWith('.trace.jsonl'))
   .map((file) => {
-    const [header, ...steps] = textOf(file)
+    const [header, ...steps] = readPackageFile(file)
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line));
-    return { file, header, steps, page: textOf(file.replace('.trace.jsonl', '.md')) };
+    return { file, header, steps, page: readPackageFile(file.replace('.trace.jsonl', '.md')) };
   });
 
 test('every step of a trace is on its page, with the message that arrived and those that were sent', (t) => {
@@ -38,7 +38,7 @@ test('every step of a trace is on its page, with the message that arrived and th
 
 test('a message that is never delivered shows its fields, too', async (t) => {
   t.match(
-    textOf('traces/07-prevote/outvoted.md'),
+    readPackageFile('traces/07-prevote/outvoted.md'),
     /^- m1, m2: PreVote \(nextTerm 2, lastLogIndex 0/m,
   );
 });
@@ -62,7 +62,7 @@ test("a page links its trace, and a chapter's run also links the script that has
     if (!page.includes(`](${posix.basename(file)})`)) return true;
     if (!/^traces\/\d/.test(file)) return false;
     const [, script] = /\[this script\]\(\.\.\/\.\.\/(.*?)\)/.exec(page) ?? [];
-    return !script || !textOf(script).includes(`'${header.scenario}'`);
+    return !script || !readPackageFile(script).includes(`'${header.scenario}'`);
   });
   t.deepEqual(
     faulty.map(({ file }) => file),
@@ -72,10 +72,12 @@ test("a page links its trace, and a chapter's run also links the script that has
 });
 
 test('a page cites the paper where a step first names a rule', (t) => {
-  const pages = pageFiles().filter((file) => file.startsWith('traces/'));
+  const pages = listMarkdownPages().filter((file) => file.startsWith('traces/'));
   const uncited = pages.flatMap((file) => {
     const known = new Set<string>();
-    const named = textOf(file).matchAll(/^- \[`([a-z-]+)`\]\([^)]*protocol\.md#\1\)(.{2})/gm);
+    const named = readPackageFile(file).matchAll(
+      /^- \[`([a-z-]+)`\]\([^)]*protocol\.md#\1\)(.{2})/gm,
+    );
     return [...named].flatMap(([, rule = '', next]) => {
       const isFirst = !known.has(rule);
       known.add(rule);
@@ -87,7 +89,7 @@ test('a page cites the paper where a step first names a rule', (t) => {
 });
 
 test('a protocol page names the chapter at each rule that is new or changed in it', (t) => {
-  const text = textOf('traces/11-membership/protocol.md');
+  const text = readPackageFile('traces/11-membership/protocol.md');
   const listed = [...text.matchAll(/^(New|Changed) in this chapter: (.*)$/gm)].flatMap(
     ([, , rules = '']) => [...rules.matchAll(/`([a-z-]+)`/g)].map(([, rule]) => rule),
   );
@@ -107,13 +109,16 @@ test('a step that changes a node says more than which messages it receives and s
       .map(([, step]) => `${file}, step ${step}`),
   );
   t.deepEqual(silent, []);
-  t.match(textOf('traces/03-voting/split-vote.md'), /^- \*\*14\.\*\* .* A now has 2 votes\.$/m);
+  t.match(
+    readPackageFile('traces/03-voting/split-vote.md'),
+    /^- \*\*14\.\*\* .* A now has 2 votes\.$/m,
+  );
   t.end();
 });
 
 test('the title of a group of steps names the copies that a leader has counted in them', (t) => {
   t.match(
-    textOf('traces/05-conflict-backoff/figure-8.md'),
+    readPackageFile('traces/05-conflict-backoff/figure-8.md'),
     /^\*\*2 to 5\.\*\* A knows that x=2 is on 2 of 5 nodes/m,
   );
   t.end();

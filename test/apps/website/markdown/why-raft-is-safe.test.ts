@@ -1,23 +1,23 @@
 // The page "Why Raft is safe": its runs fail as it says, its examples are right, and readers find it.
 
 import test from 'tape';
-import { searchIn } from '../../../../apps/website/browser/site-search/find-sections.ts';
-import { searchEntries } from '../../../../apps/website/html/site.ts';
-import { knownFindings } from '../../../../apps/website/markdown/known-findings.ts';
+import { createSectionSearch } from '../../../../apps/website/browser/site-search/find-sections.ts';
+import { buildSiteSearchEntries } from '../../../../apps/website/html/site.ts';
+import { readKnownFindings } from '../../../../apps/website/markdown/known-findings.ts';
 import { safetyPage } from '../../../../apps/website/markdown/links.ts';
-import { committedTrace } from '../../../../apps/website/markdown/myth-pages.ts';
+import { readMythTrace } from '../../../../apps/website/markdown/myth-pages.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { analyze } from '../../../../lib/logs/analyze.ts';
-import { letterOf } from '../../../../lib/logs/logs.ts';
-import { parseLogs } from '../../../../lib/logs/parse.ts';
-import { textOf } from '../../../../lib/root.ts';
-import { nodesFor } from '../../../../lib/search/missing-part.ts';
+import { analyzeLogPuzzle } from '../../../../lib/log-puzzles/analyze.ts';
+import { nodeLetter } from '../../../../lib/log-puzzles/logs.ts';
+import { parseLogs } from '../../../../lib/log-puzzles/parse.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
+import { buildNodesForMissingPart } from '../../../../lib/search/missing-part.ts';
 import { variantMyths } from '../../../../myths/myths.ts';
 import { paperProperties } from '../../../../myths/runs.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
-const page = textOf(safetyPage.file);
+const page = readPackageFile(safetyPage.file);
 const nodes = ['A', 'B', 'C'];
 
 /** Also gives the terms in all logs, each time that they change. */
@@ -47,7 +47,7 @@ test('in each linked myth, the logs end as the page says, and a leader lacks a c
     const myth = variantMyths.find((each) => each.name === name);
     const { run, logs } = replay(
       myth.node,
-      committedTrace(myth).steps.map(({ act }) => act),
+      readMythTrace(myth).steps.map(({ act }) => act),
     );
     t.equal(run.violation?.property, 'Leader Completeness', name);
     t.equal(run.stateOf(winner).role, 'leader');
@@ -59,8 +59,8 @@ test('in each linked myth, the logs end as the page says, and a leader lacks a c
 test('without refuse-stale-leader, an old leader overwrites a committed entry, and a later leader lacks it', (t) => {
   const [[, name, rule], ...others] = page.matchAll(/([\w-]+)\/what-breaks\.md#([\w-]+)/g);
   const chapter = chapterNamed(name);
-  const finding = knownFindings(chapter).find((each) => each.rule === rule);
-  const { run, logs } = replay(nodesFor(chapter, finding).node, finding.acts);
+  const finding = readKnownFindings(chapter).find((each) => each.rule === rule);
+  const { run, logs } = replay(buildNodesForMissingPart(chapter, finding).node, finding.acts);
   t.equal(run.violation?.property, 'Leader Completeness');
   t.deepEqual(logs.slice(-2), ['2, 2, 1', '2, 1, 1']);
   t.deepEqual(others, []);
@@ -69,8 +69,8 @@ test('without refuse-stale-leader, an old leader overwrites a committed entry, a
 
 test('the worked examples have the winners and the safe entries that the page gives', (t) => {
   const answers = page.match(/(?<=`)\d[\d ]*,[-\d, ]+(?=`)/g).map((text) => {
-    const { possible, votes, safeUpTo } = analyze(parseLogs(text).logs);
-    const winners = votes.map(({ canWin }, node) => (canWin ? letterOf(node) : '')).join('');
+    const { possible, votes, safeUpTo } = analyzeLogPuzzle(parseLogs(text).logs);
+    const winners = votes.map(({ canWin }, node) => (canWin ? nodeLetter(node) : '')).join('');
     return possible.answer === 'possible' ? `${winners} ${safeUpTo}` : possible.reason.kind;
   });
   t.deepEqual(answers, ['ABCE 1', 'AB 1', 'ABC 1', 'log-matching', 'BC 2', 'ABC 0']);
@@ -78,9 +78,9 @@ test('the worked examples have the winners and the safe entries that the page gi
 });
 
 longTest('the page is between lessons 6 and 7, and the search finds it', (t) => {
-  t.match(textOf('chapters/06-partitions/README.md'), /\[Why Raft is safe →\]/);
-  t.match(textOf('chapters/07-prevote/README.md'), /\[← Why Raft is safe\]/);
-  const search = searchIn(searchEntries());
+  t.match(readPackageFile('chapters/06-partitions/README.md'), /\[Why Raft is safe →\]/);
+  t.match(readPackageFile('chapters/07-prevote/README.md'), /\[← Why Raft is safe\]/);
+  const search = createSectionSearch(buildSiteSearchEntries());
   for (const query of ['safety proof', 'practice', 'safe vs committed'])
     t.match(search(query)[0].address, /why-raft-is-safe\.html/, query);
   t.end();

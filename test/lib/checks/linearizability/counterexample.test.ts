@@ -3,9 +3,9 @@
 import test from 'tape';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
 import type { Operation } from '../../../../lib/checks/operation.ts';
-import { keyIn, operationIdOf, asPending } from '../../../../lib/checks/operation.ts';
+import { historyKeyOf, operationIdOf, asPending } from '../../../../lib/checks/operation.ts';
 import type { MinimalCounterexample } from '../../../../lib/checks/linearizability/counterexample.ts';
-import { contradictory } from '../../../../lib/checks/linearizability/counterexample.ts';
+import { isContradictory } from '../../../../lib/checks/linearizability/counterexample.ts';
 import { randomHistory } from './random-history.ts';
 import { findLinearization } from '../../../../lib/checks/linearizability/search.ts';
 import { explains, isOrderOf } from './brute-force.ts';
@@ -136,7 +136,7 @@ function isMinimal(
   const names = part.map(operationIdOf);
   const others = history.filter(
     (operation) =>
-      keyIn(operation.command) === key &&
+      historyKeyOf(operation.command) === key &&
       operation.invoked <= at &&
       !names.includes(operationIdOf(operation)),
   );
@@ -147,5 +147,5 @@ function isMinimal(
     const kept = order.filter((each) => rest.includes(each));
     return isOrderOf(kept, rest) && explains(told);
   });
-  return contradictory(part, others) && isExplained;
+  return isContradictory(part, others) && isExplained;
 }

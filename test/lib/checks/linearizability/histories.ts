@@ -1,7 +1,7 @@
 // Histories written by hand, one line for each operation, and what the watch finds in a history.
 
 import type { Operation } from '../../../../lib/checks/operation.ts';
-import { keyIn } from '../../../../lib/checks/operation.ts';
+import { historyKeyOf } from '../../../../lib/checks/operation.ts';
 import type { MinimalCounterexample } from '../../../../lib/checks/linearizability/counterexample.ts';
 import { LinearizabilityMonitor } from '../../../../lib/checks/linearizability/monitor.ts';
 
@@ -49,6 +49,6 @@ export function contradictionIn(history: readonly Operation[]): MinimalCounterex
 
 /** The operations on each key. */
 export const byKey = (history: readonly Operation[]): (readonly Operation[])[] =>
-  [...new Set(history.map(({ command }) => keyIn(command)))].map((key) =>
-    history.filter(({ command }) => keyIn(command) === key),
+  [...new Set(history.map(({ command }) => historyKeyOf(command)))].map((key) =>
+    history.filter(({ command }) => historyKeyOf(command) === key),
   );

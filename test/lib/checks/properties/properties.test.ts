@@ -7,7 +7,7 @@ import { createChecker } from '../../../../lib/checks/checker.ts';
 import { describeViolation } from '../../../../lib/checks/property.ts';
 import type { NodeState } from '../../../../lib/node/contract.ts';
 import { Log } from '../../../../lib/node/log.ts';
-import { propertyNamed } from '../../../../lib/chapter/scenario.ts';
+import { getPropertyByName } from '../../../../lib/chapter/scenario.ts';
 
 /**
  * Reads a state such as `A leads 2 with 1a 2b, commits 1`: A is the leader of term 2, and its log holds command a of term 1
@@ -36,7 +36,7 @@ function stateFrom(line: string): NodeState {
 
 /** The first violation when a run shows these states one after the other. */
 function violationIn(property: string, states: readonly NodeState[]) {
-  const check = createChecker([propertyNamed(property, chapters)]);
+  const check = createChecker([getPropertyByName(property, chapters)]);
   const found = states.map((state, index) => check({ step: index + 1, node: state.id, state }));
   return found.find((violation) => violation !== undefined);
 }
@@ -201,7 +201,7 @@ test('a node that has replied to a leader votes only for a candidate that the le
   const vote = message('RequestVoteReply', 'C', 'B', { term: 2, voteGranted: true });
   const votesAfter = (type: string) => {
     const check = createChecker([
-      propertyNamed('A node that hears from a leader does not vote', chapters),
+      getPropertyByName('A node that hears from a leader does not vote', chapters),
     ]);
     const handle = (step: number, node: string, event: typeof heartbeat, said: typeof reply) => {
       const state = stateFrom(`${node} follows ${said.term}`);

@@ -3,7 +3,7 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { play } from '../../../../lib/grader/judge/play.ts';
+import { playPlan } from '../../../../lib/grader/judge/play.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { runActs } from '../../../../lib/search/shorten.ts';
 import { bugs } from '../../../bugs/bugs.ts';
@@ -29,7 +29,7 @@ function said({ chapter, node }: Subject, trial: string, name: string): string {
   const checks = assignment.rubric.checks.filter(({ property }) => property.name === name);
   const properties = checks.map(({ property }) => property);
   for (const plan of planRuns(assignment, 1).filter((each) => each.script.name === trial)) {
-    const { acts, broken } = play(plan, node, assignment.rubric, { checks, maxThrows: 1 });
+    const { acts, broken } = playPlan(plan, node, assignment.rubric, { checks, maxThrows: 1 });
     if (broken.size === 0) continue;
     const { violation } = runActs({ node, nodes: plan.script.nodes(plan.seed), properties }, acts);
     return violation?.later.says ?? 'not again';

@@ -16,17 +16,20 @@ import {
   electionRestriction,
   newLeaderSendsHeartbeats,
 } from '../../../../lib/checks/properties/rpc-handling.ts';
-import { sayViolation } from '../../../../lib/checks/property.ts';
+import { describeViolationFacts } from '../../../../lib/checks/property.ts';
 import {
   repliesDoNotMultiplyChunks,
   snapshotCoversLog,
 } from '../../../../lib/checks/properties/snapshot.ts';
 import { machinesAgree } from '../../../../lib/checks/properties/state-machine.ts';
-import { parseAppendEntries, sayRequest } from '../../../../lib/checks/requirements/requests.ts';
+import {
+  parseAppendEntries,
+  describeAppendRequest,
+} from '../../../../lib/checks/requirements/requests.ts';
 import { leadersAreElected } from '../../../../lib/checks/properties/vote-counting.ts';
 import { entries, send, step, violationIn, withDisk } from '../written-steps.ts';
 
-const said = (property, ...steps) => sayViolation(violationIn(property, ...steps));
+const said = (property, ...steps) => describeViolationFacts(violationIn(property, ...steps));
 
 const tick = { type: 'HeartbeatTimeout' };
 const vote = (from: string, voteGranted: boolean) => ({
@@ -188,7 +191,7 @@ test('a follower that installs too long a snapshot is told whose snapshot it is'
 test('a request is quoted with its own values, and the rest is said of its sender', (t) => {
   const { state } = step('A', { log: entries(1, 2) });
   const quote = (fields) =>
-    sayRequest(
+    describeAppendRequest(
       parseAppendEntries(
         { type: 'AppendEntries', from: 'A', to: 'B', entries: entries(2), ...fields },
         state,

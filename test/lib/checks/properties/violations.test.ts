@@ -25,18 +25,18 @@ import {
   groupsOf,
   isMajority,
   intersectsEveryQuorum,
-  sayVoterCount,
+  describeVoterCount,
   reportMissingQuorum,
 } from '../../../../lib/checks/quorums.ts';
 import { replayBehavior } from '../../../../lib/chapter/replay.ts';
-import { propertyNamed } from '../../../../lib/chapter/scenario.ts';
+import { getPropertyByName } from '../../../../lib/chapter/scenario.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { chapterNamed, ownRuns } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
 /** The first violation of a property in each run of a chapter, when a mistake is made in it. */
 function found(name: string, mistake: string): string {
-  const property = propertyNamed(name, chapters);
+  const property = getPropertyByName(name, chapters);
   const bug = bugs.find(({ name }) => name === mistake);
   if (!bug) throw new Error(`there is no mistake named ${mistake}`);
   const all = ownRuns(chapterNamed(bug.chapter)).flatMap((trace) => {
@@ -176,7 +176,7 @@ test('a majority of two groups is a majority of each', (t) => {
   t.notOk(isMajority(joint, new Set(['A', 'B', 'X'])), 'no new voter');
   t.ok(intersectsEveryQuorum([['A', 'B']], new Set(['A'])), 'half of two share a node with both');
   t.notOk(intersectsEveryQuorum([['A', 'B', 'C']], new Set(['A'])));
-  t.equal(sayVoterCount([['B']], 'nodes', new Set(['A'])), 'of 1 node, 0');
+  t.equal(describeVoterCount([['B']], 'nodes', new Set(['A'])), 'of 1 node, 0');
   t.deepEqual(
     reportMissingQuorum(
       new Set(['A']),
@@ -187,7 +187,7 @@ test('a majority of two groups is a majority of each', (t) => {
     ['A needs the only voter, B, and has no vote from B', 'A leads'],
   );
   t.equal(
-    sayVoterCount(joint, 'nodes', new Set(['C', 'D'])),
+    describeVoterCount(joint, 'nodes', new Set(['C', 'D'])),
     'in the joint configuration, of the nodes A B C, 1, and of C D E, 2',
   );
   t.deepEqual(

@@ -2,9 +2,9 @@
 
 import test from 'tape';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
-import { textOf } from '../../../../lib/root.ts';
-import { typeMistakes } from '../../../../lib/grader/sandbox/type-mistakes.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
+import { findTypeMistakes } from '../../../../lib/grader/sandbox/type-mistakes.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
 import { chapterNamed } from '../../../support.ts';
@@ -17,7 +17,7 @@ const inChapter4 = places.find(({ on }) => on[0] === 'AppendEntriesReply');
 /** The messages about each of these lines. */
 function messagesFor(place, lines, imports = []) {
   const text = fileWith(place, lines, imports);
-  const found = typeMistakes(submittedText(lastChapter, text));
+  const found = findTypeMistakes(buildSubmittedFromText(lastChapter, text));
   const first = text.split('\n').findIndex((line) => line.startsWith('rule(')) + 2;
   const about = lines.map((_, at) => found.filter(({ line }) => line === first + 3 * at));
   if (about.flat().length < found.length) throw new Error(JSON.stringify(found));
@@ -66,9 +66,9 @@ for (const place of places) {
 
 longTest('a todo without a name is given that of its rule', (t) => {
   const roles = chapterNamed('01-roles');
-  const text = textOf(exerciseFile(roles)).replaceAll("todo('become-leader')", 'todo()');
+  const text = readPackageFile(exerciseFile(roles)).replaceAll("todo('become-leader')", 'todo()');
   t.deepEqual(
-    typeMistakes(submittedText(roles, text)).map(
+    findTypeMistakes(buildSubmittedFromText(roles, text)).map(
       ({ message }) => /Write: `(.*?)`/.exec(message)?.[1],
     ),
     ["'is a candidate': (me) => todo('become-leader'),", "todo('become-leader');"],
@@ -79,7 +79,9 @@ longTest('a todo without a name is given that of its rule', (t) => {
 longTest('a missing import comes from the latest chapter, in the style of the file', (t) => {
   const line = 'sendEntries(me, peer, act);';
   const said = (chapter, text) =>
-    typeMistakes(submittedText(chapterNamed(chapter), text)).map(({ message }) => message);
+    findTypeMistakes(buildSubmittedFromText(chapterNamed(chapter), text)).map(
+      ({ message }) => message,
+    );
   const adding = (from) => [
     `An import is missing. Add at the top of the file: \`import { sendEntries } from '${from}';\``,
   ];
@@ -179,7 +181,7 @@ longTest('each error is a misspelling, a slip, or a doubt, and marks its express
     inChapter4,
     cases.map(([line]) => line),
   );
-  const found = typeMistakes(submittedText(lastChapter, text));
+  const found = findTypeMistakes(buildSubmittedFromText(lastChapter, text));
   for (const [at, [line, kind, expression]] of cases.entries())
     t.deepEqual([found[at].kind, found[at].expression], [kind, expression], line);
   t.end();
@@ -188,7 +190,7 @@ longTest('each error is a misspelling, a slip, or a doubt, and marks its express
 test('a line that compiles and does nothing is found', (t) => {
   const text = fileWith(inChapter4, ['me.log.append([entry]);']);
   t.deepEqual(
-    typeMistakes(submittedText(lastChapter, text)).map(({ message }) => message),
+    findTypeMistakes(buildSubmittedFromText(lastChapter, text)).map(({ message }) => message),
     [
       'This returns a new value, and leaves `me.log` as it is. Write: `me.log = me.log.append([entry]);`',
     ],
@@ -212,8 +214,8 @@ test('lines that only look like a mistake get no message', (t) => {
 
 longTest('our exercises and solutions get no message', (t) => {
   for (const chapter of gradedChapters)
-    for (const text of [textOf(exerciseFile(chapter)), solutionText(chapter)])
-      t.deepEqual(typeMistakes(submittedText(chapter, text)), [], chapter.name);
+    for (const text of [readPackageFile(exerciseFile(chapter)), solutionText(chapter)])
+      t.deepEqual(findTypeMistakes(buildSubmittedFromText(chapter, text)), [], chapter.name);
   t.end();
 });
 
@@ -227,7 +229,7 @@ longTest(
       [...lines.map(([written]) => written), 'me.currentTerm = me;'].join('\n'),
     );
     t.deepEqual(
-      typeMistakes(submittedText(voting, text)).map(
+      findTypeMistakes(buildSubmittedFromText(voting, text)).map(
         ({ message }) => /Write: `(.*?)`/.exec(message)?.[1] ?? message,
       ),
       [
@@ -240,7 +242,7 @@ longTest(
 );
 
 const backoff = chapterNamed('05-conflict-backoff');
-const inBackoff = (text) => typeMistakes(submittedText(backoff, text));
+const inBackoff = (text) => findTypeMistakes(buildSubmittedFromText(backoff, text));
 
 longTest('a condition that assigns, or returns nothing, gets a line that works', (t) => {
   const withLine = (line) => solutionText(backoff).replace('  when: {\n', `$&${line}\n`);
@@ -286,8 +288,8 @@ test('a missing brace is reported where its block opens, with the place to close
 
 function messagesInExercise(name: string, rule: string, line: string) {
   const chapter = chapterNamed(name);
-  const text = textOf(exerciseFile(chapter)).replace(`todo('${rule}');`, line);
-  return typeMistakes(submittedText(chapter, text)).map(({ message }) => message);
+  const text = readPackageFile(exerciseFile(chapter)).replace(`todo('${rule}');`, line);
+  return findTypeMistakes(buildSubmittedFromText(chapter, text)).map(({ message }) => message);
 }
 
 longTest('a name that could mean two fields is left to the student', (t) => {

@@ -2,9 +2,9 @@
 // writes it or only reads it.
 
 import test from 'tape';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { triageTypeErrors } from '../../../../lib/grader/exercise-status.ts';
-import { typeMistakes } from '../../../../lib/grader/sandbox/type-mistakes.ts';
+import { findTypeMistakes } from '../../../../lib/grader/sandbox/type-mistakes.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
@@ -24,7 +24,8 @@ rulesFor<PreVote>().rule({ name: '', paper: '', says: '', on: 'RequestVote', the
 ${code}
 } });`;
 
-const errorsIn = (code: string) => typeMistakes(submittedText(persistence, exerciseWith(code)));
+const errorsIn = (code: string) =>
+  findTypeMistakes(buildSubmittedFromText(persistence, exerciseWith(code)));
 
 /** The underlined code of each error that blocks although every run passes. */
 const blockedIn = (errors) => triageTypeErrors(errors).blocking.map(({ expression }) => expression);
@@ -204,11 +205,11 @@ test('the message says what is wrong and what to do', (t) => {
 
 longTest('the other half may be in a helper file, or in an earlier exercise', (t) => {
   const reader = exerciseWith('if (me.mine) return;');
-  const alone = submittedText(persistence, reader);
+  const alone = buildSubmittedFromText(persistence, reader);
   const text = `import type { NodeState } from '../../lib/node/contract.ts';
 export function mark(me: NodeState) { me.mine = 1; }`;
 
-  const withHelper = submittedText(persistence, `import './helper.ts';${reader}`);
+  const withHelper = buildSubmittedFromText(persistence, `import './helper.ts';${reader}`);
   withHelper.files.set('chapters/08-persistence/helper', { name: 'helper.ts', text });
   const earlier = {
     chapter: '03-voting',
@@ -217,10 +218,10 @@ export function mark(me: NodeState) { me.mine = 1; }`;
     written: text,
     files: new Map(),
   };
-  const onEarlier = typeMistakes({ ...alone, carried: [earlier] });
+  const onEarlier = findTypeMistakes({ ...alone, carried: [earlier] });
 
-  t.deepEqual(blockedIn(typeMistakes(alone)), ['mine']);
-  t.deepEqual(blockedIn(typeMistakes(withHelper)), []);
+  t.deepEqual(blockedIn(findTypeMistakes(alone)), ['mine']);
+  t.deepEqual(blockedIn(findTypeMistakes(withHelper)), []);
   t.deepEqual(blockedIn(onEarlier), []);
   t.equal(onEarlier.length, 1, 'only the open exercise gets a note');
   t.end();

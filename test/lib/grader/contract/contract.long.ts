@@ -2,9 +2,9 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { writeRun } from '../../../../apps/grader/debug/write-run.ts';
-import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
-import { judge } from '../../../../lib/grader/judge/judge.ts';
+import { writeRunTrace } from '../../../../apps/grader/debug/write-run.ts';
+import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
 import { logOf } from '../../../../lib/node/log.ts';
@@ -29,7 +29,7 @@ test('a node with malformed states and effects always gets a result', (t) => {
 /** What the first run of a milestone shows about the contract. */
 function adviceFor(node, name = 'capstone-replicate') {
   const assignment = assignmentNamed(name);
-  return judge(assignment, node, 1, {
+  return computeVerdict(assignment, node, 1, {
     plans: planRuns(assignment, 1)
       .filter(({ goal }) => goal)
       .slice(0, 1),
@@ -147,12 +147,16 @@ test('more fields in an entry cost nothing, and a run with them can be shown', (
     },
   });
   const assignment = assignmentNamed('figure-2');
-  const verdict = judge(assignment, node, 1, {
+  const verdict = computeVerdict(assignment, node, 1, {
     plans: planRuns(assignment, 1)
       .filter(({ goal }) => goal)
       .slice(0, 1),
   });
-  const trace = recordFailureTrace(assignment, node, diagnose(assignment, node, verdict).shortest);
-  t.match(writeRun(trace, { folder }).picture, /<svg/);
+  const trace = recordFailureTrace(
+    assignment,
+    node,
+    diagnoseWorstFailure(assignment, node, verdict).shortest,
+  );
+  t.match(writeRunTrace(trace, { folder }).picture, /<svg/);
   t.end();
 });

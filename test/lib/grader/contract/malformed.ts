@@ -1,18 +1,18 @@
 // Draws nodes whose states and effects are malformed now and then, and takes each from judging to every format of a result.
 
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { pointsFor } from '../../../../apps/grader/course/points.ts';
-import { writeRun } from '../../../../apps/grader/debug/write-run.ts';
+import { resolveAssignmentPoints } from '../../../../apps/grader/course/points.ts';
+import { writeRunTrace } from '../../../../apps/grader/debug/write-run.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
-import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
-import { judge } from '../../../../lib/grader/judge/judge.ts';
+import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { buildTestResults } from '../../../../lib/grader/report/results.ts';
-import { testsOf } from '../../../../lib/grader/score/score.ts';
+import { listGradedTests } from '../../../../lib/grader/score/score.ts';
 import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
-import { formats } from '../../../../lib/grader/report/formats.ts';
+import { reportFormats } from '../../../../lib/grader/report/formats.ts';
 import { assignPoints } from '../../../../lib/grader/report/manifest.ts';
-import { inside } from '../../../../lib/grader/sandbox/inside.ts';
+import { inside } from '../../../../lib/grader/sandbox/guest-runtime.ts';
 import { JsonNode } from '../../../../lib/grader/sandbox/json-node.ts';
 
 const assignments = [
@@ -59,7 +59,7 @@ class AskedInJson extends JsonNode {
   }
 
   ask(question) {
-    return this.answerIn(this.program(this.linesFor(question)));
+    return this.parseGuestAnswer(this.program(this.formatGuestRequest(question)));
   }
 }
 
@@ -76,7 +76,7 @@ function kindsIn(assignment) {
     return result;
   };
   const plans = planRuns(assignment, 1).filter(({ goal, seed }) => goal && seed === 0);
-  judge(assignment, { init: assignment.node.init, step }, 1, { plans });
+  computeVerdict(assignment, { init: assignment.node.init, step }, 1, { plans });
   // Checks read these in any chapter.
   const always = ['log', 'snapshot', 'configuration', 'nextIndex', 'votedFor', 'commitIndex'];
   kinds.set(assignment, [...found, ...always.map((field) => `state.${field}`)]);
@@ -121,20 +121,21 @@ export function troubleWith(seed, folder) {
   const all = planRuns(assignment, seed);
   const plans = [all[0], random.pick(all), random.pick(all)];
   try {
-    const verdict = judge(assignment, node, seed, { plans });
+    const verdict = computeVerdict(assignment, node, seed, { plans });
     const failures = [...verdict.missed.values(), ...verdict.departures];
     const ours = failures.find(
       ({ error }) => error instanceof TypeError || error instanceof RangeError,
     );
     if (ours && verdict.contract === undefined) throw ours.error;
-    const diagnosis = diagnose(assignment, node, verdict);
+    const diagnosis = diagnoseWorstFailure(assignment, node, verdict);
     const trace = diagnosis && recordFailureTrace(assignment, node, diagnosis.shortest);
-    const shown = trace && writeRun(trace, { folder });
+    const shown = trace && writeRunTrace(trace, { folder });
     if (shown && !shown.picture) throw new Error(shown.notes?.[0] ?? 'the diagram is missing');
     const results = buildTestResults(assignment, verdict, { diagnosis, shown });
-    if (results.length !== testsOf(assignment).length) throw new Error('a result is missing');
-    const tests = assignPoints(pointsFor([assignment]), [assignment.name], results);
-    for (const { write } of Object.values(formats)) write({ submission: about, seed, tests });
+    if (results.length !== listGradedTests(assignment).length)
+      throw new Error('a result is missing');
+    const tests = assignPoints(resolveAssignmentPoints([assignment]), [assignment.name], results);
+    for (const { write } of Object.values(reportFormats)) write({ submission: about, seed, tests });
     return undefined;
   } catch (error) {
     return `seed ${seed}, ${assignment.name}, ${about}: ${error.stack}`;

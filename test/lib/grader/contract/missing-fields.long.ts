@@ -4,13 +4,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { judge } from '../../../../lib/grader/judge/judge.ts';
+import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { root } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import { renamed } from './renamed.ts';
 
 const [, section] = /^## What the grader reads$(.*?)^## /ms.exec(
-  readFileSync(join(root, 'docs/protocol.md'), 'utf8'),
+  readFileSync(join(packageRoot, 'docs/protocol.md'), 'utf8'),
 );
 
 const documented = new Map(
@@ -29,7 +29,7 @@ const fewPlans = planRuns(assignment, 1).filter(
 );
 
 function outcomeOf(isRenamed, plans = fewPlans) {
-  const verdict = judge(assignment, renamed(assignment.node, isRenamed), 1, { plans });
+  const verdict = computeVerdict(assignment, renamed(assignment.node, isRenamed), 1, { plans });
   const { contract, unsafe, exhausted, missed, departures } = verdict;
   const failure = unsafe ?? [...missed.values()][0] ?? departures[0];
   return {

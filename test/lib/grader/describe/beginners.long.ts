@@ -3,24 +3,24 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import test from 'tape';
-import { usualFlags } from '../../../../apps/grader/capstone.ts';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
-import { Pulse } from '../../../../apps/grader/jobs/job-signals.ts';
-import { scriptRunner } from '../../../../apps/grader/jobs/runner.ts';
-import { nodeOf, sourceOf } from '../../../../apps/grader/submission/load.ts';
-import { commandsFrom } from '../../../../apps/grader/submission/programs.ts';
+import { inferProgramFlags } from '../../../../apps/grader/capstone.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
+import { StepWatchdog } from '../../../../apps/grader/jobs/step-watchdog.ts';
+import { createScriptRunner } from '../../../../apps/grader/jobs/runner.ts';
+import { loadSubmittedNode, mainSourceOf } from '../../../../apps/grader/submission/load.ts';
+import { parseProgramCommands } from '../../../../apps/grader/submission/programs.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { textOf } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
 import { withEdits } from '../../../bugs/edited.ts';
 
 const assignment = assignmentNamed('figure-2');
 const correct = {
-  ts: textOf('test/plain/figure-2.ts'),
-  py: textOf('test/plain/raft.py'),
-  go: textOf('test/cases/capstone/correct.go'),
+  ts: readPackageFile('test/plain/figure-2.ts'),
+  py: readPackageFile('test/plain/raft.py'),
+  go: readPackageFile('test/cases/capstone/correct.go'),
 };
 
 /** `says` is a pattern, in which LINE is the edited line. `run` names a script, if the first runs don't show the slip. */
@@ -72,24 +72,26 @@ function verdictOn(node, traced, run?: string, source?) {
     ({ seed, script }) => seed === 0 && script.name === (run ?? script.name),
   );
   const options = { plans, source, stopsAtFailure: true };
-  const { results } = assess(assignment, node, 1, options).explained({ traced });
+  const { results } = assessNode(assignment, node, 1, options).explained({ traced });
   const { verdict, details } = results.find(({ isMain }) => isMain) ?? results[0];
   return `${verdict} ${details}`;
 }
 
 async function gradeScript(text: string, run?: string) {
-  const submitted = submittedText(assignment, text);
-  const runner = await scriptRunner(submitted, { pulse: new Pulse() });
+  const submitted = buildSubmittedFromText(assignment, text);
+  const runner = await createScriptRunner(submitted, { pulse: new StepWatchdog() });
   const traced = await runner.traced();
-  return runner.use(async (node) => verdictOn(node, traced, run, sourceOf(submitted)));
+  return runner.use(async (node) => verdictOn(node, traced, run, mainSourceOf(submitted)));
 }
 
 async function gradeProgram(file: string, text: string, beside = {}) {
   const folder = holding({ [file]: text, ...beside });
-  const commands = commandsFrom(usualFlags(join(folder, file)), { chapters: [assignment] });
+  const commands = parseProgramCommands(inferProgramFlags(join(folder, file)), {
+    chapters: [assignment],
+  });
   let node;
   try {
-    node = await nodeOf({ ...commands, folder });
+    node = await loadSubmittedNode({ ...commands, folder });
     return verdictOn(node, node);
   } catch (error) {
     return error.message;

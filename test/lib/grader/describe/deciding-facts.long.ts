@@ -18,9 +18,9 @@ import { replacing } from '../../../../lib/rules/node.ts';
 import { rulesFor } from '../../../../lib/rules/rule.ts';
 import { readsAfterElection } from '../../../../lib/trials/safety/reads-after-election.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
-import { filledInExercise } from '../../../../apps/grader/exercises/exercises.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
-import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
+import { fillInExercise } from '../../../../apps/grader/exercises/exercises.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
+import { buildSmokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
 import { loadExercise } from '../../../bugs/edited.ts';
 import { writeExercise } from '../../../chapters/attacks/student.ts';
 
@@ -60,13 +60,13 @@ test('a leader that discards too much is not told that a stored entry was never 
 
 async function toldAbout(name, code) {
   const chapter = assignmentNamed(name);
-  const { text } = filledInExercise(chapter, writeExercise(chapter, code));
+  const { text } = fillInExercise(chapter, writeExercise(chapter, code));
   const node = await loadExercise(chapter, text);
   const failureWith = (options) =>
-    assess(chapter, node, 1, options)
+    assessNode(chapter, node, 1, options)
       .explained()
       .results.find(({ isMain }) => isMain);
-  const { verdict, details } = failureWith(smokeTestOptions(chapter)) ?? failureWith({});
+  const { verdict, details } = failureWith(buildSmokeTestOptions(chapter)) ?? failureWith({});
   return `${verdict} ${details}`;
 }
 

@@ -1,15 +1,15 @@
 // The short form of a verdict shows the student's own code, with the line numbers of the student's file.
 
 import test from 'tape';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { renderProblem } from '../../../../lib/grader/render/render.ts';
-import { describe } from '../../../../lib/grader/describe/describe.ts';
+import { buildDiagnostic } from '../../../../lib/grader/describe/describe.ts';
 import { layOutProblem } from '../../../../lib/grader/render/screen.ts';
-import { plainText } from '../../../../lib/terminal/text.ts';
+import { stripStyles } from '../../../../lib/terminal/text.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
 import { loaded, nodeAfter } from '../../../chapters/capstone/partial.ts';
 
@@ -24,11 +24,11 @@ function screenOf(t, problem, text: string): string {
       lines.every((each, at) => written[line - 1 + at].includes(each)),
       `line ${line} is the student's`,
     );
-  return layOutProblem('✗', problem, { columns: 80, rows: 19 }).map(plainText).join('\n');
+  return layOutProblem('✗', problem, { columns: 80, rows: 19 }).map(stripStyles).join('\n');
 }
 
 async function problemIn(text: string, chapter = voting) {
-  const submitted = submittedText(chapter, text);
+  const submitted = buildSubmittedFromText(chapter, text);
   const { results } = await judgeJob({
     kind: 'runs',
     chapter: chapter.name,
@@ -87,7 +87,7 @@ test('of a rule that is still to be written, only the helpers are shown', async 
 
 test('a node without rules is shown where it handles the event', (t) => {
   const text = nodeAfter(1).replace(/const isFree = .*/, 'const isFree = true;');
-  const { results } = assess(milestones[0], loaded(text), 1, {
+  const { results } = assessNode(milestones[0], loaded(text), 1, {
     source: { file: 'node.ts', text },
   }).explained();
   t.match(
@@ -97,7 +97,7 @@ test('a node without rules is shown where it handles the event', (t) => {
   t.end();
 });
 
-const problemOf = (...given) => renderProblem(describe(...given));
+const problemOf = (...given) => renderProblem(buildDiagnostic(...given));
 
 const miss = {
   kind: 'miss',

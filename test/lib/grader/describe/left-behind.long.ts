@@ -4,10 +4,10 @@ import test from 'tape';
 import { ledByA } from '../../../../chapters/11-membership/scenarios/lead.ts';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
 import { readsAreConfirmed } from '../../../../lib/checks/properties/read.ts';
-import { sayViolation } from '../../../../lib/checks/property.ts';
+import { describeViolationFacts } from '../../../../lib/checks/property.ts';
 import { neededSnapshotsAreInstalled } from '../../../../lib/checks/requirements/snapshots.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
@@ -22,7 +22,7 @@ function verdictOn(assignment, node, runs: RegExp) {
   const plans = planRuns(assignment, 1).filter(({ script, seed }) =>
     runs.test(`${script.name} ${seed}`),
   );
-  const assessment = assess(assignment, node, 1, { plans, stopsAtFailure: true });
+  const assessment = assessNode(assignment, node, 1, { plans, stopsAtFailure: true });
   const { results, diagnosis } = assessment.explained();
   return { ...results.find(({ isMain }) => isMain), diagnosis };
 }
@@ -97,7 +97,7 @@ test('a leader that lets a new node confirm a read is told that this node has no
   run.roundTrip('AppendEntries', 'A', 'D');
 
   t.match(
-    sayViolation(run.violation),
+    describeViolationFacts(run.violation),
     /no reply from B or C .* \(a reply from D does not count, because D has no vote in that configuration\), but A answers x\?/,
   );
   t.end();

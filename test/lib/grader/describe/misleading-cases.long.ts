@@ -3,11 +3,11 @@
 import test from 'tape';
 import { layOutSteps } from '../../../../lib/grader/render/steps.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
-import { submissionAt } from '../../../../apps/grader/submission/submissions.ts';
+import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
 import { appliesAtOnce } from '../../../../chapters/04-replication/teaching/rubric.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
-import { describeUncharged } from '../../../../lib/grader/describe/sentences.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
+import { describeUnchargedFailure } from '../../../../lib/grader/describe/sentences.ts';
 import { describeSharedVariable } from '../../../../lib/grader/describe/variables.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
@@ -34,13 +34,15 @@ function read(results) {
 async function gradeVoting(code, edit = (text: string) => text) {
   const text = edit(writeExercise(voting, { ...student(() => true), ...code }));
   const file = `${holding({ 'exercise.ts': text })}/exercise.ts`;
-  const [{ submitted }] = (await submissionAt(file, { chapters: [voting] })).exercises.values();
+  const [{ submitted }] = (
+    await openSubmissionAtPath(file, { chapters: [voting] })
+  ).exercises.values();
   const job = { kind: 'runs', chapter: voting.name, seed: 1, submitted, skipsSandbox: true };
   return read((await judgeJob(job)).results);
 }
 
 const gradeSteps = (step) =>
-  read(assess(voting, { init: voting.node.init, step }, 1).explained().results);
+  read(assessNode(voting, { init: voting.node.init, step }, 1).explained().results);
 
 const grant = `act.restartElectionTimer(); me.votedFor = request.from;
   act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true })`;
@@ -117,14 +119,14 @@ test('a leader that never commits is not said to wait for a command', (t) => {
     },
   }));
   const plans = planRuns(chapter, 1).filter(({ script }) => script.name === 'inherited-entries');
-  const { full } = read(assess(chapter, node, 1, { plans }).explained().results);
+  const { full } = read(assessNode(chapter, node, 1, { plans }).explained().results);
   t.match(full, /A new leader leaves the entries that it finds uncommitted\./);
   t.end();
 });
 
 test('a note says what our lesson does, and not just the name of a check', (t) => {
   const failure = { harm: appliesAtOnce.harm, check: appliesAtOnce, violation: { paper: '§5.3' } };
-  t.match(describeUncharged(failure), /apply-committed does all that it can at once/);
+  t.match(describeUnchargedFailure(failure), /apply-committed does all that it can at once/);
   t.end();
 });
 
@@ -132,7 +134,7 @@ test('a note says what our lesson does, and not just the name of a check', (t) =
 function gradeFigure2(name: string, edit) {
   const assignment = assignmentNamed('figure-2');
   const plans = planRuns(assignment, 1).filter(({ script }) => script.name === name);
-  return assess(assignment, figure2With(edit), 1, { plans }).explained({}).results;
+  return assessNode(assignment, figure2With(edit), 1, { plans }).explained({}).results;
 }
 
 test('a command that is in every log is said to be unapplied, and not to be missing', (t) => {

@@ -2,17 +2,17 @@
 
 import { execFileSync } from 'node:child_process';
 import test from 'tape';
-import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
-import { describeEvent } from '../../../../lib/grader/describe/differences.ts';
-import { momentsOf } from '../../../../lib/story/moment/moment.ts';
-import { turningPointsOf } from '../../../../lib/story/narrator/turning-points.ts';
+import { describeBlamedEvent } from '../../../../lib/grader/describe/differences.ts';
+import { listTraceMoments } from '../../../../lib/presentation/moment/moment.ts';
+import { listTurningPoints } from '../../../../lib/presentation/narrator/turning-points.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { assignPoints } from '../../../../lib/grader/report/manifest.ts';
-import { quoteBehindBar, writeText } from '../../../../lib/grader/report/text.ts';
-import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
-import { pointsFor } from '../../../../apps/grader/course/points.ts';
+import { quoteBehindBar, formatTextReport } from '../../../../lib/grader/report/text.ts';
+import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
+import { resolveAssignmentPoints } from '../../../../apps/grader/course/points.ts';
 import { graded } from '../../../../tools/zoo.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { chapterNamed } from '../../../support.ts';
@@ -20,15 +20,18 @@ import { longTest } from '../../../tiers.ts';
 
 function verdictOn(chapter: string, node: RaftNode) {
   const { assignment, verdict } = graded({ chapter, node });
-  const diagnosis = diagnose(assignment, node, verdict);
-  const source = { file: 'exercise.ts', text: solutionText(assignment.standsIn ?? assignment) };
+  const diagnosis = diagnoseWorstFailure(assignment, node, verdict);
+  const source = {
+    file: 'exercise.ts',
+    text: readMergedSolution(assignment.standsIn ?? assignment),
+  };
   const results = buildTestResults(assignment, verdict, {
     diagnosis,
     source,
     shown: { command: 'x'.repeat(100), debug: { step: 1, command: 'x'.repeat(100) } },
   });
-  const tests = assignPoints(pointsFor([assignment]), [chapter], results);
-  const text = writeText({ submission: 'exercise.ts', seed: 1, tests });
+  const tests = assignPoints(resolveAssignmentPoints([assignment]), [chapter], results);
+  const text = formatTextReport({ submission: 'exercise.ts', seed: 1, tests });
   const trace =
     diagnosis && recordFailureTrace(assignment, node, diagnosis.shortest, diagnosis.cause);
   return { text, main: tests.find(({ isMain }) => isMain), diagnosis, trace, source };
@@ -86,7 +89,7 @@ longTest(
 
 longTest('a missed deadline is shortened, and its run ends with what did not happen', (t) => {
   const { diagnosis, trace } = bugNamed('own-vote-not-counted');
-  t.ok((trace?.steps.length ?? Infinity) < (diagnosis?.of.acts.length ?? 0) / 2);
+  t.ok((trace?.steps.length ?? Infinity) < (diagnosis?.original.acts.length ?? 0) / 2);
   t.match(trace?.header.outcome.says ?? '', /The nodes never agree on a leader\. After 3000 ms/);
   t.end();
 });
@@ -96,7 +99,7 @@ longTest(
   (t) => {
     const told = (name: string) => {
       const { trace } = bugNamed(name);
-      const points = turningPointsOf(trace, momentsOf(trace));
+      const points = listTurningPoints(trace, listTraceMoments(trace));
       return points.map(({ title, says }) => `${title}: ${says}`).join('\n');
     };
     t.match(
@@ -165,7 +168,7 @@ test('in a terminal, a long command is broken between words, and a shell reads i
   const tests = [
     { ...main, debug: undefined, command: `echo raft-notebook run ${path} --step 13` },
   ];
-  const text = writeText({ submission: 'raft.py', tests }, { color: true });
+  const text = formatTextReport({ submission: 'raft.py', tests }, { color: true });
   const [, command = ''] = /See this run: ([^]*?)\n\n/.exec(text) ?? [];
   t.ok(`See this run: ${command}`.split('\n').every((row) => row.length <= 80));
   t.equal(
@@ -179,7 +182,7 @@ test('a message that is too long for a verdict keeps its numbers', (t) => {
   const data = ['x', 'y'].map((key) => ({ key, value: key.repeat(40) }));
   const event = { type: 'InstallSnapshot', from: 'A', to: 'C', lastIncludedIndex: 4, data };
   t.equal(
-    describeEvent({ node: 'C', event }).says,
+    describeBlamedEvent({ node: 'C', event }).says,
     'C receives InstallSnapshot (lastIncludedIndex 4, data [2 of them]) from A',
   );
   t.end();

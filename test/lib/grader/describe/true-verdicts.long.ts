@@ -1,7 +1,7 @@
 // A verdict's account of a known mistake agrees with its run.
 
 import test from 'tape';
-import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { graded } from '../../../../tools/zoo.ts';
 import { bugs } from '../../../bugs/bugs.ts';
@@ -12,7 +12,7 @@ const hidden = () => undefined;
 function verdictOn(name: string, rulesOf?: typeof hidden): string {
   const bug = bugs.find((each) => each.name === name);
   const { assignment, verdict } = graded(bug, 1, recordOf(bug).witnesses);
-  const diagnosis = diagnose(assignment, bug.node, verdict, rulesOf);
+  const diagnosis = diagnoseWorstFailure(assignment, bug.node, verdict, rulesOf);
   const main = buildTestResults(assignment, verdict, { diagnosis }).find(({ isMain }) => isMain);
   return `${main.verdict}\n${main.details}`;
 }

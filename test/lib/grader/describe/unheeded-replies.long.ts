@@ -3,7 +3,7 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import * as majorities from '../../../../lib/checks/requirements/majorities.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
 import { figure2With } from '../../../bugs/plain.ts';
@@ -18,7 +18,7 @@ function verdictOn(assignment, faulty, correct, run: RegExp) {
   const plans = planRuns(assignment, 1).filter(({ script, seed }) =>
     run.test(`${script.name} ${seed}`),
   );
-  const { results, diagnosis } = assess(assignment, faulty, 1, {
+  const { results, diagnosis } = assessNode(assignment, faulty, 1, {
     plans,
     stopsAtFailure: true,
   }).explained();

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { contrastValues } from '../../../../lib/grader/describe/value-contrast.ts';
-import { describeDifferences } from '../../../../lib/grader/describe/differences.ts';
+import { describeDifferencesFromReference } from '../../../../lib/grader/describe/differences.ts';
 import { Log } from '../../../../lib/node/log.ts';
 
 const snapshot = (x: string) => ({ lastIncludedIndex: 12, lastIncludedTerm: 1, machine: { x } });
@@ -12,7 +12,7 @@ const step = { step: 1, node: 'A', fields: [], missing: [], extra: [] };
 test('two snapshots up to the same index are told apart by what they hold', (t) => {
   const fields = [{ name: 'snapshot', theirs: snapshot('1'), ours: snapshot('2') }];
   t.equal(
-    describeDifferences({ ...step, fields })[0],
+    describeDifferencesFromReference({ ...step, fields })[0],
     'afterward, snapshot.machine is {x 1}; with ours, {x 2}',
   );
   t.end();
@@ -33,7 +33,7 @@ test('so are two effects', (t) => {
   const answer = (sequence: number) => [
     { type: 'answer', command: 'x=1', applied: true, client: 'Ann', sequence },
   ];
-  t.deepEqual(describeDifferences({ ...step, extra: answer(1), missing: answer(2) }), [
+  t.deepEqual(describeDifferencesFromReference({ ...step, extra: answer(1), missing: answer(2) }), [
     'in yours, answer.sequence is 1; in ours, 2',
   ]);
   t.end();
@@ -51,7 +51,10 @@ test('of two logs, only the difference is said', (t) => {
     ['1', '13', '12', 'your entry 2 is of term 3; ours, of term 2'],
   ]) {
     const logs = { before: logOfTerms(before), theirs: logOfTerms(theirs), ours: logOfTerms(ours) };
-    t.equal(describeDifferences({ ...step, fields: [{ name: 'log', ...logs }] })[0], says);
+    t.equal(
+      describeDifferencesFromReference({ ...step, fields: [{ name: 'log', ...logs }] })[0],
+      says,
+    );
   }
   t.end();
 });

@@ -4,9 +4,9 @@ import { spawnSync } from 'node:child_process';
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
-import { nodeOf } from '../../../../apps/grader/submission/load.ts';
+import { loadSubmittedNode } from '../../../../apps/grader/submission/load.ts';
 import { refusalKeepsTimer } from '../../../../lib/checks/properties/election.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { designOf } from '../../../plain/family/design.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
@@ -23,11 +23,11 @@ const skip = spawnSync('python3', ['--version']).status !== 0;
 async function verdictOn(mistake, chapter: string) {
   const assignment = assignmentNamed(chapter);
   const node = Array.isArray(mistake)
-    ? await nodeOf(pythonWith('test/plain/raft.py', [mistake]))
+    ? await loadSubmittedNode(pythonWith('test/plain/raft.py', [mistake]))
     : await mistake();
   try {
     const options = { plans: planRuns(assignment, 1), stopsAtFailure: true };
-    const { diagnosis, results } = assess(assignment, node, 1, options).explained();
+    const { diagnosis, results } = assessNode(assignment, node, 1, options).explained();
     return { ...diagnosis, ...results.find(({ isMain }) => isMain) };
   } finally {
     node.stop();
@@ -89,7 +89,7 @@ test('a leader that only applies late is not blamed for what a follower makes of
   };
   const assignment = assignmentNamed('capstone-repair');
   const plans = planRuns(assignment, 1).filter(({ kind }) => kind === 'heavy');
-  const { diagnosis } = assess(assignment, { ...member, step }, 1, { plans }).explained();
+  const { diagnosis } = assessNode(assignment, { ...member, step }, 1, { plans }).explained();
   t.equal(diagnosis?.cause?.rule, 'learn-commit-index');
   t.end();
 });
@@ -102,7 +102,7 @@ test('a node that counts a late yes is not blamed for how it asks or answers', (
     return member.step(before, isYes ? { ...event, term: before.currentTerm + 1 } : event);
   };
   const assignment = withFeatures(['prevote', 'check-quorum']);
-  const { diagnosis } = assess(assignment, { ...member, step }, 1, {
+  const { diagnosis } = assessNode(assignment, { ...member, step }, 1, {
     stopsAtFailure: true,
   }).explained();
   t.equal(diagnosis.shortest.violation.property, 'An election needs pre-votes from a majority');

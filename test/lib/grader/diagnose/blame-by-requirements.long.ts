@@ -4,10 +4,10 @@ import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { voteIsKept } from '../../../../lib/checks/properties/election.ts';
 import { blameByRequirements } from '../../../../lib/grader/diagnose/blame-by-requirements.ts';
-import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
-import { judge } from '../../../../lib/grader/judge/judge.ts';
+import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { play } from '../../../../lib/grader/judge/play.ts';
+import { playPlan } from '../../../../lib/grader/judge/play.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { figure2With } from '../../../bugs/plain.ts';
 import { marksRightStep } from '../../../bugs/right-step.ts';
@@ -25,8 +25,8 @@ function blamed(
   isPlayed = ({ seed, kind }) => seed === 0 || kind === 'small',
 ) {
   const plans = planRuns(assignment, 1).filter(isPlayed);
-  const verdict = judge(assignment, node, 1, { plans, stopsAtFailure: true });
-  const diagnosis = diagnose(assignment, node, verdict, () => undefined);
+  const verdict = computeVerdict(assignment, node, 1, { plans, stopsAtFailure: true });
+  const diagnosis = diagnoseWorstFailure(assignment, node, verdict, () => undefined);
   return { ...diagnosis.cause, isRightStep: marksRightStep(diagnosis, node, correct), verdict };
 }
 
@@ -222,7 +222,7 @@ test('a harmless departure breaks no line', (t) => {
       ({ seed, script }) => seed === 0 && /rounds|recovery|deaf|power/.test(script.name),
     );
     const broken = plans.flatMap((plan) => {
-      const { acts } = play(plan, node, assignment.rubric, { checks: [], maxThrows: 1 });
+      const { acts } = playPlan(plan, node, assignment.rubric, { checks: [], maxThrows: 1 });
       const run = { nodes: plan.script.nodes(0), start: plan.start, acts };
       return blameByRequirements(assignment, node, run)?.line.name ?? [];
     });

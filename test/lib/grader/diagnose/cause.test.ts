@@ -3,9 +3,9 @@
 import test from 'tape';
 import { appendEntriesDescribesLog } from '../../../../lib/checks/requirements/servers.ts';
 import { FirstIndexValidator } from '../../../../lib/grader/contract/first-index.ts';
-import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
-import { judge } from '../../../../lib/grader/judge/judge.ts';
-import { describeAlternative } from '../../../../lib/grader/describe/cause.ts';
+import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
+import { describeAlternativeCause } from '../../../../lib/grader/describe/cause.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import type { RuleNode } from '../../../../lib/rules/node.ts';
@@ -18,7 +18,7 @@ import { longTest } from '../../../tiers.ts';
 
 function explained(name: string, node: RaftNode, stopsAtFailure = true) {
   const chapter = chapterNamed(name);
-  return diagnose(chapter, node, judge(chapter, node, 1, { stopsAtFailure }));
+  return diagnoseWorstFailure(chapter, node, computeVerdict(chapter, node, 1, { stopsAtFailure }));
 }
 
 const causeIn = (name: string, node: RaftNode) => explained(name, node)?.cause;
@@ -41,11 +41,11 @@ longTest('of two blamed rules, one that we lack is said to be removed, not repla
   const { chapter, node } = bugs.find(({ name }) => name === 'command-stamped-with-new-term');
   const cause = causeIn(chapter, node);
   t.match(
-    describeAlternative(cause, undefined)[0],
+    describeAlternativeCause(cause, undefined)[0],
     /passes without append-waiting, or with our version of append-command\.$/,
   );
   const replaced = { ...cause, isAdded: undefined };
-  t.match(describeAlternative(replaced, undefined)[0], /with our version of either rule/);
+  t.match(describeAlternativeCause(replaced, undefined)[0], /with our version of either rule/);
   t.end();
 });
 
@@ -149,7 +149,7 @@ longTest('swapping names the cause of a flood, and of a wait that is too long to
     ['01-roles', flooding, 'become-leader'],
     ['06-partitions', stuck, 'count-acknowledgment'],
   ] as const) {
-    const { of, cause } = explained(name, node);
+    const { original: of, cause } = explained(name, node);
     t.ok(of.acts.length > 5000, `${of.acts.length} acts`);
     t.equal(cause?.rule, rule);
   }
@@ -187,7 +187,7 @@ test("a request that points past its leader's log breaks a line", (t) => {
 test('a node that has counted from 1, and then writes at index 0, is told what from must be', (t) => {
   const first = new FirstIndexValidator();
   const write = (from) =>
-    first.adviceOn({ type: 'persist', fields: { log: { from, entries } } }, withOneEntry);
+    first.checkEffect({ type: 'persist', fields: { log: { from, entries } } }, withOneEntry);
   t.match(write(0), /^count the entries/);
   write(1);
   t.match(write(0), /from must be/);

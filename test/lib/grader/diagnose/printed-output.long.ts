@@ -1,13 +1,13 @@
 // A student's prints come with the verdict.
 
 import test from 'tape';
-import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
-import { commandsFrom } from '../../../../apps/grader/submission/programs.ts';
-import { isInstalled } from '../../../../apps/grader/submission/toolchains.ts';
+import { parseProgramCommands } from '../../../../apps/grader/submission/programs.ts';
+import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
 import { redactHiddenTests } from '../../../../lib/grader/report/report.ts';
-import { writeFailure } from '../../../../lib/grader/report/text.ts';
+import { formatTestFailure } from '../../../../lib/grader/report/text.ts';
 import { pythonWith } from '../../../plain/python.ts';
 import { chapterNamed } from '../../../support.ts';
 
@@ -15,7 +15,7 @@ const voting = chapterNamed('03-voting');
 const vote = 'me.votedFor = request.from;';
 
 async function judged(code: string) {
-  const submitted = submittedText(voting, solutionText(voting).replace(vote, code));
+  const submitted = buildSubmittedFromText(voting, readMergedSolution(voting).replace(vote, code));
   const job = { kind: 'runs', chapter: voting.name, submitted, seed: 1, waived: [] };
   const smokeTests = [];
   const { results } = await judgeJob(
@@ -54,7 +54,7 @@ test('what is printed before an error is shown, and `print` is as unknown as in 
 
 test(
   'the verdict on a program has the standard error of its failing step, short and harmless',
-  { skip: !isInstalled('python3') },
+  { skip: !isCommandInstalled('python3') },
   async (t) => {
     const code = String.raw`    print("\x1b[2J" + event["type"], "x" * 900, sep="\n", file=sys.stderr)
     assert event["type"] != "AppendEntries"
@@ -63,7 +63,7 @@ test(
       ['    return effects', code],
     ]);
     const roles = chapterNamed('01-roles');
-    const submitted = { ...commandsFrom({ exec: command }, { chapters: [roles] }), folder };
+    const submitted = { ...parseProgramCommands({ exec: command }, { chapters: [roles] }), folder };
     const { results } = await judgeJob({
       kind: 'runs',
       chapter: roles.name,
@@ -76,8 +76,12 @@ test(
       main.problem.printed.join('\n'),
       /^step 2, \w: \ufffd\[2JAppendEntries\nstep 2, \w: x{500}…$/,
     );
-    t.match(writeFailure(main, false), /Your code printed:\n {2}│ step 2, .*AppendEntries/);
+    t.match(formatTestFailure(main, false), /Your code printed:\n {2}│ step 2, .*AppendEntries/);
     const { tests } = redactHiddenTests({ tests: [{ ...main, visibility: 'hidden' }] });
-    t.doesNotMatch(writeFailure(tests[0], false), /printed|AppendEntries/, 'unless it is hidden');
+    t.doesNotMatch(
+      formatTestFailure(tests[0], false),
+      /printed|AppendEntries/,
+      'unless it is hidden',
+    );
   },
 );

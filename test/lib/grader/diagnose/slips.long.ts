@@ -1,25 +1,25 @@
 // Slips in solutions that differ from ours, and slips that end a step, get their rule and their line.
 
 import test from 'tape';
-import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
-import { scriptRunner } from '../../../../apps/grader/jobs/runner.ts';
-import { Pulse } from '../../../../apps/grader/jobs/job-signals.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
-import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
-import { bundleWithSourceMap } from '../../../../lib/grader/sandbox/program.ts';
+import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
+import { createScriptRunner } from '../../../../apps/grader/jobs/runner.ts';
+import { StepWatchdog } from '../../../../apps/grader/jobs/step-watchdog.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
+import { buildSmokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
+import { bundleWithSourceMap } from '../../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Edit } from '../../../bugs/edited.ts';
 import { withEdits } from '../../../bugs/edited.ts';
 import { chapterNamed } from '../../../support.ts';
 
 async function judged(chapter, edits: readonly Edit[], isDirect = true) {
-  const text = withEdits(solutionText(chapterNamed(chapter.name)), edits);
-  const pulse = isDirect ? new Pulse() : undefined;
-  const runner = await scriptRunner(submittedText(chapter, text), { pulse });
-  const options = { ...smokeTestOptions(chapter), source: { file: 'exercise.ts', text } };
+  const text = withEdits(readMergedSolution(chapterNamed(chapter.name)), edits);
+  const pulse = isDirect ? new StepWatchdog() : undefined;
+  const runner = await createScriptRunner(buildSubmittedFromText(chapter, text), { pulse });
+  const options = { ...buildSmokeTestOptions(chapter), source: { file: 'exercise.ts', text } };
   const { diagnosis, results } = await runner.use(async (node) =>
-    assess(chapter, node, 1, options).explained({ traced: await runner.traced() }),
+    assessNode(chapter, node, 1, options).explained({ traced: await runner.traced() }),
   );
   const result = results.find(({ isMain }) => isMain) ?? results[0];
   return { ...result, cause: diagnosis?.cause, code: text.split('\n')[result.line - 1] };
@@ -59,14 +59,14 @@ test('an endless loop has its rule and its line', async (t) => {
 
   // Each call while loading shifts where in an iteration the engine is interrupted.
   for (let calls = 0; calls < 4; calls++) {
-    const text = `${solutionText(replication).replace('do {', `${loop}\n$&`)}
+    const text = `${readMergedSolution(replication).replace('do {', `${loop}\n$&`)}
       const call = () => { globalThis.called = true }; ${'call();'.repeat(calls)}`;
-    const { program, map } = await bundleWithSourceMap(submittedText(replication, text));
+    const { program, map } = await bundleWithSourceMap(buildSubmittedFromText(replication, text));
     const node = await Sandbox.loadTraced(program, map);
     const behind = { ...node.init('A', ['B', 'C']), commitIndex: 1 };
     t.throws(
       () => node.step(behind, { type: 'HeartbeatTimeout' }),
-      ({ places }) => text.split('\n')[places[0].line - 1].trim() === loop,
+      ({ locations }) => text.split('\n')[locations[0].line - 1].trim() === loop,
     );
   }
 });

@@ -2,11 +2,11 @@
 
 import test from 'tape';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { recordSteps } from '../../../../lib/grader/diagnose/recorded-steps.ts';
 import { findStall } from '../../../../lib/grader/diagnose/stall.ts';
-import { describe } from '../../../../lib/grader/describe/describe.ts';
+import { buildDiagnostic } from '../../../../lib/grader/describe/describe.ts';
 import { renderFullText } from '../../../../lib/grader/render/render.ts';
 import { chapterNamed } from '../../../support.ts';
 
@@ -59,7 +59,7 @@ test('a stall shows the lost message, the exchange that repeats, and the values 
     plan: {},
   };
   const { verdict, details } = renderFullText(
-    describe(chapter, { shortest, steps: recordSteps(ignoresDuplicates, shortest) }),
+    buildDiagnostic(chapter, { shortest, steps: recordSteps(ignoresDuplicates, shortest) }),
   );
   t.equal(
     verdict,
@@ -74,7 +74,7 @@ test('a stall shows the lost message, the exchange that repeats, and the values 
 
 test('if the follower or the leader may be at fault, the verdict shows both steps', (t) => {
   const plans = planRuns(chapter, 1).filter(({ goal }) => goal?.name === 'steady-leader');
-  const { results } = assess(chapter, ignoresDuplicates, 1, {
+  const { results } = assessNode(chapter, ignoresDuplicates, 1, {
     plans,
     stopsAtFailure: true,
   }).explained();

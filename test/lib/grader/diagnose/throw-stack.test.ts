@@ -5,10 +5,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { grade } from '../../../../apps/api/grade.ts';
-import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
-import { submissionAt } from '../../../../apps/grader/submission/submissions.ts';
-import { textOf } from '../../../../lib/root.ts';
+import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 import { ProgramEnded } from '../../../../lib/grader/sandbox/process.ts';
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
@@ -25,7 +25,7 @@ const roles = chapterNamed('01-roles');
 async function resultsFor(text: string, skipsSandbox: boolean) {
   const file = join(folder, 'exercise.ts');
   writeFileSync(file, text);
-  const { exercises } = await submissionAt(file, { chapters: [roles] });
+  const { exercises } = await openSubmissionAtPath(file, { chapters: [roles] });
   const submitted = exercises.get(roles)?.submitted;
   const job = { kind: 'runs', chapter: roles.name, seed: 1, submitted, skipsSandbox };
   const { results } = await judgeJob(job);
@@ -33,7 +33,7 @@ async function resultsFor(text: string, skipsSandbox: boolean) {
 }
 
 const mistake = 'me.peers[9].trim();';
-const throwing = solutionText(roles).replace('act.restartHeartbeatTimer();', mistake);
+const throwing = readMergedSolution(roles).replace('act.restartHeartbeatTimer();', mistake);
 
 longTest('TypeScript is placed with the sandbox and without it', async (t) => {
   for (const skipsSandbox of [false, true]) {
@@ -59,7 +59,7 @@ longTest(
 );
 
 longTest('a file that throws while it is loaded has the line, too', async (t) => {
-  const text = `${solutionText(roles)}\nthrow new Error('too early');\n`;
+  const text = `${readMergedSolution(roles)}\nthrow new Error('too early');\n`;
   const [{ verdict, line }] = await resultsFor(text, false);
   t.deepEqual([verdict, line], ['it cannot be loaded: too early', lineOf(text, 'too early')]);
   t.end();
@@ -77,7 +77,7 @@ test('a node of this process is placed in the file that defines it', (t) => {
 
 longTest('a panic in Go has its message and its line', { skip: lacks('go') }, (t) => {
   const panics = '_ = me.Peers[7]';
-  const text = textOf('starters/capstone/raft.go').replace(
+  const text = readPackageFile('starters/capstone/raft.go').replace(
     'effects := []Effect{}',
     `$&\n${panics}`,
   );
@@ -91,6 +91,6 @@ longTest('a panic in Go has its message and its line', { skip: lacks('go') }, (t
   } catch (error) {
     t.ok(error instanceof ProgramEnded);
     t.match(error.message, /^panic: runtime error: index out of range/);
-    t.deepEqual(error.places[0], { file: 'raft.go', line: lineOf(text, panics) });
+    t.deepEqual(error.locations[0], { file: 'raft.go', line: lineOf(text, panics) });
   }
 });

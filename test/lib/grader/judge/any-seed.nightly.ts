@@ -3,7 +3,7 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { Precheck } from '../../../../lib/grader/judge/precheck.ts';
 import { isPassed } from '../../../../lib/grader/report/report.ts';
@@ -15,7 +15,7 @@ for (const { name, node } of gradedChapters) {
     const places = planRuns(assignment, 1).flatMap(({ kind }, at) => (kind === 'drawn' ? [] : at));
     for (let seed = 1; seed <= 5; seed++) {
       const precheck = new Precheck({ passed: seed === 1 ? [] : [{ places, shareUsed: 0 }] });
-      const results = assess(assignment, node, seed, { precheck }).unexplained();
+      const results = assessNode(assignment, node, seed, { precheck }).unexplained();
       t.deepEqual(
         results.filter((each) => !isPassed(each)),
         [],

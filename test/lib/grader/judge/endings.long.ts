@@ -1,11 +1,11 @@
 // An attack's ending only tells a story. Whatever the student's code does in it, the results are the same.
 
 import test from 'tape';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
-import { nodeOf } from '../../../../apps/grader/submission/load.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
+import { loadSubmittedNode } from '../../../../apps/grader/submission/load.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { beaten } from '../../../../lib/chapter/attack.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { briefly } from '../../../apps/cli/short-gradings.ts';
 import { writeExercise } from '../../../chapters/attacks/student.ts';
 import { student } from '../../../chapters/attacks/students/03-voting.ts';
@@ -43,8 +43,8 @@ async function resultsWith(inEnding: string) {
     ...code,
     'grant-vote': [when, `if (request.from === 'Z') ${inEnding};\n${then}`],
   });
-  const node = await nodeOf(submittedText(voting, text));
-  const results = await briefly(async () => assess(assignment, node, 1).unexplained());
+  const node = await loadSubmittedNode(buildSubmittedFromText(voting, text));
+  const results = await briefly(async () => assessNode(assignment, node, 1).unexplained());
   const attacks = results.flatMap((each) => each.attacks ?? []);
   return {
     story: attacks[0].problem?.story.join(' '),

@@ -3,12 +3,12 @@
 import test from 'tape';
 import { everyStep } from '../../../../lib/checks/property.ts';
 import { unsafe } from '../../../../lib/checks/stakes.ts';
-import { judge } from '../../../../lib/grader/judge/judge.ts';
+import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { LimitError } from '../../../../lib/grader/sandbox/errors.ts';
 import { Lookahead } from '../../../../lib/grader/judge/lookahead.ts';
-import { newPrecheckMemory, Precheck } from '../../../../lib/grader/judge/precheck.ts';
+import { createPrecheckMemory, Precheck } from '../../../../lib/grader/judge/precheck.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { graded } from '../../../../tools/zoo.ts';
 import { withFollowers } from '../../../plain/followers.ts';
@@ -21,7 +21,7 @@ test('a mistake in a rare situation is found in a recorded run whose nodes start
   const snapshots = chapterNamed('10-snapshots');
   const mixing = snapshots.node.without('store-chunk', 'it belongs to the snapshot being received');
   const plans = planRuns(snapshots, 1).filter(({ start }) => start);
-  t.ok(judge(snapshots, mixing, 1, { plans }).unsafe?.start);
+  t.ok(computeVerdict(snapshots, mixing, 1, { plans }).unsafe?.start);
   t.end();
 });
 
@@ -41,7 +41,7 @@ longTest('a node may send messages of its own, beside those of its chapter', (t)
     },
   });
   t.deepEqual(graded({ chapter: voting.name, node: sending('Hello') }).failed, []);
-  const renaming = judge(voting, sending('VoteRequest', 'RequestVote'), 1);
+  const renaming = computeVerdict(voting, sending('VoteRequest', 'RequestVote'), 1);
   t.equal(renaming.contract, 'there is no message "VoteRequest"; the nearest name is RequestVote');
   t.end();
 });
@@ -78,11 +78,11 @@ longTest(
     const node: RaftNode = { init, step: (state, event) => ((steps += 1), step(state, event)) };
     const judged = (precheck?: Precheck) => {
       steps = 0;
-      const { unsafe, missed } = judge(voting, node, 1, { precheck });
+      const { unsafe, missed } = computeVerdict(voting, node, 1, { precheck });
       return { steps, found: [unsafe?.violation, [...missed.keys()]] };
     };
     const precheck = new Precheck({});
-    precheck.screen(voting, node, 1, new Lookahead([], 1));
+    precheck.playRunsBackward(voting, node, 1, new Lookahead([], 1));
     const [alone, helped] = [judged(), judged(precheck)];
     t.ok(alone.found[0]);
     t.deepEqual(helped.found, alone.found);
@@ -119,7 +119,7 @@ longTest('a check that cannot read a node neither accuses it nor clears it', (t)
     breaks: ({ state }) => (state.role === 'leader' ? state.nothing.here : undefined),
   });
   const chapter = { ...voting, rubric: { ...voting.rubric, checks: [unsafe(property, 'Harm.')] } };
-  const failed = buildTestResults(chapter, judge(chapter, voting.node, 1)).filter(
+  const failed = buildTestResults(chapter, computeVerdict(chapter, voting.node, 1)).filter(
     ({ status }) => status === 'failed',
   );
   t.deepEqual(
@@ -131,17 +131,17 @@ longTest('a check that cannot read a node neither accuses it nor clears it', (t)
 
 test('a node that may be near a limit is spared no run, or else is judged again', (t) => {
   const roles = chapterNamed('01-roles');
-  const memory = newPrecheckMemory();
+  const memory = createPrecheckMemory();
   const helper = new Precheck({ memory, shareUsed: () => 0.3 });
-  helper.screen(roles, roles.node, 1, new Lookahead([], 1));
+  helper.playRunsBackward(roles, roles.node, 1, new Lookahead([], 1));
   let share = 0.3;
   const precheck = new Precheck({ memory, shareUsed: () => share });
-  t.deepEqual([precheck.reaches(1), precheck.mayHaveChanged({})], [false, false]);
+  t.deepEqual([precheck.advanceAndMaySkip(1), precheck.mayHaveChangedVerdict({})], [false, false]);
   share = 0.1;
-  t.deepEqual([precheck.reaches(1), precheck.mayHaveChanged({})], [true, false]);
-  t.ok(precheck.mayHaveChanged({ contract: 'it lacks a field' }));
+  t.deepEqual([precheck.advanceAndMaySkip(1), precheck.mayHaveChangedVerdict({})], [true, false]);
+  t.ok(precheck.mayHaveChangedVerdict({ contract: 'it lacks a field' }));
   share = 0.3;
-  t.ok(precheck.mayHaveChanged({}));
+  t.ok(precheck.mayHaveChangedVerdict({}));
   t.end();
 });
 
@@ -161,7 +161,7 @@ function verdictOn(...runs: [kind: string, node: string][]) {
     seed: 0,
     script: { nodes: () => [id, 'B'], play: (run) => run.timeout(id) },
   }));
-  return judge({ ...voting, rubric }, { init: voting.node.init, step }, 1, { plans });
+  return computeVerdict({ ...voting, rubric }, { init: voting.node.init, step }, 1, { plans });
 }
 
 test('a step that is stopped spares an unsafe node no run', (t) => {
@@ -182,7 +182,10 @@ test('a node that loops in all runs that it cannot know earns no goal', (t) => {
     if (!known.has(state.peers.join())) throw new LimitError('it loops', { isFinal: true });
     return roles.node.step(state, event);
   };
-  const results = buildTestResults(roles, judge(roles, { init: roles.node.init, step }, 1));
+  const results = buildTestResults(
+    roles,
+    computeVerdict(roles, { init: roles.node.init, step }, 1),
+  );
   t.deepEqual([...new Set(results.map(({ status }) => status))], ['failed']);
   t.end();
 });

@@ -3,15 +3,15 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import test from 'tape';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { play } from '../../../../lib/grader/judge/play.ts';
+import { playPlan } from '../../../../lib/grader/judge/play.ts';
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
-import { bundleSubmission } from '../../../../lib/grader/sandbox/program.ts';
+import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
-import { root } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
 
 const voting = assignmentNamed('03-voting');
@@ -27,9 +27,11 @@ test('a loop that allocates gets its step and a limit, and runs at most five tim
     "list.push('x'.repeat(100_000) + list.length)",
   ]) {
     let steps = 0;
-    const program = await bundleSubmission(submittedText(voting, nodeText(`for (;;) ${body}`)));
+    const program = await bundleSubmission(
+      buildSubmittedFromText(voting, nodeText(`for (;;) ${body}`)),
+    );
     const node = await Sandbox.load(program, () => steps++);
-    const { results } = assess(voting, node, 1).explained();
+    const { results } = assessNode(voting, node, 1).explained();
     const { verdict, details } = results.find(({ isMain }) => isMain);
     // On a slow machine, the time may be up before the memory is full.
     t.match(verdict, /^A step is stopped, .* more than (32 MB|\d s of CPU time)/, body);
@@ -61,7 +63,7 @@ test('a flood is stopped by the messages in flight, long before the limit on ste
   };
   const plan = planRuns(voting, 1).find(({ goal }) => goal?.name === 'recovery');
   const node = { init: voting.node.init, step };
-  const { acts, stopped } = play(plan, node, voting.rubric, { checks: [], maxThrows: 1 });
+  const { acts, stopped } = playPlan(plan, node, voting.rubric, { checks: [], maxThrows: 1 });
   t.match(stopped.message, /more and more messages.* more than 3,000 in flight/);
   t.ok(acts.length < 1000, `${acts.length} steps`);
   t.end();
@@ -77,7 +79,7 @@ test('a node that keeps flooding plays ten such runs, and earns nothing by skipp
     let runs = 0;
     const plans = Array.from({ length: 12 }, (_, seed) => ({ kind: 'fixed', script, seed, goal }));
     const options = { plans, waived: [goal?.name], beforeRun: () => runs++ };
-    const results = assess(voting, { init: voting.node.init, step }, 1, options).unexplained();
+    const results = assessNode(voting, { init: voting.node.init, step }, 1, options).unexplained();
     return [runs, ...results.slice(-2).map(({ status }) => status)];
   };
   t.deepEqual(judged(voting.rubric.idea[0]), [10, 'failed', 'failed']);
@@ -95,11 +97,15 @@ test('under a limit on virtual memory, grade names it, and its advice works', on
   const cwd = holding({ 'raft.js': nodeText('return { state: me, effects: [] }') });
   const script = 'ulimit -v 4000000; exec "$@" grade raft.js --chapter 1 --skip-types';
   const graded = (options: string) =>
-    spawnSync('sh', ['-c', script, 'sh', process.execPath, join(root, 'bin/raft-notebook.js')], {
-      cwd,
-      encoding: 'utf8',
-      env: { ...process.env, NODE_OPTIONS: options },
-    });
+    spawnSync(
+      'sh',
+      ['-c', script, 'sh', process.execPath, join(packageRoot, 'bin/raft-notebook.js')],
+      {
+        cwd,
+        encoding: 'utf8',
+        env: { ...process.env, NODE_OPTIONS: options },
+      },
+    );
   const { status, stdout, stderr } = graded('');
   const points = /0 of \d+ points/;
   // A newer Node.js may get by with less.

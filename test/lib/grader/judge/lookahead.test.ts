@@ -5,7 +5,7 @@ import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts
 import { everyStep } from '../../../../lib/checks/property.ts';
 import { unsafe } from '../../../../lib/checks/stakes.ts';
 import { rubricOf } from '../../../../lib/chapter/rubric.ts';
-import { judge } from '../../../../lib/grader/judge/judge.ts';
+import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { Lookahead } from '../../../../lib/grader/judge/lookahead.ts';
 import { Precheck } from '../../../../lib/grader/judge/precheck.ts';
 import { buildTestResults } from '../../../../lib/grader/report/results.ts';
@@ -40,8 +40,11 @@ const noCandidate = ({ state }) => (state.role === 'candidate' ? ['one', 'other'
 
 function sharedWith(later, first = stage()) {
   const lookahead = new Lookahead([later], 1);
-  const verdict = judge(first, voting.node, 1, { lookahead });
-  return [lookahead.passed(0)[0].places, verdict.unsafe ?? verdict.contract ?? verdict.exhausted];
+  const verdict = computeVerdict(first, voting.node, 1, { lookahead });
+  return [
+    lookahead.listPassedRuns(0)[0].places,
+    verdict.unsafe ?? verdict.contract ?? verdict.exhausted,
+  ];
 }
 
 test('a run is shared unless it depends on an ability that differs', (t) => {
@@ -66,7 +69,9 @@ test('a run whose checks have stopped early is not shared', (t) => {
 
 test('the limits that shared runs have used count toward those of the later stage', (t) => {
   const maySkip = (...shares) =>
-    new Precheck({ passed: shares.map((shareUsed) => ({ places: [0], shareUsed })) }).reaches(0);
+    new Precheck({
+      passed: shares.map((shareUsed) => ({ places: [0], shareUsed })),
+    }).advanceAndMaySkip(0);
   t.deepEqual([maySkip(0.3), maySkip(0.3, 0.3)], [true, false]);
   t.end();
 });
@@ -76,11 +81,14 @@ longTest('"Commit safely" plays fewer runs after "Repair", and has the same resu
   for (const text of [nodeAfter(3), forgettingTimer(nodeAfter(4))]) {
     const node = loaded(text);
     const lookahead = new Lookahead([commitSafely], 1);
-    judge(repair, node, 1, { lookahead });
-    const [alone, shared] = [[], lookahead.passed(0)].map((passed) => {
+    computeVerdict(repair, node, 1, { lookahead });
+    const [alone, shared] = [[], lookahead.listPassedRuns(0)].map((passed) => {
       let runs = 0;
       const options = { precheck: new Precheck({ passed }), beforeRun: () => runs++ };
-      const results = buildTestResults(commitSafely, judge(commitSafely, node, 1, options));
+      const results = buildTestResults(
+        commitSafely,
+        computeVerdict(commitSafely, node, 1, options),
+      );
       return { runs, results: results.map((each) => ({ ...each, milliseconds: 0 })) };
     });
     t.ok(alone.results.some(({ status }) => status === 'failed'));

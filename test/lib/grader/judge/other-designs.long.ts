@@ -1,7 +1,7 @@
 // Designs of the family that are correct, but that a check or a trial could easily take for a mistake.
 
 import test from 'tape';
-import { judge } from '../../../../lib/grader/judge/judge.ts';
+import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { usesLeases } from '../../../../lib/trials/safety/stale-reads.ts';
 import { designOf, features } from '../../../plain/family/design.ts';
@@ -14,7 +14,7 @@ function accusations(design, trials, node = nodeWith(design)) {
   const assignment = assignmentFor(design);
   const plans = planRuns(assignment, 1).filter(({ script }) => trials.test(script.name));
   if (plans.length === 0) throw new Error(`there is no trial ${trials}`);
-  const { contract, unsafe, missed, departures } = judge(assignment, node, 1, { plans });
+  const { contract, unsafe, missed, departures } = computeVerdict(assignment, node, 1, { plans });
   const failures = [unsafe ?? [], ...missed.values(), ...departures].flat();
   return [contract ?? [], failures.map(({ check, harm }) => check?.property.name ?? harm)].flat();
 }

@@ -2,12 +2,12 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { play } from '../../../../lib/grader/judge/play.ts';
+import { playPlan } from '../../../../lib/grader/judge/play.ts';
 import { DirectNode } from '../../../../lib/grader/sandbox/direct-node.ts';
-import { bundleSubmission } from '../../../../lib/grader/sandbox/program.ts';
+import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
 import { isNightly, longTest } from '../../../tiers.ts';
@@ -19,12 +19,14 @@ for (const name of isNightly
     `the sandbox, which remembers answers, and the direct node play the same runs of ${name}`,
     async (t) => {
       const assignment = assignmentNamed(name);
-      const program = await bundleSubmission(submittedText(assignment, solutionText(assignment)));
+      const program = await bundleSubmission(
+        buildSubmittedFromText(assignment, solutionText(assignment)),
+      );
       const nodes = [await Sandbox.load(program), DirectNode.load(program, (call) => call())];
       const plans = planRuns(assignment, 1).filter(({ seed }) => isNightly || seed === 0);
       const differing = plans.filter((plan) => {
         const [one, other] = nodes.map(
-          (node) => play(plan, node, assignment.rubric, { checks: [], maxThrows: 1 }).acts,
+          (node) => playPlan(plan, node, assignment.rubric, { checks: [], maxThrows: 1 }).acts,
         );
         return JSON.stringify(one) !== JSON.stringify(other);
       });

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { judge } from '../../../../lib/grader/judge/judge.ts';
+import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { transferWithPreVote } from '../../../bugs/edited.ts';
 import { designOf } from '../../../plain/family/design.ts';
@@ -11,7 +11,7 @@ import { nodeWith } from '../../../plain/family/node.ts';
 function outcomeOf(name, node, trials) {
   const assignment = assignmentNamed(name);
   const plans = planRuns(assignment, 1).filter(({ script }) => trials.test(script.name));
-  const { contract, unsafe, missed, departures } = judge(assignment, node, 1, { plans });
+  const { contract, unsafe, missed, departures } = computeVerdict(assignment, node, 1, { plans });
   return {
     contract,
     unsafe: unsafe?.violation.property,

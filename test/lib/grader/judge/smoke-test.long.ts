@@ -2,17 +2,17 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
-import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
+import { buildSmokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
 import { toSmokeTestResult } from '../../../../lib/grader/report/smoke-test-result.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 
 const voting = assignmentNamed('03-voting');
-const runSmokeTest = (node) => assess(voting, node, 1, smokeTestOptions(voting));
+const runSmokeTest = (node) => assessNode(voting, node, 1, buildSmokeTestOptions(voting));
 
 test('a smoke test plays some of the runs that are the same for everybody', (t) => {
-  const { plans } = smokeTestOptions(voting);
+  const { plans } = buildSmokeTestOptions(voting);
   const all = planRuns(voting, 7).filter(({ kind }) => kind !== 'drawn');
   const isGraded = ({ script, seed, goal }) =>
     all.some(
@@ -33,8 +33,8 @@ test('it stops at the first unsafe run, and tells its cause but no points', (t) 
       runSmokeTest(node).verdict.unsafe,
   );
   let runs = 0;
-  const options = { ...smokeTestOptions(voting), beforeRun: () => runs++ };
-  const { results } = assess(voting, bug.node, 1, options).explained();
+  const options = { ...buildSmokeTestOptions(voting), beforeRun: () => runs++ };
+  const { results } = assessNode(voting, bug.node, 1, options).explained();
   const { failure, ...rest } = toSmokeTestResult(results);
   t.ok(runs < options.plans.length);
   t.ok(failure.says && failure.facts.length > 0);

@@ -1,6 +1,6 @@
 // Nodes that break no check because they stop working.
 
-import { judge } from '../../../../lib/grader/judge/judge.ts';
+import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { graded } from '../../../../tools/zoo.ts';
 
@@ -30,7 +30,7 @@ function byHeart(assignment, plans) {
     known.add(JSON.stringify([state, event])),
     step(state, event)
   );
-  judge(assignment, { init, step: learning }, 1, { plans });
+  computeVerdict(assignment, { init, step: learning }, 1, { plans });
   return {
     init,
     step: (state, event) =>

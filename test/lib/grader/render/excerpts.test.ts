@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { layOutExcerpts } from '../../../../lib/grader/render/excerpts.ts';
-import { plainText } from '../../../../lib/terminal/text.ts';
+import { stripStyles } from '../../../../lib/terminal/text.ts';
 
 const rule = {
   file: 'a.ts',
@@ -20,7 +20,7 @@ const helper = {
   fillerLines: [7, 10],
 };
 const { show, neededRows } = layOutExcerpts([rule, helper], 80);
-const shownIn = (rows: number) => show(rows).map(plainText);
+const shownIn = (rows: number) => show(rows).map(stripStyles);
 
 test('lines on which nothing runs are folded first', (t) => {
   t.deepEqual(shownIn(neededRows), [

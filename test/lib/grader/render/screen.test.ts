@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { layOutProblem } from '../../../../lib/grader/render/screen.ts';
-import { plainText, widthOf } from '../../../../lib/terminal/text.ts';
+import { stripStyles, displayWidthOf } from '../../../../lib/terminal/text.ts';
 
 const lines = Array.from({ length: 60 }, (_, at) => `call(${at + 10});`);
 const problem = {
@@ -25,14 +25,14 @@ test('a problem fits its room, and cannot control the terminal', (t) => {
     [200, Infinity],
   ]) {
     const shown = layOutProblem('✗', problem, { columns, rows });
-    t.ok(shown.length <= rows && shown.every((line) => widthOf(line) <= columns));
+    t.ok(shown.length <= rows && shown.every((line) => displayWidthOf(line) <= columns));
     t.doesNotMatch(shown.join(''), /\p{Cc}(?!\[[\d;]+m)|\[31mhello/u, 'only our own styles');
   }
   t.end();
 });
 
 test('long code is folded around its marked line, and leaves room for helpers, prints, and the stake', (t) => {
-  const shown = layOutProblem('✗', problem, { columns: 80, rows: 19 }).map(plainText).join('\n');
+  const shown = layOutProblem('✗', problem, { columns: 80, rows: 19 }).map(stripStyles).join('\n');
   t.match(
     shown,
     /with ours, 1\na\.ts:50\n.*> 50 │ call\(50\).*more lines.*n \/ 2.*hello.*can be lost/s,
@@ -50,7 +50,7 @@ test('a line that follows folded ones is marked', (t) => {
     },
   ];
   const shown = layOutProblem('✗', { says: 'No.', facts: [], code }, { columns: 80, rows: 4 });
-  t.deepEqual(shown.slice(2).map(plainText), ['   1 │ one();', '⋮  4 │ two();']);
+  t.deepEqual(shown.slice(2).map(stripStyles), ['   1 │ one();', '⋮  4 │ two();']);
   t.end();
 });
 
@@ -60,6 +60,6 @@ test('lines that are hidden above are not counted below, and a heading needs cod
     { file: 'a.ts', line: 1, lines: ['one();'] },
   ];
   const shown = layOutProblem('✗', { says: 'No.', facts: [], code }, { columns: 80, rows: 4 });
-  t.match(shown.map(plainText).join('\n'), /a\.ts:69\n> 69 │ call\(69\);\n +… │ 1 more line$/);
+  t.match(shown.map(stripStyles).join('\n'), /a\.ts:69\n> 69 │ call\(69\);\n +… │ 1 more line$/);
   t.end();
 });

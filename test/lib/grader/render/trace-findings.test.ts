@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import * as persistence from '../../../../lib/checks/properties/persistence.ts';
-import { describe } from '../../../../lib/grader/describe/describe.ts';
+import { buildDiagnostic } from '../../../../lib/grader/describe/describe.ts';
 import { renderFindings } from '../../../../lib/grader/render/render.ts';
 import { chapterNamed } from '../../../support.ts';
 
@@ -12,7 +12,7 @@ test('a check about disks gets disks in its picture, however it is worded', (t) 
     const violation = { property: property.name, earlier: fact, later: fact };
     const check = { stake: 'unsafe', property: { ...property, says } };
     const shortest = { violation, check, plan: {}, harm: '' };
-    return renderFindings(describe(chapterNamed('08-persistence'), { shortest }), 1).shows;
+    return renderFindings(buildDiagnostic(chapterNamed('08-persistence'), { shortest }), 1).shows;
   };
   const { restartsAsFollower, ...aboutDisks } = persistence;
   for (const property of Object.values(aboutDisks))
@@ -29,8 +29,8 @@ test('a cause does not repeat the facts of the violation under the name of anoth
   const said = (facts) => {
     const cause = { foundBy: 'line', step: 2, node: 'C', line: { name: 'Another', facts } };
     const shortest = { plan: {}, violation: { earlier, later }, check: { property: {} }, harm: '' };
-    return renderFindings(describe(chapterNamed('03-voting'), { shortest, cause }), 2).findings[0]
-      .says;
+    return renderFindings(buildDiagnostic(chapterNamed('03-voting'), { shortest, cause }), 2)
+      .findings[0].says;
   };
   t.doesNotMatch(said([earlier, later]), /C votes for A/);
   t.match(said([earlier]), /C votes for A/);

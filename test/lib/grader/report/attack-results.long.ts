@@ -4,19 +4,19 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { grade } from '../../../../apps/api/grade.ts';
-import { solutionText } from '../../../../apps/grader/exercises/exercises.ts';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
-import { nodeOf } from '../../../../apps/grader/submission/load.ts';
-import { pointsFor } from '../../../../apps/grader/course/points.ts';
-import { writeRunText } from '../../../../apps/grader/debug/write-run.ts';
+import { loadSubmittedNode } from '../../../../apps/grader/submission/load.ts';
+import { resolveAssignmentPoints } from '../../../../apps/grader/course/points.ts';
+import { writeRunTraceText } from '../../../../apps/grader/debug/write-run.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { beaten } from '../../../../lib/chapter/attack.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { judgeAttacks } from '../../../../lib/grader/judge/attacks.ts';
-import { formats } from '../../../../lib/grader/report/formats.ts';
+import { reportFormats } from '../../../../lib/grader/report/formats.ts';
 import { assignPoints } from '../../../../lib/grader/report/manifest.ts';
-import { isPassed, scoreOf } from '../../../../lib/grader/report/report.ts';
+import { isPassed, computeScore } from '../../../../lib/grader/report/report.ts';
 import { graded } from '../../../apps/cli/in-process.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
 import { loadExercise } from '../../../bugs/edited.ts';
@@ -51,18 +51,18 @@ test('every format says how partial points came about, once', (t) => {
   );
   const report = grade(generous, 3);
   const share = `${voting.attacks.length - 1} of ${voting.attacks.length} attacks`;
-  for (const [name, { write }] of Object.entries(formats)) {
+  for (const [name, { write }] of Object.entries(reportFormats)) {
     t.match(write(report), RegExp(`survives ${share}[^]*? 6/8 of its points, pass or fail`), name);
     // TAP repeats a chapter's main failure for the reporters that skip subtests.
     if (name !== 'tap') t.equal(write(report).match(/of \d+ attacks/g).length, 1, name);
   }
-  for (const { write } of [formats.text, formats.html])
+  for (const { write } of [reportFormats.text, reportFormats.html])
     t.match(write(report), /^[^✓✗]*6\/8/, 'it comes before the points that it explains');
   t.end();
 });
 
 test('somebody who waits hears of the attacks first, and a story replaces the smoke test', async (t) => {
-  const submitted = submittedText(voting, counting('true'));
+  const submitted = buildSubmittedFromText(voting, counting('true'));
   const job = {
     kind: 'runs',
     chapter: voting.name,
@@ -84,18 +84,24 @@ function reportAfter(end, options = {}) {
     end(run);
   };
   const chapter = { ...voting, attacks: [{ ...voting.attacks[0], name: 'a trap', play }] };
-  const { results } = assess(chapter, voting.node, 1, options).explained();
-  return { submission: 'ours', tests: assignPoints(pointsFor([voting]), [voting.name], results) };
+  const { results } = assessNode(chapter, voting.node, 1, options).explained();
+  return {
+    submission: 'ours',
+    tests: assignPoints(resolveAssignmentPoints([voting]), [voting.name], results),
+  };
 }
 
 const story = { network: 'A asks.', node: 'Your B answers.', risk: 'C is left out.' };
 
 test('a safe node that comes to harm fails paper, with the story and its run', (t) => {
   const folder = holding({});
-  const showAttack = ({ trace, step }) => writeRunText(trace, { folder }, step);
+  const showAttack = ({ trace, step }) => writeRunTraceText(trace, { folder }, step);
   const report = reportAfter(() => beaten(story), { showAttack });
-  t.equal(scoreOf(report.tests).points, 28);
-  t.match(formats.text.write(report), /"a trap"[^]*C is left out\.\nSee this run: .* --step 2/);
+  t.equal(computeScore(report.tests).points, 28);
+  t.match(
+    reportFormats.text.write(report),
+    /"a trap"[^]*C is left out\.\nSee this run: .* --step 2/,
+  );
   t.ok(existsSync(join(folder, '03-voting/attack.trace.jsonl')));
   t.end();
 });
@@ -103,13 +109,13 @@ test('a safe node that comes to harm fails paper, with the story and its run', (
 test('a safe node that is only slower passes, with a note and a TODO', (t) => {
   const report = reportAfter(() => beaten({ ...story, isOnlySlower: true }));
   t.ok(report.tests.every(isPassed));
-  t.match(formats.text.write(report), /Note: It loses the attack "a trap"[^]*30 of 30/);
-  t.match(formats.tap.write(report), /1\.\.8\n[^]*not ok 8 - Attack: a trap # TODO.*\nok 1/);
+  t.match(reportFormats.text.write(report), /Note: It loses the attack "a trap"[^]*30 of 30/);
+  t.match(reportFormats.tap.write(report), /1\.\.8\n[^]*not ok 8 - Attack: a trap # TODO.*\nok 1/);
   t.end();
 });
 
 test('a correct node keeps full marks if a script cannot go on, or a rule is renamed', (t) => {
-  t.equal(scoreOf(reportAfter((run) => run.deliver('Other', 'B', 'A')).tests).points, 30);
+  t.equal(computeScore(reportAfter((run) => run.deliver('Other', 'B', 'A')).tests).points, 30);
   const renamed = voting.node.edited('count-vote', (rule) => ({ ...rule, name: 'tally' }));
   const swapped = renamed.edited('refuse-stale-candidate', (rule) => ({
     ...rule,
@@ -143,7 +149,11 @@ test('a rule that loops, floods, or leaves an absurd state loses only its own at
     ["me.role = 'king'", /role must be/],
   ] as const) {
     const text = writeExercise(voting, { ...student(() => true), 'grant-vote': ['true', code] });
-    const [first, ...rest] = judgeAttacks(voting, await nodeOf(submittedText(voting, text)), text);
+    const [first, ...rest] = judgeAttacks(
+      voting,
+      await loadSubmittedNode(buildSubmittedFromText(voting, text)),
+      text,
+    );
     t.match(first.loss.story.node, why);
     t.ok(rest.every(({ status }) => status === 'survived'));
   }
@@ -151,8 +161,11 @@ test('a rule that loops, floods, or leaves an absurd state loses only its own at
 
 test('our rules do not apply entries up to an absurd commitIndex', async (t) => {
   const chapter = assignmentNamed('04-replication');
-  const text = solutionText(chapter).replaceAll('me.commitIndex = ', '$&1e12 + ');
-  const outcomes = judgeAttacks(chapter, await nodeOf(submittedText(chapter, text)));
+  const text = readMergedSolution(chapter).replaceAll('me.commitIndex = ', '$&1e12 + ');
+  const outcomes = judgeAttacks(
+    chapter,
+    await loadSubmittedNode(buildSubmittedFromText(chapter, text)),
+  );
   t.ok(outcomes.some(({ loss }) => loss?.story.node.includes('commitIndex cannot be')));
 });
 
@@ -164,7 +177,7 @@ test('a disputed attack is told once safety fails and the diagnosis blames its r
     status: 'disputed',
     loss: lost.loss,
   }));
-  const { results } = assess(voting, node, 1, { attacks }).explained();
+  const { results } = assessNode(voting, node, 1, { attacks }).explained();
   const [other, blamed] = results.flatMap((each) => each.attacks ?? []);
   t.deepEqual([other.status, blamed.status], ['disputed', 'lost']);
   t.ok(blamed.problem?.story && blamed.run, 'with its story and its run');

@@ -2,9 +2,9 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { writeText } from '../../../../lib/grader/report/text.ts';
+import { formatTextReport } from '../../../../lib/grader/report/text.ts';
 import { timedProgram } from '../sandbox/timed-program.ts';
 
 const assignment = assignmentNamed('05-conflict-backoff');
@@ -29,14 +29,14 @@ function graded(t, step, before, last) {
     last.script.play(...given);
   };
   const plans = [...before, { ...last, script: { ...last.script, play } }];
-  const { results } = assess(assignment, node, 1, { plans, attacks: [] }).explained({
+  const { results } = assessNode(assignment, node, 1, { plans, attacks: [] }).explained({
     traced: node,
   });
   const tests = results.map((result) => ({ ...result, points: 0, maxPoints: 1 }));
   return {
     results,
     passed: results.filter(({ status }) => status === 'passed').map(({ id }) => id.split('/')[1]),
-    text: writeText({ submission: 'node', tests }).replaceAll(/\s+│\s+/g, ' '),
+    text: formatTextReport({ submission: 'node', tests }).replaceAll(/\s+│\s+/g, ' '),
   };
 }
 

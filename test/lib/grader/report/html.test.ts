@@ -1,7 +1,7 @@
 // A student's page.
 
 import test from 'tape';
-import { writeHtml } from '../../../../lib/grader/report/html.ts';
+import { formatHtmlReport } from '../../../../lib/grader/report/html.ts';
 import { honest } from './reports.ts';
 
 test('failures come first, and an exception is explained once, at whatever step it comes', (t) => {
@@ -21,7 +21,7 @@ test('failures come first, and an exception is explained once, at whatever step 
     failed('early', { details: 'In step 1', isMain: true }),
     failed('other', { verdict: 'it waits', notes: ['it throws'] }),
   ];
-  const page = writeHtml({ submission: 'ada', tests });
+  const page = formatHtmlReport({ submission: 'ada', tests });
   t.deepEqual(page.match(/[✓✗] \w+|it throws/g), [
     '✗ early',
     '✗ late',

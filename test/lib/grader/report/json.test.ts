@@ -4,11 +4,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Ajv2020 from 'ajv/dist/2020.js';
 import test from 'tape';
-import { classroomOutput, writeClassroom } from '../../../../lib/grader/report/classroom.ts';
-import { writeClassroom50 } from '../../../../lib/grader/report/classroom50.ts';
-import { writeExercism } from '../../../../lib/grader/report/exercism.ts';
-import { writeGradescope } from '../../../../lib/grader/report/gradescope.ts';
-import { isPassed, scoreOf } from '../../../../lib/grader/report/report.ts';
+import {
+  formatClassroomOutput,
+  formatClassroomReport,
+} from '../../../../lib/grader/report/classroom.ts';
+import { formatClassroom50Report } from '../../../../lib/grader/report/classroom50.ts';
+import { formatExercismReport } from '../../../../lib/grader/report/exercism.ts';
+import { formatGradescopeReport } from '../../../../lib/grader/report/gradescope.ts';
+import { isPassed, computeScore } from '../../../../lib/grader/report/report.ts';
 import type { TestResult } from '../../../../lib/grader/report/report.ts';
 import {
   allMissing,
@@ -65,7 +68,7 @@ const readGradescope = readerOf<Gradescope>('gradescope');
 
 test("a reader of Gradescope's results sees every verdict and every point of every report", (t) => {
   const wrong = misread((report) => {
-    const { score, tests, output_format } = readGradescope(writeGradescope(report));
+    const { score, tests, output_format } = readGradescope(formatGradescopeReport(report));
     const passed = tests.filter(({ status }) => status === 'passed').length;
     const points = sum(tests.map((each) => each.score));
     if (Math.abs(points - score) > 1e-9) throw new Error(`${score} is not ${points}`);
@@ -85,7 +88,7 @@ test("a reader of Gradescope's results sees every verdict and every point of eve
 });
 
 test("Gradescope's tests are numbered by chapter, and a failure says what is known", (t) => {
-  const { tests, execution_time } = readGradescope(writeGradescope(honest));
+  const { tests, execution_time } = readGradescope(formatGradescopeReport(honest));
   t.deepEqual(
     tests.map(({ number }) => number),
     ['3.1', '3.2', '3.3', '4.1'],
@@ -93,8 +96,8 @@ test("Gradescope's tests are numbered by chapter, and a failure says what is kno
   t.equal(execution_time, 0.036, 'in seconds');
   t.ok(tests[2]?.output.startsWith('it votes for two candidates in one term\n\n  votedFor'));
   t.equal(tests[1]?.output, 'as recorded');
-  t.equal(readGradescope(writeGradescope(empty)).score, 0);
-  t.ok(readGradescope(writeGradescope(brokenSubmission)).output?.includes('TS1005'));
+  t.equal(readGradescope(formatGradescopeReport(empty)).score, 0);
+  t.ok(readGradescope(formatGradescopeReport(brokenSubmission)).output?.includes('TS1005'));
   t.end();
 });
 
@@ -107,7 +110,7 @@ const readClassroom = readerOf<Classroom>('classroom');
 
 test("a reader of GitHub Classroom's result sees every verdict and every point of every report", (t) => {
   const wrong = misread((report) => {
-    const { status, max_score, tests } = readClassroom(writeClassroom(report));
+    const { status, max_score, tests } = readClassroom(formatClassroomReport(report));
     const passed = tests.filter((each) => each.status === 'pass').length;
     if ((status === 'pass') !== (passed === report.tests.length && passed > 0 && !report.error)) {
       throw new Error(status);
@@ -121,9 +124,13 @@ test("a reader of GitHub Classroom's result sees every verdict and every point o
 
 test("the step's output for GitHub Classroom is one line that decodes to the result", (t) => {
   for (const report of [honest, empty, brokenSubmission, long, hostile(1)]) {
-    const line = classroomOutput(report);
+    const line = formatClassroomOutput(report);
     const [, encoded = ''] = /^result=([A-Za-z0-9+/]+=*)\n$/.exec(line) ?? [];
-    t.equal(atob(encoded), writeClassroom(report), 'also for a reader that knows only bytes');
+    t.equal(
+      atob(encoded),
+      formatClassroomReport(report),
+      'also for a reader that knows only bytes',
+    );
     t.ok(encoded.length < 128 * 1024, 'it fits an environment variable');
   }
   t.end();
@@ -131,19 +138,19 @@ test("the step's output for GitHub Classroom is one line that decodes to the res
 
 test("GitHub Classroom's reporter prints nothing that the runner would take for a command", (t) => {
   for (let seed = 0; seed < 300; seed++) {
-    const { tests } = readClassroom(writeClassroom(hostile(seed)));
+    const { tests } = readClassroom(formatClassroomReport(hostile(seed)));
     const printed = tests.flatMap(({ name, message }) => `${name}\n${message}`.split('\n'));
     const commands = printed.filter((each) => /^\s*::|##\[/.test(each));
     if (commands.length > 0) t.fail(`seed ${seed}: ${JSON.stringify(commands)}`);
   }
-  t.equal(readClassroom(writeClassroom(allPassed)).status, 'pass');
-  t.equal(readClassroom(writeClassroom(brokenSubmission)).status, 'error');
-  t.equal(readClassroom(writeClassroom(empty)).status, 'error');
-  t.equal(readClassroom(writeClassroom(honest)).status, 'fail');
+  t.equal(readClassroom(formatClassroomReport(allPassed)).status, 'pass');
+  t.equal(readClassroom(formatClassroomReport(brokenSubmission)).status, 'error');
+  t.equal(readClassroom(formatClassroomReport(empty)).status, 'error');
+  t.equal(readClassroom(formatClassroomReport(honest)).status, 'fail');
   t.end();
 });
 
-const readClassroom50 = (report) => JSON.parse(writeClassroom50(report, fromClassroom50));
+const readClassroom50 = (report) => JSON.parse(formatClassroom50Report(report, fromClassroom50));
 
 const hasWholePoints = ({ score, 'max-score': most }) =>
   Number.isInteger(score) && Number.isInteger(most) && 0 <= score && score <= most;
@@ -171,7 +178,7 @@ test('Classroom 50 gets named tests and whole points, and sees a success only if
     const isSuccess = !report.error && report.tests.length > 0 && report.tests.every(isPassed);
     return !(
       [result, ...result.tests].every(hasWholePoints) &&
-      Math.abs(result.score - scoreOf(report.tests).points) <= 0.5 &&
+      Math.abs(result.score - computeScore(report.tests).points) <= 0.5 &&
       result.tests.every((each) => each['test-name'] && typeof each.passed === 'boolean') &&
       result.tests.every(({ passed }) => passed) === isSuccess
     );
@@ -199,7 +206,7 @@ const readExercism = readerOf<Exercism>('exercism');
 
 test("a reader of Exercism's results sees every verdict of every report", (t) => {
   const wrong = misread((report) => {
-    const { status, message, tests = [] } = readExercism(writeExercism(report));
+    const { status, message, tests = [] } = readExercism(formatExercismReport(report));
     const longest = Math.max(0, ...[message, ...tests.map((each) => each.message)].map(bytes));
     if (longest > 65_535) throw new Error(`a message of ${longest} bytes`);
     if (report.error !== undefined && status !== 'error') throw new Error(status);
@@ -210,7 +217,7 @@ test("a reader of Exercism's results sees every verdict of every report", (t) =>
         : tests.filter((each) => each.status === 'pass');
     const all = status === 'error' ? report.tests : tests;
     // The format knows no points.
-    return { passed: seen.length, failed: all.length - seen.length, ...scoreOf(report.tests) };
+    return { passed: seen.length, failed: all.length - seen.length, ...computeScore(report.tests) };
   });
   t.deepEqual(wrong, []);
   t.end();
@@ -219,7 +226,7 @@ test("a reader of Exercism's results sees every verdict of every report", (t) =>
 const bytes = (text = ''): number => Buffer.byteLength(text);
 
 test("Exercism's tests say what is known of a failure", (t) => {
-  const { status, message, tests = [] } = readExercism(writeExercism(honest));
+  const { status, message, tests = [] } = readExercism(formatExercismReport(honest));
   t.deepEqual(
     [status, ...tests.map((each) => each.status)],
     ['fail', 'pass', 'pass', 'fail', 'error'],
@@ -227,7 +234,7 @@ test("Exercism's tests say what is known of a failure", (t) => {
   t.equal(message, undefined);
   t.equal(tests[0]?.message, undefined);
   t.ok(tests[2]?.message?.startsWith('it votes for two candidates in one term'));
-  t.equal(readExercism(writeExercism(allPassed)).status, 'pass');
+  t.equal(readExercism(formatExercismReport(allPassed)).status, 'pass');
   t.end();
 });
 
@@ -248,7 +255,9 @@ test('the first failure, which is all that Exercism shows, also explains the mai
     isMain: true,
   };
 
-  const { tests } = readExercism(writeExercism({ submission: 'ada', tests: [consequence, cause] }));
+  const { tests } = readExercism(
+    formatExercismReport({ submission: 'ada', tests: [consequence, cause] }),
+  );
 
   t.match(tests[0].message, /^It also fails.*Start with this failure: Safety\n\nIt counts twice/s);
   t.doesNotMatch(tests[1].message, /Start with this failure/);
@@ -259,7 +268,7 @@ test('a submission of which no test can run is one error for Exercism', (t) => {
   const verdict = 'it does not type-check: line 40: TS2322';
   const alike = ['a', 'b'].map((id) => ({ ...failed, id, name: id, verdict }));
   const resultOf = (tests: readonly TestResult[]) =>
-    readExercism(writeExercism({ submission: 'ada', tests }));
+    readExercism(formatExercismReport({ submission: 'ada', tests }));
   const { status, message, tests } = resultOf(alike);
   t.deepEqual([status, tests], ['error', undefined]);
   t.ok(message?.startsWith(`${verdict}\n`), 'that says why');
@@ -270,7 +279,7 @@ test('a submission of which no test can run is one error for Exercism', (t) => {
   );
   t.equal(resultOf([...alike, failed]).status, 'fail', 'two different failures are no error');
   t.equal(resultOf([...alike, ...allPassed.tests]).status, 'fail', 'nor is one beside a pass');
-  t.equal(readExercism(writeExercism(allMissing)).message, 'No test ran.');
-  t.ok(readExercism(writeExercism(brokenSubmission)).message?.includes('TS1005'));
+  t.equal(readExercism(formatExercismReport(allMissing)).message, 'No test ran.');
+  t.ok(readExercism(formatExercismReport(brokenSubmission)).message?.includes('TS1005'));
   t.end();
 });

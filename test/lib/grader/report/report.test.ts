@@ -3,10 +3,10 @@
 import test from 'tape';
 import {
   redactHiddenTests,
-  mainFailureIn,
-  timeLimitNotes,
+  findMainFailureInReport,
+  listTimeLimitNotes,
   formatScore,
-  scoreOf,
+  computeScore,
 } from '../../../../lib/grader/report/report.ts';
 import { resultOf } from '../made-up.ts';
 
@@ -18,7 +18,7 @@ test('points add up to a thousandth, without the errors of floating point', (t) 
     [[0.125, 1.0004], 1.125, 10],
   ]) {
     const tests = each.map((earned) => resultOf('a/b', { points: earned, maxPoints: 5 }));
-    t.deepEqual(scoreOf(tests), { points, maxPoints });
+    t.deepEqual(computeScore(tests), { points, maxPoints });
     t.deepEqual(formatScore(tests).match(/[\d.]+/g), [`${points}`, `${maxPoints}`]);
   }
   t.end();
@@ -49,13 +49,16 @@ test('an explained failure comes first, then any other, and then a test that say
     ['a/main b/failed', 'b/failed', 'b'],
     ['a/failed b/passed', 'a/failed', 'b'],
   ])
-    t.equal(mainFailureIn({ ...reportOf(ids), mainChapter })?.id, first, ids);
+    t.equal(findMainFailureInReport({ ...reportOf(ids), mainChapter })?.id, first, ids);
   t.end();
 });
 
 test('a report says that the clock decided if it did so for any test', (t) => {
   const [quick, slow] = [resultOf('a/quick'), resultOf('a/slow', { wasTooSlow: true })];
-  t.deepEqual([timeLimitNotes([quick]).length, timeLimitNotes([quick, slow]).length], [0, 1]);
+  t.deepEqual(
+    [listTimeLimitNotes([quick]).length, listTimeLimitNotes([quick, slow]).length],
+    [0, 1],
+  );
   t.end();
 });
 

@@ -1,7 +1,7 @@
 // Reports to write in every format: an honest one, the extremes, and hostile ones.
 
 import { randomFrom } from '../../../../lib/cluster/random.ts';
-import type { Report, Status, TestResult } from '../../../../lib/grader/report/report.ts';
+import type { Report, TestStatus, TestResult } from '../../../../lib/grader/report/report.ts';
 
 const passed: TestResult = {
   id: '03-voting/clean-election',
@@ -140,7 +140,7 @@ export function hostile(seed: number): Report {
     Array.from({ length: random.between(0, 12) }, () => random.pick(nasty)).join(
       random.pick(['', '\n']),
     );
-  const statuses: Status[] = ['passed', 'failed', 'missing'];
+  const statuses: TestStatus[] = ['passed', 'failed', 'missing'];
   const test = (index: number): TestResult => {
     const status = random.pick(statuses);
     const maxPoints = random.between(0, 30) / 10;

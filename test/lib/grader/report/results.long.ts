@@ -4,13 +4,13 @@ import test from 'tape';
 import { readByIndex } from '../../../../chapters/09-clients/clients.ts';
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { diagnose } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { byRule } from '../../../../lib/rules/by-rule.ts';
-import { judge } from '../../../../lib/grader/judge/judge.ts';
-import { testsOf } from '../../../../lib/grader/score/score.ts';
+import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
+import { listGradedTests } from '../../../../lib/grader/score/score.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
-import { messagesIn } from '../../../../lib/checks/effects.ts';
-import { manifest } from '../../../../apps/grader/course/points.ts';
+import { listSentMessages } from '../../../../lib/checks/effects.ts';
+import { readDefaultPoints } from '../../../../apps/grader/course/points.ts';
 import { graded } from '../../../../tools/zoo.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { inChapter9 } from '../../../bugs/in-chapter.ts';
@@ -34,10 +34,10 @@ const generous = voting.without('grant-vote', 'has not voted for another candida
 
 test('in every chapter, safety is worth at least half, and a departure from the paper at most a tenth and less than a goal', (t) => {
   for (const chapter of chapters) {
-    const points = manifest().chapters.get(chapter.name) ?? new Map<string, number>();
+    const points = readDefaultPoints().chapters.get(chapter.name) ?? new Map<string, number>();
     t.deepEqual(
       [...points.keys()],
-      testsOf(chapter).map(({ name }) => name),
+      listGradedTests(chapter).map(({ name }) => name),
       chapter.name,
     );
     const total = [...points.values()].reduce((sum, each) => sum + each, 0);
@@ -71,7 +71,9 @@ test('a leader that first speaks at its next heartbeat keeps at least 90%', (t) 
       const isElected = before.role !== 'leader' && state.role === 'leader';
       return {
         state,
-        effects: isElected ? effects.filter((each) => messagesIn([each]).length === 0) : effects,
+        effects: isElected
+          ? effects.filter((each) => listSentMessages([each]).length === 0)
+          : effects,
       };
     },
   };
@@ -140,7 +142,12 @@ test('the full verdict names the rule whose guard an exercise leaves to the stud
     'count-acknowledgment',
     'the reply is from the current term',
   );
-  const { cause } = diagnose(assignment, node, judge(assignment, node, 1), () => byRule(node));
+  const { cause } = diagnoseWorstFailure(
+    assignment,
+    node,
+    computeVerdict(assignment, node, 1),
+    () => byRule(node),
+  );
   t.deepEqual(
     [cause.rule, cause.condition, cause.says],
     ['count-acknowledgment', 'the reply is from the current term', 'It fires, and must not.'],

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { asUnfinished, buildTestResults } from '../../../../lib/grader/report/results.ts';
+import { markResultsUnfinished, buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { ThrownError } from '../../../../lib/grader/sandbox/errors.ts';
 import { assignment, departure, difference, idea, missing, second, third } from '../made-up.ts';
 import { thrown, unsafe, verdictWith } from '../made-up.ts';
@@ -103,7 +103,7 @@ test('if paper passes in spite of a departure, it says so, and where that is lis
 
 test('only the explained failure is the main one, and has the run, the rule, and its line', (t) => {
   const found = { unsafe, ...missing(second) };
-  const diagnosis = { of: unsafe, shortest: unsafe, cause };
+  const diagnosis = { original: unsafe, shortest: unsafe, cause };
   const results = resultsFor(found, { diagnosis, source, shown: { trace: 'the run' } });
   for (const field of ['isMain', 'trace', 'problem', 'finding', 'line'])
     t.deepEqual(
@@ -128,7 +128,7 @@ test('a node without a mistake gets no notes and no details', (t) => {
 });
 
 test('the notes on the explained run stay beside the others', (t) => {
-  const diagnosis = { of: departure, shortest: departure };
+  const diagnosis = { original: departure, shortest: departure };
   for (const [shown, notes] of [
     [{}, ['types']],
     [{ notes: ['run'] }, ['run', 'types']],
@@ -157,7 +157,7 @@ test('a throw points at the line that throws, in the shortest run if it is expla
   for (const [context, line] of [
     [{}, undefined],
     [{ traced }, 7],
-    [{ traced, source, diagnosis: { of: long, shortest: short, cause } }, 9],
+    [{ traced, source, diagnosis: { original: long, shortest: short, cause } }, 9],
   ])
     t.equal(resultsFor({ threw: long, departures: [long] }, context)[3].line, line);
   t.end();
@@ -196,7 +196,7 @@ test('with a todo, safety earns nothing, and other passes earn the share of the 
     [['grant-vote'], 4, 0.75],
     [['grant-vote', 'count-vote', 'become-leader'], 4, 0.25],
   ]) {
-    const unfinished = asUnfinished(results, unwritten, gaps);
+    const unfinished = markResultsUnfinished(results, unwritten, gaps);
     t.deepEqual(
       unfinished.map((each) => (each.status === 'passed' ? each.share : each.status)),
       [share, 'failed', share, share, 'failed'],
@@ -209,7 +209,11 @@ test('with a todo, safety earns nothing, and other passes earn the share of the 
     t.ok(unwritten.every((rule) => unfinished[4].verdict.includes(rule)));
   }
   const [failure] = resultsFor({ unsafe }).slice(-1);
-  t.deepEqual(asUnfinished([failure], ['grant-vote'], 2), [failure], 'a real failure stays');
+  t.deepEqual(
+    markResultsUnfinished([failure], ['grant-vote'], 2),
+    [failure],
+    'a real failure stays',
+  );
   t.end();
 });
 

@@ -1,6 +1,6 @@
 // What a reader of any format must see in a report: as many passes, and the same score.
 
-import { isPassed, scoreOf } from '../../../../lib/grader/report/report.ts';
+import { isPassed, computeScore } from '../../../../lib/grader/report/report.ts';
 import type { Report } from '../../../../lib/grader/report/report.ts';
 import { everyReport } from './reports.ts';
 
@@ -13,7 +13,7 @@ export interface Seen {
 
 const seenIn = ({ tests }: Report): Seen => {
   const passed = tests.filter(isPassed).length;
-  return { passed, failed: tests.length - passed, ...scoreOf(tests) };
+  return { passed, failed: tests.length - passed, ...computeScore(tests) };
 };
 
 /** The reports of which a reader sees something other than what they hold, and what it sees; empty when all is well. */

@@ -3,7 +3,7 @@
 import { Parser } from 'tap-parser';
 import type { FinalResults, Result } from 'tap-parser';
 import test from 'tape';
-import { writeTap } from '../../../../lib/grader/report/tap.ts';
+import { formatTapReport } from '../../../../lib/grader/report/tap.ts';
 import { allPassed, brokenSubmission, empty, honest } from './reports.ts';
 import { misread } from './same-verdict.ts';
 import { longTest } from '../../../tiers.ts';
@@ -40,7 +40,7 @@ function readTap(text: string): Tap {
 
 longTest('a reader of the TAP sees every verdict and every point of every report', (t) => {
   const wrong = misread((report) => {
-    const { ok, chapters, extra, bailedOut } = readTap(writeTap(report));
+    const { ok, chapters, extra, bailedOut } = readTap(formatTapReport(report));
     if (extra.length > 0) throw new Error(`not TAP: ${extra.join('')}`);
     if (bailedOut) throw new Error('bailed out');
     const points = [...chapters.values()].flat();
@@ -63,7 +63,7 @@ longTest('a reader of the TAP sees every verdict and every point of every report
 });
 
 test('TAP has a subtest for each chapter, and says what is known of a failure', (t) => {
-  const { chapters } = readTap(writeTap(honest));
+  const { chapters } = readTap(formatTapReport(honest));
   t.deepEqual([...chapters.keys()], ['03-voting', '04-replication']);
   const [plain, , failure] = chapters.get('03-voting') ?? [];
   t.equal(plain?.diag, null, 'a plain pass needs no words');
@@ -83,18 +83,18 @@ test('TAP has a subtest for each chapter, and says what is known of a failure', 
 });
 
 test('TAP passes when every test counts, and neither for an empty report nor for a broken submission', (t) => {
-  t.ok(readTap(writeTap(allPassed)).ok);
-  t.notOk(readTap(writeTap(empty)).ok);
-  t.notOk(readTap(writeTap(brokenSubmission)).ok);
-  t.ok(writeTap(brokenSubmission).includes('error TS1005'), 'the error is there to read');
-  const subtests = writeTap(brokenSubmission).match(/^# Subtest.*$/gm);
+  t.ok(readTap(formatTapReport(allPassed)).ok);
+  t.notOk(readTap(formatTapReport(empty)).ok);
+  t.notOk(readTap(formatTapReport(brokenSubmission)).ok);
+  t.ok(formatTapReport(brokenSubmission).includes('error TS1005'), 'the error is there to read');
+  const subtests = formatTapReport(brokenSubmission).match(/^# Subtest.*$/gm);
   t.deepEqual(subtests, ['# Subtest: 03-voting', '# Subtest: 04-replication'], 'and starts none');
   t.end();
 });
 
 test('a reader that skips subtests finds the cause in the YAML of the chapter', (t) => {
   const causesIn = (report) =>
-    Parser.parse(writeTap(report)).flatMap(([type, point]) =>
+    Parser.parse(formatTapReport(report)).flatMap(([type, point]) =>
       type === 'assert' ? (point.diag?.stack ?? []) : [],
     );
   t.match(causesIn(honest)[0], /^Voting: one vote a term: it votes for two[^]*votedFor +expected/);
@@ -108,7 +108,7 @@ test('a name keeps its # and its \\ in TAP', (t) => {
   const [first] = honest.tests;
   const name = 'C:\\#1 # SKIP \\\\# {';
   const report = { ...honest, tests: first ? [{ ...first, name }] : [] };
-  const [point] = readTap(writeTap(report)).chapters.get('03-voting') ?? [];
+  const [point] = readTap(formatTapReport(report)).chapters.get('03-voting') ?? [];
   t.equal(point?.name, `${name} (1.1 of 1.1 points)`);
   t.notOk(point?.skip);
   t.end();

@@ -1,16 +1,16 @@
 // The report for people, and the list of formats.
 
 import test from 'tape';
-import { formatNames, formats } from '../../../../lib/grader/report/formats.ts';
-import { splitChaptersByRan } from '../../../../lib/grader/report/report.ts';
-import { writeText } from '../../../../lib/grader/report/text.ts';
+import { reportFormatNames, reportFormats } from '../../../../lib/grader/report/formats.ts';
+import { splitChaptersByWhetherRan } from '../../../../lib/grader/report/report.ts';
+import { formatTextReport } from '../../../../lib/grader/report/text.ts';
 import { allPassed, brokenSubmission, empty, failed, honest } from './reports.ts';
 import { misread } from './same-verdict.ts';
 import { longTest } from '../../../tiers.ts';
 
 test('people see every test that ran in a line, the first failure in full, and the score', (t) => {
   t.equal(
-    writeText(honest),
+    formatTextReport(honest),
     `students/ada
 Graded file: chapters/03-voting/exercise.ts
 
@@ -41,8 +41,11 @@ test('what never ran has one line below the verdict, for people, and each test f
   const skipped = { status: 'missing', verdict: 'never ran; A comes first', details: '' };
   const later = ['b', 'b', 'c', 'd'].map((chapter) => inChapter(chapter, skipped));
   const report = { submission: 'ada', mainChapter: 'a', tests: [inChapter('a'), ...later] };
-  t.match(writeText(report), /not a test\n\n\? b to d: never ran; A comes first\n0 of 10 points/);
-  const times = (name) => formats[name].write(report).split('A comes first').length - 1;
+  t.match(
+    formatTextReport(report),
+    /not a test\n\n\? b to d: never ran; A comes first\n0 of 10 points/,
+  );
+  const times = (name) => reportFormats[name].write(report).split('A comes first').length - 1;
   t.deepEqual(['text', 'html', 'gradescope'].map(times), [1, 1, 4]);
   t.end();
 });
@@ -54,7 +57,8 @@ test('a mistake is explained once, and the one in the main chapter last', (t) =>
     ),
     inChapter('c', { command: 'run c', verdict: 'it loses its log', finding: { rule: 'init' } }),
   ];
-  const told = (more) => writeText({ submission: 'ada', tests, ...more }).match(/(?<=: run )./g);
+  const told = (more) =>
+    formatTextReport({ submission: 'ada', tests, ...more }).match(/(?<=: run )./g);
   t.deepEqual(told({ mainChapter: 'c' }), ['a', 'c']);
   const files = new Map(['a', 'b', 'c'].map((chapter) => [chapter, `${chapter}.ts`]));
   t.deepEqual(told({ files }), ['b', 'c', 'a'], 'in different files, they are different mistakes');
@@ -62,31 +66,35 @@ test('a mistake is explained once, and the one in the main chapter last', (t) =>
 });
 
 test('a submission that could not run says why', (t) => {
-  const text = writeText(brokenSubmission);
+  const text = formatTextReport(brokenSubmission);
   t.ok(text.includes('It could not run:\n  │ exercise.ts(3,1): error TS1005: expected "}"\n'));
   t.ok(text.endsWith('\n0 of 6.1 points: 0 passed, 0 failed, 3 never ran.\n'));
-  t.equal(writeText(empty), 'students/ada\n\n0 of 0 points: 0 passed, 0 failed, 0 never ran.\n');
+  t.equal(
+    formatTextReport(empty),
+    'students/ada\n\n0 of 0 points: 0 passed, 0 failed, 0 never ran.\n',
+  );
   t.end();
 });
 
 test('color changes no word, and there is none unless it is asked for', (t) => {
   for (const report of [honest, allPassed, brokenSubmission]) {
-    const colored = writeText(report, { color: true });
+    const colored = formatTextReport(report, { color: true });
     t.ok(colored.includes('\u001b['));
     // eslint-disable-next-line no-control-regex
-    t.equal(colored.replace(/\u001b\[[\d;]*m/g, ''), writeText(report));
-    t.notOk(writeText(report).includes('\u001b'));
+    t.equal(colored.replace(/\u001b\[[\d;]*m/g, ''), formatTextReport(report));
+    t.notOk(formatTextReport(report).includes('\u001b'));
   }
   t.end();
 });
 
 longTest('nothing that a submission says looks like a verdict or a score', (t) => {
   const wrong = misread((report) => {
-    const lines = writeText(report).trimEnd().split('\n');
+    const lines = formatTextReport(report).trimEnd().split('\n');
     const marked = (mark: RegExp) => lines.filter((each) => mark.test(each)).length;
     const [, points, maxPoints] = /^([\d.]+) of ([\d.]+) points: /.exec(lines.at(-1) ?? '') ?? [];
     const unlisted =
-      report.tests.length - splitChaptersByRan(report).ran.flatMap(([, tests]) => tests).length;
+      report.tests.length -
+      splitChaptersByWhetherRan(report).ran.flatMap(([, tests]) => tests).length;
     return {
       passed: marked(/^ {2}✓ /),
       failed: marked(/^ {2}[✗?] /) + unlisted,
@@ -99,8 +107,8 @@ longTest('nothing that a submission says looks like a verdict or a score', (t) =
 });
 
 test('every format has a file extension, and ends its text with a line end', (t) => {
-  for (const name of formatNames) {
-    const { write, extension } = formats[name];
+  for (const name of reportFormatNames) {
+    const { write, extension } = reportFormats[name];
     t.ok(/^[a-z]+$/.test(extension), name);
     t.ok(write(honest).endsWith('\n'), `${name} ends with a line end`);
   }

@@ -3,8 +3,8 @@
 import { mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { writeGradescope } from '../../../../lib/grader/report/gradescope.ts';
-import { writeWhole } from '../../../../lib/trace/files.ts';
+import { formatGradescopeReport } from '../../../../lib/grader/report/gradescope.ts';
+import { writeAtomically } from '../../../../lib/trace/files.ts';
 import type { UnscoredResult } from '../../../../lib/grader/report/manifest.ts';
 import { validatePointsManifest, assignPoints } from '../../../../lib/grader/report/manifest.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
@@ -26,7 +26,7 @@ test('results written after each test are whole each time, and what has not run 
   const scores = ['', '03-voting/a', '03-voting/b', '03-voting/c'].map((id) => {
     if (id !== '') results.push(result(id));
     const tests = assignPoints(manifest, ['03-voting'], results);
-    writeWhole(file, writeGradescope({ submission: 'ada', tests }));
+    writeAtomically(file, formatGradescopeReport({ submission: 'ada', tests }));
     const read: unknown = JSON.parse(readFileSync(file, 'utf8'));
     return typeof read === 'object' && read !== null && 'score' in read ? read.score : undefined;
   });
@@ -38,8 +38,8 @@ test('results written after each test are whole each time, and what has not run 
 test('a file that cannot be written is left as it was, and nothing is left beside it', (t) => {
   const folder = holding({});
   mkdirSync(join(folder, 'taken'));
-  t.throws(() => writeWhole(join(folder, 'taken'), 'text'));
-  t.throws(() => writeWhole(join(folder, 'no-such-folder', 'file'), 'text'), /ENOENT/);
+  t.throws(() => writeAtomically(join(folder, 'taken'), 'text'));
+  t.throws(() => writeAtomically(join(folder, 'no-such-folder', 'file'), 'text'), /ENOENT/);
   t.deepEqual(readdirSync(folder), ['taken']);
   t.end();
 });

@@ -1,10 +1,10 @@
 // Chapter 3's `majority` has to be the size of a quorum, even where its own rule would work with less.
 
 import test from 'tape';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { findWrongFunction } from '../../../../lib/grader/report/wrong-function.ts';
-import { bundleSubmission } from '../../../../lib/grader/sandbox/program.ts';
+import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import { answerTo } from '../../../apps/cli/exposed-later.ts';
 import { typedIn } from '../../../apps/cli/short-gradings.ts';
@@ -36,7 +36,7 @@ test('the first wrong size is told, with what the function returns there', async
     ],
   ]) {
     const source = { file: 'exercise.ts', text };
-    const node = await Sandbox.load(await bundleSubmission(submittedText(voting, text)));
+    const node = await Sandbox.load(await bundleSubmission(buildSubmittedFromText(voting, text)));
     const problem = findWrongFunction(voting, node, source);
     if (!says) t.equal(problem, undefined);
     else t.match(problem.says, says);

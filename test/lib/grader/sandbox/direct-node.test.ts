@@ -3,13 +3,13 @@
 import test from 'tape';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { DirectNode } from '../../../../lib/grader/sandbox/direct-node.ts';
-import { bundleSubmission } from '../../../../lib/grader/sandbox/program.ts';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { chapterNamed } from '../../../support.ts';
 
 /** A node that does this in each step, and counts as a follower in term `me.currentTerm`. */
 async function nodeThat(code: string, before = '') {
-  const submitted = submittedText(
+  const submitted = buildSubmittedFromText(
     chapterNamed('01-roles'),
     `${before}
     const log = { lastIncludedIndex: 0, lastIncludedTerm: 0, entries: [] };
@@ -47,7 +47,7 @@ test('a program is left to the sandbox if that may come to another verdict', asy
 
 test('the request for a step has the log in the form in which the node keeps it', async (t) => {
   const [node, event] = [await nodeThat(''), { type: 'ElectionTimeout' } as const];
-  const request = node?.requestFor(node.step(node.init('A', []), event).state, event);
+  const request = node?.formatStepRequest(node.step(node.init('A', []), event).state, event);
   t.match(request ?? '', /"log":\{"lastIncludedIndex":0,/);
   t.end();
 });

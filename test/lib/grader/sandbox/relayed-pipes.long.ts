@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import test from 'tape';
-import { root } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import { splitCommand } from '../../../../lib/grader/sandbox/command.ts';
-import { spawnWithPipes, Process } from '../../../../lib/grader/sandbox/process.ts';
+import { spawnWithPipes, ProgramProcess } from '../../../../lib/grader/sandbox/process.ts';
 import { RelayedPipes } from '../../../../lib/grader/sandbox/relayed-pipes.ts';
 
 const folder = mkdtempSync(join(tmpdir(), "Zoë's Uni & Co "));
@@ -34,7 +34,7 @@ for (const [way, start] of [
   ['the usual pipes', spawnWithPipes],
 ] as const) {
   test(`through ${way}, lines arrive whole, in UTF-8, and without a carriage return`, (t) => {
-    const program = new Process(launchOf(`process.stdout.write(line + '\\r\\n')`), start);
+    const program = new ProgramProcess(launchOf(`process.stdout.write(line + '\\r\\n')`), start);
     for (const line of ['Zoë 日本 🙂', '', 'ë'.repeat(190_000), 'ë'.repeat(190_000), 'last'])
       t.ok(program.ask(line, 600) === line);
     program.stop();
@@ -42,10 +42,10 @@ for (const [way, start] of [
   });
 
   test(`through ${way}, each answer comes with its own standard error`, (t) => {
-    const program = new Process(launchOf('console.error(line); console.log()'), start);
+    const program = new ProgramProcess(launchOf('console.error(line); console.log()'), start);
     for (const line of ['one', 'two']) {
       program.ask(line, 600);
-      t.equal(program.takeErrors(), `${line}\n`);
+      t.equal(program.takeStderr(), `${line}\n`);
     }
     program.stop();
     t.end();
@@ -55,10 +55,10 @@ for (const [way, start] of [
     writeFileSync(join(folder, 'raft.py'), '');
     const trace = `${'noise\r\n'.repeat(200_000)}Traceback (most recent call last):\r\n  File "raft.py", line 7, in step\r\nKeyError: 'ë'\r\n`;
     const code = `process.stderr.write(${JSON.stringify(trace)}, () => process.exit(1))`;
-    const program = new Process(launchOf(code), start);
+    const program = new ProgramProcess(launchOf(code), start);
     t.throws(() => program.ask('', 600), {
       message: "KeyError: 'ë'",
-      places: [{ file: 'raft.py', line: 7 }],
+      locations: [{ file: 'raft.py', line: 7 }],
     });
     program.stop();
     t.end();
@@ -75,7 +75,7 @@ test('through a relay, a program that does not answer with one line gets one mes
     [{ command: 'echo', folder: join(folder, 'gone') }, /ENOENT/],
   ] as const;
   for (const [launch, message, seconds = 600] of cases) {
-    const program = new Process(launch, relayed);
+    const program = new ProgramProcess(launch, relayed);
     t.throws(() => program.ask('', seconds), message);
     program.stop();
   }
@@ -89,7 +89,7 @@ test('through a relay, Python is told to use UTF-8, and a program gets only the 
     [undefined, '1 yes'],
     [{}, '1 undefined'],
   ] as const) {
-    const program = new Process({ ...launch, env }, relayed);
+    const program = new ProgramProcess({ ...launch, env }, relayed);
     t.equal(program.ask('', 600), expected);
     program.stop();
   }
@@ -118,7 +118,7 @@ async function leftOf(file: string) {
 }
 
 test('a relayed program that hangs is killed with its children', async (t) => {
-  const program = new Process(launchOf(hanging), relayed);
+  const program = new ProgramProcess(launchOf(hanging), relayed);
   program.ask('answer', 600);
   program.stop();
   t.deepEqual(await leftOf('answer'), []);
@@ -126,7 +126,7 @@ test('a relayed program that hangs is killed with its children', async (t) => {
 
 test('that also happens if the thread that waits for it is stopped, as by a save in watch', async (t) => {
   const sandbox = (file: string) =>
-    `require(${JSON.stringify(join(root, 'dist/lib/grader/sandbox', file))})`;
+    `require(${JSON.stringify(join(packageRoot, 'dist/lib/grader/sandbox', file))})`;
   const thread = new Worker(
     `const start = (launch) => new (${sandbox('relayed-pipes.js')}.RelayedPipes)(launch);
     new (${sandbox('process.js')}.Process)(${JSON.stringify(launchOf(hanging))}, start).ask('silent', 600);`,
@@ -142,7 +142,7 @@ test('that also happens if the thread that waits for it is stopped, as by a save
 
 test('a relayed program is ended while the judge goes on without its event loop', (t) => {
   const code = `process.on('exit', () => require('fs').writeFileSync(line, '')); console.log()`;
-  const program = new Process(launchOf(code), relayed);
+  const program = new ProgramProcess(launchOf(code), relayed);
   program.ask('ended', 600);
   program.stop();
   const hasEnded = () => existsSync(join(folder, 'ended'));

@@ -3,16 +3,16 @@
 import test from 'tape';
 import { voting } from '../../../../chapters/03-voting/voting.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { bundleSubmission } from '../../../../lib/grader/sandbox/program.ts';
+import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
-import { textOf } from '../../../../lib/root.ts';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { chapterNamed } from '../../../support.ts';
 import { isNightly, longTest } from '../../../tiers.ts';
 import { fakeClock } from './fake-clock.ts';
 
 const load = async (text: string): Promise<Sandbox> =>
-  Sandbox.load(await bundleSubmission(submittedText(chapterNamed('03-voting'), text)));
+  Sandbox.load(await bundleSubmission(buildSubmittedFromText(chapterNamed('03-voting'), text)));
 
 /** A node that does this in each step. It counts as a follower in term `me.currentTerm`. */
 const stepping = (code: string, before = '') =>
@@ -24,7 +24,7 @@ const stepping = (code: string, before = '') =>
 const timeout = { type: 'ElectionTimeout' } as const;
 
 longTest('a cluster of nodes in the sandbox runs like one of nodes outside', async (t) => {
-  const sandboxed = await load(textOf('chapters/03-voting/voting.ts'));
+  const sandboxed = await load(readPackageFile('chapters/03-voting/voting.ts'));
   const runs = [voting, sandboxed].map((node) => {
     const run = new Run(node, { nodes: ['A', 'B', 'C'], seed: 7 });
     run.runFor(1000, { drop: 0.2, duplicate: 0.2 });
@@ -54,13 +54,13 @@ test('a host that asks for it gets the first lines that a step writes to the con
   };`;
   const lines: string[] = [];
   const node = await Sandbox.load(
-    await bundleSubmission(submittedText(chapterNamed('03-voting'), text)),
+    await bundleSubmission(buildSubmittedFromText(chapterNamed('03-voting'), text)),
     (line, id) => lines.push(`${id}: ${line}`),
   );
   const state = node.init('A', ['B']);
   node.step(state, timeout);
   t.deepEqual([lines.length, lines[0]], [50, 'A: 0 ["B"] undefined']);
-  node.forget();
+  node.clearAnswerCache();
   node.step(state, timeout);
   t.equal(lines.length, 100, 'the same step prints again once its answer is forgotten');
 });

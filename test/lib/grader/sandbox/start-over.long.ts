@@ -4,17 +4,20 @@ import { spawnSync } from 'node:child_process';
 import { execSync } from 'node:child_process';
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
-import { usualFlags } from '../../../../apps/grader/capstone.ts';
-import { commandsFrom } from '../../../../apps/grader/submission/programs.ts';
-import { isInstalled } from '../../../../apps/grader/submission/toolchains.ts';
+import { inferProgramFlags } from '../../../../apps/grader/capstone.ts';
+import { parseProgramCommands } from '../../../../apps/grader/submission/programs.ts';
+import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
-import { Process, spawnWithPipes } from '../../../../lib/grader/sandbox/process.ts';
-import { textOf } from '../../../../lib/root.ts';
+import { ProgramProcess, spawnWithPipes } from '../../../../lib/grader/sandbox/process.ts';
+import { readPackageFile } from '../../../../lib/root.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
 
 const oldStarter = (ending: string, code: string) =>
-  textOf(`test/released/6ed37a5d/starter.${ending}.txt`).replace('return effects', `${code}; $&`);
+  readPackageFile(`test/released/6ed37a5d/starter.${ending}.txt`).replace(
+    'return effects',
+    `${code}; $&`,
+  );
 
 const python = oldStarter('py', 'import own; own.handle(event)');
 
@@ -40,10 +43,12 @@ for (const [what, tool, files] of [
 ] as const)
   test(
     `after ${what}, a program starts over, and fails only where it did before`,
-    { skip: process.platform === 'win32' || !isInstalled(tool) },
+    { skip: process.platform === 'win32' || !isCommandInstalled(tool) },
     (t) => {
       const folder = holding(files);
-      const commands = commandsFrom(usualFlags(Object.keys(files)[0]), { chapters: milestones });
+      const commands = parseProgramCommands(inferProgramFlags(Object.keys(files)[0]), {
+        chapters: milestones,
+      });
       if (commands.build) execSync(commands.build, { cwd: folder });
       let starts = 0;
       const node = new ProcessNode(
@@ -58,10 +63,10 @@ for (const [what, tool, files] of [
       const state = node.init('A', []);
       const crashes = [];
       for (let round = 0; round < 20; round++) {
-        node.forget();
+        node.clearAnswerCache();
         try {
           node.step(state, { type: 'ClientRequest', command: 'x=1' });
-        } catch ({ message, places }) {
+        } catch ({ message, locations: places }) {
           crashes.push({ message, places });
         }
         node.step(state, { type: 'ElectionTimeout' });
@@ -72,7 +77,7 @@ for (const [what, tool, files] of [
     },
   );
 
-const needsFork = { skip: process.platform === 'win32' || !isInstalled('python3') };
+const needsFork = { skip: process.platform === 'win32' || !isCommandInstalled('python3') };
 
 /** A program that evaluates each line, in the loop or with plain starts. The result says what a line gives, or how it fails. */
 function evaluator(t: test.Test, files: Record<string, string>, isLoop: boolean) {
@@ -81,18 +86,25 @@ function evaluator(t: test.Test, files: Record<string, string>, isLoop: boolean)
 for line in fileinput.input(): print(eval(line), flush=True)`,
     ...files,
   });
-  const { command, loop } = commandsFrom({ exec: 'python3 raft.py' }, { chapters: milestones });
-  let running: Process | undefined;
+  const { command, loop } = parseProgramCommands(
+    { exec: 'python3 raft.py' },
+    { chapters: milestones },
+  );
+  let running: ProgramProcess | undefined;
   const stop = () => {
     running?.stop();
     running = undefined;
   };
   t.teardown(stop);
   return (line: string, seconds = 600) => {
-    running ??= new Process({ command: isLoop ? loop : command, folder }, spawnWithPipes, isLoop);
+    running ??= new ProgramProcess(
+      { command: isLoop ? loop : command, folder },
+      spawnWithPipes,
+      isLoop,
+    );
     try {
       return running.ask(line, seconds);
-    } catch ({ message, places }) {
+    } catch ({ message, locations: places }) {
       if (!running.startOver()) stop();
       // Some shells add the process ID and the command.
       return { message: /Killed/.exec(message)?.[0] ?? message, places };

@@ -1,6 +1,6 @@
 // A node as a program without real processes, on a clock that only the program moves.
 
-import { inside } from '../../../../lib/grader/sandbox/inside.ts';
+import { inside } from '../../../../lib/grader/sandbox/guest-runtime.ts';
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
 

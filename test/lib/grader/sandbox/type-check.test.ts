@@ -2,9 +2,9 @@
 
 import { join, relative } from 'node:path';
 import test from 'tape';
-import { root } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
-import { submittedText } from '../../../../apps/grader/intake/imports.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { chapterNamed } from '../../../support.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
@@ -19,7 +19,7 @@ async function mistakesIn(files: Readonly<Record<string, string>>) {
     `chapters/03-voting/${name.slice(0, -3)}`,
     { name, text },
   ]);
-  const submitted = { ...submittedText(chapter, ''), files: new Map(own) };
+  const submitted = { ...buildSubmittedFromText(chapter, ''), files: new Map(own) };
   return (await typeCheck(submitted)).map(({ line, message }) => `${line}: ${message}`);
 }
 
@@ -60,7 +60,7 @@ ${solution}`;
 longTest('no import and no reference shows the compiler a file of somebody else', async (t) => {
   const other = 'export type Secret = 1;\ndeclare global { type Leaked = 1 }\n';
   const file = join(holding({ 'other.ts': other }), 'other.ts');
-  const fromOurs = `${root}/lib/${relative(join(root, 'lib'), file)}`;
+  const fromOurs = `${packageRoot}/lib/${relative(join(packageRoot, 'lib'), file)}`;
   // Each of these has no mistake if the file is read.
   for (const text of [
     `import type { Secret } from '${file}'; export const one: Secret = 1;`,

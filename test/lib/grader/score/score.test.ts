@@ -1,12 +1,12 @@
 // What counts in each kind of run, and which tests a verdict fails, as docs/grader.md promises.
 
 import test from 'tape';
-import { judge } from '../../../../lib/grader/judge/judge.ts';
+import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { FloodError } from '../../../../lib/grader/judge/play.ts';
 import {
-  goalFailureReason,
-  paperFailureReason,
-  safetyFailureReason,
+  findGoalFailureReason,
+  findPaperFailureReason,
+  findSafetyFailureReason,
 } from '../../../../lib/grader/score/score.ts';
 import { LimitError } from '../../../../lib/grader/sandbox/errors.ts';
 import { assignment, departure, difference, idea, missing, second, third } from '../made-up.ts';
@@ -17,9 +17,9 @@ const { goals } = assignment.rubric;
 /** The tests against which the policy has a reason. */
 const failedBy = (verdict, waived?: string[]) =>
   [
-    ...goals.map((goal) => [goal.name, goalFailureReason(goal, verdict)]),
-    ['paper', paperFailureReason(goals, verdict)],
-    ['safety', safetyFailureReason(assignment, verdict, waived)],
+    ...goals.map((goal) => [goal.name, findGoalFailureReason(goal, verdict)]),
+    ['paper', findPaperFailureReason(goals, verdict)],
+    ['safety', findSafetyFailureReason(assignment, verdict, waived)],
   ]
     .flatMap(([name, reason]) => (reason ? name : []))
     .join(' ');
@@ -67,10 +67,10 @@ test('a course that gives no points for the new idea waives only that for safety
 });
 
 test('a test fails with the run that shows why, unless a goal has shown that run already', (t) => {
-  const paper = (found) => paperFailureReason(goals, verdictWith(found));
+  const paper = (found) => findPaperFailureReason(goals, verdictWith(found));
   const worst = verdictWith({ unsafe, ...missing(...goals), ...stalls(true) });
-  t.equal(safetyFailureReason(assignment, worst), unsafe);
-  t.equal(goalFailureReason(second, worst), worst.missed.get(second));
+  t.equal(findSafetyFailureReason(assignment, worst), unsafe);
+  t.equal(findGoalFailureReason(second, worst), worst.missed.get(second));
   t.equal(paper({ departures: [departure, thrown], threw: thrown }), departure);
   t.equal(paper({ ...throws, ...missing(second) }), thrown);
   t.equal(paper(throwsInGoal), thrown.harm);
@@ -98,7 +98,10 @@ function judged(...runs: string[]) {
     const goal = kind === 'fixed' && nodes[0] === 'floods' ? idea : undefined;
     return { kind, seed: 0, goal, script: { nodes: () => nodes, play } };
   });
-  return { played, verdict: judge(assignment, { ...assignment.node, step }, 1, { plans }) };
+  return {
+    played,
+    verdict: computeVerdict(assignment, { ...assignment.node, step }, 1, { plans }),
+  };
 }
 
 test('unsafe behavior counts in every kind of run, and the rest only in the fixed ones', (t) => {

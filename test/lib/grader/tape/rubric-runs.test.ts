@@ -12,7 +12,7 @@ test('once the checks have passed, the goals take no further step', (t) => {
   t.deepEqual(runs.breaches.found, []);
   const forChecks = steps;
   t.deepEqual(
-    roles.rubric.goals.filter((goal) => runs.missOf(goal)),
+    roles.rubric.goals.filter((goal) => runs.findMiss(goal)),
     [],
   );
   t.ok(steps > 0 && steps === forChecks, `${forChecks} and ${steps} steps`);

@@ -4,9 +4,9 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { spawn } from '@lydell/node-pty';
 import test from 'tape';
-import { suiteFileAt } from '../../../../apps/grader/course/suite-file.ts';
+import { compileSuiteFile } from '../../../../apps/grader/course/suite-file.ts';
 import { runSuite } from '../../../../lib/grader/suite.ts';
-import { root } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 import { bin, outsideNpm, typedIn } from '../../../apps/cli/command.ts';
 import { withShortPlans } from '../../../apps/cli/short-gradings.ts';
 import { holding } from '../../../apps/grader/handed-in.ts';
@@ -70,7 +70,7 @@ for (const [name, row] of Object.entries(rows)) {
     test(`plain tape has the expected outcome for ${name}`, async (t) => {
       const cwd = courseFor(row);
       const plain = outcomeOf(
-        runNode(cwd, ['plain.js'], { NODE_PATH: join(root, 'node_modules') }),
+        runNode(cwd, ['plain.js'], { NODE_PATH: join(packageRoot, 'node_modules') }),
       );
 
       if (row.tape !== 'same') return t.equal(plain.status, row.tape);
@@ -87,7 +87,7 @@ for (const [name, row] of Object.entries(rows)) {
 
   if (row.trial) {
     test(`grading's trial has the expected outcome for ${name}`, async (t) => {
-      const file = await suiteFileAt(join(courseFor(row), suite));
+      const file = await compileSuiteFile(join(courseFor(row), suite));
       const verdicts = await runSuite(roles, file, roles.node, 1).then(
         (results) => results.map(({ verdict }) => verdict),
         String,

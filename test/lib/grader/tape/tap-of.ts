@@ -2,7 +2,7 @@
 // That code hands its process to tape, so each call starts a new one.
 
 import { spawnSync } from 'node:child_process';
-import { root } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/root.ts';
 
 /**
  * Both arguments are source text. `node` is an expression that can use `ours`, our solution.
@@ -19,7 +19,7 @@ export function tapOf(node: string, tests: string): string {
       ${tests}
     };
     startInTape(() => {}, voting, suite, ${node}, 1, { onTap: (text) => process.stdout.write(text) });`;
-  return spawnSync(process.execPath, ['-e', script], { cwd: root, encoding: 'utf8' }).stdout;
+  return spawnSync(process.execPath, ['-e', script], { cwd: packageRoot, encoding: 'utf8' }).stdout;
 }
 
 /** A node that votes for every candidate. */

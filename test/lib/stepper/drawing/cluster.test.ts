@@ -4,10 +4,10 @@ import test from 'tape';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { recordRun } from '../../../../lib/chapter/scenario.ts';
 import { logOf } from '../../../../lib/node/log.ts';
-import { viewOf } from '../../../../lib/stepper/keys.ts';
-import { sceneOf } from '../../../../lib/stepper/scene.ts';
-import { screenOf } from '../../../../lib/stepper/screen.ts';
-import { plainText } from '../../../../lib/terminal/text.ts';
+import { createStepperView } from '../../../../lib/stepper/keys.ts';
+import { buildLoadedRun } from '../../../../lib/stepper/loaded-run.ts';
+import { drawStepperScreen } from '../../../../lib/stepper/screen.ts';
+import { stripStyles } from '../../../../lib/terminal/text.ts';
 import { shownRuns } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 import { sceneNamed, screenAt } from '../scenes.ts';
@@ -26,7 +26,7 @@ function lacking(scene, { point, step, record }, text) {
     const differs = logOf(was).firstDifference(logOf(is));
     if (was.role !== is.role) wanted.push(`▶ ${node} \\*${is.role}`);
     if (was.currentTerm !== is.currentTerm) wanted.push(`▶ ${node} .*→${is.currentTerm}`);
-    if (scene.setting.topics.logs) {
+    if (scene.setting.features.logs) {
       if (logOf(is).entryAt(differs)) wanted.push(`▶ ${node} .*[+!]${logOf(is).termAt(differs)}`);
       if (differs > logOf(is).lastIncludedIndex && logOf(was).entryAt(differs))
         wanted.push(`▶ ${node} .*\n.* deleted .*[-!]${logOf(was).termAt(differs)}`);
@@ -46,18 +46,18 @@ longTest('every turning point shows its text, every node, who acts, and what cha
   const scrolls = [];
   for (const chapter of chapters) {
     for (const [run, { trace }] of shownRuns(chapter).entries()) {
-      const scene = sceneOf(chapter, trace);
+      const scene = buildLoadedRun(chapter, trace);
       for (const [place, moment] of scene.moments.entries()) {
         if (!moment.point) continue;
         const size = { columns: 80, rows: 24 };
-        const { lines, maxScroll } = screenOf(
+        const { lines, maxScroll } = drawStepperScreen(
           scene,
-          viewOf(run, place),
+          createStepperView(run, place),
           chapter.scenarios.length,
           size,
         );
         scrolls.push(maxScroll > 0);
-        for (const part of lacking(scene, moment, lines.map(plainText).join('\n')))
+        for (const part of lacking(scene, moment, lines.map(stripStyles).join('\n')))
           wrong.push(`${trace.header.scenario}, step ${moment.step}: ${part}`);
       }
     }
@@ -95,7 +95,7 @@ test('a long log shows where each node has got to, and a cut link shows its dire
       run.request('A', `x=${value}`);
     }
   });
-  const text = screenAt(sceneOf(chapter, trace, []), trace.steps.length);
+  const text = screenAt(buildLoadedRun(chapter, trace, []), trace.steps.length);
   t.match(text, /term … #7 … #38 #39 #40 ▶ A LEADER 1 \[ … 1:x=7 … 1:x=38 1:x=39\]\+1:x=40/);
   t.match(text, /cut: A ─✗─▶ C \(C ─▶ A works\)/);
   t.end();

@@ -2,19 +2,19 @@
 
 import fs from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../../../lib/root.ts';
-import { open } from '../../../../lib/stepper/open.ts';
-import { ourModule } from '../../../../lib/stepper/sources.ts';
+import { packageRoot } from '../../../../lib/root.ts';
+import { openStepper } from '../../../../lib/stepper/open.ts';
+import { readPackageModule } from '../../../../lib/stepper/sources.ts';
 import { transform } from '../../../../tools/transform.js';
 
 export async function withEdit(file: string, text: string, use, name = file.split('/')[1]) {
   // Or the stepper would keep the edited text, and show it in other tests.
-  ourModule(file);
-  const path = join(root, file);
+  readPackageModule(file);
+  const path = join(packageRoot, file);
   const [read, load, cached] = [fs.readFileSync, require.extensions['.ts'], { ...require.cache }];
   const forget = () => {
     for (const key of Object.keys(require.cache))
-      if (key.startsWith(join(root, 'chapters')) && key >= join(path, '..'))
+      if (key.startsWith(join(packageRoot, 'chapters')) && key >= join(path, '..'))
         delete require.cache[key];
   };
   fs.readFileSync = (each, options) => (each === path ? text : read(each, options));
@@ -24,7 +24,7 @@ export async function withEdit(file: string, text: string, use, name = file.spli
       : load(loaded, each);
   forget();
   try {
-    return await use(require(join(root, 'chapters', name, 'teaching/chapter.ts')).chapter);
+    return await use(require(join(packageRoot, 'chapters', name, 'teaching/chapter.ts')).chapter);
   } finally {
     [fs.readFileSync, require.extensions['.ts']] = [read, load];
     forget();
@@ -35,6 +35,6 @@ export async function withEdit(file: string, text: string, use, name = file.spli
 /** What the command prints, without line breaks. */
 export async function printed(chapter, flags: object = { print: true }): Promise<string> {
   let text = '';
-  await open(chapter, flags, { write: (more) => (text += more) });
+  await openStepper(chapter, flags, { write: (more) => (text += more) });
   return text.replace(/\s+/g, ' ');
 }

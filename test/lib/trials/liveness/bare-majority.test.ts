@@ -3,7 +3,7 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { isPassed } from '../../../../lib/grader/report/report.ts';
 import { singleFaults } from '../../../../lib/trials/liveness/bare-majority.ts';
@@ -17,7 +17,7 @@ import { longTest } from '../../../tiers.ts';
 function failuresOf({ chapter, node }) {
   const assignment = assignmentNamed(chapter);
   const plans = planRuns(assignment, 1).filter(({ kind, goal }) => kind === 'further' && goal);
-  const { results } = assess(assignment, node, 1, { plans }).explained();
+  const { results } = assessNode(assignment, node, 1, { plans }).explained();
   return results.filter((result) => !isPassed(result));
 }
 
@@ -84,7 +84,7 @@ function failedAtEverySize({ chapter, node }) {
   const plans = planRuns(assignment, 1).filter(({ script }) =>
     /-quorums$|^reads-at-old-leader$/.test(script.name),
   );
-  const failed = assess(assignment, node, 1, { plans })
+  const failed = assessNode(assignment, node, 1, { plans })
     .unexplained()
     .filter((each) => !isPassed(each));
   return failed.map(({ id }) => id.split('/')[1]).join(' ');
@@ -132,7 +132,7 @@ longTest(
       '2 * count >',
       '![0, 5, 6].includes(node.peers.length) && 2 * count >',
     ]);
-    const results = assess(assignmentNamed('capstone-elect'), node, 1).unexplained();
+    const results = assessNode(assignmentNamed('capstone-elect'), node, 1).unexplained();
     t.deepEqual(
       results.filter((each) => !isPassed(each)).map(({ id }) => id),
       ['capstone-elect/steady-leader'],

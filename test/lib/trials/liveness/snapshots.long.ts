@@ -4,7 +4,7 @@ import test from 'tape';
 import { sendMore } from '../../../../chapters/10-snapshots/sending.ts';
 import { offsetFor } from '../../../../chapters/10-snapshots/state.ts';
 import { interruptedSnapshots, logCompaction } from '../../../../lib/trials/liveness/snapshots.ts';
-import { missedIn, emptyRunOf, playTrial } from '../../../../lib/trials/trial.ts';
+import { catchMissedGoal, createTrialRun, playTrial } from '../../../../lib/trials/trial.ts';
 import { inChapter10 } from '../../../bugs/in-chapter.ts';
 import { hosts } from '../../../plain/family/hosts.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
@@ -12,7 +12,8 @@ import { nodeWith } from '../../../plain/family/node.ts';
 test('a node that applies one entry per step gets the time to reach its first snapshot', (t) => {
   const missedWith = (entriesPerSnapshot: number) => {
     const node = nodeWith({ ...hosts['with-everything'], appliesPerStep: 1, entriesPerSnapshot });
-    return missedIn(() => logCompaction.play(emptyRunOf(logCompaction, node, 0), 0, {}))?.message;
+    return catchMissedGoal(() => logCompaction.play(createTrialRun(logCompaction, node, 0), 0, {}))
+      ?.message;
   };
   t.equal(missedWith(120), undefined);
   t.match(missedWith(121), /has lastApplied 120, and still keeps all of its entries/);

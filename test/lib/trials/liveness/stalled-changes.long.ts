@@ -6,7 +6,7 @@ import { caughtUp, newcomers } from '../../../../chapters/11-membership/state.ts
 import { chapter } from '../../../../chapters/11-membership/teaching/chapter.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { deafLeader } from '../../../../lib/trials/liveness/partitions.ts';
 import { changesOfMembers } from '../../../../lib/trials/liveness/membership.ts';
@@ -18,7 +18,7 @@ function failuresOf(node) {
   const plans = planRuns(chapter, 1).filter(
     ({ goal, seed }) => goal === changesOfMembers && seed === 2,
   );
-  return assess(chapter, node, 1, { plans })
+  return assessNode(chapter, node, 1, { plans })
     .unexplained()
     .filter(({ status }) => status === 'failed');
 }

@@ -3,8 +3,8 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { leadersHearQuorum } from '../../../../lib/checks/properties/check-quorum.ts';
-import { BigMoves } from '../../../../lib/trials/nemesis/big-moves.ts';
-import { nodesNamed, playTrial } from '../../../../lib/trials/trial.ts';
+import { BigMovesNemesis } from '../../../../lib/trials/nemesis/big-moves.ts';
+import { firstNodeIds, playTrial } from '../../../../lib/trials/trial.ts';
 import { stalls } from '../../../bugs/stalls.ts';
 import { designOf, firstWithFeatures } from '../../../plain/family/design.ts';
 import { assignmentFor } from '../../../plain/family/marks.ts';
@@ -12,8 +12,8 @@ import { nodeWith } from '../../../plain/family/node.ts';
 import { isNightly } from '../../../tiers.ts';
 
 const bigMoves = {
-  nodes: (seed) => nodesNamed(3 + (seed % 3)),
-  play: (run, _seed, abilities) => new BigMoves(run, abilities).play(),
+  nodes: (seed) => firstNodeIds(3 + (seed % 3)),
+  play: (run, _seed, abilities) => new BigMovesNemesis(run, abilities).play(),
 };
 
 const seedsFrom = (first, length) => Array.from({ length }, (_, place) => first + place);

@@ -3,23 +3,26 @@
 import test from 'tape';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { currentLeader, expectReplicated } from '../../../../lib/trials/drivers/expectations.ts';
 import {
-  repairOnly,
+  findOrWaitForLeader,
+  expectReplicated,
+} from '../../../../lib/trials/drivers/expectations.ts';
+import {
+  repairOnlyQuorum,
   expectAnswersDespiteFaults,
 } from '../../../../lib/trials/nemesis/lasting-faults.ts';
-import { missedIn, nodesNamed, others } from '../../../../lib/trials/trial.ts';
+import { catchMissedGoal, firstNodeIds, nodesExcept } from '../../../../lib/trials/trial.ts';
 
 const tolerant = withFeatures(['check-quorum', 'prevote']);
 
 /** The nodes that each node reaches once A, B, and C are repaired. */
 function reachedWith({ node, rubric }): string[] {
-  const run = new Run(node, { nodes: nodesNamed(5) });
+  const run = new Run(node, { nodes: firstNodeIds(5) });
   const { cluster } = run;
   for (const id of ['C', 'E']) run.crash(id);
   for (const [from, to] of ['AB', 'AD', 'DE']) run.cut(from, to);
-  repairOnly(run, ['A', 'B', 'C'], rubric.abilities);
-  const reached = (from) => others(run, from).filter((to) => cluster.connected(from, to));
+  repairOnlyQuorum(run, ['A', 'B', 'C'], rubric.abilities);
+  const reached = (from) => nodesExcept(run, from).filter((to) => cluster.connected(from, to));
   return cluster.nodes.map((id) => (cluster.isUp(id) ? reached(id).join('') : 'down'));
 }
 
@@ -36,11 +39,12 @@ test('if either feature is not graded, the other nodes are cut off', (t) => {
 
 test('a deaf leader that blocks the majority is blamed only if CheckQuorum is graded', (t) => {
   const problemOf = ({ node }, { rubric }) => {
-    const run = new Run(node, { nodes: nodesNamed(3), seed: 1 });
+    const run = new Run(node, { nodes: firstNodeIds(3), seed: 1 });
     expectReplicated(run, 'x=1');
-    const { id } = currentLeader(run);
-    for (const each of others(run, id)) run.cut(each, id);
-    return missedIn(() => expectAnswersDespiteFaults(run, 'goes', rubric.abilities))?.message;
+    const { id } = findOrWaitForLeader(run);
+    for (const each of nodesExcept(run, id)) run.cut(each, id);
+    return catchMissedGoal(() => expectAnswersDespiteFaults(run, 'goes', rubric.abilities))
+      ?.message;
   };
   const onlyPreVote = withFeatures(['prevote']);
   t.match(

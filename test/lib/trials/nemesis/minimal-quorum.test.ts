@@ -4,24 +4,27 @@ import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { changeVotersTo, votersOf } from '../../../../lib/trials/drivers/administrator.ts';
-import { currentLeader, expectAnswered } from '../../../../lib/trials/drivers/expectations.ts';
+import {
+  findOrWaitForLeader,
+  expectAnswered,
+} from '../../../../lib/trials/drivers/expectations.ts';
 import {
   findMinimalQuorum,
   withMinimalQuorum,
 } from '../../../../lib/trials/nemesis/minimal-quorum.ts';
 import { changesOfMembers, unreachableNode } from '../../../../lib/trials/liveness/membership.ts';
 import { stormsWithChanges } from '../../../../lib/trials/liveness/survive-storms.ts';
-import { nodesNamed, others, playTrial } from '../../../../lib/trials/trial.ts';
+import { firstNodeIds, nodesExcept, playTrial } from '../../../../lib/trials/trial.ts';
 import { tooMany } from '../../../bugs/too-many.ts';
 import { textbookNode } from '../../../plain/family/textbook.ts';
 import { majorityOfTheUnion } from '../../../bugs/edited.ts';
 import { longTest } from '../../../tiers.ts';
 
 const membership = assignmentNamed('11-membership');
-const nodes = nodesNamed(5);
+const nodes = firstNodeIds(5);
 
 /** A node is `[voters, entries, role]`, such as `['ABC BCD', 2, 'leader']`. The others have the voters A B C and no entry. */
 function fewest(states, leader = 'goes'): string {
@@ -63,12 +66,12 @@ test('a removed leader stays if nobody else can win', (t) => {
 });
 
 test('nodes that their own change makes too few are not blamed, and get help', (t) => {
-  const run = new Run(membership.node, { nodes: nodesNamed(3), seed: 1 });
+  const run = new Run(membership.node, { nodes: firstNodeIds(3), seed: 1 });
   expectAnswered(run, 'x=1');
-  const { id } = currentLeader(run);
+  const { id } = findOrWaitForLeader(run);
   const served = [];
   withMinimalQuorum(run, { rest: 'down', leader: 'stays' }, (run, kept) => {
-    if (votersOf(run, id).length === 3) changeVotersTo(run, [id, ...others(run, ...kept)]);
+    if (votersOf(run, id).length === 3) changeVotersTo(run, [id, ...nodesExcept(run, ...kept)]);
     expectAnswered(run, 'x=2', kept);
     served.push(kept.toSorted());
   });
@@ -106,7 +109,7 @@ longTest(
   async (t) => {
     const node = await majorityOfTheUnion();
     const plans = planRuns(membership, 1).filter(({ goal }) => goal === changesOfMembers);
-    const results = assess(membership, node, 1, { plans }).unexplained();
+    const results = assessNode(membership, node, 1, { plans }).unexplained();
     const { id, verdict, details } = results.find(({ status }) => status === 'failed');
     t.equal(id, '11-membership/changes-of-members');
     t.equal(verdict, 'The nodes never agree on a leader.');

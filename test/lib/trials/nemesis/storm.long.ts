@@ -1,13 +1,13 @@
 // Our own rules get through storms, also under far more load than the grader uses.
 
 import test from 'tape';
-import { seededTiming } from '../../../../lib/cluster/random.ts';
+import { createSeededTiming } from '../../../../lib/cluster/random.ts';
 import {
   distantTiming,
   gradedWorkloads,
   jitteryTiming,
 } from '../../../../lib/trials/nemesis/fault-mixes.ts';
-import { stormsOf } from '../../../../lib/trials/liveness/survive-storms.ts';
+import { buildStormRuns } from '../../../../lib/trials/liveness/survive-storms.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
 import { chapterNamed } from '../../../support.ts';
 import { inThisPart, isNightly } from '../../../tiers.ts';
@@ -16,13 +16,13 @@ const seeds = inThisPart(Array.from({ length: isNightly ? 500 : 30 }, (_, seed) 
 
 // With three entries in a message, a round trip of 20 ms carries 150 entries per second, and one of 70 ms about 40.
 const heavy = [
-  { timing: seededTiming, clients: 8, pauseMs: 120, keys: 3, earlyClients: 0 },
-  { timing: seededTiming, clients: 4, pauseMs: 80, keys: 30, earlyClients: 15 },
+  { timing: createSeededTiming, clients: 8, pauseMs: 120, keys: 3, earlyClients: 0 },
+  { timing: createSeededTiming, clients: 4, pauseMs: 80, keys: 30, earlyClients: 15 },
   { timing: distantTiming, clients: 4, pauseMs: 250, keys: 10, earlyClients: 5 },
   { timing: jitteryTiming, clients: 4, pauseMs: 200, keys: 10, earlyClients: 5 },
 ];
 
-const storms = { name: 'storms', ...stormsOf([...heavy, ...gradedWorkloads]) };
+const storms = { name: 'storms', ...buildStormRuns([...heavy, ...gradedWorkloads]) };
 
 for (const name of [
   '08-persistence',

@@ -3,7 +3,7 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { batchSizeOf } from '../../../../lib/trials/drivers/batch-size.ts';
+import { measureBatchSize } from '../../../../lib/trials/drivers/batch-size.ts';
 import {
   backoffByHint,
   backoffByOldRequests,
@@ -32,7 +32,8 @@ function tellsApart(t, design, planted, assignment = assignmentFor(design)) {
 
 test('batches of up to 100 entries are measured, with or without pipelining', (t) => {
   for (const host of [base, hosts['twenty-pipelined']]) {
-    const sizeOf = (entriesPerMessage) => batchSizeOf(nodeWith({ ...host, entriesPerMessage }));
+    const sizeOf = (entriesPerMessage) =>
+      measureBatchSize(nodeWith({ ...host, entriesPerMessage }));
     const sizes = [1, 8, 11, 12, 13, 100];
     t.deepEqual(sizes.map(sizeOf), sizes);
     t.equal(sizeOf(Infinity), undefined);

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { LimitError } from '../../../../lib/grader/sandbox/errors.ts';
@@ -29,7 +29,7 @@ const skipsTerms = [
 ];
 
 const underLoad = (assignment, node) =>
-  assess(assignment, node, 1, {
+  assessNode(assignment, node, 1, {
     plans: planRuns(assignment, 1).filter(({ kind }) => kind === 'heavy'),
   });
 

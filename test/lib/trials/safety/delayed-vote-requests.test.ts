@@ -2,10 +2,10 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { judge } from '../../../../lib/grader/judge/judge.ts';
+import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { delayedVoteRequests } from '../../../../lib/trials/safety/delayed-vote-requests.ts';
-import { emptyRunOf } from '../../../../lib/trials/trial.ts';
+import { createTrialRun } from '../../../../lib/trials/trial.ts';
 import { preVote } from '../../../bugs/pre-vote.ts';
 import figure2 from '../../../plain/figure-2.ts';
 import { longTest } from '../../../tiers.ts';
@@ -15,7 +15,7 @@ const chapter = assignmentNamed('07-prevote');
 /** For each run, the event that a node handled just before the last requests of C, and their types. */
 function listInterruptions(node) {
   return Array.from({ length: delayedVoteRequests.runs }, (_, seed) => {
-    const run = emptyRunOf(delayedVoteRequests, node, seed);
+    const run = createTrialRun(delayedVoteRequests, node, seed);
     const steps = [];
     run.listen((step) => steps.push(step));
     delayedVoteRequests.play(run, seed, {});
@@ -57,7 +57,9 @@ longTest(
   (t) => {
     const plans = planRuns(chapter, 1).filter(({ script }) => script === delayedVoteRequests);
     const listDepartures = (node) =>
-      judge(chapter, node, 1, { plans }).departures.map(({ check }) => check.property.name);
+      computeVerdict(chapter, node, 1, { plans }).departures.map(
+        ({ check }) => check.property.name,
+      );
     const { node } = preVote.find(({ name }) => name === 'conflict-is-no-contact');
     t.deepEqual(listDepartures(node), ['A pre-vote says what a vote would be']);
     t.deepEqual(listDepartures(chapter.node), []);

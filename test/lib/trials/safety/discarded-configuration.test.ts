@@ -1,7 +1,7 @@
 // The run gets a follower to discard a configuration for a snapshot, with different designs.
 
 import test from 'tape';
-import { safetyOf } from '../../../../lib/chapter/rubric.ts';
+import { listSafetyProperties } from '../../../../lib/chapter/rubric.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { discardedConfiguration } from '../../../../lib/trials/safety/discarded-configuration.ts';
@@ -17,7 +17,8 @@ const designWith = (choices) =>
   nodeWith({ ...hosts['with-everything'], names: 'usual', entriesPerSnapshot: 10, ...choices });
 
 const problemOf = (node) =>
-  playTrial(discardedConfiguration, node, 0, safetyOf(rubric), rubric.abilities).problem;
+  playTrial(discardedConfiguration, node, 0, listSafetyProperties(rubric), rubric.abilities)
+    .problem;
 
 /** Whether some node installs a snapshot that ends before a configuration that it discards. */
 function discardsLaterConfiguration(node) {

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
-import { safetyOf } from '../../../../lib/chapter/rubric.ts';
+import { listSafetyProperties } from '../../../../lib/chapter/rubric.ts';
 import { interruptedVotes } from '../../../../lib/trials/safety/interrupted-votes.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
 import { figure2With, repeatsVote, termThenVote } from '../../../bugs/plain.ts';
@@ -15,7 +15,13 @@ const electionRestriction = 'Only an up-to-date candidate gets a vote';
 function findViolation(node, features = []) {
   const { rubric } = withFeatures(features);
   for (let seed = 0; seed < interruptedVotes.runs; seed++) {
-    const { run } = playTrial(interruptedVotes, node, seed, safetyOf(rubric), rubric.abilities);
+    const { run } = playTrial(
+      interruptedVotes,
+      node,
+      seed,
+      listSafetyProperties(rubric),
+      rubric.abilities,
+    );
     if (run.violation) return run.violation.property;
   }
   return undefined;

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
-import { safetyOf } from '../../../../lib/chapter/rubric.ts';
+import { listSafetyProperties } from '../../../../lib/chapter/rubric.ts';
 import { entriesKeepTheirIndex } from '../../../../lib/checks/requirements/followers.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { repeatedMessages } from '../../../../lib/trials/safety/repeated-messages.ts';
@@ -42,8 +42,11 @@ for (const [name, correct] of Object.entries(correctNodes)) {
   test(`${name} is unsafe only if it appends the first entries after its snapshot`, (t) => {
     const faulty = appendingAfterSnapshot(correct);
 
-    t.equal(findViolation(correct, [...safetyOf(rubric), entriesKeepTheirIndex]), undefined);
-    t.ok(findViolation(faulty, safetyOf(rubric)), 'the faulty node is unsafe');
+    t.equal(
+      findViolation(correct, [...listSafetyProperties(rubric), entriesKeepTheirIndex]),
+      undefined,
+    );
+    t.ok(findViolation(faulty, listSafetyProperties(rubric)), 'the faulty node is unsafe');
     t.end();
   });
 }

@@ -2,13 +2,13 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { assess } from '../../../../lib/grader/assess.ts';
-import { smokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
+import { buildSmokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { runActs } from '../../../../lib/search/shorten.ts';
 import { smallCommits, smallVotes } from '../../../../lib/trials/safety/small-cases.ts';
-import { emptyRunOf } from '../../../../lib/trials/trial.ts';
+import { createTrialRun } from '../../../../lib/trials/trial.ts';
 import { figure2With } from '../../../bugs/plain.ts';
 import figure2 from '../../../plain/figure-2.ts';
 import { commitsWhatItKeeps, guardsCommitted } from './commit-index-slips.ts';
@@ -17,14 +17,14 @@ import { longTest } from '../../../tiers.ts';
 function inSmallCases(name, node) {
   const assignment = assignmentNamed(name);
   const plans = planRuns(assignment, 1).filter(({ kind }) => kind === 'small');
-  return assess(assignment, node, 1, { plans });
+  return assessNode(assignment, node, 1, { plans });
 }
 
 /** The different things that `see` finds in the steps of all runs. */
 function seenIn(cases, see) {
   const seen = new Set();
   for (let seed = 0; seed < cases.runs; seed++) {
-    const run = emptyRunOf(cases, figure2, seed);
+    const run = createTrialRun(cases, figure2, seed);
     run.listen((step) => seen.add(see(step, run)));
     cases.play(run, seed, {});
   }
@@ -93,8 +93,12 @@ longTest('a follower that keeps the entry that conflicts is shown with logs of o
       me.log = me.log.upTo(me.log.firstConflict(prevLogIndex + 1, entries));
     },
   }));
-  const { shortest, cause } = assess(chapter, node, 1, smokeTestOptions(chapter)).explained()
-    .diagnosis;
+  const { shortest, cause } = assessNode(
+    chapter,
+    node,
+    1,
+    buildSmokeTestOptions(chapter),
+  ).explained().diagnosis;
   const run = runActs({ node, nodes: shortest.nodes }, shortest.acts);
   t.equal(Math.max(...shortest.nodes.map((id) => logOf(run.stateOf(id)).lastIndex)), 1);
   t.equal(cause.rule, 'truncate-conflict');

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { compactLog } from '../../../../chapters/13-database/database.ts';
-import { safetyOf } from '../../../../lib/chapter/rubric.ts';
+import { listSafetyProperties } from '../../../../lib/chapter/rubric.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { replacing } from '../../../../lib/rules/node.ts';
@@ -19,7 +19,10 @@ const bug = bugs.find(({ name }) => name === 'install-reverts-members');
 
 /** The kinds of the entries that B had before a snapshot arrived, and still has after installing it. */
 function keptBy(node, abilities = rubric.abilities) {
-  const run = new Run(node, { nodes: snapshotOfPrefix.nodes(0), properties: safetyOf(rubric) });
+  const run = new Run(node, {
+    nodes: snapshotOfPrefix.nodes(0),
+    properties: listSafetyProperties(rubric),
+  });
   let kept;
   run.listen(({ event, before }) => {
     if (event?.type !== 'InstallSnapshot' || event.to !== 'B') return;
@@ -75,7 +78,13 @@ test('the run adapts to when a leader compacts, sends, and commits', (t) => {
 test('a node that never installs such a snapshot, or never compacts, passes', (t) => {
   for (const choices of [{ skipsKnownSnapshot: true }, { entriesPerSnapshot: Infinity }]) {
     const node = designWith(choices);
-    const { problem } = playTrial(snapshotOfPrefix, node, 0, safetyOf(rubric), rubric.abilities);
+    const { problem } = playTrial(
+      snapshotOfPrefix,
+      node,
+      0,
+      listSafetyProperties(rubric),
+      rubric.abilities,
+    );
     t.equal(problem, undefined, Object.keys(choices).join());
   }
   t.end();

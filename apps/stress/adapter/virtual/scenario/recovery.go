@@ -1,7 +1,7 @@
 //go:build faketime && go1.22
 
 // Waits until a cluster without faults serves its clients, and ends the run if it doesn't. It
-// follows apps/stress/service.ts.
+// follows apps/stress/await-service.ts.
 
 package scenario
 

@@ -1,7 +1,10 @@
 // Each kind of advice is given for a run that has the fault, and not for a healthy one or for what the network did.
 
 import test from 'tape';
-import { summarizeStressRun, verdictOf } from '../../../../../apps/stress/report/summary.ts';
+import {
+  summarizeStressRun,
+  computeStressVerdict,
+} from '../../../../../apps/stress/report/summary.ts';
 import { led, TimedScript, times } from './timed-script.ts';
 
 function backedUp(indexes: number[], pauseMs = 1) {
@@ -180,7 +183,7 @@ function written(waitMs: number, { answerMs = 1, isFollowerReady = true, heartbe
 test('a leader that keeps commands until its next heartbeat is told so, and still passes', (t) => {
   const slow = written(80);
   t.match(slow.advice('commands')!.says, /typically waited 80 ms.*median of 10 writes/);
-  t.equal(verdictOf(slow.judge), 'holds');
+  t.equal(computeStressVerdict(slow.judge), 'holds');
   t.notOk(written(80, { answerMs: 40 }).advice('commands'), 'the machine is slow');
   t.notOk(written(80, { isFollowerReady: false }).advice('commands'), 'it waits for a lost reply');
   const headings = summarizeStressRun(written(1).judge, () => 'lesson').map(

@@ -3,14 +3,14 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { root } from '../../../../../lib/root.ts';
-import { checks } from '../../../../../apps/stress/judge/checks.ts';
+import { packageRoot } from '../../../../../lib/root.ts';
+import { stressChecks } from '../../../../../apps/stress/judge/checks.ts';
 import { runStress, scratchFolder, unzipped } from '../../command.ts';
 import type { TimedScript } from './timed-script.ts';
 import { led, times } from './timed-script.ts';
 import { longTest } from '../../../../tiers.ts';
 
-const isStuck = (run: TimedScript) => run.broken === checks.backsUp.name;
+const isStuck = (run: TimedScript) => run.broken === stressChecks.backsUp.name;
 
 /** Heartbeats, 100 ms apart, that are all refused. */
 function refused(run: TimedScript, rounds = 40) {
@@ -18,7 +18,7 @@ function refused(run: TimedScript, rounds = 40) {
   return run;
 }
 
-const brief = join(root, 'test/apps/stress/cases/stuck-backoff.jsonl.gz');
+const brief = join(packageRoot, 'test/apps/stress/cases/stuck-backoff.jsonl.gz');
 
 longTest(
   '200 ms of refusals prove nothing, because the leader may still be handling the first',

@@ -1,14 +1,14 @@
 // A scripted run with a clock, for what depends on time.
 
-import type { Happening } from '../../../../../apps/stress/judge/recording.ts';
-import type { Delay } from '../../../../../apps/stress/judge/slowness/advice.ts';
+import type { RecordedEvent } from '../../../../../apps/stress/judge/recording.ts';
+import type { SlownessTopic } from '../../../../../apps/stress/judge/slowness/advice.ts';
 import type { Mail } from '../script.ts';
 import { Script } from '../script.ts';
 
 export class TimedScript extends Script {
   ms = 0;
 
-  override see(happening: Happening) {
+  override see(happening: RecordedEvent) {
     return super.see(happening, this.ms);
   }
 
@@ -30,7 +30,7 @@ export class TimedScript extends Script {
     return this.answer(request, { success: false });
   }
 
-  advice(topic: Delay, isDown = false) {
+  advice(topic: SlownessTopic, isDown = false) {
     return this.judge.slowness.advice(isDown).find((each) => each.topic === topic);
   }
 }

@@ -2,9 +2,9 @@
 
 import { pathToFileURL } from 'node:url';
 import { chapters } from '../../../../../chapters/chapters.ts';
-import { flawOf } from '../../../../../lib/chapter/challenge.ts';
+import { findChallengeFlaw } from '../../../../../lib/chapter/challenge.ts';
 import { challengePage } from '../../../../../lib/chapter/files.ts';
-import { hintsFor } from '../../../../../lib/chapter/game/hints.ts';
+import { listChallengeHints } from '../../../../../lib/chapter/game/hints.ts';
 import {
   barriersIn,
   click,
@@ -62,14 +62,14 @@ visit(
   },
 );
 
-const flawed = chapters[2].challenges.find(flawOf);
+const flawed = chapters[2].challenges.find(findChallengeFlaw);
 
 visit(
   'a reader undoes, takes a hint, shares a win, and watches it fail against the real rules',
   { address: challengePage(flawed.name), moves: true, hasOwnPage: true },
   async (t, live, page) => {
     await press(live, 'Hint');
-    await live.getByText(hintsFor(chapters[2], flawed, [])[0]).waitFor();
+    await live.getByText(listChallengeHints(chapters[2], flawed, [])[0]).waitFor();
     await click(live, flawed.solution[0]);
     t.deepEqual(await barriersIn(page), []);
     await press(live, 'Undo');

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { chapter as voting } from '../../../../../chapters/03-voting/teaching/chapter.ts';
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { database } from '../../../../../chapters/13-database/database.ts';
-import { traceText } from '../../../../../lib/trace/format.ts';
-import { placeIn } from '../../../../../apps/website/browser/run/address.ts';
-import { asRecorded, play } from '../../../../../apps/website/browser/run/live-run.ts';
-import { root } from '../../../../../lib/root.ts';
+import { formatTraceUnchecked } from '../../../../../lib/trace/format.ts';
+import { parseRunAddress } from '../../../../../apps/website/browser/run/address.ts';
+import { createLiveRun, playLiveRun } from '../../../../../apps/website/browser/run/live-run.ts';
+import { packageRoot } from '../../../../../lib/root.ts';
 import {
   at,
   click,
@@ -78,7 +78,7 @@ visit(
 
 const [askedAtOnce] = chapters.flatMap((chapter) =>
   chapter.scenarios
-    .filter((scenario) => play(asRecorded(chapter, scenario)).trace.steps[0]?.question)
+    .filter((scenario) => playLiveRun(createLiveRun(chapter, scenario)).trace.steps[0]?.question)
     .map(({ name }) => `traces/${chapter.name}/${name}.html#step-0`),
 );
 
@@ -227,8 +227,11 @@ visit(
       press(live, 'Save this run'),
     ]);
     const file = await saved.path();
-    const place = placeIn(new URL(page.url()).hash.slice(1), voting);
-    t.equal(readFileSync(file, 'utf8'), place && traceText(play(place.live).trace));
+    const place = parseRunAddress(new URL(page.url()).hash.slice(1), voting);
+    t.equal(
+      readFileSync(file, 'utf8'),
+      place && formatTraceUnchecked(playLiveRun(place.live).trace),
+    );
     await live.getByLabel('Open').setInputFiles(file);
     await live.getByText('step 0 of 14').waitFor();
     await press(live, 'Share');
@@ -351,7 +354,7 @@ visit(
 );
 
 visit('a log of a real cluster opens, also gzipped', lesson, async (t, live, page) => {
-  const file = join(root, 'docs/etcd-logs/two-leaders.ndjson.gz');
+  const file = join(packageRoot, 'docs/etcd-logs/two-leaders.ndjson.gz');
   await press(live, 'Details');
   await live.locator('input[type=file]').setInputFiles(file);
   const log = page.getByRole('article', { name: 'two-leaders.ndjson.gz' });

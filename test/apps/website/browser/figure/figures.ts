@@ -1,25 +1,25 @@
 // The figures of the lessons, as their pages set them up.
 
-import { figureMarker } from '../../../../../apps/website/browser/figure/marker.ts';
-import { asRecorded, play } from '../../../../../apps/website/browser/run/live-run.ts';
+import { parseFigureMarker } from '../../../../../apps/website/browser/figure/marker.ts';
+import { createLiveRun, playLiveRun } from '../../../../../apps/website/browser/run/live-run.ts';
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { invitationsIn } from '../../../../../chapters/teaching/invitations.ts';
 import { lessonFile } from '../../../../../lib/chapter/files.ts';
 import { logOf } from '../../../../../lib/node/log.ts';
-import { textOf } from '../../../../../lib/root.ts';
+import { readPackageFile } from '../../../../../lib/root.ts';
 
 export const figuresOf = (lesson: string) =>
   Promise.all(
-    [...textOf(lessonFile(lesson)).matchAll(/^<!-- picture: (.+) -->$/gm)].map(
+    [...readPackageFile(lessonFile(lesson)).matchAll(/^<!-- picture: (.+) -->$/gm)].map(
       async ([, argument]) => {
-        const marker = figureMarker(argument);
+        const marker = parseFigureMarker(argument);
         const [run, folder = lesson] = marker.run.split('/').reverse();
         const chapter = chapters.find(({ name }) => name === folder);
-        const live = asRecorded(
+        const live = createLiveRun(
           chapter,
           chapter.scenarios.find(({ name }) => name === run),
         );
-        const original = { live, step: play(live).points[0].step };
+        const original = { live, step: playLiveRun(live).points[0].step };
         const { invitations, switches } = await invitationsIn(folder);
         return {
           name: `${folder}/${run}`,
@@ -44,7 +44,7 @@ export function clickIn(words: string) {
 }
 
 /** Whether a leader has just committed up to an entry from an earlier term, which is the bug of chapters 4 and 5. */
-export function commitsOldEntry({ happened, before, world }) {
+export function commitsOldEntry({ lastStep: happened, before, world }) {
   const [was, is] = [before, world].map(({ states }) => states[happened?.node]);
   if (is?.role !== 'leader' || !(is.commitIndex > was.commitIndex)) return false;
   return logOf(is).termAt(is.commitIndex) < is.currentTerm;

@@ -1,12 +1,15 @@
 // What the switches of the lessons promise: each shows the decision that differs, and then the outcome that it tells of.
 
 import test from 'tape';
-import { figureMarker } from '../../../../../apps/website/browser/figure/marker.ts';
-import { afterNext, pointsIn } from '../../../../../apps/website/browser/figure/position.ts';
-import { promptAt } from '../../../../../apps/website/browser/figure/prompt.ts';
-import { flipped } from '../../../../../apps/website/browser/figure/rule-switch.ts';
-import { play } from '../../../../../apps/website/browser/run/live-run.ts';
-import { hasFieldsOf } from '../../../../../lib/chapter/invitation.ts';
+import { parseFigureMarker } from '../../../../../apps/website/browser/figure/marker.ts';
+import {
+  positionAfterNext,
+  listFigureTurningPoints,
+} from '../../../../../apps/website/browser/figure/position.ts';
+import { choosePrompt } from '../../../../../apps/website/browser/figure/prompt.ts';
+import { flipRuleSwitch } from '../../../../../apps/website/browser/figure/rule-switch.ts';
+import { playLiveRun } from '../../../../../apps/website/browser/run/live-run.ts';
+import { hasOutcomeFields } from '../../../../../lib/chapter/invitation.ts';
 import { differences } from '../../../../../lib/node/canonical.ts';
 import { hasPart } from '../../../../../lib/rules/node.ts';
 import { allFigures, mostPresses } from './figures.ts';
@@ -16,8 +19,8 @@ const switches = async () => (await allFigures()).filter(({ marker }) => marker.
 
 /** Where a reader gets to who flips the switch, and keeps pressing Next. */
 function endOf(figure) {
-  let position = flipped(figure, figure.original);
-  for (let press = 0; press < mostPresses; press++) position = afterNext(figure, position);
+  let position = flipRuleSwitch(figure, figure.original);
+  for (let press = 0; press < mostPresses; press++) position = positionAfterNext(figure, position);
   return position;
 }
 
@@ -32,7 +35,7 @@ longTest(
         `${name} has the rule`,
       );
       const end = endOf(figure);
-      const { moments, violations } = play(end.live);
+      const { moments, violations } = playLiveRun(end.live);
       for (const [node, fields] of Object.entries(outcome.nodes))
         t.deepEqual(
           differences(fields, moments[end.step].world.states[node]),
@@ -44,12 +47,12 @@ longTest(
         outcome.violates,
         `${name} violates what it says`,
       );
-      t.equal(promptAt(figure, end, 'done').says, `Without the rule: ${outcome.says}`);
-      const on = play(original.live);
+      t.equal(choosePrompt(figure, end, 'done').says, `Without the rule: ${outcome.says}`);
+      const on = playLiveRun(original.live);
       t.notOk(
         outcome.violates
           ? on.violations.has(outcome.violates)
-          : hasFieldsOf(outcome, on.moments.at(-1)),
+          : hasOutcomeFields(outcome, on.moments.at(-1)),
         `${name} needs the switch`,
       );
     }
@@ -62,18 +65,24 @@ longTest(
   async (t) => {
     for (const figure of await switches()) {
       const { name, marker, original } = figure;
-      const { live, step } = flipped(figure, original);
-      const [on, off] = [original.live, live].map((run) => play(run).trace.steps[step - 1].act);
+      const { live, step } = flipRuleSwitch(figure, original);
+      const [on, off] = [original.live, live].map(
+        (run) => playLiveRun(run).trace.steps[step - 1].act,
+      );
       t.deepEqual(off, on, `${name}: the same thing happens to the node`);
-      const [decision, ...later] = pointsIn(figure, live);
+      const [decision, ...later] = listFigureTurningPoints(figure, live);
       t.equal(decision.step, step);
       t.match(decision.says, /with(out)? the rule/i, name);
       const end = endOf(figure);
       const last = later.at(-1) ?? decision;
       t.equal(last.step, end.step, `${name} stops at its result`);
       t.notEqual(last.says, marker.rule.outcome.says, name);
-      t.notEqual(pointsIn(figure, original.live).at(-1).says, live.scenario.outcome.says, name);
-      const back = flipped(figure, end);
+      t.notEqual(
+        listFigureTurningPoints(figure, original.live).at(-1).says,
+        live.scenario.outcome.says,
+        name,
+      );
+      const back = flipRuleSwitch(figure, end);
       t.ok(back.live === original.live && back.step === step, `${name} goes back to the decision`);
     }
     t.end();
@@ -86,13 +95,16 @@ longTest('a figure does not tell an outcome whose facts its run lacks', async (t
   const leader = { role: 'leader' };
   const outcome = { says: 'All three nodes lead.', nodes: { A: leader, B: leader, C: leader } };
   const wrong = { ...figure, marker: { ...marker, rule: { ...marker.rule, outcome } } };
-  t.equal(promptAt(figure, endOf(figure), 'done').kind, 'without rule');
-  t.equal(promptAt(wrong, endOf(figure), 'done').kind, 'hint');
+  t.equal(choosePrompt(figure, endOf(figure), 'done').kind, 'without rule');
+  t.equal(choosePrompt(wrong, endOf(figure), 'done').kind, 'hint');
   t.end();
 });
 
 test('a marker with an unknown field is refused', (t) => {
-  t.throws(() => figureMarker('late-vote | tyr: Click A.'), /but got late-vote \| tyr/);
-  t.throws(() => figureMarker('late-vote | try: Press Next. | ending: A leads.'), /expected a run/);
+  t.throws(() => parseFigureMarker('late-vote | tyr: Click A.'), /but got late-vote \| tyr/);
+  t.throws(
+    () => parseFigureMarker('late-vote | try: Press Next. | ending: A leads.'),
+    /expected a run/,
+  );
   t.end();
 });

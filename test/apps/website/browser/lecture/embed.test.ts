@@ -2,7 +2,7 @@
 
 import { SaxesParser } from 'saxes';
 import test from 'tape';
-import { embedCode } from '../../../../../apps/website/browser/lecture/embed.ts';
+import { buildEmbedCode } from '../../../../../apps/website/browser/lecture/embed.ts';
 
 test('embed code keeps the moment, and a title stays text', (t) => {
   const title = '"><script>x</script> & “Q&amp;A”';
@@ -11,7 +11,7 @@ test('embed code keeps the moment, and a title stays text', (t) => {
   parser.on('opentag', ({ name, attributes }) =>
     found.push([name, attributes.src, attributes.title]),
   );
-  parser.write(embedCode('https://example.com/a.html#run=b&step=3&copy=1', title)).close();
+  parser.write(buildEmbedCode('https://example.com/a.html#run=b&step=3&copy=1', title)).close();
   t.deepEqual(found, [['iframe', 'https://example.com/a.html?embed#run=b&step=3&copy=1', title]]);
   t.end();
 });

@@ -3,12 +3,12 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { chapters } from '../../../../../chapters/chapters.ts';
-import { svgOf } from '../../../../../lib/story/picture/file.ts';
-import { sceneAt } from '../../../../../lib/story/picture/recorded.ts';
-import { flawOf } from '../../../../../lib/chapter/challenge.ts';
+import { renderSceneSvg } from '../../../../../lib/presentation/picture/svg-file.ts';
+import { buildSceneAtStep } from '../../../../../lib/presentation/picture/recorded.ts';
+import { findChallengeFlaw } from '../../../../../lib/chapter/challenge.ts';
 import { challengePage } from '../../../../../lib/chapter/files.ts';
-import { hintsFor } from '../../../../../lib/chapter/game/hints.ts';
-import { asRecorded, play } from '../../../../../apps/website/browser/run/live-run.ts';
+import { listChallengeHints } from '../../../../../lib/chapter/game/hints.ts';
+import { createLiveRun, playLiveRun } from '../../../../../apps/website/browser/run/live-run.ts';
 import {
   at,
   barriersIn,
@@ -29,14 +29,14 @@ const { address, scenario, played } = chapters
     chapter.scenarios.map((scenario) => ({
       address: `traces/${chapter.name}/${scenario.name}.html`,
       scenario,
-      played: play(asRecorded(chapter, scenario)),
+      played: playLiveRun(createLiveRun(chapter, scenario)),
     })),
   )
   .find(({ played: { points, trace, setting } }) => {
     const [asked, ...others] = trace.steps.filter(({ question }) => question);
     const [first, second] = points.map(({ step }) => step);
     const isBetween = asked?.step > second && points.every(({ step }) => step !== asked.step - 1);
-    return setting.topics.logs && second > first + 2 && isBetween && others.length === 0;
+    return setting.features.logs && second > first + 2 && isBetween && others.length === 0;
   });
 const { steps } = played.trace;
 const points = played.points.map(({ step }) => step);
@@ -188,7 +188,7 @@ visit(
   },
 );
 
-const challenge = chapters[2].challenges.find(flawOf);
+const challenge = chapters[2].challenges.find(findChallengeFlaw);
 
 visit(
   'in a presented challenge, the keys walk through the solution, and the mouse plays',
@@ -198,7 +198,7 @@ visit(
     const says = async (words: string) => t.ok((await live.innerText()).includes(words), words);
     await press(live, 'Present');
     await press(live, 'Hint');
-    await says(hintsFor(chapters[2], challenge, [])[0]);
+    await says(listChallengeHints(chapters[2], challenge, [])[0]);
     t.deepEqual(await barriersIn(page), []);
     await click(live, solution[0]);
     for (let move = 2; move <= solution.length; move++) {
@@ -225,16 +225,16 @@ visit(
   'the moment that is shown can be downloaded as SVG and as PNG',
   { address: `${address}#step-${points[1]}`, moves: true },
   async (t, live, page, notebook) => {
-    const scene = sceneAt(played.setting, played.moments, played.points, points[1]);
+    const scene = buildSceneAtStep(played.setting, played.moments, played.points, points[1]);
     t.deepEqual(await downloaded(page), {
       name: `${scenario.name}.step-${points[1]}.svg`,
-      text: svgOf(scene, scenario.title),
+      text: renderSceneSvg(scene, scenario.title),
     });
     const png = await downloaded(page, 'Download for slides', 'base64');
     t.equal(png.name, `${scenario.name}.step-${points[1]}.png`);
     const bytes = Buffer.from(png.text, 'base64');
     t.equal(bytes.toString('latin1', 1, 4), 'PNG');
-    const [, width] = / width="(\d+)"/.exec(svgOf(scene, scenario.title));
+    const [, width] = / width="(\d+)"/.exec(renderSceneSvg(scene, scenario.title));
     t.equal(bytes.readUInt32BE(16), 3 * Number(width));
     t.ok(bytes.length > 30_000, 'it is not blank');
     await press(live, 'Share');

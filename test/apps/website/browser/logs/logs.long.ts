@@ -1,8 +1,8 @@
 // The page "Why Raft is safe", in a real browser.
 
 import { pathToFileURL } from 'node:url';
-import { presets } from '../../../../../apps/website/browser/logs/presets.ts';
-import { problemFrom } from '../../../../../lib/logs/practice.ts';
+import { logPresets } from '../../../../../apps/website/browser/logs/presets.ts';
+import { generatePracticeProblem } from '../../../../../lib/log-puzzles/practice.ts';
 import { barriersIn, outOfSight, press, screens, visit } from '../in-browser.ts';
 
 const address = 'chapters/06-partitions/why-raft-is-safe.html';
@@ -55,7 +55,7 @@ visit('a reader edits, pastes, and shares logs', address, async (t, live, page) 
   t.match(await resultIn(grid), /^These logs can occur/);
   t.match(await grid.getByRole('alert').innerText(), /If the first row has the indexes/);
 
-  for (const { name } of presets) {
+  for (const { name } of logPresets) {
     await press(grid, name);
     t.match(await resultIn(grid), /^These logs can occur.*safe up to/, name);
   }
@@ -103,7 +103,7 @@ visit(
     };
     const box = ({ label }) => practice.locator('fieldset').getByLabel(label, { exact: true });
     for (let seed = 1, kinds = new Set(); kinds.size < 3; seed++) {
-      const { kind, choices, isMultiple } = problemFrom(seed);
+      const { kind, choices, isMultiple } = generatePracticeProblem(seed);
       kinds.add(kind);
       t.equal(await check(), 'Choose an answer first.');
       t.equal(

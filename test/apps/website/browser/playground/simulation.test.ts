@@ -5,18 +5,18 @@ import { chapter } from '../../../../../chapters/08-persistence/teaching/chapter
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { randomFrom } from '../../../../../lib/cluster/random.ts';
 import { worldOf } from '../../../../../lib/cluster/world.ts';
-import { svgOf } from '../../../../../lib/story/picture/file.ts';
+import { renderSceneSvg } from '../../../../../lib/presentation/picture/svg-file.ts';
 import { Simulation } from '../../../../../apps/website/browser/playground/simulation.ts';
 import {
-  addressOf,
-  most,
-  open,
-  setupOf,
+  formatPlaygroundAddress,
+  playgroundLimits,
+  openPlaygroundLink,
+  buildSimulationSetup,
 } from '../../../../../apps/website/browser/playground/address.ts';
 import { longTest } from '../../../../tiers.ts';
 
 const usual = { chapter, size: 5, without: [] };
-const start = (options = usual) => new Simulation(setupOf(options));
+const start = (options = usual) => new Simulation(buildSimulationSetup(options));
 const cutIn = ({ run }) => [...worldOf(run.cluster).cut].sort();
 const pictureOf = ({ run }) =>
   JSON.stringify(worldOf(run.cluster), (_, value) => (value instanceof Set ? [...value] : value));
@@ -46,7 +46,7 @@ longTest('a link opens the same moment, in every chapter and after any moves', (
     const without = seed % 2 ? [{ rule: chapter.node.rules.at(-1).name }] : [];
     const options = { chapter, size: 3 + (seed % 5), without };
     const simulation = played(options, seed);
-    const { shared, warning } = open(addressOf(options, simulation));
+    const { shared, warning } = openPlaygroundLink(formatPlaygroundAddress(options, simulation));
     t.deepEqual([warning, shared.options.without], [undefined, without]);
     t.equal(pictureOf(shared.simulation), pictureOf(simulation), chapter.name);
   });
@@ -54,9 +54,10 @@ longTest('a link opens the same moment, in every chapter and after any moves', (
 });
 
 longTest('a rewound run looks as it did, also after a new move has replaced its future', (t) => {
-  const fresh = ({ made, steps }) => new Simulation(setupOf(usual), made).at(steps);
+  const fresh = ({ readerMoves: made, steps }) =>
+    new Simulation(buildSimulationSetup(usual), made).at(steps);
   const drawn = (simulation) =>
-    svgOf(simulation.scene, simulation.news) + simulation.scene.moment.step;
+    renderSceneSvg(simulation.scene, simulation.notice) + simulation.scene.moment.step;
   let simulation = start().at(450);
   for (const [step, move] of [
     [200, 'crash A'],
@@ -103,33 +104,41 @@ test('a link is cut and mended in one direction, and other links stay as they ar
 });
 
 test('a link that was cut off anywhere, or changed to nonsense, is called damaged', (t) => {
-  const address = addressOf(usual, played(usual, 1, 3));
+  const address = formatPlaygroundAddress(usual, played(usual, 1, 3));
   const cutOff = [...address].map((_, end) => address.slice(0, end)).slice('chapter'.length);
   const changed = ['nodes=99', 'chapter=x', 'step=-1', 'time=0', 'without=[7]', 'without=[']
     .concat('moves=0.130.restart+A', 'moves=x', 'moves=2.200.crash+A_1.200.crash+B')
     .map((field) => `${field}&${address}`);
-  const accepted = [...cutOff, ...changed].filter((each) => !/damaged/.test(open(each).warning));
+  const accepted = [...cutOff, ...changed].filter(
+    (each) => !/damaged/.test(openPlaygroundLink(each).warning),
+  );
   t.deepEqual(accepted, []);
-  t.deepEqual([open(''), open('main')], [{}, {}]);
+  t.deepEqual([openPlaygroundLink(''), openPlaygroundLink('main')], [{}, {}]);
   t.end();
 });
 
 longTest('a link to a huge run is refused, and the biggest runs of the playground open', (t) => {
-  const address = addressOf(usual, start());
+  const address = formatPlaygroundAddress(usual, start());
   for (const field of ['step=99999999999999', `moves=${'0.130.crash+A_'.repeat(100_000)}`])
-    t.match(open(`${field}&${address}`).warning, /more than the playground can replay/);
+    t.match(
+      openPlaygroundLink(`${field}&${address}`).warning,
+      /more than the playground can replay/,
+    );
   const [long, busy, flooded] = [start().at(Infinity), start(), start()];
   while (!busy.isFull) busy.make(busy.steps % 2 ? 'restart A' : 'crash A');
   while (!flooded.isFull) flooded.make('timeout A');
-  t.deepEqual([long.steps, busy.steps], [most.steps, most.moves]);
-  t.ok(flooded.steps < most.moves);
+  t.deepEqual([long.steps, busy.steps], [playgroundLimits.steps, playgroundLimits.moves]);
+  t.ok(flooded.steps < playgroundLimits.moves);
   for (const simulation of [long, busy, flooded])
-    t.equal(pictureOf(open(addressOf(usual, simulation)).shared.simulation), pictureOf(simulation));
+    t.equal(
+      pictureOf(openPlaygroundLink(formatPlaygroundAddress(usual, simulation)).shared.simulation),
+      pictureOf(simulation),
+    );
   t.end();
 });
 
 test('a link from the first version of the format opens what it showed then', (t) => {
-  const { simulation } = open(
+  const { simulation } = openPlaygroundLink(
     'chapter=08-persistence&nodes=5&moves=0.130.cut+A+B_90.474.crash+C&step=200&time=882&rules=3',
   ).shared;
   const states = Object.values(worldOf(simulation.run.cluster).states);
@@ -151,7 +160,7 @@ test("a reader's writes differ from the client's, and from each other", (t) => {
   write();
   t.deepEqual(commandsIn(simulation), ['x=2', 'y=1', 'y=2']);
   t.deepEqual(
-    commandsIn(open(addressOf(usual, simulation)).shared.simulation),
+    commandsIn(openPlaygroundLink(formatPlaygroundAddress(usual, simulation)).shared.simulation),
     commandsIn(simulation),
   );
   t.end();
@@ -159,6 +168,6 @@ test("a reader's writes differ from the client's, and from each other", (t) => {
 
 test('a link from 0.11.0, in which the reader writes to x, plays as it did', (t) => {
   const link = 'chapter=08-persistence&nodes=5&moves=25.257.ask+A+x%3D2&step=68&time=407&rules=7';
-  t.deepEqual(commandsIn(open(link).shared.simulation), ['x=2', 'x=2', 'x=3']);
+  t.deepEqual(commandsIn(openPlaygroundLink(link).shared.simulation), ['x=2', 'x=2', 'x=3']);
   t.end();
 });

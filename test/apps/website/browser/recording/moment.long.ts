@@ -2,8 +2,8 @@
 
 import { readdirSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { serve } from '../../../../../apps/cli/notebook.ts';
-import { momentPage } from '../../../../../apps/stress/report/page.ts';
+import { serveSiteFolder } from '../../../../../apps/cli/notebook.ts';
+import { renderExcerptPage } from '../../../../../apps/stress/report/page.ts';
 import { losesEntry, markedUp, ofLab, votesTwice } from '../../../stress/report/moments.ts';
 import { barriersIn, openDetails, press, screens, visit } from '../in-browser.ts';
 
@@ -27,7 +27,7 @@ visit(
     t.ok(await live.locator('.details').isVisible(), 'the run is back as it was');
 
     const moment = await tape.moment();
-    const server = await serve(folder, 0, moment);
+    const server = await serveSiteFolder(folder, 0, moment);
     t.teardown(server.stop);
     await page.goto(`${server.address}recording.html`);
     await press(stepper, 'Next in the proof');
@@ -51,17 +51,17 @@ visit(
     await page.locator('#vote:target').waitFor();
 
     await page.goto('about:blank');
-    await page.setContent(momentPage(moment));
+    await page.setContent(renderExcerptPage(moment));
     await page.getByText('n2 → n1 request_vote_res').click();
     t.ok(await page.getByText('"vote_granted":true').first().isVisible(), 'JSON opens on request');
     await check('the page');
 
     const withLogs = await ofLab(losesEntry(120)).moment();
     const logs = page.getByRole('region', { name: 'The logs' });
-    await page.setContent(momentPage(withLogs));
+    await page.setContent(renderExcerptPage(withLogs));
     const table = await logs.innerText();
     await check('the page with logs');
-    const second = await serve(folder, 0, withLogs);
+    const second = await serveSiteFolder(folder, 0, withLogs);
     t.teardown(second.stop);
     await page.goto(`${second.address}recording.html`);
     t.equal(await logs.innerText(), table, 'the stepper has the same table');

@@ -2,17 +2,17 @@
 
 import MarkdownIt from 'markdown-it';
 import test from 'tape';
-import { entriesOf } from '../../../../../apps/website/html/search-index.ts';
-import { searchEntries } from '../../../../../apps/website/html/site.ts';
-import { searchIn } from '../../../../../apps/website/browser/site-search/find-sections.ts';
+import { buildPageSearchEntries } from '../../../../../apps/website/html/search-index.ts';
+import { buildSiteSearchEntries } from '../../../../../apps/website/html/site.ts';
+import { createSectionSearch } from '../../../../../apps/website/browser/site-search/find-sections.ts';
 import { longTest } from '../../../../tiers.ts';
 import { detailedQuestions, heldOutQuestions, laterQuestions, questions } from './questions.ts';
 
 // Indexing the whole website is slow, and the quick tests don't need it.
 let searchSite;
-const search = (query) => (searchSite ??= searchIn(searchEntries()))(query);
+const search = (query) => (searchSite ??= createSectionSearch(buildSiteSearchEntries()))(query);
 const foundAmong = (query, ...texts) =>
-  searchIn(texts.map((text) => ({ address: '', page: '', title: '', text })))(query).map(
+  createSectionSearch(texts.map((text) => ({ address: '', page: '', title: '', text })))(query).map(
     ({ text }) => text,
   );
 
@@ -25,7 +25,7 @@ test('a section with more of the words comes first, and filler words do not coun
 test('words count more if they stand in one passage, and the result names that passage', (t) => {
   const [apart, together] = ['a lease\nthe clock\na vote', 'a vote\nthe clock ends a lease\na log'];
   const sections = [apart, together].map((text) => ({ address: '#a', page: '', title: 'A', text }));
-  const [first] = searchIn(sections)('lease clock');
+  const [first] = createSectionSearch(sections)('lease clock');
   t.deepEqual([first.text, first.passage], [together, 'the clock ends a lease']);
   t.end();
 });
@@ -33,7 +33,7 @@ test('words count more if they stand in one passage, and the result names that p
 test('a paragraph, an item, and a row are one passage each, and a line of links is none', (t) => {
   const page =
     '# A page\n\nOne\n[two](a)\n\n[up](a) · [on](b)\n\n- three\n\n| x | y |\n|-|-|\n| 1 | 2 |';
-  const [{ text }] = entriesOf(new MarkdownIt().parse(page, {}), '');
+  const [{ text }] = buildPageSearchEntries(new MarkdownIt().parse(page, {}), '');
   t.deepEqual(text.trim().split(/ ?\n/), ['One two', 'three', 'x y', '1 2']);
   t.end();
 });
@@ -42,7 +42,8 @@ longTest(
   'an excerpt says something, even if only a citation has the words of the question',
   (t) => {
     const excerptOf = (text) =>
-      searchIn([{ address: '#a', page: '', title: 'A', text }])('persistent state')[0].excerpt;
+      createSectionSearch([{ address: '#a', page: '', title: 'A', text }])('persistent state')[0]
+        .excerpt;
     for (const sentence of [
       'Save the vote (Fig. 2, "Persistent state").',
       'Save the vote. (§5.2, Fig. 2 Persistent state)',
@@ -115,7 +116,7 @@ test('the search knows the synonyms of the field, in any form', (t) => {
 });
 
 longTest("a lesson's list of all rules is not searched", (t) => {
-  const lists = searchEntries().filter(
+  const lists = buildSiteSearchEntries().filter(
     ({ address, text }) => address.startsWith('chapters/') && /All \d+ rules/.test(text),
   );
   t.deepEqual(lists, []);
@@ -126,7 +127,7 @@ test('the title of a fold is searched, unless other folds of the page have it, t
   const folds = ['Answer', 'Why leases need clocks', 'Answer'].map(
     (title) => `<details>\n<summary>${title}</summary>\n</details>`,
   );
-  const [{ text }] = entriesOf(
+  const [{ text }] = buildPageSearchEntries(
     new MarkdownIt({ html: true }).parse(`# A page\n\n${folds.join('\n\n')}`, {}),
     '',
   );

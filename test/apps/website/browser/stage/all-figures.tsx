@@ -2,13 +2,13 @@
 
 import { render } from 'preact';
 import { chapters } from '../../../../../chapters/chapters.ts';
-import { asRecorded, play } from '../../../../../apps/website/browser/run/live-run.ts';
-import { Live } from '../../../../../apps/website/browser/figure/live.tsx';
+import { createLiveRun, playLiveRun } from '../../../../../apps/website/browser/run/live-run.ts';
+import { LiveFigure } from '../../../../../apps/website/browser/figure/live.tsx';
 
 const figures = chapters.flatMap((chapter) =>
   chapter.scenarios.flatMap((scenario) => {
-    const live = asRecorded(chapter, scenario);
-    const { trace, points } = play(live);
+    const live = createLiveRun(chapter, scenario);
+    const { trace, points } = playLiveRun(live);
     return [...new Set([...points.map(({ step }) => step), trace.steps.length])].map((step) => ({
       name: `${chapter.name}/${scenario.name}@${step}`,
       original: { live, step },
@@ -77,7 +77,7 @@ async function overlaps(widthPx: number) {
     figures.map(({ name, original }) => (
       // Each figure is laid out by itself, or measuring one would lay out all.
       <div key={name} id={name} style={{ contain: 'strict', height: 900 }}>
-        <Live original={original} />
+        <LiveFigure original={original} />
       </div>
     )),
     box,

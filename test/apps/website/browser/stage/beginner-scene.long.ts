@@ -2,12 +2,12 @@
 
 import test from 'tape';
 import { persistence } from '../../../../../chapters/08-persistence/persistence.ts';
-import { overlaps } from '../../../../../lib/story/picture/geometry.ts';
-import { pictureOf } from '../../../../../lib/story/picture/picture.ts';
+import { boxesOverlap } from '../../../../../lib/presentation/picture/geometry.ts';
+import { drawScenePicture } from '../../../../../lib/presentation/picture/picture.ts';
 import { Simulation } from '../../../../../apps/website/browser/playground/simulation.ts';
 import {
-  plainScene,
-  sayPlainly,
+  buildBeginnerScene,
+  describeForBeginner,
 } from '../../../../../apps/website/browser/stage/beginner-scene.ts';
 
 test('the first page says in plain words who leads, and when too few servers are left', (t) => {
@@ -18,9 +18,9 @@ test('the first page says in plain words who leads, and when too few servers are
     const captions = new Set();
     for (let count = 0; count < 120; count++) {
       simulation.advance(7);
-      const scene = { ...plainScene(simulation.scene), wayOf: simulation.wayOf };
-      drawn += JSON.stringify(pictureOf(scene, 640).shape);
-      captions.add(sayPlainly(scene.moment.world));
+      const scene = { ...buildBeginnerScene(simulation.scene), progressOf: simulation.wayOf };
+      drawn += JSON.stringify(drawScenePicture(scene, 640).shape);
+      captions.add(describeForBeginner(scene.moment.world));
     }
     return [...captions];
   };
@@ -48,12 +48,12 @@ test('the cluster of the first page is calm: nodes stay, labels cover nothing, a
     let picture;
     for (let count = 0; count < 70; count++) {
       simulation.advance(11);
-      const scene = { ...plainScene(simulation.scene), wayOf: simulation.wayOf };
-      picture = pictureOf(scene, count % 2 ? 640 : 358);
+      const scene = { ...buildBeginnerScene(simulation.scene), progressOf: simulation.wayOf };
+      picture = drawScenePicture(scene, count % 2 ? 640 : 358);
       places.add(JSON.stringify(picture.nodes.map(({ at }) => at)));
       const boxes = picture.nodes.flatMap((node) => node.boxes);
-      for (const { label, box } of picture.parcels.filter((each) => each.label)) {
-        if (boxes.some((other) => overlaps(box, other))) covered.add(label);
+      for (const { label, box } of picture.messageGroups.filter((each) => each.label)) {
+        if (boxes.some((other) => boxesOverlap(box, other))) covered.add(label);
         boxes.push(box);
         labels.add(label);
       }
@@ -72,12 +72,12 @@ test('the cluster of the first page is calm: nodes stay, labels cover nothing, a
 test('once the leader has crashed, no server is said to have voted for it', (t) => {
   const simulation = new Simulation({ node: persistence, rules: persistence.rules, size: 5 });
   simulation.advance(840);
-  const [leader] = sayPlainly(simulation.scene.moment.world);
+  const [leader] = describeForBeginner(simulation.scene.moment.world);
   simulation.make(`crash ${leader}`);
   const votes = new Set();
   for (let count = 0; count < 120; count++) {
     simulation.advance(7);
-    const drawn = JSON.stringify(pictureOf(plainScene(simulation.scene), 640).shape);
+    const drawn = JSON.stringify(drawScenePicture(buildBeginnerScene(simulation.scene), 640).shape);
     for (const [, node] of drawn.matchAll(/voted for (\w)/g)) votes.add(node);
   }
   t.ok(votes.size > 0 && !votes.has(leader), [...votes].join());

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import test from 'tape';
-import { root } from '../../../../../lib/root.ts';
+import { packageRoot } from '../../../../../lib/root.ts';
 import { hasBrowser, startBrowser } from '../../../../../tools/browser.ts';
 
 /** The width of a screen, and that of a figure in a lesson there. */
@@ -14,7 +14,7 @@ const widths = [
 
 const bundled = (file: string) =>
   buildSync({
-    entryPoints: [join(root, file)],
+    entryPoints: [join(packageRoot, file)],
     bundle: true,
     write: false,
     jsx: 'automatic',

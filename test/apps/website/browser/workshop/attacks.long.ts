@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core';
 import { offersAfter } from '../../../../../chapters/teaching/exercises/after-solving.ts';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
-import { textOf } from '../../../../../lib/root.ts';
+import { readPackageFile } from '../../../../../lib/root.ts';
 import { filesOf } from '../../../../released/files.ts';
 import { chapterNamed } from '../../../../support.ts';
 import { solutionText, withRules } from '../../../cli/solutions.ts';
@@ -37,7 +37,7 @@ const [twice, earlier] = Object.keys(guards).map((name) =>
 /** Today's exercise, in which `count-vote` has these guards. */
 const counting = (...some: string[]) =>
   withRules(
-    textOf(exerciseFile(voting)),
+    readPackageFile(exerciseFile(voting)),
     ['grant-vote', 'adopt-newer-term', 'become-leader'],
     solutionText(voting),
   ).replace("todo('count-vote')", ['reply.voteGranted', ...some].join(' && '));

@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
-import { textOf } from '../../../../../lib/root.ts';
+import { readPackageFile } from '../../../../../lib/root.ts';
 import { chapterNamed } from '../../../../support.ts';
 import { solutionText, withRules } from '../../../cli/solutions.ts';
 import { appears, checked, press, stay, verdictOf, visit } from '../in-browser.ts';
@@ -10,7 +10,7 @@ import { appears, checked, press, stay, verdictOf, visit } from '../in-browser.t
 const voting = chapterNamed('03-voting');
 const address = `${exerciseFile(voting)}.html`;
 
-const blank = textOf(exerciseFile(voting));
+const blank = readPackageFile(exerciseFile(voting));
 
 /** The exercise with a `grant-vote` that forgets its vote. */
 const forgetful = withRules(blank, ['grant-vote'], solutionText(voting)).replace(

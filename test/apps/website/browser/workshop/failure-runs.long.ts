@@ -1,20 +1,20 @@
 // The figure of each attack that a simulated student loses in chapters 1 to 7, played without a browser.
 
 import test from 'tape';
-import { afterNext, isAtEnd } from '../../../../../apps/website/browser/figure/position.ts';
-import { play } from '../../../../../apps/website/browser/run/live-run.ts';
-import { afterMove, movesAt } from '../../../../../apps/website/browser/run/moves.ts';
-import { runOfAttack } from '../../../../../apps/website/browser/workshop/failure-runs.ts';
-import { replayFirstLost } from '../../../../../apps/website/browser/workshop/lost-attack.ts';
-import { submittedText } from '../../../../../apps/grader/intake/imports.ts';
+import { positionAfterNext, isAtEnd } from '../../../../../apps/website/browser/figure/position.ts';
+import { playLiveRun } from '../../../../../apps/website/browser/run/live-run.ts';
+import { positionAfterMove, listMovesAt } from '../../../../../apps/website/browser/run/moves.ts';
+import { buildAttackLiveRun } from '../../../../../apps/website/browser/workshop/failure-runs.ts';
+import { replayFirstLostAttack } from '../../../../../apps/website/browser/workshop/lost-attack.ts';
+import { buildSubmittedFromText } from '../../../../../apps/grader/intake/imports.ts';
 import { gradedChapters } from '../../../../../chapters/chapters.ts';
-import { judgeAttack, withEnding } from '../../../../../lib/grader/judge/attacks.ts';
-import { bundleSubmission } from '../../../../../lib/grader/sandbox/program.ts';
+import { judgeAttack, playOnToHarm } from '../../../../../lib/grader/judge/attacks.ts';
+import { bundleSubmission } from '../../../../../lib/grader/sandbox/bundle.ts';
 import { loadExercise } from '../../../../bugs/edited.ts';
 import { studentOf } from '../../../../chapters/attacks/student-of.ts';
 import { writeExercise } from '../../../../chapters/attacks/student.ts';
 
-const stepsOf = (live) => play(live).trace.steps;
+const stepsOf = (live) => playLiveRun(live).trace.steps;
 
 for (const chapter of gradedChapters.slice(0, 7)) {
   test(`in a lost attack of ${chapter.name}, Next stops at the mistake, and a move continues that very run`, async (t) => {
@@ -23,8 +23,8 @@ for (const chapter of gradedChapters.slice(0, 7)) {
       const known = chapter.attacks.slice(0, place).map(({ name }) => name);
       const code = student((name) => known.includes(name));
       const node = await loadExercise(chapter, writeExercise(chapter, code));
-      const { loss } = withEnding(judgeAttack(chapter, attack, node, node.byRule()));
-      const live = runOfAttack({ attack, loss, printed: [] }, chapter);
+      const { loss } = playOnToHarm(judgeAttack(chapter, attack, node, node.byRule()));
+      const live = buildAttackLiveRun({ attack, loss, printed: [] }, chapter);
       const { length } = loss.steps;
       t.deepEqual(
         stepsOf(live).map(({ act }) => act),
@@ -34,21 +34,21 @@ for (const chapter of gradedChapters.slice(0, 7)) {
 
       const figure = { original: { live, step: length } };
       const stops = [];
-      for (let at = { live, step: play(live).points[0].step }; !isAtEnd(figure, at);) {
-        at = afterNext(figure, at);
+      for (let at = { live, step: playLiveRun(live).points[0].step }; !isAtEnd(figure, at);) {
+        at = positionAfterNext(figure, at);
         stops.push(at.step);
       }
       t.ok(stops.includes(loss.blamed.step), `${stops} has step ${loss.blamed.step}`);
       t.equal(stops.at(-1), length);
 
       for (const step of new Set([loss.blamed.step, length])) {
-        const { act } = movesAt({ live, step }).find((move) => move.act.type === 'crash');
+        const { act } = listMovesAt({ live, step }).find((move) => move.act.type === 'crash');
         for (const move of [act, 1]) {
-          const moved = afterMove({ live, step }, move).live;
+          const moved = positionAfterMove({ live, step }, move).live;
           t.deepEqual(stepsOf(moved).slice(0, step), stepsOf(live).slice(0, step));
           t.deepEqual(
-            play(moved).moments[step].world.states,
-            play(live).moments[step].world.states,
+            playLiveRun(moved).moments[step].world.states,
+            playLiveRun(live).moments[step].world.states,
           );
         }
       }
@@ -67,7 +67,11 @@ test('an attack that is lost only once safety has failed plays on to its harm, t
   const node = await loadExercise(chapter, text);
   const judged = judgeAttack(chapter, chapter.attacks[5], node, node.byRule());
   t.equal(judged.status, 'disputed');
-  const program = await bundleSubmission(submittedText(chapter, text));
-  const { loss } = await replayFirstLost(chapter, [{ name, status: 'lost', problem: {} }], program);
+  const program = await bundleSubmission(buildSubmittedFromText(chapter, text));
+  const { loss } = await replayFirstLostAttack(
+    chapter,
+    [{ name, status: 'lost', problem: {} }],
+    program,
+  );
   t.ok(loss.steps.length > judged.loss.steps.length);
 });

@@ -8,8 +8,8 @@ import { chapter as voting } from '../../../../../chapters/03-voting/teaching/ch
 import { chapter as backoff } from '../../../../../chapters/05-conflict-backoff/teaching/chapter.ts';
 import { chapter as prevote } from '../../../../../chapters/07-prevote/teaching/chapter.ts';
 import { chapter as paxos } from '../../../../../chapters/12-paxos/teaching/chapter.ts';
-import { submittedText } from '../../../../../apps/grader/intake/imports.ts';
-import { textOf as textOfFile } from '../../../../../lib/root.ts';
+import { buildSubmittedFromText } from '../../../../../apps/grader/intake/imports.ts';
+import { readPackageFile as textOfFile } from '../../../../../lib/root.ts';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
 import { typeCheck } from '../../../../../lib/grader/sandbox/type-check.ts';
 import { solutionText, withRules } from '../../../cli/solutions.ts';
@@ -302,7 +302,7 @@ stay('common type errors are put into plain words', async (t, _, page) => {
   await says(page, 'Nothing here is called');
   const said = await textOf(verdictOf(page));
   for (const words of Object.values(mistakes)) t.ok(said.includes(words), words);
-  const inTerminal = await typeCheck(submittedText(voting, text));
+  const inTerminal = await typeCheck(buildSubmittedFromText(voting, text));
   t.deepEqual(
     await page.locator('.mistake').allTextContents(),
     inTerminal.map(({ line, message }) => `Line ${line}: ${message.replaceAll('`', '')}`),

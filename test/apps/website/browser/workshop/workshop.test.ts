@@ -1,19 +1,19 @@
 // What the workshop claims, and which rule it shows, without a browser.
 
 import test from 'tape';
-import { listsOfNeedsIn } from '../../../../../apps/website/browser/workshop/lists-of-needs.ts';
-import { withShorterRun } from '../../../../../apps/website/browser/workshop/shorter-run.ts';
+import { findApiCommentRanges } from '../../../../../apps/website/browser/workshop/api-comments.ts';
+import { preferShorterFailure } from '../../../../../apps/website/browser/workshop/shorter-run.ts';
 import {
-  aboutRule,
-  moodOfRule,
-  problemOf,
-  ruleToSkipTo,
-  standingOf,
-} from '../../../../../apps/website/browser/workshop/standing.ts';
+  focusOnRule,
+  computeRuleDotStatus,
+  findShownProblem,
+  findRuleToSkipTo,
+  computeRuleStatus,
+} from '../../../../../apps/website/browser/workshop/rule-status.ts';
 import { gradedChapters } from '../../../../../chapters/chapters.ts';
-import { gapsOf, explainExtraGaps } from '../../../../../lib/exercise/gaps.ts';
-import { ruleAt } from '../../../../../lib/exercise/rule-at.ts';
-import { textOf } from '../../../../../lib/root.ts';
+import { listGaps, explainExtraGaps } from '../../../../../lib/exercise/gaps.ts';
+import { findRuleAtLine } from '../../../../../lib/exercise/rule-at-line.ts';
+import { readPackageFile } from '../../../../../lib/root.ts';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../../lib/chapter/scenario.ts';
 import { filesOf } from '../../../../released/files.ts';
@@ -21,11 +21,11 @@ import { chapterNamed } from '../../../../support.ts';
 import { longTest } from '../../../../tiers.ts';
 
 const backoff = chapterNamed('05-conflict-backoff');
-const blankOf = (chapter: Chapter) => textOf(exerciseFile(chapter));
+const blankOf = (chapter: Chapter) => readPackageFile(exerciseFile(chapter));
 const blankOf020 = (chapter: Chapter) =>
   filesOf('41a1adc4').stored(`blank/${exerciseFile(chapter)}.gz`);
 const rulesIn = (chapter: Chapter, text: string) =>
-  gapsOf(chapter, text).map(({ rule }) => rule.name);
+  listGaps(chapter, text).map(({ rule }) => rule.name);
 /** Only whether a todo is left matters here. */
 const written = (text: string, rules = '[\\w-]+') =>
   text.replace(new RegExp(`todo\\('(${rules})'\\)`, 'g'), 'mine');
@@ -40,7 +40,7 @@ longTest('the line of each todo belongs to its rule, before and after it is writ
     });
     for (const text of [blank, written(blank)])
       t.deepEqual(
-        todos.map(({ line }) => ({ line, rule: ruleAt(line, text, blank, rules) })),
+        todos.map(({ line }) => ({ line, rule: findRuleAtLine(line, text, blank, rules) })),
         todos,
         chapter.name,
       );
@@ -52,7 +52,7 @@ test("a student's own helper belongs to the rule that uses it, and types and the
   const blank = blankOf(backoff);
   const text = `${blank.replace("todo('jump-back')", 'lacks(me)')}\nfunction lacks(me) {\n  return mine;\n}\n`;
   const ruleWith = (words: string) =>
-    ruleAt(
+    findRuleAtLine(
       text.split('\n').findIndex((line) => line.includes(words)) + 1,
       text,
       blank,
@@ -65,7 +65,8 @@ test("a student's own helper belongs to the rule that uses it, and types and the
   t.end();
 });
 
-const foldedIn = (text: string) => listsOfNeedsIn(text).map(({ from, to }) => text.slice(from, to));
+const foldedIn = (text: string) =>
+  findApiCommentRanges(text).map(({ from, to }) => text.slice(from, to));
 
 test('the list of what can be used is folded whole, as were those of each rule, and nothing else is', (t) => {
   for (const chapter of gradedChapters) {
@@ -86,32 +87,35 @@ test('the first failure stays if it has a cause, and else gives way only to a sh
     printed: [verdict],
   });
   const smokeTest = failing('first', 8);
-  t.deepEqual(withShorterRun(failing('worst', 70), smokeTest), { ...smokeTest, worst: 'worst' });
-  t.equal(withShorterRun(failing('first', 8), smokeTest).failed, smokeTest.failed);
+  t.deepEqual(preferShorterFailure(failing('worst', 70), smokeTest), {
+    ...smokeTest,
+    worst: 'worst',
+  });
+  t.equal(preferShorterFailure(failing('first', 8), smokeTest).failed, smokeTest.failed);
   t.deepEqual(
-    withShorterRun(failing('first', 70), smokeTest),
+    preferShorterFailure(failing('first', 70), smokeTest),
     smokeTest,
     'the same harm is no news',
   );
   for (const whole of [failing('worst', 7), failing('worst', 70, { step: 3, rule: 'grant-vote' })])
-    t.equal(withShorterRun(whole, smokeTest), whole);
+    t.equal(preferShorterFailure(whole, smokeTest), whole);
   const blamed = failing('first', 8, { step: 3, rule: 'grant-vote' });
-  t.equal(withShorterRun(failing('worst', 7), blamed).failed, blamed.failed);
+  t.equal(preferShorterFailure(failing('worst', 7), blamed).failed, blamed.failed);
   t.end();
 });
 
 const standing = (text: string, rule: string, facts = {}) =>
-  standingOf(backoff, { text, attacks: [], remaining: [], ...facts }, rule);
+  computeRuleStatus(backoff, { text, attacks: [], remaining: [], ...facts }, rule);
 
 test('a rule with a todo, also in its helper, is neither green nor offered as the next', (t) => {
   const first = written(blankOf(backoff), 'truncate-conflict');
   const onlyHelperLeft = first.replace("    todo('check-consistency');", '');
   for (const text of [first, onlyHelperLeft]) {
-    const { mood, next, todoLine = 0 } = standing(text, 'check-consistency');
+    const { status: mood, next, todoLine = 0 } = standing(text, 'check-consistency');
     t.deepEqual([mood, next], ['open', undefined]);
     t.match(text.split('\n')[todoLine - 1], /todo\('check-consistency'\)/);
   }
-  const { mood, next } = standing(first, 'truncate-conflict');
+  const { status: mood, next } = standing(first, 'truncate-conflict');
   t.deepEqual([mood, next], ['passes', 'check-consistency']);
   t.end();
 });
@@ -140,7 +144,7 @@ test('while an attack is lost, a rule passes only if it survives all of its own'
   ];
   const tried = { text: '', attacks, remaining: [] };
   t.deepEqual(
-    ['right', 'blamed', 'ahead', 'unattacked'].map((rule) => moodOfRule(tried, rule)),
+    ['right', 'blamed', 'ahead', 'unattacked'].map((rule) => computeRuleDotStatus(tried, rule)),
     ['passes', 'fails', 'open', 'open'],
   );
   t.end();
@@ -155,11 +159,11 @@ test('a stuck student can go on to a rule that is unwritten, or that loses an at
   }));
   const text = written(blankOf(backoff), `${first}|${second}`);
   const tried = { text, attacks, losses: attacks.map((result) => ({ result })), remaining: [] };
-  const at = (rule: string) => aboutRule(tried, rule);
+  const at = (rule: string) => focusOnRule(tried, rule);
   t.deepEqual(
     [first, second, third].map((rule) => [
-      problemOf(at(rule)).says,
-      ruleToSkipTo(backoff, at(rule), rule),
+      findShownProblem(at(rule)).says,
+      findRuleToSkipTo(backoff, at(rule), rule),
     ]),
     [
       [first, second],

@@ -1,0 +1,50 @@
+// Our own solution as a submission, so that a teacher can rehearse a grade with `grade --solution`.
+//
+// Its files can't simply be handed in: a chapter's solution may import other rules of that chapter,
+// which a student's file may not do. This submission may, because we write its whole text.
+
+import { solutions } from '../../../chapters/teaching/exercises/solutions.ts';
+import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import { chapterOf } from '../../../lib/chapter/assignment.ts';
+import { chapterRulesFile } from '../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { buildSubmittedFromText } from '../intake/imports.ts';
+import type { FoundProgram, Submission } from './submissions.ts';
+
+const withoutPreVoteFile = 'chapters/teaching/without-pre-vote.ts';
+
+/** Hands in, for each assignment, the node on which a course's tests are tried. */
+export const buildReferenceSubmission = (assignments: readonly Assignment[]): Submission => ({
+  title: 'our solution',
+  chapters: assignments,
+  exercises: new Map(assignments.map((assignment) => [assignment, programFor(assignment)])),
+});
+
+function programFor(assignment: Assignment): FoundProgram {
+  const chapter = chapterOf(assignment);
+  const file = chapterRulesFile(chapter.name);
+  const text = [
+    `import { ${exportNameOf(chapter)} as node } from 'raft-notebook/${file}';`,
+    `import { withoutPreVote } from 'raft-notebook/${withoutPreVoteFile}';`,
+    `export default ${nodeExpressionFor(assignment)};`,
+  ].join('\n');
+
+  const { place, root } = buildSubmittedFromText(chapter, text);
+  const files = new Map([[place, { name: file, text }]]);
+  return { submitted: { files, place, root, allowed: [file, withoutPreVoteFile] }, notes: [] };
+}
+
+function exportNameOf({ name, node }: Chapter): string {
+  const exported = Object.entries(solutions[name] ?? {}).find(([, value]) => value === node);
+  if (!exported) throw new Error(`the solution of ${name} does not export its node`);
+  return exported[0];
+}
+
+/** A milestone or a choice of features may leave CheckQuorum or PreVote out of a chapter's node. */
+function nodeExpressionFor(assignment: Assignment): string {
+  const has = ({ node }: Chapter, rule: string) => node.rules.some(({ name }) => name === rule);
+  const leavesOut = (rule: string) => has(chapterOf(assignment), rule) && !has(assignment, rule);
+
+  const node = leavesOut('step-down') ? "node.without('step-down')" : 'node';
+  return leavesOut('start-pre-vote') ? `withoutPreVote(${node})` : node;
+}

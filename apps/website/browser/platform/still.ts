@@ -1,9 +1,0 @@
-// Makes room for a live figure on the screen, and keeps its still picture for paper.
-
-export function boxInPlaceOf(still: Element): HTMLElement {
-  const box = document.createElement('div');
-  box.className = 'screen-only';
-  still.classList.add('print-only');
-  still.after(box);
-  return box;
-}

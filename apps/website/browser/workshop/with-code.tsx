@@ -1,8 +1,0 @@
-// Shows what stands between backticks as code.
-
-/** A line to write gets a line of its own. */
-export const withCode = (text: string, linesToWrite: readonly string[] = []) =>
-  text.split('`').map((part, place) => {
-    const isLine = linesToWrite.includes(part);
-    return place % 2 ? <code class={isLine ? 'line' : ''}>{part}</code> : part;
-  });

@@ -1,0 +1,21 @@
+// The website's colors and type, for the still pictures of figures that are drawn with them.
+
+import type { ColorPairs } from '../../../lib/presentation/diagram/svg.ts';
+
+export const siteColors: ColorPairs = {
+  page: ['#ffffff', '#0f141b'],
+  text: ['#1f2328', '#e6ebf1'],
+  muted: ['#59636e', '#a3adb8'],
+  line: ['#d0d7de', '#38414b'],
+  soft: ['#f3f5f8', '#1a212a'],
+  link: ['#0a55b5', '#79b8ff'],
+  accent: ['#8a6d1f', '#d6b656'],
+  bad: ['#c02222', '#ff8a80'],
+};
+
+export const siteStyle = `
+svg{font:13px Helvetica,Arial,'Liberation Sans',sans-serif}
+text{fill:var(--text)}
+.panel{fill:var(--page);stroke:var(--line)}
+.heading{font-size:16px;font-weight:bold}
+`.trim();

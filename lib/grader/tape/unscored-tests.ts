@@ -1,0 +1,206 @@
+// Hands a suite that is worth no points to tape itself, which decides the order of the tests, the hooks, and the exit code.
+
+import { AsyncResource } from 'node:async_hooks';
+import type { Test } from 'tape';
+import tape from 'tape';
+import { sanitizeLine } from '../report/sanitize.ts';
+import { BackgroundWork } from './background.ts';
+import type { LateTestEvent } from './guard.ts';
+import { describeLateTest, TestGuard } from './guard.ts';
+import { createTapStream } from './stream.ts';
+import type { DefineTest } from './tape-module.ts';
+import { parseTestArgs } from './tape-module.ts';
+import type { TapeTest, TestLog } from './test-log.ts';
+
+interface Listeners {
+  readonly onTap: (text: string) => void;
+  /** Called after the last test, before the suite's own hooks and tape's totals. `t` has ended, but `t.fail` still counts. */
+  readonly onFinish: (t: Test) => void;
+}
+
+/** What tape's types leave out of its harness. */
+interface HarnessInternals {
+  _exitCode?: number;
+  readonly _results?: { readonly closed?: boolean };
+}
+
+/** How long the totals wait for a suite's hooks, if something keeps the process alive. */
+const hooksMs = 5000;
+
+const harnessInternals = () => tape.getHarness() as HarnessInternals;
+const areTotalsPrinted = () => harnessInternals()._results?.closed === true;
+
+function printTotals(): void {
+  // A hook may have closed the harness, and tape allows that only once.
+  if (!areTotalsPrinted()) tape.getHarness().close();
+}
+
+/**
+ * Returns whether there are tests, which then run in the rest of this process.
+ * Throws what the suite throws before its tests start.
+ */
+export function runUnscoredTests(
+  define: (tape: DefineTest) => void,
+  log: TestLog,
+  listeners: Listeners,
+): Promise<boolean> {
+  return new TapeRun(log, listeners).start(define);
+}
+
+class TapeRun {
+  private readonly work = new BackgroundWork();
+  private readonly guard: TestGuard;
+  private readonly listeners: Listeners;
+  private phase: 'loading' | 'running' | 'finished' = 'loading';
+  /** The first test that isn't skipped. It takes the failures that belong to no test. */
+  private first: Test | undefined;
+  private isWaiting = false;
+  private hasOwnStream = false;
+  private hasBailedOut = false;
+  /** These two end the wait in `load`. */
+  private stopWaiting = () => {};
+  private failLoading: (error: unknown) => void = () => {};
+
+  constructor(log: TestLog, listeners: Listeners) {
+    this.guard = new TestGuard(log, this.work, (event) => this.failLate(event));
+    this.listeners = listeners;
+  }
+
+  async start(define: (tape: DefineTest) => void): Promise<boolean> {
+    // A suite that throws while it loads, or has no tests, must not print `# ok`.
+    tape.wait();
+    tape.getHarness({ stream: createTapStream((text) => this.print(text)) });
+    tape.onFinish(() => this.finish());
+    process.prependListener('exit', (code) => this.checkExit(code));
+
+    try {
+      await this.load(define);
+    } finally {
+      if (this.phase === 'loading') this.work.abandon();
+    }
+    if (this.first) tape.run();
+    return this.first !== undefined;
+  }
+
+  /** Runs the suite's file, and waits until it has added its tests. */
+  private async load(define: (tape: DefineTest) => void): Promise<void> {
+    const onError = (error: unknown) => this.failSuite(error);
+    this.work.claimOtherErrors(onError);
+    this.work.trace(() => define(this.createTapeModule()), onError);
+
+    await new Promise<void>((resolve, reject) => {
+      this.stopWaiting = resolve;
+      this.failLoading = reject;
+      // Once the process has nothing left to do, no call of `test.run()` can come.
+      process.once('beforeExit', () => {
+        if (this.first) reject(new Error('it calls test.wait(), but never calls test.run().'));
+        else resolve();
+      });
+
+      if (this.first && !this.isWaiting) return resolve();
+      // A suite may add its tests after an `await`.
+      setImmediate(() => {
+        if (!this.isWaiting) resolve();
+      });
+    });
+    if (this.first && this.phase === 'loading') this.phase = 'running';
+  }
+
+  /** What the suite gets when it imports tape. */
+  private createTapeModule(): DefineTest {
+    const test = this.wrap(tape as DefineTest);
+    const createStream: typeof tape.createStream = (options) => {
+      // In tape, a stream replaces the usual output if it comes before the first test.
+      this.hasOwnStream ||= !this.first;
+      return tape.createStream(options);
+    };
+    return Object.assign(test, tape, {
+      test,
+      only: this.wrap(tape.only as DefineTest),
+      createStream,
+      // Unbound, an error in the hook would be traced to the last test.
+      onFinish: (hook: () => void) => tape.onFinish(AsyncResource.bind(hook)),
+      wait: () => {
+        this.isWaiting = true;
+      },
+      run: () => {
+        this.isWaiting = false;
+        this.stopWaiting();
+      },
+    });
+  }
+
+  private wrap(add: DefineTest): DefineTest {
+    return this.guard.wrap((...args) => {
+      const added = add(...args) as TapeTest | void;
+      const { name, skip } = parseTestArgs(args);
+      if (!added || skip) return added;
+
+      this.first ??= added;
+      this.bailOut(`"${name}" is added too late to run.`);
+      // A suite's own stream starts the tests even without `test.run()`.
+      return added.once('prerun', () => this.stopWaiting());
+    });
+  }
+
+  private print(text: string): void {
+    if (!this.hasOwnStream) this.listeners.onTap(text);
+  }
+
+  private finish(): void {
+    if (!this.first || this.phase === 'finished') return;
+    this.phase = 'finished';
+    this.guard.stop();
+    const { first } = this;
+    this.guard.report(() => this.listeners.onFinish(first));
+    // tape prints its totals only when the process exits, which a timer or a socket can prevent.
+    setTimeout(() => (this.guard.hasHungTest ? process.exit() : printTotals()), hooksMs).unref();
+  }
+
+  /** Makes sure that a late event fails the suite, and that the output names its test. */
+  private failLate({ t, name, assertion, error }: LateTestEvent): void {
+    this.print(`# ${describeLateTest(`"${sanitizeLine(name)}"`)}\n`);
+    if (!assertion) return this.failWith(t, error);
+    // tape itself fails most late assertions, but not after a test that ended with its subtests.
+    if (assertion.ok) t.fail(`too late: ${String(assertion.name)}`);
+    if (!assertion.todo) this.bailOut(String(assertion.name));
+  }
+
+  /** Takes an error that comes from no test, such as one in a hook. */
+  private failSuite(error: unknown): void {
+    if (this.phase === 'loading' || !this.first) return this.failLoading(error);
+    if (this.phase === 'running' && this.guard.failOpenTest(error)) return;
+    this.failWith(this.first, error);
+  }
+
+  private failWith(t: Test, error: unknown): void {
+    // tape prints the stack of `error`, although its types don't know that option.
+    const extra = { error, todo: false };
+    this.guard.report(() => t.fail(String(error), extra));
+    this.bailOut(String(error));
+    if (this.phase === 'finished') process.exit();
+  }
+
+  /** After its totals, tape prints no more failures. TAP has this line to take a result back. */
+  private bailOut(why: string): void {
+    if (!areTotalsPrinted()) return;
+    this.hasBailedOut = true;
+    this.listeners.onTap(`Bail out! The suite fails after its totals: ${sanitizeLine(why)}\n`);
+  }
+
+  /** Comes before tape's own listener. The suite may have called `process.exit` at any point. */
+  private checkExit(code: number): void {
+    const harness = harnessInternals();
+    if (this.phase === 'loading') {
+      // Otherwise, tape would exit with 0, because no test has failed.
+      harness._exitCode = 1;
+    } else if (code === 0) {
+      this.finish();
+    } else if (harness._exitCode) {
+      // With an exit code other than 0, tape would leave out its totals.
+      printTotals();
+    } else if (!this.hasBailedOut) {
+      this.bailOut(`it exits with code ${code}.`);
+    }
+  }
+}

@@ -1,0 +1,279 @@
+// The answers about logs as sentences, for the terminal, Markdown, and the browser. They are plain data, so a worker can send them.
+
+import { sameContent } from '../node/canonical.ts';
+import { list } from '../trace/format-values.ts';
+import type { LogAnalysis, ElectionProspect } from './analyze.ts';
+import type { ImpossibilityReason } from './contradictions.ts';
+import type { Grid } from './grid.ts';
+import { nameIn, nodesDo, formatGridLog, sayNodes } from './grid.ts';
+import type { MoveHistory } from './logs.ts';
+import {
+  afterMove,
+  compareUpToDate,
+  highestTerm,
+  lastTerm,
+  majoritySize,
+  findMostUpToDateLog,
+  nodesWhere,
+} from './logs.ts';
+import type { EntrySafetyResult, SafetyArgument } from './safety.ts';
+
+/** An index and a term identify an entry (§5.3). */
+export type EntryId = Pick<EntrySafetyResult, 'index' | 'term'>;
+
+/** The run that shows an answer. */
+export type Proof =
+  | { readonly kind: 'origin'; readonly history: MoveHistory }
+  | { readonly kind: 'election'; readonly node: number; readonly term: number }
+  | { readonly kind: 'loss'; readonly entry: EntryId; readonly history: MoveHistory };
+
+export interface PuzzleAnswer {
+  readonly verdict: string;
+  readonly reason: string;
+  readonly proof?: Proof;
+}
+
+export interface PuzzleAnswers {
+  readonly possible: PuzzleAnswer;
+  /** For each node, unless the logs are impossible. */
+  readonly elections: readonly PuzzleAnswer[];
+  /** In the order of the analysis. */
+  readonly entries: readonly (PuzzleAnswer & EntryId)[];
+  /** The same for a worksheet: entries that are safe, or are lost in the same run, share an answer. */
+  readonly groups: readonly PuzzleAnswer[];
+  readonly winners: string;
+  readonly safety: string;
+}
+
+export const puzzleQuestions = {
+  possible: 'Can these logs occur?',
+  winners: 'Who can win the next election?',
+  safety: 'Which entries are safe?',
+} as const;
+
+export const restartAssumption =
+  'Assume that all nodes have just restarted, and that no message is in flight.';
+
+export const puzzleAssumptions =
+  "The nodes follow Figure 2 of the Raft paper: a new leader adds no no-op, the members are fixed, and no disk is lost. Logs don't show who leads or which messages are in flight, and either could change an answer. So assume that every node has just restarted: nobody leads, nothing is in flight, and the next election is in a new term.";
+
+export const safeVersusCommitted =
+  'Safe is not the same as committed. An entry is safe if every future leader has it. A leader commits an entry once it knows that a majority stores an entry of its own term, at that index or a later one (§5.4.2). Every committed entry is safe, but a safe entry might not be committed yet.';
+
+export const sayEntry = ({ index, term }: EntryId): string => `entry ${index} (term ${term})`;
+
+const gaveUp = 'The search found neither a run nor a proof that there is none.';
+
+function sayImpossible(grid: Grid, why: ImpossibilityReason): string {
+  const { logs } = grid;
+  if (why.kind === 'terms-decrease') {
+    const [earlier, later] = logs[why.node]?.slice(why.index - 2) ?? [];
+    return `${nameIn(grid, why.node)} has term ${later} at index ${why.index}, after term ${earlier}. But the terms in a log never decrease: a leader appends entries of its own term, and has none of a later one.`;
+  }
+  if (why.kind === 'log-matching')
+    return `${sayNodes(grid, why.nodes)} both have ${sayEntry(why)}, but they differ at index ${why.differAt}. By Log Matching, two logs with the same term at an index are identical up to there (§5.3).`;
+  if (why.kind === 'term-starts-twice') {
+    const starts = why.nodes.map(
+      (node, at) => `at index ${why.indexes[at]} on ${nameIn(grid, node)}`,
+    );
+    return `The entries of term ${why.term} start ${starts.join(', but ')}. A term has at most one leader, and every log with its entries matches that leader's log up to them. So they start at the same index everywhere.`;
+  }
+  const log =
+    why.candidate.length > 0 ? `the log ${formatGridLog(grid, why.candidate)}` : 'an empty log';
+  const elected = `The entries of term ${why.term} start at index ${why.candidate.length + 1}, so its leader was elected with ${log}.`;
+  if (why.kind === 'no-history')
+    return `${elected} A search through every choice of later leaders and voters finds no run in which it wins that election, and the logs still end up like this.`;
+  const survivors = list(why.rivals.map((rival) => formatGridLog(grid, rival)));
+  const holders =
+    why.rivals.length === 1
+      ? `${survivors} is from before that term and has survived, so another node had it. That node`
+      : `${survivors} are from before that term and have survived, so ${why.rivals.length} different nodes had them. Those nodes`;
+  return `${elected} But ${holders} can't have voted for it: a node with a more up-to-date log refuses, and a node that has voted takes nothing more from an earlier term. That leaves at most ${logs.length - why.rivals.length} of ${logs.length} votes, which is not a majority.`;
+}
+
+function possibleAnswer(grid: Grid, { possible }: LogAnalysis): PuzzleAnswer {
+  if (possible.answer === 'impossible')
+    return { verdict: "These logs can't occur.", reason: sayImpossible(grid, possible.reason) };
+  if (possible.answer === 'undecided')
+    return {
+      verdict: 'Whether these logs can occur is not decided.',
+      reason: `${gaveUp} The other answers take the logs as given.`,
+    };
+  const { history } = possible;
+  const verdict = 'These logs can occur.';
+  if (history.length === 0) return { verdict, reason: 'Every cluster starts with empty logs.' };
+  const leaders = history
+    .filter((move) => move.type === 'elect')
+    .map(({ node, term, voters }) => {
+      const others = voters.filter((voter) => voter !== node);
+      const votes = others.length > 0 ? `, elected by ${sayNodes(grid, others)}` : '';
+      return `${nameIn(grid, node)} leads term ${term}${votes}`;
+    });
+  return {
+    verdict,
+    reason: `In one run that ends with them, ${leaders.join('. Then ')}.`,
+    proof: { kind: 'origin', history },
+  };
+}
+
+/** Who votes for a node, and why the others refuse (§5.4.1). */
+export function sayVotes(grid: Grid, node: number): string {
+  const { logs } = grid;
+  const own = logs[node] ?? [];
+  const others = nodesWhere(logs, (log, other) => other !== node && compareUpToDate(own, log) >= 0);
+  const later = nodesWhere(logs, (log) => lastTerm(log) > lastTerm(own));
+  const longer = nodesWhere(
+    logs,
+    (log) => lastTerm(log) === lastTerm(own) && log.length > own.length,
+  );
+  const refusal = (nodes: readonly number[], one: string, several: string, how: string) =>
+    nodes.length > 0
+      ? ` ${nodesDo(grid, nodes, `refuses, because its log ${one}`, `refuse, because their logs ${several}`)} ${how}.`
+      : '';
+  const voters =
+    others.length > 0
+      ? list(['itself', ...others.map((other) => nameIn(grid, other))])
+      : 'itself alone';
+  return (
+    `${nameIn(grid, node)} needs ${majoritySize(logs.length)} ${logs.length === 1 ? 'vote' : 'votes'} and gets ${others.length + 1} (from ${voters}).` +
+    (own.length > 0
+      ? refusal(later, 'ends', 'end', 'in a later term')
+      : refusal(later, 'has', 'have', 'entries')) +
+    refusal(longer, 'is', 'are', 'longer, with the same last term')
+  );
+}
+
+function saySafe(
+  grid: Grid,
+  holders: readonly number[],
+  { keepers, floor }: SafetyArgument,
+): string {
+  const { logs } = grid;
+  if (holders.length === logs.length)
+    return 'Every node has it, so the next leader does, too. And a leader never overwrites an entry that is in its own log.';
+  if (keepers.length === 1)
+    return `Only ${sayNodes(grid, keepers)} has it, and nobody can win without that vote. To get the vote, a node must first copy the entry.`;
+  return `${sayNodes(grid, keepers)} have it, and every majority includes one of them. Only their logs are at least as up to date as ${formatGridLog(grid, floor)}, so nobody else can win. Whatever the winner sends, these nodes' logs stay at least that up to date, and another node can catch up only by copying the entry. So the same holds in every later election.`;
+}
+
+function sayLoss(grid: Grid, holders: readonly number[], history: MoveHistory): string {
+  const { logs } = grid;
+  const last = history.findLast((move) => move.type === 'elect');
+  if (!last) throw new Error('expected an election in the history of a loss');
+  const copies = history.slice(0, history.indexOf(last)).filter((move) => move.type === 'copy');
+  const detours = copies.map(({ node, to }, at) => {
+    const log = formatGridLog(grid, copies.slice(0, at + 1).reduce(afterMove, logs)[to] ?? []);
+    return copies[at - 1]?.node === node
+      ? ` It also leaves ${nameIn(grid, to)} with ${log}.`
+      : ` ${at === 0 ? 'But' : 'Next,'} ${nameIn(grid, node)} can win, and overwrite ${nameIn(grid, to)}'s log with a part of its own, so that ${nameIn(grid, to)} has just ${log}.`;
+  });
+  const wins = `${nameIn(grid, last.node)}, which lacks the entry, can win with the votes of ${sayNodes(grid, last.voters)}, and overwrite it. None of these voters has a more up-to-date log.`;
+  if (copies.length > 0)
+    return `Every node that can win now has it.${detours.join('')} Then ${wins}`;
+  return holders.length >= majoritySize(logs.length)
+    ? `A majority has it, but that is not enough. ${wins}`
+    : wins;
+}
+
+function entryAnswer(
+  grid: Grid,
+  { index, term, holders, safety }: EntrySafetyResult,
+): PuzzleAnswer & EntryId {
+  const entry = { index, term };
+  const name = `Entry ${index} (term ${term})`;
+  if (safety.answer === 'undecided')
+    return {
+      ...entry,
+      verdict: `Whether ${sayEntry(entry)} can be lost is not decided.`,
+      reason: gaveUp,
+    };
+  if (safety.answer === 'safe')
+    return { ...entry, verdict: `${name} is safe.`, reason: saySafe(grid, holders, safety.reason) };
+  const { history } = safety;
+  return {
+    ...entry,
+    verdict: `${name} can be lost.`,
+    reason: sayLoss(grid, holders, history),
+    proof: { kind: 'loss', entry, history },
+  };
+}
+
+function groupsOf(grid: Grid, entries: readonly EntrySafetyResult[]): PuzzleAnswer[] {
+  const rank = ({ safety }: EntrySafetyResult) => (safety.answer === 'safe' ? 0 : 1);
+  return entries
+    .toSorted((a, b) => rank(a) - rank(b))
+    .flatMap((entry) => {
+      const answer = entryAnswer(grid, entry);
+      if (entry.safety.answer === 'undecided') return answer;
+      const group = entries.filter(({ safety }) => sameContent(safety, entry.safety));
+      const isSafe = entry.safety.answer === 'safe';
+      if (entry !== group.at(isSafe ? -1 : 0)) return [];
+      if (group.length === 1) return answer;
+      const rest = isSafe
+        ? 'Whoever has this entry also has the entries before it, so they are safe, too.'
+        : `Overwriting it also removes ${list(group.slice(1).map(sayEntry))}.`;
+      return { ...answer, reason: `${answer.reason} ${rest}` };
+    });
+}
+
+function saySafety(grid: Grid, { safeUpTo, entries }: LogAnalysis): string {
+  if (safeUpTo === undefined) return 'Whether some entries are safe is not decided.';
+  if (entries.length === 0) return 'There are no entries.';
+  if (safeUpTo === 0) return 'No entry is safe.';
+  const owner = nameIn(
+    grid,
+    grid.logs.findIndex((log) => compareUpToDate(log, findMostUpToDateLog(grid.logs)) === 0),
+  );
+  return `${owner}'s log is safe up to index ${safeUpTo}.`;
+}
+
+export function buildPuzzleAnswers(grid: Grid, analysis: LogAnalysis): PuzzleAnswers {
+  const { logs } = grid;
+  const { votes, entries } = analysis;
+  const possible = possibleAnswer(grid, analysis);
+  if (analysis.possible.answer === 'impossible') {
+    const moot = "The question doesn't arise, because these logs can't occur.";
+    return { possible, elections: [], entries: [], groups: [], winners: moot, safety: moot };
+  }
+  const next = votes.flatMap(({ history }) => history).find((move) => move.type === 'elect');
+  const election = ({ canWin }: ElectionProspect, node: number): PuzzleAnswer => ({
+    verdict: `${nameIn(grid, node)} ${canWin ? 'can' : "can't"} win.`,
+    reason: sayVotes(grid, node),
+    proof: { kind: 'election', node, term: next?.term ?? highestTerm(logs) + 1 },
+  });
+  return {
+    possible,
+    elections: votes.map(election),
+    entries: entries.map((entry) => entryAnswer(grid, entry)),
+    groups: groupsOf(grid, entries),
+    winners: `${sayNodes(
+      grid,
+      nodesWhere(votes, ({ canWin }) => canWin),
+    )} can win.`,
+    safety: saySafety(grid, analysis),
+  };
+}
+
+/** What a reader asks about: an entry, a node's election, or, with neither, whether the logs can occur. */
+export interface AnswerSubject {
+  readonly node?: number;
+  readonly index?: number;
+}
+
+/** If there is no answer about the subject, as in logs that can't occur, it is the answer to the first question. */
+export function findAnswerAbout(
+  { logs }: Grid,
+  answers: PuzzleAnswers,
+  { node = -1, index }: AnswerSubject,
+): PuzzleAnswer {
+  const found =
+    index === undefined
+      ? answers.elections[node]
+      : answers.entries.find(
+          (each) => each.index === index && each.term === logs[node]?.[index - 1],
+        );
+  return found ?? answers.possible;
+}
+
+export const listProofs = ({ possible, elections, entries }: PuzzleAnswers): Proof[] =>
+  [possible, ...elections, ...entries].flatMap(({ proof }) => proof ?? []);

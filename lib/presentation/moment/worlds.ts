@@ -1,0 +1,48 @@
+// The world before the first step of a trace and after each one, from the trace alone.
+
+import { SimulatedNetwork } from '../../cluster/network.ts';
+import type { World } from '../../cluster/world.ts';
+import type { Trace } from '../../trace/trace.ts';
+import {
+  computeDisksByStep,
+  computeDownNodesByStep,
+  computeInFlightByStep,
+  memoizePerTrace,
+  computeStatesByStep,
+} from '../../trace/trace.ts';
+import { deriveElectionTimers } from './timers.ts';
+
+export const listTraceWorlds = memoizePerTrace((trace): readonly World[] => {
+  const { nodes } = trace.header;
+  const down = computeDownNodesByStep(trace);
+  const inFlight = computeInFlightByStep(trace);
+  const disks = computeDisksByStep(trace);
+  const cuts = cutLinksOf(trace);
+  const timers = deriveElectionTimers(trace);
+  return computeStatesByStep(trace).map((states, step) => ({
+    nodes,
+    time: trace.steps[step - 1]?.time ?? 0,
+    states,
+    down: down[step] ?? new Set(),
+    cut: cuts[step] ?? new Set(),
+    due: timers[step] ?? {},
+    disks: Object.fromEntries(nodes.map((node) => [node, disks[step]?.[node]?.synced ?? {}])),
+    inFlight: inFlight[step] ?? [],
+  }));
+});
+
+function cutLinksOf({ header: { nodes }, steps }: Trace): ReadonlySet<string>[] {
+  const network = new SimulatedNetwork();
+  const after = steps.map(({ act }) => {
+    if (act.type === 'heal') network.heal();
+    if (act.type === 'cut') network.cut(act.from, act.to);
+    // The log of a real system may know nothing of some nodes.
+    if (act.type === 'partition')
+      network.partition(
+        act.groups.flat().filter((node) => nodes.includes(node)),
+        act.groups,
+      );
+    return new Set(network.cutLinks);
+  });
+  return [new Set(), ...after];
+}

@@ -1,6 +1,0 @@
-// Marks the HTML and Markdown files that we write, so that a command can tell them from a user's own files.
-
-export type MarkedKind = 'result' | 'story' | 'worksheet' | 'page';
-
-/** The last line of such a file. It is a comment, so readers don't see it. */
-export const markOf = (kind: MarkedKind): string => `<!-- raft-notebook ${kind} -->`;
