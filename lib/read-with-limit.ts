@@ -15,8 +15,9 @@ export function readFileWithLimit(file: string, maxBytes: number): Buffer {
     let bytes = Buffer.allocUnsafe(size + 1);
     let length = 0;
     while (length <= maxBytes) {
-      if (length === bytes.length)
+      if (length === bytes.length) {
         bytes = Buffer.concat([bytes], Math.min(2 * length, maxBytes + 1));
+      }
       const count = readSync(descriptor, bytes, length, bytes.length - length, null);
       if (count === 0) return bytes.subarray(0, length);
       length += count;

@@ -8,8 +8,9 @@ export function createSideFolderMatcher(all: readonly (readonly string[])[], nam
   const codeFiles = new Map<string, number>();
   for (const path of all) {
     if (!/\.([cm]?[jt]sx?|py|go)(\.txt)?$/i.test(path.at(-1) ?? '')) continue;
-    for (const depth of path.keys())
+    for (const depth of path.keys()) {
       codeFiles.set(folderAt(path, depth), (codeFiles.get(folderAt(path, depth)) ?? 0) + 1);
+    }
   }
   return (path: readonly string[]): boolean => {
     const countAt = (depth: number) => codeFiles.get(folderAt(path, depth)) ?? 0;

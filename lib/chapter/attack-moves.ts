@@ -45,10 +45,13 @@ export function exchangeNewest(run: Run, type: string, from: NodeId, to: NodeId)
 /** A node times out, and hears from these voters, in a pre-vote too if it holds one. All else stays in flight. */
 export function campaign(run: Run, candidate: NodeId, ...voters: NodeId[]): void {
   run.timeout(candidate);
-  for (const type of ['PreVote', 'RequestVote'])
-    for (const voter of voters)
-      if (countInFlight(run, type, candidate, voter) > 0)
+  for (const type of ['PreVote', 'RequestVote']) {
+    for (const voter of voters) {
+      if (countInFlight(run, type, candidate, voter) > 0) {
         exchangeNewest(run, type, candidate, voter);
+      }
+    }
+  }
 }
 
 /** A node's timer runs out, and every message arrives until the cluster is quiet. */

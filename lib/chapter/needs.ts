@@ -131,8 +131,12 @@ export const aNodeLeftOut: Need = (at) => {
 export const aConflict: Need = (at) => {
   const up = listAvailableNodes(at);
   if (up.length > majoritySizeOf(at.world.nodes)) return undefined;
-  if (listCurrentLeaders(at).length > 1 || up.some((each) => listVotersSoFar(at, each).length > 0))
+  if (
+    listCurrentLeaders(at).length > 1 ||
+    up.some((each) => listVotersSoFar(at, each).length > 0)
+  ) {
     return undefined;
+  }
   const [longest] = up.toSorted((one, other) => logOf(other).lastIndex - logOf(one).lastIndex);
   const source = listCurrentLeaders(at)[0] ?? longest;
   const entries = [
@@ -223,8 +227,9 @@ export const aLeaderWith =
       ...listAvailableNodes(at).flatMap(listIndexedEntries),
       ...listRelevantMessages(at).flatMap(listEntriesInMessage),
     ];
-    if (!copies.some(({ index, term }) => index === entry.index && term === entry.term))
+    if (!copies.some(({ index, term }) => index === entry.index && term === entry.term)) {
       return `No running node has ${named(entry)}, and no message can bring it anymore.`;
+    }
     const [rival] = settledAgainst(at, entry);
     return rival && `No leader will ever have ${named(entry)}: ${onlyTheyWin(at, rival)}.`;
   };
@@ -243,8 +248,9 @@ export const aMajorityWith =
     const isSpreading = listRelevantMessages(at).some(
       (each) => withCommand(listEntriesInMessage(each), command)[0],
     );
-    if (able.length >= majoritySizeOf(at.world.nodes))
+    if (able.length >= majoritySizeOf(at.world.nodes)) {
       return isSpreading ? undefined : aLeaderWith(command)(at);
+    }
     const why = rivals[0] ? onlyTheyWin(at, rivals[0]) : areDown(at);
     return `No majority will ever store ${command}: ${why}.`;
   };
@@ -257,8 +263,9 @@ export const aMajorityWith =
 export const everyLogInStep: Need = (at) => {
   const [first, rival] = listDistinctEntries(at).filter(({ index }) => index === 1);
   if (!first) return undefined;
-  if (rival)
+  if (rival) {
     return `At index 1, ${theyStore(at, first)} and ${theyStore(at, rival)}, and these nodes can't delete entries yet.`;
+  }
   const behind = listAvailableNodes(at).find((state) => {
     const { id } = state;
     const isServedBy = (leader: NodeState) =>
@@ -334,8 +341,9 @@ export const anOldSnapshot =
     if (
       listAvailableNodes(at).some(maySend) ||
       listRelevantMessages(at).some(({ type }) => type === 'InstallSnapshot')
-    )
+    ) {
       return undefined;
+    }
     return 'Every node has a newer snapshot by now, and no copy of the old one is on its way.';
   };
 

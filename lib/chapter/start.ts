@@ -23,8 +23,9 @@ export function startAfter(
   };
   // Every command loads all scenarios, and few of them play one, so the steps wait until a state is read.
   const states = {};
-  for (const id of nodes)
+  for (const id of nodes) {
     Object.defineProperty(states, id, { enumerable: true, get: () => stateOf(id) });
+  }
   return { nodes, start: states };
 }
 

@@ -37,8 +37,9 @@ export function contrastValueClaims(known: ValueClaim, claim: ValueClaim): [stri
 }
 
 function sayDifference(one: unknown, other: unknown): [string, string] {
-  if (Array.isArray(one) && Array.isArray(other))
+  if (Array.isArray(one) && Array.isArray(other)) {
     return sayDifference(byIndex(one), byIndex(other));
+  }
   if (!isRecord(one) || !isRecord(other)) return [formatValue(one), formatValue(other)];
   const keys = Object.keys({ ...one, ...other }).filter(
     (key) => !sameContent(one[key], other[key]),

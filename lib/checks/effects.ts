@@ -77,8 +77,9 @@ export function trackLoggedCommands(): (now: NodeStep, before?: NodeStep) => Rea
     for (const entry of newEntries) ids.add(operationIdOf(entry));
     // A sole voter may discard an entry in the step that appends it, so take the ID from the request.
     const request = clientRequestIn(interrupted);
-    if (request && oldLog && log.lastIncludedIndex > oldLog.lastIndex)
+    if (request && oldLog && log.lastIncludedIndex > oldLog.lastIndex) {
       ids.add(operationIdOf(request));
+    }
     if (!before) {
       for (const [client, { sequence }] of Object.entries(state.snapshot?.sessions ?? {})) {
         ids.add(operationIdOf({ client, sequence }));

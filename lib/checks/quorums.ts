@@ -97,8 +97,9 @@ export function reportMissingQuorum(
 ): Contradiction {
   const groups = groupsOf(state);
   const group = groups.find((each) => !isMajority([each], nodes))?.toSorted() ?? [];
-  if (group.length === 0)
+  if (group.length === 0) {
     return [`${state.id} has an empty group of voters`, `${state.id} ${does}`];
+  }
   const needs = `${group.length === 1 ? 'the only voter,' : 'a majority of'} ${formatVoters([group])}`;
   const joint = groups.length > 1 ? ' (one group of its joint configuration)' : '';
   orListFormat ??= new Intl.ListFormat('en-US', { type: 'disjunction' });

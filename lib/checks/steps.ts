@@ -107,12 +107,14 @@ export class TransferTargets {
 
   see(now: NodeStep, before: NodeStep | undefined): void {
     const { node, state: after, lost: state = after, event, interrupted = event } = now;
-    if (interrupted?.type === 'TimeoutNow' && isMessage(interrupted))
+    if (interrupted?.type === 'TimeoutNow' && isMessage(interrupted)) {
       this.targets.add(`${node} ${messageTermOf(interrupted, before?.state ?? state)}`);
+    }
     // Record the target at the request, too, because a design may use another message than TimeoutNow.
     const isTransferRequest = interrupted?.type === 'TransferLeadership' && 'target' in interrupted;
-    if (isTransferRequest && state.role === 'leader')
+    if (isTransferRequest && state.role === 'leader') {
       this.targets.add(`${interrupted.target} ${termOf(state)}`);
+    }
   }
 
   /** Whether the leader of this term has chosen the node. */
@@ -131,8 +133,9 @@ export function trackTransferElections(): (
   return ({ node, event, interrupted = event, received, state }, before) => {
     // If the node crashed before it wrote the new term, it has not begun this election.
     const isNewTerm = before && termOf(state) > termOf(before.state);
-    if (interrupted?.type === 'TimeoutNow' && isNewTerm)
+    if (interrupted?.type === 'TimeoutNow' && isNewTerm) {
       transferElections.add(`${node} ${termOf(state)}`);
+    }
     const isVoteRequest = event?.type === 'RequestVote' && !isPreVote(event);
     return (
       isVoteRequest &&

@@ -249,8 +249,9 @@ export class Cluster {
     const server = this.server(act.node);
     if (server.up) throw new ImpossibleAct(`${act.node} is already running`);
     const { state: before, disk } = server;
-    if (act.disk === 'forced' && !before.configuration)
+    if (act.disk === 'forced' && !before.configuration) {
       throw new ImpossibleAct(`${act.node} has no list of voters that could be forced`);
+    }
     const error = errorIn(() => {
       const { id } = server;
       const saved = act.disk === 'forced' ? asOnlyVoter(id, disk.synced) : disk.synced;

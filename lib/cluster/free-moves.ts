@@ -47,8 +47,9 @@ function cut(world: World, [from = '', to = '', ...rest]: readonly string[]): Fr
   const isLink = from !== to && world.nodes.includes(from) && world.nodes.includes(to);
   if (!isLink || world.cut.has(linkKey(from, to))) return undefined;
   const there: Act = { type: 'cut', from, to };
-  if (rest.length === 0)
+  if (rest.length === 0) {
     return { says: `Cut the link from ${from} to ${to}, one way`, acts: [there] };
+  }
   if (rest.join(' ') !== 'both' || world.cut.has(linkKey(to, from))) return undefined;
   const back: Act = { type: 'cut', from: to, to: from };
   return { says: `Cut the link between ${from} and ${to}, both ways`, acts: [there, back] };

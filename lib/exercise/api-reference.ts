@@ -46,15 +46,17 @@ export function buildApiReference(
     if (isInBody && ts.isPropertyAccessExpression(node)) {
       const owner = ownerOf(node.expression);
       const isOnlyOwner = ts.isPropertyAccessExpression(node.parent) && ownerOf(node) === 'me.log.';
-      if (owner && !isOnlyOwner)
+      if (owner && !isOnlyOwner) {
         add(owner + node.name.text, checker.getSymbolAtLocation(node), node.parent);
+      }
     } else if (ts.isBindingElement(node) && ts.isObjectBindingPattern(node.parent)) {
       const { parent } = node.parent;
       const whole = ts.isVariableDeclaration(parent) ? parent.initializer : parent;
       const owner = whole && ownerOf(whole);
       const name = node.name.getText();
-      if (owner !== undefined)
+      if (owner !== undefined) {
         add(owner + name, checker.getTypeAtLocation(node.parent).getProperty(name));
+      }
     } else if (isInBody && ts.isIdentifier(node) && isGiven(node.text)) {
       const declaration = declarationOf(node);
       const isOutside =
@@ -62,8 +64,9 @@ export function buildApiReference(
         !declaration.getSourceFile().isDeclarationFile &&
         !ts.findAncestor(declaration.parent, ts.isFunctionLike);
       const isField = 'name' in node.parent && node.parent.name === node;
-      if (isOutside && !isField && !ts.isNamespaceImport(declaration))
+      if (isOutside && !isField && !ts.isNamespaceImport(declaration)) {
         add(node.text, checker.getSymbolAtLocation(node));
+      }
     }
     ts.forEachChild(node, (child) => visit(child, isInBody || ts.isFunctionLike(node)));
   };
@@ -112,8 +115,9 @@ function formatType(checker: ts.TypeChecker, symbol: ts.Symbol, message?: string
     if (each.name === 'body') return message ?? 'message';
     const isOptional = checker.isOptionalParameter(declaration);
     const shown = typeName(checker, isOptional ? own.getNonNullableType() : own, declaration);
-    if (!ts.isIdentifier(declaration.name))
+    if (!ts.isIdentifier(declaration.name)) {
       return shown ?? (own.getProperty('from') ? 'message' : fieldsOf(checker, own));
+    }
     return `${each.name}${isOptional ? '?' : ''}${shown ? `: ${shown}` : ''}`;
   });
   const result = signature.getReturnType();

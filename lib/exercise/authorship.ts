@@ -81,8 +81,9 @@ function oursUsedBy(source: SourceModule): ResolvedDefinition[] {
       if (
         module.referenceChapter !== undefined &&
         module.referenceChapter !== user.referenceChapter
-      )
+      ) {
         used.set(declared.target, found);
+      }
     }
   }
   return [...used.values()];
@@ -155,8 +156,9 @@ export function describeAuthorship({
 /** Says which parts of a chapter our code replaces. Empty if it replaces the whole chapter. */
 function describeStandIn(standIn: StandIn): string[] {
   const chapter = `chapter ${parseChapterNumber(standIn.chapter)}`;
-  if (standIn.why === 'unfinished')
+  if (standIn.why === 'unfinished') {
     return [`Our code stands in for the todos in ${chapter}: ${list(standIn.names)}.`];
+  }
   if (standIn.why !== 'unexported') return [];
   const names = list(standIn.borrowed.map(({ name }) => name));
   const exports = list(standIn.borrowed.map(({ exported }) => exported));

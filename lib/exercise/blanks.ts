@@ -37,8 +37,9 @@ export function replaceWithTodos(
     const rule = ruleIn(statement);
     if (!rule) continue;
     const task = tasks[rule.name];
-    for (const name of task ? (task.writes ?? []) : collectUsedNames(statement))
+    for (const name of task ? (task.writes ?? []) : collectUsedNames(statement)) {
       gaps.set(name, gaps.get(name) ?? rule.name);
+    }
   }
   const texts = statements.map((statement) => {
     const rule = ruleIn(statement);
@@ -86,8 +87,9 @@ const blankFor =
       const why = ts.isPropertyAssignment(each) && readyMade(keyOf(each) ?? '');
       if (why) return `${why}\n${each.getText()}`;
       const { parent } = each;
-      if (!ts.isFunctionLike(parent) || !('body' in parent) || parent.body !== each)
+      if (!ts.isFunctionLike(parent) || !('body' in parent) || parent.body !== each) {
         return undefined;
+      }
       if (ts.isArrowFunction(parent)) return `todo('${gap}')`;
       const start = ts.isMethodDeclaration(parent)
         ? copyEarlierStatements(parent, earlier(parent.name.getText()))
@@ -134,8 +136,9 @@ function asTask(statement: ts.Statement, gap: string, task: ExerciseTask, blank:
   const fieldOf = (field: ts.ObjectLiteralElementLike) => {
     const key = keyOf(field) ?? '';
     const value = ts.isPropertyAssignment(field) ? inlineConstant(field.initializer) : undefined;
-    if (key === 'when' && value && ts.isObjectLiteralExpression(value))
+    if (key === 'when' && value && ts.isObjectLiteralExpression(value)) {
       return `when: {\n${value.properties.flatMap(conditionOf).join(',\n')}\n}`;
+    }
     return isActionName(key) && unused.delete(key) ? blank(field) : withoutComments(field);
   };
   const text = rewrite(statement, (node) => {
@@ -149,8 +152,9 @@ function asTask(statement: ts.Statement, gap: string, task: ExerciseTask, blank:
     const says = `says: ${JSON.stringify(purpose)}`;
     return `{\n${[...head.map(fieldOf), says, ...rest.map(fieldOf)].join(',\n')}\n}`;
   });
-  if (unused.size > 0)
+  if (unused.size > 0) {
     throw new Error(`The task of ${gap} names what the rule lacks: ${[...unused].join(', ')}.`);
+  }
   return text;
 }
 

@@ -5,8 +5,9 @@ import { collectUsedNames } from './typescript-ast.ts';
 
 /** The statements of an action, such as `then`, in the declaration of a rule. Undefined if it has no such action. */
 export function findActionBody(rule: ts.Node, name: string): readonly ts.Statement[] | undefined {
-  if (ts.isMethodDeclaration(rule))
+  if (ts.isMethodDeclaration(rule)) {
     return rule.name.getText() === name ? rule.body?.statements : undefined;
+  }
   return ts.forEachChild(rule, (child) => findActionBody(child, name));
 }
 

@@ -58,8 +58,9 @@ type Resolve = (path: string, importer: string) => string | undefined;
 function eraseUnfinished({ name, written }: EarlierExerciseSource): string {
   const lines = written.split('\n');
   const all = listTopLevelDeclarations(createIsolatedModule({ file: name, text: written }));
-  for (const each of all.filter(hasTodo))
+  for (const each of all.filter(hasTodo)) {
     lines.fill('', each.line - 1, each.line - 1 + each.lines.length);
+  }
   return lines.join('\n');
 }
 

@@ -26,8 +26,9 @@ function partsOfRule(call: SyntaxTreeNode): SyntaxTreeNode[] {
 
 function runningPartsOf(syntax: SyntaxTreeNode): readonly SyntaxTreeNode[] {
   const { kind, children } = syntax;
-  if (/^(Type(Annotation|Predicate|ArgList|AliasDeclaration)|InterfaceDeclaration)$/.test(kind))
+  if (/^(Type(Annotation|Predicate|ArgList|AliasDeclaration)|InterfaceDeclaration)$/.test(kind)) {
     return [];
+  }
   if (kind === 'ExportDeclaration') return itemsOf(syntax);
   if (isRuleCall(syntax)) return partsOfRule(syntax);
   if (isFunction(syntax)) {
@@ -47,8 +48,9 @@ export function findExecutableLines(text: string): Set<number> {
   const left = [parseSyntaxTree(text)];
   for (let next = left.pop(); next; next = left.pop()) {
     for (const part of runningPartsOf(next)) left.push(part);
-    if (next.children.length === 0 && !/^[()[\]{},;]$/.test(next.kind))
+    if (next.children.length === 0 && !/^[()[\]{},;]$/.test(next.kind)) {
       isRunning.fill(1, next.start, next.end);
+    }
   }
   const lines = new Set<number>();
   for (let at = 0, line = 1; at < text.length; at++) {

@@ -26,8 +26,9 @@ export function chooseHints(
     ofAttack ? { rule, hints: ofAttack } : hintsOfRule(rule, hints),
   );
   const [text, ...rest] = answer;
-  if (topics.length === 0)
+  if (topics.length === 0) {
     return text === undefined ? [] : [{ heading: 'Hint.', text, answer: rest }];
+  }
   const label = ofAttack || isTask ? 'Hint' : 'General hint';
   // With several rules, each one's question comes before any hint that gives more away.
   return ([0, 1, 2] as const).flatMap((level) =>

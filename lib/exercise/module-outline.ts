@@ -75,13 +75,14 @@ function declaredBy(statement: SyntaxTreeNode): TopLevelName[] {
   const parts = [statement, ...statement.children].find(isDeclaration)?.children ?? [];
   const isTopLevel = statement.kind === 'ExportDeclaration' || isDeclaration(statement);
   return (isTopLevel ? parts : []).flatMap((part, at): TopLevelName[] => {
-    if (part.kind.endsWith('Pattern'))
+    if (part.kind.endsWith('Pattern')) {
       return namesInPattern(part).map((name) => ({
         name,
         target: part,
         statement,
         value: undefined,
       }));
+    }
     if (!part.kind.endsWith('Definition')) return [];
     const equals = at + (parts[at + 1]?.kind === 'TypeAnnotation' ? 2 : 1);
     const value =
@@ -92,8 +93,9 @@ function declaredBy(statement: SyntaxTreeNode): TopLevelName[] {
 
 function namesInPattern(pattern: SyntaxTreeNode): string[] {
   const parts = [pattern];
-  for (const { kind, children } of parts)
+  for (const { kind, children } of parts) {
     if (kind.includes('Pattern')) for (const child of children) parts.push(child);
+  }
   return parts.filter(({ kind }) => kind === 'VariableDefinition').map(({ text }) => text);
 }
 
@@ -122,8 +124,9 @@ function bindingsIn(statement: SyntaxTreeNode): [string, ModuleBinding][] {
 /** The path of each module that a text imports in any way, also for its types or with `require`. */
 export function listImportedPaths(text: string): string[] {
   return flattenTree(parseSyntaxTree(text)).flatMap((each) => {
-    if (each.kind === 'CallExpression' && each.children[0]?.text === 'require')
+    if (each.kind === 'CallExpression' && each.children[0]?.text === 'require') {
       return stringValueOf(argumentsOf(each)[0]) ?? [];
+    }
     const isLink = /^(ImportDeclaration|DynamicImport|ImportType)$/.test(each.kind);
     return isLink || childOf(each, 'from') ? (pathIn(each) ?? []) : [];
   });

@@ -37,8 +37,9 @@ export function analyzeLogPuzzle(logs: Logs, budgetSteps = 50_000): LogAnalysis 
     canWin: canWin(logs, log),
     history: canWin(logs, log) ? [buildElectionMove(logs, node, term + 1)] : [],
   }));
-  if (possible.answer === 'impossible')
+  if (possible.answer === 'impossible') {
     return { logs, possible, votes, entries: [], safeUpTo: undefined };
+  }
 
   const entries = decideEntrySafety(logs, term, budgetSteps);
   const newest = findMostUpToDateLog(logs);

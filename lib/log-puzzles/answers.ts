@@ -70,8 +70,9 @@ function sayImpossible(grid: Grid, why: ImpossibilityReason): string {
     const [earlier, later] = logs[why.node]?.slice(why.index - 2) ?? [];
     return `${nameIn(grid, why.node)} has term ${later} at index ${why.index}, after term ${earlier}. But the terms in a log never decrease: a leader appends entries of its own term, and has none of a later one.`;
   }
-  if (why.kind === 'log-matching')
+  if (why.kind === 'log-matching') {
     return `${sayNodes(grid, why.nodes)} both have ${sayEntry(why)}, but they differ at index ${why.differAt}. By Log Matching, two logs with the same term at an index are identical up to there (§5.3).`;
+  }
   if (why.kind === 'term-starts-twice') {
     const starts = why.nodes.map(
       (node, at) => `at index ${why.indexes[at]} on ${nameIn(grid, node)}`,
@@ -81,8 +82,9 @@ function sayImpossible(grid: Grid, why: ImpossibilityReason): string {
   const log =
     why.candidate.length > 0 ? `the log ${formatGridLog(grid, why.candidate)}` : 'an empty log';
   const elected = `The entries of term ${why.term} start at index ${why.candidate.length + 1}, so its leader was elected with ${log}.`;
-  if (why.kind === 'no-history')
+  if (why.kind === 'no-history') {
     return `${elected} A search through every choice of later leaders and voters finds no run in which it wins that election, and the logs still end up like this.`;
+  }
   const survivors = list(why.rivals.map((rival) => formatGridLog(grid, rival)));
   const holders =
     why.rivals.length === 1
@@ -92,13 +94,15 @@ function sayImpossible(grid: Grid, why: ImpossibilityReason): string {
 }
 
 function possibleAnswer(grid: Grid, { possible }: LogAnalysis): PuzzleAnswer {
-  if (possible.answer === 'impossible')
+  if (possible.answer === 'impossible') {
     return { verdict: "These logs can't occur.", reason: sayImpossible(grid, possible.reason) };
-  if (possible.answer === 'undecided')
+  }
+  if (possible.answer === 'undecided') {
     return {
       verdict: 'Whether these logs can occur is not decided.',
       reason: `${gaveUp} The other answers take the logs as given.`,
     };
+  }
   const { history } = possible;
   const verdict = 'These logs can occur.';
   if (history.length === 0) return { verdict, reason: 'Every cluster starts with empty logs.' };
@@ -149,10 +153,12 @@ function saySafe(
   { keepers, floor }: SafetyArgument,
 ): string {
   const { logs } = grid;
-  if (holders.length === logs.length)
+  if (holders.length === logs.length) {
     return 'Every node has it, so the next leader does, too. And a leader never overwrites an entry that is in its own log.';
-  if (keepers.length === 1)
+  }
+  if (keepers.length === 1) {
     return `Only ${sayNodes(grid, keepers)} has it, and nobody can win without that vote. To get the vote, a node must first copy the entry.`;
+  }
   return `${sayNodes(grid, keepers)} have it, and every majority includes one of them. Only their logs are at least as up to date as ${formatGridLog(grid, floor)}, so nobody else can win. Whatever the winner sends, these nodes' logs stay at least that up to date, and another node can catch up only by copying the entry. So the same holds in every later election.`;
 }
 
@@ -168,8 +174,9 @@ function sayLoss(grid: Grid, holders: readonly number[], history: MoveHistory): 
       : ` ${at === 0 ? 'But' : 'Next,'} ${nameIn(grid, node)} can win, and overwrite ${nameIn(grid, to)}'s log with a part of its own, so that ${nameIn(grid, to)} has just ${log}.`;
   });
   const wins = `${nameIn(grid, last.node)}, which lacks the entry, can win with the votes of ${sayNodes(grid, last.voters)}, and overwrite it. None of these voters has a more up-to-date log.`;
-  if (copies.length > 0)
+  if (copies.length > 0) {
     return `Every node that can win now has it.${detours.join('')} Then ${wins}`;
+  }
   return holders.length >= majoritySize(logs.length)
     ? `A majority has it, but that is not enough. ${wins}`
     : wins;
@@ -181,14 +188,16 @@ function entryAnswer(
 ): PuzzleAnswer & EntryId {
   const entry = { index, term };
   const name = `Entry ${index} (term ${term})`;
-  if (safety.answer === 'undecided')
+  if (safety.answer === 'undecided') {
     return {
       ...entry,
       verdict: `Whether ${sayEntry(entry)} can be lost is not decided.`,
       reason: gaveUp,
     };
-  if (safety.answer === 'safe')
+  }
+  if (safety.answer === 'safe') {
     return { ...entry, verdict: `${name} is safe.`, reason: saySafe(grid, holders, safety.reason) };
+  }
   const { history } = safety;
   return {
     ...entry,

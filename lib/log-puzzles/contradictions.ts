@@ -46,9 +46,11 @@ export type ImpossibilityReason =
 
 function mismatch(a: Terms, b: Terms, nodes: Pair): ImpossibilityReason | undefined {
   const shared = sharedLength(a, b);
-  for (const [place, term] of a.entries())
-    if (place > shared && b[place] === term)
+  for (const [place, term] of a.entries()) {
+    if (place > shared && b[place] === term) {
       return { kind: 'log-matching', nodes, index: place + 1, term, differAt: shared + 1 };
+    }
+  }
   const term = a.find((own) => b.includes(own) && a.indexOf(own) !== b.indexOf(own));
   if (term === undefined) return undefined;
   return {
@@ -70,8 +72,9 @@ function lostElection(logs: Logs): ImpossibilityReason | undefined {
     const rivals = ahead.filter(
       (log) => !ahead.some((other) => other !== log && logStartsWith(other, log)),
     );
-    if (logs.length - rivals.length < majoritySize(logs.length))
+    if (logs.length - rivals.length < majoritySize(logs.length)) {
       return { kind: 'no-majority', term, candidate, rivals };
+    }
   }
   return undefined;
 }

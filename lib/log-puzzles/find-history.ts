@@ -39,9 +39,11 @@ interface Leadership {
 
 function* subsets(items: readonly number[], size: number): Generator<number[]> {
   if (size <= 0) yield [];
-  else
-    for (const [place, item] of items.entries())
+  else {
+    for (const [place, item] of items.entries()) {
       for (const rest of subsets(items.slice(place + 1), size - 1)) yield [item, ...rest];
+    }
+  }
 }
 
 /** The options before a term, for each choice of voters. `older` has all logs that could exist then. */
@@ -56,8 +58,9 @@ function* undo({ term, node, log, options }: Leadership, older: Options): Genera
   if (earlier.some((own) => own.length === 0)) return;
   const certain = nodesWhere(earlier, (own) => own.every(grants));
   const open = nodesWhere(earlier, (own) => own.some(grants) && !own.every(grants));
-  for (const voters of subsets(open, majoritySize(options.length) - certain.length))
+  for (const voters of subsets(open, majoritySize(options.length) - certain.length)) {
     yield earlier.map((own, other) => (voters.includes(other) ? own.filter(grants) : own));
+  }
 }
 
 function historyOf(leaderships: readonly Leadership[], goal: Logs): MoveHistory {
@@ -106,7 +109,7 @@ export function decidePossibility(logs: Logs, budgetSteps: number): Possibility 
     if (withoutLeader) return withoutLeader;
     const older = all.filter((log) => lastTerm(log) < term);
     const leaders = [...options.entries()].sort(([, a], [, b]) => a.length - b.length);
-    for (const [node, own] of leaders)
+    for (const [node, own] of leaders) {
       for (const log of own) {
         // A leader without entries of its own is tried only if it can explain another node's log.
         const explains = (other: Options) =>
@@ -121,6 +124,7 @@ export function decidePossibility(logs: Logs, budgetSteps: number): Possibility 
           if (budgetSteps <= 0) return undefined;
         }
       }
+    }
     return undefined;
   }
 

@@ -25,19 +25,22 @@ export function assertValidLogs(
   names: readonly string[] = [],
   firstIndex = 1,
 ): asserts logs is Logs {
-  if (!isList(logs) || !logs.every(isList))
+  if (!isList(logs) || !logs.every(isList)) {
     throw new UnclearLogsError('Expected a list of terms for each node, as in [[1, 2], [1], []].');
+  }
   if (logs.length === 0) throw new UnclearLogsError(`There are no logs. ${logFormatHint}`);
-  if (logs.length > logPuzzleLimits.nodes)
+  if (logs.length > logPuzzleLimits.nodes) {
     throw new UnclearLogsError(
       `There are ${logs.length} logs, but the limit is ${logPuzzleLimits.nodes} nodes.`,
     );
+  }
   for (const [node, log] of logs.entries()) {
     const has = `The log of ${names[node] ?? nodeLetter(node)} has`;
-    if (log.length > logPuzzleLimits.entries)
+    if (log.length > logPuzzleLimits.entries) {
       throw new UnclearLogsError(
         `${has} ${log.length} entries, but the limit is ${logPuzzleLimits.entries}.`,
       );
+    }
     const at = log.findIndex((term) => !isTerm(term));
     if (at === -1) continue;
     const found = typeof log[at] === 'string' ? `"${log[at]}"` : String(log[at]);

@@ -10,10 +10,12 @@ export type EntryMark = 'safe' | 'undecided' | 'contradiction';
 /** True for the entries that the reason speaks of. */
 function contradicts(logs: Logs, why: ImpossibilityReason, node: number, index: number): boolean {
   const log = logs[node] ?? [];
-  if (why.kind === 'terms-decrease')
+  if (why.kind === 'terms-decrease') {
     return node === why.node && [why.index - 1, why.index].includes(index);
-  if (why.kind === 'log-matching')
+  }
+  if (why.kind === 'log-matching') {
     return why.nodes.includes(node) && [why.differAt, why.index].includes(index);
+  }
   if (why.kind === 'term-starts-twice') return why.indexes[why.nodes.indexOf(node)] === index;
   // The first entry of the leader that can't have won, and the last entry of each log that would have refused it.
   const entries = [[...why.candidate, why.term], ...(why.kind === 'no-majority' ? why.rivals : [])];
@@ -26,8 +28,9 @@ export function findEntryMark(
   node: number,
   index: number,
 ): EntryMark | undefined {
-  if (possible.answer === 'impossible')
+  if (possible.answer === 'impossible') {
     return contradicts(logs, possible.reason, node, index) ? 'contradiction' : undefined;
+  }
   const found = entries.find((each) => each.index === index && each.holders.includes(node));
   const answer = found?.safety.answer;
   return answer === 'can-be-lost' ? undefined : answer;

@@ -64,8 +64,12 @@ export function generatePracticeProblem(seed: number): PracticeProblem {
     if (analysis.possible.answer !== (isImpossible ? 'impossible' : 'possible')) continue;
     if (analysis.entries.some(({ safety }) => safety.answer === 'undecided')) continue;
     // A reader can't be expected to repeat a search.
-    if (analysis.possible.answer === 'impossible' && analysis.possible.reason.kind === 'no-history')
+    if (
+      analysis.possible.answer === 'impossible' &&
+      analysis.possible.reason.kind === 'no-history'
+    ) {
       continue;
+    }
     const ask = { possible: askIfPossible, winners: askWhoWins, safe: askWhatIsSafe }[kind];
     return { seed, kind, logs, analysis, ...ask(analysis) };
   }
@@ -99,8 +103,9 @@ function afterTerm(before: Logs, term: number, random: Random): Logs {
   let logs: Logs = before.with(node, own);
   for (const to of nodesWhere(logs, (log) => !logStartsWith(log, own))) {
     const upTo = random.between(sharedLength(before[to] ?? [], own) + 1, own.length);
-    if (random.chance(term === 1 ? 0.85 : 0.35))
+    if (random.chance(term === 1 ? 0.85 : 0.35)) {
       logs = afterMove(logs, { type: 'copy', node, to, upTo });
+    }
   }
   return logs;
 }

@@ -56,8 +56,9 @@ export function createRewinder(goal: Logs, budgetSteps: number): Rewinder {
     if (
       known.length === goal.length &&
       !known.some((other) => isLeaders(other) && (other.hasTail || !hasTail))
-    )
+    ) {
       return undefined;
+    }
     const rest = known.filter((other) =>
       other.hasTail ? !isLeaders(other) : other.log.length === 0 || !logStartsWith(log, other.log),
     );
@@ -71,12 +72,13 @@ export function createRewinder(goal: Logs, budgetSteps: number): Rewinder {
     const own = written.get(term);
     if (own) earliest = Math.min(earliest, term);
     else yield known;
-    for (const hasTail of own ? [false] : [false, true])
+    for (const hasTail of own ? [false] : [false, true]) {
       for (const log of own ? [own] : entries.filter((entry) => lastTerm(entry) < term)) {
         const past = undo(term, known, { log, hasTail });
         // A leader that explains no log only adds to what is known, so the term might as well have had none.
         if (past && (own || past.length <= known.length)) yield past;
       }
+    }
   }
 
   function search(term: number, start: readonly Known[]): boolean {
@@ -91,7 +93,7 @@ export function createRewinder(goal: Logs, budgetSteps: number): Rewinder {
     const answer = answers.get(key);
     if (answer !== undefined) return answer;
     const states = new Map([[key, start]]);
-    for (const known of states.values())
+    for (const known of states.values()) {
       for (const past of pasts(term, known)) {
         if (budgetSteps-- <= 0 || search(term - 1, past)) {
           answers.set(key, true);
@@ -99,6 +101,7 @@ export function createRewinder(goal: Logs, budgetSteps: number): Rewinder {
         }
         if (term === afterward) states.set(stateKey(past), past);
       }
+    }
     for (const failed of states.keys()) answers.set(failed, false);
     return false;
   }

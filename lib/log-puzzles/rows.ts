@@ -59,10 +59,11 @@ function refuseIfAmbiguous(line: string): void {
   }
   const pairs = /^(\(\d+, ?\d+\)[\s,]*){2,}$/.test(line) ? line.match(/\(.*?\)/g) : null;
   const sides = [0, 1].map((side) => pairs?.map((pair) => numbersIn(pair)[side] ?? 0));
-  if (sides.some((side) => side && countsFrom(1, side)))
+  if (sides.some((side) => side && countsFrom(1, side))) {
     throw new UnclearLogsError(
       `"${line}" looks like pairs of a term and an index. ${onlyTermsHint}`,
     );
+  }
 }
 
 export interface PastedRow {
@@ -80,8 +81,9 @@ const names = [
 
 function rowOf(piece: string): PastedRow {
   const text = piece.trim();
-  if (text === '')
+  if (text === '') {
     throw new UnclearLogsError('One of the logs is blank. Write - for an empty log.');
+  }
   const rest = text.replace(/^(\||[-•] (?=[a-z]))\s*/i, '');
   const found = names.map((name) => name.exec(rest)).find((each) => each !== null);
   return { text, name: found?.[1] && nodeName(found[1]), entries: rest.slice(found?.[0].length) };
@@ -95,10 +97,11 @@ function nodeName(typed: string): string {
     .replace(/^(?=(?:node|server|peer|follower)[\W_]*\d+$)(.)\D*/i, '$1')
     .replace(/[\W_]/g, '')
     .replace(/^(?=\d)/, 'S');
-  if (name === '' || name.length > logPuzzleLimits.nameLetters)
+  if (name === '' || name.length > logPuzzleLimits.nameLetters) {
     throw new UnclearLogsError(
       `Is "${typed}" a node? Its name must have 1 to ${logPuzzleLimits.nameLetters} letters and digits.`,
     );
+  }
   return name.charAt(0).toUpperCase() + name.slice(1);
 }
 
@@ -123,24 +126,28 @@ export function parsePastedRows(text: string): { indexes: number[]; rows: Pasted
       ({ name, entries }) => name !== undefined && numbersIn(entries).length <= bare.length,
     );
   const [header = '', second] = isBare && first ? [first.text] : headers;
-  if (second)
+  if (second) {
     throw new UnclearLogsError(`"${second.trim()}" is a second row of indexes. Keep only one.`);
+  }
   const indexes = numbersIn(header);
   const [firstIndex = 1] = indexes;
   if (
     !countsFrom(firstIndex, indexes) ||
     /[a-z]|^[^,\t]*(,,|\t\t)/i.test(header.replace(label, ''))
-  )
+  ) {
     throw new UnclearLogsError(
       `The indexes in "${header.trim()}" must be whole numbers that count up by one. Each node needs a row below them, not a column.`,
     );
-  if (firstIndex === 0)
+  }
+  if (firstIndex === 0) {
     throw new UnclearLogsError(
       'The indexes start at 0, but in Raft, the first entry has index 1. Leave out the dummy entry, or number the entries from 1.',
     );
-  if (firstIndex > logPuzzleLimits.firstIndex)
+  }
+  if (firstIndex > logPuzzleLimits.firstIndex) {
     throw new UnclearLogsError(
       `The indexes start at ${firstIndex}, but the limit is ${logPuzzleLimits.firstIndex}. Subtract the same number from each.`,
     );
+  }
   return { indexes, rows: isBare ? others : rows };
 }

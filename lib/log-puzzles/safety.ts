@@ -72,7 +72,7 @@ function* futuresOf(start: Future, budgetSteps: number): Generator<Future> {
   const futures = [start];
   const seen = new Set<string>();
   yield start;
-  for (const future of futures)
+  for (const future of futures) {
     for (const [node, log] of future.logs.entries()) {
       if (!canWin(future.logs, log)) continue;
       for (const [to, other] of future.logs.entries()) {
@@ -90,6 +90,7 @@ function* futuresOf(start: Future, budgetSteps: number): Generator<Future> {
         yield next;
       }
     }
+  }
 }
 
 function lossOf(entry: Terms, { logs, term, history }: Future): EntrySafety | undefined {
@@ -100,8 +101,9 @@ function lossOf(entry: Terms, { logs, term, history }: Future): EntrySafety | un
   const upTo = sharedLength(log, entry) + 1;
   const moves = [...history, buildElectionMove(logs, node, term + 1)];
   if (upTo > log.length) moves.push({ type: 'append', node, term: term + 1 });
-  for (const to of nodesWhere(logs, (other) => logStartsWith(other, entry)))
+  for (const to of nodesWhere(logs, (other) => logStartsWith(other, entry))) {
     moves.push({ type: 'copy', node, to, upTo });
+  }
   return { answer: 'can-be-lost', winner: node, history: moves };
 }
 
@@ -114,9 +116,11 @@ export function decideEntrySafety(
   const reason = guardOf(logs);
   const entries = listEntryPrefixes(logs).sort((a, b) => a.length - b.length);
   const answers = new Map<Terms, EntrySafety>();
-  for (const entry of entries)
-    if (entry.length <= reason.upTo && logStartsWith(reason.floor, entry))
+  for (const entry of entries) {
+    if (entry.length <= reason.upTo && logStartsWith(reason.floor, entry)) {
       answers.set(entry, { answer: 'safe', reason });
+    }
+  }
   for (const future of futuresOf({ logs, term, history: [] }, budgetSteps)) {
     for (const entry of entries) {
       const answer = answers.get(entry) ?? lossOf(entry, future);

@@ -61,8 +61,9 @@ export const mayBeRejection = (message: Typed): boolean =>
  */
 export function mayBeRefusal(message: Typed): boolean {
   if (message.type === 'RequestVoteReply') return !voteGrantedOf(message);
-  if (message.type === 'InstallSnapshotReply')
+  if (message.type === 'InstallSnapshotReply') {
     return (successOf(message) ?? messageField(message, 'voteGranted')) === false;
+  }
   return mayBeRejection(message) || voteGrantedOf(message) === false;
 }
 

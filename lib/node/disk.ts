@@ -107,8 +107,9 @@ function overwrittenLog(log: Log, write: LogWrite): Log {
 /** Advice on a part of a write that empties the log, and may only be the default of a struct. */
 export function sayDefaultIn({ upTo, lastIncludedIndex }: LogWrite, log: Log): string | undefined {
   const advice = 'deletes all entries on disk. To delete none, leave it out, or write null.';
-  if (typeof upTo === 'number' && upTo <= 0 && log.lastIndex > log.lastIncludedIndex)
+  if (typeof upTo === 'number' && upTo <= 0 && log.lastIndex > log.lastIncludedIndex) {
     return `In a log write, upTo ${upTo} ${advice}`;
+  }
   return lastIncludedIndex === 0 && log.lastIncludedIndex > 0
     ? `After a snapshot, lastIncludedIndex 0 in a log write ${advice}`
     : undefined;

@@ -16,10 +16,11 @@ export function nodeIn(module: unknown, preferred?: string): RaftNode {
     const [name] = Object.values(module ?? {})
       .filter(isNodeClass)
       .map((each) => each.name);
-    if (name !== undefined)
+    if (name !== undefined) {
       throw new Error(
         `Expected a node, found a class. Export an instance: export default new ${name}();`,
       );
+    }
     throw new Error('Expected an export with the functions init and step (lib/node/contract.ts).');
   }
   if (others.length > 0) {

@@ -142,8 +142,9 @@ class Search {
   /** What is known, as it is now; undefined if it no longer holds. */
   check(known: MissingPartResult): ViolatingRun | FailedTrial | Nothing | undefined {
     if ('searched' in known) return { searched: known.searched };
-    if ('acts' in known)
+    if ('acts' in known) {
       return this.shortRun(known, listPropertiesForViolation(this.chapter, known.violates));
+    }
     const trial = this.chapter.trials.find(({ name }) => name === known.trial);
     return (trial && this.failed(trial, known.seed)) ?? this.inTrials();
   }
@@ -237,8 +238,9 @@ class Search {
 
   private failed(trial: Trial, seed: number): FailedTrial | undefined {
     const { problem, harm } = this.tryOut(trial, this.node, seed);
-    if (problem === undefined || this.tryOut(trial, this.whole, seed).problem !== undefined)
+    if (problem === undefined || this.tryOut(trial, this.whole, seed).problem !== undefined) {
       return undefined;
+    }
     return { trial: trial.name, seed, problem, ...(harm !== undefined && { harm }) };
   }
 

@@ -145,17 +145,20 @@ function newsAt(game: StepperGame, step: number): Labeled[] {
     news.push(['Lost', applyStyle('bad', says)]);
   }
   if (finding) news.push(['Result', applyStyle('accent', finding.says)]);
-  if (prevention?.step === step)
+  if (prevention?.step === step) {
     news.push(['Saved', applyStyle('good', describePrevention(prevention))]);
-  if (shows === 'real rules' && step === played.trace.steps.length)
+  }
+  if (shows === 'real rules' && step === played.trace.steps.length) {
     news.push(['Outcome', describeOutcomeWithRealRules(played)]);
+  }
   return news;
 }
 
 function flawWords({ challenge, shows }: StepperGame): Labeled {
   const flaw = findChallengeFlaw(challenge);
-  if (!flaw || shows === 'real rules')
+  if (!flaw || shows === 'real rules') {
     return ['Missing', 'Nothing. These are the real rules of this chapter.'];
+  }
   const { rule, condition, asBefore } = flaw;
   if (!challenge.without) return ['Changed', `The rule ${rule}`];
   if (asBefore) return ['Missing', `This chapter's change to the rule ${rule}`];

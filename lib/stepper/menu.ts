@@ -50,8 +50,9 @@ export function listMoveChoices({ world, powers }: PlayerTurn): MoveChoice[] {
 }
 
 function sayMove({ inFlight }: World, { on, label, act }: Move): string {
-  if (act.type === 'heal')
+  if (act.type === 'heal') {
     return on === undefined ? 'Restore every link' : `Undo the cut: ${on} reaches everybody again`;
+  }
   const flying = inFlight.find(({ id }) => id === on);
   if (!flying) return label;
   const { id, message } = flying;
@@ -62,8 +63,9 @@ function sayMove({ inFlight }: World, { on, label, act }: Move): string {
 function wordsFor({ on, act }: Move): string[] {
   if (act.type === 'request') return keywordsForCommand(act.command);
   if (act.type === 'heal') return ['reconnect', 'connect'];
-  if (act.type === 'partition')
+  if (act.type === 'partition') {
     return keywordsForCut(act.groups.some((side) => side.length === 1 && side[0] === on));
+  }
   return [];
 }
 
@@ -106,8 +108,9 @@ function examplesFor({ world, powers: { free = [] } }: PlayerTurn): string[] {
 /** A heading, and as many choices around the chosen one as fit into these rows. */
 export function moveMenuLines(menu: StepperMoveMenu, rows: number): string[] {
   const choices = listMatchingMoves(menu);
-  if (choices.length === 0)
+  if (choices.length === 0) {
     return ['No move that is possible now matches that. Backspace deletes a letter.'];
+  }
   const examples = menu.input === '' && rows > 3 ? examplesFor(menu.turn) : [];
   const room = rows - 1 - examples.length;
   const top = Math.max(0, Math.min(menu.chosen - Math.floor(room / 2), choices.length - room));

@@ -208,8 +208,9 @@ function commandIn(world: World, typed: string): { command?: string; others: str
     ['ask', 'propose'].includes(verb.toLowerCase()) &&
     nodeNamed(world, second) &&
     rest.length > 0
-  )
+  ) {
     return { command: rest.join(' '), others: second };
+  }
   const notKeys = ['', ...fillers, 'leader', 'follower', 'index', 'lease'];
   const isKey = !nodeNamed(world, second) && !notKeys.includes(second);
   return reading.includes(verb.toLowerCase()) && isKey

@@ -32,8 +32,9 @@ export function openChallenge(
   const { challenges = [] } = chapter;
   const [first] = challenges;
   const { edits } = chapter;
-  if (edits?.brokenChallenges?.some((each) => !first || each === name))
+  if (edits?.brokenChallenges?.some((each) => !first || each === name)) {
     throw new UsageError(`That challenge is not available. ${edits.changes}\n${edits.warning}`);
+  }
   if (!first) throw new UsageError(`There are no challenges in ${chapterHeading(chapter)}.`);
   const chosen = name === true ? first : requireByName(name, challenges, 'challenge');
   const at = (index: number) => buildChallengeRun(chapter, challenges[index] ?? first);

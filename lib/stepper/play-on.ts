@@ -29,27 +29,30 @@ export function playOn(
 ): PlayedOn {
   const last = trace.steps.length;
   const left = movedAt + maxStepsAfterMove - last;
-  if (left <= 0)
+  if (left <= 0) {
     return {
       notice: `The cluster pauses ${maxStepsAfterMove} steps after your last move. m makes another.`,
     };
+  }
   const ahead = play(until === 'news' ? Math.min(left, stepsToLookAhead) : 1);
   const { scene } = ahead.stage;
   const end = scene.trace.steps.length;
-  if (end === last)
+  if (end === last) {
     return {
       stage: withStanding(ahead.stage, 0),
       notice: 'No message or timer is due. m makes a move.',
     };
+  }
   const stop =
     until === 'news'
       ? (findNews(scene, movedAt, last) ?? findNextStatusChange(scene.known, last))
       : end;
-  if (stop === undefined && !ahead.thrown)
+  if (stop === undefined && !ahead.thrown) {
     return {
       stage: withStanding(play(0).stage, end - last),
       notice: 'Nothing new happens. m makes a move.',
     };
+  }
   const { stage, thrown } = stop === undefined || stop === end ? ahead : play(stop - last);
   return { stage, notice: thrown ?? sayStallEnds(stage.scene, last) };
 }

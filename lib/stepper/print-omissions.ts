@@ -36,11 +36,12 @@ export function summarizeFoldedSteps(scene: LoadedRun): ReadonlyMap<number, stri
       kind === 'setup'
         ? describeSetupSteps(steps, known)
         : `More steps like ${formatNumberList([...like].sort((one, other) => one - other))}.`;
-    for (const [place, step] of numbers.entries())
+    for (const [place, step] of numbers.entries()) {
       lines.set(
         step,
         place > 0 ? '' : `Steps ${formatNumberList(numbers)}, until ${until}: ${says}`,
       );
+    }
   }
   return lines;
 }
@@ -67,8 +68,9 @@ function foldsOf(scene: LoadedRun): Fold[] {
     if (standsAlone || (!prologue && like === undefined)) continue;
     const kind = prologue ? 'setup' : 'again';
     const last = folds.at(-1);
-    if (last?.kind !== kind || last.steps.at(-1)?.step !== step - 1)
+    if (last?.kind !== kind || last.steps.at(-1)?.step !== step - 1) {
       folds.push({ kind, steps: [], like: new Set() });
+    }
     folds.at(-1)?.steps.push(moment.record);
     if (like !== undefined) folds.at(-1)?.like.add(like);
   }
@@ -85,8 +87,9 @@ export function findSkippedHeartbeat(scene: LoadedRun): { step: number; says: st
   const dueAfter = (node: string, timeMs: number) =>
     timeMs + heartbeatInterval / (header.clockRates?.[node] ?? 1);
   const due = new Map<string, number>();
-  for (const [node, { role }] of Object.entries(header.initial))
+  for (const [node, { role }] of Object.entries(header.initial)) {
     if (role === 'leader') due.set(node, dueAfter(node, 0));
+  }
   // A leader that waits for its disk is late indeed.
   const stalled = new Set<string>();
   for (const { step, time, node = '', effects = [], prologue, disk } of steps) {
@@ -99,8 +102,9 @@ export function findSkippedHeartbeat(scene: LoadedRun): { step: number; says: st
       }
     }
     if (disk) stalled.add(node);
-    if (effects.some((each) => each.type === 'restartTimer' && each.timer === 'heartbeat'))
+    if (effects.some((each) => each.type === 'restartTimer' && each.timer === 'heartbeat')) {
       due.set(node, dueAfter(node, time));
+    }
   }
   return undefined;
 }

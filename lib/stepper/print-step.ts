@@ -24,11 +24,12 @@ export function printedStepLines(scene: LoadedRun, moment: StepperStop, width: n
   const { point, step } = moment;
   const { about, turningPoints: authored = [] } = scene.trace.header;
   const printed = labelParagraph('Printed', listPrintedLines(scene, moment).join('\n'), width);
-  if (moment.kind !== 'step')
+  if (moment.kind !== 'step') {
     return [
       ...(point && !about.includes(point.says) ? turningPointLines(point, width) : []),
       ...printed,
     ];
+  }
   const { question, note = '' } = moment.record;
   const next = pointFrom(authored, step);
   // An author's turning point takes the place of the narrator's outcome.

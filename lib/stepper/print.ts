@@ -97,8 +97,9 @@ function printStory(scene: LoadedRun, heading: readonly string[], explained: Set
     ],
   ];
   for (const moment of moments) {
-    if (moment.step === skipped?.step)
+    if (moment.step === skipped?.step) {
       paragraphs.at(-1)?.push(...wrapToColumns(skipped.says, plainTextWidth));
+    }
     const fold = folded.get(moment.step);
     if (fold) paragraphs.at(-1)?.push(...wrapWithHangingIndent(fold, plainTextWidth));
     if (fold !== undefined) continue;
@@ -153,8 +154,9 @@ function head(scene: LoadedRun, moment: StepperStop): string[] {
   const { point } = moment;
   if (!point) return says;
   // Words that no author has written would repeat the headline.
-  if (!formatStopHeadline(scene, moment).includes(point.says))
+  if (!formatStopHeadline(scene, moment).includes(point.says)) {
     return [...says, ...turningPointLines(point, plainTextWidth)];
+  }
   return moment.kind === 'start'
     ? says
     : [...says, ...wrapToColumns(`★ ${point.title}`, plainTextWidth)];

@@ -138,11 +138,12 @@ function panelOf(
   }
   // A question comes before its step, so there are no rules to explain yet.
   if (view.panel === 'why' && moment.kind !== 'question') return whyLines(scene, moment, width);
-  if (view.panel === 'fields')
+  if (view.panel === 'fields') {
     return joinLineBlocks(
       wrapToColumns(formatStopHeadline(scene, moment), width),
       allFieldsLines(scene, moment, width),
     );
+  }
   if (view.panel === 'end') return runEndLines(scene, view.scene, scenes, width);
   const isFirst = !played && moment === scene.moments[findOpeningStop(scene.moments)];
   const edits = editNoticeLines(scene.chapter, width, view.scene);

@@ -60,8 +60,9 @@ export const turningPointLines = ({ title, says }: TurningPoint, width: number):
 export function formatStopHeadline({ trace, known }: LoadedRun, moment: StepperStop): string {
   const now = known[moment.step];
   if (moment.kind === 'start' || !now) return trace.header.about;
-  if (moment.kind === 'question')
+  if (moment.kind === 'question') {
     return applyStyle('accent', `What do you think? → shows the answer, step ${moment.step + 1}.`);
+  }
   const { what, outcome } = narrateStep(now);
   return `${applyStyle('strong', what)} ${outcome}`.trim();
 }
@@ -106,8 +107,9 @@ export function ruleVariantLines({ chapter, trace }: LoadedRun, width: number): 
 function sayVariant({ node, variants }: Chapter, variant: string): string {
   const { rules } = variants?.[variant] ?? node;
   const rewritten = rules.filter(({ says }) => !node.rules.some((own) => own.says === says));
-  if (rewritten.length > 0)
+  if (rewritten.length > 0) {
     return `Our variant for this run: ${rewritten.map(({ says }) => says).join(' ')}`;
+  }
   const missing = node.rules.filter(({ name }) => !rules.some((kept) => kept.name === name));
   return missing.length > 0
     ? sayWithout({ rule: formatRuleNames(missing) })
@@ -158,8 +160,9 @@ export function listPrintedLines(scene: LoadedRun, moment: StepperStop): readonl
   const { exercise, recorded } = scene;
   const { printsIn } = (exercise ? exercise.own : scene.node) ?? {};
   const { printsInInit } = scene.node;
-  if (printsInInit && !exercise && moment.step === 0)
+  if (printsInInit && !exercise && moment.step === 0) {
     return recorded.header.nodes.flatMap((id, at, all) => printsInInit(id, all.toSpliced(at, 1)));
+  }
   if (!printsIn || moment.kind !== 'step') return [];
   const { node = '', event } = recorded.steps[moment.step - 1] ?? {};
   const before = computeStatesByStep(recorded)[moment.step - 1]?.[node];

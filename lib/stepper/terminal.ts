@@ -23,8 +23,9 @@ export function stepThrough(stages: InteractiveRuns, first: StepperSession): Pro
       if (!exit) return terminal.draw();
       terminal.close();
       if (exit !== 'quit') return resolve(exit.open());
-      if (stages.farewell)
+      if (stages.farewell) {
         process.stdout.write(`${wrapToColumns(stages.farewell, 80).join('\n')}\n`);
+      }
       resolve();
     };
     const terminal = openFullScreen(

@@ -49,10 +49,11 @@ export function assertReplaceable(
   const isInput = inputs
     .map((input) => statOf(input ?? ''))
     .some((input) => input?.ino === found.ino && input.dev === found.dev);
-  if (isInput)
+  if (isInput) {
     throw new UsageError(
       `${quoteForShell(file)} is an input of this command. Write somewhere else.`,
     );
+  }
   if (!found.isFile() || isOutputOfKind(file, kind) || textIn(file)?.trim() === '') return;
   throw new UsageError(
     `${quoteForShell(file)} exists, and is not a ${kind} that this command wrote. Write somewhere else, or delete it first.`,

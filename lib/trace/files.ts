@@ -30,12 +30,13 @@ function unpack(bytes: Buffer, file: string): Buffer {
   try {
     return gunzipSync(bytes, { maxOutputLength: maxTraceBytes });
   } catch (error) {
-    if (error instanceof RangeError)
+    if (error instanceof RangeError) {
       throw new TraceError(
         file,
         undefined,
         `${describeFileTooLarge(maxTraceBytes)} after unpacking it`,
       );
+    }
     throw new TraceError(
       file,
       undefined,

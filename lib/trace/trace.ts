@@ -59,8 +59,9 @@ export const computeStatesByStep = memoizePerTrace(({ header, steps }): readonly
   const all = [now];
   const change = (node: string, changed: object) => {
     const before = now[node];
-    if (before && Object.keys(changed).length > 0)
+    if (before && Object.keys(changed).length > 0) {
       now = { ...now, [node]: { __proto__: null, ...before, ...changed } };
+    }
   };
   for (const { node, changed, others } of steps) {
     if (node !== undefined && changed) change(node, changed);

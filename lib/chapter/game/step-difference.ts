@@ -16,22 +16,26 @@ type Result = Required<StepResult<NodeState>>;
 /** What the narrator tells, and the bookkeeping that matters only if a node gets it wrong. */
 function allChangesOf(before: NodeState, after: NodeState, event: NodeEvent): VerbPhrase[] {
   const phrases: VerbPhrase[] = [];
-  if (isMessage(event) && hasFieldGrown('votesGranted', before, after))
+  if (isMessage(event) && hasFieldGrown('votesGranted', before, after)) {
     phrases.push(['count', `this vote from ${event.from}`]);
+  }
   // The reply tells of a vote.
   phrases.push(...listChangePhrases(before, after, event).filter(([verb]) => verb !== 'vote'));
   const [known = 0, commitIndex = 0] = [before.commitIndex, after.commitIndex];
   if (commitIndex < known) phrases.push(['go', `back to the state after entry ${commitIndex}`]);
-  if (hasFieldGrown('waitingReads', before, after))
+  if (hasFieldGrown('waitingReads', before, after)) {
     phrases.push(['queue', 'the read for a round of heartbeats']);
-  if (!sameContent(fieldOf(before, 'sessions'), fieldOf(after, 'sessions')))
+  }
+  if (!sameContent(fieldOf(before, 'sessions'), fieldOf(after, 'sessions'))) {
     phrases.push(['record', "that it has executed the client's command"]);
+  }
   return phrases;
 }
 
 function phrasesIn(effect: Effect, state: NodeState): VerbPhrase[] {
-  if (effect.type === 'answer')
+  if (effect.type === 'answer') {
     return effect.applied ? listAnswerPhrases([effect], state) : [['refuse', 'the request']];
+  }
   if (effect.type === 'persist') {
     const { currentTerm, votedFor, log } = effect.fields;
     const written = [
@@ -69,8 +73,9 @@ export function describeStepDifference(
   const omits = only(flawed, real).map(([verb, rest]) => `${verb} ${rest}`);
   const not = `does not ${omits.join(' or ')}`;
   const { id } = before;
-  if (does.length > 0)
+  if (does.length > 0) {
     return `${id} ${formatVerbPhrases(does)}.${omits.length > 0 ? ` It ${not}.` : ''}`;
+  }
   if (omits.length > 0) return `${id} ${not}.`;
   const fields = Object.keys(changedFields(flawed.state, real.state));
   return fields.length > 0

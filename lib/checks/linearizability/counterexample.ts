@@ -44,8 +44,9 @@ export function findCounterexample(
   // Most contradictions are with what happened just before.
   const newestFirst = [...prefix].sort((a, b) => lastPositionOf(b) - lastPositionOf(a));
   let recentCount = 1;
-  while (recentCount < newestFirst.length && !contradicts(newestFirst.slice(0, recentCount)))
+  while (recentCount < newestFirst.length && !contradicts(newestFirst.slice(0, recentCount))) {
     recentCount *= 2;
+  }
   const recent = newestFirst.slice(0, recentCount);
   // The order of the candidates decides which minimal subset is found, so try both orders and keep the smaller result.
   const preferringNewest = findMinimalSubset(contradicts, [], false, recent);
@@ -75,9 +76,9 @@ function findFirstViolation(operations: readonly Operation[], budget: Linearizat
   let high = answers.length - 1;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (findLinearization(historyUpTo(operations, answers[middle] ?? 0), [], budget))
+    if (findLinearization(historyUpTo(operations, answers[middle] ?? 0), [], budget)) {
       low = middle + 1;
-    else high = middle;
+    } else high = middle;
   }
   return answers[low] ?? 0;
 }

@@ -40,8 +40,9 @@ export class LinearizabilityMonitor {
         client === undefined ||
         sequence === undefined ||
         this.histories.has(operationIdOf(entry))
-      )
+      ) {
         continue;
+      }
       this.invoke({ client, sequence, command, invoked: 0 });
     }
   }
@@ -68,8 +69,9 @@ export class LinearizabilityMonitor {
       const operation = history?.operations.get(operationIdOf(effect));
       // Only the first answer counts.
       if (!history || !operation || operation.answered !== undefined) continue;
-      if (!history.answer({ ...operation, answered: step, result: effect.result }))
+      if (!history.answer({ ...operation, answered: step, result: effect.result })) {
         return findCounterexample([...history.operations.values()]);
+      }
     }
     return undefined;
   }

@@ -101,8 +101,9 @@ export const staleVoteIsClearedOnDisk = everyStep({
         !previous ||
         voteOf(previous) ||
         termOf(previous) !== termOf(state)
-      )
+      ) {
         return undefined;
+      }
       return [
         `${node} has not voted in term ${termOf(previous)}`,
         `${node} restarts with a vote for ${votedFor}`,

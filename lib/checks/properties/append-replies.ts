@@ -111,10 +111,12 @@ export const nextIndexIsInRange = everyStep({
         outOfRange.set(key, recovery);
         const request = isReply ? received.handled : undefined;
         if (request && recovery.tripsAtSend.get(request) === recovery.trips) recovery.trips++;
-        for (const message of listSentMessages(effects))
+        for (const message of listSentMessages(effects)) {
           recovery.tripsAtSend.set(message, recovery.trips);
-        if (recovery.trips >= roundTripsToRecover)
+        }
+        if (recovery.trips >= roundTripsToRecover) {
           return [range, `${has}, and has had no valid one for ${recovery.trips} round trips`];
+        }
       }
       return undefined;
     });
@@ -127,10 +129,16 @@ export const staleRejectionsDoNotDepose = everyStep({
   says: 'A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term.',
   needsHistory: true,
   breaks: unlessCrashed(({ node, state, event, received }, before) => {
-    if (before.role !== 'leader' || isLeaderInSameTerm(state, before) || hasResigned(before, state))
+    if (
+      before.role !== 'leader' ||
+      isLeaderInSameTerm(state, before) ||
+      hasResigned(before, state)
+    ) {
       return undefined;
-    if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received?.asked)
+    }
+    if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received?.asked) {
       return undefined;
+    }
     const { sender, asked: requester } = received;
     const term = termOf(before);
     if (successOf(event) || termOf(requester) >= term || termOf(sender) > term) return undefined;

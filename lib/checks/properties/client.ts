@@ -34,8 +34,9 @@ export const linearizability = everyStep({
       if (
         now.state.role === 'leader' &&
         (!newestLeader || termOf(now.state) > termOf(newestLeader))
-      )
+      ) {
         newestLeader = now.state;
+      }
       const beforeReads = idleStates.get(now.node);
       if (!hasWaitingReads(now.state)) idleStates.set(now.node, now.state);
       const counterexample = monitor.see(now);
@@ -110,8 +111,9 @@ class ReferenceStateMachine {
     if (snapshot) {
       this.index = snapshot.lastIncludedIndex;
       this.store = snapshot.machine;
-      for (const [client, { sequence }] of Object.entries(snapshot.sessions ?? {}))
+      for (const [client, { sequence }] of Object.entries(snapshot.sessions ?? {})) {
         this.lastSequence.set(client, sequence);
+      }
     }
     return this.index < upTo ? this.committed.entryAt(state, this.index + 1) : undefined;
   }
@@ -225,8 +227,9 @@ export const answersMatchFirstExecution = everyStep({
           !firstExecution ||
           effect.result === undefined ||
           effect.result === firstExecution.result
-        )
+        ) {
           continue;
+        }
         const says = `${node} answers that ${effect.command} gave ${formatValue(effect.result)}`;
         return [firstExecution.fact, says];
       }
@@ -246,8 +249,9 @@ export const readsAreFresh = everyStep({
     return ({ step, node, state: after, event, interrupted, lost, effects = [] }) => {
       const request = clientRequestIn(event ?? interrupted);
       const readId = request && isRead(request.command) ? operationIdIn(request) : undefined;
-      if (readId !== undefined && !commitAtRequest.has(readId))
+      if (readId !== undefined && !commitAtRequest.has(readId)) {
         commitAtRequest.set(readId, committed);
+      }
       const { lastApplied = 0, commitIndex: index = 0 } = lost ?? after;
       for (const effect of effects) {
         if (effect.type !== 'answer' || !effect.applied || !isRead(effect.command)) continue;
@@ -290,8 +294,9 @@ export const votersHonorLeases = everyStep({
           // A leadership transfer releases the voter from its promise.
           if (
             ![promise.term, term - 1].some((leaderTerm) => successors.has(message.to, leaderTerm))
-          )
+          ) {
             return [{ step: promise.step, says: promise.says }, says];
+          }
           promises.delete(node);
         }
         const request = interrupted && isMessage(interrupted) && interrupted;

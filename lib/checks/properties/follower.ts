@@ -30,8 +30,9 @@ export const followersNeverCommitAhead = everyStep({
       );
       heardCommitIndex.set(node, heardIndex);
       if (role === 'leader' || oldRole === 'leader') return undefined;
-      if (commitIndex <= Math.max(oldCommit, heardIndex, lastSnapshotIndex(before)))
+      if (commitIndex <= Math.max(oldCommit, heardIndex, lastSnapshotIndex(before))) {
         return undefined;
+      }
       if (
         received &&
         lastSnapshotIndex(state) === commitIndex &&
@@ -76,8 +77,9 @@ export const onlyLeadersCreateEntries = everyStep({
     if (state.role === 'leader' || !event || isFromLeader(now)) return undefined;
     const { lastIndex } = logOf(state);
     // Excuse a leader that appends an entry and steps down in the same step.
-    if (before?.state.role === 'leader' && termOf(before.state) >= logOf(state).lastTerm)
+    if (before?.state.role === 'leader' && termOf(before.state) >= logOf(state).lastTerm) {
       return undefined;
+    }
     if (!before || lastIndex <= logOf(before.state).lastIndex) return undefined;
     if (hasResigned(before.state, state)) return undefined;
     const term = termOf(state);
@@ -86,11 +88,12 @@ export const onlyLeadersCreateEntries = everyStep({
       before.state.role === 'candidate' &&
       state.role === 'follower' &&
       termOf(before.state) === term
-    )
+    ) {
       return [
         `the candidate ${node} appends entry ${lastIndex}, as it would on winning term ${term}`,
         `${node} steps down in the same step`,
       ];
+    }
     return [
       `${node} is ${state.role} and handles ${event.type}`,
       `the log of ${node} grows to ${lastIndex}`,
@@ -121,8 +124,9 @@ export const entriesComeFromLeaders = everyStep({
       const term = termOf(state);
       const hasLed = state.role === 'leader' || (before && hasResigned(before.state, state));
       if (hasLed) leaders.add(`${node} ${term}`);
-      if (!before || before.state.role === 'leader' || leaders.has(`${node} ${term}`))
+      if (!before || before.state.role === 'leader' || leaders.has(`${node} ${term}`)) {
         return undefined;
+      }
       const request = listSentMessages(effects).find(
         (message) =>
           message.type === 'AppendEntries' &&
@@ -179,8 +183,9 @@ export const onlyConflictsTruncate = everyStep({
       index <= lastSnapshotIndex(state) ||
       !received ||
       logOf(received.sender).termAt(index) !== deletedEntry.term
-    )
+    ) {
       return undefined;
+    }
     return [`${stores}, and so did ${received.sender.id} when it sent ${event.type}`, deletes];
   }),
 });

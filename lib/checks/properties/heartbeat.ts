@@ -19,8 +19,9 @@ export const onlyMatchingEntriesCommit = everyStep({
   breaks: unlessCrashed((now, before) => {
     const { node, state, received } = now;
     const { commitIndex = 0 } = state;
-    if (!received || commitIndex <= (before.commitIndex ?? 0) || !isFromLeader(now))
+    if (!received || commitIndex <= (before.commitIndex ?? 0) || !isFromLeader(now)) {
       return undefined;
+    }
     const { sender } = received;
     if (sender.role !== 'leader' || termOf(sender) < termOf(before)) return undefined;
     const log = logOf(state);

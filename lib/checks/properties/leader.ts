@@ -48,8 +48,9 @@ export const matchIndexIsReplicated = everyStep({
         matchIndex < Math.max(leaderLog.lastIncludedIndex, followerLog.lastIncludedIndex) &&
         matchIndex <= Math.min(leaderLog.lastIndex, followerLog.lastIndex);
       const term = followerLog.termAt(matchIndex);
-      if (isCompacted || (term !== undefined && leaderLog.termAt(matchIndex) === term))
+      if (isCompacted || (term !== undefined && leaderLog.termAt(matchIndex) === term)) {
         return undefined;
+      }
       const says = `${state.id} counts ${follower} as storing its log up to ${matchIndex}`;
       const counts = { step: leader.step, says };
       const leaderEntryTerm = leaderLog.termAt(matchIndex);
@@ -69,8 +70,9 @@ export const matchIndexIsReplicated = everyStep({
     return (now, before) => {
       const { node, state } = now;
       latest.set(node, now);
-      if (before && !isLeaderInSameTerm(before.state, state))
+      if (before && !isLeaderInSameTerm(before.state, state)) {
         initialMatchIndex.set(node, state.matchIndex);
+      }
       const pairsAsLeader =
         state.role === 'leader' && before?.state.matchIndex !== state.matchIndex
           ? state.peers.map((peer) => [now, peer] as const)
@@ -115,8 +117,9 @@ export const acknowledgmentsAdvanceNextIndex = everyStep({
       !before ||
       !isLeaderInSameTerm(before.state, state) ||
       oldMatchIndex === matchIndex
-    )
+    ) {
       return undefined;
+    }
     const peer = peers.find((id) => {
       const index = matchIndex[id] ?? 0;
       return index > (oldMatchIndex?.[id] ?? 0) && (nextIndex[id] ?? Infinity) <= index;
@@ -156,8 +159,13 @@ function watchCommits(
     }
     const { commitIndex = 0 } = state;
     // Judge only the commits that a leader decides during the run.
-    if (!before || !commitsAsLeader(now, before) || commitIndex <= (before.state.commitIndex ?? 0))
+    if (
+      !before ||
+      !commitsAsLeader(now, before) ||
+      commitIndex <= (before.state.commitIndex ?? 0)
+    ) {
       return undefined;
+    }
     // Skip a discarded entry: without its term, we can't tell which other nodes have stored it.
     if (commitIndex < log.lastIncludedIndex) return undefined;
     const storedBy = (index: number) => {
@@ -255,8 +263,9 @@ export const commitNeedsOwnTerm = everyStep({
       if (commitIndex <= (heardCommitIndex.get(id) ?? 0)) return undefined;
       // An entry that every voter stores is safe to commit, because nothing can replace it (§5.4.2).
       const replicas = storedBy(commitIndex);
-      if (groupsOf(leader).every((group) => group.every((id) => replicas.has(id))))
+      if (groupsOf(leader).every((group) => group.every((id) => replicas.has(id)))) {
         return undefined;
+      }
       for (let index = log.lastIndex; index >= commitIndex; index--) {
         if (log.termAt(index) !== currentTerm) break;
         if (intersectsQuorums(storedBy(index))) return undefined;
@@ -270,11 +279,12 @@ export const commitNeedsOwnTerm = everyStep({
       const { node, state, event, restarted } = now;
       commitIndexes.set(node, state.commitIndex ?? 0);
       if (restarted) heardCommitIndex.delete(node);
-      if (event?.type === 'AppendEntries' && 'from' in event)
+      if (event?.type === 'AppendEntries' && 'from' in event) {
         heardCommitIndex.set(
           node,
           Math.max(heardCommitIndex.get(node) ?? 0, commitIndexes.get(event.from) ?? 0),
         );
+      }
       return watch(now, before);
     };
   },
@@ -286,8 +296,9 @@ export const matchIndexOnlyGrows = everyStep({
   says: 'While it leads a term, a leader never forgets how much a follower stores.',
   breaks(now, before) {
     const { node, state } = now;
-    if (!before || state.role !== 'leader' || !isLeaderInSameTerm(before.state, state))
+    if (!before || state.role !== 'leader' || !isLeaderInSameTerm(before.state, state)) {
       return undefined;
+    }
     const oldMatchIndex = before.state.matchIndex ?? {};
     const newMatchIndex = state.matchIndex ?? {};
     if (oldMatchIndex === newMatchIndex) return undefined;
@@ -347,8 +358,9 @@ export const staleRepliesAreIgnored = everyStep({
   needsHistory: true,
   breaks: unlessCrashed(({ event, received, state }, before) => {
     const requester = received?.asked;
-    if (!requester || event?.type !== 'AppendEntriesReply' || termOf(requester) >= termOf(before))
+    if (!requester || event?.type !== 'AppendEntriesReply' || termOf(requester) >= termOf(before)) {
       return undefined;
+    }
     const follower = received.sender.id;
     const oldMatchIndex = before.matchIndex?.[follower] ?? 0;
     const newMatchIndex = state.matchIndex?.[follower] ?? 0;

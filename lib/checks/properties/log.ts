@@ -137,8 +137,9 @@ function lacksCommittedEntry(
     !lastCommit ||
     commitTerm >= term ||
     lastCommit.index <= logAtElection.lastIncludedIndex
-  )
+  ) {
     return false;
+  }
   return (
     logAtElection.terms[lastCommit.index - logAtElection.lastIncludedIndex - 1] !==
     lastCommit.entryTerm

@@ -65,8 +65,9 @@ export const configurationIsLatest = everyStep({
         previous?.configuration === configuration &&
         previous.log === log &&
         previous.snapshot === snapshot
-      )
+      ) {
         return undefined;
+      }
       const expected =
         findLatestConfiguration(logOf(state), snapshot).configuration ?? initialVoters.get(node);
       if (!expected || isSameConfiguration(expected, configuration)) return undefined;
@@ -123,8 +124,9 @@ export const oneChangeAtATime = everyStep({
     const { id, commitIndex = 0, currentTerm, snapshot } = leader;
     const lastCommit = Math.min(commitIndex, index - 1);
     const previousChange = findLatestConfiguration(log, snapshot, index - 1);
-    if (previousChange.index > lastCommit)
+    if (previousChange.index > lastCommit) {
       return `${id} does not know that the configuration at ${previousChange.index} is committed`;
+    }
     // Joint consensus needs no entry of the leader's term: two rival joint configurations both need a majority of the old voters.
     const isJoint = next.length > 1 || (previous?.length ?? 0) > 1;
     if (isJoint || log.termAt(lastCommit) === currentTerm) return undefined;
@@ -173,8 +175,12 @@ export const leaderStaysUntilRemoved = everyStep({
       // A leader that has lost its quorum may step down (CheckQuorum, thesis §6.2). These two timers measure an election timeout
       // by themselves, however few heartbeats it has sent meanwhile.
       if (event.type === 'ElectionTimeout' || event.type === 'ContactTimeout') return undefined;
-      if (isHeartbeat && !isMajority(configuration, new Set([...sinceHeartbeat, ...lastInterval])))
+      if (
+        isHeartbeat &&
+        !isMajority(configuration, new Set([...sinceHeartbeat, ...lastInterval]))
+      ) {
         return undefined;
+      }
       const latest = findLatestConfiguration(logOf(state), state.snapshot);
       // A leader that is a voter may step down at any time.
       if (configuration.flat().includes(node) || latest.index <= commitIndex) return undefined;
@@ -200,8 +206,9 @@ export const removedLeaderLeaves = everyStep({
       if (event?.type !== 'HeartbeatTimeout' || role !== 'leader') return undefined;
       if (!configuration || configuration.flat().includes(node)) return undefined;
       // Start counting only once the leader has applied its removal, since it may not notice earlier.
-      if (findLatestConfiguration(logOf(state), state.snapshot).index > lastApplied)
+      if (findLatestConfiguration(logOf(state), state.snapshot).index > lastApplied) {
         return undefined;
+      }
       const count = (heartbeats.get(`${node} ${currentTerm}`) ?? 0) + 1;
       heartbeats.set(`${node} ${currentTerm}`, count);
       if (count < heartbeatsToLeave) return undefined;
@@ -303,8 +310,9 @@ export const candidatesDoNotDisruptLeader = everyStep({
         !previous ||
         !(hears || previous.role === 'leader') ||
         previous.currentTerm === state.currentTerm
-      )
+      ) {
         return undefined;
+      }
       if (successors.has(received.sender.id, termOf(received.sender) - 1)) return undefined;
       const does = previous.role === 'leader' ? 'leads' : 'hears from the leader of';
       // After a restart, a node only assumes that there is a leader.
@@ -348,16 +356,18 @@ function checkQuorumByMatchIndex(
 ): Contradiction | undefined {
   const { node, state } = now;
   const { role, commitIndex = 0, matchIndex = {} } = state;
-  if (!before || !commitsAsLeader(now, before) || commitIndex <= (before.state.commitIndex ?? 0))
+  if (!before || !commitsAsLeader(now, before) || commitIndex <= (before.state.commitIndex ?? 0)) {
     return undefined;
+  }
   const indexes = Object.entries({ ...before.state.matchIndex, ...matchIndex });
   // A leader that resigns may reset matchIndex after it has counted, so the old values count, too.
   const resigns = role !== 'leader';
   if (resigns) indexes.push(...Object.entries(before.state.matchIndex ?? {}));
   // A leader may count a reply and forget its sender in the same step. Then assume that the sender stores everything.
   const { event } = now;
-  if (event && isMessage(event) && (resigns || !(event.from in matchIndex)))
+  if (event && isMessage(event) && (resigns || !(event.from in matchIndex))) {
     indexes.push([event.from, Infinity]);
+  }
   const sayNotCounted = (index: number) => (others: string) =>
     `does not count ${others} as storing the entry at ${index}`;
   const replicasOf = (index: number) =>
@@ -377,13 +387,14 @@ function checkQuorumByMatchIndex(
     oldCommit < jointIndex &&
     jointIndex <= commitIndex &&
     !isMajority(oldConfiguration, replicasOf(jointIndex))
-  )
+  ) {
     return reportMissingQuorum(
       replicasOf(jointIndex),
       before.state,
       sayNotCounted(jointIndex),
       `commits up to ${commitIndex}`,
     );
+  }
   const replicas = replicasOf(commitIndex);
   return isQuorumInStep(replicas, now, before)
     ? undefined

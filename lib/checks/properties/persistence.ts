@@ -77,14 +77,16 @@ export const ownVoteIsWrittenFirst = everyStep({
 /** Rejections and pre-votes promise nothing. Neither does a candidate's request, because a crash ends its candidacy. */
 function promisesNothing(message: Message, memory: NodeState, old = memory): boolean {
   const { type } = message;
-  if (type === 'RequestVote' || (memory.role.endsWith('candidate') && !isReply(message)))
+  if (type === 'RequestVote' || (memory.role.endsWith('candidate') && !isReply(message))) {
     return true;
+  }
   // Figure 13 has no `success`, so a node with one struct for all messages may acknowledge a snapshot and leave it false.
   if (type === 'InstallSnapshotReply' && installsSnapshot(old, memory)) return false;
   // A reply without `success` is no refusal if the node has stored entries.
   const isSilent = type === 'AppendEntriesReply' && successOf(message) === undefined;
-  if (isSilent && logOf(old).firstDifference(logOf(memory)) <= logOf(memory).lastIndex)
+  if (isSilent && logOf(old).firstDifference(logOf(memory)) <= logOf(memory).lastIndex) {
     return false;
+  }
   return type.includes('PreVote') || isPreVote(message) || mayBeRefusal(message);
 }
 
@@ -137,8 +139,9 @@ export const committedIsOnDisk = everyStep({
       disks.set(node, durableLog(diskAfter.synced));
       const { commitIndex = 0 } = state;
       const oldCommit = before?.state.commitIndex ?? 0;
-      if (!commitsAsLeader(now, before) || !before || restarted || commitIndex <= oldCommit)
+      if (!commitsAsLeader(now, before) || !before || restarted || commitIndex <= oldCommit) {
         return undefined;
+      }
       const term = logOf(state).termAt(commitIndex);
       // Skip a discarded entry: without its term, we can't tell which disks have it.
       if (commitIndex < logOf(state).lastIncludedIndex) return undefined;
@@ -167,8 +170,9 @@ export const startsFromDisk = everyStep({
     const { synced } = diskAfter;
     const { currentTerm = 0, votedFor, snapshot } = synced;
     const holds = `the disk of ${node} holds`;
-    if (termOf(state) < currentTerm)
+    if (termOf(state) < currentTerm) {
       return [`${holds} term ${currentTerm}`, `${node} restarts in term ${termOf(state)}`];
+    }
     // Compare votes only if the node had voted in this term. A design may keep an older vote on disk, tagged with its term.
     const hasVoted = before?.state.votedFor && termOf(before.state) === termOf(state);
     if (hasVoted && votedFor && state.votedFor !== votedFor) {

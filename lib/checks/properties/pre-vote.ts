@@ -68,8 +68,9 @@ export const preVotesPredictVotes = everyStep({
         return [`${before.id} ${leader} term ${termOf(before)}`, says];
       }
       if (isGranted === undefined) return undefined;
-      if (!isUpToDate(sender, before))
+      if (!isUpToDate(sender, before)) {
         return isGranted ? [describeLogComparison(sender, before), says] : undefined;
+      }
       const mayRefuse = contact?.hears || ['leader', 'candidate'].includes(before.role);
       // Skip a sender that already leads: a sole voter wins in the step in which it asks, so its log may be newer than its request.
       if (isGranted || mayRefuse || sender.role === 'leader') return undefined;
@@ -117,8 +118,9 @@ export const stalePreVotesAreRefused = everyStep({
     const asks = `${sender.id} was in term ${termOf(sender)} when it asked, and ${before.id} is in term ${termOf(before)}`;
     if (findVoteGranted(effects, `${event.type}Reply`)) return [asks, `${before.id} says yes`];
     // A node that hears from a leader leaves it to the leader to tell the candidate.
-    if (contact?.hears || before.role === 'leader' || tellsTerm(before, sender, effects))
+    if (contact?.hears || before.role === 'leader' || tellsTerm(before, sender, effects)) {
       return undefined;
+    }
     return [asks, `${before.id} does not tell ${sender.id} its term`];
   }),
 });
@@ -150,8 +152,9 @@ export const electionsNeedPreVotes = everyStep({
       // The target of a leadership transfer may ask for pre-votes, too.
       const startsTransferPreVote =
         event?.type === 'TimeoutNow' && listSentMessages(effects).some(isPreVote);
-      if (startsTransferPreVote || event?.type === 'ElectionTimeout')
+      if (startsTransferPreVote || event?.type === 'ElectionTimeout') {
         grants.set(node, new Map([[node, term]]));
+      }
       const isGrant =
         event !== undefined &&
         isMessage(event) &&
@@ -159,8 +162,9 @@ export const electionsNeedPreVotes = everyStep({
         voteGrantedOf(event) === true;
       const requester = received?.asked;
       const grantTerms = grants.get(node);
-      if (isGrant && grantTerms && requester)
+      if (isGrant && grantTerms && requester) {
         grantTerms.set(event.from, Math.max(grantTerms.get(event.from) ?? 0, termOf(requester)));
+      }
       // An election that TimeoutNow starts (thesis §3.10) needs no pre-votes.
       const needsPreVotes = isGrant || event?.type === 'ElectionTimeout';
       if (!needsPreVotes || state.role !== 'candidate' || termOf(state) === term) return undefined;
@@ -183,14 +187,16 @@ export const electionsNeedPreVotes = everyStep({
           ([id, requestTerm]) =>
             `${id}'s yes is to a request from when ${node} was in term ${requestTerm}`,
         );
-      if (staleGrants.length > 0 && isMajority(groups, new Set([node, ...grantTerms.keys()])))
+      if (staleGrants.length > 0 && isMajority(groups, new Set([node, ...grantTerms.keys()]))) {
         return [staleGrants.join(' and '), `${node} stands for election in term ${termOf(state)}`];
+      }
       // Only its own yes is out of date.
-      if (isMajority(groups, voters.add(node)))
+      if (isMajority(groups, voters.add(node))) {
         return [
           `${node} has gone from term ${grantTerms.get(node)} to term ${term} during its round of pre-votes`,
           `${node} stands for election in term ${termOf(state)} without a new round`,
         ];
+      }
       const lacks = (others: string) =>
         `since it last asked, it has received no yes from ${others} to what it sent while in term ${term}`;
       return reportMissingQuorum(voters, state, lacks, 'stands for election');

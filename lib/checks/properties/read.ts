@@ -55,8 +55,11 @@ export const readsAreConfirmed = everyStep({
         if (readNode !== node) continue;
         const nodes = confirmersSince(since);
         // A follower may ask its leader for the read index (thesis §6.4), so it needs only one reply.
-        if (before?.state.role === 'leader' ? !isQuorumInStep(nodes, now, before) : nodes.size < 2)
+        if (
+          before?.state.role === 'leader' ? !isQuorumInStep(nodes, now, before) : nodes.size < 2
+        ) {
           continue;
+        }
         reads.delete(key);
         confirmedReads.add(key);
       }
@@ -70,14 +73,16 @@ export const readsAreConfirmed = everyStep({
         if (effect.type !== 'answer' || !effect.applied || !isRead(effect.command)) continue;
         if (loggedIds.has(operationIdOf(effect))) continue;
         const leads = [state, before?.state].some((each) => each?.role === 'leader');
-        if (operationIdOf(effect) === leaseReadId && !leads)
+        if (operationIdOf(effect) === leaseReadId && !leads) {
           return [`${node} is ${state.role}`, `${node} answers ${effect.command} by lease`];
+        }
         const waitingRead = reads.get(`${node} ${operationIdOf(effect)}`);
         if (!waitingRead) continue;
         const confirmers = confirmersSince(waitingRead.since);
         // A sole voter lacks nobody's reply, but it has to lead.
-        if (isQuorumInStep(confirmers, now, before))
+        if (isQuorumInStep(confirmers, now, before)) {
           return [`${node} did not lead before this step`, `${node} answers ${effect.command}`];
+        }
         return reportMissingQuorum(
           new Set([...confirmers, ...repliersSince(waitingRead.since, state.peers)]),
           state,

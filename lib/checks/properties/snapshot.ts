@@ -95,8 +95,9 @@ export const snapshotIsApplied = everyStep({
         const discardedApply = effects
           .filter((each) => each.type === 'apply')
           .find(({ index }) => index <= logOf(before).lastIncludedIndex);
-        if (pendingLoad && discardedApply)
+        if (pendingLoad && discardedApply) {
           return [pendingLoad.since, `${node} applies the discarded entry ${discardedApply.index}`];
+        }
         const isBehind = snapshot && lastApplied < snapshot.lastIncludedIndex;
         if (!isBehind || restarted) pendingLoads.delete(node);
         if (!isBehind) return undefined;
@@ -126,16 +127,18 @@ export const snapshotIsApplied = everyStep({
 /** The state machine and the sessions in a state or a snapshot, if they are in our format. Otherwise, only answers reveal them. */
 function* replicatedState(holder: object): Generator<readonly [name: string, held: unknown]> {
   const { machine, sessions }: { machine?: unknown; sessions?: unknown } = holder;
-  if (isRecord(machine) && !Object.values(machine).some((value) => value instanceof Object))
+  if (isRecord(machine) && !Object.values(machine).some((value) => value instanceof Object)) {
     yield ['machine', machine];
+  }
   if (!isRecord(sessions)) return;
   const parsedSessions = Object.entries(sessions).flatMap(([client, each]) =>
     isRecord(each) && 'sequence' in each
       ? [[client, { sequence: each.sequence, result: each.result ?? null }] as const]
       : [],
   );
-  if (parsedSessions.length === Object.keys(sessions).length)
+  if (parsedSessions.length === Object.keys(sessions).length) {
     yield ['sessions', Object.fromEntries(parsedSessions)];
+  }
 }
 
 /** Invariant: a snapshot equals the state after its last entry (§7). By Log Matching, an index and a term identify that state. */
@@ -219,8 +222,9 @@ export const snapshotsReplaceConflicts = everyStep({
     if (!isInstalled || old.termAt(end) === lastIncludedTerm || lastIndex === end) return undefined;
     // Excuse entries that the leader sent with its snapshot. By Log Matching, the old log has none of them.
     const areNew = old.termAt(end + 1) !== log.termAt(end + 1);
-    if (areNew && received && logOf(received.sender).mayHold(lastIndex, log.lastTerm))
+    if (areNew && received && logOf(received.sender).mayHold(lastIndex, log.lastTerm)) {
       return undefined;
+    }
     return [
       `${state.id} discards its log up to ${end} for a snapshot, and had another entry there, or none`,
       `${state.id} keeps the entries up to ${lastIndex}`,
@@ -288,8 +292,9 @@ export const oldSnapshotsChangeNothing = everyStep({
         !machineFields.some(
           (name) => holdsSnapshotState(state, name) && !holdsSnapshotState(before, name),
         )
-      )
+      ) {
         return undefined;
+      }
       return [
         `${node} has lastApplied ${lastApplied}`,
         `${node} goes back to the state of a snapshot up to ${end}`,

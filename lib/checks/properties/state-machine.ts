@@ -45,11 +45,12 @@ export const appliesInOrder = everyStep({
       const hasMachine = 'machine' in state;
       const snapshotIndex = lastSnapshotIndex(state);
       // After a restart, an external state machine starts from the snapshot, or empty.
-      if (restarted || step === 0)
+      if (restarted || step === 0) {
         lastApplies.set(node, {
           step,
           index: restarted && !hasMachine ? snapshotIndex : lastApplied,
         });
+      }
       for (const effect of effects) {
         if (effect.type !== 'apply') continue;
         const { index, command } = effect;
@@ -82,8 +83,9 @@ export const appliesInOrder = everyStep({
       }
       // Installing a snapshot counts as applying what it covers. A node that keeps those entries may apply them instead.
       const installedIndex = Math.max(log.lastIncludedIndex, Math.min(snapshotIndex, lastApplied));
-      if ((lastApplies.get(node)?.index ?? 0) < installedIndex)
+      if ((lastApplies.get(node)?.index ?? 0) < installedIndex) {
         lastApplies.set(node, { step, index: installedIndex });
+      }
       const reachedIndex = lastApplies.get(node)?.index ?? lastApplied;
       const skippedIndex = nextToApply(log, reachedIndex, lastApplied + 1);
       if (hasMachine || lost || skippedIndex > lastApplied) return undefined;
@@ -144,8 +146,9 @@ const watchAnswersUpTo =
       appliedCommands.set(node, appliedHere);
       for (const effect of effects) if (effect.type === 'apply') appliedHere.add(effect.command);
       for (const effect of effects) {
-        if (effect.type !== 'answer' || !effect.applied || appliedHere.has(effect.command))
+        if (effect.type !== 'answer' || !effect.applied || appliedHere.has(effect.command)) {
           continue;
+        }
         const { command } = effect;
         // A read needs no entry, because ReadIndex and leases bypass the log.
         if (isRead(command) || isInSnapshot(state, effect, committed)) continue;
@@ -189,8 +192,9 @@ function isInSnapshot(
     if (
       !entry &&
       committed.initialSnapshots.every((snapshot) => snapshot.lastIncludedIndex < index)
-    )
+    ) {
       return true;
+    }
     // Of entries that were compacted before the run began, only the sessions are left.
     if (!entry) return (state.snapshot?.sessions?.[client]?.sequence ?? 0) >= sequence;
     if (entry.command === command) return true;
@@ -261,14 +265,16 @@ export const clientsAreSentToLeaders = everyStep({
       for (const effect of effects) {
         if (effect.type !== 'answer' || effect.applied) continue;
         const { leaderId } = effect;
-        if (!leaderId && contact?.follows && event?.type === 'ClientRequest' && !isLeader)
+        if (!leaderId && contact?.follows && event?.type === 'ClientRequest' && !isLeader) {
           return [
             `${node} hears from a leader`,
             `${node} does not name it in the leaderId of its answer`,
           ];
+        }
         if (!leaderId) continue;
-        if (leaderId === node && !isLeader)
+        if (leaderId === node && !isLeader) {
           return [`${node} is ${state.role}`, `${node} sends a client to itself`];
+        }
         if (leaders.has(leaderId)) continue;
         return [`${leaderId} has never been the leader`, `${node} sends a client to ${leaderId}`];
       }

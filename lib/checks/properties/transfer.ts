@@ -90,8 +90,9 @@ export const staleTimeoutNowIsIgnored = everyStep({
   breaks({ node, state: { currentTerm = 0 }, event }, before) {
     const term = before?.state.currentTerm ?? 0;
     const senderTerm = event?.type === 'TimeoutNow' && 'term' in event ? event.term : undefined;
-    if (!before || typeof senderTerm !== 'number' || senderTerm >= term || currentTerm === term)
+    if (!before || typeof senderTerm !== 'number' || senderTerm >= term || currentTerm === term) {
       return undefined;
+    }
     const asks = `${node} is in term ${term}, and the leader of term ${senderTerm} asks it to take over`;
     return [asks, `${node} starts term ${currentTerm}`];
   },
@@ -138,8 +139,9 @@ export const successorIsVoter = everyStep({
         const { target } = event;
         const says = `${node} is asked to hand over to ${target}, and the voters are ${formatVoters(voters)}`;
         if (voters.flat().includes(target)) requests.set(transferKey(target), undefined);
-        else if (!requests.has(transferKey(target)))
+        else if (!requests.has(transferKey(target))) {
           requests.set(transferKey(target), { step, says });
+        }
       }
       for (const effect of effects) {
         if (effect.type !== 'send' || effect.message.type !== 'TimeoutNow') continue;
@@ -182,8 +184,9 @@ export const noChangeDuringTransfer = everyStep({
       if (state.role !== 'leader' || event?.type.endsWith('Timeout')) timeoutNowSent.delete(node);
       const fact = timeoutNowSent.get(node);
       const index = logOf(state).lastConfigurationIndex;
-      if (fact && before && index > logOf(before.state).lastIndex)
+      if (fact && before && index > logOf(before.state).lastIndex) {
         return [fact, `${node} appends a configuration at index ${index}`];
+      }
       for (const effect of effects) {
         if (effect.type !== 'send' || effect.message.type !== 'TimeoutNow') continue;
         timeoutNowSent.set(node, {

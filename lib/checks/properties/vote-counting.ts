@@ -33,8 +33,9 @@ export const leadersAreElected = everyStep({
       }
       // A run may begin in the middle of an election, so count the votes in the initial states.
       if (!before && state.votedFor) votersOf(state.votedFor, term).add(node);
-      if (state.role !== 'leader' || !before || isLeaderInSameTerm(before.state, state))
+      if (state.role !== 'leader' || !before || isLeaderInSameTerm(before.state, state)) {
         return undefined;
+      }
       const voters = votersOf(node, term);
       if (isQuorumInStep(voters, now, before)) return undefined;
       const lacks = (others: string) => `has received no vote of term ${term} from ${others}`;

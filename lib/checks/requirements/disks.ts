@@ -25,12 +25,15 @@ function sayUnpersistedChange(name: PersistentField, now: NodeStep, saved: Saved
   const { lost, state: after, effects = [] } = now;
   const state = lost ?? after;
   const change = name === 'log' ? 'changes its log' : `sets ${name} to ${state[name]}`;
-  if (!persistentFieldDiffers(name, state, saved))
+  if (!persistentFieldDiffers(name, state, saved)) {
     return `${change}, and writes it to disk only after sending`;
-  if (lost && effects.some(({ type }) => type === 'send'))
+  }
+  if (lost && effects.some(({ type }) => type === 'send')) {
     return `${change}, and crashes after it has sent a message and before it has written that change`;
-  if (now.diskAfter && !persistentFieldDiffers(name, state, now.diskAfter.latest))
+  }
+  if (now.diskAfter && !persistentFieldDiffers(name, state, now.diskAfter.latest)) {
     return `${change}, and does not wait for that write`;
+  }
   const index = logOf(state).firstDifference(logOf(saved));
   const deletedEntry =
     name === 'log' && index > logOf(state).lastIndex && logOf(saved).entryAt(index);
@@ -66,15 +69,17 @@ export const changeIsWritten = (name: PersistentField, durability: Property): Pr
         if (
           persistentFieldDiffers(name, state, before.state) &&
           !(name === 'log' && dirtySince.has(node))
-        )
+        ) {
           dirtySince.set(node, {
             step,
             says: `${node} ${sayUnpersistedChange(name, now, now.diskAfter.synced)}`,
           });
+        }
         const since = dirtySince.get(node);
         if (isWritten) dirtySince.delete(node);
-        if (!contradiction || !since || !persistentFieldDiffers(name, state, disk.synced))
+        if (!contradiction || !since || !persistentFieldDiffers(name, state, disk.synced)) {
           return undefined;
+        }
         // The reply to another request may be meant for fewer entries, but only the node's own fields could tell.
         const mayMeanLess = name === 'log' && since.step < step && findReplySuccess(now);
         const meaning = mayMeanLess
@@ -87,8 +92,9 @@ export const changeIsWritten = (name: PersistentField, durability: Property): Pr
 
 /** The first difference in a field: `t1 x=2 at index 2 on its disk, and no entry in its memory`. */
 function sayDifference(name: PersistentField, state: NodeState, saved: Saved): string {
-  if (name !== 'log')
+  if (name !== 'log') {
     return `${name} ${formatValue(saved[name])} on its disk, and ${state[name]} in its memory`;
+  }
   const index = logOf(state).firstDifference(logOf(saved));
   const [onDisk, inMemory] = [saved, state].map((each) =>
     formatValue(logOf(each).entryAt(index) ?? 'no entry'),
@@ -111,11 +117,12 @@ export const writeMatchesMemory = (name: PersistentField, durability: Property):
         const contradiction = checkDurability(now, before);
         if (!diskBefore || !diskAfter) return undefined;
         if (!persistentFieldDiffers(name, state, diskAfter.latest)) spoiledSince.delete(node);
-        else if (now.event && !persistentFieldDiffers(name, state, diskBefore.latest))
+        else if (now.event && !persistentFieldDiffers(name, state, diskBefore.latest)) {
           spoiledSince.set(node, {
             step,
             says: `a write leaves ${node} with ${sayDifference(name, state, diskAfter.latest)}`,
           });
+        }
         const since = spoiledSince.get(node);
         return contradiction && since && [since, contradiction[1]];
       };

@@ -31,8 +31,9 @@ const onRequest = (judge: (request: HandledRequest, now: NodeStep) => string | f
     if (!request || !received || termOf(received.sender) < termOf(before)) return undefined;
     const old = logOf(before);
     // Skip a node's request to itself, and one that reaches into compacted entries, which designs handle differently.
-    if (received.sender.id === node || request.prevLogIndex < old.lastIncludedIndex)
+    if (received.sender.id === node || request.prevLogIndex < old.lastIncludedIndex) {
       return undefined;
+    }
     const prevLogMatches = old.mayHold(request.prevLogIndex, request.prevLogTerm);
     const does = judge(
       { ...request, old, log: logOf(state), prevLogMatches, success: findReplySuccess(now) },
@@ -83,8 +84,9 @@ export const conflictIsDeleted = everyStep({
     const index =
       success && prevLogMatches ? old.firstConflict(prevLogIndex + 1, entries) : undefined;
     if (index === undefined) return false;
-    if (log.termAt(index) === old.termAt(index))
+    if (log.termAt(index) === old.termAt(index)) {
       return `accepts it and keeps ${sayEntry(old, index)}, where the leader's log has term ${entries[index - prevLogIndex - 1]?.term}`;
+    }
     const keepsTail = log.lastIndex > end && log.termAt(end + 1) === old.termAt(end + 1);
     return keepsTail && `has a conflict at index ${index} and keeps ${sayEntry(old, end + 1)}`;
   }),
@@ -117,8 +119,9 @@ export const newEntriesAreAppended = everyStep({
     ({ success, prevLogMatches, old, log, prevLogIndex, entries, end }, { received }) => {
       if (!success || !prevLogMatches || !received) return false;
       const offset = entries.findIndex(({ term }, i) => !log.mayHold(prevLogIndex + 1 + i, term));
-      if (offset >= 0)
+      if (offset >= 0) {
         return `accepts it and then has ${sayEntry(log, prevLogIndex + 1 + offset)}, where the leader's log has term ${entries[offset]?.term}`;
+      }
       // Detects entries that are appended twice. A follower may also append what it has buffered, so a longer log alone proves
       // nothing.
       const grewByAllEntries = log.lastIndex === old.lastIndex + entries.length;

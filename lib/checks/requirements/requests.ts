@@ -88,8 +88,9 @@ export function describeAppendRequest({
   const entries = `${count || 'no'} ${count === 1 ? 'entry' : 'entries'}`;
   const held = prevLogIndex === 0 ? 'no entry' : `term ${prevLogTerm}`;
   const inLog = ` (the log of ${message.from} has ${held} there)`;
-  if (findPrevLogIndex(message) === undefined)
+  if (findPrevLogIndex(message) === undefined) {
     return `${entries} that ${message.from} stores after index ${prevLogIndex}${inLog}`;
+  }
   const stated = messageField(message, 'prevLogTerm');
   if (stated === undefined) return `prevLogIndex ${prevLogIndex}${inLog} and ${entries}`;
   return `prevLogIndex ${prevLogIndex}, prevLogTerm ${formatValue(stated)}${stated === prevLogTerm ? '' : inLog}, and ${entries}`;
@@ -118,8 +119,9 @@ export function findReplySuccess({ effects }: NodeStep): boolean | undefined {
 
 /** If a leader handles the reply to an AppendEntries of its current term: both sides of that exchange. */
 export function exchangeIn({ state, event, received }: NodeStep) {
-  if (state.role !== 'leader' || event?.type !== 'AppendEntriesReply' || !isMessage(event))
+  if (state.role !== 'leader' || event?.type !== 'AppendEntriesReply' || !isMessage(event)) {
     return undefined;
+  }
   const { sender: follower, asked: requester, handled: sent } = received ?? {};
   if (!follower || !requester || !sent || termOf(requester) !== termOf(state)) return undefined;
   const isAccepted = successOf(event) === true;

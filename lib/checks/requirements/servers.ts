@@ -47,8 +47,9 @@ export const refusedPreVoteTeachesTerm = everyStep({
   says: 'A node whose pre-vote is refused by a node in a newer term adopts that term.',
   needsHistory: true,
   breaks: unlessCrashed(({ node, state, event, received }) => {
-    if (!event || !received || !isPreVote(event) || isPositiveReply(event) || !isReply(event))
+    if (!event || !received || !isPreVote(event) || isPositiveReply(event) || !isReply(event)) {
       return undefined;
+    }
     const term = termOf(received.sender);
     if (messageField(event, 'term') !== term || term <= termOf(state)) return undefined;
     return [`${node} receives a refusal from term ${term}`, `${node} is in term ${termOf(state)}`];
@@ -183,30 +184,39 @@ export const appendEntriesDescribesLog = everyStep({
     )) {
       const sends = `${node} sends ${message.to}`;
       const leaderCommit = Number(messageField(message, 'leaderCommit'));
-      if (leaderCommit > (state.commitIndex ?? 0))
+      if (leaderCommit > (state.commitIndex ?? 0)) {
         return [
           `${node} has commitIndex ${state.commitIndex}`,
           `${sends} leaderCommit ${leaderCommit}`,
         ];
+      }
       const index = findPrevLogIndex(message) ?? NaN;
-      if (index > log.lastIndex)
+      if (index > log.lastIndex) {
         return [describeNodeLogEnd(state), `${sends} prevLogIndex ${index}`];
+      }
       const term = Number.isInteger(index) ? log.termAt(index) : undefined;
       if (term === undefined) continue;
       const wrongField = index > 0 && sayWrongField(message, 'prevLogTerm', term);
-      if (wrongField)
+      if (wrongField) {
         return [
           `entry ${index} of ${node} has term ${term}`,
           `${sends} prevLogIndex ${index} with ${wrongField}`,
         ];
+      }
       const entries = messageField(message, 'entries');
       const first: unknown = Array.isArray(entries) ? entries[0] : undefined;
       const ownCommand = log.entryAt(index + 1)?.command;
-      if (first && typeof first === 'object' && 'command' in first && first.command !== ownCommand)
+      if (
+        first &&
+        typeof first === 'object' &&
+        'command' in first &&
+        first.command !== ownCommand
+      ) {
         return [
           `${node} has ${ownCommand ?? 'no entry'} at index ${index + 1}`,
           `${sends} prevLogIndex ${index}, followed by ${String(first.command)}`,
         ];
+      }
     }
     return undefined;
   },
@@ -223,11 +233,12 @@ export const prevLogIndexIsNotNegative = everyStep({
       if (!event || !isMessage(event)) return undefined;
       const { type, from } = event;
       const next = state.nextIndex?.[from] ?? 1;
-      if (next < 1 && (before.nextIndex?.[from] ?? 0) >= 1)
+      if (next < 1 && (before.nextIndex?.[from] ?? 0) >= 1) {
         underflows.set(`${node} ${from}`, {
           step,
           says: `${node} lowers its nextIndex for ${from} to ${next}`,
         });
+      }
       const since = underflows.get(`${from} ${node}`);
       const index = findPrevLogIndex(event) ?? 0;
       return since &&
@@ -249,11 +260,12 @@ export const restartCommitsNothing = everyStep({
     return ({ step, node, state, lost: memory = state, restarted }) => {
       const { commitIndex = 0 } = memory;
       highestCommitIndex = Math.max(highestCommitIndex, state.snapshot?.lastIncludedIndex ?? 0);
-      if ((restarted || step === 0) && commitIndex > highestCommitIndex)
+      if ((restarted || step === 0) && commitIndex > highestCommitIndex) {
         return [
           `no node has committed entry ${commitIndex}`,
           `${node} starts with commitIndex ${commitIndex}`,
         ];
+      }
       highestCommitIndex = Math.max(highestCommitIndex, commitIndex);
       return undefined;
     };

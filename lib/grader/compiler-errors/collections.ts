@@ -28,8 +28,9 @@ function isFixed(node: ts.Node, code: CheckedFile): boolean {
 
 function isReadOnly(node: ts.Node, code: CheckedFile): boolean {
   const { checker, typeOf } = code;
-  if (ts.isElementAccessExpression(node))
+  if (ts.isElementAccessExpression(node)) {
     return checker.getIndexInfosOfType(typeOf(node.expression)).some((each) => each.isReadonly);
+  }
   // `me.id` is read-only, too, but no copy helps there.
   if (!ts.isPropertyAccessExpression(node) || ts.isIdentifier(node.expression)) return false;
   return isReadOnlyField(node, code);
@@ -60,10 +61,12 @@ const listMethods: Fixer = (node, code) => {
   if (code.typeOf(list).getProperty(name)) return undefined;
   const items = (show: PrintFixed) => given.map(show).join(', ');
   const noSet = 'This is a list, because the state can hold no `Set`.';
-  if (name === 'has' || name === 'contains')
+  if (name === 'has' || name === 'contains') {
     return { why: noSet, write: (show) => `${show(list)}.includes(${items(show)})` };
-  if (name === 'sort' && !isUsedAsStatement(node))
+  }
+  if (name === 'sort' && !isUsedAsStatement(node)) {
     return { why: readOnly(list), write: (show) => `${show(list)}.toSorted(${items(show)})` };
+  }
   const value = new Map<string, Fix['write']>([
     ['push', (show) => `[...${show(list)}, ${items(show)}]`],
     ['unshift', (show) => `[${items(show)}, ...${show(list)}]`],
@@ -85,13 +88,15 @@ const listValues: Fixer = (node, code) => {
   const noCount = 'This is a list of names, and not a number.';
   if (ts.isPropertyAccessExpression(node) && node.name.text === 'size') {
     const list = node.expression;
-    if (isListField(list, code))
+    if (isListField(list, code)) {
       return { why: 'A list has a `length`.', write: (show) => `${show(list)}.length` };
+    }
   }
   if (ts.isBinaryExpression(parent) && /^[<>]=?$/.test(parent.operatorToken.getText())) {
     const name = ts.isPropertyAccessExpression(node) && isListField(node, code) && node.name;
-    if (name)
+    if (name) {
       return { why: noCount, write: (show) => `${show(node.expression)}.${show(name)}.length` };
+    }
   }
   const { target: list } = matchMutation(node) ?? {};
   if (
@@ -166,13 +171,15 @@ const recordMethods: Fixer = (node, code) => {
   const why = explainRecordKeys(record);
   const [index] = code.checker.getIndexInfosOfType(code.typeOf(record));
   if (name === 'clear') return replaced(record, why, code, () => '{}');
-  if (/^(keys|values|entries)$/.test(name))
+  if (/^(keys|values|entries)$/.test(name)) {
     return { why, write: (show) => `Object.${name}(${show(record)})` };
+  }
   if (key && name === 'fill') return filled(record, key, code);
   if (key && name === 'delete') return without(record, key, why, code);
   if (key && name === 'get') return { why, write: (show) => `${show(record)}[${show(key)}]` };
-  if (key && name === 'has')
+  if (key && name === 'has') {
     return { why, write: (show) => `Object.hasOwn(${show(record)}, ${show(key)})` };
+  }
   if (key && value && name === 'set') {
     return index?.isReadonly
       ? replaced(
@@ -190,20 +197,23 @@ const recordMethods: Fixer = (node, code) => {
 };
 
 const recordValues: Fixer = (node, code) => {
-  if (ts.isSpreadElement(node) && isRecordField(node.expression, code))
+  if (ts.isSpreadElement(node) && isRecordField(node.expression, code)) {
     return {
       why: explainRecordKeys(node.expression),
       write: (show) => `...Object.values(${show(node.expression)})`,
     };
+  }
   const { left: record, right } = matchAssignment(node) ?? {};
   if (!record || !right || !isRecordField(record, code)) return undefined;
-  if (/^(\[\]|new Map(<.*>)?\(\))$/.test(right.getText()))
+  if (/^(\[\]|new Map(<.*>)?\(\))$/.test(right.getText())) {
     return replaced(record, explainRecordKeys(record), code, () => '{}');
+  }
   if (hasNumberType(right, code)) return filled(record, right, code);
   const { owner, name, given: [first] = [] } = matchMethodCall(right) ?? {};
   if (first && name === 'fill') return filled(record, first, code);
-  if (!first || name !== 'map' || !ts.isArrowFunction(first) || ts.isBlock(first.body))
+  if (!first || name !== 'map' || !ts.isArrowFunction(first) || ts.isBlock(first.body)) {
     return undefined;
+  }
   const isNames = owner && code.typeOf(owner).getNumberIndexType() === code.checker.getStringType();
   const parameters = first.parameters.map((each) => each.name.getText());
   return filled(record, first.body, code, parameters, isNames ? owner : undefined);

@@ -26,8 +26,9 @@ const isCondition = (node: ts.Node): boolean =>
   (ts.isStringLiteral(node.name) || node.name.getText() === 'when');
 
 const withoutReturn: Fixer = (node, { typeOf }) => {
-  if (!ts.isArrowFunction(node) || !ts.isBlock(node.body) || !isCondition(node.parent))
+  if (!ts.isArrowFunction(node) || !ts.isBlock(node.body) || !isCondition(node.parent)) {
     return undefined;
+  }
   const [only, second] = node.body.statements;
   if (!only || second || !ts.isExpressionStatement(only)) return undefined;
   if (!(typeOf(only.expression).flags & ts.TypeFlags.BooleanLike)) return undefined;

@@ -41,13 +41,16 @@ function describeComplaint(diagnostic: ts.Diagnostic, code: CheckedFile): string
   const missing =
     /Property '(\w+)' is missing/.exec(raw)?.[1] ??
     /is missing the following properties from .*: (.+)/.exec(raw)?.[1];
-  if (/^Type '.*' is missing .* from type 'Log'/.test(raw))
+  if (/^Type '.*' is missing .* from type 'Log'/.test(raw)) {
     return 'This must be a log, such as `Log.empty` or `Log.of(entries)`.';
-  if (/Type 'Log' is not assignable to type 'LogWrite'|types of '?(log\.)?upTo/i.test(raw))
+  }
+  if (/Type 'Log' is not assignable to type 'LogWrite'|types of '?(log\.)?upTo/i.test(raw)) {
     return 'Of the log, write only what changes: `log: { upTo, from, entries }` deletes all after `upTo`, and writes `entries` at `from`.';
+  }
   if (missing?.startsWith('length, ')) return 'This must be a list.';
-  if (missing !== undefined)
+  if (missing !== undefined) {
     return `Something is missing here: ${missing.replace(/\b(?!and|more|\d)\w+/g, '`$&`').replace(/\.$/, '')}.`;
+  }
   switch (diagnostic.code) {
     case errorCode.identifierExpected:
       return 'A name is missing here.';
@@ -63,14 +66,16 @@ function describeComplaint(diagnostic: ts.Diagnostic, code: CheckedFile): string
       );
     case errorCode.unknownProperty:
     case errorCode.misspelledProperty:
-      if (owner === 'act' && name === 'reply')
+      if (owner === 'act' && name === 'reply') {
         return 'This rule does not always have a message to reply to. Use `act.send` or `act.broadcast`.';
+      }
       if (
         access &&
         name in Array.prototype &&
         code.checker.isArrayType(code.typeOf(access.expression))
-      )
+      ) {
         return `\`${owner}\` is read-only. Make a copy first, \`const copy = [...${owner}];\`, and use that.`;
+      }
       return `\`${owner}\` has no \`${name}\`.${guess || describeAvailableFields(access && code.typeOf(access.expression))}`;
     case errorCode.readOnlyProperty:
       return isCondition
@@ -88,12 +93,15 @@ function describeComplaint(diagnostic: ts.Diagnostic, code: CheckedFile): string
     case errorCode.notAssignable:
     case errorCode.argumentNotAssignable:
     case errorCode.misspelledValue:
-      if (/Type '(void|undefined)' is not assignable to type 'boolean'/.test(raw) && isCondition)
+      if (/Type '(void|undefined)' is not assignable to type 'boolean'/.test(raw) && isCondition) {
         return 'A condition must return `true` or `false`. A function with braces needs `return` for that.';
-      if (isCondition && /type 'boolean'/.test(raw))
+      }
+      if (isCondition && /type 'boolean'/.test(raw)) {
         return 'A condition must return `true` or `false`.';
-      if (kindOf(first) === kindOf(second))
+      }
+      if (kindOf(first) === kindOf(second)) {
         return `This is ${kindOf(first)}, but not of the kind that is needed here.`;
+      }
       return `This is ${kindOf(first)}, but it must be ${kindOf(second)}.${guess || itsFields(node, start + length, code)}`;
     case errorCode.wrongArgumentCount:
       return raw.replace(
@@ -170,8 +178,9 @@ function described(type: string, code: CheckedFile): string | undefined {
     )
     .map(({ name }) => name?.text);
   const words = type.replace(/"[^"]*"/g, '').split(/\W+/);
-  if (!/[<{]|=>|\[\]$|\wState$/.test(type) && !words.some((word) => ours.includes(word)))
+  if (!/[<{]|=>|\[\]$|\wState$/.test(type) && !words.some((word) => ours.includes(word))) {
     return undefined;
+  }
   return shapes.find(([looks]) => looks.test(type))?.[1] ?? kinds.get(type) ?? 'an object';
 }
 

@@ -11,8 +11,9 @@ const upTo = '`upTo(i)` keeps the entries up to and including index i, counting 
 
 export function isLogExpression(node: ts.Node, code: CheckedFile): boolean {
   const call = matchMethodCall(node);
-  if (call && (call.name === 'concat' || (call.name === 'slice' && isZero(call.given[0]))))
+  if (call && (call.name === 'concat' || (call.name === 'slice' && isZero(call.given[0])))) {
     return isLogExpression(call.owner, code);
+  }
   const { symbol } = code.typeOf(node);
   return symbol?.valueDeclaration?.getSourceFile().fileName.endsWith('lib/node/log.ts') === true;
 }
@@ -73,8 +74,9 @@ const length: Fixer = (node, code) => {
     const { left, right } = test;
     const isStart = isZero(node) && node.parent.parent === loop.initializer;
     if (isLength(right, code) && isStart) return { why: fromOne, write: () => '1' };
-    if (isLength(right, code) && node === test)
+    if (isLength(right, code) && node === test) {
       return { why: fromOne, write: (show) => `${show(left)} <= ${show(right)}` };
+    }
   }
   const [base, by] = ts.isExpression(node) ? shifted(node) : [node, 0];
   if (!isLength(base, code) || by > 0) return undefined;
@@ -98,12 +100,13 @@ function entryIn(node: ts.Node, code: CheckedFile) {
   if (!log || !index || !isLogExpression(log, code)) return undefined;
   const [base, by] = shifted(index);
   if (index.getText() === '-1' || (by <= 0 && isLength(base, code))) return { log, why: fromOne };
-  if (by === -1 && endsPrefix(base))
+  if (by === -1 && endsPrefix(base)) {
     return {
       log,
       index: base,
       why: 'The log counts from 1, as in the paper, so subtract nothing.',
     };
+  }
   const doubt =
     by === -1 && !/next/i.test(base.getText())
       ? ' If `- 1` is there only because arrays count from 0, leave it out.'
@@ -113,8 +116,9 @@ function entryIn(node: ts.Node, code: CheckedFile) {
 
 /** Whether the code around a value is ready for undefined. */
 function isTested({ parent }: ts.Node): boolean {
-  if (ts.isBinaryExpression(parent))
+  if (ts.isBinaryExpression(parent)) {
     return /^([=!]==?|\?\?|&&|\|\|)$/.test(parent.operatorToken.getText());
+  }
   return (
     ts.isIfStatement(parent) ||
     ts.isPrefixUnaryExpression(parent) ||
@@ -163,8 +167,9 @@ const assigning: Fixer = (node, code) => {
     why,
     write: (show) => `${show(log)} = ${show(log)}.${calls(show)}`,
   });
-  if (isLength(left, code))
+  if (isLength(left, code)) {
     return becomes(left.expression, upTo, (show) => `upTo(${before(right, show)})`);
+  }
   const { log, index } = entryIn(left, code) ?? {};
   if (log && !index) return becomes(log, immutable, (show) => `append([${show(right)}])`);
   if (log && index) {
@@ -219,8 +224,9 @@ const methods: Fixer = (node, code) => {
         : `append(${isList(first) ? show(first) : listOf(given, show)})`,
     );
   }
-  if (name === 'splice' && isZero(first) && second && items.length === 0)
+  if (name === 'splice' && isZero(first) && second && items.length === 0) {
     return compacted(log, second);
+  }
   if (name === 'splice' || name === 'truncate') {
     const more = (show: PrintFixed) => (items.length > 0 ? `.append(${listOf(items, show)})` : '');
     const why = second
@@ -244,8 +250,9 @@ const listing: Fixer = (node, code) => {
   const isListed = ts.isPropertyAccessExpression(parent)
     ? /^(filter|map|forEach|some|every|reduce|find(Last)?(Index)?)$/.test(parent.name.text)
     : ts.isSpreadElement(parent) || (ts.isForOfStatement(parent) && parent.expression === node);
-  if (!isListed || !ts.isPropertyAccessExpression(node) || !isLogExpression(node, code))
+  if (!isListed || !ts.isPropertyAccessExpression(node) || !isLogExpression(node, code)) {
     return undefined;
+  }
   return {
     why: 'The log is no array. `entriesFrom(1)` lists its entries, but positions in that list count from 0, and are not indexes of the log.',
     write: () => `${node.getText()}.entriesFrom(1)`,

@@ -35,8 +35,9 @@ function madeBy(
   });
   const [maker] = makers;
   const signature = maker && callSignatureOf(maker.symbol, code);
-  if (!signature || makers.some(({ symbol }) => symbol.name !== maker.symbol.name))
+  if (!signature || makers.some(({ symbol }) => symbol.name !== maker.symbol.name)) {
     return undefined;
+  }
   const { name } = maker.symbol;
   const values = node.properties
     .filter(ts.isPropertyAssignment)
@@ -81,8 +82,9 @@ function fromString(node: ts.StringLiteral, code: CheckedFile): Fix | undefined 
 export const messageFixer: Fixer = (node, code) => {
   const call = matchMethodCall(node.parent);
   if (call && ts.isStringLiteral(node) && code.errorAt(node)) return fromString(node, code);
-  if (!call || !ts.isObjectLiteralExpression(node) || node.properties.some(ts.isSpreadAssignment))
+  if (!call || !ts.isObjectLiteralExpression(node) || node.properties.some(ts.isSpreadAssignment)) {
     return undefined;
+  }
   const { checker, typeOf } = code;
   const given = new Map(node.properties.map((each) => [each.name?.getText() ?? '', each]));
   const body = typeOf(node.parent.getChildAt(0)).getCallSignatures()[0]?.parameters.at(-1);

@@ -54,15 +54,17 @@ export const misleadingCodeFixers: Readonly<Record<keyof typeof suspiciousLinePa
         ? { why, write: () => 'of' }
         : undefined;
     }
-    if (!ts.isBinaryExpression(node) || node.operatorToken.kind !== ts.SyntaxKind.InKeyword)
+    if (!ts.isBinaryExpression(node) || node.operatorToken.kind !== ts.SyntaxKind.InKeyword) {
       return undefined;
+    }
     if (!isListField(node.right, code) || hasNumberType(node.left, code)) return undefined;
     return { why, write: (show) => `${show(node.right)}.includes(${show(node.left)})` };
   },
 
   byPosition(node, code) {
-    if (!ts.isPropertyAccessExpression(node) && !ts.isElementAccessExpression(node))
+    if (!ts.isPropertyAccessExpression(node) && !ts.isElementAccessExpression(node)) {
       return undefined;
+    }
     const record = node.expression;
     if (!ts.isPropertyAccessExpression(record) || !isRecordField(record, code)) return undefined;
     const why = explainRecordKeys(record);
@@ -86,8 +88,9 @@ export const misleadingCodeFixers: Readonly<Record<keyof typeof suspiciousLinePa
     const call = matchMethodCall(node.expression);
     const isWhole = /\.(entriesFrom\(1\)|toJSON\(\))$/.test(node.expression.getText());
     // Whoever subtracts or starts at 0 knows how the list counts.
-    if (!call || !isWhole || !isLogExpression(call.owner, code) || /-|^0$/.test(index.getText()))
+    if (!call || !isWhole || !isLogExpression(call.owner, code) || /-|^0$/.test(index.getText())) {
       return undefined;
+    }
     return {
       why: 'This list counts from 0, but the indexes of the log count from 1.',
       write: (show) => formatEntryAtCall(show(call.owner), show(index), node),
@@ -96,15 +99,21 @@ export const misleadingCodeFixers: Readonly<Record<keyof typeof suspiciousLinePa
 
   wrongNothing(node, { typeOf }) {
     const { parent } = node;
-    if (!isEquality(parent) || parent.right !== node || parent.operatorToken.getWidth() < 3)
+    if (!isEquality(parent) || parent.right !== node || parent.operatorToken.getWidth() < 3) {
       return undefined;
+    }
     const nothings = unionMembers(typeOf(parent.left)).flatMap(({ flags }) =>
       flags & ts.TypeFlags.Null ? 'null' : flags & ts.TypeFlags.Undefined ? 'undefined' : [],
     );
     const written = node.getText();
     const [meant] = nothings;
-    if (!meant || !/^(null|undefined)$/.test(written) || nothings.some((each) => each === written))
+    if (
+      !meant ||
+      !/^(null|undefined)$/.test(written) ||
+      nothings.some((each) => each === written)
+    ) {
       return undefined;
+    }
     const around = ts.findAncestor(node, ts.isFunctionLike) ?? node.getSourceFile();
     if (hasComparison(around, parent.left.getText(), meant)) return undefined;
     return {

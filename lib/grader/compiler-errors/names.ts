@@ -77,14 +77,16 @@ export function findFieldAmongOwners(
 /** The field that is meant by an unknown name or field. */
 export function guessIntendedField(node: ts.Node, code: CheckedFile) {
   const around = () => listEnclosingParameters(node).map(({ name }) => name);
-  if (isUndeclaredName(node, code))
+  if (isUndeclaredName(node, code)) {
     return findFieldAmongOwners(around(), [node.text, ...synonymsOf(node.text)], code);
+  }
   if (!ts.isPropertyAccessExpression(node)) return undefined;
   const { expression: owner, name } = node;
   const error = code.errorAt(name);
   const isThis = owner.kind === ts.SyntaxKind.ThisKeyword;
-  if (!unknownField.includes(error?.code ?? 0) && !(isThis && code.errorAt(owner)))
+  if (!unknownField.includes(error?.code ?? 0) && !(isThis && code.errorAt(owner))) {
     return undefined;
+  }
   const said = ts.flattenDiagnosticMessageText(error?.messageText, '\n');
   const spelled = /Did you mean '(\w+)'/.exec(said)?.slice(1) ?? [];
   const own = findFieldAmongOwners([owner], synonymsOf(name.text), code);
@@ -118,8 +120,9 @@ const fields: Fixer = (node, code) => {
   if (!meant) return undefined;
   const name = `${meant.owner.getText()}.${meant.path}`;
   const why = `Here, \`${whole.getText()}\` is \`${name}\`.`;
-  if (ts.isPropertyAccessExpression(whole) && whole.expression === meant.owner)
+  if (ts.isPropertyAccessExpression(whole) && whole.expression === meant.owner) {
     return node === whole ? undefined : { why, write: () => meant.path, kind: 'misspelling' };
+  }
   const key = ts.isShorthandPropertyAssignment(parent) ? `${node.getText()}: ` : '';
   if (node !== whole) return undefined;
   const written = ts.isPropertyAccessExpression(node) ? node.name : node;
@@ -176,10 +179,11 @@ const values: Fixer = (node, code) => {
   const type = typeOf(node);
   const fits = (each: ts.Type | undefined) => each && checker.isTypeAssignableTo(each, wanted);
   const text = node.getText();
-  if (text === 'undefined' || text === '-1')
+  if (text === 'undefined' || text === '-1') {
     return fits(checker.getNullType())
       ? { why: 'None is `null` here.', write: () => 'null' }
       : undefined;
+  }
   if (fits(type)) return undefined;
   if (/\.termAt\(.*\)$/.test(text)) {
     const why = '`termAt` is undefined if the log has no such entry.';
@@ -188,8 +192,9 @@ const values: Fixer = (node, code) => {
       write: (show) => formatWithZeroFallback(node.getChildren().map(show).join(''), node),
     };
   }
-  if (fits(findFieldAmongOwners([node], ['id'], code)?.type))
+  if (fits(findFieldAmongOwners([node], ['id'], code)?.type)) {
     return { why: 'A node is known by its name.', write: () => `${text}.id` };
+  }
   // What a log appends has a fix of its own.
   if (matchMethodCall(parent)?.name === 'append') return undefined;
   const item = checker.isArrayType(wanted) ? wanted.getNumberIndexType() : undefined;

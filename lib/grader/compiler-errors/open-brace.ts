@@ -36,8 +36,9 @@ export function findUnclosedBrace(text: string, errorLine: number) {
         continue;
       }
       const closed = open.pop();
-      if (closed?.mark === '{' && mark === ')')
+      if (closed?.mark === '{' && mark === ')') {
         return found(closed, `before the \`)\` in line ${line}`);
+      }
       // A block is indented like the first line of its `if` or its parameters.
       indent = Math.min(indent, closed?.indent ?? indent);
     }

@@ -37,10 +37,12 @@ export function describeUnprovenError(error: ts.Diagnostic, code: CheckedFile) {
 }
 
 function aboutMissingType(error: ts.Diagnostic, node: ts.Node, { typeOf }: CheckedFile) {
-  if (hasNoType.includes(error.code))
+  if (hasNoType.includes(error.code)) {
     return `\`${node.getText()}\` has no type, so the compiler can't check how it is used.`;
-  if (error.code !== errorCode.untypedElement || !ts.isElementAccessExpression(node))
+  }
+  if (error.code !== errorCode.untypedElement || !ts.isElementAccessExpression(node)) {
     return undefined;
+  }
   const { expression: owner } = node;
   return (typeOf(owner).getSymbol()?.flags ?? 0) & ts.SymbolFlags.ObjectLiteral
     ? `\`${owner.getText()}\` has no type for its keys. Give it one, such as \`Record<string, number>\`.`
@@ -71,7 +73,8 @@ function valueGivenAt(node: ts.Node): ts.Node {
   const { parent } = node;
   const assignment = matchAssignment(parent);
   if (assignment?.left === node) return assignment.right;
-  if (ts.isPropertyAssignment(parent) || ts.isVariableDeclaration(parent))
+  if (ts.isPropertyAssignment(parent) || ts.isVariableDeclaration(parent)) {
     return parent.initializer ?? node;
+  }
   return ts.isReturnStatement(node) ? (node.expression ?? node) : node;
 }

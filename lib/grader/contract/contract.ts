@@ -103,8 +103,9 @@ export class ValidatingNode implements RaftNode {
     if (!isList(effects)) this.fail('step must return { state, effects }');
     for (const effect of effects) {
       this.checkEffect(effect, before.id);
-      if (effect.type === 'persist' || 'log' in this.expected)
+      if (effect.type === 'persist' || 'log' in this.expected) {
         this.failIfAdvised(this.firstIndex.checkEffect(effect, state));
+      }
     }
     this.missingFields.recordStep(before, event, { state, effects: result.effects ?? [] });
     return result;
@@ -171,16 +172,19 @@ export class ValidatingNode implements RaftNode {
       if (requiredFields.includes(field)) this.fail(`the state needs the field ${field}${even}`);
     }
     const { role, peers } = state;
-    if (state.id !== id)
+    if (state.id !== id) {
       this.fail(
         from === 'init'
           ? `init(id, peers, saved) must return a state whose id is ${previewValue(id)}, not ${previewValue(state.id)}`
           : `the state of ${id} must keep its id, not change it to ${previewValue(state.id)}`,
       );
-    if (!roles.includes(role))
+    }
+    if (!roles.includes(role)) {
       this.fail(`role must be one of ${roles.join(', ')}, not ${previewValue(role)}`);
-    if (!isStringArray(peers))
+    }
+    if (!isStringArray(peers)) {
       this.fail(`peers must be a list of names, not ${previewValue(peers)}`);
+    }
     for (const field of ['currentTerm', 'commitIndex', 'lastApplied'] as const) {
       if (state[field] !== undefined && !Number.isSafeInteger(state[field])) {
         this.fail(`${field} must be a whole number, not ${previewValue(state[field])}`);
@@ -189,26 +193,30 @@ export class ValidatingNode implements RaftNode {
   }
 
   private checkEffect(effect: Effect, id: NodeId): void {
-    if (!isRecord(effect as unknown))
+    if (!isRecord(effect as unknown)) {
       this.fail(`an effect must be an object, not ${previewValue(effect)}`);
+    }
     switch (effect.type) {
       case 'send':
         return this.checkMessage(effect.message, id);
       case 'restartTimer':
       case 'stopTimer':
-        if (!timers.includes(effect.timer))
+        if (!timers.includes(effect.timer)) {
           this.fail(`there is no timer ${previewValue(effect.timer)}`);
+        }
         return;
       case 'persist':
         if (!isRecord(effect.fields)) this.fail('persist needs the fields to write');
         return this.failIfAdvised(this.shapes.checkWrite(effect.fields));
       case 'apply':
-        if (!Number.isSafeInteger(effect.index))
+        if (!Number.isSafeInteger(effect.index)) {
           this.fail(`the index of apply must be a whole number, not ${previewValue(effect.index)}`);
-        if (typeof effect.command !== 'string')
+        }
+        if (typeof effect.command !== 'string') {
           this.fail(
             `the command of apply must be a string, such as "no-op", not ${previewValue(effect.command)}`,
           );
+        }
         return;
       case 'answer':
         if (typeof effect.command !== 'string' || typeof effect.applied !== 'boolean') {
@@ -226,8 +234,9 @@ export class ValidatingNode implements RaftNode {
     if (typeof type !== 'string') this.fail(`a message needs a type, not ${previewValue(type)}`);
     this.sent.add(type);
     if (from !== id) this.fail(`a message from ${id} must say so, not ${previewValue(from)}`);
-    if (!this.nodeIds.has(to))
+    if (!this.nodeIds.has(to)) {
       this.fail(`there is no node ${previewValue(to)} to send a message to`);
+    }
     // PreVote may also be a flag of RequestVote.
     const { messages } = this.chapter.rubric;
     const fields = Object.hasOwn(messages, type) ? messages[type] : undefined;

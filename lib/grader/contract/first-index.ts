@@ -39,8 +39,9 @@ export class FirstIndexValidator {
       const { from, entries } = effect.fields.log ?? {};
       this.countsFromOne ||= from === 1 && entries?.length === 1 && logOf(state).lastIndex === 1;
       if (from !== 0 || !entries?.length) return undefined;
-      if (this.countsFromOne)
+      if (this.countsFromOne) {
         return 'persist writes an entry at index 0, but the first entry has index 1; from must be the index of the first entry that is written';
+      }
       return this.startsWithEntry ? dummy : countFromOne('persist writes an entry at index 0');
     }
     if (effect.type !== 'apply' || effect.index > 1) return undefined;

@@ -77,8 +77,9 @@ export class MissingFieldDetector {
     );
     const needs = (name: string) =>
       `the entry for a request needs the field ${name}, as the request has it, but it is ${previewValue(entry)}`;
-    if (entry.command === undefined || text.includes(command))
+    if (entry.command === undefined || text.includes(command)) {
       this.note('entry.command', entry.command === command, needs('command'));
+    }
     if (!this.abilities.clients || client === undefined || isRead(command)) return;
     if (!text.includes(client) && !entry.sequence) return;
     this.note('entry.client', entry.client === client, needs('client'));
@@ -114,8 +115,9 @@ export class MissingFieldDetector {
     if (configuration) this.present.add('state.configuration');
     else if (event.type === 'ChangeConfiguration' && state.role === 'leader') {
       const isRefused = effects.some(({ type }) => type === 'answer');
-      if (!isRefused && !sameContent(publicPart(before), publicPart(state)))
+      if (!isRefused && !sameContent(publicPart(before), publicPart(state))) {
         this.note('state.configuration', false, ofState);
+      }
     }
     if (logOf(state).lastConfigurationIndex > 0) this.present.add('entry.configuration');
     if (this.present.has('entry.configuration') || state.role !== 'leader') return;
@@ -128,8 +130,9 @@ export class MissingFieldDetector {
     if (effect.type === 'send' && effect.message.type === 'RequestVoteReply') {
       // Go's `omitempty` drops false, so voteGranted counts as missing only if the vote was granted.
       const isPresent = messageField(effect.message, 'voteGranted') !== undefined;
-      if (isPresent || state.votedFor === effect.message.to)
+      if (isPresent || state.votedFor === effect.message.to) {
         this.note('message.voteGranted', isPresent, 'RequestVoteReply needs the field voteGranted');
+      }
     }
     if (effect.type === 'persist' && this.abilities.restarts) this.seeWrite(effect.fields, state);
     if (effect.type === 'answer') this.seeAnswer(effect, effects);
@@ -141,8 +144,9 @@ export class MissingFieldDetector {
     if (
       applied !== undefined ||
       effects.some((each) => each.type === 'apply' && each.command === command)
-    )
+    ) {
       this.note('answer.applied', applied !== undefined, 'an answer needs the field applied');
+    }
     if (!applied || !this.present.has('entry.client')) return;
     const client = clientOf(effect);
     if (client === undefined && !this.hasClient.get(command)) return;
@@ -184,8 +188,9 @@ export class MissingFieldDetector {
     for (const part of partsOfLogWrite) {
       if (part in log) this.present.add(`write.${part}`);
       const isNeeded = !part.startsWith('lastIncluded') || kept.snapshot;
-      if (unknown !== undefined && isNeeded)
+      if (unknown !== undefined && isNeeded) {
         this.note(`write.${part}`, part in log, `${form}, and not ${unknown}`);
+      }
     }
   }
 }

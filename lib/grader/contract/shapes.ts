@@ -92,8 +92,9 @@ export class ShapeValidator {
     if (!log) return undefined;
     const plain = toPlainLog(log);
     if (isList(plain)) return this.checkEntries(plain);
-    if (!isRecord(plain) || !(isList(plain.entries) || plain.entries === null))
+    if (!isRecord(plain) || !(isList(plain.entries) || plain.entries === null)) {
       return must(false, 'log', 'a list of entries', log);
+    }
     return checkLastIncluded('log', plain) ?? this.checkEntries(plain.entries ?? []);
   }
 
@@ -102,8 +103,9 @@ export class ShapeValidator {
     if (!log || isList(log)) return undefined;
     if (!isRecord(log)) return must(false, 'log', '{ upTo, from, entries }', log);
     for (const field of ['upTo', 'from', 'lastIncludedIndex', 'lastIncludedTerm']) {
-      if (!isAbsent(log[field]) && !Number.isSafeInteger(log[field]))
+      if (!isAbsent(log[field]) && !Number.isSafeInteger(log[field])) {
         return must(false, `${field} of the log`, 'a whole number', log[field]);
+      }
     }
     if (Number(log.lastIncludedIndex) > maxIndex) return checkLastIncluded('log', log);
     const { entries } = log;
@@ -114,8 +116,9 @@ export class ShapeValidator {
   private checkEntries(entries: readonly unknown[]): Advice {
     for (const entry of entries) {
       const chapterHasLog = 'log' in this.expected;
-      if (isAbsent(entry) || (chapterHasLog && !isRecord(entry)))
+      if (isAbsent(entry) || (chapterHasLog && !isRecord(entry))) {
         return must(false, 'an entry of the log', '{ term, command }', entry);
+      }
       if (!chapterHasLog || !isRecord(entry)) continue;
       const { term, command, configuration } = entry;
       // The first entry of a new leader may have no command.
@@ -157,8 +160,9 @@ export class ShapeValidator {
   /** Validates nextIndex or matchIndex, which only leaders need. */
   private checkPeerIndexes(field: keyof NodeState, state: Unchecked): Advice {
     const table = state[field];
-    if (state.role !== 'leader' || table === undefined || !(field in this.expected))
+    if (state.role !== 'leader' || table === undefined || !(field in this.expected)) {
       return undefined;
+    }
     const isTable = typeof table === 'object' && table !== null;
     const holds =
       isTable && Object.values(table).every((each) => isAbsent(each) || typeof each === 'number');

@@ -95,8 +95,9 @@ function contrastWrites(extra: readonly Effect[], missing: readonly Effect[]) {
     effects.flatMap((each) => (each.type === 'persist' ? [Object.keys(each.fields).sort()] : [])),
   );
   const fieldsIn = (writes: string[][]) => [...new Set(writes.flat())].sort();
-  if (theirs.length === ours.length || !sameContent(fieldsIn(theirs), fieldsIn(ours)))
+  if (theirs.length === ours.length || !sameContent(fieldsIn(theirs), fieldsIn(ours))) {
     return undefined;
+  }
   const say = (writes: string[][]) =>
     `${writes.map(list).join(', and then ')}${writes.length === 1 ? ' in one write' : ''}`;
   return [`yours writes to disk: ${say(theirs)}; ours, ${say(ours)}`];
@@ -104,8 +105,9 @@ function contrastWrites(extra: readonly Effect[], missing: readonly Effect[]) {
 
 /** The field that differs between two effects that print alike, such as the `sequence` of two answers. */
 function contrastLookalikes([theirs]: readonly Effect[], [ours]: readonly Effect[], node: string) {
-  if (!theirs || !ours || describeEffect(theirs, node) !== describeEffect(ours, node))
+  if (!theirs || !ours || describeEffect(theirs, node) !== describeEffect(ours, node)) {
     return undefined;
+  }
   const part = contrastNestedValues(theirs.type, theirs, ours);
   return part ? [`in yours, ${part.name} is ${part.theirs}; in ours, ${part.ours}`] : [];
 }

@@ -127,8 +127,9 @@ export function formatMessageContents(messages: readonly Message[]): string[] {
   return [...names].map((name) =>
     formatBoundedLine(() => {
       const values = messages.map((each) => optionalFieldOf(each, name));
-      if (values.every((value) => isSameContentSafely(value, values[0])))
+      if (values.every((value) => isSameContentSafely(value, values[0]))) {
         return `${name} ${abbreviate(values[0], maxCharactersOfPart - name.length - 1)}`;
+      }
       const room = maxCharactersOfPart / (values.length + 1);
       const each = messages.map(({ to }, at) => `${abbreviate(values[at], room)} to ${to}`);
       return `${name} (${each.join(', ')})`;
@@ -155,8 +156,9 @@ export function formatStepFieldChange(
     const whole = `${name} ${formatValue(value, true)}`;
     const isLong = whole.length > maxCharactersOfPart;
     const changes = listFieldChanges(step.before, { [name]: value });
-    if (changes.length === 0 || (changes.length > (withOld ? 2 : 1) && !isLong && name !== 'log'))
+    if (changes.length === 0 || (changes.length > (withOld ? 2 : 1) && !isLong && name !== 'log')) {
       return [whole];
+    }
     const part =
       isLong &&
       changes[0]?.field === name &&
@@ -167,11 +169,13 @@ export function formatStepFieldChange(
       name === 'log' ? Log.of((log ?? []) as PlainLog).lastIncludedIndex : 0,
     );
     const [deleted, added] = changes;
-    if (withOld && name === 'log' && start === oldStart && deleted && added)
+    if (withOld && name === 'log' && start === oldStart && deleted && added) {
       return [`${deleted.field} was [${deleted.before}]`, `${added.field} is now [${added.after}]`];
+    }
     return changes.map((change, at) => {
-      if (at === 0 && start > oldStart && change.after === undefined)
+      if (at === 0 && start > oldStart && change.after === undefined) {
         return `log discarded up to ${start}`;
+      }
       const both = formatFieldChange(change);
       const keepsOld = withOld && both.length <= maxCharactersOfPart;
       if (keepsOld) return both;

@@ -21,8 +21,9 @@ export function describeMisencodedValue(failure: Failure, steps: readonly Step[]
 function adviceOnStep({ nodes, check }: Failure, step: Step): Advice[] {
   const { before, after, effects = [] } = step;
   if (!before || !after) return [];
-  if (check?.property === nextIndexIsInRange && Array.isArray(after.nextIndex))
+  if (check?.property === nextIndexIsInRange && Array.isArray(after.nextIndex)) {
     return ['nextIndex is a list, but must have the name of each peer, as in {"B": 1}.'];
+  }
   return [
     ...[before, after].map((state) => adviceOnName('votedFor', voteOf(state), nodes)),
     ...effects.map((effect) => {
@@ -39,10 +40,11 @@ const adviceOnName = (field: string, name: unknown, nodes: readonly unknown[]): 
 
 function adviceOnAnswer(answer: ClientAnswer, nodes: readonly NodeId[]): Advice {
   const { applied, leaderId, client, result } = answer;
-  if (applied)
+  if (applied) {
     return client !== undefined && result === ''
       ? 'An answer has result "", which is a value. For a key that has no value, write null.'
       : undefined;
+  }
   const other = Object.keys(answer).find(
     (name) => name !== 'leaderId' && /^leader_?(id)?$/i.test(name),
   );
@@ -57,8 +59,9 @@ function adviceOnWrite(
 ): Advice {
   if (!state || !diskBefore || !diskAfter) return undefined;
   const saved = diskAfter.latest;
-  if (fields.snapshot === null && snapshotOf(state) && !snapshotOf(saved))
+  if (fields.snapshot === null && snapshotOf(state) && !snapshotOf(saved)) {
     return 'In persist, snapshot null deletes the snapshot on disk. To keep it, leave the field out.';
+  }
   const { log: write } = fields;
   if (!write) return undefined;
   const extraOnDisk = logOf(saved).lastIndex - logOf(state).lastIndex;

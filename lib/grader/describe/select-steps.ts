@@ -36,8 +36,9 @@ export function selectStepsToNarrate({
   const isMiss = failure.kind === 'miss';
   const otherSides = keySteps.flatMap((step) => {
     const message = step.envelope?.message;
-    if (message && isReply(message))
+    if (message && isReply(message)) {
       return isMiss || step.error !== undefined ? at([step.sentInStep]) : [];
+    }
     return isMiss ? (findReceiptOfReply(steps, step) ?? []) : [];
   });
   const facts = [

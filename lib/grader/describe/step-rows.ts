@@ -103,8 +103,9 @@ export function buildShortStepRow(
     const [{ type }] = group;
     if (type === 'apply' || (type === 'persist' && !readsDisk)) return [];
     // A message shows where it arrives.
-    if (type === 'send')
+    if (type === 'send') {
       return fields.length > 0 && !lost ? [] : partsOf([`sends ${sayReceivers(group)}`], false);
+    }
     const { label: verb, parts } = rowOfEffects(group, step);
     return partsOf(
       [`${verb} ${type === 'persist' ? `{${parts[0]?.text}}` : parts[0]?.text}`],

@@ -15,8 +15,9 @@ export function describeSavedLog(
   source: GradedSource | undefined,
 ): string | undefined {
   const hasSaved = acts.length === 0 ? start !== undefined : acts.at(-1)?.type === 'restart';
-  if (!hasSaved || !source || place?.file !== source.file || usesRules(source.text))
+  if (!hasSaved || !source || place?.file !== source.file || usesRules(source.text)) {
     return undefined;
+  }
   return /\blog\b/.test(source.text.split('\n')[place.line - 1] ?? '')
     ? 'saved.log, if present, is a Log, not an array. saved.log.entriesFrom(1) returns its entries.'
     : undefined;
@@ -25,8 +26,9 @@ export function describeSavedLog(
 /** For a leader that throws at a rejection when it can't back up any further. */
 export function describeNextIndex(step: Step | undefined): string | undefined {
   const { before, event, error } = step ?? {};
-  if (error === undefined || before?.role !== 'leader' || !event || !isMessage(event))
+  if (error === undefined || before?.role !== 'leader' || !event || !isMessage(event)) {
     return undefined;
+  }
   return successOf(event) === false && before.nextIndex?.[event.from] === 1
     ? `Before this rejection, ${before.id} has nextIndex 1 for ${event.from}, the lowest valid value.`
     : undefined;

@@ -44,8 +44,9 @@ export function describeLogDifference(...logs: readonly unknown[]): string | und
     const instead = other ? `replaces it with one of term ${other.term}` : 'deletes it';
     return `you kept entry ${index}, of term ${own.term}; ours ${instead}`;
   }
-  if (own && other)
+  if (own && other) {
     return `your entry ${index} is of term ${own.term}; ours, of term ${other.term}`;
+  }
   if (own) return `you appended ${upToEnd(theirs)}; our log ends at ${index - 1}`;
   if (!other) return undefined;
   return other.term === old?.term

@@ -105,11 +105,13 @@ function causeIn(
   const breach = { ...now, state, event, before, history };
   const names = rules(breach);
   const isStart = step === 0 || now.restarted;
-  if (now.restarted && !isRuleKnown && breaksWithOurInit(assignment.node, property, now, steps))
+  if (now.restarted && !isRuleKnown && breaksWithOurInit(assignment.node, property, now, steps)) {
     return 'unknown';
+  }
   if (!isStart && names.length === 0) return 'unknown';
-  if (!isStart && !assignment.node.rules.some((each) => names.includes(each.name)))
+  if (!isStart && !assignment.node.rules.some((each) => names.includes(each.name))) {
     return undefined;
+  }
   const [rule] = isStart
     ? [initPseudoRule]
     : names.flatMap((each) => findQuotedRule(assignment, each) ?? []);

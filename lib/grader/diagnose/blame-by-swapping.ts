@@ -51,8 +51,9 @@ function findCause(
 ): CauseBySwapping | undefined {
   const ours = byRule(reference);
   const fresh = node.init('A', ['B', 'C']);
-  if (!ours || Object.keys(reference.init('A', ['B', 'C'])).some((field) => !(field in fresh)))
+  if (!ours || Object.keys(reference.init('A', ['B', 'C'])).some((field) => !(field in fresh))) {
     return undefined;
+  }
   const mixer = new RuleMixer(reference, ours, node, theirs);
   const { starts, steps } = replaySteps(node, evidence);
   const start = findWrongStart(reference, evidence.nodes, starts);
@@ -62,8 +63,9 @@ function findCause(
       (each) =>
         each.rule === firingAlike && each.submittedResult.isFired !== each.referenceResult.isFired,
     )
-  )
+  ) {
     return undefined;
+  }
   const suspects = [...new Set([...(start ? ['init'] : []), ...found.map(({ rule }) => rule)])];
   if (suspects.length === 0) return undefined;
   const swapped = new Set(suspects);
@@ -75,8 +77,12 @@ function findCause(
   // A harmless difference early in a run can derail all of it, so the earliest are given back first.
   for (const rule of suspects) {
     swapped.delete(rule);
-    if (swapped.size === 0 || decisiveReplays.some((fails) => fails(mixer.buildMixedNode(swapped))))
+    if (
+      swapped.size === 0 ||
+      decisiveReplays.some((fails) => fails(mixer.buildMixedNode(swapped)))
+    ) {
       swapped.add(rule);
+    }
   }
   const [blamed = ''] = swapped;
   const causeIn = (rule: string) => {
@@ -255,14 +261,16 @@ function classifyMistake(
     );
     return hasOthers ? place : { ...place, says: 'The list of rules lacks it.' };
   }
-  if (!known)
+  if (!known) {
     return {
       ...place,
       isAdded: true as const,
       says: 'We have no such rule, and the run passes without it.',
     };
-  if (listenersTo(event, [own]).length === 0)
+  }
+  if (listenersTo(event, [own]).length === 0) {
     return { ...place, says: `It does not listen to ${event.type}.` };
+  }
   // A condition that loops would be stopped again.
   if (theirs.error instanceof LimitError) return place;
   const conditions = submitted.conditionsOf(rule, state, event);

@@ -99,8 +99,9 @@ function addRequirement(
   if (!broken?.line) return swapped;
   const { line, step, rule } = broken;
   const { alternative, ...first } = swapped;
-  if (alternative?.step === step && (first.step !== step || alternative.rule === rule))
+  if (alternative?.step === step && (first.step !== step || alternative.rule === rule)) {
     return { ...alternative, line, alternative: first };
+  }
   return first.step === step || hasSameFacts(line, failure) ? { ...swapped, line } : swapped;
 }
 

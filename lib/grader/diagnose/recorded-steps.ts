@@ -54,8 +54,9 @@ export const findReceiptOfReply = (steps: readonly RecordedStep[], request: Reco
  * requirement and a later throw, which need not follow from it.
  */
 export function findSuspectSteps(failure: Failure, cause: Cause | undefined): number[] {
-  if (cause?.foundBy === 'line' && !cause.isInSubmission && failure.kind === 'throw')
+  if (cause?.foundBy === 'line' && !cause.isInSubmission && failure.kind === 'throw') {
     return [cause.step, failure.violation.later.step];
+  }
   if (cause) return [cause.step, cause.isInSubmission ? [] : (cause.line?.otherStep ?? [])].flat();
   return failure.kind === 'miss' ? [] : [failure.violation.later.step];
 }

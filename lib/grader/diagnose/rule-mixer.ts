@@ -67,8 +67,9 @@ export class RuleMixer {
       }),
       step: (before, event) => {
         // To ask for a whole step is several times cheaper than to ask each rule.
-        if (listenersTo(event, rules).length === 0 || !isSwappedIn(before, event))
+        if (listenersTo(event, rules).length === 0 || !isSwappedIn(before, event)) {
           return this.node.step(before, event);
+        }
         const effects: Effect[] = [];
         let state = before;
         for (const rule of this.order) {
@@ -137,7 +138,7 @@ export class RuleMixer {
       const theirs = resultOfRule(this.submittedRules, rule, state, event);
       const ours = resultOfRule(this.referenceRules, rule, state, event);
       const difference = differenceOf(theirs, ours, state);
-      if (difference)
+      if (difference) {
         found.push({
           ...difference,
           rule,
@@ -147,6 +148,7 @@ export class RuleMixer {
           submittedResult: theirs,
           referenceResult: ours,
         });
+      }
       if (theirs.isLast || 'error' in theirs) break;
       state = theirs.state;
     }
@@ -175,8 +177,9 @@ function differenceOf(
   ours: RuleResult,
   before: NodeState,
 ): Pick<CauseBySwapping, 'fields' | 'missing' | 'extra'> | undefined {
-  if ('error' in theirs)
+  if ('error' in theirs) {
     return 'error' in ours ? undefined : { fields: [], missing: [], extra: [] };
+  }
   const names =
     theirs.state === ours.state
       ? []
@@ -187,8 +190,9 @@ function differenceOf(
     names.length + missing.length + extra.length === 0 &&
     theirs.isLast === ours.isLast &&
     !isOrder
-  )
+  ) {
     return undefined;
+  }
   return { fields: pairFieldValues(names, theirs.state, ours.state, before), missing, extra };
 }
 

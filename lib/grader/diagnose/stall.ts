@@ -76,13 +76,14 @@ function stuckPairs(cluster: Cluster, statesOf: StatesOf, late: readonly Step[])
     const side = [from, ...reached];
     const last = cluster.stateOf(from);
     if (!isMajority(groupsOf(last), new Set(side))) return [];
-    if (!side.flatMap(statesOf).some(leads))
+    if (!side.flatMap(statesOf).some(leads)) {
       return (
         reached
           // A voter with a more up-to-date log is right to refuse.
           .filter((to) => isUpToDate(last, cluster.stateOf(to)))
           .map((to) => ({ from, to, stuck: [sayUnelected(last, late)] }))
       );
+    }
     const own = statesOf(from);
     if (!own.every((state) => leads(state) && termOf(state) === termOf(last))) return [];
     return reached.map((to) => ({ from, to, stuck: stuckValues(own, statesOf(to)) }));
@@ -112,8 +113,9 @@ function sayUnelected(state: NodeState, late: readonly Step[]): string {
   const voters = `${groups.length > 1 ? 'its joint configuration,' : 'the voters'} ${formatVoters(groups)}`;
   const stuck = `${id} does not become leader`;
   const others = [...new Set(yes)].filter((voter) => voter !== id);
-  if (others.length > 0 && isMajority(groups, new Set(yes)))
+  if (others.length > 0 && isMajority(groups, new Set(yes))) {
     return `${stuck}, although it receives a yes from ${list(others)}, and ${list([...new Set(yes)].sort())} are a quorum of ${voters}`;
+  }
   return state.configuration ? `${stuck}, for which it needs a quorum of ${voters}` : stuck;
 }
 
@@ -147,8 +149,9 @@ function stuckValues(leading: readonly NodeState[], following: readonly NodeStat
 
 const exchangesIn = (steps: readonly Step[], from: NodeId, to: NodeId): Exchange[] =>
   steps.flatMap(({ node, event, effects }, place) => {
-    if (node !== to || !event || !isMessage(event) || event.from !== from || isReply(event))
+    if (node !== to || !event || !isMessage(event) || event.from !== from || isReply(event)) {
       return [];
+    }
     const reply = listSentMessages(effects).find((message) => message.to === from);
     return [{ step: place + 1, request: event, reply }];
   });
@@ -197,8 +200,9 @@ function lostBefore(steps: readonly Step[], { step, request, reply }: Exchange):
 export function abbreviateMessage(message: { readonly type: string }, maxItems = 2): string {
   const fields = Object.entries(messageContentOf(message)).map(
     ([name, value]: [string, unknown]): [string, unknown] => {
-      if (Array.isArray(value) && value.length > maxItems)
+      if (Array.isArray(value) && value.length > maxItems) {
         return [name, `[${value.length} of them]`];
+      }
       return [
         name,
         !Array.isArray(value) && JSON.stringify(value ?? null).length > 40 ? '…' : value,

@@ -63,8 +63,9 @@ function guardRules(reference: RuleNode) {
 }
 
 function checkCounter(name: string, value: unknown): void {
-  if (!Number.isInteger(value) || Math.abs(Number(value)) > maxCounter)
+  if (!Number.isInteger(value) || Math.abs(Number(value)) > maxCounter) {
     throw new Error(`${name} cannot be ${previewValue(value)} in this run`);
+  }
 }
 
 const stepThrough =

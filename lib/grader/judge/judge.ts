@@ -78,8 +78,9 @@ export function computeVerdict(
         : allChecks.filter((each) => !outcomes.broken.has(each));
     const hasOpenGoal = goal && !outcomes.missed.has(goal);
     if (checks.length === 0 && !hasOpenGoal) return;
-    if (precheck?.advanceAndMaySkip(plan.place ?? place) && (isLast || isInspected()))
+    if (precheck?.advanceAndMaySkip(plan.place ?? place) && (isLast || isInspected())) {
       return outcomes.countComplete(plan);
+    }
     beforeRun?.();
     const begunMs = performance.now();
     const maxThrows = outcomes.throws < throwLimits.throwsInAll ? throwsPerRun() : 1;

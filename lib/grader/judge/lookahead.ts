@@ -64,8 +64,9 @@ export class Lookahead {
     for (const { stage, place, properties, abilities: theirs } of twins) {
       // For example, a script that never asks whether nodes restart plays the same run with and without a disk.
       const isSameRun = [...asked].every((ability) => abilities[ability] === theirs[ability]);
-      if (isSameRun && stage.contract.isKept && properties.every((each) => played.held.has(each)))
+      if (isSameRun && stage.contract.isKept && properties.every((each) => played.held.has(each))) {
         stage.places.push(place);
+      }
     }
     return played;
   }

@@ -59,8 +59,9 @@ export function playPlan(
   watching: PlayPlanOptions,
 ): RunOutcome {
   const options = { ...watching, checks: selectChecksForPlan(plan, watching.checks) };
-  if (runPolicies[plan.kind].failedStep !== 'ends the run')
+  if (runPolicies[plan.kind].failedStep !== 'ends the run') {
     return playAndWatch(plan, node, rubric, options);
+  }
   const played = playAndWatch(plan, node, rubric, { ...options, maxThrows: 1 });
   const { acts, broken, held, isComplete } = played;
   return { acts, broken, held, isComplete, throws: 0 };
@@ -92,8 +93,9 @@ function playAndWatch(
     watch.begin(run, watching.alsoWatched);
     run.listen(({ error }) => {
       const { violation } = run;
-      if (violation?.property === nodeError && error !== undefined)
+      if (violation?.property === nodeError && error !== undefined) {
         throws.push({ violation, error });
+      }
       // A node that throws has done nothing in that step. Trials stop as soon as a run has a violation.
       run.violation = goal ? undefined : watch.unsafe;
       if (error !== undefined && throws.length >= watching.maxThrows) throw new Abandoned(error);

@@ -48,8 +48,9 @@ export class Precheck {
     this.shareUsed = shareUsed;
     this.sharePassed = passed.reduce((sum, each) => sum + each.shareUsed, 0);
     this.cells = new Int32Array(memory ?? new ArrayBuffer(memoryBytes));
-    for (const place of passed.flatMap(({ places }) => places))
+    for (const place of passed.flatMap(({ places }) => places)) {
       Atomics.store(this.cells, firstClean + place, 1);
+    }
   }
 
   /** The judge has come to the run at this place. Returns whether it may skip it. */
@@ -99,8 +100,9 @@ export class Precheck {
       // A node can also fail while a check probes it, which the run's outcome doesn't show.
       if (node.broken !== undefined || node.gap !== undefined || node.limit) return;
       Atomics.store(this.cells, percentUsed, Math.ceil(100 * this.shareUsed()));
-      if (played.broken.size === 0 && node.isFaultless && hasEndedCleanly(plan, played))
+      if (played.broken.size === 0 && node.isFaultless && hasEndedCleanly(plan, played)) {
         Atomics.store(this.cells, firstClean + place, 1);
+      }
     }
   }
 }

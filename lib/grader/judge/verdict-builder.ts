@@ -33,9 +33,11 @@ export class VerdictBuilder {
     const isCharged = runPolicies[kind].failedStep === 'charged';
     // A step that throws is left undone, so a later departure, such as a timer that nobody restarted, may be no mistake of its own.
     const threwIn = isCharged && played.threw ? played.threw.violation.later.step : Infinity;
-    for (const [check, violation] of played.broken)
-      if (isAboutSafety(check) || violation.later.step < threwIn)
+    for (const [check, violation] of played.broken) {
+      if (isAboutSafety(check) || violation.later.step < threwIn) {
         this.broken.set(check, brokenCheckIn(plan, played, check, violation));
+      }
+    }
     this.throws += played.throws;
     if (played.stopped instanceof FloodError) this.floods += 1;
     this.unread ??= played.unread;
@@ -124,8 +126,9 @@ function failureIn(
     plan,
     problem: stopped.message,
   } as const;
-  if (!(stopped instanceof MissedGoalError))
+  if (!(stopped instanceof MissedGoalError)) {
     return { ...failure, harm: 'The cluster cannot go on.', error: stopped };
+  }
   const { symptom, expectation } = stopped;
   return { ...failure, symptom, harm: symptom.harm, ...(expectation && { expectation }) };
 }

@@ -76,8 +76,9 @@ export function selectStepParts(parts: readonly StepPart[], columns: number): St
   const kept = evidence.length > 0 ? evidence : parts.slice(0, 1);
   const lines = countLines(kept);
   if (countLines(parts) <= lines) return [...parts];
-  for (const part of parts)
+  for (const part of parts) {
     if (!kept.includes(part) && countLines([...kept, part]) <= lines) kept.push(part);
+  }
   return shown(kept);
 }
 

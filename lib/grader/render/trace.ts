@@ -65,10 +65,12 @@ function recordOrThrow(
       onStep?.(0);
       run.listen(() => onStep?.(run.steps));
       for (const [place, act] of acts.entries()) {
-        if (place === miss?.expectation?.after && place < acts.length - 1)
+        if (place === miss?.expectation?.after && place < acts.length - 1) {
           run.note('From here on, the test waits.');
-        if (place === acts.length - 1 && miss?.isCut)
+        }
+        if (place === acts.length - 1 && miss?.isCut) {
           run.note('The rest of the wait only repeats itself, and is left out.');
+        }
         run.attempt(act);
       }
     },
@@ -87,8 +89,9 @@ export const dropFiredRulesIfDifferent = (node: RaftNode, ours: RaftNode): RaftN
   step(before, event) {
     const result = node.step(before, event);
     const { state, effects, fired } = result;
-    if (!fired || (state.commitIndex ?? 0) > (before.commitIndex ?? 0) + 10_000)
+    if (!fired || (state.commitIndex ?? 0) > (before.commitIndex ?? 0) + 10_000) {
       return { state, effects };
+    }
     try {
       return sameContent(result, ours.step(before, event)) ? result : { state, effects };
     } catch {

@@ -68,10 +68,11 @@ export function buildTestResults(
   context: ResultContext = {},
 ): UnscoredResult[] {
   const { contract, gap, departures, differences, milliseconds } = verdict;
-  if (gap !== undefined)
+  if (gap !== undefined) {
     return failAllTests(assignment, `The rule ${gap} is still to be written.`, {
       waitsForTodo: true,
     });
+  }
   if (contract !== undefined) {
     const { causeOfContract: cause, source } = context;
     const says = `it does not keep the contract: ${contract}`;

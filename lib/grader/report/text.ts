@@ -39,7 +39,7 @@ export function formatTextReport(
   { color = false, only, isList }: Options = {},
 ): string {
   const { error, submission } = report;
-  if (report.isUngraded)
+  if (report.isUngraded) {
     return [
       sanitizeLine(submission),
       '',
@@ -47,6 +47,7 @@ export function formatTextReport(
       ...quoteBehindBar(error ?? ''),
       '',
     ].join('\n');
+  }
   const main = error === undefined ? findMainFailureInReport(report) : undefined;
   const { ran, neverRan } = splitChaptersByWhetherRan(report);
   const shown = ran.filter(([chapter]) => only === undefined || chapter === only);

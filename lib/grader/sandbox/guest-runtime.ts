@@ -49,8 +49,9 @@ export function inside(submission: unknown): JsonStepFunction {
     if (!want) return node.step(before, event);
     if ('call' in want) return { returned: callExport(submission, want.call, before) };
     if ('stepBy' in want) return byRule(node)?.stepBy(want.stepBy, before, event);
-    if ('conditionsOf' in want)
+    if ('conditionsOf' in want) {
       return { conditions: byRule(node)?.conditionsOf(want.conditionsOf, before, event) };
+    }
     const result = node.step(before, event);
     mustBePlainState(result.state);
     mustBePlain(result.effects, 'the effects');
@@ -65,11 +66,12 @@ export function inside(submission: unknown): JsonStepFunction {
       return JSON.stringify(step(first, event, want));
     } catch (error) {
       if (error instanceof GapError) return JSON.stringify({ gap: error.gap });
-      if (error instanceof Error && 'breaksContract' in error)
+      if (error instanceof Error && 'breaksContract' in error) {
         return JSON.stringify({
           broken: error.message,
           refused: Reflect.get(error, 'refused') as unknown,
         });
+      }
       if (!(error instanceof Error)) return JSON.stringify({ threw: String(error) });
       const stack = want && 'stack' in want ? error.stack : undefined;
       return JSON.stringify({ threw: error.message, stack });
@@ -120,7 +122,8 @@ function mustBePlain(value: unknown, where: string, depth = 0): void {
   if (typeof value !== 'object' || value === null || value instanceof Log) return;
   const prototype: unknown = Object.getPrototypeOf(value);
   if (depth > 20) refuse('value with too many levels', 'it may contain itself');
-  if (prototype !== Object.prototype && prototype !== Array.prototype && prototype !== null)
+  if (prototype !== Object.prototype && prototype !== Array.prototype && prototype !== null) {
     refuse(value.constructor.name);
+  }
   for (const inner of Object.values(value)) mustBePlain(inner, where, depth + 1);
 }

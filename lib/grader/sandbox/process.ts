@@ -110,8 +110,9 @@ export class ProgramProcess {
   private read(patience: Patience): number {
     let length = 0;
     while (length === 0 || bytes[length - 1] !== newline) {
-      if (length === maxOutputBytes)
+      if (length === maxOutputBytes) {
         throw new AnswerTooLong(`it printed more than ${maxOutputBytes} bytes`);
+      }
       const count = this.readSome(length);
       if (count) length += count;
       else if (count === 0) throw this.ended();

@@ -63,8 +63,9 @@ function relay({ launch, port, sent }: SpawnRequest): void {
   };
   const kill = () => {
     // After that, the number may be that of another process.
-    if (pid !== undefined && child.exitCode === null && child.signalCode === null)
+    if (pid !== undefined && child.exitCode === null && child.signalCode === null) {
       killProcessTree(pid);
+    }
   };
 
   child

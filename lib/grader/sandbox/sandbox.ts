@@ -211,8 +211,9 @@ export class Sandbox extends JsonNode {
       if (!(error instanceof ThrownError)) throw error;
       // The engine throws null if it has no room even for an error.
       const isFull = error.message === 'null' && this.memory.bytes > limits.bytesPerStep;
-      if (isFull || ['out of memory', 'string too long'].includes(error.message))
+      if (isFull || ['out of memory', 'string too long'].includes(error.message)) {
         throw this.limitReached(error.locations);
+      }
       throw new ThrownError(withNumber(error.message, limits.bytesPerStep), error.locations);
     }
   }

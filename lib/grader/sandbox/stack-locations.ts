@@ -102,18 +102,20 @@ export function parseCrash(errors: string): CrashReport {
   const start = errors.trimEnd().length - last.length;
   const python = errors.lastIndexOf('Traceback (most recent call last):');
   const go = [...errors.matchAll(/^(?:panic|fatal error): .*/gm)].at(-1);
-  if (go && python < go.index)
+  if (go && python < go.index) {
     return {
       says: go[0],
       start: go.index,
       frames: framesIn(errors.slice(go.index), /^\t(.+\.go):(\d+)/gm),
     };
+  }
   const other = parseRustPanic(errors) ?? parseJavaException(errors);
   if (other && python < other.start) return other;
   // A syntax error of Python has a frame, but no heading.
   const frames = framesIn(errors.slice(Math.max(0, python)), /^ {2}File "(.+)", line (\d+)/gm);
-  if (frames.length > 0)
+  if (frames.length > 0) {
     return { says: last, start: Math.max(0, python), frames: frames.reverse() };
+  }
   const node = [...errors.matchAll(/^\w*Error\b.*(?=\n\s+at )/gm)].at(-1);
   if (!node) return { says: last, start, frames: [] };
   return {

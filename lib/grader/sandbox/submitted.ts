@@ -127,8 +127,9 @@ export function resolveSubmissionImport(
     findNamesake(submitted, path, importer);
   if (own !== undefined) return { own };
   const file = resolvePackageSource(`${place}.ts`);
-  if (place.startsWith('..') || !existsSync(join(root, file)))
+  if (place.startsWith('..') || !existsSync(join(root, file))) {
     throw new ProgramError(`there is no file '${path}' in this submission`);
+  }
   const isByUs = carried.length > 0 && !findSubmittedFile(submitted, importer);
   if (!isImportAllowed(allowed, file) && !isByUs) {
     throw new ProgramError(

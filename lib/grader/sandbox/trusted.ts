@@ -59,9 +59,11 @@ export async function listImportedFiles(path: string): Promise<string[]> {
   }
   // Which of our own modules are loaded depends on what this process has done so far.
   const isOurs = (each: string) => !/^(\.\.|node_modules)/.test(relative(packageRoot, each));
-  for (const each of unbundled)
-    if (!isOurs(each))
+  for (const each of unbundled) {
+    if (!isOurs(each)) {
       for (const child of usual.cache[each]?.children ?? []) unbundled.add(child.filename);
+    }
+  }
   // esbuild also lists inputs that are no files, such as the pattern of a computed import.
   return [...Object.keys(inputs), ...unbundled].filter((each) => existsSync(each));
 }
@@ -99,8 +101,9 @@ const sharing: Plugin = {
   setup(builder) {
     builder.onLoad({ filter: /\.[cmCM]?[jtJT][sS]$/ }, ({ path }) => {
       const contents = stripMarkdownFence(decodeSavedText(readFileSync(path)));
-      if (contents === undefined)
+      if (contents === undefined) {
         throw new ProgramError('it has several blocks of Markdown; save only the code');
+      }
       // esbuild has no loader for an uppercase ending such as .TS, so we name one.
       return {
         contents: withImportMeta(contents, path),

@@ -78,8 +78,9 @@ const settingFor = ({ nodes, start, check }: Failure, node: RaftNode) => ({
 /** Whether another node fails after the same acts. */
 export function failsAfterSameActs(node: RaftNode, failure: Failure): boolean {
   const { kind, acts, violation } = failure;
-  if (kind !== 'miss')
+  if (kind !== 'miss') {
     return runActs(settingFor(failure, node), acts).violation?.property === violation.property;
+  }
   const { expectation } = failure;
   if (!expectation) return false;
   const run = createRunStarter(failure)(node);

@@ -41,10 +41,11 @@ export async function runScoredTests(
       const { name, play, skip, todo } = test;
       if (isOver) return skip ? undefined : onDifference(sayNeverRan(name));
       // Counting such a test would change the points of existing courses.
-      if (!play)
+      if (!play) {
         return skip || todo
           ? undefined
           : onDifference(`"${name}" has no body. tape would fail it, but grading ignores it.`);
+      }
       if (!skip && !todo) unstarted.add(test);
       const start: TestCase = (t) => {
         unstarted.delete(test);

@@ -18,13 +18,14 @@ const unsupported = ['createHarness', 'createStream', 'getHarness', 'run', 'Test
 
 /** Adds the rest of tape's exports to `test`. Those that are not in `members` do nothing, or throw. */
 export function mimicTapeModule(test: DefineTest, members: object = {}): DefineTest {
-  for (const name of unsupported)
+  for (const name of unsupported) {
     Object.assign(test, {
       // An arrow function could not be called with `new`.
       [name]: function () {
         throw new TypeError(`test.${name} works only in tape itself; run this suite with tsx`);
       },
     });
+  }
   const only = () => {
     throw new Error('test.only would leave out the other tests');
   };

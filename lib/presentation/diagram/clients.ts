@@ -48,8 +48,9 @@ function asked({ lastStep: happened }: Moment, earlier: readonly Exchange[]): Wo
   const { act, node } = happened ?? {};
   const request = (client: string, says: string) => [{ client, says, isAnswer: false }];
   if (act?.type === 'transfer') return request(administrator, `let ${act.target} lead`);
-  if (act?.type === 'change')
+  if (act?.type === 'change') {
     return request(administrator, abbreviateCommand(`voters ${act.voters.join(' ')}`));
+  }
   if (act?.type !== 'request') return [];
   const { client, sequence, command } = act;
   // Without a number, a command is a retry only if its client has had no luck with it.

@@ -89,8 +89,9 @@ export function placeArrowLabels(
     );
     const color = first.isQuiet ? colorNamed('muted') : first.color;
     const label = { x, y, ...size, says, lines: [says], color, group };
-    if (!first.isQuiet || !taken.some((other) => overlapsBoxOrPoint(label, other)))
+    if (!first.isQuiet || !taken.some((other) => overlapsBoxOrPoint(label, other))) {
       labels.push(label);
+    }
   }
   return labels;
 }
@@ -169,13 +170,13 @@ export function refineLabelPositions(
     const confusionOf = (middle: Point) =>
       distanceToNearest(middle, foreign) < distanceToNearest(middle, own) + 4 ? 40 : 0;
     let best = { label, cost: costOf(label) + confusionOf(label) + 40 };
-    for (const shape of listLabelShapes(says))
+    for (const shape of listLabelShapes(says)) {
       for (const { curve, sent, isQuiet } of group) {
         const { from, to } = curve;
         const { width, height } = shape;
         const isShort = Math.hypot(to.x - from.x, to.y - from.y) < width + 24;
         const weakness = 9 * (shape.lines.length - 1) + (sent.isLost ? 5 : 0) + (isQuiet ? 8 : 0);
-        for (const [right, down] of sides)
+        for (const [right, down] of sides) {
           for (const part of fineParts) {
             // A label would hide most of a short arrow, so there it is better off at the side.
             const aside = Math.abs(right) + Math.abs(down);
@@ -189,7 +190,9 @@ export function refineLabelPositions(
             const cost = hiding < best.cost ? hiding + confusionOf({ x, y }) : hiding;
             if (cost < best.cost) best = { label: { ...label, ...shape, x, y }, cost };
           }
+        }
       }
+    }
     // The key explains a faint heartbeat, so its label is not worth hiding anything.
     const isNeedless = group.every(({ isQuiet, sent }) => isQuiet && isRoutine(sent.message));
     if (!isNeedless || costOf(best.label) < 14) labels.add(best.label);

@@ -56,8 +56,9 @@ export function drawLifelineSegment(
   top: number,
   bottom: number,
 ) {
-  if (look === 'follower' || look === 'down')
+  if (look === 'follower' || look === 'down') {
     return element('path', { class: look, stroke: color, d: `M${x},${top} V${bottom}` });
+  }
   const place = { x: x - 4, y: top, width: 8, height: bottom - top };
   const fill = look === 'leader' ? color : undefined;
   return element('rect', { class: look, stroke: color, fill, ...place });

@@ -45,8 +45,9 @@ export function buildDiagramOutline(trace: Trace, facts: readonly FactRecord[]):
   // An author names a turning point once the messages have settled, which may be some steps after its event.
   const points = named.map((point, place) => {
     const since = named[place - 1]?.step ?? 0;
-    if (point.stepsAgo !== undefined && point.step - point.stepsAgo > since)
+    if (point.stepsAgo !== undefined && point.step - point.stepsAgo > since) {
       return { ...point, step: point.step - point.stepsAgo };
+    }
     const event = events.findLast(({ step }) => step > since && step <= point.step);
     return event && trace.header.turningPoints?.length ? { ...point, step: event.step } : point;
   });
@@ -76,11 +77,12 @@ export function buildDiagramOutline(trace: Trace, facts: readonly FactRecord[]):
     ...noted,
     ...points,
     ...facts,
-  ])
+  ]) {
     while (step > start && !told.has(step)) {
       told.add(step);
       step = sentIn(step)?.sentAt ?? 0;
     }
+  }
   const unfolded = unfoldedOf(trace, steps, [...points, ...facts, ...noted.slice(-1)]);
   const moments = listTraceMoments(trace).slice(countPrologueSteps(trace));
   const topics = detectRunFeatures(moments, hasDisks(trace), trace.header.shows);
@@ -143,10 +145,11 @@ function isEvent(trace: Trace, record: TraceStep): boolean {
   const { type, from, term } = message;
   const isCurrent = term === before.currentTerm;
   // That a node has no vote left is plain from the vote that it gave.
-  if (!isReply(message))
+  if (!isReply(message)) {
     return (
       isRefusalStep(trace, record) && !(type === 'RequestVote' && isCurrent && before.votedFor)
     );
+  }
   if (isNo(message)) return 'nextIndex' in changed;
   // A user's node may keep its count to itself.
   if (isCurrent && before.role === 'candidate') return true;

@@ -78,18 +78,22 @@ export function describeIdleStep(step: TraceStep, before: NodeState, after: Node
   const { act, event, changed = {}, effects = [] } = step;
   const { id, role, currentTerm = 0 } = after;
   if (before.hearsLeader && !after.hearsLeader) return `${id} no longer hears from a leader.`;
-  if (act.type === 'timeout')
+  if (act.type === 'timeout') {
     return act.timer === 'election' && role === 'leader' ? `${id} stays leader.` : '';
+  }
   if (!event || !isMessage(event)) return '';
   const term = String(fieldOf(event, 'term'));
-  if (isStale(event, after) && Object.keys(changed).length === 0)
+  if (isStale(event, after) && Object.keys(changed).length === 0) {
     return `This is from term ${term}, and ${id} is in term ${currentTerm}. Nothing changes.`;
-  if (event.type === 'InstallSnapshot' && !('receiving' in changed))
+  }
+  if (event.type === 'InstallSnapshot' && !('receiving' in changed)) {
     return `${id} does not use this chunk.`;
+  }
   const isResent =
     listSentEntries(event).length > 0 && hasAllSentEntries(step, after) && !('log' in changed);
-  if (isResent && effects.some((each) => each.type === 'restartTimer'))
+  if (isResent && effects.some((each) => each.type === 'restartTimer')) {
     return `${id} has these entries already. It keeps its log, and resets its election timer.`;
+  }
   const isGranted = effects.some((each) => each.type === 'send' && !isNo(each.message));
   return event.type === 'RequestVote' && isGranted ? `${id} votes for ${event.from} again.` : '';
 }

@@ -80,8 +80,9 @@ export function buildDiagramRows(
       const other = sentIn(next);
       if (!one || !other || step.act.type !== next.act.type) return false;
       if (step.act.type === 'duplicate' || silenceBefore(trace, next) > 0) return false;
-      if (![...row, next].some(isTold))
+      if (![...row, next].some(isTold)) {
         return other.sentAt !== step.step && (step.node !== next.node || !senders.has(step.step));
+      }
       // A title is about the end of its row, and a refusal needs a row of its own for the reason.
       if (pointAt(step) || isRefusalStep(trace, step) !== isRefusalStep(trace, next)) return false;
       if (crashesMidStep(step) || crashesMidStep(next) || one.isCopy || other.isCopy) return false;
@@ -216,25 +217,27 @@ function sayRow(
     const key = formatVerbPhrases(phrases);
     // If several nodes refuse, one reason stands for all.
     const isLast = happened === lastRefusal;
-    if (act.type === 'timeout' && phrases.length > 0)
+    if (act.type === 'timeout' && phrases.length > 0) {
       sentences.push(describeStepOutcome(happened, was, is));
-    else if (act.type !== 'deliver' && phrases.length > 0)
+    } else if (act.type !== 'deliver' && phrases.length > 0) {
       sentences.push(`${node} ${key}${refusal?.why ? `: ${refusal.why}` : ''}.`);
-    else if (refusal?.why && isLast) sentences.push(`${node} ${key}: ${refusal.why}.`);
-    else if (phrases.length > 0)
+    } else if (refusal?.why && isLast) sentences.push(`${node} ${key}: ${refusal.why}.`);
+    else if (phrases.length > 0) {
       doers.set(key, { phrases, nodes: [...(doers.get(key)?.nodes ?? []), node] });
-    else if (latest.size === 1)
+    } else if (latest.size === 1) {
       sentences.push(
         (isPoint && act.type === 'deliver' && describeTooFewCopies(was, is)) ||
           describeIdleStep(happened, was, is) ||
           (told.has(replyStep) && describeAcknowledgment(happened, is)) ||
           describeStepOutcome(happened, was, is),
       );
-    else if (happened.effects?.some(({ type }) => type === 'restartTimer')) waiting.push(node);
-    if (refusal ? isLast : latest.size === 1 && happened.event?.type === 'RequestVote')
+    } else if (happened.effects?.some(({ type }) => type === 'restartTimer')) waiting.push(node);
+    if (refusal ? isLast : latest.size === 1 && happened.event?.type === 'RequestVote') {
       sentences.push(describeCandidateAndVoterLogs(happened, was));
-    if (act.type === 'deliver' && crashesMidStep(happened))
+    }
+    if (act.type === 'deliver' && crashesMidStep(happened)) {
       sentences.push(describeMidStepCrash(happened));
+    }
     sentences.push(describeNextCatchUpRound(was, is));
     if (act.type === 'restart') sentences.push(describeRecoveredState(is));
     if (happened.disk) sentences.push(describeDiskFault(happened));

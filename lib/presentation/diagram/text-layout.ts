@@ -16,9 +16,9 @@ export function wrapToWidth(text: string, width: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ').map((each) => truncateToLength(each, 40))) {
     const last = lines.at(-1);
-    if (last !== undefined && estimateDiagramTextWidth(`${last} ${word}`) <= width)
+    if (last !== undefined && estimateDiagramTextWidth(`${last} ${word}`) <= width) {
       lines[lines.length - 1] = `${last} ${word}`;
-    else lines.push(word);
+    } else lines.push(word);
   }
   return lines;
 }

@@ -34,10 +34,12 @@ export const isUnanswered = ({ status }: Exchange): boolean =>
   status === 'waiting' || status === 'abandoned';
 
 function requestIn({ act }: StepSummary): Request | undefined {
-  if (act.type === 'request')
+  if (act.type === 'request') {
     return { client: act.client, sequence: act.sequence, command: act.command };
-  if (act.type === 'change')
+  }
+  if (act.type === 'change') {
     return { client: administrator, command: `voters ${act.voters.join(' ')}` };
+  }
   if (act.type === 'transfer') return { client: administrator, command: `leader ${act.target}` };
   return undefined;
 }
@@ -56,8 +58,9 @@ export function updateExchanges(
   const request = requestIn(happened);
   const isAbandoned = (each: Exchange) =>
     each.status === 'waiting' && (down.has(each.node) || states[each.node]?.role === 'follower');
-  if (!request && !before.some(isAbandoned) && effects.every(({ type }) => type !== 'answer'))
+  if (!request && !before.some(isAbandoned) && effects.every(({ type }) => type !== 'answer')) {
     return before;
+  }
   const all = [...before];
   if (request) {
     // Without a number, nobody can tell a second attempt from a second command.
@@ -91,6 +94,7 @@ function noteAnswer(all: Exchange[], answer: ClientAnswer, node: NodeId, step: n
   const status = applied ? 'done' : 'refused';
   const told = { node, status, changedAt: step, result, leaderId } as const;
   if (asked) all[all.indexOf(asked)] = { ...asked, ...told };
-  else
+  else {
     all.push({ ...request, ...told, askedAt: Math.min(0, ...all.map((each) => each.askedAt)) - 1 });
+  }
 }

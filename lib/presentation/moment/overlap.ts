@@ -57,8 +57,9 @@ export function findMajorityOverlap({ world, contradiction }: Moment): MajorityO
   // With all rules, a node with an abandoned change can't win an election, so its majorities would be a false alarm.
   if (rival && !contradiction) return undefined;
   const older = (rival ?? changeIn(state, index - 1) ?? state.snapshot)?.configuration;
-  if (older?.length !== 1 || newer.length !== 1 || isSameConfiguration(older, newer))
+  if (older?.length !== 1 || newer.length !== 1 || isSameConfiguration(older, newer)) {
     return undefined;
+  }
   const [behind = [], ahead = []] = [older, newer].map((configuration) =>
     states.flatMap((each) => (isSameConfiguration(groupsOf(each), configuration) ? each.id : [])),
   );

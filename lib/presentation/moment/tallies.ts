@@ -157,8 +157,9 @@ function achievedSince(
     commitIndex - (was.commitIndex ?? 0),
   );
   const hasCommitted = commitIndex > (was.commitIndex ?? 0) && is.matchIndex !== undefined;
-  if (hasCommitted && (hasLed || fresh.some(({ command }) => command !== noOp)))
+  if (hasCommitted && (hasLed || fresh.some(({ command }) => command !== noOp))) {
     return asCounted(copies(is, commitIndex), was, isLastStep);
+  }
   if (!hasLed) return asCounted(countIn(is, 'candidate'), was, isLastStep);
   return listFieldEntries(is, 'waitingReads').length === 0 ? readOf(was, is) : undefined;
 }
@@ -198,8 +199,9 @@ function tallyOfLeader(moment: Moment, since: World, is: NodeState): Tally | und
 function lastCountOf({ before, lastStep: happened }: Moment, is: NodeState): Tally | undefined {
   const was = before.states[is.id];
   const event = happened?.event;
-  if (was?.role !== 'leader' || was.currentTerm !== is.currentTerm || !event || !isMessage(event))
+  if (was?.role !== 'leader' || was.currentTerm !== is.currentTerm || !event || !isMessage(event)) {
     return undefined;
+  }
   const { commitIndex = 0 } = is;
   const tally =
     commitIndex > (was.commitIndex ?? 0) ? copies(was, commitIndex) : countIn(was, 'leader');

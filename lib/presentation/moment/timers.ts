@@ -108,8 +108,9 @@ function favorNextTimeout(trace: Trace, running: readonly Running[]): void {
       if (!next) continue;
       next.dueMs ??= next.outlastsMs + marginMs;
       for (const other of timers.values()) {
-        if (next.dueMs + 2 * marginMs <= other.limitMs)
+        if (next.dueMs + 2 * marginMs <= other.limitMs) {
           other.outlastsMs = Math.max(other.outlastsMs, next.dueMs);
+        }
       }
     }
     fromStep = step.step;

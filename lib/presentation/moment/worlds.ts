@@ -37,11 +37,12 @@ function cutLinksOf({ header: { nodes }, steps }: Trace): ReadonlySet<string>[] 
     if (act.type === 'heal') network.heal();
     if (act.type === 'cut') network.cut(act.from, act.to);
     // The log of a real system may know nothing of some nodes.
-    if (act.type === 'partition')
+    if (act.type === 'partition') {
       network.partition(
         act.groups.flat().filter((node) => nodes.includes(node)),
         act.groups,
       );
+    }
     return new Set(network.cutLinks);
   });
   return [new Set(), ...after];

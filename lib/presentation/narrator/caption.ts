@@ -19,8 +19,9 @@ const situationOf = ({ states, down, cut }: World): string =>
 
 export function nextCaption(last: Caption | undefined, world: World, news: string): Caption {
   const obstacle = describeMissingMajority(world);
-  if (obstacle || !last || world.time < last.world.time)
+  if (obstacle || !last || world.time < last.world.time) {
     return { world, news, says: obstacle || news, heldUntilMs: 0 };
+  }
   const isUrgent = situationOf(world) !== situationOf(last.world);
   const consequence = describeConsequence(last.world, world);
   const says = consequence || (isUrgent || news !== last.news ? news : '');

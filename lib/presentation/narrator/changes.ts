@@ -33,15 +33,16 @@ function roleChanges(
   const phrases: VerbPhrase[] = [];
   const isNewTerm = currentTerm !== before.currentTerm;
   const inTerm = currentTerm === undefined ? '' : ` in term ${currentTerm}`;
-  if (role !== before.role || (isNewTerm && role !== 'follower'))
+  if (role !== before.role || (isNewTerm && role !== 'follower')) {
     phrases.push([
       'become',
       `${role === 'leader' ? role : `a ${role}`}${inTerm}`,
       `${role}s${inTerm}`,
     ]);
-  else if (isNewTerm) phrases.push(['move', `to term ${currentTerm}`]);
-  if (votedFor && votedFor !== id && (votedFor !== before.votedFor || isNewTerm))
+  } else if (isNewTerm) phrases.push(['move', `to term ${currentTerm}`]);
+  if (votedFor && votedFor !== id && (votedFor !== before.votedFor || isNewTerm)) {
     phrases.push(['vote', `for ${votedFor}`]);
+  }
   return phrases;
 }
 
@@ -62,8 +63,9 @@ function logChanges(before: NodeState, after: NodeState): VerbPhrase[] {
     index >= from && index <= old.lastIndex && sameContent(old.entryAt(index), log.entryAt(index));
   while (stays(from)) from++;
   while (old.lastIndex === log.lastIndex && stays(log.lastIndex - kept)) kept++;
-  if (from <= old.lastIndex)
+  if (from <= old.lastIndex) {
     phrases.push(['delete', formatEntryRange(from, old.lastIndex - kept, old, term)]);
+  }
   const appended = from <= log.lastIndex && formatEntryRange(from, log.lastIndex - kept, log, term);
   if (appended) phrases.push(['append', appended]);
   const first = (before.commitIndex ?? 0) + 1;
@@ -98,8 +100,9 @@ function valueChanges(before: NodeState, after: NodeState): VerbPhrase[] {
     (name) => !sameContent(fieldOf(before, name), fieldOf(after, name)) && fieldOf(after, name),
   );
   const phrases: VerbPhrase[] = [];
-  if (isEntry(accepted))
+  if (isEntry(accepted)) {
     phrases.push([after.role === 'leader' ? 'propose' : 'accept', accepted.command]);
+  }
   if (typeof chosen === 'string') phrases.push(['learn', `that ${chosen} is chosen`]);
   return phrases;
 }
@@ -141,12 +144,14 @@ export function formatEntryRange(
   currentTerm?: number,
 ): string {
   const only = first === last ? log.entryAt(first) : undefined;
-  if (only?.configuration)
+  if (only?.configuration) {
     return `the ${only.configuration.length > 1 ? 'joint' : 'new'} configuration`;
-  if (only?.command === noOp)
+  }
+  if (only?.command === noOp) {
     return (currentTerm ?? only.term) === only.term
       ? 'the no-op'
       : `the no-op of term ${only.term}`;
+  }
   if (only?.command) return only.command;
   if (last > first + 1) return `entries ${first} to ${last}`;
   return first === last ? `entry ${first}` : `entries ${first} and ${last}`;

@@ -83,10 +83,11 @@ function sayChosen(running: readonly NodeState[]): string[] {
 
 function sayNetwork(world: World): string[] {
   const sides = islandsOf(world).toSorted((one, other) => one.length - other.length);
-  if (sides.length === 1)
+  if (sides.length === 1) {
     return world.cut.size === 0
       ? []
       : [world.cut.size > 1 ? 'Some links are cut.' : 'A link is cut.'];
+  }
   const others = sides.length === 2 ? list(sides[1] ?? []) : 'the others';
   return sides
     .slice(0, -1)

@@ -86,8 +86,9 @@ function sayReach(before: World, after: World): string {
     const says = sayStopped(after);
     return hasNoReachableMajority(before) && says === sayStopped(before) ? '' : says;
   }
-  if (hasNoReachableMajority(before))
+  if (hasNoReachableMajority(before)) {
     return 'Now a majority is up and connected, which is what Raft needs to go on.';
+  }
   const known = cutOffLeadersIn(before).map(({ id }) => id);
   const leader = cutOffLeadersIn(after).find(({ id }) => !known.includes(id));
   return leader ? sayCutOff(after, leader) : '';
@@ -139,12 +140,14 @@ function sayCommitted({ was, is, isTold }: Change, { states }: World): string {
   // Committing a joint configuration makes a leader append the next one, by which it has not counted.
   const counted = [was, is].find((state) => isMajority(groupsOf(state), holders));
   const on = `${sayCount(counted ?? (commitIndex <= logOf(was).lastIndex ? was : is), holders)} ${membersOf(is)}`;
-  if (!counted)
+  if (!counted) {
     return isTold
       ? `But ${what} is on only ${on}, which is no majority.`
       : `${id} counts ${what} as committed, although it is on only ${on}.`;
-  if (isOnlyVoter(counted))
+  }
+  if (isOnlyVoter(counted)) {
     return isTold ? 'Its own copy is enough.' : `${id} is the only voter, and commits ${what}.`;
+  }
   if (groupsOf(counted).flat().length === 1) return `The only voter has ${what}, which is enough.`;
   // The picture counts the copies that the leader knows of. More nodes may have one.
   const known = new Set([...findKnownHolders(is, commitIndex)].filter((each) => holders.has(each)));
@@ -152,10 +155,11 @@ function sayCommitted({ was, is, isTold }: Change, { states }: World): string {
     known.size < holders.size && isMajority(groupsOf(counted), known)
       ? `Now ${id} knows that ${what} is on ${sayCount(counted, known)} ${membersOf(is)}`
       : `Now ${what} is on ${on}`;
-  if (entry.term !== currentTerm)
+  if (entry.term !== currentTerm) {
     return isTold
       ? `${fact}. But it is from an earlier term, so real Raft would not commit it yet.`
       : `${fact}, so ${id} counts it as committed, although it is from an earlier term.`;
+  }
   const majority = groupsOf(counted).length > 1 ? 'a majority of each group' : 'a majority';
   return `${fact}, ${majority}${isTold ? '' : `, so ${id} commits it`}.`;
 }
@@ -198,10 +202,11 @@ function sayReplaced({ was, is, isTold }: Change, { states }: World): string {
     (state) => (state.commitIndex ?? 0) >= from && logOf(state).termAt(from) === lost.term,
   );
   const first = formatEntryRange(from, from, old);
-  if (wasCommitted)
+  if (wasCommitted) {
     return isTold
       ? `But ${first} from term ${lost.term} counted as committed.`
       : `${is.id} loses ${first}, although it counted as committed.`;
+  }
   if (isTold) return "Its log conflicted with the leader's, and the leader's log wins.";
   const what = formatEntryRange(from, old.lastIndex, old);
   return `On ${is.id}, ${what} conflicted with the leader's log, and the leader's log wins.`;

@@ -32,8 +32,9 @@ export function findNotableEvent(last: Moment, moment: Moment): NotableEvent | u
     contradiction &&
     !contradiction.isOutdated &&
     contradiction.title !== last.contradiction?.title
-  )
+  ) {
     return { kind: 'violation', title: contradiction.title };
+  }
   if (endsInCrash(happened)) return { kind: 'fault', title: `${node} crashes` };
   if (act.type === 'restart') return { kind: 'fault', title: describeAct({ act, node }) };
   if (act.type === 'partition' && act.groups.length === 2) {
@@ -43,8 +44,9 @@ export function findNotableEvent(last: Moment, moment: Moment): NotableEvent | u
       title: `${list(few.toSorted())} ${few.length > 1 ? 'are' : 'is'} cut off from ${list(others.toSorted())}`,
     };
   }
-  if (['partition', 'cut', 'heal'].includes(act.type))
+  if (['partition', 'cut', 'heal'].includes(act.type)) {
     return { kind: 'network', title: describeAct({ act }) };
+  }
   const was = before.states[node];
   const is = world.states[node];
   if (!was || !is) return undefined;
@@ -54,11 +56,12 @@ export function findNotableEvent(last: Moment, moment: Moment): NotableEvent | u
     return { kind: 'election', title: `${node} ${title}` };
   }
   const { old, from } = diffNodeLogs(was, is);
-  if (from <= old.lastIndex)
+  if (from <= old.lastIndex) {
     return {
       kind: 'deletion',
       title: `${node} deletes ${formatEntryRange(from, old.lastIndex, old)}`,
     };
+  }
   const title = role === 'leader' ? sayCommit(was, is) : undefined;
   return title === undefined ? undefined : { kind: 'commit', title };
 }

@@ -122,12 +122,13 @@ export function describeStepOutcome(
   const refusal = findStepRefusal(step, after);
   const heard = sayHeard(step, before, after);
   const isReset = effects.some((each) => each.type === 'restartTimer' && each.timer === 'election');
-  if (did.length === 0 && !refusal && !heard.says && act.type === 'deliver' && isReset)
+  if (did.length === 0 && !refusal && !heard.says && act.type === 'deliver' && isReset) {
     did.push(
       hasAllSentEntries(step, after)
         ? ['have', 'these entries already, and keeps its log']
         : ['reset', 'its election timer'],
     );
+  }
   const isAlone = before.role !== after.role && fired.some(({ rule }) => rule === 'step-down');
   const because = isAlone ? ', because it has not heard from a quorum' : '';
   const done = did.length > 0 && `${formatVerbPhrases(did)}${because}.`;
@@ -185,8 +186,9 @@ function sayHeard(
   before: NodeState,
   after: NodeState,
 ): { readonly says: string; readonly subject?: NodeId } {
-  if (!event || !isMessage(event) || !isReply(event) || before.role !== after.role)
+  if (!event || !isMessage(event) || !isReply(event) || before.role !== after.role) {
     return { says: '' };
+  }
   const { type, from } = event;
   const { id, nextIndex, matchIndex, commitIndex } = after;
   const [next = 0, match = 0] = [nextIndex?.[from], matchIndex?.[from]];
@@ -198,9 +200,11 @@ function sayHeard(
       says: `The reply is a rejection${goesBack ? `, so ${id} goes back to entry ${next} for ${from}` : ''}.`,
     };
   }
-  for (const [field, what] of Object.entries(majorityFieldLabels))
-    if (hasFieldGrown(field, before, after))
+  for (const [field, what] of Object.entries(majorityFieldLabels)) {
+    if (hasFieldGrown(field, before, after)) {
       return { says: `${id} now has ${countIn(after, field)} ${what}.`, subject: id };
+    }
+  }
   const isNews = match > (before.matchIndex?.[from] ?? 0) && commitIndex === before.commitIndex;
   if (!isNews) return { says: '' };
   return {

@@ -140,8 +140,9 @@ const inSentence = ({ kind, title, moment }: NotableEventAtMoment): string =>
 function sayAfterOthers(turn: NotableEventAtMoment, says: string): string {
   const { kind, moment } = turn;
   const { lastStep: happened, world } = moment;
-  if (kind === 'fault' && happened && endsInCrash(happened))
+  if (kind === 'fault' && happened && endsInCrash(happened)) {
     return `Then ${happened.node} goes down. ${says}`.trim();
+  }
   if (kind === 'fault' || kind === 'network') return `Then ${inSentence(turn)}. ${says}`.trim();
   return kind === 'election' && says !== '' ? `Then ${toMidSentenceCase(says, world.nodes)}` : says;
 }
@@ -150,9 +151,11 @@ function sayAfterOthers(turn: NotableEventAtMoment, says: string): string {
 function openingOf(steps: readonly TraceStep[], latest: number): number {
   const isFault = ({ act }: TraceStep) => ['partition', 'cut', 'crash'].includes(act.type);
   let start = 0;
-  for (const leadsUp of [isFault, ({ prologue }: TraceStep) => prologue, isFault])
-    for (let next = steps[start]; start < latest && next && leadsUp(next); next = steps[start])
+  for (const leadsUp of [isFault, ({ prologue }: TraceStep) => prologue, isFault]) {
+    for (let next = steps[start]; start < latest && next && leadsUp(next); next = steps[start]) {
       start++;
+    }
+  }
   return start;
 }
 
@@ -195,8 +198,9 @@ function chosenFrom(
   const rank = ({ kind }: NotableEvent) => notableEventKinds.indexOf(kind);
   const kept = new Set<NotableEventAtMoment>();
   for (const turn of turns.toReversed().sort((one, other) => rank(one) - rank(other))) {
-    if (taken + kept.size >= (turn.kind === 'network' ? mostPoints.withNetwork : mostPoints.all))
+    if (taken + kept.size >= (turn.kind === 'network' ? mostPoints.withNetwork : mostPoints.all)) {
       break;
+    }
     if (hasNote(turn.moment.step) || sayWhy(turn) !== '') kept.add(turn);
   }
   return turns.filter((turn) => kept.has(turn) || planned.includes(turn));
@@ -223,12 +227,14 @@ function sayWhy({ kind, moment }: NotableEventAtMoment): string {
   }
   const phrases = was && is ? listStepPhrases(happened, was, is) : [];
   // That a node comes back as a follower is news only if it has led, or has lost something.
-  if (kind === 'fault')
+  if (kind === 'fault') {
     return was?.role === 'leader' || phrases.some(([verb]) => verb === 'have')
       ? narrateStep(moment).outcome
       : why;
-  if (kind === 'election' && happened.act.type === 'timeout' && why === '' && !countsVotes(world))
+  }
+  if (kind === 'election' && happened.act.type === 'timeout' && why === '' && !countsVotes(world)) {
     return `${node} times out, and takes the lead without asking anybody.`;
+  }
   if (why === '') return narrateStep(moment).outcome;
   const answers = phrases.filter(([verb]) => verb === 'answer');
   return answers.length > 0 ? `${why} ${node} ${formatVerbPhrases(answers)}.` : why;

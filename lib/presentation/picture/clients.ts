@@ -103,10 +103,11 @@ export function formatClientAnswer({
   if (status === 'planned') return 'not sent';
   if (status === 'abandoned') return 'no answer';
   if (status === 'refused') return leaderId && leaderId !== node ? `ask ${leaderId}` : 'refused';
-  if (!isRead(command))
+  if (!isRead(command)) {
     return result !== undefined && hasInformativeResult(command)
       ? `got ${formatValue(result)}`
       : 'done';
+  }
   if (!isPast) return describeCommandResult(command, result);
   if (result === undefined) return `${command} was done`;
   return `${command.slice(0, -1)} ${result === null ? 'had no value' : `was ${result}`}`;

@@ -77,11 +77,12 @@ function namedVotersIn(
   isSteady: boolean,
 ): [nodes: readonly NodeId[], label: string][] {
   const [old = [], next] = findLeadingConfiguration(world);
-  if (next)
+  if (next) {
     return [
       [old, 'old voters'],
       [next, 'new voters'],
     ];
+  }
   const leaders = leadersIn(world);
   const own = leaders.find((each) => isSameConfiguration(groupsOf(each), [old]));
   const rival = leaders.find((each) => !isSameConfiguration(groupsOf(each), [old]));

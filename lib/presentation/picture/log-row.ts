@@ -86,8 +86,9 @@ export function drawLogRow(
       (coming.length > 0 &&
         first > lastIndexOfRow(row) &&
         last <= (arriving?.lastIncludedIndex ?? 0))
-    )
+    ) {
       return undefined;
+    }
     const entry =
       first <= lastIndexOfRow(row)
         ? entries[Math.min(last, lastIndexOfRow(row)) - lastIncludedIndex - 1]

@@ -75,8 +75,9 @@ function withNumber(
   message: Message,
   { titled, features: topics, moment }: Scene,
 ): string | undefined {
-  if (!titled || moment.world.inFlight.length > 4 || label !== formatShortLabel(message))
+  if (!titled || moment.world.inFlight.length > 4 || label !== formatShortLabel(message)) {
     return undefined;
+  }
   const say = (field: string, words: (value: number) => string) => {
     const value = fieldOf(message, field);
     return typeof value === 'number' && value > 0 ? words(value) : undefined;
@@ -101,8 +102,9 @@ function reasonOf(reply: Message, { states }: World): string | undefined {
   // Several reasons may hold. A node that has a leader doesn't look at the log.
   const isLed = reply.type === 'PreVoteReply' && (role === 'leader' || hearsLeader);
   if (isBehind && !isLed) return 'no: your log is behind';
-  if (reply.type !== 'PreVoteReply')
+  if (reply.type !== 'PreVoteReply') {
     return votedFor && votedFor !== asker.id ? 'no: already voted' : undefined;
+  }
   if (role === 'leader') return 'no: I lead';
   return hearsLeader
     ? `no: ${fieldOf(voter, 'leaderId') ? 'I have a leader' : 'too soon'}`
@@ -256,8 +258,9 @@ function deliveredParcels(scene: Scene): MessageGroup[] {
   return (subjects?.arrivals ?? [moment]).flatMap((arrival, place): MessageGroup | [] => {
     const shown = deliveredMessageOf(arrival);
     if (!shown) return [];
-    if (topics.rounds && isTooOld(arrival, shown))
+    if (topics.rounds && isTooOld(arrival, shown)) {
       return { ...gone(shown, 'ignored', false, scene), label: `round ${roundOf(shown)}: too old` };
+    }
     const isAwaited =
       subjects !== undefined ||
       arrival.before.inFlight.some(
@@ -265,8 +268,9 @@ function deliveredParcels(scene: Scene): MessageGroup[] {
       );
     const copies = (!isRoutine(shown) && subjects?.copies[place]) || [arrival];
     // One arrow stands for all copies, and the first may have counted.
-    if (copies.every((each) => isIgnored(each, shown, isAwaited)))
+    if (copies.every((each) => isIgnored(each, shown, isAwaited))) {
       return gone(shown, 'ignored', true, scene);
+    }
     // Over a link that has been cut since, a message would seem to have crossed the cut.
     if (!subjects || moment.world.cut.has(linkKey(shown.from, shown.to))) return [];
     const parcel = { ...gone(shown, 'arrived', true, scene), needsLabel: true };
@@ -303,8 +307,9 @@ export function listStillMessageGroups(scene: Scene): MessageGroup[] {
         loss.label && islandsOf(moment.world).length > 1
           ? `${loss.label} to ${each.to}`
           : undefined;
-      if (!flying.some(({ shown }) => areOnOneWay(shown, each)))
+      if (!flying.some(({ shown }) => areOnOneWay(shown, each))) {
         return { ...loss, longLabel: loss.longLabel ?? addressed };
+      }
       return { ...loss, label: 'lost', longLabel: loss.longLabel ?? loss.label, needsLabel: true };
     }),
     ...flying.filter(({ label }) => !label),

@@ -120,8 +120,9 @@ export function placeMessageGroups(
       const way = Math.min(wayOf(flying), reachOn(route, { ...parcel, label: '' }));
       const box = { ...pointOnCurve(route, way), ...sizeOf(parcel) };
       // Of two labels that would cover each other, the older one stays.
-      if (!label || covered.some((other) => boxesOverlap(box, other)))
+      if (!label || covered.some((other) => boxesOverlap(box, other))) {
         return { ...parcel, label: '', route, progress: way, box: { ...box, ...arrow } };
+      }
       covered.push(box);
       return { ...parcel, route, progress: way, box };
     });
@@ -282,15 +283,17 @@ function paintOf(parcel: MessageGroup): string {
 export function drawMessagePath(parcel: PlacedMessageGroup, scene: Scene): Shapes {
   const { label, route, progress: way } = parcel;
   const paint = paintOf(parcel);
-  if (endsEarly(parcel, scene))
+  if (endsEarly(parcel, scene)) {
     return [path(formatBezierPath(sliceCurve(route, 0, way)), stroke(paint, 1.3, '3 4'))];
-  if (!label)
+  }
+  if (!label) {
     return [
       path(formatBezierPath(sliceCurve(route, 0, way)), {
         ...stroke(paint, 1.3),
         opacity: '0.4',
       }),
     ];
+  }
   return [path(formatBezierPath(route), stroke(paint, 1.3)), drawRouteArrowhead(route, paint)];
 }
 

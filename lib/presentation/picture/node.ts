@@ -129,8 +129,9 @@ function aboveOf(id: NodeId, { moment: { world } }: Scene) {
   const isNext = leadersIn(world).some((leader) =>
     listFieldEntries(leader, 'transfer').some(([, to]) => to === id),
   );
-  if (role === 'leader' || (role === 'follower' && isNext))
+  if (role === 'leader' || (role === 'follower' && isNext)) {
     return { width: 30, shape: crownIcon({ x: 0, y: -rim + 1 }, 1, role !== 'leader') };
+  }
   if (role === 'follower') return undefined;
   const font = { ...roleFont, fill: termColor(currentTerm) };
   const says = truncateToPixels(role, font, 90);
@@ -180,13 +181,14 @@ function drawRings(id: NodeId, scene: Scene): Shapes {
   const angle = 2 * Math.PI * left;
   const end = [reach * Math.sin(angle), -reach * Math.cos(angle)].map((each) => each.toFixed(1));
   const acts = happened?.node === id && !scene.progressOf && !world.down.has(id);
-  if (isNodeMarked(scene, id))
+  if (isNodeMarked(scene, id)) {
     return [
       circle(origin, reach, {
         ...tint(pictureColor('bad'), 0.15),
         ...stroke(pictureColor('bad'), 3),
       }),
     ];
+  }
   return [
     acts && circle(origin, rim, { class: 'acts', ...tint(termColor(state?.currentTerm), 0.16) }),
     state && showsLease(state, scene) && circle(origin, reach, stroke(pictureColor('good'), 3)),

@@ -25,8 +25,9 @@ const font = { size: 12 };
 /** Unless the scene names two, they are of two configurations. They give nothing away: neither the answer to a question, nor that something is about to go wrong. */
 export function selectShownOverlap(scene: Scene): TwoMajorities | undefined {
   const { features: topics, moment, isAsking, onlyLogs, twoMajorities } = scene;
-  if (twoMajorities || !topics.overlap || !topics.logs || isAsking || onlyLogs)
+  if (twoMajorities || !topics.overlap || !topics.logs || isAsking || onlyLogs) {
     return twoMajorities;
+  }
   const overlap = findMajorityOverlap(moment);
   if (!overlap || (overlap.shared.length === 0 && !moment.contradiction)) return undefined;
   const { majorities, nodes, shared } = overlap;

@@ -112,8 +112,9 @@ export function drawLinks(
     const isOneWay = there !== back;
     const routes = listRoutes(from, to, nodes, room, isOneWay ? lanePx : 0);
     const [straightest = buildRoute(from, to, 0)] = routes;
-    if (!there && !back)
+    if (!there && !back) {
       return path(formatBezierPath(straightest), stroke(pictureColor('line'), 2));
+    }
     const breakOn = (route: Curve, way: number) => ({
       route,
       at: { ...pointOnCurve(route, way), width: 20, height: 20 },

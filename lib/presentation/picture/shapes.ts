@@ -119,7 +119,8 @@ export const estimatePictureTextWidth = (says: string, { size, isBold }: Font): 
 export function truncateToPixels(says: string, font: Font, roomPx: number): string {
   if (estimatePictureTextWidth(says, font) <= roomPx) return says;
   let letters = [...says].slice(0, Math.ceil(roomPx / (0.29 * font.size)));
-  while (letters.length > 1 && estimatePictureTextWidth(`${letters.join('')}…`, font) > roomPx)
+  while (letters.length > 1 && estimatePictureTextWidth(`${letters.join('')}…`, font) > roomPx) {
     letters = letters.slice(0, -1);
+  }
   return `${letters.join('')}…`;
 }

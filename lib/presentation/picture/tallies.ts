@@ -109,8 +109,9 @@ export function buildTallyCounts(tally: Tally, scene: Scene): Count[] {
     const age = groups.length === 1 ? undefined : place === 0 ? 'old' : 'new';
     const coming = isAsking ? [] : voters.filter((id) => yeses.has(id));
     const judge = () => {
-      if (!isDone && count < needed && count + coming.length >= needed)
+      if (!isDone && count < needed && count + coming.length >= needed) {
         return `, ${coming.length} on the way`;
+      }
       // No number of copies is enough to commit an entry from an old term.
       if (count < needed) return isOld ? '' : `, needs ${needed}`;
       if (isOld) return ', but an old term';
@@ -151,8 +152,9 @@ export function drawTallies(
 ): { shapes: Shape[]; boxes: Box[] } {
   const counts: Count[] = [];
   for (const more of tallies.map((tally) => buildTallyCounts(tally, scene))) {
-    if (counts.length === 0 || sum([...counts, ...more].map(widthOfCount)) <= strip.width)
+    if (counts.length === 0 || sum([...counts, ...more].map(widthOfCount)) <= strip.width) {
       counts.push(...more);
+    }
   }
   const xOf = (ids: readonly NodeId[]) => {
     const xs = nodes.flatMap(({ id, at }) => (ids.includes(id) ? at.x : []));

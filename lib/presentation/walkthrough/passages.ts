@@ -58,8 +58,9 @@ export function createPassageSplitter(
   const told: { readonly step: number; readonly work: string; readonly actors?: string }[] = [];
   const passageOf = (step: TraceStep): StepPassage => {
     const alone = { steps: [step], like: [] };
-    if (!isPoint(step) && (step.prologue || step.step < opening))
+    if (!isPoint(step) && (step.prologue || step.step < opening)) {
       return { ...alone, kind: 'setup' };
+    }
     // A fault is news every time.
     const canRecur = (step.event !== undefined || step.act.type === 'drop') && !endsInCrash(step);
     const [work, actors = ''] = [workIn(step), actorsIn(step)];
@@ -74,13 +75,13 @@ export function createPassageSplitter(
     const passages: StepPassage[] = [];
     for (const next of steps.slice(from, to).map(passageOf)) {
       const last = passages.at(-1);
-      if (last?.kind === next.kind && (next.kind === 'setup' || next.kind === 'again'))
+      if (last?.kind === next.kind && (next.kind === 'setup' || next.kind === 'again')) {
         passages.splice(-1, 1, {
           kind: next.kind,
           steps: [...last.steps, ...next.steps],
           like: [...new Set([...last.like, ...next.like])].sort((one, other) => one - other),
         });
-      else passages.push(next);
+      } else passages.push(next);
     }
     return passages;
   };

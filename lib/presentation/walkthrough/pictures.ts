@@ -52,7 +52,8 @@ export function renderWalkthroughPictures(
 ) {
   const trace = normalizeTrace(recorded);
   const pictures = new Map<string, string>();
-  for (const { step, title, scene } of buildTurningPointScenes(trace, drawing))
+  for (const { step, title, scene } of buildTurningPointScenes(trace, drawing)) {
     pictures.set(pictureFileName(drawing.name, step), renderSceneSvg(scene, title, widthPx));
+  }
   return pictures.set(`${drawing.name}.svg`, renderDiagramSvg(trace, [], widthPx));
 }

@@ -165,8 +165,9 @@ function notationLines(states: ReturnType<typeof computeStatesByStep>): string[]
 /** Which message a step is about, and what the message says. */
 function messageWords({ message, copy, event }: TraceStep): string[] {
   if (message === undefined) return [];
-  if (copy !== undefined)
+  if (copy !== undefined) {
     return [`${formatMessageId(message)}, the copy is ${formatMessageId(copy)}`];
+  }
   if (!event || !('from' in event)) return [formatMessageId(message)];
   // Only a rejection has a conflict to describe.
   const fields = Object.entries(messageContentOf(event)).filter(
@@ -203,8 +204,9 @@ function workLines(
     return [work === '' ? reason : `${reason} Instead, it ${work}.`];
   });
   const rest = sayWork(other);
-  if (step.event && !endsInCrash(step) && lines.length === 0 && rest === '')
+  if (step.event && !endsInCrash(step) && lines.length === 0 && rest === '') {
     return ['Nothing changes.'];
+  }
   return [
     ...lines,
     ...(rest === '' ? [] : [`- ${actor}: ${rest}.`]),

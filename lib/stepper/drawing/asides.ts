@@ -84,8 +84,9 @@ export function drawIncomingMessages(
     // A message without a label is routine.
     add(label ? drawn : applyStyle('quiet', drawn), shown.from);
   }
-  for (const each of moment.lost)
+  for (const each of moment.lost) {
     if (each.to === id) add(applyStyle('bad', `✗╌ lost: ${formatShortLabel(each)}`), each.from);
+  }
   return [...arrows.values()].map(
     ({ drawn, senders }) =>
       `${drawn} ${applyStyle('quiet', `(from${nonBreakingSpace}${[...senders].sort().join(nonBreakingSpace)})`)}`,

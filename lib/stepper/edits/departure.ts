@@ -52,8 +52,9 @@ function sayOtherEffects(node: string, own?: TraceStep, lesson?: TraceStep): str
   const gone = did.find((each) => !does.some((other) => covers(other, each)));
   if (added?.type === 'send' && gone?.type === 'send') {
     const { type, to } = added.message;
-    if (type === gone.message.type && to === gone.message.to)
+    if (type === gone.message.type && to === gone.message.to) {
       return sayOtherFields(`${node}'s ${type} to ${to}`, added.message, gone.message);
+    }
   }
   if (added) return `${node} now ${describeEffect(added, node)}.`;
   if (gone) return `${node} no longer ${describeEffect(gone, node)}.`;
@@ -70,8 +71,9 @@ export function findDeparture(own: Trace, lesson: Trace): TurningPoint | undefin
         sayOtherFields(node, states[node], lessonStates[step]?.[node]),
         sayOtherEffects(node, is, was),
       ].filter(Boolean);
-      if (says.length > 0)
+      if (says.length > 0) {
         return { step, title: 'Here your rules first differ from ours', says: says.join(' ') };
+      }
     }
   }
   return undefined;

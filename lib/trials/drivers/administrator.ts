@@ -67,8 +67,9 @@ export function requestRandomChange(run: Run): void {
   for (const id of cluster.nodes) {
     if (!cluster.isUp(id) || !leads(run, id)) continue;
     const voters = new Set(votersOf(run, id));
-    for (const node of [random.pick(cluster.nodes), random.pick(cluster.nodes)])
+    for (const node of [random.pick(cluster.nodes), random.pick(cluster.nodes)]) {
       if (!voters.delete(node)) voters.add(node);
+    }
     if (voters.size > 0) run.change(id, ...voters);
   }
 }

@@ -12,12 +12,13 @@ const batchSizes = new WeakMap<RaftNode, number | undefined>();
 /** The most entries that a leader sends at once, or undefined if no limit shows. It is measured in a separate run. */
 export function measureBatchSize(node: RaftNode): number | undefined {
   // Measure with a short log first, because long logs are slow to grade.
-  if (!batchSizes.has(node))
+  if (!batchSizes.has(node)) {
     batchSizes.set(
       node,
       batchLimitIn(measureBatches(node, 12)) ??
         batchLimitIn(measureBatches(node, maxMeasurableBatch + 2)),
     );
+  }
   return batchSizes.get(node);
 }
 

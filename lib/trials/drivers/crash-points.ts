@@ -89,9 +89,9 @@ export function createCrashingRunner(
       const act = nextAct(cluster, run.random);
       if (!act) return;
       if (act.type === 'timeout') handle(act, act.node, timeoutEvent[act.timer]);
-      else if (act.type === 'deliver')
+      else if (act.type === 'deliver') {
         handle(act, act.message.to, cluster.find(act.message).message);
-      else run.act(act);
+      } else run.act(act);
     }
   };
 }

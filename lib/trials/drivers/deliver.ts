@@ -43,8 +43,9 @@ function timeOutAndDropRequests(run: Run, nodes: readonly NodeId[]): void {
     (node) => run.attempt({ type: 'timeout', node, timer: 'election' })?.sent ?? [],
   );
   for (const each of sent) {
-    if (run.cluster.inFlight.includes(each))
+    if (run.cluster.inFlight.includes(each)) {
       run.act({ type: 'drop', message: run.cluster.addressOf(each) });
+    }
   }
 }
 

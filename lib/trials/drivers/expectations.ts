@@ -106,10 +106,11 @@ export const expectStableLeader = (run: Run, forMs: number, load: Load = {}): El
     const leader = findOrWaitForLeader(run);
     for (let waitedMs = 0; waitedMs < forMs; waitedMs += 100) {
       run.runFor(100, load);
-      if (!stillLeads(run, leader))
+      if (!stillLeads(run, leader)) {
         missGoal(
           `without a new fault, ${leader.id} stopped leading, and now ${describeRoles(run)}`,
         );
+      }
     }
     return leader;
   });
@@ -163,12 +164,14 @@ export class TrackedCommand {
     const leader = `after ${waitedMs} ms, the leader ${id}`;
     if (answer) return missGoal(`${leader} refuses ${request.command}`);
     // Other clients may have sent the same command, so no entry shows what has become of this one.
-    if (this.retriesOnlyIfRefused && request.client !== undefined)
+    if (this.retriesOnlyIfRefused && request.client !== undefined) {
       return missGoal(
         `${leader} has not answered ${request.client}, who has sent ${request.command}`,
       );
-    if (index === undefined)
+    }
+    if (index === undefined) {
       return missGoal(`${leader} has neither appended nor answered ${request.command}`);
+    }
     if (index > commitIndex) return missGoal(`${leader} has not committed ${request.command}`);
     return missGoal(`${leader} has committed ${request.command}, but has not answered it`);
   }
@@ -183,8 +186,9 @@ export class TrackedCommand {
     const state = findLaggard();
     const { command } = this.request;
     if (!state) return;
-    if (this.index === undefined)
+    if (this.index === undefined) {
       missGoal(`after ${waitedMs} ms, ${id} has not appended ${command}`);
+    }
     missGoal(
       `after ${waitedMs} ms, ${state.id} has not applied ${command} at index ${this.index}: ` +
         `its log ends at ${logOf(state).lastIndex}, and its commitIndex is ${state.commitIndex}`,
@@ -212,8 +216,9 @@ export class TrackedCommand {
         deadlineMs = Math.max(deadlineMs, waitedMs + 2 * appliedWithinMs);
       }
       if (isDone() || stillLeads(run, leader)) return { id: leader.id, waitedMs };
-      if (leaders === 5)
+      if (leaders === 5) {
         missGoal(`five leaders in a row are gone before they finish ${this.request.command}`);
+      }
     }
   }
 

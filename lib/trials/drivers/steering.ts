@@ -160,8 +160,9 @@ export class Steering {
 
   fireHeartbeat(leader: NodeId): void {
     this.checkLimits();
-    if (!leads(this.run, leader) || !fireHeartbeat(this.run, leader))
+    if (!leads(this.run, leader) || !fireHeartbeat(this.run, leader)) {
       missGoal(`${leader} sends no heartbeat`);
+    }
   }
 
   private isCaughtUp(leader: NodeId, follower: NodeId): boolean {

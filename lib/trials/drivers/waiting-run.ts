@@ -127,10 +127,12 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
     } catch (error) {
       // The clock stops at a violation, unless a listener has already thrown an error for it.
       const isReported = error instanceof Error && error.cause === this.violation;
-      if (this.violation && !isReported)
+      if (this.violation && !isReported) {
         throw new Error(describeViolation(this.violation), { cause: error });
-      if (error instanceof MissedGoalError && this.hasEqualTimeouts)
+      }
+      if (error instanceof MissedGoalError && this.hasEqualTimeouts) {
         error.message += '. Give the run a seed: without one, all election timeouts are equal.';
+      }
       throw error;
     }
   }

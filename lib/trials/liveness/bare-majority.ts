@@ -142,8 +142,9 @@ export const leaderQuorums: ShortRun = {
     expectWithCircumstances(run, (run) => {
       const leader = findOrWaitForLeader(run);
       expectAnswered(run, 'x=1');
-      if (clients)
+      if (clients) {
         for (const read of ['index', 'lease'] as const) expectAnswered(run, readRequest(read, 1));
+      }
       // Wait for two quorum checks, because the first may still count replies from before the crashes.
       if (checkQuorum) run.runFor(2 * electionTimeoutRangeMs.high);
       expectToLead(run, leader);

@@ -97,9 +97,10 @@ export const largeMessages: Trial = {
       run.heal();
       const sent = countMessagesTo(run, follower);
       waitFor(run, 3000, () => (run.stateOf(follower).lastApplied ?? 0) > missedEntries);
-      if (sent() > maxMessages)
+      if (sent() > maxMessages) {
         missGoal(
           `${follower} was sent ${sent()} messages for ${missedEntries} entries; expected at most ${maxMessages}`,
         );
+      }
     }),
 };

@@ -30,8 +30,9 @@ export const exactlyOnce: Trial = {
       expectAnswered(run, appendRequest);
       const { result } = expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x?' });
       if (result === undefined) missGoal('the answer to x? has no result');
-      if (result !== 'a')
+      if (result !== 'a') {
         missGoal(`Ann sent x+=a twice with one number, and x? gives ${formatValue(result)}`);
+      }
     }),
 };
 

@@ -50,12 +50,14 @@ function disturbLeader(run: Run, random: Random, { clients, transfers }: Abiliti
   if (random.chance(0.05)) run.heal();
   if (leader === undefined) return;
   const read = random.pick(['index', 'lease'] as const);
-  if (isJoint(run, leader) && clients)
+  if (isJoint(run, leader) && clients) {
     run.request(leader, { client: 'Ben', sequence: run.steps, command: 'x?', read });
+  }
   if (transfers && random.chance(isJoint(run, leader) ? 0.9 : 0.3)) {
     // Two transfers may name different targets.
-    for (let count = random.between(1, 2); count > 0; count--)
+    for (let count = random.between(1, 2); count > 0; count--) {
       run.transfer(leader, random.pick(nodes));
+    }
   } else if (random.chance(0.1)) {
     const stillReachable = random.pick(nodes);
     for (const id of nodes) if (id !== leader && id !== stillReachable) run.cut(leader, id);

@@ -64,8 +64,9 @@ export const oldLeader: Trial = {
       // The stale leader's heartbeat is the first message after the partition heals.
       fireHeartbeat(run, old.id);
       waitForLeader(run);
-      if (isContested && !stillLeads(run, next))
+      if (isContested && !stillLeads(run, next)) {
         missGoal(`${next.id} led term ${next.term}, and gave way to ${old.id} of term ${old.term}`);
+      }
     }),
 };
 
@@ -77,8 +78,9 @@ const expectNoMinorityLeader = (run: Run, forMs: number, ...groups: NodeId[][]) 
     run.partition(...groups);
     const leader = waitFor(run, forMs, () => minorityNodes.find((id) => leads(run, id)));
     const group = groups.find((each) => leader !== undefined && each.includes(leader));
-    if (group)
+    if (group) {
       missGoal(`${leader} leads, but it reaches only ${group.length} of ${nodes.length} nodes`);
+    }
   });
 
 /** Exposes a quorum that is too small or too large, as when a candidate doesn't count its own vote. */

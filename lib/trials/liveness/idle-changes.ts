@@ -60,8 +60,9 @@ const removeTwoInARow = (run: Run) =>
       const voters = votersOf(run, leader.id).filter((id) => id !== voter);
       for (let times = 1; requestVoters(run, leader.id, voters) !== 'done'; times++) {
         if (!stillLeads(run, leader)) return;
-        if (times === retries.max)
+        if (times === retries.max) {
           missGoal(`${leader.id} is asked ${times} times to remove ${voter}, and does not`);
+        }
         run.runFor(retries.pauseMs);
       }
       crashAllExcept(run, voters);
@@ -80,8 +81,9 @@ const addWhileVoterIsDown = (run: Run) =>
     const leader = findOrWaitForLeader(run);
     run.attempt({ type: 'restart', node: newNode });
     const outcome = requestVoters(run, leader.id, [...votersOf(run, leader.id), newNode]);
-    if (outcome === 'unanswered' && stillLeads(run, leader))
+    if (outcome === 'unanswered' && stillLeads(run, leader)) {
       missGoal(`while ${down} is down, ${leader.id} neither adds ${newNode} nor refuses`);
+    }
     run.restart(down);
     expectReplicated(run, 'x=4');
   });
@@ -94,8 +96,9 @@ const transferToCrashedNode = (run: Run) =>
     if (target === undefined) return;
     run.crash(target);
     const isOver = () => !stillLeads(run, leader);
-    if (submit(run, { type: 'transfer', node: leader.id, target }, isOver) === 'unanswered')
+    if (submit(run, { type: 'transfer', node: leader.id, target }, isOver) === 'unanswered') {
       missGoal(`${leader.id} is asked to hand over to ${target}, which is down, and never answers`);
+    }
     run.restart(target);
     expectReplicated(run, 'x=5');
   });
@@ -107,16 +110,18 @@ const administerAtFollower = (run: Run, transfers: boolean) =>
     const [node, voter] = followersOf(run, leader);
     if (node === undefined || voter === undefined) return;
     const voters = votersOf(run, leader).filter((id) => id !== voter);
-    if (requestVoters(run, node, voters) === 'unanswered')
+    if (requestVoters(run, node, voters) === 'unanswered') {
       missGoal(
         `the follower ${node} is asked to remove ${voter}, and neither refuses nor has it done`,
       );
+    }
     const hasMoved = () => !leads(run, leader);
     if (
       transfers &&
       submit(run, { type: 'transfer', node, target: node }, hasMoved) === 'unanswered'
-    )
+    ) {
       missGoal(
         `the follower ${node} is asked for another leader, and neither refuses nor has it done`,
       );
+    }
   });

@@ -222,8 +222,9 @@ function crashAfterEachConfiguration(run: Run, voters: readonly NodeId[]): void 
       let waitedMs = 0;
       waitedMs < appliedWithinMs && !nodes.some(hasNewConfiguration);
       waitedMs++
-    )
+    ) {
       run.runFor(1);
+    }
     const next = nodes.find(hasNewConfiguration);
     if (next !== undefined) seenConfigurations.push(groupsOf(run.stateOf(next)));
     // After a joint configuration, go around again for the final configuration.

@@ -71,8 +71,9 @@ function electNewerLog(run: Run): void {
     const lastTermOf = (id: NodeId) => logAt(run, id).lastTerm;
     const isOlder = lastTermOf(first) < lastTermOf(second);
     const { id } = waitForLeader(run, undefined, 2 * leaderWithinMs);
-    if (isOlder && id === first)
+    if (isOlder && id === first) {
       missGoal(`${first} leads, although the log of ${second} was newer`);
+    }
   });
 }
 

@@ -49,8 +49,9 @@ const survivePowerFailure = (run: Run, key: string) =>
     const { index = 0, request } = tracked;
     for (const id of run.cluster.nodes) {
       const log = logAt(run, id);
-      if (index <= log.lastIncludedIndex || log.entryAt(index)?.command === request.command)
+      if (index <= log.lastIncludedIndex || log.entryAt(index)?.command === request.command) {
         continue;
+      }
       missGoal(
         `every node had applied ${request.command} at index ${index}, but ${id} no longer has it`,
       );

@@ -157,8 +157,9 @@ function catchUpUnderWrites(run: Run): void {
       if (leader) run.request(leader.id, `k${count % 12}=${count}`);
       run.runFor(20);
     }
-    if (applied() < targetIndex)
+    if (applied() < targetIndex) {
       missGoal(`${laggard} has missed ${targetIndex} entries, and is stuck at ${applied()}`);
+    }
   });
 }
 
@@ -170,8 +171,9 @@ function electFromSnapshot(run: Run): void {
     return lastIncludedIndex > 0 && lastIncludedIndex === lastIndex;
   };
   // Write until the followers have compacted their whole logs. The loop is bounded, because that may never happen.
-  for (let count = 0; count < 20 && !followers().every(isCompacted); count++)
+  for (let count = 0; count < 20 && !followers().every(isCompacted); count++) {
     expectReplicated(run, `x=${count}`);
+  }
   const leader = findOrWaitForLeader(run).id;
   const rest = followers();
   run.crash(leader);
@@ -275,9 +277,10 @@ export const logCompaction: Trial = {
         waitFor(run, appliedWithinMs, () => !findUncompacted());
       }
       const id = findUncompacted();
-      if (id)
+      if (id) {
         missGoal(
           `${id} has lastApplied ${run.stateOf(id).lastApplied}, and still keeps all of its entries`,
         );
+      }
     }),
 };

@@ -34,8 +34,12 @@ export function stallChanges(run: Run, { transfers }: Abilities): void {
   crashAllExcept(run, voters);
   addUnderWrites(run);
   // The last part needs CheckQuorum. `transfers` implies it, whereas membership changes can be graded without it.
-  if (transfers && waitFor(run, appliedWithinMs, () => hasSettledOnVoters(run, run.cluster.nodes)))
+  if (
+    transfers &&
+    waitFor(run, appliedWithinMs, () => hasSettledOnVoters(run, run.cluster.nodes))
+  ) {
     removeDeafLeader(run);
+  }
 }
 
 /** The least time and writes before a leader can fail. Each write allows for a catch-up round, and thesis §4.2.1 suggests ten. */
@@ -95,8 +99,9 @@ const addUnderWrites = (run: Run): void =>
       client.writeIfCaughtUp();
     }
     // Raft sets no minimum speed, so the leader fails only if it promotes the learner as soon as the writes stop.
-    if (client.writes < catchUpAllowance.writes || !waitFor(run, 2 * heartbeatInterval, isVoter))
+    if (client.writes < catchUpAllowance.writes || !waitFor(run, 2 * heartbeatInterval, isVoter)) {
       return;
+    }
     missGoal(
       `in ${catchUpAllowance.waitMs} ms, ${learner} reached the end of ${leader.id}'s log ${client.writes} times, but ${leader.id} made it a voter only when the writes stopped. ` +
         `Each time, a new command arrived before ${learner}'s reply. A new node has caught up if it takes less than an election ` +
@@ -142,8 +147,9 @@ export const removalUnderWrites: ShortRun = {
         run.runFor(1);
         dropDuplicates(run);
         if (!stillLeads(run, leader)) return;
-        if (!nextVoters || isChangeInProgress(run) || !hasSettledOnVoters(run, nextVoters))
+        if (!nextVoters || isChangeInProgress(run) || !hasSettledOnVoters(run, nextVoters)) {
           continue;
+        }
         if (nextVoters.length === goal.length) return;
         nextVoters = undefined;
       }
@@ -174,8 +180,9 @@ const removeDeafLeader = (run: Run): void =>
     run.change(id, ...voters);
     const hasSteppedDown = () => !stillLeads(run, leader);
     // Wait until the leader appends its removal. It may instead refuse, or transfer leadership first.
-    if (!waitFor(run, appliedWithinMs, () => hasSteppedDown() || !votersOf(run, id).includes(id)))
+    if (!waitFor(run, appliedWithinMs, () => hasSteppedDown() || !votersOf(run, id).includes(id))) {
       return;
+    }
     const heardVoters = voters.slice(0, Math.floor(voters.length / 2));
     for (const each of nodesExcept(run, id, ...heardVoters)) run.cut(each, id);
     if (waitFor(run, leaderWithinMs, hasSteppedDown)) return;

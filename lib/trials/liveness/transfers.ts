@@ -118,10 +118,12 @@ export function repeatTransferRequests(run: Run, random: Random, { changes }: Ab
       if (leader !== undefined) {
         const requests: (() => unknown)[] = [() => run.transfer(leader, target)];
         if (changes) requests.push(() => run.change(leader, ...voters));
-        if (count > 0 && random.chance(0.3))
+        if (count > 0 && random.chance(0.3)) {
           requests.unshift(() => run.transfer(leader, random.pick(nodes)));
-        for (const send of count > 0 && random.chance(0.5) ? requests.toReversed() : requests)
+        }
+        for (const send of count > 0 && random.chance(0.5) ? requests.toReversed() : requests) {
           send();
+        }
       }
       run.runFor(random.between(1, retryEveryMs), { requestEveryMs: retryEveryMs });
     }

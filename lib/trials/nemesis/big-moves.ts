@@ -168,7 +168,8 @@ export class BigMovesNemesis {
   private waitForCheckQuorum(): void {
     const { run } = this;
     const hasQuorum = (id: NodeId) => hasMajority(run, id, this.reachableFrom(id));
-    if (this.abilities.checkQuorum)
+    if (this.abilities.checkQuorum) {
       waitFor(run, leaderWithinMs, () => listRunningLeaders(run).every(hasQuorum));
+    }
   }
 }

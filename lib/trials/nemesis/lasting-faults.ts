@@ -23,8 +23,9 @@ export function expectAnswersDespiteFaults(
   repairOnlyQuorum(run, quorum, abilities);
   expectAsOneCheck(run, (run) =>
     whileQuorumHolds(run, quorum, () => {
-      for (const request of [{ command: 'my-value=1' }, ...latestRequests(run)])
+      for (const request of [{ command: 'my-value=1' }, ...latestRequests(run)]) {
         retryAtEveryLeader(run, request);
+      }
     }),
   );
 }

@@ -62,8 +62,9 @@ export class LateMessagesNemesis {
     const rest = nodesExcept(run, target);
     if (this.abilities.transfers) {
       run.transfer(leader, target);
-      for (let remaining = heartbeatsToAbortTransfer; remaining > 0; remaining--)
+      for (let remaining = heartbeatsToAbortTransfer; remaining > 0; remaining--) {
         this.heartbeatWithin(leader, rest);
+      }
       run.attempt({ type: 'timeout', node: leader, timer: 'contact' });
     }
     this.writeAndReplicate(leader, rest, 2);
@@ -94,8 +95,9 @@ export class LateMessagesNemesis {
     this.writeAndReplicate(leader, [], 3);
     for (const route of new Set(staleMessages.map(routeOf))) {
       const all = staleMessages.filter((each) => routeOf(each) === route);
-      for (const { id } of [...all.slice(0, oldestAndNewest), ...all.slice(-oldestAndNewest)])
+      for (const { id } of [...all.slice(0, oldestAndNewest), ...all.slice(-oldestAndNewest)]) {
         lateIds.delete(id);
+      }
     }
     deliverInOrder(run, run.cluster.nodes, { lateIds });
   }

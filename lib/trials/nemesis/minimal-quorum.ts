@@ -138,8 +138,9 @@ function describeOutage(run: Run, quorum: readonly NodeId[]): string {
     !rest.some((from) =>
       quorum.some((to) => cluster.connected(from, to) || cluster.connected(to, from)),
     )
-  )
+  ) {
     return `${subject} up, and cut off only from ${list(rest)}`;
+  }
   return `${subject} up${quorum.length > 1 ? ', and can reach each other' : ''}`;
 }
 

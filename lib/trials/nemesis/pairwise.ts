@@ -60,7 +60,8 @@ export class PairwiseCombinations<Choice extends object> {
 function pairsIn(indexes: readonly number[]): number[] {
   const values = indexes.map((index, factor) => (factor << 8) | index);
   const pairs: number[] = [];
-  for (const one of values)
+  for (const one of values) {
     for (const other of values) if (one < other) pairs.push((one << 16) | other);
+  }
   return pairs;
 }

@@ -97,8 +97,9 @@ export class Storm {
     for (let timeMs = 0; timeMs < stormDurationMs; timeMs += phaseMs) {
       const leader = run.cluster.nodes.findLast((id) => leads(run, id));
       if (mix.partitions === 'around the leader' && leader !== undefined) isolate(run, leader);
-      if (deafNode !== undefined)
+      if (deafNode !== undefined) {
         for (const id of nodesExcept(run, deafNode)) run.cut(id, deafNode);
+      }
       run.runFor(phaseMs, { ...faultsOf(mix), ...adminRequests, clients });
     }
     if (adminRequests) this.beginChange({ ...faultsOf(mix), clients });

@@ -47,8 +47,9 @@ export const backoffByOldRequests = fittedToBatch('back-by-old-requests', 5, (st
   const requestsByLastIndex = new Map<number, Envelope>();
   const keepCopy = (envelope: Envelope) => {
     const lastIndex = steer.lastIndex('C');
-    if (envelope.message.to === 'C' && !requestsByLastIndex.has(lastIndex))
+    if (envelope.message.to === 'C' && !requestsByLastIndex.has(lastIndex)) {
       requestsByLastIndex.set(lastIndex, steer.copy(envelope));
+    }
     return true;
   };
   steer.elect('A', 'B', 'C');

@@ -196,8 +196,9 @@ class Bursts {
       !this.isOver &&
       logBounds() === before &&
       !this.hasConverged()
-    )
+    ) {
       advance(5);
+    }
   }
 
   /** Sends requests without waiting for replies. Some are reads, and some writes are sent twice. */

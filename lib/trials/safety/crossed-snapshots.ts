@@ -58,8 +58,9 @@ function interleaveChunks(steer: Steering, { keys, getsDelayedEntries }: Snapsho
     if (chunks === 1 || chunks > maxInterleavedChunks) return true;
     for (const oldChunk of oldChunks) {
       // The replies are lost, because each could start another stream of chunks.
-      for (const reply of steer.act('deliver', steer.copy(oldChunk)).sent ?? [])
+      for (const reply of steer.act('deliver', steer.copy(oldChunk)).sent ?? []) {
         steer.act('drop', reply);
+      }
     }
     return true;
   });
@@ -79,8 +80,9 @@ function writeUntilCompacted(
     const requests = steer.waiting.filter(({ message }) => message.to === 'C');
     for (const envelope of requests) steer.delay(envelope);
     steer.deliverWithin(['A', 'B']);
-    if (count + 1 >= keys.length && logAt(run, 'A').lastIncludedIndex > indexToCompactPast)
+    if (count + 1 >= keys.length && logAt(run, 'A').lastIncludedIndex > indexToCompactPast) {
       return requests;
+    }
     for (const envelope of requests) steer.act(deliversToC ? 'deliver' : 'drop', envelope);
     steer.deliverWithin(['A', 'C']);
   }

@@ -33,8 +33,9 @@ export const delayedVoteRequests: ShortRun = {
     const lateIds = delayAllInFlight(run);
     const receiver = electAndRepair(run, seed % stepsToInterrupt, lateIds);
     for (const request of requests) {
-      if (request.message.to === receiver && !run.violation)
+      if (request.message.to === receiver && !run.violation) {
         run.attempt({ type: 'deliver', message: run.cluster.addressOf(request) });
+      }
     }
     deliverInOrder(run, ['A', 'B'], { lateIds });
   },

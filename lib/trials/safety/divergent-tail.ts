@@ -35,8 +35,9 @@ function repairDivergentTail(run: Run, random: Random): void {
   const deliverAmong = (group: readonly NodeId[]) =>
     deliverAtRandom(run, random, group, { arrive: 1, duplicate: 0, maxMessages: 200 });
   const append = (node: NodeId, low: number, high: number) => {
-    for (let remaining = random.between(low, high); remaining > 0; remaining--)
+    for (let remaining = random.between(low, high); remaining > 0; remaining--) {
       sendUniqueWrite(run, node);
+    }
   };
   startElection(run, nodes, first);
   deliverAmong(nodes);

@@ -130,8 +130,9 @@ function playRounds(run: Run, random: Random, count: number, abilities: Abilitie
       });
     }
     for (const envelope of [...cluster.inFlight]) {
-      if (!random.chance(keepChance))
+      if (!random.chance(keepChance)) {
         run.attempt({ type: 'drop', message: cluster.addressOf(envelope) });
+      }
     }
   }
 }
@@ -189,8 +190,13 @@ function changeMembers(run: Run, random: Random): void {
 /** Expires leases before an election (thesis §6.4.1). These rounds have no clock, so it fires an election timeout's worth of heartbeats. */
 function expireLeases(run: Run): void {
   for (const node of run.cluster.nodes) {
-    for (let elapsedMs = 0; elapsedMs < electionTimeoutRangeMs.low; elapsedMs += heartbeatInterval)
+    for (
+      let elapsedMs = 0;
+      elapsedMs < electionTimeoutRangeMs.low;
+      elapsedMs += heartbeatInterval
+    ) {
       fireHeartbeat(run, node);
+    }
   }
 }
 

@@ -23,8 +23,9 @@ export const readsAfterRestart: ShortRun = {
     for (const node of nodes) run.crash(node);
     restartAll(run);
     for (const node of nodes) {
-      for (const read of ['index', 'lease'] as const)
+      for (const read of ['index', 'lease'] as const) {
         run.request(node, { client: `${read}-${node}`, sequence: 1, command: 'x?', read });
+      }
     }
     waitForLeader(run);
   },

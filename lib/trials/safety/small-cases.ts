@@ -54,8 +54,9 @@ function elect(run: Run, candidate: NodeId, voters: readonly NodeId[], lateIds: 
   if (until()) return;
   winElection(run, candidate, voters, () => {
     // The second round is for the votes that follow pre-votes.
-    for (const voter of [...voters, ...voters])
+    for (const voter of [...voters, ...voters]) {
       deliverInOrder(run, [candidate, voter], { lateIds, until });
+    }
   });
 }
 
@@ -65,8 +66,9 @@ function fillLog(run: Run, node: NodeId, length: number): void {
     let remaining = length - logAt(run, node).lastIndex;
     remaining > 0 && !run.violation;
     remaining--
-  )
+  ) {
     sendUniqueWrite(run, node);
+  }
   // Fire a heartbeat if entries are missing, because some leaders buffer commands until then.
   if (logAt(run, node).lastIndex < length) fireHeartbeat(run, node);
   if (logAt(run, node).lastIndex !== length) missGoal(`${node} does not have ${length} entries`);

@@ -35,8 +35,9 @@ function replaceLongerLog(steer: Steering): void {
   steer.fireHeartbeat('E');
   steer.deliverWithin(['E', 'A']);
   steer.elect('A', 'B', 'C');
-  while (logAt(steer.run, 'A').lastIncludedIndex <= steer.lastIndex('E'))
+  while (logAt(steer.run, 'A').lastIncludedIndex <= steer.lastIndex('E')) {
     commitRound(steer, 'A', 'B', 'C');
+  }
   steer.appendUpTo('E', steer.lastIndex('A') + 1);
   replicateWithCrash(steer, 'A', 'E');
 }

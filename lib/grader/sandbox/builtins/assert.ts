@@ -15,8 +15,9 @@ export function ok(value: unknown, message?: Message): asserts value {
 const comparing =
   (holds: (actual: unknown, expected: unknown) => boolean, words: string) =>
   (actual: unknown, expected: unknown, message?: Message): void => {
-    if (!holds(actual, expected))
+    if (!holds(actual, expected)) {
       fail(message ?? `an assertion failed: ${inspect(actual)} ${words} ${inspect(expected)}`);
+    }
   };
 
 export const strictEqual = comparing(Object.is, 'is not');
