@@ -1,4 +1,6 @@
-// A node's simulated stable storage: what a write changes, and what survives a crash. Each write is atomic.
+// Simulates a node's stable storage: what a `persist` effect changes, and what survives a crash.
+// Each write is atomic. A normal write is synced, which makes it and all earlier writes durable. A
+// "lazy" write is not synced, so a crash can undo it. A Disk is an immutable value.
 
 import { Log } from './log.ts';
 import type { Effect, LogWrite, NodeId, NodeState, Saved, Write } from './contract.ts';
@@ -6,13 +8,16 @@ import type { Effect, LogWrite, NodeId, NodeState, Saved, Write } from './contra
 export interface Disk {
   /** What is durable, and so survives a crash. */
   readonly synced: Saved;
-  /** The same, plus the lazy writes since the last sync. */
+  /** What is durable, plus the lazy writes since the last sync. */
   readonly latest: Saved;
 }
 
 type Persist = Extract<Effect, { type: 'persist' }>;
 
-/** The disk of a node that starts in this state. It holds the persistent fields of Figure 2, and the snapshot. */
+/**
+ * The disk of a node that starts in this state. It holds the persistent fields of Figure 2, and the
+ * snapshot.
+ */
 export function diskOf({ currentTerm, votedFor, log, snapshot }: Partial<NodeState>): Disk {
   const saved: Saved = {
     ...(currentTerm !== undefined && { currentTerm }),
@@ -25,22 +30,26 @@ export function diskOf({ currentTerm, votedFor, log, snapshot }: Partial<NodeSta
 
 /** The disk after a write. Throws if the write would leave a gap in the log. */
 export function afterWrite({ synced, latest }: Disk, { fields, lazily }: Persist): Disk {
-  const written = overwritten(latest, fields);
+  const written = applyWrite(latest, fields);
   return { synced: lazily ? synced : written, latest: written };
 }
 
 /** The disk after all writes among these effects. */
 export function afterWrites(disk: Disk, effects: readonly Effect[]): Disk {
-  let now = disk;
-  for (const effect of effects) if (effect.type === 'persist') now = afterWrite(now, effect);
-  return now;
+  let result = disk;
+  for (const effect of effects) {
+    if (effect.type === 'persist') result = afterWrite(result, effect);
+  }
+  return result;
 }
 
 /** The disk after a crash. Lazy writes are lost. */
-export const afterCrash = ({ synced, latest }: Disk): Disk =>
-  synced === latest ? { synced, latest } : { synced, latest: synced };
+export const afterCrash = ({ synced }: Disk): Disk => ({ synced, latest: synced });
 
-/** What an operator writes to force a new cluster: an entry, in a term of its own, that makes this node the only voter. */
+/**
+ * Returns the saved state after an operator has forced a new cluster. That starts a new term, and
+ * appends an entry that makes this node the only voter.
+ */
 export function asOnlyVoter(id: NodeId, saved: Saved): Saved {
   const term = (saved.currentTerm ?? 0) + 1;
   const entry = { term, command: `voters ${id}`, configuration: [[id]] };
@@ -53,8 +62,8 @@ export function asOnlyVoter(id: NodeId, saved: Saved): Saved {
 }
 
 /**
- * The state to show for a node that crashed during a step: its state before the step, plus what it made durable since. If it
- * wrote a new term but no vote, it has not voted in that term.
+ * Returns the state to show for a node that crashed during a step: its state before the step, as a
+ * follower, plus the fields that it made durable during the step.
  */
 export function leftByCrash(
   before: NodeState,
@@ -63,54 +72,68 @@ export function leftByCrash(
   effects: readonly Effect[],
 ): NodeState {
   if (diskBefore.synced === synced) return before;
-  const written = effects.flatMap((effect) =>
-    effect.type === 'persist' ? Object.keys(effect.fields) : [],
-  );
-  const fields = Object.entries(synced).filter(([field]) => written.includes(field));
-  const isNewTerm = synced.currentTerm !== before.currentTerm && written.includes('currentTerm');
+
+  const writtenNames = effects
+    .filter((effect) => effect.type === 'persist')
+    .flatMap(({ fields }) => Object.keys(fields));
+  const durableFields = Object.entries(synced).filter(([name]) => writtenNames.includes(name));
+
+  // A node that wrote a new term but no vote has not voted in that term.
+  const isNewTerm =
+    synced.currentTerm !== before.currentTerm && writtenNames.includes('currentTerm');
   return {
     ...before,
     role: 'follower',
     ...(isNewTerm && { votedFor: null }),
-    ...Object.fromEntries(fields),
+    ...Object.fromEntries(durableFields),
   };
 }
 
-const overwritten = (saved: Saved, { log, ...fields }: Write): Saved => ({
-  ...saved,
-  ...fields,
-  ...(log && { log: overwrittenLog(saved.log ?? Log.empty, log) }),
-});
-
-function overwrittenLog(log: Log, write: LogWrite): Log {
-  const { upTo, lastIncludedIndex, lastIncludedTerm = 0, from, entries } = write;
-  // A program in another language may write null for a part that it leaves out.
-  const truncated = typeof upTo === 'number' ? log.upTo(upTo) : log;
-  const rest =
-    typeof lastIncludedIndex === 'number'
-      ? truncated.compactedTo(lastIncludedIndex, lastIncludedTerm)
-      : truncated;
-  if (from === undefined || !entries?.length) return rest;
-  const first = rest.lastIncludedIndex + 1;
-  if (from < first || from > rest.lastIndex + 1) {
-    const expected = `expected entries to be written at an index from ${first} to ${rest.lastIndex + 1}`;
-    const says = `${expected}, since the log on disk ends at ${rest.lastIndex}; found ${from}`;
-    throw new Error([says, sayDefaultIn(write, log) ?? []].flat().join('. '));
-  }
-  const suffix = rest.entriesFrom(from + entries.length);
-  return rest
-    .upTo(from - 1)
-    .append(entries)
-    .append(suffix);
+function applyWrite(saved: Saved, { log, ...fields }: Write): Saved {
+  if (!log) return { ...saved, ...fields };
+  return { ...saved, ...fields, log: applyLogWrite(saved.log ?? Log.empty, log) };
 }
 
-/** Advice on a part of a write that empties the log, and may only be the default of a struct. */
+function applyLogWrite(original: Log, write: LogWrite): Log {
+  const { upTo, lastIncludedIndex, lastIncludedTerm = 0, from, entries } = write;
+
+  // A program in another language may write null for a part that it leaves out.
+  let log = original;
+  if (typeof upTo === 'number') log = log.upTo(upTo);
+  if (typeof lastIncludedIndex === 'number') {
+    log = log.compactedTo(lastIncludedIndex, lastIncludedTerm);
+  }
+  if (from === undefined || !entries?.length) return log;
+
+  const lowest = log.lastIncludedIndex + 1;
+  const highest = log.lastIndex + 1;
+  if (from < lowest || from > highest) {
+    const expected = `expected entries to be written at an index from ${lowest} to ${highest}`;
+    const problem = `${expected}, since the log on disk ends at ${log.lastIndex}; found ${from}`;
+    const advice = sayDefaultIn(write, original);
+    throw new Error(advice === undefined ? problem : `${problem}. ${advice}`);
+  }
+
+  const laterEntries = log.entriesFrom(from + entries.length);
+  return log
+    .upTo(from - 1)
+    .append(entries)
+    .append(laterEntries);
+}
+
+/**
+ * In a language such as Go, a field of a struct that was never set is written as 0. In a log write,
+ * such a 0 deletes the whole log. Returns advice if this write looks like that mistake.
+ */
 export function sayDefaultIn({ upTo, lastIncludedIndex }: LogWrite, log: Log): string | undefined {
   const advice = 'deletes all entries on disk. To delete none, leave it out, or write null.';
-  if (typeof upTo === 'number' && upTo <= 0 && log.lastIndex > log.lastIncludedIndex) {
+  const hasEntries = log.lastIndex > log.lastIncludedIndex;
+
+  if (typeof upTo === 'number' && upTo <= 0 && hasEntries) {
     return `In a log write, upTo ${upTo} ${advice}`;
   }
-  return lastIncludedIndex === 0 && log.lastIncludedIndex > 0
-    ? `After a snapshot, lastIncludedIndex 0 in a log write ${advice}`
-    : undefined;
+  if (lastIncludedIndex === 0 && log.lastIncludedIndex > 0) {
+    return `After a snapshot, lastIncludedIndex 0 in a log write ${advice}`;
+  }
+  return undefined;
 }

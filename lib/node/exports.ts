@@ -1,48 +1,54 @@
-// Finds the node that a module exports, under any name.
+// A user's module may export its Raft node under any name. This file finds the node among the
+// exports. A node is any object with the functions `init` and `step`.
 
 import type { RaftNode } from './contract.ts';
 
 /**
- * The RaftNode that a module exports: its default export, or else the one with the preferred name, or else the only one,
- * or else the module itself, if it exports `init` and `step`. Throws if there is none or more than one.
+ * Returns the node that a module exports. The candidates are, in order: the default export, the
+ * export with the preferred name, the only exported node, and the module itself, if it exports
+ * `init` and `step`. Throws if there is no node, or if the choice is ambiguous.
  */
 export function nodeIn(module: unknown, preferred?: string): RaftNode {
-  const nodes = nodesIn(module);
+  const nodes = findExportedNodes(module);
   const chosen = nodes.get('default') ?? (preferred && nodes.get(preferred));
   if (chosen) return chosen;
+
+  // The same node may be exported under several names.
   const [node, ...others] = new Set(nodes.values());
-  if (!node) {
-    if (isNode(module)) return module;
-    const [name] = Object.values(module ?? {})
-      .filter(isNodeClass)
-      .map((each) => each.name);
-    if (name !== undefined) {
-      throw new Error(
-        `Expected a node, found a class. Export an instance: export default new ${name}();`,
-      );
-    }
-    throw new Error('Expected an export with the functions init and step (lib/node/contract.ts).');
-  }
   if (others.length > 0) {
     const names = [...nodes.keys()].join(', ');
     throw new Error(`Expected one node, found ${names}; make one of them the default export.`);
   }
-  return node;
+  if (node) return node;
+  if (isNode(module)) return module;
+
+  const className = Object.values(module ?? {}).find(isNodeClass)?.name;
+  if (className !== undefined) {
+    throw new Error(
+      `Expected a node, found a class. Export an instance: export default new ${className}();`,
+    );
+  }
+  throw new Error('Expected an export with the functions init and step (lib/node/contract.ts).');
 }
 
-/** Every exported node by its name. */
-function nodesIn(module: unknown): Map<string, RaftNode> {
-  const nodes = new Map<string, RaftNode>();
-  const look = (exports: unknown, depth: number) => {
+function findExportedNodes(module: unknown): Map<string, RaftNode> {
+  const nodesByName = new Map<string, RaftNode>();
+
+  const collect = (exports: unknown, depth: number) => {
     if (typeof exports !== 'object' || exports === null) return;
+
     for (const [name, value] of Object.entries(exports)) {
-      if (isNode(value)) nodes.set(name, value);
-      // If the module is CommonJS, `import()` returns all its exports again as the default export.
-      else if (name === 'default' && depth === 0) look(value, 1);
+      if (isNode(value)) {
+        nodesByName.set(name, value);
+      } else if (name === 'default' && depth === 0) {
+        // For a CommonJS module, `import()` returns all exports again as the default export.
+        collect(value, 1);
+      }
     }
   };
-  look(module, 0);
-  return nodes;
+
+  collect(module, 0);
+  return nodesByName;
 }
 
 const isNode = (value: unknown): value is RaftNode =>

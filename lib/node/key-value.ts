@@ -1,5 +1,8 @@
-// The replicated state machine of this notebook: a small, deterministic key-value store. Its commands are `x?` (read x), `x=1`
-// (set x), `x+=1` (append 1 to x), and `x=2 if x=1` (compare and set: set x to 2 if it is 1).
+// The replicated state machine of this notebook: a small, deterministic key-value store.
+//   x?           reads x
+//   x=1          sets x to 1
+//   x+=1         appends the text "1" to x
+//   x=2 if x=1   sets x to 2 if it is 1 (compare and set)
 
 import { withValue } from './table.ts';
 
@@ -14,13 +17,17 @@ interface Executed {
 /** A command that changes nothing. A new leader begins its term with it (§8, chapter 6). */
 export const noOp = 'no-op';
 
-/** The key that a command reads or writes. Undefined for anything that is not a command of this store. */
+/**
+ * The key that a command reads or writes. Undefined for anything that is not a command of this
+ * store.
+ */
 export function keyOf(command: string): string | undefined {
+  // The key is everything before a final `?`, or before `=` or `+=`.
   const [, key] = /^([^=+?]+)(\?$|\+?=)/.exec(command) ?? [];
   return key;
 }
 
-/** The value that a compare and set expects. Undefined for any other command. */
+/** The value that a compare and set expects: `1` for `x=2 if x=1`. Otherwise undefined. */
 export function expectedBy(command: string): string | undefined {
   const [, condition = ''] = halves(command, ' if ');
   return halves(condition, '=')[1];
@@ -29,20 +36,27 @@ export function expectedBy(command: string): string | undefined {
 export const isRead = (command: string): boolean => /^[^=+?]+\?$/.test(command);
 
 /**
- * Executes a command, and returns the new store and what the client is told. The result of a read, a set, or an append is the value of the key, and the result of a compare and set
- * is `yes` or `no`. An unknown command changes nothing.
+ * Executes a command, and returns the new store and what the client is told. The result of a read,
+ * a set, or an append is the value of the key, and the result of a compare and set is `yes` or
+ * `no`. An unknown command changes nothing.
  */
 export function execute(store: KeyValues, command: string): Executed {
   const [left, right] = halves(command, '=');
   if (right === undefined && isRead(command)) {
     return { store, result: valueOf(store, command.slice(0, -1)) ?? null };
   }
+
+  // The command is unknown.
   if (left === '' || right === undefined) return { store, result: null };
+
+  // An append: `x+=1` was split into `x+` and `1`.
   if (left.endsWith('+')) {
     const key = left.slice(0, -1);
     const value = (valueOf(store, key) ?? '') + right;
     return { store: withValue(store, key, value), result: value };
   }
+
+  // A set, or a compare and set. The condition must be about the key that is set.
   const [value, condition] = halves(right, ' if ');
   if (condition === undefined) return { store: withValue(store, left, value), result: value };
   const [key, expected] = halves(condition, '=');
@@ -50,7 +64,7 @@ export function execute(store: KeyValues, command: string): Executed {
   return { store: withValue(store, left, value), result: 'yes' };
 }
 
-/** What is before and after a separator; only one text if there is none. `split` takes several times as long. */
+/** Splits a text at the first separator, if it has one. `split` takes several times as long. */
 function halves(text: string, separator: string): readonly [before: string, after?: string] {
   const place = text.indexOf(separator);
   return place < 0 ? [text] : [text.slice(0, place), text.slice(place + separator.length)];
@@ -60,6 +74,8 @@ function halves(text: string, separator: string): readonly [before: string, afte
 export const applyCommand = (store: KeyValues, command: string): KeyValues =>
   execute(store, command).store;
 
-/** The value of a key. Inherited properties don't count, because a key may be named `constructor`. */
+/**
+ * The value of a key. Inherited properties don't count, because a key may be named `constructor`.
+ */
 const valueOf = (store: KeyValues, key: string): string | undefined =>
   Object.hasOwn(store, key) ? store[key] : undefined;

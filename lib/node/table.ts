@@ -1,12 +1,17 @@
-// A table: an immutable map from strings to strings, for large stores. It reads like a plain object, but an update copies only
-// one chunk of values and shares the rest (copy-on-write).
+// The key-value store is immutable, and copying a large object for each command would be slow. A
+// "table" is a Proxy that reads like a plain object of strings, but is cheap to update: each key
+// has a numbered slot, the values are stored by slot in chunks, and an update copies only one
+// chunk and shares the rest. The exported functions accept both tables and plain objects.
 
-type Texts = Readonly<Record<string, string>>;
+type StringRecord = Readonly<Record<string, string>>;
 
 const chunkSize = 256;
 
-interface Parts {
-  /** Each key has a slot. Derived tables append to the same list and map, so only the first `size` slots belong to this one. */
+interface TableData {
+  /**
+   * The keys, by slot. To avoid copying, tables that derive from each other share `keys` and
+   * `slots` and append to them. So only the first `size` slots belong to this table.
+   */
   readonly keys: string[];
   readonly slots: Map<string, number>;
   readonly size: number;
@@ -14,99 +19,121 @@ interface Parts {
   readonly chunks: readonly (readonly string[])[];
 }
 
-const internals = new WeakMap<Texts, Parts>();
+const dataByTable = new WeakMap<StringRecord, TableData>();
 
 /** A plain record is converted only once, so all tables that come from it share their chunks. */
-const converted = new WeakMap<Texts, Texts>();
+const tableByRecord = new WeakMap<StringRecord, StringRecord>();
 
-const valueAt = ({ chunks }: Parts, slot: number) =>
+const valueAt = ({ chunks }: TableData, slot: number) =>
   chunks[Math.floor(slot / chunkSize)]?.[slot % chunkSize] ?? '';
 
-function slotOf({ slots, size }: Parts, key: string | symbol): number | undefined {
+function slotOf({ slots, size }: TableData, key: string | symbol): number | undefined {
   const slot = typeof key === 'string' ? slots.get(key) : undefined;
   return slot !== undefined && slot < size ? slot : undefined;
 }
 
-function tableFrom(parts: Parts): Texts {
-  const table: Texts = new Proxy<Texts>(
+function createTable(data: TableData): StringRecord {
+  const table: StringRecord = new Proxy<StringRecord>(
     {},
     {
       get(plain, key): unknown {
-        const slot = slotOf(parts, key);
-        return slot === undefined ? Reflect.get(plain, key) : valueAt(parts, slot);
+        const slot = slotOf(data, key);
+        return slot === undefined ? Reflect.get(plain, key) : valueAt(data, slot);
       },
       getOwnPropertyDescriptor(_, key) {
-        const slot = slotOf(parts, key);
+        const slot = slotOf(data, key);
         if (slot === undefined) return undefined;
-        return { value: valueAt(parts, slot), enumerable: true, configurable: true };
+        return { value: valueAt(data, slot), enumerable: true, configurable: true };
       },
-      has: (plain, key) => slotOf(parts, key) !== undefined || key in plain,
+      has: (plain, key) => slotOf(data, key) !== undefined || key in plain,
       ownKeys: () => keysOf(table),
       set: () => false,
     },
   );
-  internals.set(table, parts);
+  dataByTable.set(table, data);
   return table;
 }
 
-const indexed = (keys: string[]) => ({
+const withSlots = (keys: string[]) => ({
   keys,
   slots: new Map(keys.map((key, slot) => [key, slot])),
 });
 
-/** The same keys and values as a table. */
-export function tableOf(record: Texts): Texts {
-  const known = internals.has(record) ? record : converted.get(record);
-  if (known) return known;
+/** Converts a plain record to a table. A table is returned as it is. */
+export function tableOf(record: StringRecord): StringRecord {
+  const existing = dataByTable.has(record) ? record : tableByRecord.get(record);
+  if (existing) return existing;
+
   const keys = Object.keys(record);
-  const chunks = Array.from({ length: Math.ceil(keys.length / chunkSize) }, (_, number) =>
-    keys.slice(number * chunkSize, (number + 1) * chunkSize).map((key) => record[key] ?? ''),
-  );
-  const table = tableFrom({ ...indexed(keys), size: keys.length, chunks });
-  converted.set(record, table);
+  const chunks = Array.from({ length: Math.ceil(keys.length / chunkSize) }, (_, chunkNumber) => {
+    const start = chunkNumber * chunkSize;
+    return keys.slice(start, start + chunkSize).map((key) => record[key] ?? '');
+  });
+
+  const table = createTable({ ...withSlots(keys), size: keys.length, chunks });
+  tableByRecord.set(record, table);
   return table;
 }
 
 /** The record with a new value for one key. A table stays a table, and a plain record is copied. */
-export function withValue(record: Texts, key: string, value: string): Texts {
-  const parts = internals.get(record);
-  if (!parts) return { ...record, [key]: value };
-  const slot = slotOf(parts, key) ?? parts.size;
-  // Another table derived from this one may have given the next slot to a different key.
-  const isTaken = (parts.keys[slot] ?? key) !== key;
-  const { keys, slots } = isTaken ? indexed(parts.keys.slice(0, slot)) : parts;
+export function withValue(record: StringRecord, key: string, value: string): StringRecord {
+  const data = dataByTable.get(record);
+  if (!data) return { ...record, [key]: value };
+
+  // A new key gets the next slot. If another table that shares `keys` has already given that slot
+  // to a different key, the result needs its own copy of the keys.
+  const slot = slotOf(data, key) ?? data.size;
+  const isTaken = (data.keys[slot] ?? key) !== key;
+  const { keys, slots } = isTaken ? withSlots(data.keys.slice(0, slot)) : data;
   keys[slot] = key;
   slots.set(key, slot);
-  const number = Math.floor(slot / chunkSize);
-  const chunks = parts.chunks.slice();
-  const chunk = chunks[number]?.slice() ?? [];
+
+  const chunkNumber = Math.floor(slot / chunkSize);
+  const chunks = data.chunks.slice();
+  const chunk = chunks[chunkNumber]?.slice() ?? [];
   chunk[slot % chunkSize] = value;
-  chunks[number] = chunk;
-  return tableFrom({ keys, slots, size: Math.max(parts.size, slot + 1), chunks });
+  chunks[chunkNumber] = chunk;
+  return createTable({ keys, slots, size: Math.max(data.size, slot + 1), chunks });
 }
 
-const isIndex = (key: string) => /^(0|[1-9]\d{0,9})$/.test(key) && Number(key) < 2 ** 32 - 1;
+/** Whether JavaScript treats a key as an array index: `0` and `42`, but not `007` or `-1`. */
+const isArrayIndex = (key: string) => /^(0|[1-9]\d{0,9})$/.test(key) && Number(key) < 2 ** 32 - 1;
 
-/** Like `Object.keys`, but faster for a table. Whole numbers come first, so the order is the same after a trip through JSON. */
-export function keysOf(record: Texts): string[] {
-  const parts = internals.get(record);
-  if (!parts) return Object.keys(record);
-  const keys = parts.keys.slice(0, parts.size);
-  const numbers = keys.filter(isIndex).sort((one, other) => Number(one) - Number(other));
-  return numbers.length === 0 ? keys : numbers.concat(keys.filter((key) => !isIndex(key)));
+/**
+ * Like `Object.keys`, but faster for a table. As in a plain object, integer keys come first, in
+ * ascending order. So the order is the same after a trip through JSON.
+ */
+export function keysOf(record: StringRecord): string[] {
+  const data = dataByTable.get(record);
+  if (!data) return Object.keys(record);
+
+  const keys = data.keys.slice(0, data.size);
+  const numbers = keys.filter(isArrayIndex).sort((one, other) => Number(one) - Number(other));
+  return numbers.length === 0 ? keys : numbers.concat(keys.filter((key) => !isArrayIndex(key)));
 }
 
-/** The keys whose values changed since `earlier`, with those values. Undefined unless `table` is a table derived from it. */
-export function changesSince(earlier: Texts, table: Texts): [string, string][] | undefined {
-  const before = internals.get(converted.get(earlier) ?? earlier);
-  const after = internals.get(table);
-  if (!before || before.keys !== after?.keys || before.size > after.size) return undefined;
+/**
+ * Lists the keys whose values have changed since `earlier`, with their new values. Returns
+ * undefined if the two don't share their keys as a table and its descendant do.
+ */
+export function changesSince(
+  earlier: StringRecord,
+  table: StringRecord,
+): [string, string][] | undefined {
+  const before = dataByTable.get(tableByRecord.get(earlier) ?? earlier);
+  const after = dataByTable.get(table);
+  if (!before || !after) return undefined;
+  if (before.keys !== after.keys || before.size > after.size) return undefined;
+
   const changes: [string, string][] = [];
-  for (const [number, chunk] of after.chunks.entries()) {
-    const old = before.chunks[number];
-    if (chunk === old) continue;
-    chunk.forEach((value, at) => {
-      if (value !== old?.[at]) changes.push([after.keys[number * chunkSize + at] ?? '', value]);
+  for (const [chunkNumber, chunk] of after.chunks.entries()) {
+    const oldChunk = before.chunks[chunkNumber];
+    if (chunk === oldChunk) continue;
+
+    chunk.forEach((value, offset) => {
+      if (value === oldChunk?.[offset]) return;
+      const key = after.keys[chunkNumber * chunkSize + offset] ?? '';
+      changes.push([key, value]);
     });
   }
   return changes;
