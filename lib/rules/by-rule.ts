@@ -1,4 +1,6 @@
-// Runs a node's rules one at a time, so that they can be explained or mixed with other rules. The node may be in a sandbox.
+// The grader explains a single rule of a student's node, or mixes it with other rules, to find the
+// rule that is at fault. `ByRule` is the interface for that. Its methods take the name of a rule,
+// not the rule itself, because the node may be in a sandbox.
 
 import { asPartOf } from '../../compat/running-node.ts';
 import type { NodeEvent, NodeState, RaftNode, StepResult } from '../node/contract.ts';
@@ -8,31 +10,39 @@ import type { ConditionExplanation } from './step.ts';
 import { explainCondition, runRules } from './step.ts';
 
 export interface ByRule {
-  /** In the order in which they see an event. */
+  /** The node's rules, in the order in which they see an event. */
   readonly rules: readonly Pick<RuleInfo, 'name' | 'paper' | 'on' | 'last'>[];
-  /** What one rule does with an event. */
+  /** Returns what the named rule alone does with an event. */
   stepBy(rule: string, state: NodeState, event: NodeEvent): StepResult<NodeState>;
-  /** Whether its conditions hold, and the values that they read. */
+  /** Returns whether each condition of the named rule holds, and the values that it reads. */
   conditionsOf(rule: string, state: NodeState, event: NodeEvent): readonly ConditionExplanation[];
 }
 
-/** Undefined unless the node is a list of rules. */
+/** Gives access to a node's rules one at a time. Returns undefined if it is not made of rules. */
 export function byRule(node: RaftNode): ByRule | undefined {
   if (!hasRules(node)) return undefined;
-  const named = (wanted: string) => node.rules.filter(({ name }) => name === wanted);
-  const withLog = (state: NodeState) =>
-    state.log && !(state.log instanceof Log) ? { ...state, log: Log.of(state.log) } : state;
+
+  const rulesNamed = (wanted: string) => node.rules.filter(({ name }) => name === wanted);
+
+  // `asPartOf(rules, run, ...args)` calls `run(...args)`. It needs the whole list of rules to
+  // recognize nodes that were written for earlier releases.
   return {
     rules: node.rules.map(({ name, paper, on, last }) => ({ name, paper, on, last })),
     stepBy: (rule, state, event) =>
-      asPartOf(node.rules, runRules, named(rule), withLog(state), event),
+      asPartOf(node.rules, runRules, rulesNamed(rule), withLog(state), event),
     conditionsOf: (rule, state, event) =>
-      named(rule).flatMap(({ conditions }) =>
-        conditions.map((each) =>
-          asPartOf(node.rules, explainCondition, each, withLog(state), event),
+      rulesNamed(rule)
+        .flatMap(({ conditions }) => conditions)
+        .map((condition) =>
+          asPartOf(node.rules, explainCondition, condition, withLog(state), event),
         ),
-      ),
   };
+}
+
+/** Rules expect a `Log`, but a state may hold its log as plain data. */
+function withLog(state: NodeState): NodeState {
+  if (!state.log || state.log instanceof Log) return state;
+  return { ...state, log: Log.of(state.log) };
 }
 
 const hasRules = (node: object): node is { readonly rules: readonly Rule<Protocol>[] } =>
