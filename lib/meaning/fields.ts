@@ -1,10 +1,19 @@
-// Decides what the fields of a node's state and effects mean. Languages spell "nothing" differently: Go has `""` for no name, and
-// null for an empty list. A state is never rewritten, so the node gets its own spelling back, and a trace has it, too.
+// Reads the fields of a node's state and effects. A student's node may be written in any language,
+// and languages spell "nothing" differently: Go has `""` for no name, and null for an empty list.
+// These accessors hide the difference. The state itself is never rewritten, so the node gets its
+// own spelling back, and a recorded run keeps it, too.
 
-import type { ClientAnswer, Effect, NodeId, NodeState, StepResult } from '../node/contract.ts';
+import type {
+  ClientAnswer,
+  Effect,
+  NodeId,
+  NodeState,
+  Snapshot,
+  StepResult,
+} from '../node/contract.ts';
 import type { Configuration } from '../node/log.ts';
 
-/** Whether a value is the zero value of its type. */
+/** Whether a value is empty: undefined, null, false, 0, `''`, `[]`, or `{}`. */
 export const isZeroValue = (value: unknown): boolean =>
   !value || (typeof value === 'object' && Object.keys(value).length === 0);
 
@@ -12,7 +21,7 @@ export const isZeroValue = (value: unknown): boolean =>
 export const voteOf = ({ votedFor }: Pick<NodeState, 'votedFor'>): NodeId | undefined =>
   votedFor || undefined;
 
-/** The client that an entry or an answer names. Without one, its `sequence` means nothing, either. */
+/** The client that an entry or an answer names. If there is none, ignore its `sequence`, too. */
 export const clientOf = ({ client }: { readonly client?: string }): string | undefined =>
   client || undefined;
 
@@ -22,33 +31,48 @@ export const configurationOf = (
 ): Configuration | undefined =>
   isZeroValue(record?.configuration) ? undefined : record?.configuration;
 
-/** A node's snapshot. One at index 0 is none, unless it holds the first voters of the cluster. */
-export const snapshotOf = ({ snapshot }: Pick<NodeState, 'snapshot'>) =>
-  snapshot && (snapshot.lastIncludedIndex !== 0 || configurationOf(snapshot))
-    ? snapshot
-    : undefined;
+/** A node's snapshot. A snapshot at index 0 counts only if it holds the first voters. */
+export function snapshotOf({ snapshot }: Pick<NodeState, 'snapshot'>): Snapshot | undefined {
+  if (!snapshot) return undefined;
+  const isEmpty = snapshot.lastIncludedIndex === 0 && !configurationOf(snapshot);
+  return isEmpty ? undefined : snapshot;
+}
 
 /** A leader's nextIndex for each other node. Its table may also have an unused slot for itself. */
 export const nextIndexesOf = ({ id, nextIndex }: NodeState): [NodeId, number][] =>
   Object.entries(nextIndex ?? {}).filter(([peer]) => peer !== id);
 
-/** A step's effects, with each answer in its usual form. What is malformed stays, so that the grader can say what is wrong. */
+/**
+ * Returns a step's effects, with each answer to a client spelled as the contract has it. Malformed
+ * effects are passed through, so that the grader can say what is wrong with them.
+ */
 export function normalizeEffects({
   effects,
 }: Pick<StepResult<unknown>, 'effects'>): readonly Effect[] {
   if (effects === null) return [];
-  const given: unknown = effects;
-  if (!Array.isArray(given) || !effects.some(isUnusualAnswer)) return effects;
-  return effects.map((effect) => (isUnusualAnswer(effect) ? usualAnswer(effect) : effect));
+
+  // Despite its type, a student's node can return anything here.
+  const unchecked: unknown = effects;
+  if (!Array.isArray(unchecked)) return effects;
+
+  if (!effects.some(needsNormalizing)) return effects;
+  return effects.map((effect) => (needsNormalizing(effect) ? normalizeAnswer(effect) : effect));
 }
 
-const isUnusualAnswer = (effect: Effect): effect is ClientAnswer =>
-  effect?.type === 'answer' &&
-  (effect.applied === undefined ||
-    effect.leaderId !== (effect.leaderId || null) ||
-    effect.client !== clientOf(effect));
+/**
+ * Whether an effect is an answer that omits `applied`, or spells "no leader" or "no client"
+ * differently.
+ */
+function needsNormalizing(effect: Effect): effect is ClientAnswer {
+  if (effect?.type !== 'answer') return false;
+  if (effect.applied === undefined) return true;
 
-const usualAnswer = ({ client, ...answer }: ClientAnswer): ClientAnswer => ({
+  const hasOddLeader = !effect.leaderId && effect.leaderId !== null;
+  const hasOddClient = !effect.client && effect.client !== undefined;
+  return hasOddLeader || hasOddClient;
+}
+
+const normalizeAnswer = ({ client, ...answer }: ClientAnswer): ClientAnswer => ({
   ...answer,
   ...(client && { client }),
   applied: answer.applied ?? false,

@@ -1,21 +1,23 @@
-// Decides what a node's message means. A program may use one struct for all messages, so that an AppendEntriesReply also has
-// `voteGranted: false`. In Raft's own messages, a field therefore counts only where it belongs.
+// Interprets the messages of a node that we did not write. A student's program may use one struct
+// for all messages, so that an AppendEntriesReply also has `voteGranted: false`. So in a "standard"
+// message type, which `fieldsByType` lists, such a field counts only where it belongs. A node may
+// also invent "custom" types, in which any field may count.
 
 import { isReply } from '../node/contract.ts';
 import { isZeroValue } from './fields.ts';
 
 /** A message or any other event, from a run or from a trace. */
-interface Typed {
+interface HasType {
   readonly type: string;
 }
 
-const voteRequest = ['lastLogIndex', 'lastLogTerm'];
+const voteRequestFields = ['lastLogIndex', 'lastLogTerm'];
 
-/** The fields of Raft's messages besides the term (Figures 2 and 13). Any other type is the node's own. */
+/** The fields of each standard message type, besides the term (see Figures 2 and 13). */
 const fieldsByType = new Map<string, readonly string[]>([
-  ['RequestVote', voteRequest],
+  ['RequestVote', voteRequestFields],
   ['RequestVoteReply', ['voteGranted']],
-  ['PreVote', voteRequest],
+  ['PreVote', voteRequestFields],
   ['PreVoteReply', ['voteGranted']],
   ['AppendEntries', ['prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit']],
   ['AppendEntriesReply', ['success']],
@@ -24,42 +26,48 @@ const fieldsByType = new Map<string, readonly string[]>([
   ['TimeoutNow', []],
 ]);
 
-/** A field as the node wrote it. */
-export const messageField = (message: Typed, name: string): unknown => Reflect.get(message, name);
+/** Returns a field as the node wrote it, whether or not it belongs in that type of message. */
+export const messageField = (message: HasType, name: string): unknown => Reflect.get(message, name);
 
-const belongsIn = ({ type }: Typed, name: string) => fieldsByType.get(type)?.includes(name) ?? true;
+/** Whether a field has a meaning in this message. In a custom type, every field may have one. */
+const belongsIn = ({ type }: HasType, name: string) =>
+  fieldsByType.get(type)?.includes(name) ?? true;
 
-function flagIn(message: Typed, name: string): boolean | undefined {
+function readFlag(message: HasType, name: string): boolean | undefined {
   const value = messageField(message, name);
   return typeof value === 'boolean' && belongsIn(message, name) ? value : undefined;
 }
 
 /** Whether a message grants a vote or a pre-vote. Undefined if it doesn't say. */
-export const voteGrantedOf = (message: Typed) => flagIn(message, 'voteGranted');
+export const voteGrantedOf = (message: HasType) => readFlag(message, 'voteGranted');
 
 /** Whether a message accepts what a leader sent. Undefined if it doesn't say. */
-export const successOf = (message: Typed) => flagIn(message, 'success');
+export const successOf = (message: HasType) => readFlag(message, 'success');
 
-export const isPositiveReply = (message: Typed): boolean =>
+export const isPositiveReply = (message: HasType): boolean =>
   voteGrantedOf(message) === true || successOf(message) === true;
 
-/** True for a reply that says no. In a type of the node's own, the name tells which field holds the answer. */
-export const isNo = (message: Typed): boolean =>
-  isReply(message) &&
-  (message.type.includes('Vote') ? voteGrantedOf : successOf)(message) === false;
+/** True for a reply that says no. In a custom type, the type's name tells which field to read. */
+export function isNo(message: HasType): boolean {
+  if (!isReply(message)) return false;
+  const answer = message.type.includes('Vote') ? voteGrantedOf(message) : successOf(message);
+  return answer === false;
+}
 
 /**
- * Whether a follower may be rejecting what its leader sent. Go's `omitempty` leaves out `success: false`, but a node may also answer
- * in a field of its own. So this is good for choosing a message to delay, and no proof.
+ * Whether a follower may be rejecting what its leader sent. An AppendEntriesReply without `success`
+ * counts, because Go's `omitempty` leaves out `success: false`. But the node may also answer in a
+ * custom field, so the result is good for choosing a message to delay, and is no proof.
  */
-export const mayBeRejection = (message: Typed): boolean =>
+export const mayBeRejection = (message: HasType): boolean =>
   message.type === 'AppendEntriesReply' ? !successOf(message) : successOf(message) === false;
 
 /**
- * Whether a message can be read as a refusal. Use this to excuse its sender: either field will do in a type of the node's own, and
- * in a snapshot's reply, to which Figure 13 gives neither.
+ * Whether a message can be read as a refusal of any kind. Use this to excuse its sender, not to
+ * blame it. Either `success` or `voteGranted` may carry the refusal in a custom type, and also in
+ * an InstallSnapshotReply, to which Figure 13 gives neither field.
  */
-export function mayBeRefusal(message: Typed): boolean {
+export function mayBeRefusal(message: HasType): boolean {
   if (message.type === 'RequestVoteReply') return !voteGrantedOf(message);
   if (message.type === 'InstallSnapshotReply') {
     return (successOf(message) ?? messageField(message, 'voteGranted')) === false;
@@ -68,59 +76,67 @@ export function mayBeRefusal(message: Typed): boolean {
 }
 
 /** Whether a message answers a request for a vote or a pre-vote. */
-export const isVoteReply = (message: Typed): boolean =>
+export const isVoteReply = (message: HasType): boolean =>
   fieldsByType.get(message.type)?.includes('voteGranted') ?? 'voteGranted' in message;
 
-/** True for a request for a pre-vote, and for a vote's request or reply with the flag `preVote`. */
-export function isPreVote(message: Typed): boolean {
+/** True for a PreVote request, and for a vote message or custom message with `preVote: true`. */
+export function isPreVote(message: HasType): boolean {
   const { type } = message;
   if (type.endsWith('PreVote')) return true;
-  return (
-    messageField(message, 'preVote') === true && (type.includes('Vote') || !fieldsByType.has(type))
-  );
+  if (messageField(message, 'preVote') !== true) return false;
+
+  const isCustomType = !fieldsByType.has(type);
+  return type.includes('Vote') || isCustomType;
 }
 
-export const isPreVoteReply = (message: Typed): boolean =>
+export const isPreVoteReply = (message: HasType): boolean =>
   message.type.endsWith('PreVoteReply') || (isReply(message) && isPreVote(message));
 
-export const isGrantedVote = (message: Typed): boolean =>
+export const isGrantedVote = (message: HasType): boolean =>
   message.type === 'RequestVoteReply' && !isPreVote(message) && isPositiveReply(message);
 
 /**
- * A message's term. Undefined if it has none, or if it may be a term that has not begun (thesis §9.6): that of a request for a
- * pre-vote, of its grant, and of a reply with the flag `preVote`, which may echo the request.
+ * Returns a message's term if that term has really begun. A pre-vote asks about a future term
+ * (thesis §9.6), so this is undefined for a pre-vote request, for a reply that grants it, and for a
+ * reply with the flag `preVote`, which may echo the request's term. It is also undefined if the
+ * message has no term.
  */
-export function startedTermOf(message: Typed): number | undefined {
+export function startedTermOf(message: HasType): number | undefined {
   const term = messageField(message, 'term');
   const isAboutNextTerm = isPreVote(message) || (isPreVoteReply(message) && voteGrantedOf(message));
   return typeof term === 'number' && !isAboutNextTerm ? term : undefined;
 }
 
-/** The entries that a message carries. Go writes an empty list as null. Undefined if the message has no such list. */
-export function messageEntriesOf(message: Typed): readonly unknown[] | undefined {
+/**
+ * The entries that a message carries. Go writes an empty list as null. Undefined if the message has
+ * no such list.
+ */
+export function messageEntriesOf(message: HasType): readonly unknown[] | undefined {
   const entries = messageField(message, 'entries');
   if (entries === null) return [];
   return Array.isArray(entries) ? entries : undefined;
 }
 
-const usualFields = new Set([...fieldsByType.values(), 'preVote', 'command', 'client'].flat());
+const standardFields = new Set([...fieldsByType.values(), 'preVote', 'command', 'client'].flat());
 
 /**
- * A message to show, without the empty fields of other kinds of message. That it shares a struct with them shows in an answer that
- * doesn't belong there. Any other message stays as it is.
+ * Prepares a message for display. If the node uses one struct for all messages, this removes the
+ * empty fields that belong to other message types. The sign of such a struct is a `voteGranted` or
+ * `success` where it doesn't belong. Any other message is returned as it is.
  */
-export function withoutUnusedFields<Shown extends Typed>(message: Shown): Shown {
+export function withoutUnusedFields<Shown extends HasType>(message: Shown): Shown {
   const isForeign = (name: string) => name in message && !belongsIn(message, name);
   if (!isForeign('voteGranted') && !isForeign('success')) return message;
-  // A follower's `matchIndex: 0` may be the very mistake, and so may a 0 in a field that has another name than in the paper.
-  const needsOwnFields =
-    belongsIn(message, 'success') ||
-    fieldsByType.get(message.type)?.some((name) => !(name in message));
-  const isUnused = (name: string, value: unknown) =>
-    name !== 'term' &&
-    isZeroValue(value) &&
-    isForeign(name) &&
-    (usualFields.has(name) || !needsOwnFields);
+
+  // An empty custom field may be the very mistake that the reader is looking for. It could be a
+  // follower's `matchIndex: 0` in a reply, or a field of the paper under another name.
+  const lacksStandardField = fieldsByType.get(message.type)?.some((name) => !(name in message));
+  const keepsCustomFields = belongsIn(message, 'success') || lacksStandardField;
+
+  const isUnused = (name: string, value: unknown) => {
+    if (name === 'term' || !isZeroValue(value) || !isForeign(name)) return false;
+    return standardFields.has(name) || !keepsCustomFields;
+  };
   const used = Object.entries(message).filter(([name, value]) => !isUnused(name, value));
   return Object.fromEntries(used) as Shown;
 }
