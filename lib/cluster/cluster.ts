@@ -1,5 +1,7 @@
-// A Cluster deterministically simulates nodes, their disks, messages in flight, timers, a virtual clock, and every fault. It
-// does nothing on its own: its caller decides what happens next, one act at a time.
+// A node is a pure function, so something else has to play the world around it. A Cluster simulates
+// that world deterministically: disks, messages in flight, timers, a virtual clock, and faults.
+// It does nothing on its own. Its caller passes one "act" at a time, such as "deliver this message"
+// or "crash B", and gets back a "step" that records what happened. `act` is the place to start.
 
 import { normalizeEffects } from '../meaning/fields.ts';
 import type {
@@ -20,11 +22,11 @@ import { assertReceiversExist, ImpossibleAct, SimulatedNetwork } from './network
 import type { ClockRates, Timing } from './random.ts';
 import type { Act, Address, Envelope, NodeAct, Step } from './step.ts';
 
+/** For each node, the fields of its initial state that replace those that `init` returns. */
 export type Start = Readonly<Record<NodeId, Partial<NodeState>>>;
 
 export interface ClusterOptions {
   readonly nodes: readonly NodeId[];
-  /** For each node, these fields replace those that `init` returns. */
   readonly start?: Start;
   readonly clockRates?: ClockRates;
 }
@@ -39,13 +41,16 @@ interface Server {
   readonly timers: Map<TimerName, number>;
 }
 
+type RestartAct = Extract<Act, { type: 'restart' }>;
+
 type Writable<T> = { -readonly [Field in keyof T]: T[Field] };
 
-const nothing: readonly Effect[] = [];
+const noEffects: readonly Effect[] = [];
 
 /**
- * A node that a reader times out gets this head start over the other election timers. It is long enough for a pre-vote, a vote, and
- * the winner's first heartbeat, even with the playground's slow messages.
+ * When a reader of a lesson makes one node time out, the election timers that are due within this
+ * time are restarted, so that the node can win. It is long enough for a pre-vote, a vote, and the
+ * winner's first heartbeat, even with the slow messages of the website's playground.
  */
 const headStartMs = 110;
 
@@ -59,12 +64,14 @@ export class Cluster {
   private readonly clockRates: ClockRates;
   private readonly start: Start;
   private readonly servers = new Map<NodeId, Server>();
-  private readonly sentObjects = new WeakSet<Message>();
+  /** Every message object that a node has sent. See `withUniqueMessage`. */
+  private readonly sentMessages = new WeakSet<Message>();
   private readonly network = new SimulatedNetwork();
 
   /**
-   * Starts a node for each name, with its election timer running (§5.2), the heartbeat timer of a leader, and the contact timer of
-   * a node that hears from one (chapter 7).
+   * Starts a node for each name, with its election timer running (§5.2). A node that starts as a
+   * leader also gets a heartbeat timer, and a node that hears from a leader gets a contact timer
+   * (chapter 7).
    */
   constructor(node: RaftNode, timing: Timing, options: ClusterOptions) {
     const { nodes, start = {}, clockRates = {} } = options;
@@ -73,12 +80,14 @@ export class Cluster {
     this.clockRates = clockRates;
     this.start = start;
     this.nodes = nodes;
+
     for (const id of nodes) {
       const state = { ...node.init(id, this.peersOf(id)), ...start[id] };
       const server = { id, state, disk: diskOf(state), up: true, timers: new Map() };
       this.servers.set(id, server);
+
       this.startTimer(server, 'election');
-      if (server.state.role === 'leader') this.startTimer(server, 'heartbeat');
+      if (state.role === 'leader') this.startTimer(server, 'heartbeat');
       if (state.hearsLeader) this.startTimer(server, 'contact');
     }
   }
@@ -105,16 +114,25 @@ export class Cluster {
     return this.server(id).timers.get(timer);
   }
 
-  /** Returns a function that tells whether a timer of the node is running at the time of the call. */
+  /**
+   * Returns a function that tells whether a timer of the node is running at the time of the call.
+   */
   timersOf(id: NodeId): (timer: TimerName) => boolean {
     const { timers } = this.server(id);
     return (timer) => timers.has(timer);
   }
 
-  /** Returns what a node would do with an event, but changes nothing. Returns undefined if the node throws. */
+  /**
+   * Returns what a node would do with an event, but changes nothing. Returns undefined if the node
+   * throws.
+   */
   ask(state: NodeState, event: NodeEvent): StepResult<NodeState> | undefined {
-    let result: StepResult<NodeState> | undefined;
-    errorIn(() => (result = this.node.step(state, event)));
+    let result: StepResult<NodeState>;
+    try {
+      result = this.node.step(state, event);
+    } catch {
+      return undefined;
+    }
     return result && { ...result, effects: normalizeEffects(result) };
   }
 
@@ -128,12 +146,25 @@ export class Cluster {
     return this.network.addressOf(envelope);
   }
 
-  /** Makes a message in flight due later. That takes no act, because the order of the deliveries records it. */
+  /** Returns the message in flight at an address. Throws ImpossibleAct if there is none. */
+  find(address: Address): Envelope {
+    this.assertExists(address.from);
+    this.assertExists(address.to);
+    return this.network.find(address);
+  }
+
+  /**
+   * Makes a message in flight due later. This needs no act, because a replay gets the same result
+   * from the order of the deliveries.
+   */
   delay(envelope: Writable<Envelope>, byMs: number): void {
     envelope.dueAt += byMs;
   }
 
-  /** Makes the running election timers due at these times, so that a reader takes over with the timers that were shown. */
+  /**
+   * Makes the running election timers due at these times. When a reader takes over a recorded run,
+   * this makes the timers match what the reader was shown.
+   */
   setElectionTimers(due: Readonly<Record<NodeId, { readonly election?: number }>> = {}): void {
     for (const { id, timers } of this.servers.values()) {
       const dueAt = due[id]?.election;
@@ -141,12 +172,12 @@ export class Cluster {
     }
   }
 
-  /** Lets the clock run to a time, in virtual milliseconds. */
+  /** Moves the clock forward to a time in virtual milliseconds. An earlier time is ignored. */
   advanceTo(time: number): void {
     this.now = Math.max(this.now, time);
   }
 
-  /** Carries out one act. Throws ImpossibleAct, and changes nothing, when that is not possible now. */
+  /** Carries out one act. If it is impossible now, throws ImpossibleAct and changes nothing. */
   act(act: Act): Step {
     switch (act.type) {
       case 'deliver':
@@ -166,22 +197,25 @@ export class Cluster {
       case 'request':
       case 'change':
       case 'transfer':
-        return this.handle(act, this.serverUp(act.node), this.requestOf(act));
+        return this.handle(act, this.runningServer(act.node), this.toRequestEvent(act));
       case 'partition':
         this.network.partition(this.nodes, act.groups);
         return { act, time: this.now };
       case 'cut':
-        this.network.cut(this.server(act.from).id, this.server(act.to).id);
+        this.assertExists(act.from);
+        this.assertExists(act.to);
+        this.network.cut(act.from, act.to);
         return { act, time: this.now };
       case 'heal':
         this.network.heal();
         return { act, time: this.now };
       case 'crash':
-        this.crash(this.serverUp(act.node));
+        this.crash(this.runningServer(act.node));
         return { act, time: this.now, node: act.node };
       case 'restart':
         return this.restart(act);
       case 'observed':
+        // Such acts occur in traces of real systems, and can't be simulated.
         throw new ImpossibleAct('Only a real system has done this');
     }
   }
@@ -191,21 +225,29 @@ export class Cluster {
     const envelope = this.find(act.message);
     const { from, to } = envelope.message;
     if (!this.connected(from, to)) throw new ImpossibleAct(`The link from ${from} to ${to} is cut`);
-    const server = this.serverUp(to);
+    const server = this.runningServer(to);
+
     this.network.takeOut(envelope);
     this.advanceTo(envelope.dueAt);
     return this.handle(act, server, envelope.message, envelope);
   }
 
-  /** Lets a running timer run out, no earlier than it is due, unless a reader times out this node alone. */
+  /**
+   * Fires a running timer, and normally moves the clock to the time at which it is due. With
+   * `act.alone`, a reader wants only this node to time out: the timer fires without waiting, and
+   * other elections are held back.
+   */
   private timeout(act: Extract<Act, { type: 'timeout' }>): Step {
     const { node, timer } = act;
     const server = this.server(node);
     const dueAt = server.timers.get(timer);
     if (dueAt === undefined) throw new ImpossibleAct(`${node} has no ${timer} timer running`);
     server.timers.delete(timer);
-    // A lease may rest on the timers of a node that hears from a leader, so they never run out early (expire.ts).
-    if (!act.alone || server.state.hearsLeader) this.advanceTo(dueAt);
+
+    // A leader's lease may rest on the timers of a node that hears from that leader, so those
+    // timers never fire early (see expire.ts).
+    const firesEarly = act.alone && !server.state.hearsLeader;
+    if (!firesEarly) this.advanceTo(dueAt);
     if (act.alone) this.postponeElections();
     return this.handle(act, server, timeoutEvent[timer]);
   }
@@ -219,23 +261,26 @@ export class Cluster {
   }
 
   /** Turns the act of a client or an administrator into the event that the node handles. */
-  private requestOf(act: Extract<Act, { type: 'request' | 'change' | 'transfer' }>): LocalEvent {
+  private toRequestEvent(
+    act: Extract<Act, { type: 'request' | 'change' | 'transfer' }>,
+  ): LocalEvent {
     switch (act.type) {
       case 'request': {
+        // The other fields of the act make up the client's command.
         const { type: _type, node: _node, crashAfter: _crashAfter, ...command } = act;
         return { type: 'ClientRequest', ...command };
       }
       case 'change': {
         if (act.voters.length === 0) throw new ImpossibleAct('A cluster needs at least one voter');
-        const voters = [...new Set(act.voters.map((id) => this.server(id).id))].sort();
+        for (const id of act.voters) this.assertExists(id);
+        const voters = [...new Set(act.voters)].sort();
         return { type: 'ChangeConfiguration', voters };
       }
       case 'transfer':
-        return { type: 'TransferLeadership', target: this.server(act.target).id };
+        this.assertExists(act.target);
+        return { type: 'TransferLeadership', target: act.target };
     }
   }
-
-  private readonly peersOf = (id: NodeId) => this.nodes.filter((other) => other !== id);
 
   /** Stops a node. Only what is durable survives: unsynced writes are lost. */
   private crash(server: Server): void {
@@ -244,58 +289,77 @@ export class Cluster {
     server.disk = afterCrash(server.disk);
   }
 
-  /** Starts a crashed node again from its disk, which may have been lost or changed in the meantime. */
-  private restart(act: Extract<Act, { type: 'restart' }>): Step {
+  /** Starts a crashed node again. If its `init` throws, the node stays down. */
+  private restart(act: RestartAct): Step {
     const server = this.server(act.node);
     if (server.up) throw new ImpossibleAct(`${act.node} is already running`);
-    const { state: before, disk } = server;
+    const { state: before, disk: diskBefore } = server;
     if (act.disk === 'forced' && !before.configuration) {
       throw new ImpossibleAct(`${act.node} has no list of voters that could be forced`);
     }
-    const error = errorIn(() => {
-      const { id } = server;
-      const saved = act.disk === 'forced' ? asOnlyVoter(id, disk.synced) : disk.synced;
-      server.state =
-        act.disk === 'lost'
-          ? { ...this.node.init(id, this.peersOf(id)), ...bootstrapState(id, this.start[id]) }
-          : this.node.init(id, this.peersOf(id), saved);
+
+    const error = catchErrorMessage(() => {
+      server.state = this.recoverState(server, act.disk);
+      // A lost or forced disk does not hold what the node wrote, so rebuild it from the state.
       if (act.disk) server.disk = diskOf(server.state);
       server.up = true;
       this.startTimer(server, 'election');
     });
+
     return {
       act,
       time: this.now,
       node: act.node,
       before,
       after: server.state,
-      diskBefore: disk,
+      diskBefore,
       diskAfter: server.disk,
       ...(error !== undefined && { error }),
     };
   }
 
-  /** Hands an event to a node and carries out its effects, up to where it crashes if the act says so. */
+  /**
+   * Returns the state in which a node restarts. Normally that comes from its disk. A 'lost' disk is
+   * empty, and on a 'forced' disk an operator has made this node the only voter.
+   */
+  private recoverState({ id, disk }: Server, diskChange: RestartAct['disk']): NodeState {
+    const peers = this.peersOf(id);
+    if (diskChange === 'lost') {
+      return { ...this.node.init(id, peers), ...bootstrapState(id, this.start[id]) };
+    }
+
+    const saved = diskChange === 'forced' ? asOnlyVoter(id, disk.synced) : disk.synced;
+    return this.node.init(id, peers, saved);
+  }
+
+  /**
+   * Hands an event to a node, and carries out its effects. With `act.crashAfter`, the node crashes
+   * after that many effects, and the rest never happen.
+   */
   private handle(act: NodeAct, server: Server, event: NodeEvent, envelope?: Envelope): Step {
     const { state: before, disk: diskBefore } = server;
     const { crashAfter } = act;
     const crashes = crashAfter !== undefined;
-    let result: ReturnType<RaftNode['step']> = { state: before, effects: nothing };
-    let effects = nothing;
-    const error = errorIn(() => {
-      const found = this.node.step(before, event);
-      const carriedOut = crashes
-        ? normalizeEffects(found).slice(0, crashAfter)
-        : normalizeEffects(found);
+
+    // If the node throws, or asks for an impossible send or write, `result` and `effects` keep
+    // these values, so the node has done nothing.
+    let result: StepResult<NodeState> = { state: before, effects: noEffects };
+    let effects = noEffects;
+    const error = catchErrorMessage(() => {
+      const returned = this.node.step(before, event);
+      const allEffects = normalizeEffects(returned);
+      const carriedOut = crashes ? allEffects.slice(0, crashAfter) : allEffects;
       assertReceiversExist(carriedOut, this.nodes);
       server.disk = afterWrites(diskBefore, carriedOut);
-      result = found;
-      effects = carriedOut.map(this.withOwnMessage);
+      result = returned;
+      effects = carriedOut.map(this.withUniqueMessage);
     });
-    const sent = this.perform(server, effects);
+
+    const sent = this.sendAndSetTimers(server, effects);
     if (crashes) this.crash(server);
     const { state, fired } = result;
     server.state = crashes ? leftByCrash(before, diskBefore, server.disk, effects) : state;
+
     const step: Writable<Step> = {
       act,
       time: this.now,
@@ -308,7 +372,7 @@ export class Cluster {
       effects,
       sent,
     };
-    // The optional fields are assigned instead of spread, because this is the project's hottest path.
+    // The optional fields are assigned, not spread, because this is the project's hottest path.
     if (envelope) step.envelope = envelope;
     if (fired) step.fired = fired;
     if (crashes) step.lost = state;
@@ -316,22 +380,31 @@ export class Cluster {
     return step;
   }
 
-  /** Copies a message that was sent before. Checks and trials tell messages apart by identity, but a node may resend a cached reply. */
-  private readonly withOwnMessage = (effect: Effect): Effect => {
+  /**
+   * Copies the effect's message if the same object was sent before. Checks and test runs tell
+   * messages apart by identity, but a node may resend a cached reply.
+   */
+  private readonly withUniqueMessage = (effect: Effect): Effect => {
     if (effect.type !== 'send') return effect;
-    if (this.sentObjects.has(effect.message)) return { ...effect, message: { ...effect.message } };
-    this.sentObjects.add(effect.message);
+    if (this.sentMessages.has(effect.message)) return { ...effect, message: { ...effect.message } };
+    this.sentMessages.add(effect.message);
     return effect;
   };
 
-  /** Carries out the effects that send a message or set a timer, in their order. Returns the messages that were sent. */
-  private perform(server: Server, effects: readonly Effect[]): Envelope[] {
+  /**
+   * Carries out the effects on messages and timers in their order, and returns the messages that
+   * were sent.
+   */
+  private sendAndSetTimers(server: Server, effects: readonly Effect[]): Envelope[] {
     const sent: Envelope[] = [];
     for (const effect of effects) {
       if (effect.type === 'send') {
         sent.push(this.launch(effect.message));
-      } else if (effect.type === 'restartTimer') this.startTimer(server, effect.timer);
-      else if (effect.type === 'stopTimer') server.timers.delete(effect.timer);
+      } else if (effect.type === 'restartTimer') {
+        this.startTimer(server, effect.timer);
+      } else if (effect.type === 'stopTimer') {
+        server.timers.delete(effect.timer);
+      }
     }
     return sent;
   }
@@ -341,18 +414,20 @@ export class Cluster {
   }
 
   private startTimer(server: Server, timer: TimerName): void {
-    const { [server.id]: clockRate = 1 } = this.clockRates;
-    server.timers.set(timer, this.now + this.timing[timer]() / clockRate);
+    const clockRate = this.clockRates[server.id] ?? 1;
+    const durationMs = this.timing[timer]() / clockRate;
+    server.timers.set(timer, this.now + durationMs);
   }
 
-  /** Returns the message in flight at an address. Throws ImpossibleAct if there is none. */
-  find(address: Address): Envelope {
-    this.server(address.from);
-    this.server(address.to);
-    return this.network.find(address);
+  private peersOf(id: NodeId): NodeId[] {
+    return this.nodes.filter((other) => other !== id);
   }
 
-  private serverUp(id: NodeId): Server {
+  private assertExists(id: NodeId): void {
+    this.server(id);
+  }
+
+  private runningServer(id: NodeId): Server {
     const server = this.server(id);
     if (!server.up) throw new ImpossibleAct(`${id} is down`);
     return server;
@@ -365,7 +440,10 @@ export class Cluster {
   }
 }
 
-/** Returns the cluster's bootstrap configuration, if the start has one. Like a node's name, it survives the loss of the disk. */
+/**
+ * Returns the fields that give a node the cluster's first voters, if its start state has them in a
+ * snapshot at index 0. Like the node's name, they survive the loss of its disk.
+ */
 function bootstrapState(id: NodeId, { snapshot }: Partial<NodeState> = {}): Partial<NodeState> {
   if (snapshot?.lastIncludedIndex !== 0 || !snapshot.configuration) return {};
   const { configuration } = snapshot;
@@ -373,7 +451,7 @@ function bootstrapState(id: NodeId, { snapshot }: Partial<NodeState> = {}): Part
 }
 
 /** Runs a node's code, and returns the message of the error that it throws, if any. */
-function errorIn(attempt: () => void): string | undefined {
+function catchErrorMessage(attempt: () => void): string | undefined {
   try {
     attempt();
     return undefined;

@@ -1,4 +1,6 @@
-// The moves that are too many to list, and are read from their names instead: any split, any cut link, and any command.
+// A player who controls the network makes "moves", which have names such as `crash A`. moves.ts
+// lists the possible moves, but some kinds are too many to list: any partition, any cut link, and
+// any client command. Those are "free moves", and this file parses them from their names.
 
 import type { NodeId } from '../node/contract.ts';
 import { isRead } from '../node/key-value.ts';
@@ -8,62 +10,70 @@ import type { Act } from './step.ts';
 import type { World } from './world.ts';
 
 export interface FreeMove {
+  /** Describes the move to the player. */
   readonly says: string;
   readonly acts: readonly Act[];
 }
 
 export type FreeVerb = 'split' | 'cut' | 'ask';
 
-/**
- * Reads `split A B | C D E`, `cut A B` (one direction), `cut A B both`, `ask A x=5`, or `ask A x? by index` (or `by lease`).
- * Undefined if the move is not allowed, or not possible now.
- */
+const parsers = { split: parseSplit, cut: parseCut, ask: parseAsk };
+
+/** Parses the name of a free move. Returns undefined if it is not allowed, or not possible now. */
 export function parseFreeMove(
   world: World,
   allowed: readonly FreeVerb[],
   name: string,
 ): FreeMove | undefined {
-  const [first, ...words] = name.split(' ');
-  const verb = allowed.find((each) => each === first);
-  return verb && { split, cut, ask }[verb](world, words);
+  const [firstWord, ...args] = name.split(' ');
+  const verb = allowed.find((each) => each === firstWord);
+  return verb && parsers[verb](world, args);
 }
 
 export const formatSplitMove = (sides: readonly (readonly NodeId[])[]): string =>
   `split ${sides.map((side) => side.join(' ')).join(' | ')}`;
 
-function split({ nodes }: World, words: readonly string[]): FreeMove | undefined {
-  const groups = words
+/** Parses the arguments of `split A B | C D E`. */
+function parseSplit({ nodes }: World, args: readonly string[]): FreeMove | undefined {
+  const groups = args
     .join(' ')
     .split(' | ')
     .map((side) => side.split(' '));
   const named = groups.flat();
   const hasEachOnce = named.length === nodes.length && nodes.every((node) => named.includes(node));
   if (groups.length < 2 || !hasEachOnce) return undefined;
-  const says = `Split the network into sides of ${list(groups.map(({ length }) => String(length)))}`;
+
+  const sizes = groups.map((group) => String(group.length));
+  const says = `Split the network into sides of ${list(sizes)}`;
   return { says, acts: [{ type: 'partition', groups }] };
 }
 
-function cut(world: World, [from = '', to = '', ...rest]: readonly string[]): FreeMove | undefined {
+/** Parses the arguments of `cut A B`, which cuts one direction, or of `cut A B both`. */
+function parseCut(world: World, args: readonly string[]): FreeMove | undefined {
+  const [from = '', to = '', ...rest] = args;
   const isLink = from !== to && world.nodes.includes(from) && world.nodes.includes(to);
   if (!isLink || world.cut.has(linkKey(from, to))) return undefined;
-  const there: Act = { type: 'cut', from, to };
+
+  const forward: Act = { type: 'cut', from, to };
   if (rest.length === 0) {
-    return { says: `Cut the link from ${from} to ${to}, one way`, acts: [there] };
+    return { says: `Cut the link from ${from} to ${to}, one way`, acts: [forward] };
   }
+
   if (rest.join(' ') !== 'both' || world.cut.has(linkKey(to, from))) return undefined;
-  const back: Act = { type: 'cut', from: to, to: from };
-  return { says: `Cut the link between ${from} and ${to}, both ways`, acts: [there, back] };
+  const backward: Act = { type: 'cut', from: to, to: from };
+  return { says: `Cut the link between ${from} and ${to}, both ways`, acts: [forward, backward] };
 }
 
-function ask(
-  { nodes, down }: World,
-  [node = '', ...words]: readonly string[],
-): FreeMove | undefined {
-  const text = words.join(' ');
-  if (!nodes.includes(node) || down.has(node) || text === '') return undefined;
-  const [command = ''] = words;
-  const read = (['index', 'lease'] as const).find((way) => text === `${command} by ${way}`);
+/** Parses the arguments of `ask A x=5`, `ask A x?`, `ask A x? by index`, or `ask A x? by lease`. */
+function parseAsk({ nodes, down }: World, args: readonly string[]): FreeMove | undefined {
+  const [node = '', ...tokens] = args;
+  const text = tokens.join(' ');
+  const isRunning = nodes.includes(node) && !down.has(node);
+  if (!isRunning || text === '') return undefined;
+
+  const [command = ''] = tokens;
+  const read = (['index', 'lease'] as const).find((mode) => text === `${command} by ${mode}`);
   const request = read && isRead(command) ? { command, read } : { command: text };
-  const how = isRead(text) ? ' through the log' : '';
-  return { says: `A client asks ${text}${how}`, acts: [{ type: 'request', node, ...request }] };
+  const suffix = isRead(text) ? ' through the log' : '';
+  return { says: `A client asks ${text}${suffix}`, acts: [{ type: 'request', node, ...request }] };
 }

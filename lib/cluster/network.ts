@@ -1,4 +1,6 @@
-// The simulated network: the messages in flight, and the links that are cut.
+// The simulated network: the messages in flight, and the links that are cut. A link has a
+// direction, so A may reach B while B can't reach A. A message is named by its "address": its type,
+// sender, and receiver, plus `nth` if it is not the oldest such message in flight.
 
 import type { Effect, Message, NodeId } from '../node/contract.ts';
 import type { Address, Envelope } from './step.ts';
@@ -9,7 +11,7 @@ export class ImpossibleAct extends Error {}
 export class SimulatedNetwork {
   /** Messages sent and neither delivered nor lost, oldest first. */
   readonly flight: Envelope[] = [];
-  /** As `A>B`. */
+  /** The links that are cut. `A>B` is the link from A to B. */
   readonly cutLinks = new Set<string>();
   private lastId = 0;
 
@@ -22,11 +24,15 @@ export class SimulatedNetwork {
     this.cutLinks.add(linkKey(from, to));
   }
 
-  /** Cuts every link between nodes of different groups, and no other. Throws when a node is in no group. */
+  /**
+   * Cuts every link between nodes of different groups, and no other. Throws when a node is in no
+   * group.
+   */
   partition(nodes: readonly NodeId[], groups: readonly (readonly NodeId[])[]): void {
     const groupOf = new Map(groups.flatMap((group, index) => group.map((id) => [id, index])));
     const missing = nodes.find((id) => !groupOf.has(id));
     if (missing !== undefined) throw new ImpossibleAct(`The partition leaves out ${missing}`);
+
     this.heal();
     for (const from of nodes) {
       for (const to of nodes) {
@@ -42,7 +48,8 @@ export class SimulatedNetwork {
   /** Puts a message in flight; over a cut link it is lost at once. */
   launch(message: Message, dueAt: number): Envelope {
     const lost = !this.connected(message.from, message.to);
-    const envelope = { id: ++this.lastId, message, dueAt, lost };
+    this.lastId += 1;
+    const envelope = { id: this.lastId, message, dueAt, lost };
     if (!lost) this.flight.push(envelope);
     return envelope;
   }
@@ -59,10 +66,14 @@ export class SimulatedNetwork {
     const { type, from, to, nth = 1 } = address;
     const found = this.flight.filter(({ message }) => sameRoute(message, address))[nth - 1];
     if (found) return found;
-    const all = this.flight.map(({ message: m }) => `${m.type} ${m.from}→${m.to}`);
+
+    const routes = this.flight.map(
+      ({ message }) => `${message.type} ${message.from}→${message.to}`,
+    );
+    const inFlight = routes.join(', ') || 'nothing';
+    const wanted = nth === 1 ? type : `${type} number ${nth}`;
     throw new ImpossibleAct(
-      `No ${type} ${nth === 1 ? '' : `number ${nth} `}from ${from} to ${to} is in flight; ` +
-        `in flight: ${all.join(', ') || 'nothing'}`,
+      `No ${wanted} from ${from} to ${to} is in flight; in flight: ${inFlight}`,
     );
   }
 

@@ -1,10 +1,11 @@
-// Multiple-choice questions for the reader: their choices, the order in which those are shown, and how a run confirms the right
-// one.
+// A lesson can ask its reader to predict the next step of a run, as a multiple-choice question
+// (`Run.ask`). The script lists the right choice first. This file has the common choices, the order
+// in which choices are shown, and functions that check the right choice against the run.
 
 import type { NodeId, NodeState } from '../node/contract.ts';
 import type { Narration } from './step.ts';
 
-/** The choice of a reader who points at no node. */
+/** The choice for "no node" in a question whose choices are nodes. */
 export const noNode = 'None of them';
 
 /** The choices of a question whose answer is yes. */
@@ -13,37 +14,47 @@ export const yes = ['Yes', 'No'];
 /** The choices of a question whose answer is no. */
 export const no = ['No', 'Yes'];
 
-/** A trace has no choices, but an answer in it may begin with one. */
+/**
+ * Derives the choices from an answer that begins with "Yes" or "No", and otherwise returns none. A
+ * recorded run stores answers but no choices, so this also restores them.
+ */
 export function inferYesNoChoices(answer: string): readonly string[] {
   if (/^Yes[.,]/.test(answer)) return yes;
   return /^No[.,]/.test(answer) ? no : [];
 }
 
-/** These come last and in this order, not alphabetically. */
+/** These choices are shown last and in this order, not alphabetically. */
 const lastChoices = [...yes, 'Both', 'Neither', noNode];
 
-/** An order that says nothing about which choice is right. */
+/** Sorts the choices, so that their order does not give away which is right. */
 export const sortChoicesForDisplay = (choices: readonly string[]): string[] =>
+  // `indexOf` is -1 for all other choices, so they come first, and are sorted alphabetically.
   [...choices].sort(
     (one, other) =>
       lastChoices.indexOf(one) - lastChoices.indexOf(other) ||
       one.localeCompare(other, 'en', { numeric: true }),
   );
 
-/** For each question of a run, in their order: the reasons against its wrong choices, by choice. A trace does not have them. */
+/**
+ * For each question of a run, in order, a map from a wrong choice to the reason why it is wrong. A
+ * recorded run does not store these reasons.
+ */
 export type WhyNot = readonly Readonly<Record<string, string>>[];
 
-/** The reason against a choice in the latest question of these steps, if it has one of its own. */
+/** Returns why a choice in the latest question of these steps is wrong, if `whyNot` says. */
 export function findReasonAgainstChoice(
   choice: string | undefined,
   steps: readonly Pick<Narration, 'question'>[],
   whyNot: WhyNot = [],
 ): string | undefined {
-  const asked = steps.filter(({ question }) => question).length;
-  return choice === undefined ? undefined : whyNot[asked - 1]?.[choice];
+  const questionCount = steps.filter(({ question }) => question).length;
+  return choice === undefined ? undefined : whyNot[questionCount - 1]?.[choice];
 }
 
-/** Reads the right choice from the states after the step that a question is about. Undefined stands for no node. */
+/**
+ * Computes the right choice from the nodes' states after the step that a question is about.
+ * Undefined stands for `noNode`.
+ */
 export type ChoiceReader = (states: ReadonlyMap<NodeId, NodeState>) => string | number | undefined;
 
 export const fieldOf =
@@ -58,5 +69,9 @@ export const hasVotedFor =
 
 export const leaderOfTerm =
   (term: number): ChoiceReader =>
-  (states) =>
-    [...states].find(([, { role, currentTerm }]) => role === 'leader' && currentTerm === term)?.[0];
+  (states) => {
+    for (const [id, { role, currentTerm }] of states) {
+      if (role === 'leader' && currentTerm === term) return id;
+    }
+    return undefined;
+  };

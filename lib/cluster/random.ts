@@ -1,4 +1,5 @@
-// Randomness and timing for the simulation: a seeded generator that is deterministic on every machine, latencies, and timeouts.
+// Randomness and timing for the simulation. A seed gives the same numbers on every machine, so it
+// is enough to reproduce a run. A `Timing` decides how long messages and timers take.
 
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
@@ -19,6 +20,7 @@ export function randomFrom(seed: number): Random {
   const between = (low: number, high: number) => uniformInt(generator, low, high);
   return {
     between,
+    // A probability of 0 draws no number, so a fault that is off does not shift later draws.
     chance: (probability) => probability > 0 && between(1, 1_000_000) <= probability * 1_000_000,
     pick(items) {
       const item = items[between(0, items.length - 1)];
@@ -28,7 +30,7 @@ export function randomFrom(seed: number): Random {
   };
 }
 
-/** Draws one duration each time it is asked. */
+/** Each call draws one duration, in virtual milliseconds. All but `latency` are timers. */
 export interface Timing {
   /** From sending a message to its earliest receipt. */
   latency(message: Message): number;
@@ -37,14 +39,22 @@ export interface Timing {
   contact(): number;
 }
 
-/** Clock drift: at rate 0.5, a node's timers take twice as long. A node that is not named has rate 1. */
+/**
+ * Clock drift: at rate 0.5, a node's timers take twice as long. A node that is not named has rate
+ * 1.
+ */
 export type ClockRates = Readonly<Record<NodeId, number>>;
 
 /** The election timeouts that the paper suggests (§5.2, §9.3). */
 export const electionTimeoutRangeMs = { low: 150, high: 300 };
+
+/** The time between a leader's heartbeats, in milliseconds. */
 export const heartbeatInterval = 50;
 
-/** The timing of a scripted run: the shortest times, so that a clock reading stays plausible. */
+/**
+ * The timing of a run whose script decides the order of events. The times are short and fixed, and
+ * only keep the clock plausible.
+ */
 export const scriptedTiming: Timing = {
   latency: () => 10,
   election: () => electionTimeoutRangeMs.low,

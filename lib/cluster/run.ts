@@ -1,12 +1,17 @@
-// A Run drives a cluster one act at a time, and checks every property after each step. Scenarios, random schedules, replays,
-// searches, and people at a terminal all drive a cluster through this class.
+// A Run drives a simulated cluster, and checks Raft's invariants (the "properties") after each
+// step. An "act" is one input, such as "deliver this message" or "crash B", and a "step" is an act
+// with its result. Scripts, random schedules, replays, and readers all go through a Run.
+//
+// `act` is the core, and most other methods are shorthands for it. The last group of public methods
+// lets a lesson add notes and questions, which don't affect the simulation (see annotations.ts).
 
 import type { PropertyChecker } from '../checks/checker.ts';
 import { createChecker } from '../checks/checker.ts';
 import type { NodeStep, Property, Violation } from '../checks/property.ts';
-import { differences } from '../node/canonical.ts';
 import type { ClientCommand, NodeId, NodeState, RaftNode, TimerName } from '../node/contract.ts';
 import type { TurningPoint } from '../trace/trace.gen.ts';
+import type { ExpectedFields } from './annotations.ts';
+import { Annotations } from './annotations.ts';
 import type { ClusterOptions } from './cluster.ts';
 import { Cluster } from './cluster.ts';
 import { ImpossibleAct } from './network.ts';
@@ -16,24 +21,28 @@ import type { Random, Timing } from './random.ts';
 import { randomFrom, scriptedTiming, createSeededTiming } from './random.ts';
 import type { Faults, Load } from './schedule.ts';
 import { isNodeAct, runRandomSchedule } from './schedule.ts';
-import type { Act, Address, Envelope, Narration, Step } from './step.ts';
+import type { Act, Address, Envelope, Step } from './step.ts';
 
 export interface RunOptions extends ClusterOptions {
+  /** The invariants to check after each step. */
   readonly properties?: readonly Property[];
-  /** Determines every random choice of the run. Without a seed, everything takes the shortest time. */
+  /** Determines every random choice. Without a seed, messages and timers take fixed times. */
   readonly seed?: number;
-  /** Replaces the usual durations of messages and timers. */
+  /** Replaces the default durations of messages and timers. */
   readonly timing?: (random: Random, seed: number) => Timing;
 }
 
-/** The name under which a run fails when a node throws, or does something that the contract of a node rules out. */
+/**
+ * The property that a run reports as violated when a node throws, or does something that its
+ * contract rules out, such as sending to a node that does not exist.
+ */
 export const nodeError = 'A node never throws';
 
-/** Describes a moment by the values of some fields, as in `{ A: { role: 'leader' } }`. */
-type Fields = Readonly<Record<NodeId, object>>;
-
-/** A turning point is about the last step, unless its subject names an earlier step or certain messages. */
+/** Says that a turning point is about an earlier step or certain messages, not the last step. */
 type Subject = Pick<TurningPoint, 'stepsAgo' | 'arrived' | 'lost' | 'inFlight'>;
+
+/** `settle` gives up after this many steps, because faulty nodes may never stop sending. */
+const maxSettleSteps = 10_000;
 
 export class Run {
   readonly cluster: Cluster;
@@ -41,32 +50,31 @@ export class Run {
   readonly acts: Act[] = [];
   /** The first violation of a property, or the first error that a node threw. */
   violation: Violation | undefined;
-  /** The moments that the author has named so far. */
+  /** The key moments that a lesson's script has named so far. */
   readonly turningPoints: TurningPoint[] = [];
   readonly random: Random;
   private readonly listeners: ((step: Step) => void)[] = [];
   private readonly check: PropertyChecker;
-  private crashNext: number | undefined;
-  private narration: Narration = {};
-  /** Notes that wait until the nodes reach the states that they describe. */
-  private notes: { readonly note: string; readonly once: Fields }[] = [];
-  /** Confirms the right choice of the question about the next step. */
-  private reading: ChoiceReader | undefined;
-  /** Questions whose right choice is not what happened. */
-  private readonly refuted: string[] = [];
-  private inPrologue = false;
+  private readonly annotations: Annotations;
+  /** Set by `crashAfter`, and used up by the next act. */
+  private effectsBeforeCrash: number | undefined;
+  /** Set for the duration of `underLoad`. */
   private load: Load | undefined;
 
   constructor(node: RaftNode, options: RunOptions) {
     const { nodes, properties = [], seed } = options;
-    const usual = (random: Random) =>
+    const defaultTiming = (random: Random) =>
       seed === undefined ? scriptedTiming : createSeededTiming(random);
-    const { timing = usual } = options;
+    const { timing = defaultTiming } = options;
+
     this.random = randomFrom(seed ?? 0);
     this.cluster = new Cluster(node, timing(this.random, seed ?? 0), options);
+    this.annotations = new Annotations(this.cluster);
+
+    // The checker has to see every initial state, and those may already violate a property.
     this.check = createChecker(properties);
     const atStart = nodes.map((id) => this.check({ step: 0, node: id, state: this.stateOf(id) }));
-    this.violation = atStart.find((found) => found !== undefined);
+    this.violation = atStart.find((violation) => violation !== undefined);
   }
 
   /** The number of steps so far. */
@@ -74,23 +82,26 @@ export class Run {
     return this.acts.length;
   }
 
+  stateOf(id: NodeId): NodeState {
+    return this.cluster.stateOf(id);
+  }
+
   /**
-   * Carries out one act. Throws ImpossibleAct, and changes nothing, when that is not possible now. A node that throws
-   * has done nothing in that step, and the run has a violation.
+   * Carries out one act, and checks the properties. If the act is not possible now, this throws
+   * ImpossibleAct and leaves the cluster as it is. If a node throws, the node has done nothing in
+   * that step, and the run has a violation.
    */
   act(act: Act): Step {
-    const step: Step = Object.assign(this.cluster.act(this.withCrash(act)), this.narration);
-    if (this.inPrologue) Object.assign(step, { prologue: true });
-    this.narration = {};
-    if (this.notes.length > 0) this.attachNotes(step);
-    if (this.reading) this.confirm(step, this.reading);
+    const step = this.cluster.act(this.withPendingCrash(act));
+    this.annotations.attachTo(step);
     this.acts.push(step.act);
-    this.violation ??= this.violationIn(step);
+
+    this.violation ??= this.findViolation(step);
     for (const listener of this.listeners) listener(step);
     return step;
   }
 
-  /** Carries out an act if it is possible now. */
+  /** Like `act`, but returns undefined if the act is not possible now. */
   attempt(act: Act): Step | undefined {
     try {
       return this.act(act);
@@ -100,35 +111,59 @@ export class Run {
     }
   }
 
-  /** Shows every later step to a listener. */
+  /** Calls the listener after every later step. */
   listen(listener: (step: Step) => void): void {
     this.listeners.push(listener);
   }
 
-  /** Lets the cluster run by itself for a while on the virtual clock, or until something goes wrong. */
+  // Letting time pass
+
+  /** Lets the cluster run by itself on the virtual clock. It stops early at a violation. */
   runFor(milliseconds: number, during: Faults & Load = {}): void {
-    runRandomSchedule(
-      this,
-      this.random,
-      milliseconds,
-      this.load ? { ...this.load, ...during } : during,
-    );
+    const faultsAndLoad = this.load ? { ...this.load, ...during } : during;
+    runRandomSchedule(this, this.random, milliseconds, faultsAndLoad);
   }
 
-  /** Calls `play`, and applies this load, such as clients' writes, during each `runFor` inside it. */
+  /**
+   * Calls `play`, and applies this load, such as clients' writes, during each `runFor` inside it.
+   */
   underLoad(load: Load, play: () => void): void {
-    const before = this.load;
+    const outerLoad = this.load;
     this.load = load;
     try {
       play();
     } finally {
-      this.load = before;
+      this.load = outerLoad;
     }
   }
 
-  stateOf(id: NodeId): NodeState {
-    return this.cluster.stateOf(id);
+  /** Lets a timer of a node run out. */
+  timeout(node: NodeId, timer: TimerName = 'election'): Step {
+    return this.act({ type: 'timeout', node, timer });
   }
+
+  /**
+   * Lets the leader send heartbeats until the election timer of `waiting` is due before the next
+   * heartbeat. The steps are marked as a prologue. The leader and `followers` exchange all their
+   * messages. Messages to other nodes stay in flight, or are lost over a cut link.
+   */
+  beatUntilTimeout(waiting: NodeId, leader: NodeId, ...followers: NodeId[]): void {
+    const dueAt = (node: NodeId, timer: TimerName) =>
+      this.cluster.timerDue(node, timer) ?? Infinity;
+    const isHeartbeatNext = () => dueAt(leader, 'heartbeat') < dueAt(waiting, 'election');
+    if (!isHeartbeatNext()) return;
+
+    const receivers = followers.join(' and ') || 'nobody';
+    this.note(`${leader} sends heartbeats, which will reach ${receivers}.`);
+    this.prologue(() => {
+      while (isHeartbeatNext()) {
+        this.timeout(leader, 'heartbeat');
+        this.settle(leader, ...followers);
+      }
+    });
+  }
+
+  // Messages
 
   /** Delivers the oldest message of a type between two nodes, or the nth oldest. */
   deliver(type: string, from: NodeId, to: NodeId, nth = 1): Step {
@@ -149,9 +184,9 @@ export class Run {
     return this.act({ type: 'duplicate', message: address(type, from, to, nth) });
   }
 
-  /** Delivers every message that is in flight now, oldest first, but not those they cause. */
+  /** Delivers the messages now in flight, oldest first, but not the messages that they cause. */
   deliverAll(): void {
-    for (const envelope of [...this.cluster.inFlight]) this.deliverEnvelope(envelope);
+    for (const envelope of [...this.cluster.inFlight]) this.deliverOrDrop(envelope);
   }
 
   /** Loses every message that is in flight now. */
@@ -162,48 +197,27 @@ export class Run {
   }
 
   /**
-   * Delivers every message in flight and all that they cause, until nothing is left. With nodes named, delivers only
-   * messages between them.
+   * Delivers the messages in flight, and the messages that they cause, until none is left. If nodes
+   * are named, only messages between those nodes are delivered.
    */
   settle(...among: NodeId[]): void {
-    const concerns = ({ message: { from, to } }: Envelope) =>
+    const isIncluded = ({ message: { from, to } }: Envelope) =>
       among.length === 0 || (among.includes(from) && among.includes(to));
-    for (let count = 0; count < 10_000; count++) {
-      const next = this.cluster.inFlight.find(concerns);
+
+    for (let count = 0; count < maxSettleSteps; count++) {
+      const next = this.cluster.inFlight.find(isIncluded);
       if (!next) return;
-      this.deliverEnvelope(next);
+      this.deliverOrDrop(next);
     }
     throw new Error('the nodes send messages without end');
   }
 
-  /** Lets a timer of a node run out. */
-  timeout(node: NodeId, timer: TimerName = 'election'): Step {
-    return this.act({ type: 'timeout', node, timer });
-  }
+  // Clients and administrators
 
-  /**
-   * Until the election timer of a node runs out, the leader sends its heartbeats, as a prologue. They reach these followers,
-   * and so does everything else between them. What goes to other nodes stays in flight, or is lost over a cut link.
-   */
-  beatUntilTimeout(waiting: NodeId, leader: NodeId, ...followers: NodeId[]): void {
-    const due = (node: NodeId, timer: TimerName) => this.cluster.timerDue(node, timer) ?? Infinity;
-    const isNext = () => due(leader, 'heartbeat') < due(waiting, 'election');
-    if (!isNext()) return;
-    this.note(
-      `${leader} sends heartbeats, which will reach ${followers.join(' and ') || 'nobody'}.`,
-    );
-    this.prologue(() => {
-      while (isNext()) {
-        this.timeout(leader, 'heartbeat');
-        this.settle(leader, ...followers);
-      }
-    });
-  }
-
-  /** A client sends a command to a node. A `ClientCommand` can also name the client's session, or a way to read. */
+  /** A client sends a command to a node. A `ClientCommand` can add a session or a read mode. */
   request(node: NodeId, request: string | ClientCommand): Step {
-    const asked = typeof request === 'string' ? { command: request } : request;
-    return this.act({ type: 'request', node, ...asked });
+    const fields = typeof request === 'string' ? { command: request } : request;
+    return this.act({ type: 'request', node, ...fields });
   }
 
   /** An administrator asks a node to make these nodes the only voters. */
@@ -215,6 +229,8 @@ export class Run {
   transfer(node: NodeId, target: NodeId): Step {
     return this.act({ type: 'transfer', node, target });
   }
+
+  // Faults
 
   /** Splits the network into groups: cuts every link between them, and no other. */
   partition(...groups: readonly NodeId[][]): Step {
@@ -239,30 +255,38 @@ export class Run {
     return this.act({ type: 'restart', node });
   }
 
-  /** A crashed node comes back empty, under its old name. */
+  /** Restarts a crashed node with an empty disk, under its old name. */
   restartEmpty(node: NodeId): Step {
     return this.act({ type: 'restart', node, disk: 'lost' });
   }
 
-  /** Restarts a crashed node as the only voter, bypassing consensus. This is unsafe: committed entries can be lost. */
+  /**
+   * Restarts a crashed node as the only voter, bypassing consensus. This is unsafe: committed
+   * entries can be lost.
+   */
   forceNewCluster(node: NodeId): Step {
     return this.act({ type: 'restart', node, disk: 'forced' });
   }
 
   /** The node that handles the next act crashes after carrying out this many of its effects. */
   crashAfter(effects: number): void {
-    this.crashNext = effects;
+    this.effectsBeforeCrash = effects;
   }
 
-  /** A node crashes, and its disk is gone for good. */
+  // Annotations for the reader of a lesson
+
+  /** Crashes a node, and tells the reader that its disk is gone for good. */
   destroy(node: NodeId): Step {
-    this.narration = { ...this.narration, disk: 'destroyed' };
+    this.annotations.addToNextStep({ disk: 'destroyed' });
     return this.crash(node);
   }
 
-  /** Marks the next step's write as slow. The script itself must hold back the node and its new messages. */
+  /**
+   * Shows the next step's write as slow. The script itself must hold back the node and its new
+   * messages.
+   */
   stallDisk(): void {
-    this.narration = { ...this.narration, disk: 'stalls' };
+    this.annotations.addToNextStep({ disk: 'stalls' });
   }
 
   /** Names the moment that the run has reached, and says why it matters. */
@@ -275,95 +299,101 @@ export class Run {
     this.turningPoints.push({ step: this.steps, title, says, ...subject, main: true });
   }
 
-  /** Comments on the next step, or on the first one after which some nodes are in these states. */
-  note(note: string, once: Fields = {}): void {
-    this.notes.push({ note, once });
+  /** Comments on the next step, or on the first step after which the nodes match `once`. */
+  note(note: string, once: ExpectedFields = {}): void {
+    this.annotations.addNote(note, once);
   }
 
-  /** Lists the script's claims that did not come true: notes whose states were never reached, and questions whose answer was wrong. */
-  get untold(): readonly string[] {
-    return [...this.notes.map(({ note }) => note), ...this.refuted];
-  }
-
-  /** Asks the reader a question before the next step is shown. The right choice comes first, and `reading` confirms it. */
+  /**
+   * Asks the reader the question `asks` before the next step is shown. List the right choice first.
+   * If `reading` is given, it computes the right choice from the nodes' states after that step, and
+   * `untold` reports a mismatch.
+   */
   ask(
     asks: string,
     answer: string,
     choices = inferYesNoChoices(answer),
     reading?: ChoiceReader,
   ): void {
-    this.narration = { ...this.narration, question: { asks, answer }, choices };
-    this.reading = reading;
+    this.annotations.addToNextStep({ question: { asks, answer }, choices });
+    this.annotations.checkNextAnswerWith(reading);
   }
 
-  /** Asks the reader to point at a node, or at none. */
+  /** Like `ask`, but the choices are the nodes and "None of them". */
   askWhich(asks: string, answer: string, right: NodeId, reading?: ChoiceReader): void {
-    this.ask(asks, answer, [...new Set([right, ...this.cluster.nodes, noNode])], reading);
+    const choices = [...new Set([right, ...this.cluster.nodes, noNode])];
+    this.ask(asks, answer, choices, reading);
   }
 
-  /** Plays steps that only lead up to the point of a scenario. Pages and diagrams abbreviate them. */
+  /**
+   * Plays steps that only lead up to the point of a scenario. Pages and diagrams abbreviate them.
+   */
   prologue(steps: () => void): void {
-    const { inPrologue } = this;
-    this.inPrologue = true;
+    const wasInPrologue = this.annotations.inPrologue;
+    this.annotations.inPrologue = true;
     try {
       steps();
     } finally {
-      this.inPrologue = inPrologue;
+      this.annotations.inPrologue = wasInPrologue;
     }
   }
 
-  private attachNotes(step: Step): void {
-    const isTrue = (once: Fields) =>
-      Object.entries(once).every(([id, is]) => differences(is, this.stateOf(id)).length === 0);
-    const now = this.notes.filter(({ once }) => isTrue(once));
-    if (now.length > 0) Object.assign(step, { note: now.map(({ note }) => note).join(' ') });
-    this.notes = this.notes.filter((each) => !now.includes(each));
+  /**
+   * The script's claims that have not come true: notes whose states were never reached, and
+   * questions whose answer was wrong.
+   */
+  get untold(): readonly string[] {
+    return this.annotations.unconfirmedClaims;
   }
 
-  private confirm({ question, choices = [] }: Step, reading: ChoiceReader): void {
-    this.reading = undefined;
-    const found = reading(new Map(this.cluster.nodes.map((id) => [id, this.stateOf(id)])));
-    const shown = String(found ?? noNode);
-    if (shown !== choices[0]) this.refuted.push(`${question?.asks} The run says: ${shown}`);
-  }
-
-  /** A message to a crashed node, or over a cut link, is lost. */
-  private deliverEnvelope(envelope: Envelope): void {
+  /** Delivers a message, or drops it if its receiver is down or its link is cut. */
+  private deliverOrDrop(envelope: Envelope): void {
     const { from, to } = envelope.message;
     const arrives = this.cluster.isUp(to) && this.cluster.connected(from, to);
     this.act({ type: arrives ? 'deliver' : 'drop', message: this.cluster.addressOf(envelope) });
   }
 
-  private withCrash(act: Act): Act {
-    const crashAfter = this.crashNext;
+  /** Adds the crash that `crashAfter` has announced, if any, to the act. */
+  private withPendingCrash(act: Act): Act {
+    const crashAfter = this.effectsBeforeCrash;
     if (crashAfter === undefined) return act;
-    this.crashNext = undefined;
+
+    this.effectsBeforeCrash = undefined;
     if (isNodeAct(act)) return { ...act, crashAfter };
     throw new Error(`expected an act that a node handles after crashAfter, found ${act.type}`);
   }
 
-  private violationIn(step: Step): Violation | undefined {
+  private findViolation(step: Step): Violation | undefined {
     const { node, event, error } = step;
-    const now = nodeStepOf(this.steps, step, this.cluster);
-    if (error === undefined) return now && this.check(now);
-    return {
-      property: nodeError,
-      paper: 'the contract of a node',
-      earlier: { step: this.steps, says: `${node} handles ${event?.type ?? 'its restart'}` },
-      later: { step: this.steps, says: `it throws: ${error}` },
-    };
+    if (error !== undefined) {
+      return {
+        property: nodeError,
+        paper: 'the contract of a node',
+        earlier: { step: this.steps, says: `${node} handles ${event?.type ?? 'its restart'}` },
+        later: { step: this.steps, says: `it throws: ${error}` },
+      };
+    }
+
+    const nodeStep = nodeStepOf(this.steps, step, this.cluster);
+    return nodeStep && this.check(nodeStep);
   }
 }
 
-/** Returns the view of a step that properties check, or undefined if no node took part in the step. */
+/**
+ * Converts a step to the form that properties check. Returns undefined if no node's code ran, as in
+ * a dropped message or a plain crash.
+ */
 export function nodeStepOf(number: number, step: Step, cluster?: Cluster): NodeStep | undefined {
   const { act, node, event, after, effects, lost, diskBefore, diskAfter } = step;
   if (node === undefined || !after) return undefined;
-  // The result always has the same fields, so that the JIT sees one object shape. Properties read them on the hot path.
+
+  // The result always has the same fields, so that the JIT sees one object shape. Properties read
+  // them on the hot path.
   return {
     step: number,
     node,
     state: after,
+    // `lost` is set if the node crashed during the step, and so did not finish handling the event.
     event: lost ? undefined : event,
     interrupted: lost ? event : undefined,
     effects,
@@ -372,6 +402,7 @@ export function nodeStepOf(number: number, step: Step, cluster?: Cluster): NodeS
     diskAfter,
     restarted: act.type === 'restart',
     isRunning: cluster?.timersOf(node),
+    // The checker computes these two fields.
     received: undefined,
     contact: undefined,
   };

@@ -1,5 +1,7 @@
-// The random scheduler, a discrete-event simulation: whatever is due next on the virtual clock happens, and faults are injected
-// at random. It is deterministic, so a seed gives the same run on every machine.
+// Runs a cluster without a script, as a discrete-event simulation. The virtual clock jumps to
+// whatever is due next: a message, a timer, a client's request, or a randomly injected fault. That
+// becomes an "act", which is one input to the cluster. A seed gives the same run on every machine,
+// so changing the order or the number of random draws changes every seeded run.
 
 import type { Violation } from '../checks/property.ts';
 import type { NodeId, TimerName } from '../node/contract.ts';
@@ -15,42 +17,49 @@ export interface Faults {
   readonly drop?: number;
   /** For each message: the chance that a second copy arrives. */
   readonly duplicate?: number;
-  /** Links are cut at random or restored. */
+  /** How often links are cut at random or restored. */
   readonly partitionEveryMs?: number;
-  /** A node crashes, as long as a majority stays up. */
+  /** How often a node crashes, as long as a majority stays up. */
   readonly crashEveryMs?: number;
-  /** For each step of a node: the chance that it crashes in the middle, as long as a majority stays up. */
+  /**
+   * For each step of a node: the chance that it crashes in the middle, as long as a majority stays
+   * up.
+   */
   readonly crashWithin?: number;
-  /** A node that is down restarts. */
+  /** How often a node that is down restarts. */
   readonly restartEveryMs?: number;
 }
 
 /** What clients and administrators ask for. */
 export interface Load {
-  /** Some client asks some node to set a key. */
+  /** How often a random node is asked to set a key. Nobody waits for the answer. */
   readonly requestEveryMs?: number;
-  /** An administrator asks for other voters, or for another leader. */
+  /** How often an administrator asks for other voters, or for another leader. */
   readonly administerEveryMs?: number;
   /** False if the administrator never asks for another leader. */
   readonly transfers?: boolean;
-  /** Clients that ask, wait, and ask again. */
+  /** Clients that wait for their answers, and retry. */
   readonly clients?: Clients;
 }
 
 /** A node that crashes during a step has carried out at most this many effects. */
 const maxEffectsBeforeCrash = 6;
 
-/** Beyond this many messages in flight, the network drops them. That bounds a message storm from a faulty node. */
+/**
+ * Beyond this many messages in flight, the network drops them. That bounds a message storm from a
+ * faulty node.
+ */
 const networkCapacity = 300;
 
-/** The keys that seeded clients write to. */
+/** The keys that the requests of `requestEveryMs` write to. */
 const keys = ['x', 'y', 'z'];
 
 /** A fault or a request that recurs at random intervals. */
 interface Recurring {
   readonly everyMs: number;
-  readonly act: () => Act | undefined;
-  at: number;
+  /** Returns undefined if the act is not possible at this time. */
+  readonly drawAct: () => Act | undefined;
+  dueAt: number;
 }
 
 /** What a schedule needs of a run. */
@@ -69,43 +78,65 @@ export function runRandomSchedule(
 ): void {
   const { cluster } = run;
   const { clients } = during;
-  const end = cluster.now + milliseconds;
+  const endAt = cluster.now + milliseconds;
   const recurring = recurringActs(cluster, random, during);
+
   while (!run.violation) {
-    const due = nextDue(cluster);
-    const next = recurring.reduce<Recurring | undefined>(
-      (first, each) => (first && first.at <= each.at ? first : each),
-      undefined,
+    const due = findNextDue(cluster);
+    const nextRecurring = findEarliest(recurring);
+    const now = Math.min(
+      due?.at ?? Infinity,
+      nextRecurring?.dueAt ?? Infinity,
+      clients?.dueAt ?? Infinity,
     );
-    const at = Math.min(due?.at ?? Infinity, next?.at ?? Infinity, clients?.dueAt ?? Infinity);
-    if (at > end) return cluster.advanceTo(end);
-    cluster.advanceTo(at);
+    if (now > endAt) {
+      cluster.advanceTo(endAt);
+      return;
+    }
+    cluster.advanceTo(now);
+
+    // In a tie, a recurring act comes first, then a message or timer, and then a client.
     let acts: readonly (Act | undefined)[];
-    if (next?.at === at) {
-      acts = [next.act()];
-      next.at = at + random.between(1, 2 * next.everyMs);
-    } else if (due?.at === at) acts = actsFor(cluster, due, random, during);
-    else acts = [clients?.ask(cluster)];
+    if (nextRecurring?.dueAt === now) {
+      acts = [nextRecurring.drawAct()];
+      nextRecurring.dueAt = now + drawIntervalMs(random, nextRecurring.everyMs);
+    } else if (due?.at === now) {
+      acts = actsFor(cluster, due, random, during);
+    } else {
+      acts = [clients?.ask(cluster)];
+    }
+
     for (const act of acts) {
       if (!act) continue;
-      const step = run.act(withCrash(cluster, random, act, during.crashWithin));
+      const step = run.act(maybeAddCrash(cluster, random, act, during.crashWithin));
       clients?.see(step);
     }
   }
 }
 
-/** What happens next on the virtual clock if nobody interferes; undefined when nothing is due any more. */
+function findEarliest(recurring: readonly Recurring[]): Recurring | undefined {
+  let earliest: Recurring | undefined;
+  for (const candidate of recurring) {
+    if (!earliest || candidate.dueAt < earliest.dueAt) earliest = candidate;
+  }
+  return earliest;
+}
+
+/** Draws an interval whose average is about `averageMs`. */
+const drawIntervalMs = (random: Random, averageMs: number) => random.between(1, 2 * averageMs);
+
+/** Returns the next message or timeout if there are no faults, or undefined if none is due. */
 export function nextAct(cluster: Cluster, random: Random): Act | undefined {
-  const due = nextDue(cluster);
+  const due = findNextDue(cluster);
   return due && actsFor(cluster, due, random, {})[0];
 }
 
-/** When that happens, in virtual milliseconds. */
-export const nextDueAt = (cluster: Cluster): number => nextDue(cluster)?.at ?? Infinity;
+/** Returns when the next message or timer is due, in virtual milliseconds, or Infinity. */
+export const nextDueAt = (cluster: Cluster): number => findNextDue(cluster)?.at ?? Infinity;
 
 /**
- * What happens next while a node receives nothing and no election timer runs out. Undefined when nothing else is due by
- * `untilMs`.
+ * Like `nextAct`, but messages to `node` are dropped, and no election timer fires. Returns
+ * undefined if nothing else is due by `untilMs`.
  */
 export function nextActWhileWaiting(
   cluster: Cluster,
@@ -113,72 +144,75 @@ export function nextActWhileWaiting(
   node: NodeId,
   untilMs: number,
 ): Act | undefined {
-  const due = nextDue(cluster, ['heartbeat', 'contact']);
+  const due = findNextDue(cluster, ['heartbeat', 'contact']);
   if (!due || due.at > untilMs) return undefined;
+
   const [act] = actsFor(cluster, due, random, {});
-  return act?.type === 'deliver' && act.message.to === node
-    ? { type: 'drop', message: act.message }
-    : act;
+  if (act?.type === 'deliver' && act.message.to === node) {
+    return { type: 'drop', message: act.message };
+  }
+  return act;
 }
 
+/** Schedules the first occurrence of each fault and request that has an interval in `during`. */
 function recurringActs(cluster: Cluster, random: Random, during: Faults & Load): Recurring[] {
-  const up = () => cluster.nodes.filter((node) => cluster.isUp(node));
-  const down = () => cluster.nodes.filter((node) => !cluster.isUp(node));
-  const kinds: readonly [number | undefined, () => Act | undefined][] = [
-    [during.partitionEveryMs, () => splitAtRandom(cluster.nodes, random)],
-    [
-      during.crashEveryMs,
-      () => (mayCrash(cluster) ? { type: 'crash', node: random.pick(up()) } : undefined),
-    ],
-    [
-      during.restartEveryMs,
-      () => (down().length > 0 ? { type: 'restart', node: random.pick(down()) } : undefined),
-    ],
-    [
-      during.requestEveryMs,
-      () => {
-        const command = `${random.pick(keys)}=${Math.round(cluster.now)}`;
-        return { type: 'request', node: random.pick(up()), command };
-      },
-    ],
-    [during.administerEveryMs, () => administer(cluster, random, up(), during)],
-  ];
-  return kinds.flatMap(([everyMs, act]) =>
-    everyMs === undefined
-      ? []
-      : [{ everyMs, act, at: cluster.now + random.between(1, 2 * everyMs) }],
+  const upNodes = () => cluster.nodes.filter((node) => cluster.isUp(node));
+  const recurring: Recurring[] = [];
+  const repeat = (everyMs: number | undefined, drawAct: Recurring['drawAct']) => {
+    if (everyMs === undefined) return;
+    recurring.push({ everyMs, drawAct, dueAt: cluster.now + drawIntervalMs(random, everyMs) });
+  };
+
+  repeat(during.partitionEveryMs, () => drawNetworkChange(cluster.nodes, random));
+  repeat(during.crashEveryMs, () =>
+    mayCrash(cluster) ? { type: 'crash', node: random.pick(upNodes()) } : undefined,
   );
+  repeat(during.restartEveryMs, () => {
+    const downNodes = cluster.nodes.filter((node) => !cluster.isUp(node));
+    return downNodes.length > 0 ? { type: 'restart', node: random.pick(downNodes) } : undefined;
+  });
+  repeat(during.requestEveryMs, () => {
+    const command = `${random.pick(keys)}=${Math.round(cluster.now)}`;
+    return { type: 'request', node: random.pick(upNodes()), command };
+  });
+  repeat(during.administerEveryMs, () => drawAdministratorAct(cluster, random, upNodes(), during));
+  return recurring;
 }
 
 /** A timer that runs out, or a message that arrives. */
 interface Due {
   readonly at: number;
-  readonly what: Extract<Act, { type: 'timeout' }> | Envelope;
+  readonly cause: Extract<Act, { type: 'timeout' }> | Envelope;
 }
 
-/** The message or timer that is due first; messages come before timers, and older ones before newer ones. */
-function nextDue(cluster: Cluster, timers: readonly TimerName[] = timerNames): Due | undefined {
+/**
+ * Finds the message or timer that is due first. In a tie, messages come before timers, and older
+ * messages before newer ones.
+ */
+function findNextDue(cluster: Cluster, timers: readonly TimerName[] = timerNames): Due | undefined {
   let first: Envelope | undefined;
   for (const envelope of cluster.inFlight) {
     if (!first || envelope.dueAt < first.dueAt) first = envelope;
   }
+
   let at = first?.dueAt ?? Infinity;
-  let what: Due['what'] | undefined = first;
+  let cause: Due['cause'] | undefined = first;
   for (const node of cluster.nodes) {
     for (const timer of timers) {
       const dueAt = cluster.timerDue(node, timer) ?? Infinity;
       if (dueAt >= at) continue;
       at = dueAt;
-      what = { type: 'timeout', node, timer };
+      cause = { type: 'timeout', node, timer };
     }
   }
-  return what && { at, what };
+
+  return cause && { at, cause };
 }
 
-const actsFor = (cluster: Cluster, { what }: Due, random: Random, faults: Faults) =>
-  'timer' in what ? [what] : arrival(cluster, what, random, faults);
+const actsFor = (cluster: Cluster, { cause }: Due, random: Random, faults: Faults) =>
+  'timer' in cause ? [cause] : arrival(cluster, cause, random, faults);
 
-/** What becomes of a message that is due. */
+/** Decides whether a message that is due is dropped, delivered, or duplicated and delivered. */
 function arrival(
   cluster: Cluster,
   envelope: Envelope,
@@ -193,6 +227,7 @@ function arrival(
     cluster.inFlight.length <= networkCapacity &&
     !random.chance(drop);
   if (!arrives) return [{ type: 'drop', message }];
+
   const deliver: Act = { type: 'deliver', message };
   return random.chance(duplicate) ? [{ type: 'duplicate', message }, deliver] : [deliver];
 }
@@ -201,8 +236,8 @@ function arrival(
 export const isNodeAct = (act: Act): act is NodeAct =>
   ['deliver', 'timeout', 'request', 'change', 'transfer'].includes(act.type);
 
-/** The act, or one in which the node that handles it crashes. */
-function withCrash(cluster: Cluster, random: Random, act: Act, crashWithin = 0): Act {
+/** With the chance `crashWithin`, makes the node that handles the act crash in the middle. */
+function maybeAddCrash(cluster: Cluster, random: Random, act: Act, crashWithin = 0): Act {
   if (!isNodeAct(act) || !random.chance(crashWithin) || !mayCrash(cluster)) return act;
   return { ...act, crashAfter: random.between(0, maxEffectsBeforeCrash) };
 }
@@ -213,20 +248,24 @@ function mayCrash(cluster: Cluster): boolean {
   return 2 * (up - 1) > cluster.nodes.length;
 }
 
-function splitAtRandom(nodes: readonly NodeId[], random: Random): Act {
+/** Heals the network, cuts one link in one direction, or splits the nodes into two groups. */
+function drawNetworkChange(nodes: readonly NodeId[], random: Random): Act {
   if (random.chance(0.3)) return { type: 'heal' };
+
   const from = random.pick(nodes);
   const to = random.pick(nodes);
   if (random.chance(0.3) && from !== to) return { type: 'cut', from, to };
+
   const left = nodes.filter(() => random.chance(0.5));
   return { type: 'partition', groups: [left, nodes.filter((node) => !left.includes(node))] };
 }
 
 /**
- * An administrator asks a leader, if there is one: for one node more or less, for any other set of voters, or for
- * another leader.
+ * Draws an administrator's request, which goes to a leader if there is one. A quarter ask for
+ * another leader (if allowed), a quarter for a random set of voters, and the rest add or remove one
+ * voter.
  */
-function administer(
+function drawAdministratorAct(
   cluster: Cluster,
   random: Random,
   up: readonly NodeId[],
@@ -234,12 +273,17 @@ function administer(
 ): Act {
   const leaders = up.filter((node) => cluster.stateOf(node).role === 'leader');
   const node = random.pick(leaders.length > 0 ? leaders : up);
-  const other = random.pick(cluster.nodes);
-  const kind = random.between(1, 4);
-  if (kind === 1 && transfers) return { type: 'transfer', node, target: other };
-  const now = cluster.stateOf(node).configuration?.at(-1) ?? cluster.nodes;
-  const byOne = now.includes(other) ? now.filter((each) => each !== other) : [...now, other];
-  const any = cluster.nodes.filter(() => random.chance(0.6));
-  const voters = kind === 2 ? any : byOne;
-  return { type: 'change', node, voters: voters.length > 0 ? [...voters].sort() : [other] };
+  const target = random.pick(cluster.nodes);
+  const roll = random.between(1, 4);
+  if (roll === 1 && transfers) return { type: 'transfer', node, target };
+
+  const current = cluster.stateOf(node).configuration?.at(-1) ?? cluster.nodes;
+  const withTargetToggled = current.includes(target)
+    ? current.filter((voter) => voter !== target)
+    : [...current, target];
+  const randomVoters = cluster.nodes.filter(() => random.chance(0.6));
+  const voters = roll === 2 ? randomVoters : withTargetToggled;
+
+  // A cluster needs at least one voter.
+  return { type: 'change', node, voters: voters.length > 0 ? [...voters].sort() : [target] };
 }

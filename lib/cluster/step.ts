@@ -1,4 +1,5 @@
-// The input and the output of the simulation: an act tells it what to do, and a step records what happened.
+// The input and the output of the simulation. An "act" tells the cluster what to do, such as
+// "deliver this message" or "crash B". A "step" records the act and what came of it.
 
 import type {
   Effect,
@@ -21,9 +22,10 @@ export type NodeAct = Extract<
 
 /** A message on its way. Times are virtual milliseconds. */
 export interface Envelope {
-  /** Unique in a run; a duplicate has its own. */
+  /** The id is unique in a run. A duplicate of the message gets a new id. */
   readonly id: number;
   readonly message: Message;
+  /** The earliest time at which the message can be delivered. */
   readonly dueAt: number;
   /** True when the link was cut, so that the message never was in flight. */
   readonly lost: boolean;
@@ -32,19 +34,20 @@ export interface Envelope {
 /** What the author of a scenario says to the reader at a step. */
 export interface Narration {
   readonly note?: string;
-  /** Asked before the step is shown. */
+  /** A question that the reader is asked before the step is shown. */
   readonly question?: Question;
-  /** The short answers that a reader can choose from, the right one first. A trace does not have them. */
+  /** The answers to choose from, with the right one first. A recorded run does not store them. */
   readonly choices?: readonly string[];
   /** True for a step that only leads up to the point of the scenario. */
   readonly prologue?: true;
-  /** What becomes of the node's disk. The simulation does nothing else for it. */
+  /** What the reader is told about the node's disk. It has no effect on the simulation. */
   readonly disk?: 'stalls' | 'destroyed';
 }
 
-/** An act and its result. What a node did is there when a node handled an event. */
+/** An act and its result. The fields from `node` on are set as far as a node took part. */
 export interface Step extends Narration {
   readonly act: Act;
+  /** The virtual clock after the act, in milliseconds. */
   readonly time: number;
   /** The message that was delivered, dropped or duplicated. */
   readonly envelope?: Envelope;
@@ -52,19 +55,24 @@ export interface Step extends Narration {
   readonly copy?: Envelope;
   readonly node?: NodeId;
   readonly event?: NodeEvent;
+  /** The node's state before the step. */
   readonly before?: NodeState;
-  /** When the node crashed during the step: its state before it, with everything written since. */
+  /**
+   * The node's state after the step. If it crashed during the step, this is its earlier state plus
+   * the fields that it made durable.
+   */
   readonly after?: NodeState;
   /** The state that the node would have reached if it had not crashed during the step. */
   readonly lost?: NodeState;
   /** The disk of the node before and after the step. */
   readonly diskBefore?: Disk;
   readonly diskAfter?: Disk;
-  /** What the node did, up to where it crashed. */
+  /** The effects that were carried out. After a crash, the rest are left out. */
   readonly effects?: readonly Effect[];
+  /** The rules that acted on the event, if the node is made of rules. */
   readonly fired?: readonly RuleOutcome[];
   /** The messages sent, in the order of the effects. */
   readonly sent?: readonly Envelope[];
-  /** Why the node's code failed, when it did. Then the node did nothing in this step. */
+  /** The error message if the node's code failed. Then the node did nothing in this step. */
   readonly error?: string;
 }
