@@ -273,13 +273,13 @@ export class Run {
     this.effectsBeforeCrash = effects;
   }
 
-  // Annotations for the reader of a lesson
-
   /** Crashes a node, and tells the reader that its disk is gone for good. */
   destroy(node: NodeId): Step {
     this.annotations.addToNextStep({ disk: 'destroyed' });
     return this.crash(node);
   }
+
+  // Annotations for the reader of a lesson
 
   /**
    * Shows the next step's write as slow. The script itself must hold back the node and its new

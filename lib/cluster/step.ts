@@ -44,7 +44,10 @@ export interface Narration {
   readonly disk?: 'stalls' | 'destroyed';
 }
 
-/** An act and its result. The fields from `node` on are set as far as a node took part. */
+/**
+ * An act and its result. The fields from `node` on describe a node that handled an event. A restart
+ * has only the node, its states and disks, and any error. A plain crash has only the node.
+ */
 export interface Step extends Narration {
   readonly act: Act;
   /** The virtual clock after the act, in milliseconds. */

@@ -8,8 +8,9 @@ export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /**
- * Returns a key that is the same for all values with the same content. For example, `{ b: [1], a:
- * 'x' }` gives `{a:"x",b:[1,],}`.
+ * Returns a key that is the same for values with the same content, and differs for other JSON
+ * values, unless a field's name imitates the key's punctuation.
+ * For example, `{ b: [1], a: 'x' }` gives `{a:"x",b:[1,],}`.
  */
 export function canonical(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';

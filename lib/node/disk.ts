@@ -62,8 +62,8 @@ export function asOnlyVoter(id: NodeId, saved: Saved): Saved {
 }
 
 /**
- * Returns the state to show for a node that crashed during a step: its state before the step, as a
- * follower, plus the fields that it made durable during the step.
+ * Returns the state to show for a node that crashed during a step: its state before the step. If
+ * the node made any fields durable during the step, it is shown with those, and as a follower.
  */
 export function leftByCrash(
   before: NodeState,
@@ -122,8 +122,9 @@ function applyLogWrite(original: Log, write: LogWrite): Log {
 }
 
 /**
- * In a language such as Go, a field of a struct that was never set is written as 0. In a log write,
- * such a 0 deletes the whole log. Returns advice if this write looks like that mistake.
+ * In a language such as Go, a field of a struct that was never set is written as 0. A 0 in `upTo`
+ * deletes the whole log, and after a snapshot, so does a 0 in `lastIncludedIndex`. Returns advice
+ * if this write looks like that mistake.
  */
 export function sayDefaultIn({ upTo, lastIncludedIndex }: LogWrite, log: Log): string | undefined {
   const advice = 'deletes all entries on disk. To delete none, leave it out, or write null.';
