@@ -1,4 +1,7 @@
-// Checks what our solutions do although Raft doesn't need it. A node that does otherwise is safe, so it only gets a note.
+// Checks habits of the reference solutions that Raft doesn't require. A node that does otherwise is
+// safe, so it only gets a note. A check returns two sentences that contradict each other, or
+// undefined if all is well (see ../property.ts). On a simulated disk, `synced` is what survives a
+// crash, and `latest` also has the writes that are not yet durable.
 
 import { voteOf } from '../../meaning/fields.ts';
 import { messageField } from '../../meaning/messages.ts';
@@ -10,7 +13,9 @@ import type { Property } from '../property.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { termOf } from '../steps.ts';
 
-/** A rule of our solution that is tried after every event, and whose conditions read only the state. */
+/**
+ * A rule of our solution that is tried after every event, and whose conditions read only the state.
+ */
 interface AnyEventRule {
   readonly name: string;
   readonly paper: string;
@@ -18,7 +23,10 @@ interface AnyEventRule {
   readonly conditions: readonly { holds(me: NodeState, event: NodeEvent): boolean }[];
 }
 
-/** A node leaves none of this rule's work for later events, as it would if it applied only one entry in each step. */
+/**
+ * Makes a property that a node leaves none of a rule's work for later events. For example, a node
+ * that applies only one committed entry in each step violates it.
+ */
 export function finishesAtOnce({ name, paper, conditions }: AnyEventRule): Property {
   return everyStep({
     name: `One step finishes ${name}`,
@@ -49,6 +57,8 @@ export const leaderWritesBeforeSending = everyStep({
     const { lastIndex } = logOf(saved);
     const lastIndexSent = lastIndexSentIn(message);
     if (memory.role !== 'leader' || lastIndexSent === undefined) return undefined;
+
+    // The text completes the sentence "A has … on its disk".
     return lastIndexSent > lastIndex ? `a log that ends at ${lastIndex}` : undefined;
   }),
 });
@@ -89,21 +99,23 @@ export const staleVoteIsClearedOnDisk = everyStep({
   says: 'A node that has not voted in its term has no vote after a restart, either.',
   isAboutDisks: true,
   watch() {
-    /** Each node's state after its latest event, to compare with the state that it recovers at a restart. */
-    const latest = new Map<NodeId, NodeState>();
+    /**
+     * Each node's state after its latest event, to compare with the state that it recovers at a
+     * restart.
+     */
+    const statesAfterEvent = new Map<NodeId, NodeState>();
+
     return ({ node, state, event, lost, restarted }) => {
-      if (event || lost) latest.set(node, lost ?? state);
-      const previous = latest.get(node);
+      // `lost` is the state that the node would have reached, had it not crashed during the step.
+      if (event || lost) statesAfterEvent.set(node, lost ?? state);
+
       const { votedFor } = state;
-      if (
-        !restarted ||
-        !votedFor ||
-        !previous ||
-        voteOf(previous) ||
-        termOf(previous) !== termOf(state)
-      ) {
-        return undefined;
-      }
+      if (!restarted || !votedFor) return undefined;
+
+      const previous = statesAfterEvent.get(node);
+      if (!previous || termOf(previous) !== termOf(state)) return undefined;
+      if (voteOf(previous)) return undefined;
+
       return [
         `${node} has not voted in term ${termOf(previous)}`,
         `${node} restarts with a vote for ${votedFor}`,
@@ -118,14 +130,15 @@ export const diskIsCompacted = everyStep({
   says: 'A node that discards entries deletes them from its disk in the same step.',
   isAboutDisks: true,
   breaks: unlessCrashed(({ node, state, diskAfter }, before) => {
-    const { lastIncludedIndex: lastDiscardedIndex } = logOf(state);
+    const lastDiscardedIndex = logOf(state).lastIncludedIndex;
     if (!diskAfter || lastDiscardedIndex <= logOf(before).lastIncludedIndex) return undefined;
-    const { lastIncludedIndex: lastDiscardedOnDisk } = logOf(diskAfter.latest);
-    return lastDiscardedOnDisk < lastDiscardedIndex
-      ? [
-          `${node} discards its entries up to ${lastDiscardedIndex}`,
-          `the log on its disk begins at ${lastDiscardedOnDisk + 1}`,
-        ]
-      : undefined;
+
+    const lastDiscardedOnDisk = logOf(diskAfter.latest).lastIncludedIndex;
+    if (lastDiscardedOnDisk >= lastDiscardedIndex) return undefined;
+
+    return [
+      `${node} discards its entries up to ${lastDiscardedIndex}`,
+      `the log on its disk begins at ${lastDiscardedOnDisk + 1}`,
+    ];
   }),
 });

@@ -1,16 +1,24 @@
-// Checks how a leader handles AppendEntries replies, above all stale rejections. What is at stake is liveness, not safety.
+// Checks how a leader handles AppendEntries replies, above all stale rejections. These mistakes
+// cost liveness, not safety. A round trip is one AppendEntries and its reply. For a reply,
+// `received` describes that round trip: `handled` is the request, `asked` is the leader's state
+// when it sent the request, and `senderBefore` and `sender` are the follower's states before and
+// after it replied. See ../property.ts for the rest of a step.
 
 import { nextIndexesOf } from '../../meaning/fields.ts';
 import { mayBeRejection, successOf } from '../../meaning/messages.ts';
 import { sameContent } from '../../node/canonical.ts';
-import type { NodeEvent, NodeState } from '../../node/contract.ts';
+import type { Message, NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { listSentMessages } from '../effects.ts';
+import type { Contradiction, NodeStep } from '../property.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { hasResigned, isLeaderInSameTerm, termOf } from '../steps.ts';
 
-/** This many round trips without progress count as a livelock. Looking for a cycle would miss a node that counts its messages. */
+/**
+ * This many round trips without progress count as a livelock. Looking for a cycle would miss a node
+ * that counts its messages.
+ */
 const livelockRoundTrips = 30;
 
 /** An AppendEntries that a leader sent in answer to a reply. */
@@ -23,6 +31,7 @@ interface FollowUp {
   readonly sinceStep: number;
 }
 
+/** The numbers that change when replication to a follower makes progress. */
 const progressOf = (leader: NodeState, follower: NodeState) => [
   [leader.nextIndex?.[follower.id], leader.matchIndex?.[follower.id]],
   [leader, follower].map((node) => [logOf(node).lastIndex, node.commitIndex, node.lastApplied]),
@@ -35,50 +44,75 @@ export const replicationHasNoLivelock = everyStep({
   needsHistory: true,
   watch() {
     const followUps = new WeakMap<NodeEvent, FollowUp>();
+    /** Whether replies have a field `success`. Without it, a rejection can't be recognized. */
     let usesSuccess = false;
+
     return unlessCrashed(({ step, node, state, event, received, effects }, before) => {
       if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received) return undefined;
+
       // Skip rejections. If they never end, the leader fails a liveness goal that needs log repair.
-      usesSuccess ||= successOf(event) !== undefined;
+      if (successOf(event) !== undefined) usesSuccess = true;
       if (usesSuccess && mayBeRejection(event)) return undefined;
-      const { sender: follower, senderBefore, asked: requester, handled: request } = received;
-      const message = listSentMessages(effects).find(
-        ({ type, to }) => type === 'AppendEntries' && to === follower.id,
-      );
-      if (!message) return undefined;
+
+      const { sender: follower, senderBefore: followerBefore } = received;
+      const { handled: request, asked: leaderAtRequest } = received;
+      const nextRequest = findAppendEntriesTo(follower.id, effects);
+      if (!nextRequest) return undefined;
+
       const previous = request && followUps.get(request);
       const isFruitless =
         previous &&
-        requester &&
-        sameContent(progressOf(requester, previous.follower), progressOf(state, follower));
-      const { fruitlessTrips, sinceStep } = isFruitless
-        ? { fruitlessTrips: previous.fruitlessTrips + 1, sinceStep: previous.sinceStep }
-        : { fruitlessTrips: 0, sinceStep: step };
-      followUps.set(message, { step, follower, fruitlessTrips, sinceStep });
-      if (!isFruitless) return undefined;
-      const saysFollowUp = `${node} answers a reply of ${follower.id} with another AppendEntries`;
-      // Steps are deterministic, so a round trip that ends in the state in which it began can repeat forever: a livelock.
-      const isCycle = sameContent(
-        [message, before, state, follower],
-        [request, requester, requester, senderBefore],
-      );
+        leaderAtRequest &&
+        sameContent(progressOf(leaderAtRequest, previous.follower), progressOf(state, follower));
+      if (!isFruitless) {
+        followUps.set(nextRequest, { step, follower, fruitlessTrips: 0, sinceStep: step });
+        return undefined;
+      }
+
+      const { sinceStep } = previous;
+      const fruitlessTrips = previous.fruitlessTrips + 1;
+      followUps.set(nextRequest, { step, follower, fruitlessTrips, sinceStep });
+      const says = `${node} answers a reply of ${follower.id} with another AppendEntries`;
+
+      // Steps are deterministic, so a round trip that ends in the state in which it began can
+      // repeat forever: a livelock.
+      const isCycle =
+        sameContent(nextRequest, request) &&
+        sameContent(before, leaderAtRequest) &&
+        sameContent(state, leaderAtRequest) &&
+        sameContent(follower, followerBefore);
       if (isCycle) {
         return [
-          { step: previous.step, says: saysFollowUp },
+          { step: previous.step, says },
           `one round trip later, neither node has changed, and ${node} sends the same again`,
         ];
       }
+
       if (fruitlessTrips < livelockRoundTrips) return undefined;
       return [
-        { step: sinceStep, says: saysFollowUp },
+        { step: sinceStep, says },
         `${fruitlessTrips} round trips later, nothing more is stored or committed, and ${node} sends yet another`,
       ];
     });
   },
 });
 
+function findAppendEntriesTo(follower: NodeId, effects: NodeStep['effects']): Message | undefined {
+  return listSentMessages(effects).find(
+    ({ type, to }) => type === 'AppendEntries' && to === follower,
+  );
+}
+
 /** How many round trips a leader gets to bring an out-of-range nextIndex back into range. */
 export const roundTripsToRecover = 10;
+
+/** A period during which a leader's nextIndex for one follower is out of range. */
+interface Recovery {
+  /** The round trips so far. Requests that are in flight together count as one round trip. */
+  trips: number;
+  /** The value of `trips` when each message was sent. */
+  readonly tripsAtSend: WeakMap<NodeEvent, number>;
+}
 
 export const nextIndexIsInRange = everyStep({
   name: 'nextIndex is an index to send from',
@@ -86,36 +120,48 @@ export const nextIndexIsInRange = everyStep({
   says: 'nextIndex is at least 1, and at most one more than the last index of the leader.',
   needsHistory: true,
   watch() {
-    /** By leader and follower, while nextIndex is out of range: the round trips so far, and their count when each message was sent. */
-    const outOfRange = new Map<
-      string,
-      { trips: number; readonly tripsAtSend: WeakMap<NodeEvent, number> }
-    >();
-    return unlessCrashed(({ node, state, event, received, effects }, before) => {
+    /** The key is `leader follower`. */
+    const recoveries = new Map<string, Recovery>();
+
+    const checkOutOfRangeIndex = (
+      { node, state, event, received, effects }: NodeStep,
+      before: NodeState,
+      peer: NodeId,
+      nextIndex: number,
+    ): Contradiction | undefined => {
+      const range = `the next entry of ${node} has index ${logOf(state).lastIndex + 1}, and the first has index 1`;
+      const has = `${node} has nextIndex ${nextIndex} for ${peer}`;
+
+      // Only this follower's reply may move nextIndex out of range. The leader then gets time to
+      // recover.
+      const isPeerReply = event?.type === 'AppendEntriesReply' && received?.sender.id === peer;
+      if (!isPeerReply && before.nextIndex?.[peer] !== nextIndex) return [range, has];
+
+      const key = `${node} ${peer}`;
+      const recovery: Recovery = recoveries.get(key) ?? { trips: 0, tripsAtSend: new WeakMap() };
+      recoveries.set(key, recovery);
+
+      const request = isPeerReply ? received.handled : undefined;
+      if (request && recovery.tripsAtSend.get(request) === recovery.trips) recovery.trips++;
+      for (const message of listSentMessages(effects)) {
+        recovery.tripsAtSend.set(message, recovery.trips);
+      }
+
+      if (recovery.trips < roundTripsToRecover) return undefined;
+      return [range, `${has}, and has had no valid one for ${recovery.trips} round trips`];
+    };
+
+    return unlessCrashed((now, before) => {
+      const { node, state } = now;
       if (state.role !== 'leader') return undefined;
+
       const maxNextIndex = logOf(state).lastIndex + 1;
-      for (const [peer, index] of nextIndexesOf(state)) {
-        if (!(index < 1 || index > maxNextIndex)) {
-          if (outOfRange.size > 0) outOfRange.delete(`${node} ${peer}`);
-          continue;
-        }
-        const range = `the next entry of ${node} has index ${maxNextIndex}, and the first has index 1`;
-        const has = `${node} has nextIndex ${index} for ${peer}`;
-        const isReply = event?.type === 'AppendEntriesReply' && received?.sender.id === peer;
-        if (!isReply && before.nextIndex?.[peer] !== index) return [range, has];
-        const key = `${node} ${peer}`;
-        const recovery = outOfRange.get(key) ?? {
-          trips: 0,
-          tripsAtSend: new WeakMap<NodeEvent, number>(),
-        };
-        outOfRange.set(key, recovery);
-        const request = isReply ? received.handled : undefined;
-        if (request && recovery.tripsAtSend.get(request) === recovery.trips) recovery.trips++;
-        for (const message of listSentMessages(effects)) {
-          recovery.tripsAtSend.set(message, recovery.trips);
-        }
-        if (recovery.trips >= roundTripsToRecover) {
-          return [range, `${has}, and has had no valid one for ${recovery.trips} round trips`];
+      for (const [peer, nextIndex] of nextIndexesOf(state)) {
+        if (nextIndex < 1 || nextIndex > maxNextIndex) {
+          const contradiction = checkOutOfRangeIndex(now, before, peer, nextIndex);
+          if (contradiction) return contradiction;
+        } else if (recoveries.size > 0) {
+          recoveries.delete(`${node} ${peer}`);
         }
       }
       return undefined;
@@ -129,19 +175,23 @@ export const staleRejectionsDoNotDepose = everyStep({
   says: 'A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term.',
   needsHistory: true,
   breaks: unlessCrashed(({ node, state, event, received }, before) => {
-    if (
-      before.role !== 'leader' ||
-      isLeaderInSameTerm(state, before) ||
-      hasResigned(before, state)
-    ) {
-      return undefined;
-    }
-    if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received?.asked) {
-      return undefined;
-    }
+    const stepsDown = before.role === 'leader' && !isLeaderInSameTerm(state, before);
+    if (!stepsDown) return undefined;
+
+    // A leader that was removed from the cluster may step down during any event.
+    if (hasResigned(before, state)) return undefined;
+
+    if (event?.type !== 'AppendEntriesReply' || successOf(event)) return undefined;
+    if (!isMessage(event) || !received?.asked) return undefined;
+
     const { sender, asked: requester } = received;
     const term = termOf(before);
-    if (successOf(event) || termOf(requester) >= term || termOf(sender) > term) return undefined;
+    const isLateRejection = termOf(requester) < term;
+    if (!isLateRejection) return undefined;
+
+    // A follower in a newer term rightly deposes the leader.
+    if (termOf(sender) > term) return undefined;
+
     return [
       `${node} leads term ${term}, and ${sender.id} knew no newer one when it replied`,
       `${node} steps down when it receives ${sender.id}'s rejection of an AppendEntries that ${node} sent while it was in term ${termOf(requester)}`,

@@ -1,4 +1,8 @@
-// Checks what clients can observe: answers are linearizable, a retried command is executed only once, and no read is stale.
+// Checks what clients can observe: answers are linearizable, a retried command is executed only
+// once, and no read is stale. A check sees one step of one node (`now`) and that node's previous
+// step (`before`). It returns two sentences that contradict each other, or undefined if all is well
+// (see ../property.ts). If a node crashes during a step, `interrupted` is the event that it was
+// handling, and `lost` is the state that it would have reached.
 
 import { clientOf } from '../../meaning/fields.ts';
 import { isGrantedVote } from '../../meaning/messages.ts';
@@ -8,18 +12,22 @@ import { LinearizabilityMonitor } from '../linearizability/monitor.ts';
 import type { Entry } from '../../node/log.ts';
 import type { KeyValues } from '../../node/key-value.ts';
 import { execute, isRead, keyOf } from '../../node/key-value.ts';
-import type { CommandResult, NodeId, NodeState } from '../../node/contract.ts';
+import type { CommandResult, Effect, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { formatValue } from '../../trace/format-values.ts';
 import { CommittedEntries } from '../committed.ts';
 import { formatDifferingKeys } from '../differences.ts';
 import { listSentMessages } from '../effects.ts';
-import type { Fact, NodeStep } from '../property.ts';
+import type { Contradiction, Fact, NodeStep } from '../property.ts';
 import { everyStep } from '../property.ts';
 import { TransferTargets, describeSentVote, messageTermOf, termOf } from '../steps.ts';
 
-/** Invariant: the history of requests and answers is linearizable (§8). Only an answer can break that, so each is checked. */
+/**
+ * Invariant: the history of requests and answers is linearizable (§8). Only an answer can break
+ * that, so each answer is checked. The monitor decides; the other variables only help to explain a
+ * violation.
+ */
 export const linearizability = everyStep({
   name: 'Linearizability',
   paper: '§8, thesis §6.3, §6.4',
@@ -29,32 +37,38 @@ export const linearizability = everyStep({
     let newestLeader: NodeState | undefined;
     /** The latest state of each node in which no read was waiting. */
     const idleStates = new Map<NodeId, NodeState>();
+
     return (now, before) => {
-      if (now.step === 0) monitor.start(now.state);
-      if (
-        now.state.role === 'leader' &&
-        (!newestLeader || termOf(now.state) > termOf(newestLeader))
-      ) {
-        newestLeader = now.state;
-      }
-      const beforeReads = idleStates.get(now.node);
-      if (!hasWaitingReads(now.state)) idleStates.set(now.node, now.state);
+      const { step, node, state } = now;
+      if (step === 0) monitor.start(state);
+
+      const isNewestLeader =
+        state.role === 'leader' && (!newestLeader || termOf(state) > termOf(newestLeader));
+      if (isNewestLeader) newestLeader = state;
+      const beforeReads = idleStates.get(node);
+      if (!hasWaitingReads(state)) idleStates.set(node, state);
+
       const counterexample = monitor.see(now);
       if (!counterexample) return undefined;
-      const { part, unexplained, reason } = counterexample;
-      const others = part.filter((each) => each !== unexplained);
+
+      const { part: operations, unexplained, reason } = counterexample;
+      const otherOperations = operations.filter((each) => each !== unexplained);
       const hasWaited = before && hasWaitingReads(before.state) && isRead(unexplained.command);
-      const oldRound = hasWaited ? sayStaleRound(now, beforeReads) : '';
+      const staleRound = hasWaited ? describeStaleRound(now, beforeReads) : '';
+      const reasonWithoutPeriod = reason.replace(/\.$/, '');
       return [
-        describeLatest(others),
-        reason.replace(/\.$/, '') + sayDeposedLeader(now, newestLeader) + oldRound,
+        describeLatestOperation(otherOperations),
+        reasonWithoutPeriod + describeDeposedLeader(now, newestLeader) + staleRound,
       ];
     };
   },
 });
 
-/** A sentence to append if the answer comes from a leader that has been replaced. The history of the clients doesn't show that. */
-function sayDeposedLeader(
+/**
+ * A sentence to append if the answer comes from a leader that has been replaced. The history of the
+ * clients doesn't show that.
+ */
+function describeDeposedLeader(
   { node, state, event }: NodeStep,
   newestLeader: NodeState | undefined,
 ): string {
@@ -66,13 +80,19 @@ function sayDeposedLeader(
 const hasWaitingReads = (state: NodeState): boolean =>
   'waitingReads' in state && Array.isArray(state.waitingReads) && state.waitingReads.length > 0;
 
-/** A sentence to append if a read is answered on a reply to a round that is older than the read. */
-function sayStaleRound({ node, event }: NodeStep, beforeReads: NodeState | undefined): string {
-  if (!event || !isMessage(event) || !beforeReads || !('round' in beforeReads)) return '';
+/**
+ * A sentence to append if a read is answered on a reply to a round of heartbeats that is older than
+ * the read. It needs the fields `waitingReads` and `round`, which not every node has.
+ */
+function describeStaleRound({ node, event }: NodeStep, beforeReads: NodeState | undefined): string {
+  if (!event || !isMessage(event)) return '';
+  if (!beforeReads || !('round' in beforeReads)) return '';
+
   const round = Number(Reflect.get(event, 'round'));
-  return Reflect.get(event, 'term') === termOf(beforeReads) && round <= Number(beforeReads.round)
-    ? `. ${node} answered on ${event.from}'s reply to round ${round}, which began before the read arrived`
-    : '';
+  const isStale =
+    Reflect.get(event, 'term') === termOf(beforeReads) && round <= Number(beforeReads.round);
+  if (!isStale) return '';
+  return `. ${node} answered on ${event.from}'s reply to round ${round}, which began before the read arrived`;
 }
 
 /** The ID of an operation, such as `K2 #3`; undefined if it has no client ID. */
@@ -80,7 +100,7 @@ const operationIdIn = (request: Pick<CommandResult, 'client' | 'sequence'>): str
   clientOf(request) === undefined ? undefined : operationIdOf(request);
 
 /** Describes the latest request or answer among these operations. */
-function describeLatest(operations: readonly Operation[]): Fact {
+function describeLatestOperation(operations: readonly Operation[]): Fact {
   const facts = operations.map(({ client, command, invoked, answered, result }): Fact => {
     if (answered === undefined) return { step: invoked, says: `${client} asks: ${command}` };
     const says = describeClientOutcome(command, result ?? null);
@@ -89,12 +109,19 @@ function describeLatest(operations: readonly Operation[]): Fact {
   return facts.sort((a, b) => b.step - a.step)[0] ?? { step: 0, says: 'nothing is set' };
 }
 
-/** A reference model of the state machine. It executes a log and skips duplicates, as client sessions require (thesis §6.3). */
+/**
+ * A reference model of the state machine. It executes a log and skips duplicates, as client
+ * sessions require (thesis §6.3).
+ */
 class ReferenceStateMachine {
+  /** The index of the last entry that was executed or skipped. */
   index = 0;
   store: KeyValues = {};
-  /** By key: the latest entry that was skipped as a duplicate, in words. */
+  /**
+   * For each key of the store, a description of the latest entry that was skipped as a duplicate.
+   */
   readonly skipped = new Map<string | undefined, string>();
+  /** The highest sequence number that was executed for each client. */
   private readonly lastSequence = new Map<string, number>();
 
   private readonly committed: CommittedEntries;
@@ -103,7 +130,10 @@ class ReferenceStateMachine {
     this.committed = committed;
   }
 
-  /** The next entry to execute, up to `upTo`. If it was compacted before the run began, this first restores the snapshot that covers it. */
+  /**
+   * Returns the next entry to execute, or undefined once the model has reached `upTo`. If that
+   * entry was compacted before the run began, this first restores the snapshot that covers it.
+   */
   nextEntry(state: NodeState, upTo: number): Entry | undefined {
     const snapshot = this.committed.initialSnapshots.find(
       ({ lastIncludedIndex: end }) => end > this.index && end <= logOf(state).lastIncludedIndex,
@@ -118,11 +148,22 @@ class ReferenceStateMachine {
     return this.index < upTo ? this.committed.entryAt(state, this.index + 1) : undefined;
   }
 
-  /** Executes the entry at the next index. Returns its result, or undefined if the command was executed before. */
+  /** Executes a node's entries up to an index, or up to the first entry that is not known. */
+  executeUpTo(state: NodeState, upTo: number): void {
+    for (let entry = this.nextEntry(state, upTo); entry; entry = this.nextEntry(state, upTo)) {
+      this.executeNext(entry);
+    }
+  }
+
+  /**
+   * Executes the entry at the next index. Returns its result, or undefined if the command was
+   * executed before.
+   */
   executeNext(entry: Entry): string | null | undefined {
     const { command, sequence = 0 } = entry;
     const client = clientOf(entry);
     this.index += 1;
+
     if (client !== undefined) {
       const last = this.lastSequence.get(client) ?? 0;
       if (last >= sequence) {
@@ -135,21 +176,28 @@ class ReferenceStateMachine {
       }
       this.lastSequence.set(client, sequence);
     }
+
     const { store, result } = execute(this.store, command ?? '');
     this.store = store;
     return result;
   }
 }
 
-/** The keys and values of a node. Undefined if it has no field `machine`, or keeps something else there, such as a list. */
-function machineOf(state: NodeState): Readonly<Record<string, unknown>> | undefined {
+/**
+ * The keys and values of a node. Undefined if it has no field `machine`, or keeps something else
+ * there, such as a list.
+ */
+function readKeyValues(state: NodeState): Readonly<Record<string, unknown>> | undefined {
   const machine: unknown = Reflect.get(state, 'machine');
   if (typeof machine !== 'object' || machine === null || Array.isArray(machine)) return undefined;
   const isFlat = Object.values(machine).every((value) => typeof value !== 'object' || !value);
   return isFlat ? { ...machine } : undefined;
 }
 
-/** Invariant: a state machine is the result of its log up to lastApplied, without duplicates (§8). We replay the log to compare. */
+/**
+ * Invariant: a state machine is the result of its log up to lastApplied, without duplicates (§8).
+ * We replay the log to compare.
+ */
 export const machineFollowsLog = everyStep({
   name: 'The state machine follows the log',
   paper: '§2, §5.3, §8, thesis §6.3',
@@ -157,79 +205,104 @@ export const machineFollowsLog = everyStep({
   watch() {
     const models = new Map<NodeId, ReferenceStateMachine>();
     const committed = new CommittedEntries();
+
     return (now, before) => {
       committed.see(now, before);
       const { node, state, lost, restarted } = now;
-      const { lastApplied = 0 } = state;
       if (restarted || lost) models.delete(node);
       if (lost || !('machine' in state)) return undefined;
-      const lastModel = models.get(node);
+
+      const { lastApplied = 0 } = state;
+      let model = models.get(node);
       const isSameMachine = before && Reflect.get(before.state, 'machine') === state.machine;
-      if (lastModel?.index === lastApplied && isSameMachine) return undefined;
-      const model =
-        lastModel && lastModel.index <= lastApplied
-          ? lastModel
-          : new ReferenceStateMachine(committed);
+      if (model?.index === lastApplied && isSameMachine) return undefined;
+
+      // A model can't go back, so it starts over if lastApplied has fallen.
+      if (!model || model.index > lastApplied) model = new ReferenceStateMachine(committed);
       models.set(node, model);
-      for (let entry; (entry = model.nextEntry(state, lastApplied));) model.executeNext(entry);
-      const machine = machineOf(state);
-      if (!machine || model.index !== lastApplied) return undefined;
-      // Compare as text, and only our keys: a node may store numbers, or store something for a no-op.
-      const { store } = model;
-      const wrongKeys = Object.keys(store).filter(
-        (key) => formatValue(machine[key]) !== formatValue(store[key]),
-      );
-      if (wrongKeys.length === 0) return undefined;
-      const [expected, actual] = formatDifferingKeys(wrongKeys, store, machine);
-      const skipped = model.skipped.get(wrongKeys[0]);
-      const give = skipped ? `should give ${expected} (${skipped})` : `give ${expected}`;
-      return [
-        `${node} has lastApplied ${lastApplied}, and the entries up to there ${give}`,
-        `the machine of ${node} holds ${actual}`,
-      ];
+      model.executeUpTo(state, lastApplied);
+
+      // If an entry is not known, the model stops short, and there is nothing to compare.
+      return model.index === lastApplied ? compareWithModel(now, model) : undefined;
     };
   },
 });
 
-/** Invariant: retries are idempotent. Every answer to a write has the result of its first execution (§8, thesis §6.3). */
+/** Compares a node's state machine with a model that has executed the same entries. */
+function compareWithModel(
+  { node, state }: NodeStep,
+  { index, store, skipped }: ReferenceStateMachine,
+): Contradiction | undefined {
+  const machine = readKeyValues(state);
+  if (!machine) return undefined;
+
+  // Compare as text, and only the model's keys: a node may store numbers, or store something for a
+  // no-op.
+  const wrongKeys = Object.keys(store).filter(
+    (key) => formatValue(machine[key]) !== formatValue(store[key]),
+  );
+  if (wrongKeys.length === 0) return undefined;
+
+  const [expected, actual] = formatDifferingKeys(wrongKeys, store, machine);
+  const duplicate = skipped.get(wrongKeys[0]);
+  const give = duplicate ? `should give ${expected} (${duplicate})` : `give ${expected}`;
+  return [
+    `${node} has lastApplied ${index}, and the entries up to there ${give}`,
+    `the machine of ${node} holds ${actual}`,
+  ];
+}
+
+/**
+ * Invariant: retries are idempotent. Every answer to a write has the result of its first execution
+ * (§8, thesis §6.3).
+ */
 export const answersMatchFirstExecution = everyStep({
   name: 'An answer is the result of the command',
   paper: '§8, thesis §6.3',
   says: 'A client gets the result that its command had when it was executed, no matter how late the answer is.',
   watch() {
+    /** The first result of each operation, by its ID. */
     const results = new Map<string, { readonly result: string | null; readonly fact: Fact }>();
     const models = new Map<NodeId, ReferenceStateMachine>();
     const committed = new CommittedEntries();
-    return (now, before) => {
-      committed.see(now, before);
-      const { step, node, state: after, lost, restarted, effects = [] } = now;
-      const state = lost ?? after;
+
+    /** Lets the node's model execute what the node has applied, and records the new results. */
+    const recordResults = (now: NodeStep) => {
+      const { step, node, lost, restarted, effects = [] } = now;
       if (restarted) models.delete(node);
       const model = models.get(node) ?? new ReferenceStateMachine(committed);
       models.set(node, model);
+
+      const state = lost ?? now.state;
       const { lastApplied = 0 } = state;
       // After a crash during the step, execute only the entries that were applied before the crash.
-      const appliedIndexes =
-        lost && new Set(effects.map((each) => each.type === 'apply' && each.index));
-      for (let entry; (entry = model.nextEntry(state, lastApplied));) {
-        if (appliedIndexes && !appliedIndexes.has(model.index + 1)) break;
+      const appliedIndexes = lost && collectAppliedIndexes(effects);
+      for (;;) {
+        const entry = model.nextEntry(state, lastApplied);
+        if (!entry) return;
+        if (appliedIndexes && !appliedIndexes.has(model.index + 1)) return;
+
         const result = model.executeNext(entry);
         const id = operationIdIn(entry);
         if (id === undefined || result === undefined || results.has(id)) continue;
         const says = `${entry.command} of ${entry.client ?? ''} gives ${formatValue(result)}`;
         results.set(id, { result, fact: { step, says } });
       }
+    };
+
+    return (now, before) => {
+      committed.see(now, before);
+      recordResults(now);
+
+      const { node, effects = [] } = now;
       for (const effect of effects) {
         if (effect.type !== 'answer' || !effect.applied || isRead(effect.command)) continue;
+        if (effect.result === undefined) continue;
+
         const id = operationIdIn(effect);
         const firstExecution = id === undefined ? undefined : results.get(id);
-        if (
-          !firstExecution ||
-          effect.result === undefined ||
-          effect.result === firstExecution.result
-        ) {
-          continue;
-        }
+        if (!firstExecution || effect.result === firstExecution.result) continue;
+
         const says = `${node} answers that ${effect.command} gave ${formatValue(effect.result)}`;
         return [firstExecution.fact, says];
       }
@@ -238,30 +311,49 @@ export const answersMatchFirstExecution = everyStep({
   },
 });
 
-/** Invariant: no read is stale (§8). The answering node has applied up to the highest commitIndex of any node when the read arrived. */
+function collectAppliedIndexes(effects: readonly Effect[]): Set<number> {
+  const applies = effects.filter((effect) => effect.type === 'apply');
+  return new Set(applies.map(({ index }) => index));
+}
+
+/**
+ * Invariant: no read is stale (§8). The answering node has applied up to the highest commitIndex of
+ * any node when the read arrived.
+ */
 export const readsAreFresh = everyStep({
   name: 'A read sees what was committed before it',
   paper: '§8, thesis §6.4',
   says: 'A node answers a read only after it has applied everything that was committed when the client asked.',
   watch() {
-    let committed = { index: 0, fact: { step: 0, says: 'nothing is committed' } };
-    const commitAtRequest = new Map<string, typeof committed>();
-    return ({ step, node, state: after, event, interrupted, lost, effects = [] }) => {
+    /** The highest commitIndex that any node has had so far. */
+    let highestCommit = { index: 0, fact: { step: 0, says: 'nothing is committed' } };
+    /** The value of `highestCommit` when each read first arrived, by the read's ID. */
+    const commitAtRequest = new Map<string, typeof highestCommit>();
+
+    const recordRead = ({ event, interrupted }: NodeStep) => {
       const request = clientRequestIn(event ?? interrupted);
-      const readId = request && isRead(request.command) ? operationIdIn(request) : undefined;
-      if (readId !== undefined && !commitAtRequest.has(readId)) {
-        commitAtRequest.set(readId, committed);
-      }
-      const { lastApplied = 0, commitIndex: index = 0 } = lost ?? after;
+      if (!request || !isRead(request.command)) return;
+
+      const id = operationIdIn(request);
+      if (id !== undefined && !commitAtRequest.has(id)) commitAtRequest.set(id, highestCommit);
+    };
+
+    return (now) => {
+      recordRead(now);
+
+      const { step, node, state, lost, effects = [] } = now;
+      const { lastApplied = 0, commitIndex = 0 } = lost ?? state;
       for (const effect of effects) {
         if (effect.type !== 'answer' || !effect.applied || !isRead(effect.command)) continue;
+
         const required = commitAtRequest.get(operationIdIn(effect) ?? '');
         if (!required || lastApplied >= required.index) continue;
-        const says = `${node} answers ${effect.command} with lastApplied ${lastApplied}`;
-        return [required.fact, says];
+        return [required.fact, `${node} answers ${effect.command} with lastApplied ${lastApplied}`];
       }
-      if (!lost && index > committed.index) {
-        committed = { index, fact: { step, says: `${node} has commitIndex ${index}` } };
+
+      if (!lost && commitIndex > highestCommit.index) {
+        const says = `${node} has commitIndex ${commitIndex}`;
+        highestCommit = { index: commitIndex, fact: { step, says } };
       }
       return undefined;
     };
@@ -269,8 +361,8 @@ export const readsAreFresh = everyStep({
 });
 
 /**
- * Invariant, for leases: after it answers a leader, a node votes in no later term until a timer fires, except in a leadership
- * transfer (thesis §4.2.3, §6.4.1).
+ * Invariant, for leases: after it answers a leader, a node votes in no later term until a timer
+ * fires, except in a leadership transfer (thesis §4.2.3, §6.4.1).
  */
 export const votersHonorLeases = everyStep({
   name: 'A node that hears from a leader does not vote',
@@ -278,30 +370,37 @@ export const votersHonorLeases = everyStep({
   says: 'A node that has replied to a leader does not vote until one of its timers says that it has waited long enough, unless the leader has handed over to that candidate.',
   needsHistory: true,
   watch() {
+    /** Each node's latest reply to a leader, which is a promise not to vote for a while. */
     const promises = new Map<NodeId, Fact & { readonly term: number }>();
     const successors = new TransferTargets();
+
     return (now, before) => {
-      const { step, node, state: after, lost: state = after, event, interrupted = event } = now;
       successors.see(now, before);
+      const { step, node } = now;
+      const state = now.lost ?? now.state;
+      const event = now.interrupted ?? now.event;
+
       // A node may measure the lease by any of its timers, and TimeoutNow counts as a timeout.
-      if (interrupted?.type.includes('Timeout')) promises.delete(node);
+      if (event?.type.includes('Timeout')) promises.delete(node);
+
       for (const message of listSentMessages(now.effects)) {
         const promise = promises.get(node);
         const term = messageTermOf(message, state);
+
         // A late vote in the leader's own term is allowed, because it can't elect anybody else.
         if (promise && isGrantedVote(message) && term !== promise.term) {
-          const says = describeSentVote(message, state);
           // A leadership transfer releases the voter from its promise.
-          if (
-            ![promise.term, term - 1].some((leaderTerm) => successors.has(message.to, leaderTerm))
-          ) {
-            return [{ step: promise.step, says: promise.says }, says];
+          const isForSuccessor =
+            successors.has(message.to, promise.term) || successors.has(message.to, term - 1);
+          if (!isForSuccessor) {
+            return [{ step: promise.step, says: promise.says }, describeSentVote(message, state)];
           }
           promises.delete(node);
         }
-        const request = interrupted && isMessage(interrupted) && interrupted;
-        if (message.type !== 'AppendEntriesReply' || !request) continue;
-        if (term !== messageTermOf(request, now.received?.sender ?? state)) continue;
+
+        // A reply to AppendEntries makes a new promise, unless its term differs from the request's.
+        if (message.type !== 'AppendEntriesReply' || !event || !isMessage(event)) continue;
+        if (term !== messageTermOf(event, now.received?.sender ?? state)) continue;
         const says = `${node} answers ${message.to}, the leader of term ${term}`;
         promises.set(node, { step, says, term });
       }

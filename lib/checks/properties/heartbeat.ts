@@ -1,5 +1,7 @@
-// Checks that a follower whose log diverges from its leader's neither commits the divergent entries nor skips the consistency
-// check.
+// A follower's log may diverge from its leader's, and a heartbeat brings no entries to repair it.
+// These properties check that such a follower neither commits the divergent entries nor skips the
+// consistency check. `before` and `state` are its states before and after a step, and
+// `received.sender` is the sender's state at the time of sending (see ../property.ts).
 
 import { messageEntriesOf, messageField, successOf } from '../../meaning/messages.ts';
 import { canonical } from '../../node/canonical.ts';
@@ -10,7 +12,10 @@ import { listSentMessages } from '../effects.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { isFromLeader, termOf } from '../steps.ts';
 
-/** Invariant: a follower commits only entries that match its leader's log (§5.3). It is checked whenever commitIndex rises. */
+/**
+ * Invariant: a follower commits only entries that match its leader's log (§5.3). It is checked
+ * whenever commitIndex rises.
+ */
 export const onlyMatchingEntriesCommit = everyStep({
   name: 'Only entries that match the leader count',
   paper: '§5.3, Fig. 2 AppendEntries 2 and 5',
@@ -19,16 +24,19 @@ export const onlyMatchingEntriesCommit = everyStep({
   breaks: unlessCrashed((now, before) => {
     const { node, state, received } = now;
     const { commitIndex = 0 } = state;
-    if (!received || commitIndex <= (before.commitIndex ?? 0) || !isFromLeader(now)) {
-      return undefined;
-    }
+    if (commitIndex <= (before.commitIndex ?? 0)) return undefined;
+    if (!received || !isFromLeader(now)) return undefined;
+
     const { sender } = received;
     if (sender.role !== 'leader' || termOf(sender) < termOf(before)) return undefined;
+
     const log = logOf(state);
     const leaderLog = logOf(sender);
     const index = log.firstDifference(leaderLog);
-    // Only an index that both logs have can conflict: the leader may have sent more entries since this message.
+    // Only an index that both logs have can conflict: the leader may have sent more entries since
+    // this message.
     if (index > Math.min(commitIndex, log.lastIndex, leaderLog.lastIndex)) return undefined;
+
     return [
       `the logs of ${node} and ${sender.id}, the leader of term ${termOf(sender)}, differ at index ${index}`,
       `${node} commits up to index ${commitIndex}`,
@@ -37,14 +45,14 @@ export const onlyMatchingEntriesCommit = everyStep({
 });
 
 /** The fields of AppendEntries in Figure 2 and in our own nodes. */
-const usualFields = new Set(
+const standardFields = new Set(
   'type from to term leaderId prevLogIndex prevLogTerm entries leaderCommit round'.split(' '),
 );
 
-/** The fields of a message that are not in `usualFields`, each with its value. */
-const extrasOf = (message: Message): string[] =>
+/** Lists the fields that are not in `standardFields` as text, each with its value. */
+const listExtraFields = (message: Message): string[] =>
   Object.entries(message)
-    .filter(([name]) => !usualFields.has(name))
+    .filter(([name]) => !standardFields.has(name))
     .map((extra) => canonical(extra));
 
 export const heartbeatsGetConsistencyCheck = everyStep({
@@ -53,25 +61,34 @@ export const heartbeatsGetConsistencyCheck = everyStep({
   says: 'A follower accepts a heartbeat only if its log matches at prevLogIndex.',
   watch() {
     /**
-     * The extra fields, with their values, that have come with entries. Any other extra field, such as `isHeartbeat: true`, may
-     * mark a heartbeat that needs no consistency check.
+     * The extra fields, with their values, that have come with entries. Any other extra field, such
+     * as `isHeartbeat: true`, may mark a heartbeat that needs no consistency check.
      */
     const extrasSeenWithEntries = new Set<string>();
+
     return unlessCrashed(({ node, event, effects }, before) => {
       if (event?.type !== 'AppendEntries' || !isMessage(event)) return undefined;
-      // Entries under another name are an extra field, so without one, a message that omits `entries` is a heartbeat.
+
+      // A message that omits `entries` counts as a heartbeat. If it has entries under another name,
+      // they are an extra field, which excuses it below.
       const entries = 'entries' in event ? messageEntriesOf(event) : [];
       if (!entries) return undefined;
       if (entries.length > 0) {
-        for (const extra of extrasOf(event)) extrasSeenWithEntries.add(extra);
+        for (const extra of listExtraFields(event)) extrasSeenWithEntries.add(extra);
         return undefined;
       }
+
       const index = messageField(event, 'prevLogIndex');
       const term = messageField(event, 'prevLogTerm');
       if (typeof index !== 'number' || typeof term !== 'number') return undefined;
       if (logOf(before).mayHold(index, term)) return undefined;
-      if (!extrasOf(event).every((extra) => extrasSeenWithEntries.has(extra))) return undefined;
-      if (!listSentMessages(effects).some(successOf)) return undefined;
+
+      const mayBeExempt = listExtraFields(event).some((extra) => !extrasSeenWithEntries.has(extra));
+      if (mayBeExempt) return undefined;
+
+      const accepts = listSentMessages(effects).some(successOf);
+      if (!accepts) return undefined;
+
       return [
         `${node} has no entry of term ${term} at index ${index}`,
         `${node} accepts a heartbeat with prevLogIndex ${index} and prevLogTerm ${term}`,

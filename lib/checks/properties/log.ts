@@ -1,5 +1,8 @@
-// Checks the safety properties of Figure 3 that concern the log, against everything that was ever stored, committed, or applied.
-// They look only at what a step changed, so the cost of a usual step doesn't grow with the log.
+// Checks the safety properties of Figure 3 that concern the log, against everything that was ever
+// stored, committed, or applied. They look only at what a step changed, so the cost of a typical
+// step doesn't grow with the log. With `claimsAgree`, each step `shows` claims such as "the command
+// applied at 3 is x=1". Two claims contradict each other if they have the same `about` and a
+// different `is`, unless `contradicted` decides otherwise. See ../property.ts.
 
 import { configurationOf } from '../../meaning/fields.ts';
 import { Log, logOf } from '../../node/log.ts';
@@ -8,10 +11,13 @@ import type { Claim, NodeStep } from '../property.ts';
 import { claimsAgree, everyStep } from '../property.ts';
 import { commitsAsLeader, isLeaderInSameTerm } from '../steps.ts';
 
-const sayEntry = ({ term, command }: Pick<Entry, 'term' | 'command'>) =>
+const formatEntry = ({ term, command }: Pick<Entry, 'term' | 'command'>) =>
   `${command} (term ${term})`;
 
-/** Invariant: a leader never truncates its log (Fig. 3). Compaction aside, each step must keep the old log as a prefix. */
+/**
+ * Invariant: a leader never truncates its log (Fig. 3). Compaction aside, each step must keep the
+ * old log as a prefix.
+ */
 export const leaderAppendOnly = everyStep({
   name: 'Leader Append-Only',
   paper: '§5.3, Fig. 3',
@@ -20,11 +26,13 @@ export const leaderAppendOnly = everyStep({
     const { role, currentTerm: term = 0 } = state;
     if (role !== 'leader' || !before || !isLeaderInSameTerm(before.state, state)) return undefined;
     if (before.state.log === state.log) return undefined;
+
     const oldLog = logOf(before.state);
     const index = oldLog.firstDifference(logOf(state));
     const deletedEntry = oldLog.entryAt(index);
     if (!deletedEntry) return undefined;
-    const stores = `${node} leads term ${term} and stores ${sayEntry(deletedEntry)} at index ${index}`;
+
+    const stores = `${node} leads term ${term} and stores ${formatEntry(deletedEntry)} at index ${index}`;
     return [
       { step: before.step, says: stores },
       `${node} still leads term ${term} and has changed its log at index ${index}`,
@@ -37,11 +45,13 @@ export const logMatching = claimsAgree({
   name: 'Log Matching',
   paper: '§5.3, Fig. 3',
   says: 'If two logs have an entry with the same index and term, they are identical up to there.',
-  // It suffices that an index and a term determine the command and the previous entry's term. The rest follows by induction.
+  // It suffices that an index and a term determine the command and the previous entry's term. The
+  // rest follows by induction.
   shows({ node, state }, before) {
     const log = logOf(state);
     const oldLog = before ? logOf(before.state) : Log.empty;
     if (oldLog === log) return [];
+
     const first = Math.max(oldLog.firstDifference(log), log.lastIncludedIndex + 1);
     return log.entriesFrom(first).map((entry, offset) => {
       const index = first + offset;
@@ -49,28 +59,33 @@ export const logMatching = claimsAgree({
       return {
         about: `entry ${index} of term ${entry.term}`,
         is: `${entry.command}, ${after}`,
-        says: `${node} stores ${sayEntry(entry)} at index ${index}, ${after}`,
+        says: `${node} stores ${formatEntry(entry)} at index ${index}, ${after}`,
       };
     });
   },
 });
 
-/** A claim about the leader of a term: its log when it was elected, or the last entry that it has committed. */
+/**
+ * A claim about the leader of a term: its log when it was elected, or the last entry that it has
+ * committed.
+ */
 interface LeaderClaim extends Claim {
   readonly term: number;
-  /** The terms of the entries after `lastIncludedIndex`. */
+  /** Its log when it was elected, as the terms of the entries after `lastIncludedIndex`. */
   readonly logAtElection?: {
     readonly lastIncludedIndex: number;
     readonly terms: readonly number[];
   };
   /** The last configuration in its log, which says whose votes it needed. */
   readonly configEntry?: { readonly index: number; readonly entry: Entry } | undefined;
+  /** The entry at its commitIndex. */
   readonly lastCommit?: { readonly index: number; readonly entryTerm: number };
 }
 
 /**
- * Invariant: a leader has every entry that was committed in an earlier term (Fig. 3). By Leader Append-Only, it suffices to look
- * at its log when it is elected. By Log Matching, it suffices to look for the last entry that each earlier leader committed.
+ * Invariant: a leader has every entry that was committed in an earlier term (Fig. 3). By Leader
+ * Append-Only, it suffices to look at its log when it is elected. By Log Matching, it suffices to
+ * look for the last entry that each earlier leader committed.
  */
 export const leaderCompleteness = claimsAgree<LeaderClaim>({
   name: 'Leader Completeness',
@@ -81,25 +96,15 @@ export const leaderCompleteness = claimsAgree<LeaderClaim>({
     const { currentTerm: term = 0, commitIndex: index = 0 } = state;
     // Only a leader makes claims, because a follower just learns of commits.
     if (!commitsAsLeader(now, before)) return [];
+
     const log = logOf(state);
     const claims: LeaderClaim[] = [];
-    if (!isLeaderInSameTerm(before?.state, state)) {
-      const entries = log.entriesFrom(1);
-      const terms = entries.map((entry) => entry.term);
-      const last = entries.findLastIndex(configurationOf);
-      const configEntry = entries[last] && {
-        index: log.lastIncludedIndex + last + 1,
-        entry: entries[last],
-      };
-      const logAtElection = { lastIncludedIndex: log.lastIncludedIndex, terms };
-      const about = `log of the leader of term ${term}`;
-      const says = `${node} leads term ${term}`;
-      claims.push({ about, is: terms.join(' '), says, term, logAtElection, configEntry });
-    }
+    if (!isLeaderInSameTerm(before?.state, state)) claims.push(buildElectionClaim(node, term, log));
+
     const entryTerm = log.termAt(index);
-    const oldCommit = restarted ? 0 : (before?.state.commitIndex ?? 0);
-    if (index > oldCommit && entryTerm !== undefined) {
-      const entry = sayEntry(log.entryAt(index) ?? { command: 'an entry', term: entryTerm });
+    const oldCommitIndex = restarted ? 0 : (before?.state.commitIndex ?? 0);
+    if (index > oldCommitIndex && entryTerm !== undefined) {
+      const entry = formatEntry(log.entryAt(index) ?? { command: 'an entry', term: entryTerm });
       const says = `${node} leads term ${term} and commits ${entry} at index ${index}`;
       const lastCommit = { index, entryTerm };
       claims.push({ about: `commit of term ${term}`, is: `${index}`, says, term, lastCommit });
@@ -111,42 +116,62 @@ export const leaderCompleteness = claimsAgree<LeaderClaim>({
       (each) => lacksCommittedEntry(claim, each) || lacksCommittedEntry(each, claim),
     );
     if (!knownClaim) return undefined;
+
+    // The new claim is either the election or the commit.
     const later = claim.logAtElection
-      ? `${claim.says} without the entry at index ${knownClaim.lastCommit?.index}${sayConflictingConfiguration(claim, knownClaim)}`
+      ? `${claim.says} without the entry at index ${knownClaim.lastCommit?.index}${describeConflictingConfiguration(claim, knownClaim)}`
       : `${claim.says}, which the leader of term ${knownClaim.term} lacked when it was elected`;
     return { by: knownClaim, later };
   },
 });
 
-/** Describes a configuration that the leader has at or after the missing entry. It may have won by counting those voters. */
-const sayConflictingConfiguration = (
+function buildElectionClaim(leader: string, term: number, log: Log): LeaderClaim {
+  const { lastIncludedIndex } = log;
+  const entries = log.entriesFrom(1);
+  const terms = entries.map((entry) => entry.term);
+  const configPosition = entries.findLastIndex(configurationOf);
+  const entry = entries[configPosition];
+
+  return {
+    about: `log of the leader of term ${term}`,
+    is: terms.join(' '),
+    says: `${leader} leads term ${term}`,
+    term,
+    logAtElection: { lastIncludedIndex, terms },
+    configEntry: entry && { index: lastIncludedIndex + configPosition + 1, entry },
+  };
+}
+
+/**
+ * Describes a configuration that the leader has at or after the missing entry. It may have won by
+ * counting those voters.
+ */
+const describeConflictingConfiguration = (
   { configEntry }: LeaderClaim,
   { lastCommit }: LeaderClaim,
 ): string =>
   configEntry && lastCommit && configEntry.index >= lastCommit.index
-    ? `, and with ${sayEntry(configEntry.entry)} at index ${configEntry.index}`
+    ? `, and with ${formatEntry(configEntry.entry)} at index ${configEntry.index}`
     : '';
 
 /** True when a leader was elected without an entry that was committed in an earlier term. */
-function lacksCommittedEntry(
-  { logAtElection, term }: LeaderClaim,
-  { lastCommit, term: commitTerm }: LeaderClaim,
-): boolean {
-  if (
-    !logAtElection ||
-    !lastCommit ||
-    commitTerm >= term ||
-    lastCommit.index <= logAtElection.lastIncludedIndex
-  ) {
-    return false;
-  }
-  return (
-    logAtElection.terms[lastCommit.index - logAtElection.lastIncludedIndex - 1] !==
-    lastCommit.entryTerm
-  );
+function lacksCommittedEntry(election: LeaderClaim, commit: LeaderClaim): boolean {
+  const { logAtElection } = election;
+  const { lastCommit } = commit;
+  if (!logAtElection || !lastCommit) return false;
+  if (commit.term >= election.term) return false;
+
+  // An entry that the leader's snapshot covers can't be compared.
+  if (lastCommit.index <= logAtElection.lastIncludedIndex) return false;
+
+  const position = lastCommit.index - logAtElection.lastIncludedIndex - 1;
+  return logAtElection.terms[position] !== lastCommit.entryTerm;
 }
 
-/** Describes a node that has applied a snapshot although its log ends before it. Undefined for any other node. */
+/**
+ * Describes a node that has applied a snapshot although its log ends before it. Undefined for any
+ * other node.
+ */
 export function describeLogBehindSnapshot({
   node,
   state,
@@ -155,54 +180,76 @@ export function describeLogBehindSnapshot({
 }: NodeStep): string | undefined {
   const { lastApplied = 0, snapshot } = state;
   const { lastIndex } = logOf(state);
-  const end = snapshot?.lastIncludedIndex ?? 0;
-  if (Math.min(lastApplied, end) <= lastIndex) return undefined;
-  const has = restarted ? 'restarts with' : event?.type === 'InstallSnapshot' ? 'installs' : 'has';
-  return `${node} ${has} a snapshot up to ${end}, but its log ends at index ${lastIndex}`;
+  const snapshotIndex = snapshot?.lastIncludedIndex ?? 0;
+  if (Math.min(lastApplied, snapshotIndex) <= lastIndex) return undefined;
+
+  let verb = 'has';
+  if (restarted) verb = 'restarts with';
+  else if (event?.type === 'InstallSnapshot') verb = 'installs';
+  return `${node} ${verb} a snapshot up to ${snapshotIndex}, but its log ends at index ${lastIndex}`;
 }
 
-/** Invariant: all nodes apply the same entry at an index (Fig. 3). The first to apply it fixes its command and term for the run. */
+/**
+ * Invariant: all nodes apply the same entry at an index (Fig. 3). The first to apply it fixes its
+ * command and term for the run.
+ */
 export const stateMachineSafety = claimsAgree({
   name: 'State Machine Safety',
   paper: '§5.4.3, Fig. 3',
   says: 'No two nodes ever apply different entries at the same index.',
   shows(now, before) {
-    const { node, state, effects = [] } = now;
-    const { lastApplied = 0 } = state;
-    const log = logOf(state);
-    const mayLoadSnapshot = now.restarted || now.event?.type === 'InstallSnapshot';
+    const { lastApplied = 0 } = now.state;
     const claims: Claim[] = [];
     for (let index = (before?.state.lastApplied ?? 0) + 1; index <= lastApplied; index++) {
-      const effect = effects.find((each) => each.type === 'apply' && each.index === index);
-      const does = mayLoadSnapshot && !effect ? 'loads a state that includes' : 'applies';
-      if (index > log.lastIndex) {
-        // Applying an entry that the log lacks is always a violation, so we make two claims that contradict each other.
-        const about = `missing entry of ${node}`;
-        const says =
-          describeLogBehindSnapshot(now) ??
-          `${node} ${does} index ${index}, but its log ends at index ${log.lastIndex}`;
-        claims.push({ about, is: 'none', says }, { about, is: 'some', says });
-        continue;
-      }
-      const about = `command applied at ${index}`;
-      // An entry may be compacted in the step that applies it. One that arrived in a snapshot was applied on another node.
-      const appliedCommand = effect?.type === 'apply' ? effect.command : undefined;
-      const command = log.entryAt(index)?.command ?? appliedCommand;
-      if (command === undefined) continue;
-      const term = log.termAt(index);
-      const from = term === undefined ? '' : ` (term ${term})`;
-      const says = `${node} ${does} ${command || 'an empty command'}${from} at index ${index}`;
-      // Claim nothing about an empty command. A node may apply any text for it, and after compaction we see only that text.
-      if (log.entryAt(index)?.command !== '') claims.push({ about, is: command, says });
-      if (term !== undefined) {
-        claims.push({ about: `term of the entry applied at ${index}`, is: `${term}`, says });
-      }
+      addClaimsForAppliedIndex(claims, now, index);
     }
     return claims;
   },
 });
 
-/** Invariant: commitIndex stays within the log, and increases monotonically (Fig. 2). It is volatile, so a restart may reset it. */
+function addClaimsForAppliedIndex(claims: Claim[], now: NodeStep, index: number): void {
+  const { node, state, effects } = now;
+  const log = logOf(state);
+  const effect = effects?.find((each) => each.type === 'apply' && each.index === index);
+  const mayLoadSnapshot = now.restarted || now.event?.type === 'InstallSnapshot';
+  const verb = mayLoadSnapshot && !effect ? 'loads a state that includes' : 'applies';
+
+  if (index > log.lastIndex) {
+    // Applying an entry that the log lacks is always a violation, so we make two claims that
+    // contradict each other.
+    const about = `missing entry of ${node}`;
+    const says =
+      describeLogBehindSnapshot(now) ??
+      `${node} ${verb} index ${index}, but its log ends at index ${log.lastIndex}`;
+    claims.push({ about, is: 'none', says }, { about, is: 'some', says });
+    return;
+  }
+
+  // If the entry was compacted in the step that applied it, the effect still has its command. An
+  // entry that arrived in a snapshot has neither, and was applied on another node.
+  const loggedCommand = log.entryAt(index)?.command;
+  const appliedCommand = effect?.type === 'apply' ? effect.command : undefined;
+  const command = loggedCommand ?? appliedCommand;
+  if (command === undefined) return;
+
+  const term = log.termAt(index);
+  const termSuffix = term === undefined ? '' : ` (term ${term})`;
+  const says = `${node} ${verb} ${command || 'an empty command'}${termSuffix} at index ${index}`;
+
+  // Claim nothing about an empty command. A node may apply any text for it, and after compaction we
+  // see only that text.
+  if (loggedCommand !== '') {
+    claims.push({ about: `command applied at ${index}`, is: command, says });
+  }
+  if (term !== undefined) {
+    claims.push({ about: `term of the entry applied at ${index}`, is: `${term}`, says });
+  }
+}
+
+/**
+ * Invariant: commitIndex stays within the log, and increases monotonically (Fig. 2). It is
+ * volatile, so a restart may reset it.
+ */
 export const commitIndexNeverDecreases = everyStep({
   name: 'commitIndex never decreases',
   paper: '§5.3, Fig. 2 commitIndex',
@@ -212,8 +259,9 @@ export const commitIndexNeverDecreases = everyStep({
     const { lastIndex } = logOf(state);
     const says = `${node} has commitIndex ${commitIndex}`;
     if (commitIndex > lastIndex) return [`${node}'s log ends at index ${lastIndex}`, says];
-    const oldCommit = before?.state.commitIndex ?? 0;
-    if (!before || restarted || commitIndex >= oldCommit) return undefined;
-    return [{ step: before.step, says: `${node} has commitIndex ${oldCommit}` }, says];
+
+    const oldCommitIndex = before?.state.commitIndex ?? 0;
+    if (!before || restarted || commitIndex >= oldCommitIndex) return undefined;
+    return [{ step: before.step, says: `${node} has commitIndex ${oldCommitIndex}` }, says];
   },
 });

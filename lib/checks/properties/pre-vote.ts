@@ -1,12 +1,17 @@
-// Checks PreVote (thesis §9.6), which keeps a node that can't win from disrupting a leader. It serves availability, not safety.
+// Checks PreVote (thesis §9.6), which keeps a node that can't win from disrupting a leader. It
+// serves availability, not safety. A check returns two sentences that contradict each other, or
+// undefined if all is well (see ../property.ts). `before` and `state` are a node's states before
+// and after a step, and `received.sender` is the sender's state at the time of sending.
+// `contact.hears` means that the node may have heard from a leader recently, which excuses a
+// refusal. `contact.follows` means that it certainly has, which can require one.
 
 import { voteOf } from '../../meaning/fields.ts';
 import { messageField, isPreVote, isPreVoteReply, voteGrantedOf } from '../../meaning/messages.ts';
-import type { NodeId, NodeState } from '../../node/contract.ts';
+import type { Message, NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { list } from '../../trace/format-values.ts';
 import { listSentMessages, resetsElectionTimer } from '../effects.ts';
-import type { NodeStep } from '../property.ts';
+import type { Contradiction, NodeStep } from '../property.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { groupsOf, isMajority, reportMissingQuorum } from '../quorums.ts';
 import {
@@ -26,25 +31,33 @@ export const preVotesChangeNothing = everyStep({
   says: 'A node that is asked for a pre-vote keeps its term, its vote, its role and its timers, unless the candidate is in a newer term.',
   needsHistory: true,
   breaks: unlessCrashed(({ event, effects, received, state }, before) => {
-    if (!event || !isPreVote(event) || event.type.endsWith('Reply')) return undefined;
+    if (!event || !isPreVote(event) || isReply(event)) return undefined;
+
+    // A leader that was removed from the cluster may step down during any event.
     if (hasResigned(before, state)) return undefined;
-    // The voter may adopt the candidate's current term (Fig. 2 All Servers 2), but not the next term, which has not begun.
-    const term = received ? termOf(received.sender) : 0;
-    if (term > termOf(before) && term === termOf(state) && !state.votedFor) return undefined;
-    const changes = [
-      termOf(state) !== termOf(before) && `its term to ${termOf(state)}`,
-      voteOf(state) !== voteOf(before) && `its votedFor to ${voteOf(state) ?? 'none'}`,
-      state.role !== before.role && `its role to ${state.role}`,
-    ].filter((each) => each !== false);
+
+    // The voter may adopt the candidate's current term (Fig. 2 All Servers 2), but not the next
+    // term, which has not begun.
+    const senderTerm = received ? termOf(received.sender) : 0;
+    const adoptsSenderTerm = senderTerm > termOf(before) && senderTerm === termOf(state);
+    if (adoptsSenderTerm && !state.votedFor) return undefined;
+
+    const changes = listChanges(before, state);
     if (changes.length === 0 && !resetsElectionTimer(effects)) return undefined;
-    return [
-      `${state.id} is asked for a pre-vote`,
-      changes.length > 0
-        ? `${state.id} changes ${list(changes)}`
-        : `${state.id} restarts its election timer`,
-    ];
+
+    const reaction =
+      changes.length > 0 ? `changes ${list(changes)}` : 'restarts its election timer';
+    return [`${state.id} is asked for a pre-vote`, `${state.id} ${reaction}`];
   }),
 });
+
+function listChanges(before: NodeState, after: NodeState): string[] {
+  const changes: string[] = [];
+  if (termOf(after) !== termOf(before)) changes.push(`its term to ${termOf(after)}`);
+  if (voteOf(after) !== voteOf(before)) changes.push(`its votedFor to ${voteOf(after) ?? 'none'}`);
+  if (after.role !== before.role) changes.push(`its role to ${after.role}`);
+  return changes;
+}
 
 export const preVotesPredictVotes = everyStep({
   name: 'A pre-vote says what a vote would be',
@@ -53,38 +66,60 @@ export const preVotesPredictVotes = everyStep({
   needsHistory: true,
   watch() {
     const successors = new TransferTargets();
-    const judge = unlessCrashed(({ event, received, effects, state, contact }, before) => {
+
+    const checkReply = unlessCrashed(({ event, received, effects, state, contact }, voter) => {
       if (!received || !event || !isPreVote(event)) return undefined;
+
+      // Granting a stale pre-vote deposes nobody, since the proposed term is at most the voter's.
+      // `stalePreVotesAreRefused` reports it.
+      const candidate = received.sender;
+      if (termOf(candidate) < termOf(voter)) return undefined;
+
       const isGranted = findVoteGranted(effects, `${event.type}Reply`);
-      const { sender } = received;
-      // Granting a stale pre-vote deposes nobody, since the proposed term is at most the voter's. `stalePreVotesAreRefused` reports it.
-      if (termOf(sender) < termOf(before)) return undefined;
-      const says = `${before.id} says ${isGranted ? 'yes' : 'no'} to the pre-vote of ${sender.id}`;
-      const isLeaderOutgoing =
-        termOf(state) > termOf(before) ||
-        [sender, before].some((each) => successors.has(each.id, termOf(each)));
-      if (isGranted && !isLeaderOutgoing && (contact?.follows || before.role === 'leader')) {
-        const leader = before.role === 'leader' ? 'leads' : 'hears from the leader of';
-        return [`${before.id} ${leader} term ${termOf(before)}`, says];
-      }
       if (isGranted === undefined) return undefined;
-      if (!isUpToDate(sender, before)) {
-        return isGranted ? [describeLogComparison(sender, before), says] : undefined;
+      if (!isGranted) return checkRefusal(voter, candidate, contact);
+
+      // A newer term or a leadership transfer means that the leader needs no protection.
+      const isLeaderOutgoing =
+        termOf(state) > termOf(voter) ||
+        successors.has(candidate.id, termOf(candidate)) ||
+        successors.has(voter.id, termOf(voter));
+      const hasLeader = contact?.follows || voter.role === 'leader';
+      const saysYes = `${voter.id} says yes to the pre-vote of ${candidate.id}`;
+      if (hasLeader && !isLeaderOutgoing) {
+        const verb = voter.role === 'leader' ? 'leads' : 'hears from the leader of';
+        return [`${voter.id} ${verb} term ${termOf(voter)}`, saysYes];
       }
-      const mayRefuse = contact?.hears || ['leader', 'candidate'].includes(before.role);
-      // Skip a sender that already leads: a sole voter wins in the step in which it asks, so its log may be newer than its request.
-      if (isGranted || mayRefuse || sender.role === 'leader') return undefined;
-      return [
-        `${before.id} hears from no leader and could vote for ${sender.id}${formatLogComparisonSuffix(sender, before)}`,
-        says,
-      ];
+
+      if (isUpToDate(candidate, voter)) return undefined;
+      return [describeLogComparison(candidate, voter), saysYes];
     });
+
     return (now, before) => {
       successors.see(now, before);
-      return judge(now, before);
+      return checkReply(now, before);
     };
   },
 });
+
+/** Objects if a voter that has refused a pre-vote had no reason to. */
+function checkRefusal(
+  voter: NodeState,
+  candidate: NodeState,
+  contact: NodeStep['contact'],
+): Contradiction | undefined {
+  if (!isUpToDate(candidate, voter)) return undefined;
+  if (contact?.hears || voter.role === 'leader' || voter.role === 'candidate') return undefined;
+
+  // Skip a sender that already leads: a sole voter wins in the step in which it asks, so its log
+  // may be newer than its request.
+  if (candidate.role === 'leader') return undefined;
+
+  return [
+    `${voter.id} hears from no leader and could vote for ${candidate.id}${formatLogComparisonSuffix(candidate, voter)}`,
+    `${voter.id} says no to the pre-vote of ${candidate.id}`,
+  ];
+}
 
 export const refusalsEndWithContactTimer = everyStep({
   name: 'A contact timer ends the refusal of pre-votes',
@@ -92,13 +127,20 @@ export const refusalsEndWithContactTimer = everyStep({
   says: 'A follower refuses pre-votes for the shortest election timeout after it has heard from a leader, not for its own, random one.',
   needsHistory: true,
   breaks: unlessCrashed(({ node, event, received, effects, contact, isRunning }, before) => {
-    if (!event || !received || !isRunning || !isPreVote(event) || isReply(event)) return undefined;
+    if (!event || !isPreVote(event) || isReply(event)) return undefined;
+    if (!received || !isRunning) return undefined;
+    if (before.role !== 'follower' || !contact?.follows) return undefined;
+
     const { sender } = received;
     const hasOtherReason = !isUpToDate(sender, before) || termOf(sender) < termOf(before);
-    if (before.role !== 'follower' || !contact?.follows || hasOtherReason) return undefined;
+    if (hasOtherReason) return undefined;
+
     // A follower may reuse its heartbeat timer to measure how long ago it heard from a leader.
     if (isRunning('contact') || isRunning('heartbeat')) return undefined;
-    if (findVoteGranted(effects, `${event.type}Reply`) !== false) return undefined;
+
+    const hasRefused = findVoteGranted(effects, `${event.type}Reply`) === false;
+    if (!hasRefused) return undefined;
+
     return [
       `only the election timer of ${node} is running`,
       `${node} says no to the pre-vote of ${sender.id}, because it has heard from a leader`,
@@ -115,20 +157,28 @@ export const stalePreVotesAreRefused = everyStep({
     if (!received || !event || !isPreVote(event) || isReply(event)) return undefined;
     const { sender } = received;
     if (termOf(sender) >= termOf(before)) return undefined;
+
     const asks = `${sender.id} was in term ${termOf(sender)} when it asked, and ${before.id} is in term ${termOf(before)}`;
     if (findVoteGranted(effects, `${event.type}Reply`)) return [asks, `${before.id} says yes`];
+
     // A node that hears from a leader leaves it to the leader to tell the candidate.
-    if (contact?.hears || before.role === 'leader' || tellsTerm(before, sender, effects)) {
-      return undefined;
-    }
+    if (contact?.hears || before.role === 'leader') return undefined;
+
+    if (sendsCurrentTerm(before, sender, effects)) return undefined;
     return [asks, `${before.id} does not tell ${sender.id} its term`];
   }),
 });
 
-const tellsTerm = (from: NodeState, to: NodeState, effects: NodeStep['effects']): boolean =>
+const sendsCurrentTerm = (from: NodeState, to: NodeState, effects: NodeStep['effects']): boolean =>
   listSentMessages(effects).some(
     (each) => each.to === to.id && messageField(each, 'term') === termOf(from),
   );
+
+/**
+ * The voters that have granted a node a pre-vote in one round, the node itself included. Each maps
+ * to the term that the node was in when it sent the request.
+ */
+type Grants = Map<NodeId, number>;
 
 export const electionsNeedPreVotes = everyStep({
   name: 'An election needs pre-votes from a majority',
@@ -136,77 +186,121 @@ export const electionsNeedPreVotes = everyStep({
   says: 'A node starts an election only after a quorum has granted it a pre-vote in this term.',
   needsHistory: true,
   watch() {
-    /** For each node that is asking for pre-votes: the voters that have granted one, each with the term in which the request was sent. */
-    const grants = new Map<NodeId, Map<NodeId, number>>();
-    /** For each node: the step in which a leader's message ended its latest round of pre-votes. */
-    const endedIn = new Map<NodeId, number>();
-    /** Whether any node has used PreVote. A design without it already fails a liveness test, so it is not penalized again here. */
+    /** Has an entry for each node that has begun a round of pre-votes, until a leader ends it. */
+    const grantsByNode = new Map<NodeId, Grants>();
+    /** For each node, the step in which a leader's message ended its latest round of pre-votes. */
+    const roundEndSteps = new Map<NodeId, number>();
+    /**
+     * Whether any node has used PreVote. A design without it already fails a liveness test, so it
+     * is not penalized again here.
+     */
     let usesPreVote = false;
-    return unlessCrashed(({ step, node, event, received, state, effects }, before) => {
-      usesPreVote ||= listSentMessages(effects).some(isPreVote);
-      const term = termOf(before);
-      // A node that follows a leader has given up, so its pre-votes no longer count.
+
+    const trackRound = (
+      { step, node, event, received, state, effects }: NodeStep,
+      term: number,
+    ) => {
+      // A node that follows a leader has given up, so its pre-votes don't count anymore.
       const hearsLeader =
-        isFromLeader({ event, received }) && received && termOf(received.sender) >= term;
-      if (hearsLeader && state.role === 'follower' && grants.delete(node)) endedIn.set(node, step);
+        received && isFromLeader({ event, received }) && termOf(received.sender) >= term;
+      if (hearsLeader && state.role === 'follower' && grantsByNode.has(node)) {
+        grantsByNode.delete(node);
+        roundEndSteps.set(node, step);
+      }
+
       // The target of a leadership transfer may ask for pre-votes, too.
       const startsTransferPreVote =
         event?.type === 'TimeoutNow' && listSentMessages(effects).some(isPreVote);
       if (startsTransferPreVote || event?.type === 'ElectionTimeout') {
-        grants.set(node, new Map([[node, term]]));
+        grantsByNode.set(node, new Map([[node, term]]));
       }
-      const isGrant =
-        event !== undefined &&
-        isMessage(event) &&
-        isPreVoteReply(event) &&
-        voteGrantedOf(event) === true;
-      const requester = received?.asked;
-      const grantTerms = grants.get(node);
-      if (isGrant && grantTerms && requester) {
-        grantTerms.set(event.from, Math.max(grantTerms.get(event.from) ?? 0, termOf(requester)));
+
+      const grants = grantsByNode.get(node);
+      if (grants && received?.asked && isGrantedPreVote(event)) {
+        // `asked` is this node's own state when it sent the request.
+        grants.set(event.from, Math.max(grants.get(event.from) ?? 0, termOf(received.asked)));
       }
+    };
+
+    return unlessCrashed((now, before) => {
+      const { node, event, state, effects } = now;
+      const oldTerm = termOf(before);
+      usesPreVote ||= listSentMessages(effects).some(isPreVote);
+      trackRound(now, oldTerm);
+
+      const startsElection = state.role === 'candidate' && termOf(state) !== oldTerm;
+      if (!usesPreVote || !startsElection) return undefined;
+
       // An election that TimeoutNow starts (thesis §3.10) needs no pre-votes.
-      const needsPreVotes = isGrant || event?.type === 'ElectionTimeout';
-      if (!needsPreVotes || state.role !== 'candidate' || termOf(state) === term) return undefined;
-      const groups = groupsOf(state);
-      const allGrants = [...(grantTerms ?? [])];
-      const voters = new Set(
-        allGrants.flatMap(([id, requestTerm]) => (requestTerm === term ? id : [])),
-      );
-      if (!usesPreVote || isMajority(groups, voters)) return undefined;
-      if (!grantTerms) {
-        const ended = endedIn.get(node);
-        const says = `${node} hears from a leader, which ends any round of pre-votes`;
-        return ended === undefined
-          ? [`${node} is not asking for pre-votes`, `${node} stands for election`]
-          : [{ step: ended, says }, `${node} stands for election without a new round`];
+      const needsPreVotes = event?.type === 'ElectionTimeout' || isGrantedPreVote(event);
+      if (!needsPreVotes) return undefined;
+
+      const grants = grantsByNode.get(node);
+      const voters = new Set<NodeId>();
+      for (const [voter, requestTerm] of grants ?? []) {
+        if (requestTerm === oldTerm) voters.add(voter);
       }
-      const staleGrants = allGrants
-        .filter(([id]) => id !== node && !voters.has(id))
-        .map(
-          ([id, requestTerm]) =>
-            `${id}'s yes is to a request from when ${node} was in term ${requestTerm}`,
-        );
-      if (staleGrants.length > 0 && isMajority(groups, new Set([node, ...grantTerms.keys()]))) {
-        return [staleGrants.join(' and '), `${node} stands for election in term ${termOf(state)}`];
-      }
-      // Only its own yes is out of date.
-      if (isMajority(groups, voters.add(node))) {
-        return [
-          `${node} has gone from term ${grantTerms.get(node)} to term ${term} during its round of pre-votes`,
-          `${node} stands for election in term ${termOf(state)} without a new round`,
-        ];
-      }
-      const lacks = (others: string) =>
-        `since it last asked, it has received no yes from ${others} to what it sent while in term ${term}`;
-      return reportMissingQuorum(voters, state, lacks, 'stands for election');
+      if (isMajority(groupsOf(state), voters)) return undefined;
+
+      if (!grants) return reportElectionWithoutRound(node, roundEndSteps.get(node));
+      return reportTooFewPreVotes(now, oldTerm, grants, voters);
     });
   },
 });
 
+function isGrantedPreVote(event: NodeEvent | undefined): event is Message {
+  if (!event || !isMessage(event)) return false;
+  return isPreVoteReply(event) && voteGrantedOf(event) === true;
+}
+
+function reportElectionWithoutRound(node: NodeId, roundEndStep: number | undefined): Contradiction {
+  if (roundEndStep === undefined) {
+    return [`${node} is not asking for pre-votes`, `${node} stands for election`];
+  }
+  return [
+    { step: roundEndStep, says: `${node} hears from a leader, which ends any round of pre-votes` },
+    `${node} stands for election without a new round`,
+  ];
+}
+
+/** Explains why `validVoters`, whose grants are from `oldTerm`, are not a quorum. */
+function reportTooFewPreVotes(
+  { node, state }: NodeStep,
+  oldTerm: number,
+  grants: Grants,
+  validVoters: ReadonlySet<NodeId>,
+): Contradiction {
+  const groups = groupsOf(state);
+  const stands = `${node} stands for election in term ${termOf(state)}`;
+
+  // The node may have counted replies to requests from another term.
+  const staleGrants = [...grants].filter(([id]) => id !== node && !validVoters.has(id));
+  if (staleGrants.length > 0 && isMajority(groups, new Set([node, ...grants.keys()]))) {
+    const sentences = staleGrants.map(
+      ([id, requestTerm]) =>
+        `${id}'s yes is to a request from when ${node} was in term ${requestTerm}`,
+    );
+    return [sentences.join(' and '), stands];
+  }
+
+  // Or only the node's pre-vote for itself is out of date.
+  const votersWithSelf = new Set([...validVoters, node]);
+  if (isMajority(groups, votersWithSelf)) {
+    return [
+      `${node} has gone from term ${grants.get(node)} to term ${oldTerm} during its round of pre-votes`,
+      `${stands} without a new round`,
+    ];
+  }
+
+  const lacks = (others: string) =>
+    `since it last asked, it has received no yes from ${others} to what it sent while in term ${oldTerm}`;
+  return reportMissingQuorum(votersWithSelf, state, lacks, 'stands for election');
+}
+
 /**
- * Liveness. Without PreVote, a node may ignore a stale leader, because its own next election deposes that leader. With PreVote,
- * it could be stuck in its newer term forever: it doesn't follow the leader, and the others refuse its pre-votes.
+ * This matters for liveness. Without PreVote, a node may ignore a stale leader, because its own
+ * next election deposes that leader. With PreVote, it could be stuck in its newer term forever: it
+ * doesn't follow the leader, and the others refuse its pre-votes.
  */
 export const staleLeadersAreToldTheTerm = everyStep({
   name: 'A node in an older term is told the newer one',
@@ -216,7 +310,9 @@ export const staleLeadersAreToldTheTerm = everyStep({
   breaks: unlessCrashed(({ event, received, effects }, before) => {
     if (!received || event?.type !== 'AppendEntries') return undefined;
     const { sender } = received;
-    if (termOf(sender) >= termOf(before) || tellsTerm(before, sender, effects)) return undefined;
+    if (termOf(sender) >= termOf(before) || sendsCurrentTerm(before, sender, effects)) {
+      return undefined;
+    }
     return [
       `${before.id} is in term ${termOf(before)}`,
       `${before.id} does not say so to ${sender.id}, the leader of term ${termOf(sender)}`,

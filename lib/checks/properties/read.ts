@@ -1,17 +1,21 @@
-// Checks reads that bypass the log (ReadIndex and leases): a leader must confirm that it still leads before it answers one.
+// Checks reads that bypass the log (ReadIndex and leases): a leader must confirm that it still
+// leads before it answers one. A check sees one step of one node (`now`) and that node's previous
+// step (`before`). It returns two sentences that contradict each other, or undefined if all is well
+// (see ../property.ts). A read that did enter a log is exempt from both checks.
 
-import type { NodeId } from '../../node/contract.ts';
+import type { ClientAnswer, Message, NodeId } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { isRead } from '../../node/key-value.ts';
 import { trackLoggedCommands, trackNewLeaseReads } from '../effects.ts';
 import { operationIdOf, clientRequestIn } from '../operation.ts';
-import type { Fact } from '../property.ts';
+import type { Contradiction, Fact, NodeStep } from '../property.ts';
 import { everyStep } from '../property.ts';
 import { listStepConfigurations, isQuorumInStep, reportMissingQuorum } from '../quorums.ts';
 
 /**
- * Invariant: a ReadIndex read waits until a quorum has replied to a message sent after it arrived (thesis §6.4). That shows that
- * no newer leader existed when it arrived. The check tracks causality, so it works however a node numbers its heartbeats.
+ * Invariant: a ReadIndex read waits until a quorum has replied to a message sent after it arrived
+ * (thesis §6.4). That shows that no newer leader existed when it arrived. The check tracks
+ * causality, so it works however a node numbers its heartbeats.
  */
 export const readsAreConfirmed = everyStep({
   name: 'A majority confirms a read',
@@ -19,82 +23,148 @@ export const readsAreConfirmed = everyStep({
   says: 'A leader answers a read without the log or a lease only when it has the replies of a quorum to something that it sent after the read arrived. Only a leader has a lease.',
   watch() {
     /**
-     * For each message: the step that sent it, and the step that sent the newest message that its sender had received from its
-     * recipient. If A sends in step 5, and B replies in step 8, the reply has [8, 5].
+     * The reads that still wait for a quorum, and the step in which each arrived. The key is the
+     * node and the read's ID.
      */
-    const sendSteps = new WeakMap<object, readonly [step: number, heard: number]>();
-    /** By receiver and sender: the maximum of each half of `sendSteps`, over the messages that have arrived. */
-    const heardSteps = new Map<string, number>();
-    const ackedSteps = new Map<string, number>();
-    const raise = (steps: Map<string, number>, key: string, step: number) =>
-      steps.set(key, Math.max(steps.get(key) ?? 0, step));
-    /** The reads that still wait for a quorum, and the step at which each arrived. */
-    const reads = new Map<string, { readonly node: NodeId; readonly since: number }>();
+    const unconfirmedReads = new Map<string, { readonly node: NodeId; readonly since: number }>();
     const confirmedReads = new Set<string>();
+    const replies = new ReplyTracker();
     const loggedIdsAt = trackLoggedCommands();
     const leaseReadIn = trackNewLeaseReads();
+
+    /**
+     * The node itself, and the voters that have replied to what it sent in step `since` or later.
+     */
+    const findConfirmers = (since: number, now: NodeStep, before: NodeStep | undefined) => {
+      const voters = listStepConfigurations(now, before).flat(2);
+      return new Set([now.node, ...replies.listRepliers(now.node, since, voters)]);
+    };
+
+    const recordNewRead = ({ step, node, event }: NodeStep) => {
+      const request = clientRequestIn(event);
+      if (request?.read !== 'index' || !isRead(request.command)) return;
+
+      const key = `${node} ${operationIdOf(request)}`;
+      const isRetry = unconfirmedReads.has(key) || confirmedReads.has(key);
+      if (!isRetry) unconfirmedReads.set(key, { node, since: step });
+    };
+
+    const confirmReads = (now: NodeStep, before: NodeStep | undefined) => {
+      for (const [key, { node, since }] of unconfirmedReads) {
+        if (node !== now.node) continue;
+
+        // A follower may ask its leader for the read index (thesis §6.4), so it needs only one
+        // confirmer besides itself.
+        const confirmers = findConfirmers(since, now, before);
+        const wasLeader = before?.state.role === 'leader';
+        const isConfirmed = wasLeader
+          ? isQuorumInStep(confirmers, now, before)
+          : confirmers.size >= 2;
+        if (!isConfirmed) continue;
+
+        unconfirmedReads.delete(key);
+        confirmedReads.add(key);
+      }
+    };
+
+    const checkAnswerIsConfirmed = (
+      answer: ClientAnswer,
+      now: NodeStep,
+      before: NodeStep | undefined,
+    ): Contradiction | undefined => {
+      const { node, state } = now;
+      const read = unconfirmedReads.get(`${node} ${operationIdOf(answer)}`);
+      if (!read) return undefined;
+
+      // A sole voter lacks nobody's reply, but it has to lead.
+      const confirmers = findConfirmers(read.since, now, before);
+      if (isQuorumInStep(confirmers, now, before)) {
+        return [`${node} did not lead before this step`, `${node} answers ${answer.command}`];
+      }
+
+      // Nonvoters are included, so that the report can say that their replies don't count.
+      return reportMissingQuorum(
+        new Set([...confirmers, ...replies.listRepliers(node, read.since, state.peers)]),
+        state,
+        (others) =>
+          `has received no reply from ${others} to a message that it sent after the read arrived`,
+        `answers ${answer.command}`,
+      );
+    };
+
     return (now, before) => {
       const loggedIds = loggedIdsAt(now, before);
       const leaseReadId = leaseReadIn(now);
-      const { step, node, state, event, interrupted = event, effects = [] } = now;
-      if (interrupted && isMessage(interrupted)) {
-        const [sendStep, acknowledgedStep] = sendSteps.get(interrupted) ?? [0, 0];
-        raise(heardSteps, `${node} ${interrupted.from}`, sendStep);
-        raise(ackedSteps, `${node} ${interrupted.from}`, acknowledgedStep);
-      }
-      const repliersSince = (since: number, among: readonly NodeId[]) =>
-        among.filter((id) => (ackedSteps.get(`${node} ${id}`) ?? 0) >= since);
-      const confirmersSince = (since: number) =>
-        new Set([node, ...repliersSince(since, listStepConfigurations(now, before).flat(2))]);
-      const request = clientRequestIn(event);
-      if (request?.read === 'index' && isRead(request.command)) {
-        const key = `${node} ${operationIdOf(request)}`;
-        if (!reads.has(key) && !confirmedReads.has(key)) reads.set(key, { node, since: step });
-      }
-      for (const [key, { node: readNode, since }] of reads) {
-        if (readNode !== node) continue;
-        const nodes = confirmersSince(since);
-        // A follower may ask its leader for the read index (thesis §6.4), so it needs only one reply.
-        if (
-          before?.state.role === 'leader' ? !isQuorumInStep(nodes, now, before) : nodes.size < 2
-        ) {
-          continue;
-        }
-        reads.delete(key);
-        confirmedReads.add(key);
-      }
+      replies.recordArrival(now);
+      recordNewRead(now);
+      confirmReads(now, before);
+
+      const { node, state, effects = [] } = now;
       for (const effect of effects) {
-        if (effect.type === 'send') {
-          sendSteps.set(effect.message, [
-            step,
-            heardSteps.get(`${node} ${effect.message.to}`) ?? 0,
-          ]);
-        }
+        if (effect.type === 'send') replies.recordSend(now, effect.message);
         if (effect.type !== 'answer' || !effect.applied || !isRead(effect.command)) continue;
-        if (loggedIds.has(operationIdOf(effect))) continue;
-        const leads = [state, before?.state].some((each) => each?.role === 'leader');
-        if (operationIdOf(effect) === leaseReadId && !leads) {
+
+        const readId = operationIdOf(effect);
+        if (loggedIds.has(readId)) continue;
+
+        const leads = state.role === 'leader' || before?.state.role === 'leader';
+        if (readId === leaseReadId && !leads) {
           return [`${node} is ${state.role}`, `${node} answers ${effect.command} by lease`];
         }
-        const waitingRead = reads.get(`${node} ${operationIdOf(effect)}`);
-        if (!waitingRead) continue;
-        const confirmers = confirmersSince(waitingRead.since);
-        // A sole voter lacks nobody's reply, but it has to lead.
-        if (isQuorumInStep(confirmers, now, before)) {
-          return [`${node} did not lead before this step`, `${node} answers ${effect.command}`];
-        }
-        return reportMissingQuorum(
-          new Set([...confirmers, ...repliersSince(waitingRead.since, state.peers)]),
-          state,
-          (others) =>
-            `has received no reply from ${others} to a message that it sent after the read arrived`,
-          `answers ${effect.command}`,
-        );
+
+        const contradiction = checkAnswerIsConfirmed(effect, now, before);
+        if (contradiction) return contradiction;
       }
       return undefined;
     };
   },
 });
+
+/**
+ * When a message was sent, and what it replies to. If A sends in step 5, and B replies in step 8,
+ * the reply has `sentIn` 8 and `acknowledges` 5.
+ */
+interface MessageTiming {
+  readonly sentIn: number;
+  /** The step that sent the newest message that the sender had received from the recipient. */
+  readonly acknowledges: number;
+}
+
+/**
+ * Tracks who has replied to whom. Any message counts as a reply to all that its sender had received
+ * from its recipient.
+ */
+class ReplyTracker {
+  private readonly timings = new WeakMap<Message, MessageTiming>();
+  /** The highest `sentIn` and `acknowledges` of the messages that arrived, by `receiver sender`. */
+  private readonly latestSentIn = new Map<string, number>();
+  private readonly latestAcknowledged = new Map<string, number>();
+
+  recordSend({ step, node }: NodeStep, message: Message): void {
+    const acknowledges = this.latestSentIn.get(`${node} ${message.to}`) ?? 0;
+    this.timings.set(message, { sentIn: step, acknowledges });
+  }
+
+  /** Records the message that a step handles, even if the node crashes during that step. */
+  recordArrival(now: NodeStep): void {
+    const event = now.interrupted ?? now.event;
+    if (!event || !isMessage(event)) return;
+
+    const timing = this.timings.get(event);
+    const link = `${now.node} ${event.from}`;
+    keepMaximum(this.latestSentIn, link, timing?.sentIn ?? 0);
+    keepMaximum(this.latestAcknowledged, link, timing?.acknowledges ?? 0);
+  }
+
+  /** The nodes of `among` that have replied to what `node` sent in step `since` or later. */
+  listRepliers(node: NodeId, since: number, among: readonly NodeId[]): NodeId[] {
+    return among.filter((id) => (this.latestAcknowledged.get(`${node} ${id}`) ?? 0) >= since);
+  }
+}
+
+function keepMaximum(steps: Map<string, number>, key: string, step: number): void {
+  steps.set(key, Math.max(steps.get(key) ?? 0, step));
+}
 
 type WaitingRead = Fact & { readonly id: string };
 
@@ -106,29 +176,36 @@ export const waitingReadsAreRefused = everyStep({
     /** By node and client: the latest unanswered read that the node received as the leader. */
     const waiting = new Map<NodeId, Map<string | undefined, WaitingRead>>();
     const loggedIdsAt = trackLoggedCommands();
+
     return (now, before) => {
       const loggedIds = loggedIdsAt(now, before);
       const { step, node, state, event, effects = [] } = now;
       const reads = waiting.get(node) ?? new Map<string | undefined, WaitingRead>();
       waiting.set(node, reads);
+
       // A crash excuses a node from answering.
       if (!event) reads.clear();
+
       const request = clientRequestIn(event);
       if (request?.read && isRead(request.command) && state.role === 'leader') {
         const says = `the leader ${node} receives ${request.command} from ${request.client ?? 'a client'}`;
         reads.set(request.client, { step, says, id: operationIdOf(request) });
       }
-      for (const effect of effects) if (effect.type === 'answer') reads.delete(effect.client);
+      for (const effect of effects) {
+        if (effect.type === 'answer') reads.delete(effect.client);
+      }
+
       // Allow one more step after the one in which the leader steps down.
       if (state.role === 'leader' || before?.state.role === 'leader') return undefined;
+
       const unansweredRead = [...reads.values()].find(({ id }) => !loggedIds.has(id));
       reads.clear();
-      return (
-        unansweredRead && [
-          { step: unansweredRead.step, says: unansweredRead.says },
-          `${node} no longer leads, and has not answered it`,
-        ]
-      );
+      if (!unansweredRead) return undefined;
+
+      return [
+        { step: unansweredRead.step, says: unansweredRead.says },
+        `${node} no longer leads, and has not answered it`,
+      ];
     };
   },
 });

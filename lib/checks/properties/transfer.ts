@@ -1,4 +1,8 @@
-// Checks leadership transfer (thesis §3.10), in which a leader brings its successor up to date and then sends it TimeoutNow.
+// Checks leadership transfer (thesis §3.10), in which a leader brings its successor up to date and
+// then sends it TimeoutNow, which makes it start an election at once. A check sees one step of one
+// node (`now`) and that node's previous step (`before`). It returns two sentences that contradict
+// each other, or undefined if all is well (see ../property.ts). `lost` is the state that the node
+// would have reached, had it not crashed during the step.
 
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import { isRead } from '../../node/key-value.ts';
@@ -22,26 +26,38 @@ export const successorHasCaughtUp = everyStep({
   paper: 'thesis §3.10',
   says: 'A leader tells another node to start an election only when that node stores the whole log.',
   watch() {
-    const latest = new Map<NodeId, NodeState>();
-    /** The nodes to which each leader has sent TimeoutNow. It may retransmit that, in case the message was lost. */
-    const timeoutNowSent = new Set<string>();
+    const latestStates = new Map<NodeId, NodeState>();
+    /**
+     * The transfers whose TimeoutNow was justified, as `leader target term`. The leader may
+     * retransmit that message, in case it was lost.
+     */
+    const allowedTransfers = new Set<string>();
+
     return ({ node, state, lost, effects = [] }, before) => {
-      // Use the log before the step, because a leader may send TimeoutNow first and append an entry afterward.
+      // Use the log before the step, because a leader may send TimeoutNow first and append an entry
+      // afterward.
       const log = logOf(before?.state ?? state);
-      latest.set(node, state);
+      const term = termOf(lost ?? state);
+      latestStates.set(node, state);
+
       for (const effect of effects) {
         if (effect.type !== 'send' || effect.message.type !== 'TimeoutNow') continue;
+
         const { to } = effect.message;
-        const target = latest.get(to);
+        const target = latestStates.get(to);
         const targetLog = target ? logOf(target) : Log.empty;
-        // Excuse a target in a newer term: its new leader may have truncated entries that the sender had replicated.
-        const isNewer = target !== undefined && termOf(target) > termOf(lost ?? state);
-        // A removed leader steps down anyway (thesis §4.2.2), so it may send TimeoutNow to a node that has not caught up.
+        const hasCaughtUp = targetLog.mayHold(log.lastIndex, log.lastTerm);
+        // Excuse a target in a newer term: its new leader may have truncated entries that the
+        // sender had replicated.
+        const isInNewerTerm = target !== undefined && termOf(target) > term;
+        // A removed leader steps down anyway (thesis §4.2.2), so it may send TimeoutNow to a node
+        // that has not caught up.
         const isRemoved = state.configuration?.flat().includes(node) === false;
-        const key = `${node} ${to} ${termOf(lost ?? state)}`;
-        const maySend = isNewer || isRemoved || targetLog.mayHold(log.lastIndex, log.lastTerm);
-        if (maySend) timeoutNowSent.add(key);
-        if (timeoutNowSent.has(key)) continue;
+
+        const transfer = `${node} ${to} ${term}`;
+        if (hasCaughtUp || isInNewerTerm || isRemoved) allowedTransfers.add(transfer);
+        if (allowedTransfers.has(transfer)) continue;
+
         const tells = `${node} tells ${to}, whose log ends at ${formatLogEnd(targetLog)}, to start an election`;
         const ends = `the log of ${node} ends at ${formatLogEnd(log)}`;
         return [ends, tells];
@@ -51,7 +67,10 @@ export const successorHasCaughtUp = everyStep({
   },
 });
 
-/** Invariant: no lease read follows TimeoutNow in the same term. The successor can win before the lease expires (thesis §6.4.1). */
+/**
+ * Invariant: no lease read follows TimeoutNow in the same term. The successor can win before the
+ * lease expires (thesis §6.4.1).
+ */
 export const noLeaseAfterTransfer = everyStep({
   name: 'A lease ends with a transfer',
   paper: 'thesis §3.10, §6.4.1; its length is our own addition',
@@ -60,21 +79,29 @@ export const noLeaseAfterTransfer = everyStep({
     const timeoutNowSent = new Map<NodeId, { step: number; term: number; to: NodeId }>();
     const loggedIdsAt = trackLoggedCommands();
     const leaseReadIn = trackNewLeaseReads();
+
     return (now, before) => {
       const { step, node, state, effects = [] } = now;
       const loggedIds = loggedIdsAt(now, before);
       const leaseReadId = leaseReadIn(now);
       const { currentTerm: term = 0 } = state;
       const transfer = timeoutNowSent.get(node);
+
       for (const effect of effects) {
         if (effect.type === 'send' && effect.message.type === 'TimeoutNow') {
           timeoutNowSent.set(node, { step, term, to: effect.message.to });
         }
-        if (effect.type !== 'answer' || !effect.applied || transfer?.term !== term) continue;
-        const byLease = operationIdOf(effect) === leaseReadId && isRead(effect.command);
-        if (!byLease || loggedIds.has(operationIdOf(effect))) continue;
+        if (effect.type !== 'answer' || !effect.applied) continue;
+        if (transfer?.term !== term) continue;
+
+        // A read that has entered a log doesn't rely on the lease.
+        const id = operationIdOf(effect);
+        const usesLease = id === leaseReadId && isRead(effect.command) && !loggedIds.has(id);
+        if (!usesLease) continue;
+
         // The only voter needs no lease, because nobody can be elected without its vote.
         if (isQuorumInStep(new Set([node]), now, before)) continue;
+
         const tells = `${node} tells ${transfer.to} to start an election`;
         return [{ step: transfer.step, says: tells }, `${node} answers ${effect.command} at once`];
       }
@@ -88,11 +115,16 @@ export const staleTimeoutNowIsIgnored = everyStep({
   paper: '§5.1, thesis §3.10',
   says: 'A node starts an election at once only when the leader of its own term asks for it.',
   breaks({ node, state: { currentTerm = 0 }, event }, before) {
-    const term = before?.state.currentTerm ?? 0;
-    const senderTerm = event?.type === 'TimeoutNow' && 'term' in event ? event.term : undefined;
-    if (!before || typeof senderTerm !== 'number' || senderTerm >= term || currentTerm === term) {
-      return undefined;
-    }
+    if (!before || event?.type !== 'TimeoutNow' || !('term' in event)) return undefined;
+
+    const term = before.state.currentTerm ?? 0;
+    const senderTerm = event.term;
+    const isStale = typeof senderTerm === 'number' && senderTerm < term;
+    if (!isStale) return undefined;
+
+    const startsNewTerm = currentTerm !== term;
+    if (!startsNewTerm) return undefined;
+
     const asks = `${node} is in term ${term}, and the leader of term ${senderTerm} asks it to take over`;
     return [asks, `${node} starts term ${currentTerm}`];
   },
@@ -105,11 +137,14 @@ export const successorGetsVotes = everyStep({
   needsHistory: true,
   watch() {
     const isTransfer = trackTransferElections();
+
     return (now, before) => {
       const { node, state, received, effects } = now;
       if (!isTransfer(now, before) || !before || !received) return undefined;
+
       const { sender } = received;
-      // Skip a sender that already leads, because its log may have grown since it asked for the vote.
+      // Skip a sender that already leads, because its log may have grown since it asked for the
+      // vote.
       const deservesVote =
         sender.role !== 'leader' &&
         termOf(sender) > termOf(before.state) &&
@@ -130,19 +165,27 @@ export const successorIsVoter = everyStep({
   paper: 'thesis §3.10, §4.2.1; our own addition',
   says: 'A leader that is asked to hand over to a node that is not a voter does not tell it to start an election.',
   watch() {
-    /** Each transfer request by leader, term, and target; undefined if the target was a voter then. */
+    /**
+     * For each `leader term target`, the first request to hand over to a nonvoter. A later request
+     * at a time when the target is a voter erases that fact for the rest of the term.
+     */
     const requests = new Map<string, Fact | undefined>();
+
     return ({ step, node, state, event, effects = [] }, before) => {
       const voters = groupsOf(before?.state ?? state);
       const transferKey = (target: unknown) => `${node} ${state.currentTerm} ${String(target)}`;
+
       if (event?.type === 'TransferLeadership' && 'target' in event) {
         const { target } = event;
-        const says = `${node} is asked to hand over to ${target}, and the voters are ${formatVoters(voters)}`;
-        if (voters.flat().includes(target)) requests.set(transferKey(target), undefined);
-        else if (!requests.has(transferKey(target))) {
-          requests.set(transferKey(target), { step, says });
+        const key = transferKey(target);
+        if (voters.flat().includes(target)) {
+          requests.set(key, undefined);
+        } else if (!requests.has(key)) {
+          const says = `${node} is asked to hand over to ${target}, and the voters are ${formatVoters(voters)}`;
+          requests.set(key, { step, says });
         }
       }
+
       for (const effect of effects) {
         if (effect.type !== 'send' || effect.message.type !== 'TimeoutNow') continue;
         const { to } = effect.message;
@@ -160,14 +203,23 @@ export const transferKeepsDeadline = everyStep({
   paper: 'thesis §3.10, §6.2; our own addition',
   says: 'A leader that is asked again to hand over does not put off the election timeout at which it would give up.',
   watch() {
+    /**
+     * For each leader, the first request that restarted its election timer since that timer last
+     * fired.
+     */
     const firstRequests = new Map<NodeId, Fact>();
+
     return ({ step, node, state, event, effects }) => {
-      if (state.role !== 'leader' || event?.type === 'ElectionTimeout') firstRequests.delete(node);
-      else if (event?.type === 'TransferLeadership' && resetsElectionTimer(effects)) {
-        const first = firstRequests.get(node);
-        if (first) return [first, `${node} is asked again, and restarts its election timer again`];
-        firstRequests.set(node, { step, says: `${node} is asked to hand over` });
+      if (state.role !== 'leader' || event?.type === 'ElectionTimeout') {
+        firstRequests.delete(node);
+        return undefined;
       }
+      if (event?.type !== 'TransferLeadership' || !resetsElectionTimer(effects)) return undefined;
+
+      const first = firstRequests.get(node);
+      if (first) return [first, `${node} is asked again, and restarts its election timer again`];
+
+      firstRequests.set(node, { step, says: `${node} is asked to hand over` });
       return undefined;
     };
   },
@@ -179,14 +231,17 @@ export const noChangeDuringTransfer = everyStep({
   says: 'A leader that has just told another node to start an election appends no configuration.',
   watch() {
     const timeoutNowSent = new Map<NodeId, Fact>();
+
     return ({ step, node, state, event, effects = [] }, before) => {
       // Any timeout may end the transfer, since a node may measure its deadline by any timer.
       if (state.role !== 'leader' || event?.type.endsWith('Timeout')) timeoutNowSent.delete(node);
+
       const fact = timeoutNowSent.get(node);
       const index = logOf(state).lastConfigurationIndex;
       if (fact && before && index > logOf(before.state).lastIndex) {
         return [fact, `${node} appends a configuration at index ${index}`];
       }
+
       for (const effect of effects) {
         if (effect.type !== 'send' || effect.message.type !== 'TimeoutNow') continue;
         timeoutNowSent.set(node, {

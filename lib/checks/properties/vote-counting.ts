@@ -1,4 +1,7 @@
-// Checks the two invariants behind Election Safety. They count the votes in messages, and don't trust a node's own tally.
+// Checks the two invariants behind Election Safety: a leader has a majority of the votes, and no
+// vote counts twice. They count the votes in messages, and don't trust a node's own tally. If a
+// node crashes during a step, `interrupted` is the event that it was handling, and `lost` is the
+// state that it would have reached. See ../property.ts for the rest of a step.
 
 import { isGrantedVote, isPreVote } from '../../meaning/messages.ts';
 import type { NodeId, NodeState } from '../../node/contract.ts';
@@ -9,35 +12,47 @@ import { everyStep } from '../property.ts';
 import { isQuorumInStep, reportMissingQuorum } from '../quorums.ts';
 import { isLeaderInSameTerm, describeSentVote, messageTermOf, termOf } from '../steps.ts';
 
-/** Invariant: every leader was elected by a quorum in its term (§5.2). It is checked in the step in which a node takes office. */
+/**
+ * Invariant: every leader was elected by a quorum in its term (§5.2). It is checked in the step in
+ * which a node takes office.
+ */
 export const leadersAreElected = everyStep({
   name: 'A leader has a majority',
   paper: '§5.2, §6, Fig. 2 Candidates 2',
   says: 'A candidate leads only when it has received the votes of a quorum in its term.',
   needsHistory: true,
   watch() {
-    const votes = new Map<string, Set<NodeId>>();
+    /** The nodes whose votes a candidate has received, itself included, by `candidate term`. */
+    const votersByElection = new Map<string, Set<NodeId>>();
     const votersOf = (candidate: NodeId, term: number) => {
-      const key = `${candidate} ${term}`;
-      const voters = votes.get(key) ?? new Set([candidate]);
-      votes.set(key, voters);
+      const election = `${candidate} ${term}`;
+      const voters = votersByElection.get(election) ?? new Set([candidate]);
+      votersByElection.set(election, voters);
       return voters;
     };
+
     return (now, before) => {
-      const { node, state, event, interrupted = event } = now;
+      const { node, state } = now;
       const term = termOf(state);
-      if (interrupted && isMessage(interrupted) && isGrantedVote(interrupted)) {
-        votersOf(node, messageTermOf(interrupted, now.received?.sender ?? state)).add(
-          interrupted.from,
-        );
+
+      const event = now.interrupted ?? now.event;
+      if (event && isMessage(event) && isGrantedVote(event)) {
+        const voteTerm = messageTermOf(event, now.received?.sender ?? state);
+        votersOf(node, voteTerm).add(event.from);
       }
-      // A run may begin in the middle of an election, so count the votes in the initial states.
-      if (!before && state.votedFor) votersOf(state.votedFor, term).add(node);
-      if (state.role !== 'leader' || !before || isLeaderInSameTerm(before.state, state)) {
+
+      if (!before) {
+        // A run may begin in the middle of an election, so count the votes in the initial states.
+        if (state.votedFor) votersOf(state.votedFor, term).add(node);
         return undefined;
       }
+
+      const hasJustWon = state.role === 'leader' && !isLeaderInSameTerm(before.state, state);
+      if (!hasJustWon) return undefined;
+
       const voters = votersOf(node, term);
       if (isQuorumInStep(voters, now, before)) return undefined;
+
       const lacks = (others: string) => `has received no vote of term ${term} from ${others}`;
       return reportMissingQuorum(voters, state, lacks, `leads term ${term}`);
     };
@@ -50,36 +65,49 @@ interface Vote {
 }
 
 /**
- * Invariant: a node's vote counts for at most one candidate per term (§5.2). Unlike `oneVotePerTerm`, this lets a candidate that
- * gives up without having led vote again. That is safe, because nobody else could have counted its vote for itself.
+ * Invariant: a node's vote counts for at most one candidate per term (§5.2). Unlike
+ * `oneVotePerTerm`, this lets a candidate that gives up without having led vote again. That is
+ * safe, because nobody else could have counted its vote for itself.
  */
 export const voteCountsOnce = everyStep({
   name: 'A vote counts for one candidate',
   paper: '§5.2, Fig. 2 RequestVote 2',
   says: 'In each term, at most one candidate can count the vote of a node.',
   watch() {
-    /** By voter and term. */
+    /** The vote that each node has cast, by `voter term`. */
     const votes = new Map<string, Vote>();
+    /** The elections that were won, as `leader term`. */
     const leaders = new Set<string>();
-    /** The vote of a node that somebody can still count. */
-    const findCountableVote = (state: NodeState, term: number): Vote | undefined => {
-      const vote = votes.get(`${state.id} ${term}`);
-      const isCandidate = state.role === 'candidate' && termOf(state) === term;
-      const isUnusedOwnVote = vote?.candidate === state.id && !leaders.has(`${state.id} ${term}`);
-      return isUnusedOwnVote && !isCandidate ? undefined : vote;
+
+    /** Returns a node's vote in a term, unless it is a vote for itself that it has given up. */
+    const findCountableVote = (voter: NodeState, term: number): Vote | undefined => {
+      const key = `${voter.id} ${term}`;
+      const vote = votes.get(key);
+      if (vote?.candidate !== voter.id) return vote;
+
+      const isStillCandidate = voter.role === 'candidate' && termOf(voter) === term;
+      return isStillCandidate || leaders.has(key) ? vote : undefined;
     };
-    return ({ step, node, state: after, lost, effects }) => {
-      const state = lost ?? after;
+
+    return (now) => {
+      const { step, node, lost, effects } = now;
+      const state = lost ?? now.state;
       if (state.role === 'leader' && !lost) leaders.add(`${node} ${termOf(state)}`);
+
       for (const message of listSentMessages(effects)) {
+        // A request for votes implies the sender's vote for itself.
         const isRequest = message.type === 'RequestVote' && !isPreVote(message);
         if (!isRequest && !isGrantedVote(message)) continue;
+
         const candidate = isRequest ? node : message.to;
         const term = messageTermOf(message, state);
         const says = describeSentVote(message, state, candidate);
         const earlierVote = findCountableVote(state, term);
+        if (earlierVote?.candidate === candidate) continue;
+
         // A vote for a node that has won already changes nothing.
-        if (earlierVote?.candidate === candidate || leaders.has(`${candidate} ${term}`)) continue;
+        if (leaders.has(`${candidate} ${term}`)) continue;
+
         if (earlierVote) return [earlierVote.fact, says];
         votes.set(`${node} ${term}`, { candidate, fact: { step, says } });
       }
