@@ -134,7 +134,8 @@ export const diskIsCompacted = everyStep({
     if (!diskAfter || lastDiscardedIndex <= logOf(before).lastIncludedIndex) return undefined;
 
     const lastDiscardedOnDisk = logOf(diskAfter.latest).lastIncludedIndex;
-    if (lastDiscardedOnDisk >= lastDiscardedIndex) return undefined;
+    const isDiskBehind = lastDiscardedOnDisk < lastDiscardedIndex;
+    if (!isDiskBehind) return undefined;
 
     return [
       `${node} discards its entries up to ${lastDiscardedIndex}`,

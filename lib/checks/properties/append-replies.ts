@@ -186,8 +186,8 @@ export const staleRejectionsDoNotDepose = everyStep({
 
     const { sender, asked: requester } = received;
     const term = termOf(before);
-    const isLateRejection = termOf(requester) < term;
-    if (!isLateRejection) return undefined;
+    const answersCurrentRequest = termOf(requester) >= term;
+    if (answersCurrentRequest) return undefined;
 
     // A follower in a newer term rightly deposes the leader.
     if (termOf(sender) > term) return undefined;

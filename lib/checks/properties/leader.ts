@@ -339,7 +339,7 @@ export const commitNeedsOwnTerm = everyStep({
   },
 });
 
-/** Says why a later leader could still replace the committed entry. Undefined if none could. */
+/** Says why the entry's replicas don't justify the commit (§5.4.2). Undefined if they do. */
 function describeUnsafeCommit(commit: Commit): string | undefined {
   const { leader, commitIndex, findReplicas } = commit;
   const { id, currentTerm } = leader;
@@ -352,7 +352,7 @@ function describeUnsafeCommit(commit: Commit): string | undefined {
   );
   if (isOnEveryVoter) return undefined;
 
-  // A replicated entry of the leader's term also protects all entries before it.
+  // An entry of the leader's term that is in every quorum also protects all entries before it.
   for (let index = log.lastIndex; index >= commitIndex; index--) {
     if (log.termAt(index) !== currentTerm) break;
     if (isInEveryQuorum(commit, findReplicas(index))) return undefined;

@@ -226,7 +226,7 @@ function addClaimsForAppliedIndex(claims: Claim[], now: NodeStep, index: number)
   }
 
   // If the entry was compacted in the step that applied it, the effect still has its command. An
-  // entry that arrived in a snapshot has neither, and was applied on another node.
+  // entry that arrived in a snapshot was applied on another node, so its command is not known here.
   const loggedCommand = log.entryAt(index)?.command;
   const appliedCommand = effect?.type === 'apply' ? effect.command : undefined;
   const command = loggedCommand ?? appliedCommand;

@@ -255,7 +255,7 @@ export const removedLeaderLeaves = everyStep({
   paper: '§6, thesis §4.2.2',
   says: 'A leader steps down once a configuration without it is committed.',
   watch() {
-    /** The heartbeats that a leader has sent since its removal, by `leader term`. */
+    /** The heartbeats that a leader has sent since it applied its removal, by `leader term`. */
     const heartbeats = new Map<string, number>();
 
     return unlessCrashed(({ node, state, event }) => {

@@ -153,8 +153,8 @@ export const snapshotIsApplied = everyStep({
 });
 
 /**
- * Counts the node's own heartbeat timeouts if that timer runs, since the node may load its snapshot
- * on such a timeout. Otherwise, it counts the leader's requests.
+ * Whether a step counts toward `heartbeatsToLoad`. If the node's heartbeat timer runs, its timeouts
+ * count, since the node may load its snapshot on one of them. Otherwise, each AppendEntries counts.
  */
 function isHeartbeat({ event, isRunning }: NodeStep): boolean {
   const heartbeatType = isRunning?.('heartbeat') ? 'HeartbeatTimeout' : 'AppendEntries';

@@ -119,8 +119,7 @@ export const staleTimeoutNowIsIgnored = everyStep({
 
     const term = before.state.currentTerm ?? 0;
     const senderTerm = event.term;
-    const isStale = typeof senderTerm === 'number' && senderTerm < term;
-    if (!isStale) return undefined;
+    if (typeof senderTerm !== 'number' || senderTerm >= term) return undefined;
 
     const startsNewTerm = currentTerm !== term;
     if (!startsNewTerm) return undefined;
