@@ -55,7 +55,7 @@ visit(
     }
     const hasLibrary = () =>
       page.evaluate(
-        `performance.getEntriesByType('resource').some(({ name }) => name.includes('work-zip'))`,
+        `performance.getEntriesByType('resource').some(({ name }) => name.includes('exercise-zip'))`,
       );
     t.notOk(await hasLibrary(), 'the zip library waits until it is needed');
     const [download] = await Promise.all([
