@@ -1,4 +1,6 @@
-// Plays the administrator in a trial: requests membership changes, and starts and stops the nodes that join and leave.
+// Plays the administrator in a simulated run: requests membership changes, and starts and stops the
+// nodes that join and leave. A configuration is a list of groups of voters. It normally has one
+// group, but a joint configuration (§6) has two: the old voters and the new ones.
 
 import type { Run } from '../../cluster/run.ts';
 import type { Step } from '../../cluster/step.ts';
@@ -15,19 +17,25 @@ import {
 import { expectGoal, leads, missGoal, nodesExcept } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** How long the administrator waits for a change before asking again, and how often it asks. */
-const retries = { waitMs: 1000, max: 12 };
+/** How long the administrator waits for a change before asking again. */
+const changeTimeoutMs = 1000;
 
-/** The pause after repeated refusals. A leader may first have to abort an earlier change, after up to ten catch-up rounds (thesis §4.2.1). */
+const maxChangeRequests = 12;
+
+/**
+ * The pause after repeated refusals. A leader may first have to abort an earlier change, after up
+ * to ten catch-up rounds (thesis §4.2.1).
+ */
 const afterRefusalMs = 500;
 
 const refuses = ({ effects = [] }: Step): boolean =>
   effects.some((effect) => effect.type === 'answer' && !effect.applied);
 
-/** Calls back whenever a node refuses a request, from now on. */
+/** Calls `callback` whenever a node refuses any request, for the rest of the run. */
 export const onRefusal = (run: Run, callback: () => void): void =>
   run.listen((step) => refuses(step) && callback());
 
+/** The voters of all groups in a node's configuration, or all nodes if it has no configuration. */
 export const votersOf = (run: Run, id: NodeId): readonly NodeId[] => [
   ...new Set(run.stateOf(id).configuration?.flat() ?? run.cluster.nodes),
 ];
@@ -56,16 +64,23 @@ function allAgreeOnVoters(run: Run, voters: readonly NodeId[]): boolean {
   return voters.filter((id) => run.cluster.isUp(id)).every(hasTheseVoters);
 }
 
-/** Crashes the nodes that are not members. Without PreVote, their terms would grow without end (thesis §4.2.3). */
+/**
+ * Crashes the nodes that are not members. Without PreVote, their terms would grow without end
+ * (thesis §4.2.3).
+ */
 export function crashAllExcept(run: Run, voters: readonly NodeId[]): void {
   for (const node of nodesExcept(run, ...voters)) run.attempt({ type: 'crash', node });
 }
 
-/** Asks every leader for a random change: it draws a node twice, and each time removes it if it is a voter, or else adds it. */
+/**
+ * Asks every running leader for a random change. Two nodes are drawn, possibly the same one twice.
+ * Each is removed if it is a voter, and added otherwise.
+ */
 export function requestRandomChange(run: Run): void {
   const { cluster, random } = run;
   for (const id of cluster.nodes) {
     if (!cluster.isUp(id) || !leads(run, id)) continue;
+
     const voters = new Set(votersOf(run, id));
     for (const node of [random.pick(cluster.nodes), random.pick(cluster.nodes)]) {
       if (!voters.delete(node)) voters.add(node);
@@ -74,56 +89,80 @@ export function requestRandomChange(run: Run): void {
   }
 }
 
-/** Retries until these nodes are the voters, or `isFarEnough` holds. The nodes that the last change removes keep running. */
-export const changeVotersTo = (
+/**
+ * Requests changes until `voters` are the voters, or `isFarEnough` holds, and fails the trial if
+ * that takes too many requests. The nodes that the last change removes keep running.
+ */
+export function changeVotersTo(
   run: Run,
   voters: readonly NodeId[],
   isFarEnough: (run: Run) => boolean = () => false,
-): void =>
+): void {
   expectGoal(run, symptoms.changeNeverEnds, (run) => {
     let refusals = 0;
     let isRefused = false;
-    for (let times = 0; times < retries.max; times++) {
-      const members = votersOf(run, findOrWaitForLeader(run).id);
-      // Until all members have a configuration, a new leader may truncate it, and then the former members are needed again.
-      if (allAgreeOnVoters(run, members)) crashAllExcept(run, [...members, ...voters]);
-      // Write first, because a leader may change the members only after it has committed an entry of its own term.
-      expectReplicated(run, `before-change=${run.steps}`);
+
+    for (let requests = 0; requests < maxChangeRequests; requests++) {
+      const oldVoters = prepareForChange(run, voters);
       const leader = findOrWaitForLeader(run);
-      // After two refusals, change one voter at a time, which may be all that the node supports (thesis §4.1).
+
+      // After two refusals, change one voter at a time, which may be all that the node supports
+      // (thesis §4.1).
       const nextVoters =
         refusals < 2 ? voters : nextSingleServerChange(votersOf(run, leader.id), voters);
       for (const node of nextVoters) run.attempt({ type: 'restart', node });
       isRefused = refuses(run.change(leader.id, ...nextVoters));
+
       if (isRefused) {
         refusals += 1;
         if (refusals > 2) run.runFor(afterRefusalMs);
       } else {
-        const isChangeLost = () => !stillLeads(run, leader) && allAgreeOnVoters(run, members);
-        const isDeposed = () =>
-          (nextVoters.includes(leader.id) && !stillLeads(run, leader)) || isChangeLost();
-        waitFor(
-          run,
-          retries.waitMs,
-          () => hasSettledOnVoters(run, nextVoters) || isDeposed() || isFarEnough(run),
-        );
+        const isChangeLost = () => !stillLeads(run, leader) && allAgreeOnVoters(run, oldVoters);
+        // A leader that removes itself is meant to step down.
+        const isDeposed = () => nextVoters.includes(leader.id) && !stillLeads(run, leader);
+        const isOver = () => hasSettledOnVoters(run, nextVoters) || isDeposed() || isChangeLost();
+        waitFor(run, changeTimeoutMs, () => isOver() || isFarEnough(run));
         if (isFarEnough(run)) return;
-        // A joining node may have deposed the leader with its higher term. Crash it, or it could depose the next one, too.
-        if (isChangeLost()) crashAllExcept(run, members);
+
+        // A joining node may have deposed the leader with its higher term. Crash it, or it could
+        // depose the next leader, too.
+        if (isChangeLost()) crashAllExcept(run, oldVoters);
       }
       if (hasSettledOnVoters(run, voters)) return;
     }
-    const { id } = findOrWaitForLeader(run);
-    // A faulty node may list a voter again with each change that it begins.
-    const groups = run.stateOf(id).configuration?.map((group) => [...new Set(group)].join(' ')) ?? [
-      'unknown',
-    ];
+
+    const refusalNote = isRefused ? ', and refuses the change' : '';
     missGoal(
-      `the voters should be ${list(voters)}, but ${id} leads with the voters ${groups.join(' and ')}${isRefused ? ', and refuses the change' : ''}`,
+      `the voters should be ${list(voters)}, but ${describeLeaderVoters(run)}${refusalNote}`,
     );
   });
+}
 
-/** The voters after one single-server change toward `goal`, adding before removing: from A B C toward A B D, that is A B C D. */
+/** Crashes the nodes that are not needed, and commits a write. Returns the current voters. */
+function prepareForChange(run: Run, newVoters: readonly NodeId[]): readonly NodeId[] {
+  const oldVoters = votersOf(run, findOrWaitForLeader(run).id);
+
+  // Until all voters have a configuration, a new leader may truncate it, and then the former voters
+  // are needed again.
+  if (allAgreeOnVoters(run, oldVoters)) crashAllExcept(run, [...oldVoters, ...newVoters]);
+
+  // A leader may change the members only after it has committed an entry of its own term.
+  expectReplicated(run, `before-change=${run.steps}`);
+  return oldVoters;
+}
+
+/** For example, `A leads with the voters A B C and A B D`. */
+function describeLeaderVoters(run: Run): string {
+  const { id } = findOrWaitForLeader(run);
+  // A faulty node may list a voter again with each change that it begins.
+  const groups = run.stateOf(id).configuration?.map((group) => [...new Set(group)].join(' '));
+  return `${id} leads with the voters ${groups?.join(' and ') ?? 'unknown'}`;
+}
+
+/**
+ * The voters after one single-server change toward `goal`, adding before removing: from A B C
+ * toward A B D, that is A B C D.
+ */
 export function nextSingleServerChange(
   current: readonly NodeId[],
   goal: readonly NodeId[],

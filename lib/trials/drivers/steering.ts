@@ -1,5 +1,6 @@
-// Steers nodes of any design to chosen leaders and logs, with only timers, commands, and the network. It reads no optional
-// field of a node's state.
+// A test often needs particular leaders and logs, but it can't set the state of a node whose design
+// it doesn't know. So it "steers" the nodes there, using only timers, commands, and the choice of
+// which messages arrive. A "delayed" message stays in flight until the script asks for it.
 
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope, Step } from '../../cluster/step.ts';
@@ -8,12 +9,18 @@ import { fireHeartbeat, startElection, winElection } from './deliver.ts';
 import type { ShortRun } from '../trial.ts';
 import { leads, logAt, missGoal, catchMissedGoal, oneRunOfEach } from '../trial.ts';
 
-/** The step limit of a script: enough for a leader to back off through the longest log twice, by one entry per heartbeat. */
+/**
+ * The step limit of a script: enough for a leader to back off through the longest log twice, by one
+ * entry per heartbeat.
+ */
 const maxSteeredSteps = 2000;
 
 const isReplication = ({ type }: Message) => /^(AppendEntries|InstallSnapshot)/.test(type);
 
-/** Its methods throw Missed once the run has a violation, gets too long, or can't be steered any further. */
+/**
+ * The moves of a steering script. They throw a MissedGoalError once the run has violated a
+ * property, gets too long, or can't be steered any further.
+ */
 export class Steering {
   readonly run: Run;
   /** The ids of delayed messages, which stay in flight until a script passes them to `act`. */
@@ -68,19 +75,29 @@ export class Steering {
     for (const envelope of this.waiting) this.act('drop', envelope);
   }
 
-  /** Delivers the messages within a group in order, and those that they cause, if `arrives` allows. Drops the rest, unless delayed. */
+  /**
+   * Empties the queue of waiting messages in order, including those that are sent meanwhile. A
+   * message within the group is delivered if `arrives` returns true. Any other message is dropped,
+   * unless `arrives` has just delayed it.
+   */
   deliverWithin(
     group: readonly NodeId[],
     arrives: (envelope: Envelope) => boolean = () => true,
   ): void {
-    for (let [next] = this.waiting; next; [next] = this.waiting) {
+    for (let next = this.waiting[0]; next; next = this.waiting[0]) {
       const { from, to } = next.message;
-      if (group.includes(from) && group.includes(to) && arrives(next)) this.act('deliver', next);
-      else if (!this.lateIds.has(next.id)) this.act('drop', next);
+      if (group.includes(from) && group.includes(to) && arrives(next)) {
+        this.act('deliver', next);
+      } else if (!this.lateIds.has(next.id)) {
+        this.act('drop', next);
+      }
     }
   }
 
-  /** Makes `candidate` win a new term. Its first AppendEntries are dropped, so the logs of the voters stay as they are. */
+  /**
+   * Makes `candidate` win a new term. Its first AppendEntries are dropped, so the logs of the
+   * voters stay as they are.
+   */
   elect(candidate: NodeId, ...voters: NodeId[]): void {
     this.dropWaiting();
     winElection(this.run, candidate, voters, () =>
@@ -109,7 +126,10 @@ export class Steering {
     return requests;
   }
 
-  /** Makes a stale leader step down. It learns the new term from a reply of `peer`, so its log stays as it is. */
+  /**
+   * Makes a stale leader step down. It learns the new term from a reply of `peer`, so its log stays
+   * as it is.
+   */
   depose(staleLeader: NodeId, peer: NodeId): void {
     if (!leads(this.run, staleLeader)) return;
     fireHeartbeat(this.run, staleLeader);
@@ -124,15 +144,18 @@ export class Steering {
     }
   }
 
-  /** Makes the leader append a command. All commands have the same length, in case a leader limits the bytes of a message. */
+  /**
+   * Makes the leader append a command. All commands have the same length, in case a leader limits
+   * the bytes of a message.
+   */
   append(leader: NodeId): void {
     const { run } = this;
     this.checkLimits();
-    const before = this.lastIndex(leader);
+    const indexBefore = this.lastIndex(leader);
     run.request(leader, `x=${1000 + run.steps}`);
     // Fire a heartbeat if nothing was appended, because a leader may buffer commands until then.
-    if (this.lastIndex(leader) === before) fireHeartbeat(run, leader);
-    if (this.lastIndex(leader) === before) missGoal(`${leader} takes no more commands`);
+    if (this.lastIndex(leader) === indexBefore) fireHeartbeat(run, leader);
+    if (this.lastIndex(leader) === indexBefore) missGoal(`${leader} takes no more commands`);
   }
 
   /** Makes the leader append a command, and commit and apply its whole log with this group. */
@@ -145,12 +168,18 @@ export class Steering {
     }
   }
 
-  /** Replicates the leader's whole log to a follower, but drops the last acknowledgment, so the leader doesn't know it. */
+  /**
+   * Replicates the leader's whole log to a follower, but drops the last acknowledgment, so the
+   * leader doesn't know it.
+   */
   replicateWithoutLastAck(leader: NodeId, follower: NodeId): void {
     this.replicate(leader, follower, () => !this.isCaughtUp(leader, follower));
   }
 
-  /** Delivers messages between a leader and one follower until the follower has the leader's whole log. */
+  /**
+   * Delivers messages between a leader and one follower until the follower has the leader's whole
+   * log.
+   */
   replicate(leader: NodeId, follower: NodeId, arrives?: (envelope: Envelope) => boolean): void {
     while (!this.isCaughtUp(leader, follower)) {
       if (this.waiting.length === 0) this.fireHeartbeat(leader);
@@ -175,12 +204,18 @@ export class Steering {
   }
 }
 
-/** A run that follows a steering script. If the nodes can't be steered any further, it ends without a failure. */
+/**
+ * A run that follows a steering script. If the nodes can't be steered any further, it ends without
+ * a failure.
+ */
 export const defineSteeredRun = (
   name: string,
-  nodes: number,
+  nodeCount: number,
   script: (steer: Steering) => void,
 ): ShortRun => ({
   name,
-  ...oneRunOfEach({ size: nodes, play: (run) => catchMissedGoal(() => script(new Steering(run))) }),
+  ...oneRunOfEach({
+    size: nodeCount,
+    play: (run) => catchMissedGoal(() => script(new Steering(run))),
+  }),
 });

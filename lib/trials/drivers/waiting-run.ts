@@ -1,4 +1,6 @@
-// The run that the API offers. Its helpers wait as our own goals do, so that a test accepts every correct node.
+// The simulated run that users of the API write their own tests with. It adds helpers, such as
+// `leader()` and `commit()`, that advance the clock until something has happened. They wait as long
+// as the grader does, so that a user's test accepts slow but correct nodes, too.
 
 import { describeViolation } from '../../checks/property.ts';
 import type { RunOptions } from '../../cluster/run.ts';
@@ -12,7 +14,10 @@ import type { RuleNode } from '../../rules/node.ts';
 import { TrackedCommand, findOrWaitForLeader } from './expectations.ts';
 import { MissedGoalError } from '../trial.ts';
 
-/** A chapter's reference node. A run infers `State` from it, but its `step` takes any state, so that any node can wrap it. */
+/**
+ * A chapter's reference node. A run infers `State` from it, but its `step` takes any state, so that
+ * any node can wrap it.
+ */
 export interface Solution<State extends NodeState = NodeState> extends RuleNode {
   /** A phantom method, from which TypeScript infers `State`. No node has it. */
   stateType?(state: State): void;
@@ -37,7 +42,10 @@ const optionsOfRunFor: Readonly<Record<keyof (Faults & Load), true>> = {
 
 const reportedOptions = new Set<string>();
 
-/** This is no error, because a test may pass a row of its own table, such as `{ name, drop }`. */
+/**
+ * Warns once per name. An unknown option is not an error, because a test may pass a row of its own
+ * table of cases, such as `{ name, drop }`.
+ */
 function warnOfUnknownOptions(options: object): void {
   for (const name of Object.keys(options)) {
     if (Object.hasOwn(optionsOfRunFor, name) || reportedOptions.has(name)) continue;
@@ -59,14 +67,16 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
     this.hasEqualTimeouts = options.seed === undefined && options.timing === undefined;
   }
 
-  // `Any` adds nothing to the result. But TypeScript takes it for `any` when it compares two runs, so one variable can hold runs
-  // of different nodes, as in version 0.1.0.
+  // The type parameter `Any` is `never`, so it adds nothing to the result. But TypeScript treats it
+  // as `any` when it compares two run types. That lets one variable hold runs of different nodes,
+  // which code written for version 0.1.0 relies on.
   override stateOf<Any extends never = never>(id: NodeId): State | Any {
-    // Every state comes from the node.
+    // The cast is safe, because every state was made by the node that `State` was inferred from.
     return super.stateOf(id) as State;
   }
 
-  // tsx doesn't check types, so these two methods look for arguments that would do nothing.
+  // Users run their tests with tsx, which doesn't check types. So `settle` and `runFor` look for
+  // arguments that would silently do nothing.
 
   override settle(...among: NodeId[]): void {
     if (among.some((each) => Array.isArray(each))) {
@@ -91,12 +101,16 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
     return this.cluster.nodes.filter((id) => this.isUp(id) && this.stateOf(id).role === 'leader');
   }
 
-  /** Waits until the largest group of nodes that hear each other follows one leader. Throws if it doesn't. */
+  /**
+   * Waits until the largest group of nodes that hear each other follows one leader. Throws if it
+   * doesn't.
+   */
   leader<Any extends never = never>(): NodeId | Any;
-  // This overload lets a subclass written for 0.1.0 keep its own `leader()`: only with overloads is `Any` compared as `any`.
+  // This overload lets a subclass written for 0.1.0 keep its own `leader()`, whatever it returns:
+  // TypeScript compares `Any` as `any` only if a method has overloads.
   leader<Any extends never = never>(...none: []): NodeId | Any;
   leader(): NodeId {
-    return this.explainingWait(() => findOrWaitForLeader(this, largestGroup(this)).id);
+    return this.waitOrExplain(() => findOrWaitForLeader(this, findLargestGroup(this)).id);
   }
 
   /** A node's log as a plain list, from its first entry after the snapshot. */
@@ -105,27 +119,38 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
     return [...log.entriesFrom(log.lastIncludedIndex + 1)];
   }
 
-  /** The commands of clients in a node's log. A new leader may or may not add an entry of its own, and call it anything. */
+  /**
+   * The commands in a node's log that clients have sent. This leaves out the no-op entry of a new
+   * leader, which a design may omit or give any name.
+   */
   commands(id: NodeId): string[] {
-    const requested = new Set(
-      this.acts.flatMap((act) => (act.type === 'request' ? act.command : [])),
-    );
+    const requests = this.acts.filter((act) => act.type === 'request');
+    const requested = new Set(requests.map(({ command }) => command));
     return this.log(id)
       .map(({ command }) => command)
       .filter((command) => command !== noOp && requested.has(command));
   }
 
-  /** Sends a command to the leader, and waits until every node of its group has applied it. Throws if they don't. */
+  /**
+   * Sends a command to the leader, and waits until every node of its group has applied it. Throws
+   * if they don't.
+   */
   commit(command: string): void {
-    this.explainingWait(() => new TrackedCommand(this, command).untilApplied(largestGroup(this)));
+    this.waitOrExplain(() =>
+      new TrackedCommand(this, command).untilApplied(findLargestGroup(this)),
+    );
   }
 
-  /** Runs `wait`. If it fails, the error names the likely cause: a violated property, or a missing seed. */
-  private explainingWait<T>(wait: () => T): T {
+  /**
+   * Runs `wait`. If it fails, the error names the likely cause: a violated property, or a missing
+   * seed.
+   */
+  private waitOrExplain<T>(wait: () => T): T {
     try {
       return wait();
     } catch (error) {
-      // The clock stops at a violation, unless a listener has already thrown an error for it.
+      // A violation stops the clock, so it is the real reason for a failed wait. Report it, unless
+      // a listener has already thrown an error for it.
       const isReported = error instanceof Error && error.cause === this.violation;
       if (this.violation && !isReported) {
         throw new Error(describeViolation(this.violation), { cause: error });
@@ -138,8 +163,11 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
   }
 }
 
-/** The running nodes that have two-way links to the best-connected running node, including that node. */
-function largestGroup({ cluster }: Run): NodeId[] {
+/**
+ * The running nodes that have two-way links to the best-connected running node, including that
+ * node.
+ */
+function findLargestGroup({ cluster }: Run): NodeId[] {
   const up = cluster.nodes.filter((id) => cluster.isUp(id));
   const groups = up.map((one) =>
     up.filter(
