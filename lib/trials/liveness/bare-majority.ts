@@ -1,5 +1,6 @@
-// Scripts in which only a bare majority is up, so that no spare follower hides a bug: at each cluster size, with a single fault at
-// each message of a write, and under constant writes.
+// Tests in which only a bare majority of the nodes is up, so that no spare follower hides a bug.
+// They cover each cluster size, a single fault at each message of a write, and constant writes.
+// Each export is a ShortRun: a script that the grader plays once for each seed below `runs`.
 
 import type { Timing } from '../../cluster/random.ts';
 import {
@@ -38,14 +39,19 @@ import {
 const roundTripMs = 20;
 
 /**
- * The same for every seed, so that runs differ only in their fault. A times out first. All later election timeouts are long,
- * because a correct leader may wait a few heartbeats before it repeats a request.
+ * A timing that is the same for every seed, so that runs differ only in their fault. Node A times
+ * out first. All later election timeouts are long, because a correct leader may wait a few
+ * heartbeats before it repeats a request.
  */
 function longElectionTimeouts(): Timing {
   const { low, high } = electionTimeoutRangeMs;
   const random = randomFrom(0);
-  let draws = 0;
-  const election = () => (draws++ === 0 ? low : random.between(high - heartbeatInterval, high));
+  let isFirstTimeout = true;
+  const election = () => {
+    if (!isFirstTimeout) return random.between(high - heartbeatInterval, high);
+    isFirstTimeout = false;
+    return low;
+  };
   return { ...scriptedTiming, election };
 }
 
@@ -56,13 +62,18 @@ const threeNodeSetup = {
   namesCircumstances: true,
 } as const;
 
-/** Waits for a leader in fewer steps than `waitForLeader`, which also checks that the leader lasts. */
-function awaitLeader(run: Run): void {
+/**
+ * Waits for a leader in fewer steps than `waitForLeader`, which also checks that the leader lasts.
+ */
+function waitBrieflyForLeader(run: Run): void {
   waitFor(run, leaderWithinMs, () => findAgreedLeader(run));
   run.runFor(roundTripMs);
 }
 
-/** Leaves a bare majority up: `survivor`, and the nodes with the last IDs, which a smaller cluster lacks. For example, A, E, F, and G of seven. */
+/**
+ * Crashes as many nodes as the cluster can tolerate. `survivor` and the nodes with the last ids
+ * stay up, because smaller clusters never exercise those ids. Of seven, A, E, F, and G remain.
+ */
 function crashMinority(run: Run, survivor: NodeId): void {
   const followersNeeded = Math.floor(run.cluster.nodes.length / 2);
   for (const id of nodesExcept(run, survivor).slice(0, -followersNeeded)) run.crash(id);
@@ -70,7 +81,7 @@ function crashMinority(run: Run, survivor: NodeId): void {
 
 function electWithoutC(run: Run): void {
   run.crash('C');
-  awaitLeader(run);
+  waitBrieflyForLeader(run);
 }
 
 const expectToLead = (run: Run, leader: ElectedLeader) =>
@@ -78,7 +89,10 @@ const expectToLead = (run: Run, leader: ElectedLeader) =>
     if (!stillLeads(run, leader)) missGoal(`${leader.id} stops leading term ${leader.term}`);
   });
 
-/** Runs `check` as one expectation, and prefixes a failure with its circumstances, such as "2 of 3 nodes are up". `check` may add more. */
+/**
+ * Runs `check` as one expectation, and prefixes a failure with its circumstances, such as "2 of 3
+ * nodes are up". `check` may add more.
+ */
 function expectWithCircumstances(
   run: Run,
   check: (run: Run, circumstances: string[]) => void,
@@ -89,23 +103,28 @@ function expectWithCircumstances(
     const circumstances = [`${up.length} of ${nodes.length} nodes are up`];
     const missed = catchMissedGoal(() => check(run, circumstances));
     if (!missed) return;
+
     missed.message = `${circumstances.join(', and ')}; ${missed.message}`;
     throw missed;
   });
 }
 
-/** The cluster sizes, small ones first, because the grader shows the first failure. survive-storms.ts covers a single node. */
-const sizes = [3, 2, 4, 5, 6, 7];
+/**
+ * The cluster sizes, small ones first, because the grader shows the first failure.
+ * survive-storms.ts covers a single node.
+ */
+const clusterSizes = [3, 2, 4, 5, 6, 7];
 
 const atEverySize = {
-  runs: sizes.length,
-  nodes: (seed: number) => firstNodeIds(sizes[seed % sizes.length] ?? 3),
+  runs: clusterSizes.length,
+  nodes: (seed: number) => firstNodeIds(clusterSizes[seed % clusterSizes.length] ?? 3),
   namesCircumstances: true,
 } as const;
 
 /**
- * Exposes a wrong election quorum, such as a candidate that doesn't count its own vote. A bare majority must elect a leader. Then
- * the leader crashes, and the safety checks verify that the rest, one short of a quorum, elect nobody.
+ * Exposes a wrong election quorum, such as a candidate that doesn't count its own vote. A bare
+ * majority must elect a leader. Then the leader crashes, and the safety checks verify that the
+ * rest, one short of a quorum, elect nobody.
  */
 export const electionQuorums: ShortRun = {
   ...atEverySize,
@@ -117,41 +136,51 @@ export const electionQuorums: ShortRun = {
       waitFor(run, leaderWithinMs, () => findAgreedLeader(run));
       findOrWaitForLeader(run);
     });
+
     run.crash(findOrWaitForLeader(run).id);
     run.runFor(electionTimeoutRangeMs.high + 2 * roundTripMs);
   },
 };
 
-/** The deadline for stepping down. It exceeds the four election timeouts for which our CheckQuorum check lets a leader lack a majority. */
+/**
+ * The deadline for stepping down. It exceeds the four election timeouts for which our CheckQuorum
+ * check lets a leader lack a majority.
+ */
 const stepsDownWithinMs = 5 * electionTimeoutRangeMs.high;
 
-const readRequest = (read: 'index' | 'lease', sequence: number) =>
+const buildReadRequest = (read: 'index' | 'lease', sequence: number) =>
   ({ client: read, sequence, command: 'x?', read }) as const;
 
 /**
- * Exposes a wrong quorum at a leader, such as one that doesn't count its own log. With a bare majority, it must commit, answer
- * reads, and stay. Then one more follower crashes, and the checks verify that it commits nothing, confirms no read, and steps down.
+ * Exposes a wrong quorum at a leader, such as one that doesn't count its own log. With a bare
+ * majority, it must commit, answer reads, and stay. Then one more follower crashes, and the checks
+ * verify that it commits nothing, confirms no read, and steps down.
  */
 export const leaderQuorums: ShortRun = {
   ...atEverySize,
   name: 'leader-quorums',
   play(run, seed, { checkQuorum, clients }) {
-    awaitLeader(run);
+    waitBrieflyForLeader(run);
     const leader = findOrWaitForLeader(run);
     crashMinority(run, leader.id);
+
     expectWithCircumstances(run, (run) => {
       const leader = findOrWaitForLeader(run);
       expectAnswered(run, 'x=1');
       if (clients) {
-        for (const read of ['index', 'lease'] as const) expectAnswered(run, readRequest(read, 1));
+        for (const read of ['index', 'lease'] as const) {
+          expectAnswered(run, buildReadRequest(read, 1));
+        }
       }
-      // Wait for two quorum checks, because the first may still count replies from before the crashes.
+      // Wait for two quorum checks, because the first may still count replies from before the
+      // crashes.
       if (checkQuorum) run.runFor(2 * electionTimeoutRangeMs.high);
       expectToLead(run, leader);
     });
+
     run.crash(nodesExcept(run, leader.id).at(-1) ?? 'B');
     run.request(leader.id, 'x=2');
-    if (clients) run.request(leader.id, readRequest('index', 2));
+    if (clients) run.request(leader.id, buildReadRequest('index', 2));
     // Wait for two heartbeats, because some leaders send at one, and count the replies at the next.
     run.runFor(2 * heartbeatInterval + roundTripMs);
     if (checkQuorum) waitFor(run, stepsDownWithinMs, () => !stillLeads(run, leader));
@@ -159,6 +188,7 @@ export const leaderQuorums: ShortRun = {
 };
 
 interface Fault {
+  /** Completes a sentence about the message, as in "one AppendEntries from A to B is lost". */
   readonly says: string;
   inject(run: Run, envelope: Envelope): void;
 }
@@ -182,42 +212,49 @@ const faults: readonly Fault[] = [
   },
 ];
 
-/** The messages that may get a fault: three round trips. With our nodes, they carry the entry, the new commitIndex, and an idle heartbeat. */
+/**
+ * The messages that may get a fault: three round trips. With our nodes, they carry the entry, the
+ * new commitIndex, and an idle heartbeat.
+ */
 const messagesPerWrite = 6;
 
-const cases = faults.flatMap((fault) =>
-  Array.from({ length: messagesPerWrite }, (_, index) => ({ fault, index })),
+const faultCases = faults.flatMap((fault) =>
+  Array.from({ length: messagesPerWrite }, (_, position) => ({ fault, position })),
 );
 
 /**
- * Exposes a node that one lost, duplicated, or delayed message stalls, such as a follower that rejects an entry that is sent again.
- * Each run injects one fault at one message of a write.
+ * Exposes a node that one lost, duplicated, or delayed message stalls, such as a follower that
+ * rejects an entry that is sent again. Each run injects one fault at one message of a write.
  */
 export const singleFaults: ShortRun = {
   ...threeNodeSetup,
   name: 'single-faults',
-  runs: cases.length,
+  runs: faultCases.length,
   play(run, seed) {
-    const { fault, index } = cases[seed % cases.length] ?? missGoal('there is no such case');
+    const { fault, position } =
+      faultCases[seed % faultCases.length] ?? missGoal('there is no such case');
     electWithoutC(run);
     expectWithCircumstances(run, (run, circumstances) => {
       const leader = findOrWaitForLeader(run);
       const command = new TrackedCommand(run, 'x=1');
-      const messages: Envelope[] = [];
+      const writeMessages: Envelope[] = [];
       run.listen(({ sent = [] }) =>
-        messages.push(...sent.filter(({ message }) => run.cluster.isUp(message.to))),
+        writeMessages.push(...sent.filter(({ message }) => run.cluster.isUp(message.to))),
       );
       command.sendTo(leader);
-      const envelope = waitFor(run, appliedWithinMs, () => messages[index]);
+
+      const envelope = waitFor(run, appliedWithinMs, () => writeMessages[position]);
       if (envelope && run.cluster.inFlight.includes(envelope) && stillLeads(run, leader)) {
         const { type, from, to } = envelope.message;
         circumstances.push(`one ${type} from ${from} to ${to} ${fault.says}`);
         fault.inject(run, envelope);
       }
+
       run.runFor(2 * heartbeatInterval + roundTripMs);
       expectToLead(run, leader);
       expectGoal(run, symptoms.neverAnswered, () => command.untilAnswered());
       expectGoal(run, symptoms.neverApplied, () => command.untilApplied());
+
       // Write once more, because a fault after the commit can stall only the next write.
       expectAnswered(run, 'x=2');
       expectToLead(run, leader);
@@ -231,8 +268,8 @@ const writeEveryMs = 15;
 const entriesToCommit = 10;
 
 /**
- * Exposes a leader that commits only once a quorum has its whole log. Raft sets no minimum speed, so the backlog may grow. The run
- * fails only if commitIndex stands still.
+ * Exposes a leader that commits only once a quorum has its whole log. Raft sets no minimum speed,
+ * so the backlog may grow. The run fails only if commitIndex stands still.
  */
 export const constantWrites: ShortRun = {
   ...threeNodeSetup,
@@ -246,17 +283,20 @@ export const constantWrites: ShortRun = {
       const commitIndex = () => run.stateOf(id).commitIndex ?? 0;
       const target = logAt(run, id).lastIndex + entriesToCommit;
       circumstances.push(`${id} gets a write every ${writeEveryMs} ms`);
+
       expectGoal(run, symptoms.commitStarves, (run) => {
-        let highest = commitIndex();
-        for (let value = 1, stalledMs = 0; highest < target; value++) {
+        let highestCommit = commitIndex();
+        let stalledMs = 0;
+        for (let value = 1; highestCommit < target; value++) {
           run.request(id, `x=${value}`);
           run.runFor(writeEveryMs);
           expectToLead(run, leader);
-          stalledMs = commitIndex() > highest ? 0 : stalledMs + writeEveryMs;
-          highest = Math.max(highest, commitIndex());
+
+          stalledMs = commitIndex() > highestCommit ? 0 : stalledMs + writeEveryMs;
+          highestCommit = Math.max(highestCommit, commitIndex());
           if (stalledMs < appliedWithinMs) continue;
           missGoal(
-            `for ${appliedWithinMs} ms, its commitIndex does not get past ${highest}, and its log now ends at ${logAt(run, id).lastIndex}`,
+            `for ${appliedWithinMs} ms, its commitIndex does not get past ${highestCommit}, and its log now ends at ${logAt(run, id).lastIndex}`,
           );
         }
       });

@@ -1,4 +1,5 @@
-// Trials of batching: a busy leader needs far fewer messages than it has writes, reads, or entries to send.
+// Trials (graded tests of a simulated cluster) of batching. They count the messages to a follower:
+// a busy leader should need far fewer messages than it has writes, reads, or entries to send.
 
 import type { Run } from '../../cluster/run.ts';
 import type { ClientCommand } from '../../node/contract.ts';
@@ -15,35 +16,42 @@ import { symptoms } from '../symptoms.ts';
 /** Starts counting the messages sent to a node, and returns a function that reads the count. */
 function countMessagesTo(run: Run, node: string): () => number {
   let count = 0;
-  run.listen(
-    ({ sent = [] }) => (count += sent.filter(({ message }) => message.to === node).length),
-  );
+  run.listen(({ sent = [] }) => {
+    count += sent.filter(({ message }) => message.to === node).length;
+  });
   return () => count;
 }
 
 /** The size of a burst. About twenty of its requests arrive during one round trip. */
 const requestCount = 60;
 const pauseMs = 1;
+const maxMessagesPerBurst = requestCount / 2;
 
-/** Sends the leader a burst of requests. It may send a follower at most one message for every two of them. */
+/**
+ * Sends the leader a burst of requests. It may send a follower at most one message for every two of
+ * them.
+ */
 function expectBatching(
   run: Run,
   kind: 'read' | 'write',
-  requestOf: (number: number) => ClientCommand,
+  buildRequest: (number: number) => ClientCommand,
 ): void {
-  expectGoal(run, symptoms[`${kind}Flood`], (run) => {
+  const symptom = kind === 'read' ? symptoms.readFlood : symptoms.writeFlood;
+  expectGoal(run, symptom, (run) => {
     expectReplicated(run, 'x=0');
     const leader = findOrWaitForLeader(run);
     const [follower = leader.id] = nodesExcept(run, leader.id);
-    const sent = countMessagesTo(run, follower);
+
+    const messageCount = countMessagesTo(run, follower);
     for (let number = 1; number < requestCount; number++) {
-      run.request(leader.id, requestOf(number));
+      run.request(leader.id, buildRequest(number));
       run.runFor(pauseMs);
     }
-    new TrackedCommand(run, requestOf(requestCount)).untilAnswered();
-    if (2 * sent() <= requestCount) return;
+    new TrackedCommand(run, buildRequest(requestCount)).untilAnswered();
+
+    if (messageCount() <= maxMessagesPerBurst) return;
     missGoal(
-      `for ${requestCount} ${kind}s, ${follower} was sent ${sent()} messages; expected at most ${requestCount / 2}`,
+      `for ${requestCount} ${kind}s, ${follower} was sent ${messageCount()} messages; expected at most ${maxMessagesPerBurst}`,
     );
   });
 }
@@ -77,14 +85,14 @@ export const batchedReads: Trial = {
 };
 
 const missedEntries = 120;
-const maxMessages = 20;
+const maxCatchUpMessages = 20;
 
 /** Exposes a leader that sends a lagging follower only a few entries per message. */
 export const largeMessages: Trial = {
   name: 'large-messages',
   title: 'A follower catches up with few messages',
   paper: 'thesis §10.2.2',
-  says: `A follower misses ${missedEntries} entries. The leader needs at most ${maxMessages} messages to send them.`,
+  says: `A follower misses ${missedEntries} entries. The leader needs at most ${maxCatchUpMessages} messages to send them.`,
   runs: 1,
   nodes: () => firstNodeIds(3),
   play: (run) =>
@@ -92,14 +100,16 @@ export const largeMessages: Trial = {
       expectReplicated(run, 'x=0');
       const leader = findOrWaitForLeader(run);
       const [follower = leader.id] = nodesExcept(run, leader.id);
+
       isolate(run, follower);
       for (let value = 1; value <= missedEntries; value++) run.request(leader.id, `x=${value}`);
+
       run.heal();
-      const sent = countMessagesTo(run, follower);
+      const messageCount = countMessagesTo(run, follower);
       waitFor(run, 3000, () => (run.stateOf(follower).lastApplied ?? 0) > missedEntries);
-      if (sent() > maxMessages) {
+      if (messageCount() > maxCatchUpMessages) {
         missGoal(
-          `${follower} was sent ${sent()} messages for ${missedEntries} entries; expected at most ${maxMessages}`,
+          `${follower} was sent ${messageCount()} messages for ${missedEntries} entries; expected at most ${maxCatchUpMessages}`,
         );
       }
     }),

@@ -1,4 +1,5 @@
-// Trials of client sessions and reads: a retried command is executed once, and its client gets an answer.
+// Trials (graded tests of a simulated cluster) of client sessions and reads: a retried command is
+// executed once, and its client gets an answer. `x+=a` appends to the key x, and `x?` reads it.
 
 import type { Run } from '../../cluster/run.ts';
 import { formatValue } from '../../trace/format-values.ts';
@@ -28,6 +29,7 @@ export const exactlyOnce: Trial = {
     expectGoal(run, symptoms.unsafeRetry, (run) => {
       expectAnswered(run, appendRequest);
       expectAnswered(run, appendRequest);
+
       const { result } = expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x?' });
       if (result === undefined) missGoal('the answer to x? has no result');
       if (result !== 'a') {
@@ -45,13 +47,23 @@ export const clientRetries: Trial = {
   runs: 4,
   nodes: () => firstNodeIds(3),
   play(run, seed) {
-    // Seed 0: the old leader commits the entry. 1: the new leader does, before the retry. 2: after the retry. 3: a leader is reelected.
-    if (seed % 4 === 3) leadAgainAfterRead(run);
-    else if (seed % 4 === 0) {
-      expectAnswered(run, appendRequest);
-      run.crash(findOrWaitForLeader(run).id);
-    } else crashBeforeCommit(run, new TrackedCommand(run, appendRequest));
-    if (seed % 4 === 2) retryAtNewLeader(run);
+    switch (seed % 4) {
+      case 0: // The old leader commits the entry.
+        expectAnswered(run, appendRequest);
+        run.crash(findOrWaitForLeader(run).id);
+        break;
+      case 1: // The new leader has time to commit the entry before the retry.
+        crashBeforeCommit(run, new TrackedCommand(run, appendRequest));
+        break;
+      case 2: // The retry arrives before the new leader has committed the entry.
+        crashBeforeCommit(run, new TrackedCommand(run, appendRequest));
+        retryAtNewLeader(run);
+        break;
+      case 3: // A leader is elected for a second time.
+        leadAgainAfterRead(run);
+        break;
+    }
+
     expectAnswered(run, appendRequest);
     expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x?', read: 'index' });
     expectAnswered(run, { client: 'Ben', sequence: 2, command: 'x?', read: 'lease' });
@@ -59,8 +71,9 @@ export const clientRetries: Trial = {
   },
 };
 
+/** Sends the request as soon as some node leads, without waiting for the others to follow it. */
 function retryAtNewLeader(run: Run): void {
-  const leader = () => run.cluster.nodes.find((id) => run.cluster.isUp(id) && leads(run, id));
-  const node = waitFor(run, 1000, leader);
-  if (node !== undefined) run.request(node, appendRequest);
+  const findLeader = () => run.cluster.nodes.find((id) => run.cluster.isUp(id) && leads(run, id));
+  const leader = waitFor(run, 1000, findLeader);
+  if (leader !== undefined) run.request(leader, appendRequest);
 }

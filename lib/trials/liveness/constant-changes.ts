@@ -1,5 +1,6 @@
-// Exposes bugs of overlapping membership changes and leadership transfers, such as a candidate in a joint configuration that counts
-// only the votes of the old voters.
+// A trial (a graded test of a simulated cluster) in which membership changes and leadership
+// transfers overlap at random. It exposes bugs such as a candidate in a joint configuration (§6)
+// that counts only the votes of the old voters.
 
 import { Clients } from '../../cluster/clients.ts';
 import type { Random } from '../../cluster/random.ts';
@@ -10,11 +11,14 @@ import { expectMinimalQuorumServes } from '../nemesis/interrupted-changes.ts';
 import type { Abilities, Trial } from '../trial.ts';
 import { leads, firstNodeIds } from '../trial.ts';
 
-/** How long the administrators send requests. After `low`, they stop as soon as a change is in progress, and at `high` in any case. */
-const busyMs = { low: 2000, high: 2600 };
+const minBusyMs = 2000;
+const maxBusyMs = 2600;
 
-const isOver = (run: Run) =>
-  run.cluster.now >= (isChangeInProgress(run) ? busyMs.low : busyMs.high);
+/**
+ * The requests preferably stop in the middle of a change, which the last phase must then finish.
+ */
+const isBusyPhaseOver = (run: Run) =>
+  run.cluster.now >= (isChangeInProgress(run) ? minBusyMs : maxBusyMs);
 
 export const constantChanges: Trial = {
   name: 'constant-changes',
@@ -35,24 +39,32 @@ export const constantChanges: Trial = {
     const load = abilities.clients
       ? { clients: new Clients(['Ann'], random, { maxPauseMs: 150 }) }
       : { requestEveryMs: 20 };
-    while (!isOver(run) && !run.violation) {
+
+    while (!isBusyPhaseOver(run) && !run.violation) {
       run.runFor(random.between(1, 25), { duplicate: 0.1, ...load });
       disturbLeader(run, random, abilities);
     }
-    expectMinimalQuorumServes(run, seed % 2 === 0 ? 'goes' : 'stays', abilities);
+
+    const leaderOutcome = seed % 2 === 0 ? 'goes' : 'stays';
+    expectMinimalQuorumServes(run, leaderOutcome, abilities);
   },
 };
 
-/** Asks the leader for a transfer (most likely in a joint configuration), cuts most of its links, or has it replace most voters. */
+/**
+ * Does one of three things to the leader: asks it for a transfer (most likely in a joint
+ * configuration), cuts most of its outgoing links, or asks it to replace most voters.
+ */
 function disturbLeader(run: Run, random: Random, { clients, transfers }: Abilities): void {
   const { nodes } = run.cluster;
   const leader = nodes.findLast((id) => leads(run, id));
   if (random.chance(0.05)) run.heal();
   if (leader === undefined) return;
+
   const read = random.pick(['index', 'lease'] as const);
   if (isJoint(run, leader) && clients) {
     run.request(leader, { client: 'Ben', sequence: run.steps, command: 'x?', read });
   }
+
   if (transfers && random.chance(isJoint(run, leader) ? 0.9 : 0.3)) {
     // Two transfers may name different targets.
     for (let count = random.between(1, 2); count > 0; count--) {

@@ -1,5 +1,6 @@
-// Exposes state that outlives a leader's term, such as a flag that a transfer or a change of
-// members is in progress. A is deposed at each stage of those, and is elected again. It must then
+// Exposes state that outlives a leader's term, such as a flag that a leadership transfer or a
+// membership change is in progress. Each run steers the nodes (see drivers/steering.ts) so that the
+// leader A is deposed at one stage of such an operation, and is then elected again. A must then
 // serve a client, and do what an administrator asks.
 
 import type { Run } from '../../cluster/run.ts';
@@ -23,7 +24,7 @@ interface Operation {
   readonly name: string;
   /** For messages, as in "A was asked to hand over to B". */
   readonly request: string;
-  readonly nodes: number;
+  readonly nodeCount: number;
   /** What happens between A's election and the request. */
   prepare(steer: Steering): void;
   begin(run: Run): void;
@@ -40,7 +41,7 @@ type Interruption =
   | 'cut off';
 
 /** The voters when A gets the request. */
-const founders = firstNodeIds(3);
+const initialVoters = firstNodeIds(3);
 
 /** A leader may advance an operation only with its heartbeats, and a change has several phases. */
 const maxHeartbeats = 6;
@@ -59,7 +60,7 @@ const isTimeoutNowInFlight = ({ cluster }: Run) =>
 export const deposedDuringTransfer = interruptAtEachStage({
   name: 'deposed-during-transfer',
   request: 'hand over to B',
-  nodes: 3,
+  nodeCount: 3,
   prepare() {},
   begin(run) {
     // B lacks this write, so A can't send TimeoutNow yet.
@@ -79,17 +80,17 @@ export const deposedDuringTransfer = interruptAtEachStage({
 export const deposedDuringChange = interruptAtEachStage({
   name: 'deposed-during-change',
   request: 'change the voters',
-  nodes: 4,
+  nodeCount: 4,
   prepare(steer) {
-    steer.run.change('A', ...founders);
-    deliverUntil(steer, (run) => !countsOnD(run, 'A'));
-    steer.commitWrite('A', founders);
+    steer.run.change('A', ...initialVoters);
+    deliverUntil(steer, (run) => !hasDAsVoter(run, 'A'));
+    steer.commitWrite('A', initialVoters);
   },
   begin(run) {
     // Replacing C takes a joint configuration. A node that changes one voter at a time refuses it.
     const { effects = [] } = run.change('A', 'A', 'B', 'D');
     if (effects.some((effect) => effect.type === 'answer' && !effect.applied)) {
-      run.change('A', ...founders, 'D');
+      run.change('A', ...initialVoters, 'D');
     }
   },
   expectAnother: expectRemoval,
@@ -97,27 +98,30 @@ export const deposedDuringChange = interruptAtEachStage({
     // D is catching up.
     { once: atOnce },
     // Only A has the first entry of the change, so the next leader overwrites it.
-    { once: (run) => countsOnD(run, 'A') },
+    { once: (run) => hasDAsVoter(run, 'A') },
     // B has the first entry, and A has the last one. The next leader finishes the change.
-    { once: (run) => countsOnD(run, 'B') && !isJoint(run, 'A') },
+    { once: (run) => hasDAsVoter(run, 'B') && !isJoint(run, 'A') },
     'cut off',
   ],
 });
 
 /** Whether D is a voter in the configuration that a node uses. */
-function countsOnD(run: Run, id: NodeId): boolean {
+function hasDAsVoter(run: Run, id: NodeId): boolean {
   return votersOf(run, id).includes('D');
 }
 
-/** One run for each interruption. It is never shrunk, because its message cites step numbers. */
+/**
+ * Builds a script with one run for each interruption. The whole run is one check, so that the
+ * grader never shortens it: the failure's message cites step numbers.
+ */
 function interruptAtEachStage(operation: Operation): ShortRun {
-  const { name, nodes, interruptions } = operation;
+  const { name, nodeCount, interruptions } = operation;
   return {
     name,
     runs: interruptions.length,
     ignoresAbilities: true,
     namesCircumstances: true,
-    nodes: () => firstNodeIds(nodes),
+    nodes: () => firstNodeIds(nodeCount),
     play(run, seed) {
       const interruption =
         interruptions[seed % interruptions.length] ?? missGoal('there is no stage');
@@ -127,7 +131,7 @@ function interruptAtEachStage(operation: Operation): ShortRun {
 }
 
 function expectRecovery(run: Run, operation: Operation, interruption: Interruption): void {
-  // The steps that a verdict lists may all be later, so the message names these two.
+  // The grader's report may list only later steps, so the failure's message names these two.
   let askedInStep = 0;
   let steppedDownInStep = 0;
   run.listen(({ act, node, before, after }) => {
@@ -191,8 +195,11 @@ function deliverUntil(steer: Steering, isReached: (run: Run) => boolean): void {
   for (let heartbeats = 0; !isReached(run); heartbeats++) {
     if (heartbeats > maxHeartbeats) missGoal('A does not get that far');
     if (heartbeats > 0) steer.fireHeartbeat('A');
-    for (let [next] = steer.waiting; next && !isReached(run); [next] = steer.waiting) {
+
+    let next = steer.waiting[0];
+    while (next && !isReached(run)) {
       steer.act('deliver', next);
+      next = steer.waiting[0];
     }
   }
   steer.dropWaiting();
@@ -216,8 +223,6 @@ function expectRemoval(run: Run): void {
   const { id } = findOrWaitForLeader(run);
   const voters = votersOf(run, id);
   const removed = voters.findLast((voter) => voter !== id);
-  changeVotersTo(
-    run,
-    voters.filter((voter) => voter !== removed),
-  );
+  const remaining = voters.filter((voter) => voter !== removed);
+  changeVotersTo(run, remaining);
 }

@@ -1,8 +1,10 @@
-// Trials of elections: a voter that is too strict lets nobody win, and one that is too lax lets several win.
+// Trials (graded tests of a simulated cluster) of leader election. They check both directions: a
+// voter that is too strict lets nobody win, and a voter that is too lax lets several nodes win.
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { fireHeartbeat } from '../drivers/deliver.ts';
+import type { ElectedLeader } from '../drivers/expectations.ts';
 import {
   waitForLeader,
   expectStableLeader,
@@ -31,21 +33,28 @@ export const leaderCrashes: Trial = {
   runs: 2,
   nodes: () => firstNodeIds(5),
   play(run) {
-    const awaitStableLeader = () => {
-      // Allow several tries: nodes that don't implement voting yet may produce two leaders at once, and both may step down.
-      for (let tries = 1; tries < 5; tries++) {
-        const leader = waitForLeader(run);
-        if (!catchMissedGoal(() => expectStableLeader(run, 500))) return leader;
-      }
-      return expectStableLeader(run, 500);
-    };
-    run.crash(awaitStableLeader().id);
-    run.crash(awaitStableLeader().id);
-    awaitStableLeader();
+    run.crash(waitForStableLeader(run).id);
+    run.crash(waitForStableLeader(run).id);
+    waitForStableLeader(run);
   },
 };
 
-/** Exposes a node that doesn't compare terms, so that a stale leader stays or deposes its successor. */
+/**
+ * Waits for a leader that lasts for 500 ms. It allows five tries, because nodes that don't
+ * implement voting yet may produce two leaders at once, and both may step down.
+ */
+function waitForStableLeader(run: Run): ElectedLeader {
+  for (let tries = 1; tries < 5; tries++) {
+    const leader = waitForLeader(run);
+    const missed = catchMissedGoal(() => expectStableLeader(run, 500));
+    if (!missed) return leader;
+  }
+  return expectStableLeader(run, 500);
+}
+
+/**
+ * Exposes a node that doesn't compare terms, so that a stale leader stays or deposes its successor.
+ */
 export const oldLeader: Trial = {
   name: 'old-leader',
   title: 'The leader of a newer term wins',
@@ -59,6 +68,8 @@ export const oldLeader: Trial = {
       isolate(run, old.id);
       const next = waitForLeader(run, nodesExcept(run, old.id));
       if (next.term <= old.term) missGoal(`${old.id} and ${next.id} both lead term ${next.term}`);
+
+      // With CheckQuorum, the old leader may have stepped down already.
       const isContested = stillLeads(run, old);
       run.heal();
       // The stale leader's heartbeat is the first message after the partition heals.
@@ -76,14 +87,19 @@ const expectNoMinorityLeader = (run: Run, forMs: number, ...groups: NodeId[][]) 
     const { nodes } = run.cluster;
     const minorityNodes = groups.filter((group) => 2 * group.length <= nodes.length).flat();
     run.partition(...groups);
+
     const leader = waitFor(run, forMs, () => minorityNodes.find((id) => leads(run, id)));
-    const group = groups.find((each) => leader !== undefined && each.includes(leader));
+    if (leader === undefined) return;
+
+    const group = groups.find((each) => each.includes(leader));
     if (group) {
       missGoal(`${leader} leads, but it reaches only ${group.length} of ${nodes.length} nodes`);
     }
   });
 
-/** Exposes a quorum that is too small or too large, as when a candidate doesn't count its own vote. */
+/**
+ * Exposes a quorum that is too small or too large, as when a candidate doesn't count its own vote.
+ */
 export const majorityElects: Trial = {
   name: 'majority-elects',
   title: 'A majority elects a leader, and a minority does not',
@@ -98,7 +114,9 @@ export const majorityElects: Trial = {
   },
 };
 
-/** Exposes a candidate that wins with half of the votes, or that adds up the votes of several terms. */
+/**
+ * Exposes a candidate that wins with half of the votes, or that adds up the votes of several terms.
+ */
 export const evenSplit: Trial = {
   name: 'even-split',
   title: 'Half is not a majority',
@@ -109,17 +127,22 @@ export const evenSplit: Trial = {
   nodes: () => firstNodeIds(4),
   play(run) {
     expectNoMinorityLeader(run, 900, ['A', 'B'], ['C', 'D']);
+
     // A is paired with each other node in turn. It may get all of their votes, but not in one term.
     for (const other of ['C', 'D', 'B', 'C', 'D']) {
       run.partition(['A', other], nodesExcept(run, 'A', other));
       run.runFor(400);
     }
+
     run.heal();
     waitForLeader(run);
   },
 };
 
-/** Exposes nodes whose terms never converge, because they don't adopt the newer term in a message (§5.1). */
+/**
+ * Exposes nodes whose terms never converge, because they don't adopt the newer term in a message
+ * (§5.1).
+ */
 export const scatteredTerms: Trial = {
   name: 'scattered-terms',
   title: 'Nodes in different terms elect a leader',
@@ -131,9 +154,11 @@ export const scatteredTerms: Trial = {
   play(run) {
     const first = waitForLeader(run).id;
     const [isolatedNode = 'A'] = nodesExcept(run, first);
+
     run.crash(first);
     isolate(run, isolatedNode);
     run.crash(waitForLeader(run, nodesExcept(run, isolatedNode)).id);
+
     run.heal();
     waitForLeader(run, undefined, 2 * leaderWithinMs);
     expectStableLeader(run, 400);

@@ -1,5 +1,6 @@
-// Exposes membership changes that progress only because of other traffic, and requests that are never answered. The cluster loses no
-// message and is mostly idle, because commands and retries would hide these bugs.
+// Exposes membership changes that progress only because of other traffic, and administrators'
+// requests that are never answered. The simulated cluster loses no message and is mostly idle,
+// because commands and retries would hide these bugs.
 
 import type { Run } from '../../cluster/run.ts';
 import type { Act } from '../../cluster/step.ts';
@@ -21,9 +22,13 @@ import type { Abilities } from '../trial.ts';
 import { expectGoal, leads, missGoal, nodesExcept } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** How to retry a change. A leader may refuse it until it has applied the previous change, and told its followers. */
+/**
+ * How to retry a change. A leader may refuse it until it has applied the previous change, and told
+ * its followers.
+ */
 const retries = { max: 5, pauseMs: 200 };
 
+/** Plays the checks below in turn, on a cluster of five. Each starts where the last one ended. */
 export function changeWhileIdle(run: Run, { transfers }: Abilities): void {
   expectReplicated(run, 'x=1');
   removeTwoInARow(run);
@@ -32,13 +37,22 @@ export function changeWhileIdle(run: Run, { transfers }: Abilities): void {
   administerAtFollower(run, transfers === true);
 }
 
-const followersOf = (run: Run, leader: NodeId) =>
+const listRunningFollowers = (run: Run, leader: NodeId) =>
   votersOf(run, leader).filter((id) => id !== leader && run.cluster.isUp(id));
 
-/** Sends an administrator's request once, and waits until it is done or refused, or the time is up. */
-function submit(run: Run, request: Act, isDone: () => boolean): 'done' | 'refused' | 'unanswered' {
+/**
+ * Sends an administrator's request once, and waits until it is done or refused, or the time is up.
+ */
+function submitAndWait(
+  run: Run,
+  request: Act,
+  isDone: () => boolean,
+): 'done' | 'refused' | 'unanswered' {
   let isRefused = false;
-  onRefusal(run, () => (isRefused = true));
+  onRefusal(run, () => {
+    isRefused = true;
+  });
+
   run.act(request);
   waitFor(run, 3 * appliedWithinMs, () => isRefused || isDone());
   if (isDone()) return 'done';
@@ -46,7 +60,7 @@ function submit(run: Run, request: Act, isDone: () => boolean): 'done' | 'refuse
 }
 
 const requestVoters = (run: Run, node: NodeId, voters: readonly NodeId[]) =>
-  submit(run, { type: 'change', node, voters: voters.toSorted() }, () =>
+  submitAndWait(run, { type: 'change', node, voters: voters.toSorted() }, () =>
     hasSettledOnVoters(run, voters),
   );
 
@@ -56,12 +70,13 @@ const removeTwoInARow = (run: Run) =>
     const leader = findOrWaitForLeader(run);
     // Write first, so that the leader has committed an entry of its own term, as a change requires.
     expectReplicated(run, 'x=2');
-    for (const voter of followersOf(run, leader.id).slice(0, 2)) {
+
+    for (const voter of listRunningFollowers(run, leader.id).slice(0, 2)) {
       const voters = votersOf(run, leader.id).filter((id) => id !== voter);
-      for (let times = 1; requestVoters(run, leader.id, voters) !== 'done'; times++) {
+      for (let attempts = 1; requestVoters(run, leader.id, voters) !== 'done'; attempts++) {
         if (!stillLeads(run, leader)) return;
-        if (times === retries.max) {
-          missGoal(`${leader.id} is asked ${times} times to remove ${voter}, and does not`);
+        if (attempts === retries.max) {
+          missGoal(`${leader.id} is asked ${attempts} times to remove ${voter}, and does not`);
         }
         run.runFor(retries.pauseMs);
       }
@@ -69,13 +84,19 @@ const removeTwoInARow = (run: Run) =>
     }
   });
 
-/** Exposes a leader that waits for a crashed voter, although only the new node has to catch up (thesis §4.2.1). It may refuse instead. */
+/**
+ * Exposes a leader that waits for a crashed voter, although only the new node has to catch up
+ * (thesis §4.2.1). It may refuse instead.
+ */
 const addWhileVoterIsDown = (run: Run) =>
   expectGoal(run, symptoms.changeNeedsSpareNode, (run) => {
     const { id } = findOrWaitForLeader(run);
-    const [down, ...rest] = followersOf(run, id);
+    const [down, ...otherFollowers] = listRunningFollowers(run, id);
     const [newNode] = nodesExcept(run, ...votersOf(run, id));
-    if (down === undefined || newNode === undefined || rest.length === 0) return;
+    if (down === undefined || newNode === undefined) return;
+    // Without another follower, the crash would leave no majority.
+    if (otherFollowers.length === 0) return;
+
     run.crash(down);
     expectReplicated(run, 'x=3');
     const leader = findOrWaitForLeader(run);
@@ -84,42 +105,54 @@ const addWhileVoterIsDown = (run: Run) =>
     if (outcome === 'unanswered' && stillLeads(run, leader)) {
       missGoal(`while ${down} is down, ${leader.id} neither adds ${newNode} nor refuses`);
     }
+
     run.restart(down);
     expectReplicated(run, 'x=4');
   });
 
-/** Exposes an unanswered transfer to a crashed node. The leader must refuse, or abort after about an election timeout (thesis §3.10). */
+/**
+ * Exposes an unanswered transfer to a crashed node. The leader must refuse, or abort after about an
+ * election timeout (thesis §3.10).
+ */
 const transferToCrashedNode = (run: Run) =>
   expectGoal(run, symptoms.transferFailsSilently, (run) => {
     const leader = findOrWaitForLeader(run);
-    const [target] = followersOf(run, leader.id);
+    const [target] = listRunningFollowers(run, leader.id);
     if (target === undefined) return;
+
     run.crash(target);
     const isOver = () => !stillLeads(run, leader);
-    if (submit(run, { type: 'transfer', node: leader.id, target }, isOver) === 'unanswered') {
+    if (
+      submitAndWait(run, { type: 'transfer', node: leader.id, target }, isOver) === 'unanswered'
+    ) {
       missGoal(`${leader.id} is asked to hand over to ${target}, which is down, and never answers`);
     }
+
     run.restart(target);
     expectReplicated(run, 'x=5');
   });
 
-/** Exposes a follower that ignores an administrator. It must refuse (thesis Fig. 4.1), or forward the request. */
+/**
+ * Exposes a follower that ignores an administrator. It must refuse (thesis Fig. 4.1), or forward
+ * the request.
+ */
 const administerAtFollower = (run: Run, transfers: boolean) =>
   expectGoal(run, symptoms.followerIgnoresAdministrator, (run) => {
     const leader = findOrWaitForLeader(run).id;
-    const [node, voter] = followersOf(run, leader);
+    const [node, voter] = listRunningFollowers(run, leader);
     if (node === undefined || voter === undefined) return;
+
     const voters = votersOf(run, leader).filter((id) => id !== voter);
     if (requestVoters(run, node, voters) === 'unanswered') {
       missGoal(
         `the follower ${node} is asked to remove ${voter}, and neither refuses nor has it done`,
       );
     }
-    const hasMoved = () => !leads(run, leader);
-    if (
-      transfers &&
-      submit(run, { type: 'transfer', node, target: node }, hasMoved) === 'unanswered'
-    ) {
+
+    if (!transfers) return;
+    const hasLeaderChanged = () => !leads(run, leader);
+    const outcome = submitAndWait(run, { type: 'transfer', node, target: node }, hasLeaderChanged);
+    if (outcome === 'unanswered') {
       missGoal(
         `the follower ${node} is asked for another leader, and neither refuses nor has it done`,
       );

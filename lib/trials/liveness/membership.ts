@@ -1,4 +1,6 @@
-// Trials of membership changes: each change finishes, and quorums follow the new configuration.
+// Trials (graded tests of a simulated cluster) of membership changes: each change must finish, and
+// quorums must follow the new configuration. Every simulated node starts out as a voter, so a trial
+// that needs a new node first removes one.
 
 import { groupsOf, isSameConfiguration } from '../../checks/quorums.ts';
 import { electionTimeoutRangeMs, createSeededTiming } from '../../cluster/random.ts';
@@ -38,8 +40,9 @@ import {
 } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-const leaderId = (run: Run): NodeId => findOrWaitForLeader(run).id;
-const followers = (run: Run): NodeId[] => nodesExcept(run, leaderId(run));
+// Both helpers advance the clock if the nodes don't agree on a leader yet.
+const waitForLeaderId = (run: Run): NodeId => findOrWaitForLeader(run).id;
+const listNonLeaders = (run: Run): NodeId[] => nodesExcept(run, waitForLeaderId(run));
 
 /** Exposes a node that still computes its quorum from the original members. */
 export const removeAndAdd: Trial = {
@@ -50,11 +53,13 @@ export const removeAndAdd: Trial = {
   runs: 1,
   nodes: () => firstNodeIds(5),
   play(run) {
-    const [first = '', second = '', third = ''] = followers(run);
+    const [first = '', second = '', third = ''] = listNonLeaders(run);
     changeVotersTo(run, nodesExcept(run, first));
     changeVotersTo(run, nodesExcept(run, first, second));
+
     crashAllExcept(run, nodesExcept(run, first, second, third));
     expectReplicated(run, 'x=1');
+
     run.restart(third);
     changeVotersTo(run, nodesExcept(run, first));
     expectReplicated(run, 'x=2');
@@ -63,7 +68,10 @@ export const removeAndAdd: Trial = {
 
 const hasConstantWrites = (seed: number) => seed % 4 === 2;
 
-/** Exposes changes that never finish. The seed picks the conditions: constant writes, an idle cluster, crashes, or lost messages. */
+/**
+ * Exposes changes that never finish. The seed picks the conditions: constant writes, an idle
+ * cluster, crashes, or lost messages.
+ */
 export const changesOfMembers: Trial = {
   name: 'changes-of-members',
   title: 'Members come and go',
@@ -76,41 +84,60 @@ export const changesOfMembers: Trial = {
     'A change needs no commands, and an administrator is told if a request is refused or given up.',
   runs: 4,
   nodes: (seed) => firstNodeIds(hasConstantWrites(seed) ? 3 : 5),
-  // Constant writes come as fast as messages arrive, so the highest of the usual latencies keeps that run short.
+  // Constant writes come as fast as messages arrive. Fixing the latency at 15 ms, the top of the
+  // default range, keeps that run short.
   timing: (random, seed) =>
     createSeededTiming(random, hasConstantWrites(seed) ? { low: 15, high: 15 } : undefined),
   play(run, seed, abilities) {
     if (hasConstantWrites(seed)) return stallChanges(run, abilities);
     if (seed % 8 === 3) return changeWhileIdle(run, abilities);
     if (seed % 2 === 1) return interruptChanges(run, abilities);
-    changeVotersTo(run, nodesExcept(run, followers(run)[0] ?? ''));
-    // The removed node still runs, and may not know that it was removed.
-    expectStableLeader(run, 500);
-    changeVotersTo(run, followers(run));
-    expectAnswered(run, 'x=1');
-    addDespiteLosses(run);
-    changeVotersTo(run, followers(run).slice(0, 2));
-    expectAnswered(run, 'x=2');
-    changeVotersTo(run, followers(run).slice(-3));
-    expectAnswered(run, 'x=3');
+    removeAddAndReplace(run);
   },
 };
 
-/** Exposes a catch-up that is never retried. The leader is asked once to add a node, which is down for longer than a round may take. */
+function removeAddAndReplace(run: Run): void {
+  const [removed = ''] = listNonLeaders(run);
+  changeVotersTo(run, nodesExcept(run, removed));
+  // The removed node still runs, and may not know that it was removed.
+  expectStableLeader(run, 500);
+
+  // The removed node replaces the leader.
+  changeVotersTo(run, listNonLeaders(run));
+  expectAnswered(run, 'x=1');
+
+  addDespiteLosses(run);
+
+  // Shrink to two voters, and then grow to three. Both changes remove the leader.
+  changeVotersTo(run, listNonLeaders(run).slice(0, 2));
+  expectAnswered(run, 'x=2');
+  changeVotersTo(run, listNonLeaders(run).slice(-3));
+  expectAnswered(run, 'x=3');
+}
+
+/**
+ * Exposes a catch-up that is never retried. The leader is asked once to add a node, which is down
+ * for longer than a round may take.
+ */
 const addDespiteLosses = (run: Run) =>
   expectGoal(run, symptoms.changeStuckAfterLoss, (run) => {
     expectReplicated(run, 'before-losses=1');
     const leader = findOrWaitForLeader(run);
     const [newNode] = nodesExcept(run, ...votersOf(run, leader.id));
     if (newNode === undefined) return;
+
     const voters = [...votersOf(run, leader.id), newNode];
     run.attempt({ type: 'crash', node: newNode });
     let isRefused = false;
-    onRefusal(run, () => (isRefused = true));
+    onRefusal(run, () => {
+      isRefused = true;
+    });
+
     run.change(leader.id, ...voters);
     run.dropAll();
     run.runFor(electionTimeoutRangeMs.high + 100);
     run.restart(newNode);
+
     // The leader may also abort the change, if it tells the administrator (thesis §4.2.1).
     const isOver = () => hasSettledOnVoters(run, voters) || isRefused || !stillLeads(run, leader);
     if (waitFor(run, 3 * appliedWithinMs, isOver)) return;
@@ -119,7 +146,10 @@ const addDespiteLosses = (run: Run) =>
     );
   });
 
-/** Exposes a leader that gives a new node a vote before it has caught up, or never aborts a catch-up or a transfer. */
+/**
+ * Exposes a leader that gives a new node a vote before it has caught up, or never aborts a catch-up
+ * or a transfer.
+ */
 export const unreachableNode: Trial = {
   name: 'unreachable-node',
   title: 'A new node that never replies',
@@ -128,19 +158,22 @@ export const unreachableNode: Trial = {
   runs: 1,
   nodes: () => firstNodeIds(4),
   play(run, seed, { transfers }) {
-    const [member = '', newNode = ''] = followers(run);
+    const [member = '', newNode = ''] = listNonLeaders(run);
     changeVotersTo(run, nodesExcept(run, newNode));
+
     // Write while the new node is down, so that it has to catch up.
     crashAllExcept(run, nodesExcept(run, newNode));
     expectAnswered(run, 'x=1');
+
     crashAllExcept(run, nodesExcept(run, member, newNode));
-    run.change(leaderId(run), ...firstNodeIds(4));
+    run.change(waitForLeaderId(run), ...firstNodeIds(4));
     run.runFor(200);
     expectAnswered(run, 'x=2');
     if (transfers) {
-      run.transfer(leaderId(run), member);
+      run.transfer(waitForLeaderId(run), member);
       expectAnswered(run, 'x=3');
     }
+
     changeVotersTo(run, nodesExcept(run, member, newNode));
   },
 };
@@ -154,20 +187,25 @@ export const newMemberLeads: Trial = {
   runs: 1,
   nodes: () => firstNodeIds(4),
   play(run) {
-    const [newNode = '', staleVoter = '', other = ''] = followers(run);
+    const [newNode = '', staleVoter = '', other = ''] = listNonLeaders(run);
     changeVotersTo(run, nodesExcept(run, newNode));
     expectReplicated(run, 'x=1');
-    const leader = leaderId(run);
+
+    const leader = waitForLeaderId(run);
     crashAllExcept(run, nodesExcept(run, newNode, staleVoter));
     addWhileMemberIsDown(run, staleVoter, newNode);
+
+    // Only the new node gets the next entry, so that `other` can't win its vote.
     isolate(run, other);
     run.request(leader, 'x=2');
     const lastIndexOf = (id: NodeId) => logAt(run, id).lastIndex;
     waitFor(run, 100, () => lastIndexOf(newNode) > lastIndexOf(other));
+
     run.crash(leader);
     run.dropAll();
     run.heal();
     run.restart(staleVoter);
+
     expectGoal(run, symptoms.outsiderGetsNoVote, (run) => {
       if (waitFor(run, 6000, () => nodesExcept(run, leader).some((id) => leads(run, id)))) return;
       missGoal(
@@ -181,12 +219,15 @@ export const newMemberLeads: Trial = {
 /** Adds `newNode` while the member `down` is crashed, so that `down` never learns of the change. */
 function addWhileMemberIsDown(run: Run, down: NodeId, newNode: NodeId): void {
   run.restart(newNode);
-  run.change(leaderId(run), ...run.cluster.nodes);
+  run.change(waitForLeaderId(run), ...run.cluster.nodes);
   waitFor(run, appliedWithinMs, () => hasSettledOnVoters(run, run.cluster.nodes));
   expectReplicated(run, `without=${down}`);
 }
 
-/** Exposes a deadlock in which the only node that can win won't campaign, because an uncommitted configuration removes it. */
+/**
+ * Exposes a deadlock in which the only node that can win won't campaign, because an uncommitted
+ * configuration removes it.
+ */
 export const twoNodeChanges: Trial = {
   name: 'last-of-two',
   title: 'Two nodes, and a change that only one of them stores',
@@ -195,40 +236,47 @@ export const twoNodeChanges: Trial = {
   runs: 1,
   nodes: () => firstNodeIds(2),
   play(run) {
-    crashAfterEachConfiguration(run, followers(run));
+    crashAfterEachConfiguration(run, listNonLeaders(run));
+
     changeVotersTo(run, firstNodeIds(2));
-    changeVotersTo(run, [leaderId(run)]);
-    crashAllExcept(run, [leaderId(run)]);
-    // Enough entries for a snapshot, from which the removed node knows even after a restart that it is no voter.
-    for (let value = 0; value < 20; value++) run.request(leaderId(run), `x=${value}`);
+    changeVotersTo(run, [waitForLeaderId(run)]);
+    crashAllExcept(run, [waitForLeaderId(run)]);
+    // Write enough entries for a snapshot. From it, the removed node can tell even after a restart
+    // that it is not a voter.
+    for (let value = 0; value < 20; value++) run.request(waitForLeaderId(run), `x=${value}`);
     crashAfterEachConfiguration(run, firstNodeIds(2));
   },
 };
 
-/** Crashes both nodes after each configuration entry, before it is replicated. Other messages arrive, so a new node catches up. */
+/**
+ * Crashes both nodes after each configuration entry, before it is replicated. Other messages
+ * arrive, so a new node catches up.
+ */
 function crashAfterEachConfiguration(run: Run, voters: readonly NodeId[]): void {
   expectAnswered(run, `alone=${voters.length}`);
   const { nodes } = run.cluster;
-  const leader = leaderId(run);
+  const leader = waitForLeaderId(run);
   const seenConfigurations = [groupsOf(run.stateOf(leader))];
+
   // A leader may step down in the step in which it appends its removal.
   const hasNewConfiguration = (id: NodeId) =>
     (id === leader || leads(run, id)) &&
     !seenConfigurations.some((groups) => isSameConfiguration(groups, groupsOf(run.stateOf(id))));
   restartAll(run);
   run.change(leader, ...voters);
-  for (let isOver = false; !isOver;) {
-    for (
-      let waitedMs = 0;
-      waitedMs < appliedWithinMs && !nodes.some(hasNewConfiguration);
-      waitedMs++
-    ) {
+
+  let isOver = false;
+  while (!isOver) {
+    for (let waitedMs = 0; waitedMs < appliedWithinMs; waitedMs++) {
+      if (nodes.some(hasNewConfiguration)) break;
       run.runFor(1);
     }
-    const next = nodes.find(hasNewConfiguration);
-    if (next !== undefined) seenConfigurations.push(groupsOf(run.stateOf(next)));
+
+    const appender = nodes.find(hasNewConfiguration);
+    if (appender !== undefined) seenConfigurations.push(groupsOf(run.stateOf(appender)));
     // After a joint configuration, go around again for the final configuration.
-    isOver = next === undefined || !isJoint(run, next);
+    isOver = appender === undefined || !isJoint(run, appender);
+
     run.dropAll();
     for (const id of nodes) run.crash(id);
     restartAll(run);

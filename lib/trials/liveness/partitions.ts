@@ -1,4 +1,6 @@
-// Trials of partitions: a leader without a quorum must step down, and a node that rejoins must not depose a healthy leader.
+// Trials (graded tests of a simulated cluster) of network partitions. A leader that hears from no
+// quorum must step down (CheckQuorum), and a node that rejoins must not depose a healthy leader
+// (PreVote). A "deaf" node can still send messages, but receives few or none.
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -22,10 +24,13 @@ import {
 } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** Less than the shortest election timeout. */
+/** The pause between client requests to a deaf leader: less than the shortest election timeout. */
 const requestEveryMs = 100;
 
-/** Exposes a missing CheckQuorum, or one that counts learners. The partition is one-way, so heartbeats still suppress elections. */
+/**
+ * Exposes a missing CheckQuorum, or one that counts learners. The partition is one-way, so
+ * heartbeats still suppress elections.
+ */
 export const deafLeader: Trial = {
   name: 'deaf-leader',
   title: 'A leader that hears too few nodes steps down',
@@ -34,50 +39,77 @@ export const deafLeader: Trial = {
   runs: 2,
   nodes: () => firstNodeIds(5),
   play(run, seed, { changes, clients }) {
-    const withReads = clients === true && seed % 2 === 1;
-    const withNewNodes = changes === true && seed % 2 === 1;
+    const withWrites = seed % 2 === 1;
+    const withReads = withWrites && clients === true;
+    const withNewNodes = withWrites && changes === true;
     if (withNewNodes) changeVotersTo(run, firstNodeIds(3));
-    const oldLeader = expectGoal(run, symptoms.leaderBlocks, (run) => {
-      const { id } = waitForLeader(run);
-      // A leader serves a read without the log only once it has committed an entry of its term (§8).
-      if (withReads) waitFor(run, requestEveryMs, () => (run.stateOf(id).commitIndex ?? 0) > 0);
-      const voters = run.stateOf(id).configuration?.flat() ?? run.cluster.nodes;
-      const heardNodes = withNewNodes
-        ? addStuckLearner(run, id, voters)
-        : nodesExcept(run, id).slice(0, 1);
-      const unheardNodes = nodesExcept(run, id, ...heardNodes);
-      for (const each of unheardNodes) run.cut(each, id);
-      const isReplaced = () =>
-        nodesExcept(run, id).some((each) => run.cluster.isUp(each) && leads(run, each));
-      for (let waitedMs = 0; waitedMs < leaderWithinMs; waitedMs += requestEveryMs) {
-        // In odd seeds, clients keep asking, which must not put off the leader's check.
-        if (seed % 2 === 1 && leads(run, id)) run.request(id, `y=${waitedMs}`);
-        if (withReads && leads(run, id)) askToRead(run, id, waitedMs / requestEveryMs + 1);
-        if (waitFor(run, requestEveryMs, isReplaced)) return id;
-      }
-      // The leader has stepped down. Without PreVote, it may ask for votes so often that those who grant them never time out.
-      if (run.stateOf(id).role === 'candidate') {
-        isolate(run, id);
-        if (waitFor(run, leaderWithinMs, isReplaced)) return id;
-      }
-      const which = withNewNodes ? 'a node that is not a voter' : 'one of four others';
-      return missGoal(
-        `${id} has heard only from ${which} for ${leaderWithinMs} ms, but nobody has replaced it`,
-      );
-    });
+
+    const oldLeader = expectGoal(run, symptoms.leaderBlocks, (run) =>
+      expectDeafLeaderReplaced(run, { withWrites, withReads, withNewNodes }),
+    );
     if (withNewNodes) return;
-    // Isolate the old leader in both directions. Without PreVote, it would keep disrupting the others with new terms.
+
+    // Isolate the old leader in both directions. Without PreVote, it would keep disrupting the
+    // others with new terms.
     isolate(run, oldLeader);
     expectReplicated(run, 'x=1', nodesExcept(run, oldLeader));
   },
 };
+
+interface DeafLeaderOptions {
+  /** Clients keep writing, which must not put off the leader's check of its quorum. */
+  readonly withWrites: boolean;
+  /** Clients keep reading, which must not put it off either. */
+  readonly withReads: boolean;
+  /** The one node that the leader still hears is a learner, which has no vote. */
+  readonly withNewNodes: boolean;
+}
+
+/** Lets the leader hear only one node, and expects another to take over. Returns the old leader. */
+function expectDeafLeaderReplaced(
+  run: Run,
+  { withWrites, withReads, withNewNodes }: DeafLeaderOptions,
+): NodeId {
+  const { id } = waitForLeader(run);
+  // A leader serves a read without the log only once it has committed an entry of its term (§8).
+  if (withReads) waitFor(run, requestEveryMs, () => (run.stateOf(id).commitIndex ?? 0) > 0);
+
+  const voters = run.stateOf(id).configuration?.flat() ?? run.cluster.nodes;
+  const heardNodes = withNewNodes
+    ? addStuckLearner(run, id, voters)
+    : nodesExcept(run, id).slice(0, 1);
+  for (const unheard of nodesExcept(run, id, ...heardNodes)) run.cut(unheard, id);
+
+  const isReplaced = () =>
+    nodesExcept(run, id).some((other) => run.cluster.isUp(other) && leads(run, other));
+  for (let waitedMs = 0; waitedMs < leaderWithinMs; waitedMs += requestEveryMs) {
+    if (withWrites && leads(run, id)) run.request(id, `y=${waitedMs}`);
+    if (withReads && leads(run, id)) askToRead(run, id, waitedMs / requestEveryMs + 1);
+    if (waitFor(run, requestEveryMs, isReplaced)) return id;
+  }
+
+  // The leader may have stepped down as it should. Without PreVote, it may then ask for votes so
+  // often that the nodes that grant them never time out.
+  if (run.stateOf(id).role === 'candidate') {
+    isolate(run, id);
+    if (waitFor(run, leaderWithinMs, isReplaced)) return id;
+  }
+
+  const heard = withNewNodes ? 'a node that is not a voter' : 'one of four others';
+  return missGoal(
+    `${id} has heard only from ${heard} for ${leaderWithinMs} ms, but nobody has replaced it`,
+  );
+}
 
 function askToRead(run: Run, leader: NodeId, sequence: number): void {
   run.request(leader, { client: 'Ann', sequence, command: 'z?', read: 'lease' });
   run.request(leader, { client: 'Ben', sequence, command: 'z?', read: 'index' });
 }
 
-/** Asks the leader to add two nodes. One stays down, so the other remains a learner. Returns that learner. */
+/**
+ * Asks the leader to add two nodes. One stays down, so the other remains a learner. Returns that
+ * learner.
+ */
 function addStuckLearner(run: Run, leader: NodeId, voters: readonly NodeId[]): NodeId[] {
   restartAll(run);
   const [learner, ...down] = nodesExcept(run, ...voters);
@@ -86,7 +118,10 @@ function addStuckLearner(run: Run, leader: NodeId, voters: readonly NodeId[]): N
   return learner === undefined ? [] : [learner];
 }
 
-/** Exposes a missing or wrong PreVote, with which a node that rejoins forces a new term on the cluster. */
+/**
+ * Exposes a missing or wrong PreVote, with which a node that rejoins forces a new term on the
+ * cluster.
+ */
 export const rejoinWithoutDisruption: Trial = {
   name: 'quiet-return',
   title: 'A node that comes back disturbs nobody',
@@ -104,10 +139,13 @@ export const rejoinWithoutDisruption: Trial = {
         const follower = nodesExcept(run, leader.id)[seed % 2] ?? leader.id;
         isolate(run, follower);
         run.runFor(450, load);
-        // Heal the partition 1 ms before the follower's election timeout, so that it most likely times out before the next heartbeat.
-        const dueAt = cluster.timerDue(follower, 'election') ?? cluster.now;
-        run.runFor(Math.max(0, dueAt - cluster.now - 1), load);
+
+        // Heal the partition 1 ms before the follower's election timeout, so that it most likely
+        // times out before the next heartbeat.
+        const dueAtMs = cluster.timerDue(follower, 'election') ?? cluster.now;
+        run.runFor(Math.max(0, dueAtMs - cluster.now - 1), load);
         run.heal();
+
         if (!waitFor(run, 200, () => !stillLeads(run, leader))) return;
         const { currentTerm } = run.stateOf(leader.id);
         missGoal(

@@ -1,5 +1,7 @@
-// Exposes a leader that never recovers from backing off too far. After a repair, so many duplicates of a rejection arrive that
-// nextIndex may fall by more than one batch.
+// Exposes a leader that never recovers from backing off too far. A leader repairs a follower's log,
+// and then gets many duplicates of an old rejection. If each one lowers nextIndex, it falls by more
+// than one batch (the most entries that the leader sends at once). The scripts steer three nodes
+// (see drivers/steering.ts): A ends up as the leader, B crashes, and C is the follower.
 
 import { messageField, mayBeRejection } from '../../meaning/messages.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -10,11 +12,15 @@ import { Steering } from '../drivers/steering.ts';
 import { expectGoal, missGoal, catchMissedGoal } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** Replays a stale rejection in a cluster of three. The leader may back off as far as it likes, but must commit the next command. */
+/**
+ * Replays a stale rejection in a cluster of three. The leader may back off as far as it likes, but
+ * must commit the next command.
+ */
 export function repeatRejections(run: Run, repair = repairAndCommit): void {
   const batchSize = measureBatchSize(run.cluster.node);
   // Without a batch limit, every request reaches the end of the log, wherever it starts.
   if (batchSize === undefined) return;
+
   const steer = new Steering(run);
   const setupFailure = catchMissedGoal(() => {
     const rejection = repair(steer, batchSize);
@@ -23,22 +29,34 @@ export function repeatRejections(run: Run, repair = repairAndCommit): void {
       steer.dropWaiting();
     }
     steer.act('drop', rejection);
-    // A heartbeat resets C's election timer, because a new election would reset nextIndex and hide the bug.
+
+    // A heartbeat resets C's election timer, because a new election would reset nextIndex and hide
+    // the bug.
     steer.fireHeartbeat('A');
     steer.deliverWithin(['A', 'C']);
   });
-  if (!setupFailure) expectGoal(run, symptoms.neverApplied, commitAgain);
+
+  // Nodes that can't be steered into the situation have done nothing wrong.
+  if (!setupFailure) expectGoal(run, symptoms.neverApplied, expectAnotherCommit);
 }
 
-/** B is down, and A has repaired C's log and committed more than a batch. Returns a copy of C's first rejection. */
+/**
+ * Has A repair a conflict in C's log and commit more than a batch of entries, while B is down.
+ * Returns a delayed copy of C's first rejection.
+ */
 function repairAndCommit(steer: Steering, batchSize: number): Envelope {
   const { run } = steer;
+
+  // C gets an entry that no other node has.
   steer.elect('C', 'A', 'B');
   steer.appendUpTo('C', 1);
+
+  // B and A get two entries of a later term, which conflict with C's entry.
   steer.elect('B', 'A', 'C');
   steer.depose('C', 'B');
   steer.appendUpTo('B', 2);
   steer.replicateWithoutLastAck('B', 'A');
+
   steer.elect('A', 'B', 'C');
   run.crash('B');
   let rejection: Envelope | undefined;
@@ -47,6 +65,7 @@ function repairAndCommit(steer: Steering, batchSize: number): Envelope {
     if (mayBeRejection(envelope.message)) rejection ??= steer.copy(envelope);
     return true;
   });
+
   // Give A a chance to commit: some leaders do so only at a heartbeat.
   steer.fireHeartbeat('A');
   steer.deliverWithin(['A', 'C']);
@@ -54,7 +73,10 @@ function repairAndCommit(steer: Steering, batchSize: number): Envelope {
   return rejection ?? missGoal('C rejects nothing');
 }
 
-/** Like `repairAndCommit`, but stops once C's log reaches the index that it rejected, so that the stale rejection looks current. */
+/**
+ * Like `repairAndCommit`, but stops once C's log reaches the index that it rejected, so that the
+ * stale rejection looks current.
+ */
 export function repairUpToRejection(steer: Steering, batchSize: number): Envelope {
   steer.elect('B', 'A', 'C');
   steer.appendUpTo('B', batchSize);
@@ -62,6 +84,7 @@ export function repairUpToRejection(steer: Steering, batchSize: number): Envelop
   steer.elect('A', 'B', 'C');
   steer.run.crash('B');
   let rejection: Envelope | undefined;
+
   while (steer.lastIndex('C') < batchSize) {
     steer.fireHeartbeat('A');
     steer.deliverWithin(['A', 'C'], (envelope) => {
@@ -72,17 +95,21 @@ export function repairUpToRejection(steer: Steering, batchSize: number): Envelop
   return rejection ?? missGoal('C rejects nothing');
 }
 
-/** Expects one more command to be applied. Raft sets no minimum speed, so the wait restarts while the leader probes new indexes. */
-function commitAgain(run: Run): void {
+/**
+ * Expects one more command to be applied. Raft sets no minimum speed, so the wait restarts while
+ * the leader probes new indexes.
+ */
+function expectAnotherCommit(run: Run): void {
   const probedIndexes = new Set<unknown>();
   run.listen(({ sent = [] }) => {
     for (const { message } of sent) probedIndexes.add(messageField(message, 'prevLogIndex'));
   });
+
   const command = new TrackedCommand(run, 'new=1');
   for (;;) {
-    const before = probedIndexes.size;
+    const probesBefore = probedIndexes.size;
     const missed = catchMissedGoal(() => command.untilApplied());
     if (!missed) return;
-    if (probedIndexes.size === before) throw missed;
+    if (probedIndexes.size === probesBefore) throw missed;
   }
 }

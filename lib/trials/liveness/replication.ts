@@ -1,4 +1,5 @@
-// Trials of log replication: commands reach every node, even if leaders change and logs diverge.
+// Trials (graded tests of a simulated cluster) of log replication: commands must reach every node,
+// even if leaders change and logs diverge.
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -24,7 +25,10 @@ import {
 } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** Exposes replication that fails even without faults, such as a follower that never stores an entry. */
+/**
+ * Exposes replication that fails even without faults, such as a follower that never stores an
+ * entry.
+ */
 export const replicates: Trial = {
   name: 'replicates',
   title: 'Every node applies a command',
@@ -38,33 +42,44 @@ export const replicates: Trial = {
   },
 };
 
-/** Exposes a voter that compares logs by length before their last terms, or that refuses a pre-vote without telling its newer term. */
+/**
+ * Exposes a voter that compares logs by length before their last terms, or that refuses a pre-vote
+ * without telling its newer term.
+ */
 export const longerButOlder: Trial = {
   name: 'longer-but-older',
   title: 'A newer log wins over a longer one',
   paper: '§5.4.1',
   says: 'One node has the longer log, and the other the newer one. The node with the newer log is elected. The better log also wins if the other node is in a newer term.',
   ...oneRunOfEach(
-    ...[electNewerLog, electNewerLog, electDespiteNewerTerm].map((play) => ({ size: 3, play })),
+    // The first script is played with two seeds.
+    { size: 3, play: electNewerLog },
+    { size: 3, play: electNewerLog },
+    { size: 3, play: electDespiteNewerTerm },
   ),
 };
 
+/** Gives the first leader a long, old log and the second a newer log. One of them must then win. */
 function electNewerLog(run: Run): void {
   const first = waitForLeader(run).id;
   isolate(run, first);
   for (let value = 1; value <= 6; value++) run.request(first, `lost=${value}`);
   expectReplicated(run, 'kept=1', nodesExcept(run, first));
   const second = findOrWaitForLeader(run, nodesExcept(run, first)).id;
-  // Every node is isolated for a long time. Then the other two hear from the third once more, and learn its term if that is newer.
-  // It crashes, so they have to elect one of themselves.
+
+  // Isolate every node for several election timeouts.
   const [third = second] = nodesExcept(run, first, second);
   run.partition([first], [second], [third]);
   run.runFor(1000);
+
+  // Only the third node's messages arrive, so the other two learn its term if that is newer.
   run.heal();
   for (const id of [first, second]) run.cut(id, third);
   run.cut(first, second);
   run.cut(second, first);
   run.runFor(400);
+
+  // The third node crashes, so the other two have to elect one of themselves.
   run.crash(third);
   run.heal();
   expectGoal(run, symptoms.staleLogWins, (run) => {
@@ -77,16 +92,21 @@ function electNewerLog(run: Run): void {
   });
 }
 
-/** Only the old leader has the log to win, and it must first learn the newer term of a candidate that was partitioned from it. */
+/**
+ * Only the old leader has the log to win, and it must first learn the newer term of a candidate
+ * that was partitioned from it.
+ */
 function electDespiteNewerTerm(run: Run): void {
   const first = waitForLeader(run);
   isolate(run, first.id);
   run.request(first.id, 'kept=1');
-  const candidate = () =>
+
+  const findCandidate = () =>
     nodesExcept(run, first.id).find((id) => (run.stateOf(id).currentTerm ?? 0) > first.term);
-  for (let waitedMs = 0; waitedMs < leaderWithinMs && !candidate(); waitedMs++) run.runFor(1);
-  const second = candidate();
+  for (let waitedMs = 0; waitedMs < leaderWithinMs && !findCandidate(); waitedMs++) run.runFor(1);
+  const second = findCandidate();
   if (second === undefined) return;
+
   for (const id of nodesExcept(run, first.id, second)) run.crash(id);
   // With CheckQuorum, the old leader steps down, so no reply to a heartbeat tells it the term.
   run.runFor(1000);
@@ -100,15 +120,20 @@ export function crashBeforeCommit(run: Run, command: TrackedCommand): void {
   run.runFor(60);
   const leader = findOrWaitForLeader(run);
   const followers = nodesExcept(run, leader.id).filter((id) => run.cluster.isUp(id));
+
   for (const id of followers) run.cut(id, leader.id);
   command.sendTo(leader);
   const hasEntry = (id: NodeId) => logAt(run, id).lastIndex >= (command.index ?? Infinity);
   waitFor(run, 100, () => followers.every(hasEntry));
+
   run.crash(leader.id);
   run.heal();
 }
 
-/** Exposes bugs around a change of leader, such as a follower that commits unverified entries of its log after a heartbeat. */
+/**
+ * Exposes bugs around a change of leader, such as a follower that commits unverified entries of its
+ * log after a heartbeat.
+ */
 export const successorCommits: Trial = {
   name: 'successor',
   title: 'A new leader goes on where the old one stopped',
@@ -120,22 +145,28 @@ export const successorCommits: Trial = {
   play(run) {
     expectGoal(run, symptoms.neverApplied, (run) => {
       const leader = waitForLeader(run);
-      const last = new TrackedCommand(run, 'x=6');
+      const lastCommand = new TrackedCommand(run, 'x=6');
+
       // Cut off one follower, so that it lags by more entries than our own nodes send in one batch.
       run.cut(leader.id, nodesExcept(run, leader.id)[0] ?? leader.id);
       for (let value = 1; value < 6; value++) run.request(leader.id, `x=${value}`);
-      last.sendTo(leader);
+      lastCommand.sendTo(leader);
+
       // Heal the link before the follower's election timeout.
       run.runFor(30);
       run.heal();
-      last.untilApplied();
+      lastCommand.untilApplied();
     });
+
     crashBeforeCommit(run, new TrackedCommand(run, 'old=1'));
     expectReplicated(run, 'new=1');
   },
 };
 
-/** Exposes a leader whose backoff never finds the matching index, or a follower that never truncates its conflicting entries. */
+/**
+ * Exposes a leader whose backoff never finds the matching index, or a follower that never truncates
+ * its conflicting entries.
+ */
 export const repairsLogs: Trial = {
   name: 'repairs-logs',
   title: 'A log with wrong and missing entries is repaired',
@@ -152,9 +183,11 @@ function returnTwoLeadersLater(run: Run): void {
   expectReplicated(run, 'x=1');
   const first = findOrWaitForLeader(run).id;
   const rest = nodesExcept(run, first);
+
   isolate(run, first);
   for (const value of [1, 2, 3]) run.request(first, `lost=${value}`);
   for (const value of [2, 3, 4, 5]) expectReplicated(run, `x=${value}`, rest);
+
   run.crash(findOrWaitForLeader(run, rest).id);
   waitForLeader(run, rest);
   run.heal();

@@ -1,5 +1,6 @@
-// Trials of snapshots: nodes compact their logs, and a follower catches up even if the leader has compacted the entries that it
-// lacks, or that the leader thinks it lacks.
+// Trials (graded tests of a simulated cluster) of snapshots. Nodes must compact their logs, and a
+// lagging follower (the "laggard") must catch up even if the leader has compacted the entries that
+// it lacks, or that the leader thinks it lacks. A "transfer" is the sending of a snapshot's chunks.
 
 import type { Random } from '../../cluster/random.ts';
 import { randomFrom } from '../../cluster/random.ts';
@@ -28,7 +29,10 @@ import {
 } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
-/** Isolates `laggard` while the others commit `count` commands that write `keys` different keys. Returns the leader. */
+/**
+ * Isolates `laggard` while the others commit `count` commands that write `keys` different keys.
+ * Returns the leader.
+ */
 function commitWithout(run: Run, laggard: NodeId, count: number, keys: number): NodeId {
   const connected = nodesExcept(run, laggard);
   isolate(run, laggard);
@@ -42,7 +46,10 @@ function commitWithout(run: Run, laggard: NodeId, count: number, keys: number): 
   return findOrWaitForLeader(run, connected).id;
 }
 
-/** Exposes a leader that sends no snapshot when a follower needs compacted entries, or doesn't retransmit a lost chunk. */
+/**
+ * Exposes a leader that sends no snapshot when a follower needs compacted entries, or doesn't
+ * retransmit a lost chunk.
+ */
 export const catchUpBySnapshot: Trial = {
   name: 'left-behind',
   title: 'A node that was away for a long time catches up',
@@ -55,6 +62,7 @@ export const catchUpBySnapshot: Trial = {
   play(run, seed) {
     const [laggard = 'A', other = 'B'] = nodesExcept(run, waitForLeader(run).id);
     commitWithout(run, laggard, 24, 3);
+
     // In odd seeds, the other follower crashes, so the quorum needs the lagging one.
     if (seed % 2 === 1) run.crash(other);
     run.runFor(200, { requestEveryMs: 20, drop: 0.2, duplicate: 0.2 });
@@ -63,7 +71,10 @@ export const catchUpBySnapshot: Trial = {
   },
 };
 
-/** Exposes an off-by-one at a snapshot's boundary. In each round, a follower lags by one entry, which may be the last of a snapshot. */
+/**
+ * Exposes an off-by-one at a snapshot's boundary. In each round, a follower lags by one entry,
+ * which may be the last of a snapshot.
+ */
 function lagByOneEntry(run: Run): void {
   for (let round = 1; round <= 6; round++) {
     expectGoal(run, symptoms.neverApplied, (run) => {
@@ -78,17 +89,26 @@ function lagByOneEntry(run: Run): void {
   }
 }
 
-/** The nodes of a snapshot transfer: the leader, the follower that needs the snapshot, and the other follower. */
+/**
+ * The nodes of a snapshot transfer: the leader, the follower that needs the snapshot, and the other
+ * follower.
+ */
 interface TransferNodes {
   readonly leader: NodeId;
   readonly laggard: NodeId;
   readonly other: NodeId;
 }
 
-/** How long to wait for a snapshot transfer. The script then goes on, because a node that compacts rarely may send no snapshot at all. */
+/**
+ * How long to wait for a snapshot transfer. The script then goes on, because a node that compacts
+ * rarely may send no snapshot at all.
+ */
 const snapshotWithinMs = 600;
 
-/** Lets the first chunk and its reply arrive. The other follower is cut off from the leader's messages, so its commitIndex may lag. */
+/**
+ * Lets the first chunk and its reply arrive. The other follower is cut off from the leader's
+ * messages, so its commitIndex may lag.
+ */
 function beginSnapshot(run: Run, { leader, other }: TransferNodes): void {
   let hasBegun = false;
   run.listen(({ event, node }) => {
@@ -98,14 +118,12 @@ function beginSnapshot(run: Run, { leader, other }: TransferNodes): void {
   waitFor(run, snapshotWithinMs, () => hasBegun);
 }
 
+/** The ways to disturb a transfer. Their order matters: the first run plays them all in turn. */
 const interruptions = {
   lastReplyIsLost(run: Run, { laggard }: TransferNodes) {
-    const before = run.stateOf(laggard).snapshot?.lastIncludedIndex;
-    waitFor(
-      run,
-      snapshotWithinMs,
-      () => run.stateOf(laggard).snapshot?.lastIncludedIndex !== before,
-    );
+    const snapshotIndex = () => run.stateOf(laggard).snapshot?.lastIncludedIndex;
+    const indexBefore = snapshotIndex();
+    waitFor(run, snapshotWithinMs, () => snapshotIndex() !== indexBefore);
     run.dropAll();
   },
   receiverRestarts(run: Run, nodes: TransferNodes) {
@@ -124,32 +142,44 @@ const interruptions = {
     isolate(run, nodes.leader);
     waitForLeader(run, [nodes.laggard, nodes.other]);
   },
-  // Now the quorum needs the follower that is catching up.
-  otherCrashes: (run: Run, { other }: TransferNodes) => void run.crash(other),
+  otherCrashes(run: Run, { other }: TransferNodes) {
+    // After this crash, the quorum needs the follower that is catching up.
+    run.crash(other);
+  },
 };
 
 const fewKeys = 3;
 /** With this many keys, sending a snapshot takes longer than an election timeout. */
 const manyKeys = 24;
 
-/** A follower falls so far behind that it needs a snapshot, and `interrupt` disturbs the transfer. */
-const interruptedTransfer =
+/**
+ * Returns a round in which a follower falls so far behind that it needs a snapshot, and `interrupt`
+ * disturbs the transfer.
+ */
+const buildTransferRound =
   (keys: number, interrupt: (run: Run, nodes: TransferNodes) => void) => (run: Run) => {
     const [laggard = 'B'] = nodesExcept(run, findOrWaitForLeader(run).id);
     const leader = commitWithout(run, laggard, Math.max(12, keys), keys);
     const [other = 'C'] = nodesExcept(run, leader, laggard);
+
     interrupt(run, { leader, laggard, other });
     run.heal();
     expectReplicated(run, `x=${run.steps}`);
     restartAll(run);
   };
 
-/** Exposes a leader that restarts the transfer at each new snapshot. Clients write so fast that it would never finish one. */
+/**
+ * Exposes a leader that restarts the transfer at each new snapshot. Clients write so fast that it
+ * would never finish one.
+ */
 function catchUpUnderWrites(run: Run): void {
   const [laggard = 'B'] = nodesExcept(run, findOrWaitForLeader(run).id);
   commitWithout(run, laggard, 20, 12);
+
   expectGoal(run, symptoms.neverCatchesUp, (run) => {
-    const targetIndex = Math.max(...nodesExcept(run).map((id) => run.stateOf(id).lastApplied ?? 0));
+    const targetIndex = Math.max(
+      ...run.cluster.nodes.map((id) => run.stateOf(id).lastApplied ?? 0),
+    );
     const applied = () => run.stateOf(laggard).lastApplied ?? 0;
     // Allow five seconds, because the follower may need two snapshots, each in many small chunks.
     for (let count = 0; count < 250 && applied() < targetIndex; count++) {
@@ -157,23 +187,30 @@ function catchUpUnderWrites(run: Run): void {
       if (leader) run.request(leader.id, `k${count % 12}=${count}`);
       run.runFor(20);
     }
+
     if (applied() < targetIndex) {
       missGoal(`${laggard} has missed ${targetIndex} entries, and is stuck at ${applied()}`);
     }
   });
 }
 
-/** Crashes the leader when each follower's whole log is compacted, so that the election depends on lastIncludedTerm (§7). */
+/**
+ * Crashes the leader when each follower's whole log is compacted, so that the election depends on
+ * lastIncludedTerm (§7).
+ */
 function electFromSnapshot(run: Run): void {
   const followers = () => nodesExcept(run, findOrWaitForLeader(run).id);
   const isCompacted = (id: NodeId) => {
     const { lastIncludedIndex, lastIndex } = logAt(run, id);
     return lastIncludedIndex > 0 && lastIncludedIndex === lastIndex;
   };
-  // Write until the followers have compacted their whole logs. The loop is bounded, because that may never happen.
+
+  // Write until the followers have compacted their whole logs. The loop is bounded, because that
+  // may never happen.
   for (let count = 0; count < 20 && !followers().every(isCompacted); count++) {
     expectReplicated(run, `x=${count}`);
   }
+
   const leader = findOrWaitForLeader(run).id;
   const rest = followers();
   run.crash(leader);
@@ -181,14 +218,18 @@ function electFromSnapshot(run: Run): void {
   run.restart(leader);
 }
 
-/** The rounds of each run. One run has several, because state left over from one transfer may break the next. */
-const rounds: readonly (readonly ((run: Run) => void)[])[] = [
-  Object.values(interruptions).map((interrupt) => interruptedTransfer(fewKeys, interrupt)),
-  [interruptedTransfer(manyKeys, interruptions.otherCrashes)],
-  [interruptedTransfer(manyKeys, interruptions.leaderIsCutOff)],
+/** A part of a run, which leaves all nodes up and connected. */
+type Round = (run: Run) => void;
+
+/** Some runs have several rounds, because state left over from one transfer may break the next. */
+const roundsByRun: readonly (readonly Round[])[] = [
+  Object.values(interruptions).map((interrupt) => buildTransferRound(fewKeys, interrupt)),
+  [buildTransferRound(manyKeys, interruptions.otherCrashes)],
+  [buildTransferRound(manyKeys, interruptions.leaderIsCutOff)],
   [catchUpUnderWrites],
-  // In the first run, a leader that keeps its log after one transfer may need no second. This leader is new.
-  [electFromSnapshot, interruptedTransfer(fewKeys, interruptions.receiverRestarts)],
+  // This repeats a round of the first run with a new leader. In the first run, a leader that keeps
+  // its log after one transfer may never need to send a second snapshot.
+  [electFromSnapshot, buildTransferRound(fewKeys, interruptions.receiverRestarts)],
 ];
 
 /** Exposes a snapshot transfer that never resumes or never ends after an interruption. */
@@ -199,15 +240,18 @@ export const interruptedSnapshots: Trial = {
   says:
     'A node needs a snapshot. While it arrives, one of the three nodes crashes, the leader is cut off, a reply is lost, or ' +
     'clients keep writing. The node catches up in the end. Nodes whose whole log is in a snapshot elect a leader.',
-  runs: rounds.length,
+  runs: roundsByRun.length,
   nodes: () => firstNodeIds(3),
   timing: jitteryTiming,
   play(run, seed) {
-    for (const round of rounds[seed % rounds.length] ?? []) round(run);
+    for (const round of roundsByRun[seed % roundsByRun.length] ?? []) round(run);
   },
 };
 
-/** Exposes a follower that never acknowledges a request or snapshot that it already has, so that its matchIndex stays stale. */
+/**
+ * Exposes a follower that never acknowledges a request or snapshot that it already has, so that its
+ * matchIndex stays stale.
+ */
 export const lostAcknowledgments: Trial = {
   name: 'unheard',
   title: 'A follower whose replies were lost is counted again',
@@ -224,7 +268,10 @@ export const lostAcknowledgments: Trial = {
   },
 };
 
-/** Both followers acknowledge two commands. For two more, the replies of one are lost. Then the other follower crashes. */
+/**
+ * Both followers acknowledge two commands. For two more, the replies of one are lost. Then the
+ * other follower crashes.
+ */
 function loseReplies(run: Run, random: Random, round: number): void {
   const leader = findOrWaitForLeader(run).id;
   const followers = nodesExcept(run, leader);
@@ -232,14 +279,17 @@ function loseReplies(run: Run, random: Random, round: number): void {
   const writeTwice = (key: string) => {
     for (const value of [1, 2]) {
       run.request(leader, `${key}=${round}.${value}`);
-      // Vary the pause, so that nodes get entries in different batches, and compact their logs at different indexes.
+      // Vary the pause, so that nodes get entries in different batches, and compact their logs at
+      // different indexes.
       run.runFor(random.pick([1, 5, 10]));
     }
     run.runFor(70);
   };
+
   writeTwice('x');
   run.cut(laggard, leader);
   writeTwice('y');
+
   run.crash(other);
   run.heal();
   expectReplicated(run, `z=${round}`);
@@ -249,7 +299,10 @@ function loseReplies(run: Run, random: Random, round: number): void {
 
 const maxCommands = 120;
 
-/** The message delays per command: one round trip for the entry, and a second for the new commitIndex. */
+/**
+ * The message delays per command: one round trip for the entry, and a second for the new
+ * commitIndex.
+ */
 const hopsPerCommand = 4;
 
 /** Exposes a node that never compacts its log, or does so only as leader. */
@@ -263,19 +316,22 @@ export const logCompaction: Trial = {
   play: (run) =>
     expectGoal(run, symptoms.logGrowsForever, (run) => {
       const findUncompacted = () =>
-        nodesExcept(run).find((id) => logAt(run, id).lastIncludedIndex === 0);
+        run.cluster.nodes.find((id) => logAt(run, id).lastIncludedIndex === 0);
       for (let value = 1; value <= maxCommands && findUncompacted(); value++) {
         run.request(findOrWaitForLeader(run).id, `x=${value}`);
         // No follower falls behind, so none gets the leader's snapshot in place of taking its own.
         for (let hops = 0; hops < hopsPerCommand; hops++) run.deliverAll();
         run.runFor(1);
       }
-      const lastIndex = Math.max(...nodesExcept(run).map((id) => logAt(run, id).lastIndex));
+
+      const lastIndex = Math.max(...run.cluster.nodes.map((id) => logAt(run, id).lastIndex));
       // Raft sets no minimum speed, so nodes that are still applying these commands get more time.
-      for (let applied = -1; applied < sumOfLastApplied(run, lastIndex);) {
-        applied = sumOfLastApplied(run, lastIndex);
+      let appliedSum = -1;
+      while (appliedSum < sumOfLastApplied(run, lastIndex)) {
+        appliedSum = sumOfLastApplied(run, lastIndex);
         waitFor(run, appliedWithinMs, () => !findUncompacted());
       }
+
       const id = findUncompacted();
       if (id) {
         missGoal(

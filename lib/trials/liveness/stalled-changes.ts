@@ -1,4 +1,6 @@
-// Exposes membership changes that stall although a quorum is up: two under constant writes, and one whose leader can't finish it.
+// Exposes membership changes that stall in a simulated cluster, although a quorum is up: adding a
+// node under constant writes, removing nodes under constant writes, and removing a leader that
+// hears too few voters. A learner is a new node that has no vote until it has caught up.
 
 import { heartbeatInterval } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -33,23 +35,26 @@ export function stallChanges(run: Run, { transfers }: Abilities): void {
   changeVotersTo(run, voters);
   crashAllExcept(run, voters);
   addUnderWrites(run);
-  // The last part needs CheckQuorum. `transfers` implies it, whereas membership changes can be graded without it.
-  if (
-    transfers &&
-    waitFor(run, appliedWithinMs, () => hasSettledOnVoters(run, run.cluster.nodes))
-  ) {
-    removeDeafLeader(run);
-  }
+
+  // The last part needs CheckQuorum. `transfers` implies it, whereas membership changes can be
+  // graded without it.
+  if (!transfers) return;
+  const isAdded = waitFor(run, appliedWithinMs, () => hasSettledOnVoters(run, run.cluster.nodes));
+  if (isAdded) removeDeafLeader(run);
 }
 
-/** The least time and writes before a leader can fail. Each write allows for a catch-up round, and thesis §4.2.1 suggests ten. */
+/**
+ * A leader is blamed for not promoting a learner only after this much time and this many writes.
+ * Each write allows for one catch-up round, and thesis §4.2.1 suggests ten rounds.
+ */
 const catchUpAllowance = { waitMs: 1000, writes: 30 };
 
 const retryEveryMs = 100;
 
 /**
- * A client that writes as soon as one of `followers` has stored the leader's last entry, before the acknowledgment arrives. So the
- * load adapts to the speed of any design: the followers are almost caught up, but no matchIndex ever reaches the end of the log.
+ * A client that writes as soon as one of `followers` has stored the leader's last entry, before the
+ * acknowledgment arrives. So the load adapts to the speed of any design: the followers are almost
+ * caught up, but no matchIndex ever reaches the end of the log.
  */
 class BusyClient {
   writes = 0;
@@ -71,7 +76,8 @@ class BusyClient {
     // Write only once per log index, because a leader may buffer commands until its next heartbeat.
     if (!isStored || lastIndex === this.lastIndexAtWrite) return;
     this.lastIndexAtWrite = lastIndex;
-    run.request(leader, `x=${++this.writes}`);
+    this.writes += 1;
+    run.request(leader, `x=${this.writes}`);
   }
 }
 
@@ -83,9 +89,13 @@ const addUnderWrites = (run: Run): void =>
     const voters = votersOf(run, leader.id);
     const [learner] = nodesExcept(run, ...voters);
     if (learner === undefined) return;
+
     run.attempt({ type: 'restart', node: learner });
     let mustRequest = true;
-    onRefusal(run, () => (mustRequest = true));
+    onRefusal(run, () => {
+      mustRequest = true;
+    });
+
     const client = new BusyClient(run, leader.id, [learner]);
     const isVoter = () => votersOf(run, leader.id).includes(learner);
     for (let waitedMs = 0; waitedMs < catchUpAllowance.waitMs; waitedMs++) {
@@ -98,10 +108,12 @@ const addUnderWrites = (run: Run): void =>
       if (!stillLeads(run, leader) || isVoter()) return;
       client.writeIfCaughtUp();
     }
-    // Raft sets no minimum speed, so the leader fails only if it promotes the learner as soon as the writes stop.
-    if (client.writes < catchUpAllowance.writes || !waitFor(run, 2 * heartbeatInterval, isVoter)) {
-      return;
-    }
+
+    // Raft sets no minimum speed, so the leader fails only if it promotes the learner as soon as
+    // the writes stop.
+    if (client.writes < catchUpAllowance.writes) return;
+    if (!waitFor(run, 2 * heartbeatInterval, isVoter)) return;
+
     missGoal(
       `in ${catchUpAllowance.waitMs} ms, ${learner} reached the end of ${leader.id}'s log ${client.writes} times, but ${leader.id} made it a voter only when the writes stopped. ` +
         `Each time, a new command arrived before ${learner}'s reply. A new node has caught up if it takes less than an election ` +
@@ -109,13 +121,17 @@ const addUnderWrites = (run: Run): void =>
     );
   });
 
-/** The deadline for a removal. No node has to catch up, so each phase takes only a few heartbeats, even in a slow design. */
+/**
+ * The deadline for a removal. No node has to catch up, so each phase takes only a few heartbeats,
+ * even in a slow design.
+ */
 const removedWithinMs = 2000;
 
 /**
- * Exposes a leader that leaves a joint configuration only when its whole log is committed. Two of five voters crash and are removed,
- * while the leader always has an uncommitted entry. Removing only one would never make a configuration joint. After a refusal, the
- * administrator asks again, alternately for one voter at a time (thesis §4.1) and for both.
+ * Exposes a leader that leaves a joint configuration only when its whole log is committed. Two of
+ * five voters crash and are removed, while the leader always has an uncommitted entry. Removing
+ * only one would never make a configuration joint. After a refusal, the administrator asks again,
+ * alternately for one voter at a time (thesis §4.1) and for both.
  */
 export const removalUnderWrites: ShortRun = {
   name: 'removal-under-writes',
@@ -128,40 +144,52 @@ export const removalUnderWrites: ShortRun = {
       expectReplicated(run, 'before-writes=1');
       const leader = findOrWaitForLeader(run);
       const followers = nodesExcept(run, leader.id).slice(0, 2);
-      const goal = [leader.id, ...followers];
-      crashAllExcept(run, goal);
+      const finalVoters = [leader.id, ...followers];
+      crashAllExcept(run, finalVoters);
       const client = new BusyClient(run, leader.id, followers);
+
       let refusals = 0;
-      let nextVoters: readonly NodeId[] | undefined;
+      // The voters of the pending request, or undefined if the administrator has to ask again.
+      let requestedVoters: readonly NodeId[] | undefined;
       onRefusal(run, () => {
         refusals++;
-        nextVoters = undefined;
+        requestedVoters = undefined;
       });
+
       for (let waitedMs = 0; waitedMs < removedWithinMs; waitedMs++) {
         client.writeIfCaughtUp();
-        if (!nextVoters && waitedMs % retryEveryMs === 0) {
-          nextVoters =
-            refusals % 2 === 0 ? goal : nextSingleServerChange(votersOf(run, leader.id), goal);
-          run.change(leader.id, ...nextVoters);
+        if (!requestedVoters && waitedMs % retryEveryMs === 0) {
+          requestedVoters =
+            refusals % 2 === 0
+              ? finalVoters
+              : nextSingleServerChange(votersOf(run, leader.id), finalVoters);
+          run.change(leader.id, ...requestedVoters);
         }
         run.runFor(1);
         dropDuplicates(run);
         if (!stillLeads(run, leader)) return;
-        if (!nextVoters || isChangeInProgress(run) || !hasSettledOnVoters(run, nextVoters)) {
-          continue;
-        }
-        if (nextVoters.length === goal.length) return;
-        nextVoters = undefined;
+
+        if (!requestedVoters) continue;
+        const isRequestDone = !isChangeInProgress(run) && hasSettledOnVoters(run, requestedVoters);
+        if (!isRequestDone) continue;
+        if (requestedVoters.length === finalVoters.length) return;
+        requestedVoters = undefined;
       }
+
       const groups = run.stateOf(leader.id).configuration?.map((group) => group.join(' '));
+      const currentVoters = groups?.join(' and ') ?? 'unknown';
+      const refusalNote = refusals > 2 ? `it has refused ${refusals} times, and ` : '';
       missGoal(
-        `${list(nodesExcept(run, ...goal))} are down, and ${leader.id} is asked to remove them while a client keeps writing; ` +
-          `after ${removedWithinMs} ms, ${refusals > 2 ? `it has refused ${refusals} times, and ` : ''}its voters are ${groups?.join(' and ') ?? 'unknown'}`,
+        `${list(nodesExcept(run, ...finalVoters))} are down, and ${leader.id} is asked to remove them while a client keeps writing; ` +
+          `after ${removedWithinMs} ms, ${refusalNote}its voters are ${currentVoters}`,
       );
     }),
 };
 
-/** Drops duplicates in flight. A leader that sends a request for every reply multiplies them with each write, which would hide the stall. */
+/**
+ * Drops duplicates in flight. A leader that sends a request for every reply multiplies them with
+ * each write, which would hide the stall.
+ */
 function dropDuplicates(run: Run): void {
   const copies = run.cluster.inFlight.filter(({ message }, index, all) =>
     all.slice(0, index).some((earlier) => sameContent(earlier.message, message)),
@@ -169,7 +197,10 @@ function dropDuplicates(run: Run): void {
   for (const copy of copies) run.act({ type: 'drop', message: run.cluster.addressOf(copy) });
 }
 
-/** Exposes a removed leader that counts itself in CheckQuorum. It hears from half of the voters, which is a majority only with itself. */
+/**
+ * Exposes a removed leader that counts itself in CheckQuorum. It hears from half of the voters,
+ * which is a majority only with itself.
+ */
 const removeDeafLeader = (run: Run): void =>
   expectGoal(run, symptoms.removalBlocks, (run) => {
     expectReplicated(run, 'before-removal=1');
@@ -177,12 +208,14 @@ const removeDeafLeader = (run: Run): void =>
     const { id } = leader;
     const voters = votersOf(run, id).filter((voter) => voter !== id);
     if (voters.length < 2) return;
+
     run.change(id, ...voters);
     const hasSteppedDown = () => !stillLeads(run, leader);
-    // Wait until the leader appends its removal. It may instead refuse, or transfer leadership first.
-    if (!waitFor(run, appliedWithinMs, () => hasSteppedDown() || !votersOf(run, id).includes(id))) {
-      return;
-    }
+    // Wait until the leader appends its removal. It may instead refuse, or transfer leadership
+    // first.
+    const hasBegunRemoval = () => hasSteppedDown() || !votersOf(run, id).includes(id);
+    if (!waitFor(run, appliedWithinMs, hasBegunRemoval)) return;
+
     const heardVoters = voters.slice(0, Math.floor(voters.length / 2));
     for (const each of nodesExcept(run, id, ...heardVoters)) run.cut(each, id);
     if (waitFor(run, leaderWithinMs, hasSteppedDown)) return;

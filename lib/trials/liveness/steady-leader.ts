@@ -1,5 +1,6 @@
-// Exposes bugs of normal operation: a leader that is deposed without a fault, a request that is never answered, and a lost message
-// that is never retransmitted. It all has to work with a bare majority, too.
+// A trial (a graded test of a simulated cluster) of normal operation. It exposes a leader that is
+// deposed without a fault, a request that is never answered, and a lost message that is never
+// retransmitted. Most of it runs with only a bare majority up.
 
 import type { Run } from '../../cluster/run.ts';
 import type { ClientAnswer, ClientCommand, NodeId } from '../../node/contract.ts';
@@ -25,45 +26,54 @@ export const steadyLeader: Trial = {
   play(run, seed, { commands, clients }) {
     const first = waitForLeader(run).id;
     expectStableLeader(run, 400);
+
     // Crash as many nodes as the cluster can tolerate, starting with the leader.
     const maxFailures = Math.floor((run.cluster.nodes.length - 1) / 2);
     for (const id of [first, ...nodesExcept(run, first)].slice(0, maxFailures)) run.crash(id);
     waitForLeader(run);
     expectStableLeader(run, 400, commands ? { requestEveryMs: 40 } : {});
     if (!commands) return;
-    serveTogether(
-      run,
-      [1, 2, 3, 4].map((value) => ({ command: `together=${value}` })),
-    );
+
+    const writes = [1, 2, 3, 4].map((value) => ({ command: `together=${value}` }));
+    expectAllServed(run, writes);
     if (clients) {
-      serveTogether(run, requestsOfEveryKind(1));
+      const firstRequests = requestsOfEveryKind(1);
+      expectAllServed(run, firstRequests);
       // The first client retries its last request, as if the answer had been lost.
-      serveTogether(run, [
-        ...requestsOfEveryKind(1).slice(0, 1),
-        ...requestsOfEveryKind(2).slice(1),
-      ]);
+      expectAllServed(run, [...firstRequests.slice(0, 1), ...requestsOfEveryKind(2).slice(1)]);
     }
-    serveDespiteLoss(run, 'late=1', (leader, follower) => [leader, follower]);
-    serveDespiteLoss(run, 'late=2', (leader, follower) => [follower, leader]);
-    expectFollowersAnswer(run, [{ command: 'x=0' }, ...(clients ? requestsOfEveryKind(3) : [])]);
+
+    // First the leader's requests are lost, and then the followers' replies.
+    expectServedDespiteLoss(run, 'late=1', (leader, follower) => [leader, follower]);
+    expectServedDespiteLoss(run, 'late=2', (leader, follower) => [follower, leader]);
+
+    const sessionRequests = clients ? requestsOfEveryKind(3) : [];
+    expectFollowersAnswer(run, [{ command: 'x=0' }, ...sessionRequests]);
   },
 };
 
-/** One request of each kind, each from its own client. Reads come twice, because a leader may handle them as a batch. */
+/**
+ * One request of each kind, each from its own client. Reads come twice, because a leader may handle
+ * them as a batch.
+ */
 function requestsOfEveryKind(sequence: number): ClientCommand[] {
   const reads = (['index', 'lease'] as const).map((read) => ({ command: 'y?', read }));
-  const others = ['y+=a', `y=${sequence}`, `y=0 if y=${sequence}`, 'y?'].map((command) => ({
-    command,
-  }));
-  return [...others, ...reads, ...reads].map((request, index) => ({
+  // These go through the log: an append, a write, a compare-and-set, and a read.
+  const loggedCommands = ['y+=a', `y=${sequence}`, `y=0 if y=${sequence}`, 'y?'];
+  const loggedRequests = loggedCommands.map((command) => ({ command }));
+
+  return [...loggedRequests, ...reads, ...reads].map((request, index) => ({
     ...request,
     client: `C${index + 1}`,
     sequence,
   }));
 }
 
-/** Exposes a leader that answers only one of the requests that commit together. The clients don't retry, which would hide that. */
-const serveTogether = (run: Run, requests: readonly ClientCommand[]) =>
+/**
+ * Exposes a leader that answers only one of the requests that commit together. The clients don't
+ * retry, which would hide that.
+ */
+const expectAllServed = (run: Run, requests: readonly ClientCommand[]) =>
   expectGoal(run, symptoms.neverAnswered, (run) => {
     const leader = findOrWaitForLeader(run);
     const commands = requests.map(
@@ -73,47 +83,60 @@ const serveTogether = (run: Run, requests: readonly ClientCommand[]) =>
     for (const command of commands) command.untilAnswered();
   });
 
-/** How long the links stay cut: longer than a message takes, and shorter than any election timeout. */
+/**
+ * How long the links stay cut: longer than a message takes, and shorter than any election timeout.
+ */
 const lossMs = 30;
 
-/** Exposes a missing retransmission: the leader takes a command while the messages in one direction are lost. */
-const serveDespiteLoss = (
+/**
+ * Exposes a missing retransmission: the leader takes a command while the messages in one direction
+ * are lost.
+ */
+const expectServedDespiteLoss = (
   run: Run,
   text: string,
-  link: (leader: NodeId, follower: NodeId) => readonly [from: NodeId, to: NodeId],
+  linkToCut: (leader: NodeId, follower: NodeId) => readonly [from: NodeId, to: NodeId],
 ) =>
   expectGoal(run, symptoms.commandStuckAfterLoss, (run) => {
     const leader = findOrWaitForLeader(run);
     const command = new TrackedCommand(run, text);
     run.dropAll();
-    for (const id of nodesExcept(run, leader.id)) run.cut(...link(leader.id, id));
+
+    for (const id of nodesExcept(run, leader.id)) run.cut(...linkToCut(leader.id, id));
     command.sendTo(leader);
     run.runFor(lossMs);
+
     run.heal();
     command.untilAnswered();
     command.untilApplied();
   });
 
-/** Exposes a follower that ignores clients. It must refuse or forward a request (thesis §6.2). A property checks its leader hint. */
+/**
+ * Exposes a follower that ignores clients. It must refuse or forward a request (thesis §6.2). A
+ * property checks its leader hint.
+ */
 const expectFollowersAnswer = (run: Run, requests: readonly ClientCommand[]) =>
   expectGoal(run, symptoms.followerIgnoresClient, (run) => {
     let answers: ClientAnswer[] = [];
     run.listen(({ effects = [] }) =>
       answers.push(...effects.filter((each) => each.type === 'answer')),
     );
+
     const followers = nodesExcept(run, findOrWaitForLeader(run).id).filter((id) =>
       run.cluster.isUp(id),
     );
     for (const follower of followers) {
       for (const request of requests) {
         const { command, client, sequence } = request;
-        const isOwn = (answer: ClientAnswer) =>
+        const matchesRequest = (answer: ClientAnswer) =>
           client === undefined
             ? answer.command === command
             : answer.client === client && answer.sequence === sequence;
+
         answers = [];
         run.request(follower, request);
-        if (waitFor(run, appliedWithinMs, () => answers.some(isOwn))) continue;
+        if (waitFor(run, appliedWithinMs, () => answers.some(matchesRequest))) continue;
+
         const problem = answers.some((answer) => answer.command === command)
           ? `no answer has the client ${client} and the sequence ${sequence}`
           : 'it has not been answered';

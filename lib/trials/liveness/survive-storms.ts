@@ -1,5 +1,7 @@
-// Exposes bugs that need a combination of faults, which nemesis/storm.ts and nemesis/big-moves.ts inject. The goal has a separate
-// name for each set of abilities that a chapter adds, because lists of points use those names.
+// Trials (graded tests of a simulated cluster) for bugs that need a combination of faults. They mix
+// "storms" of small random faults (nemesis/storm.ts) with runs of "big moves", such as electing
+// another leader (nemesis/big-moves.ts). There is one trial for each set of abilities that a
+// chapter adds, because points are awarded by a trial's name.
 
 import { electionTimeoutRangeMs, createSeededTiming } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -20,30 +22,42 @@ const scriptedCases: readonly { size: number; play: (run: Run, abilities: Abilit
   { size: 3, play: (run) => crashBetweenWrites(run, 14, 9) },
 ];
 
-/** The scripted cases, and then storms with these workloads. The first `runs` seeds cover every pair of choices in a fault mix. */
+/**
+ * The scripted cases, and then storms with these workloads. The first `runs` seeds cover every pair
+ * of choices in a fault mix.
+ */
 export function buildStormRuns(workloads: readonly StormWorkload[]): Omit<ShortRun, 'name'> {
   const mixes = buildFaultMixes(workloads);
   const mixOf = (seed: number) => mixes.of(seed - scriptedCases.length);
+
   return {
     runs: scriptedCases.length + mixes.covering.length,
     nodes: (seed) => firstNodeIds((scriptedCases[seed] ?? mixOf(seed)).size),
-    timing: (random, seed) =>
-      (scriptedCases[seed] ? createSeededTiming : mixOf(seed).workload.timing)(random),
+    timing(random, seed) {
+      if (scriptedCases[seed]) return createSeededTiming(random);
+      return mixOf(seed).workload.timing(random);
+    },
     play(run, seed, abilities) {
-      if (scriptedCases[seed]) scriptedCases[seed].play(run, abilities);
+      const scriptedCase = scriptedCases[seed];
+      if (scriptedCase) scriptedCase.play(run, abilities);
       else new Storm(run, seed, mixOf(seed), abilities).play();
     },
   };
 }
 
-/** Exposes a node that looks for a quorum only when a reply arrives. A single node gets no replies, but must still lead and commit. */
+/**
+ * Exposes a node that looks for a quorum only when a reply arrives. A single node gets no replies,
+ * but must still lead and commit.
+ */
 function serveAsSingleNode(run: Run, { clients }: Abilities): void {
   expectAnswered(run, 'alone=1');
   expectStableLeader(run, 2 * electionTimeoutRangeMs.high);
   run.crash('A');
   run.restart('A');
   expectReplicated(run, 'alone=2');
-  for (const read of clients ? (['index', 'lease'] as const) : []) {
+
+  if (!clients) return;
+  for (const read of ['index', 'lease'] as const) {
     expectAnswered(run, { client: 'Ann', sequence: run.steps, command: 'alone?', read });
   }
 }
@@ -51,20 +65,27 @@ function serveAsSingleNode(run: Run, { clients }: Abilities): void {
 const storms = buildStormRuns(gradedWorkloads);
 
 /**
- * The storms, and then `count` runs of big moves, chosen to make grading about a tenth longer. The storms use only the abilities in
- * `stormAbilities`, or all if it is omitted. If a rubric has several of these goals, only the most demanding one plays its big moves.
+ * Returns the storms, followed by `count` runs of big moves. Each count below makes grading about a
+ * tenth longer. The storms use only `stormAbilities`, or all abilities if that is omitted.
  */
 function withBigMoves(count: number, stormAbilities?: Abilities): Omit<ShortRun, 'name'> {
   const runs = storms.runs + count;
+  // Seeds beyond the graded ones are storms, too.
   const isStorm = (seed: number) => seed < storms.runs || seed >= runs;
+
+  // A chapter may be graded with several of these trials. Only the trial that uses the most of the
+  // nodes' abilities plays its big moves.
   const isMostDemanding = ({ clients, changes }: Abilities) =>
     !stormAbilities || (stormAbilities.clients === clients && !changes);
+
   return {
     runs,
     nodes: (seed) =>
       isStorm(seed) ? storms.nodes(seed) : firstNodeIds(3 + ((seed - storms.runs) % 3)),
-    timing: (random, seed) =>
-      (isStorm(seed) && storms.timing?.(random, seed)) || createSeededTiming(random),
+    timing(random, seed) {
+      const stormTiming = isStorm(seed) ? storms.timing?.(random, seed) : undefined;
+      return stormTiming ?? createSeededTiming(random);
+    },
     play(run, seed, abilities) {
       if (isStorm(seed)) storms.play(run, seed, stormAbilities ?? abilities);
       else if (isMostDemanding(abilities)) new BigMovesNemesis(run, abilities).play();
@@ -72,9 +93,9 @@ function withBigMoves(count: number, stormAbilities?: Abilities): Omit<ShortRun,
   };
 }
 
-const says = (ending: string) =>
+const describeGoal = (lastDemand: string) =>
   'Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. ' +
-  `Then the load goes on, a bare majority serves its clients, ${ending}. ` +
+  `Then the load goes on, a bare majority serves its clients, ${lastDemand}. ` +
   'A working majority also serves them if the faults of the other nodes last.';
 
 export const stormsWithRestarts: Trial = {
@@ -82,7 +103,7 @@ export const stormsWithRestarts: Trial = {
   name: 'storms-with-restarts',
   title: 'Survives storms and restarts',
   paper: '§5.2, §5.4.3, §5.6, thesis §3.8',
-  says: says('and every node catches up'),
+  says: describeGoal('and every node catches up'),
 };
 
 export const stormsWithClients: Trial = {
@@ -90,7 +111,7 @@ export const stormsWithClients: Trial = {
   name: 'storms-with-clients',
   title: 'Serves its clients through storms and restarts',
   paper: '§5.6, §8, thesis §6.3, §6.4',
-  says: says('every node catches up, and every kind of request gets its answer'),
+  says: describeGoal('every node catches up, and every kind of request gets its answer'),
 };
 
 export const stormsWithChanges: Trial = {
@@ -98,5 +119,5 @@ export const stormsWithChanges: Trial = {
   name: 'storms-with-changes',
   title: 'Changes its members through storms and restarts',
   paper: '§6, §8, thesis §3.10, §4.1, §4.2, §4.3',
-  says: says('and members leave and join, even after a request to add a node that is down'),
+  says: describeGoal('and members leave and join, even after a request to add a node that is down'),
 };
