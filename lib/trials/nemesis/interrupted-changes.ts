@@ -1,5 +1,7 @@
-// Interrupts membership changes by crashing all nodes but a minimal quorum, which must still serve clients and finish the
-// change. This exposes wrong quorums in a joint configuration (§6), and a new leader that never leaves the joint configuration.
+// Interrupts membership changes in a simulated cluster by crashing all nodes but a minimal quorum:
+// a smallest set of nodes that Raft can work with. That quorum must still serve clients and finish
+// the change. This exposes wrong quorums in a joint configuration (§6), and a new leader that never
+// leaves the joint configuration.
 
 import { isMajority, isSameConfiguration } from '../../checks/quorums.ts';
 import { Clients } from '../../cluster/clients.ts';
@@ -21,7 +23,10 @@ import { expectGoal, missGoal, nodesExcept } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
 interface Interruption extends Pick<Outage, 'leader'> {
-  /** The new voters, as indexes into [leader, ...other voters, ...non-voters]. If A leads A B C, then [0, 3, 4] is A D E. */
+  /**
+   * The new voters, as indexes into [leader, ...other voters, ...non-voters]. If A leads A B C,
+   * then [0, 3, 4] is A D E.
+   */
   readonly voterIndexes: readonly number[];
 }
 
@@ -34,32 +39,46 @@ const interruptions: readonly Interruption[] = [
   { voterIndexes: [0, 1, 3], leader: 'stays' },
 ];
 
-/** Three of five nodes are the voters. They are replaced again and again, and each change is interrupted. */
+/**
+ * Three of five nodes are the voters. They are replaced again and again, and each change is
+ * interrupted.
+ */
 export function interruptChanges(run: Run, abilities: Abilities): void {
   const { id } = findOrWaitForLeader(run);
   changeVotersTo(run, [id, ...nodesExcept(run, id).slice(0, 2)]);
-  for (const interruption of interruptions) interrupt(run, interruption, abilities);
+  for (const interruption of interruptions) interruptChange(run, interruption, abilities);
 }
 
-/** Starts a change. Once a majority of the old voters stores its first entry, drops all messages and crashes all but a minimal quorum. */
-function interrupt(run: Run, interruption: Interruption, abilities: Abilities): void {
+/**
+ * Starts a change. Once a majority of the old voters stores its first entry, drops all messages and
+ * crashes all but a minimal quorum.
+ */
+function interruptChange(run: Run, interruption: Interruption, abilities: Abilities): void {
   const { id } = findOrWaitForLeader(run);
   const oldVoters = votersOf(run, id);
-  const nodes = [...new Set([id, ...oldVoters, ...nodesExcept(run, id)])];
-  const voters = nodes.filter((_, index) => interruption.voterIndexes.includes(index));
+  const leaderFirst = [...new Set([id, ...oldVoters, ...nodesExcept(run, id)])];
+  const voters = leaderFirst.filter((_, index) => interruption.voterIndexes.includes(index));
+
   changeVotersTo(run, voters, (run) => {
     const hasChanged = (node: NodeId) =>
       !isSameConfiguration(run.stateOf(node).configuration ?? [oldVoters], [oldVoters]);
     return isMajority([oldVoters], new Set(oldVoters.filter(hasChanged)));
   });
+
   run.dropAll();
   expectMinimalQuorumServes(run, interruption.leader, abilities);
 }
 
-/** Makes clients pause before a redirect. Otherwise, redirects to a crashed leader would use up most steps of a run. */
+/**
+ * Makes clients pause before a redirect. Otherwise, redirects to a crashed leader would use up most
+ * steps of a run.
+ */
 export const slowRedirects = { redirectDelayMs: 40 };
 
-/** Crashes all nodes but a minimal quorum, and expects progress from it while a client keeps writing. */
+/**
+ * Crashes all nodes but a minimal quorum, and expects progress from it while a client keeps
+ * writing.
+ */
 export function expectMinimalQuorumServes(
   run: Run,
   leader: Outage['leader'],
@@ -76,7 +95,10 @@ export function expectMinimalQuorumServes(
   });
 }
 
-/** Expects these nodes to serve a write and every kind of read, and to end a joint configuration that is in their leader's log. */
+/**
+ * Expects these nodes to serve a write and every kind of read, and to end a joint configuration
+ * that is in their leader's log.
+ */
 export function expectQuorumProgress(
   run: Run,
   among: readonly NodeId[],
@@ -84,14 +106,20 @@ export function expectQuorumProgress(
 ): void {
   expectAnswered(run, `my-value=${run.steps}`, among);
   if (among.some((id) => isJoint(run, id))) expectJointEnds(run, among);
-  for (const read of clients ? (['index', 'lease'] as const) : []) {
+
+  if (!clients) return;
+  for (const read of ['index', 'lease'] as const) {
     expectAnswered(run, { client: 'Zoe', sequence: run.steps, command: 'my-value?', read }, among);
   }
 }
 
+/**
+ * Expects the leader to leave its joint configuration. If it is deposed first, its successor gets a
+ * turn, up to three leaders in all.
+ */
 const expectJointEnds = (run: Run, among: readonly NodeId[]): void =>
   expectGoal(run, symptoms.stuckInJoint, (run) => {
-    for (let leaders = 0; leaders < 3; leaders++) {
+    for (let leaderCount = 0; leaderCount < 3; leaderCount++) {
       const leader = findOrWaitForLeader(run, among);
       const isOver = () => !isJoint(run, leader.id) || !stillLeads(run, leader);
       if (!waitFor(run, appliedWithinMs, isOver)) missGoal(`${leader.id} leads, but never ends it`);

@@ -1,5 +1,6 @@
-// Expects progress from a working majority while the faults around it stay in place. This exposes a cluster that stalls as long
-// as some node is down or a link is cut, which healing every fault would hide.
+// Expects progress from a simulated cluster in which only a minimal quorum (a smallest set of nodes
+// that Raft can work with) is repaired, and all other faults stay. This exposes a cluster that
+// stalls as long as some node is down or a link is cut, which healing every fault would hide.
 
 import type { Run } from '../../cluster/run.ts';
 import type { ClientCommand, NodeId } from '../../node/contract.ts';
@@ -13,7 +14,10 @@ import { symptoms } from '../symptoms.ts';
 
 const retryEveryMs = 300;
 
-/** Repairs only a minimal quorum. Then a new command must be answered, and so must a retry of each client's latest request. */
+/**
+ * Repairs only a minimal quorum. Then a new command must be answered, and so must a retry of each
+ * client's latest request.
+ */
 export function expectAnswersDespiteFaults(
   run: Run,
   leader: Outage['leader'],
@@ -23,7 +27,7 @@ export function expectAnswersDespiteFaults(
   repairOnlyQuorum(run, quorum, abilities);
   expectAsOneCheck(run, (run) =>
     whileQuorumHolds(run, quorum, () => {
-      for (const request of [{ command: 'my-value=1' }, ...latestRequests(run)]) {
+      for (const request of [{ command: 'my-value=1' }, ...listLatestRequests(run)]) {
         retryAtEveryLeader(run, request);
       }
     }),
@@ -31,27 +35,36 @@ export function expectAnswersDespiteFaults(
 }
 
 /**
- * Restarts these nodes, and restores the links between them. Their links to the other nodes are cut, unless the nodes have both
- * PreVote and CheckQuorum. Without PreVote, a node that hears no leader deposes one after another (thesis §9.6). Without
- * CheckQuorum, a leader that hears no replies keeps its followers from electing another (thesis §6.2).
+ * Restarts these nodes, and restores the links between them. Their links to the other nodes are
+ * cut, unless the nodes have both PreVote and CheckQuorum. Without PreVote, a node that hears no
+ * leader deposes one after another (thesis §9.6). Without CheckQuorum, a leader that hears no
+ * replies keeps its followers from electing another (thesis §6.2).
  */
 export function repairOnlyQuorum(run: Run, quorum: readonly NodeId[], abilities: Abilities): void {
   const { cluster } = run;
-  const toleratesPartialCuts = abilities.preVote && abilities.checkQuorum;
-  const isCut = (from: NodeId, to: NodeId) =>
+  const staysCut = (from: NodeId, to: NodeId) =>
     !cluster.connected(from, to) && !(quorum.includes(from) && quorum.includes(to));
-  const cuts = cluster.nodes.flatMap((from) =>
-    cluster.nodes.filter((to) => isCut(from, to)).map((to) => ({ from, to })),
+  const lastingCuts = cluster.nodes.flatMap((from) =>
+    cluster.nodes.filter((to) => staysCut(from, to)).map((to) => ({ from, to })),
   );
+
+  // No act restores a single link, so reset the whole network, and then cut the others again.
+  const toleratesPartialCuts = abilities.preVote && abilities.checkQuorum;
   const rest = nodesExcept(run, ...quorum);
   if (toleratesPartialCuts || rest.length === 0) run.heal();
   else run.partition(rest, [...quorum]);
-  for (const { from, to } of cuts) if (cluster.connected(from, to)) run.cut(from, to);
+  for (const { from, to } of lastingCuts) {
+    if (cluster.connected(from, to)) run.cut(from, to);
+  }
+
   for (const node of quorum) run.attempt({ type: 'restart', node });
 }
 
-/** The latest request of each named client. They are read from the acts, so that a failing run can be shortened. */
-function latestRequests({ acts }: Run): ClientCommand[] {
+/**
+ * The latest request of each named client. They are read from the acts, so that a failing run can
+ * be shortened.
+ */
+function listLatestRequests({ acts }: Run): ClientCommand[] {
   const requests = new Map<string, ClientCommand>();
   for (const act of acts) {
     if (act.type !== 'request' || act.client === undefined) continue;
@@ -62,8 +75,9 @@ function latestRequests({ acts }: Run): ClientCommand[] {
 }
 
 /**
- * Keeps sending a request to every leader until one has applied it. Any answer counts: a node outside the repaired quorum may
- * lead another majority, and then the nodes never all agree on a leader.
+ * Keeps sending a request to every leader until one has applied it. Any answer counts: a node
+ * outside the repaired quorum may lead another majority, and then the nodes never all agree on a
+ * leader.
  */
 function retryAtEveryLeader(run: Run, request: ClientCommand): void {
   const { cluster } = run;
@@ -74,9 +88,12 @@ function retryAtEveryLeader(run: Run, request: ClientCommand): void {
       (each) => each.type === 'answer' && each.applied && each.command === command,
     );
   });
-  const entries = Math.max(...cluster.nodes.map((id) => logAt(run, id).lastIndex));
-  // One leader may have to step down before the next is elected, and that one may have to repair whole logs.
-  const withinMs = 2 * leaderWithinMs + repairPerEntryMs * entries;
+
+  // One leader may have to step down before the next is elected, and the new leader may have to
+  // repair whole logs.
+  const longestLog = Math.max(...cluster.nodes.map((id) => logAt(run, id).lastIndex));
+  const withinMs = 2 * leaderWithinMs + repairPerEntryMs * longestLog;
+
   const sentAtMs = new Map<NodeId, number>();
   for (let waitedMs = 0; waitedMs < withinMs; waitedMs += 5) {
     for (const id of listRunningLeaders(run)) {
@@ -87,10 +104,12 @@ function retryAtEveryLeader(run: Run, request: ClientCommand): void {
     if (!isAnswered) run.runFor(5);
     if (isAnswered) return;
   }
+
   const leaders = listRunningLeaders(run);
-  const who = `${list(leaders) || 'nobody'} ${leaders.length > 1 ? 'lead' : 'leads'}`;
+  const names = list(leaders) || 'nobody';
+  const verb = leaders.length > 1 ? 'lead' : 'leads';
   missGoal(
-    `a client has sent ${command} to every leader for ${withinMs} ms, but has no result. Now ${who}`,
+    `a client has sent ${command} to every leader for ${withinMs} ms, but has no result. Now ${names} ${verb}`,
     symptoms.neverAnswered,
   );
 }

@@ -1,5 +1,6 @@
-// Delays messages instead of dropping them, and delivers them after the cluster has moved on. This exposes a node that acts on
-// a stale message, such as a vote or an acknowledgment from an earlier term, or the TimeoutNow of an aborted transfer.
+// A nemesis (a test's fault injector) that delays messages instead of dropping them, and delivers
+// them after the cluster has moved on. This exposes a node that acts on a stale message, such as a
+// vote or an acknowledgment from an earlier term, or the TimeoutNow of an aborted transfer.
 
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
@@ -16,20 +17,28 @@ import { nodesExcept } from '../trial.ts';
 /** What happens to the first leader while the messages are delayed. There is one run for each. */
 export const leaderFaults = ['stays', 'restarts', 'is deposed'] as const;
 
-type LeaderFate = (typeof leaderFaults)[number];
+type LeaderFault = (typeof leaderFaults)[number];
 
-/** The heartbeats that make a leader abort a transfer, because together they exceed an election timeout (thesis §3.10). */
+/**
+ * The heartbeats that make a leader abort a transfer, because together they exceed an election
+ * timeout (thesis §3.10).
+ */
 const heartbeatsToAbortTransfer = 7;
 
-/** How many of the oldest delayed messages are delivered, and how many of the newest, per message type, sender, and receiver. */
-const oldestAndNewest = 3;
+/** Of the delayed messages on each route, this many oldest and this many newest are delivered. */
+const deliveredPerEnd = 3;
 
+/** A message's route is its type, sender, and receiver. */
 const routeOf = ({ message: { type, from, to } }: Envelope) => `${type} ${from} ${to}`;
 
-/** A run of three nodes with stale messages of all types. No client reads, because timers that fire in any order break leases. */
+/**
+ * A run of three nodes with stale messages of all types. No client reads, because timers that fire
+ * in any order break leases.
+ */
 export class LateMessagesNemesis {
   private readonly run: Run;
   private readonly abilities: Abilities;
+  /** The ids of the delayed messages, which stay in flight. */
   private readonly lateIds = new Set<number>();
   /** Whether the network keeps a delayed duplicate of each message that it delivers. */
   private isCopying = true;
@@ -39,24 +48,31 @@ export class LateMessagesNemesis {
     this.abilities = abilities;
   }
 
-  play(fate: LeaderFate): void {
+  play(leaderFault: LeaderFault): void {
     const { run } = this;
     const { nodes } = run.cluster;
     const first = run.random.pick(nodes);
     const second = run.random.pick(nodesExcept(run, first));
+
     this.elect(first, nodes);
     this.writeAndReplicate(first, nodes, 2);
     this.isCopying = false;
-    if (fate === 'stays') this.transferToUnreachable(second, first);
-    else {
-      if (fate === 'restarts') this.restart(first);
+
+    if (leaderFault === 'stays') {
+      this.transferToUnreachable(second, first);
+    } else {
+      if (leaderFault === 'restarts') this.restart(first);
       else this.depose(first, second);
       this.elect(first, nodes);
     }
+
     this.deliverStaleMessages(first);
   }
 
-  /** The leader commits more entries without `target`, after a failed transfer to `target` if it supports transfers. */
+  /**
+   * The leader commits more entries without `target`, after a failed transfer to `target` if it
+   * supports transfers.
+   */
   private transferToUnreachable(target: NodeId, leader: NodeId): void {
     const { run } = this;
     const rest = nodesExcept(run, target);
@@ -70,38 +86,49 @@ export class LateMessagesNemesis {
     this.writeAndReplicate(leader, rest, 2);
   }
 
-  /** `second` deposes `first`, which has just got a command. Then `first` campaigns with delayed requests, and the third node wins. */
+  /** Moves the cluster on by several terms, while `first` leaves stale messages behind. */
   private depose(first: NodeId, second: NodeId): void {
     const { run } = this;
     const { nodes } = run.cluster;
     const third = run.random.pick(nodesExcept(run, first, second));
+
+    // `second` deposes `first`, which has just got a command.
     this.write(first, 1);
     this.elect(second, [second, third]);
     this.heartbeatWithin(second, nodes);
     this.writeAndReplicate(second, nodes, 1);
+
+    // `first` starts an election, but its requests are delayed.
     const { currentTerm } = run.stateOf(first);
     this.elect(first, [first, third], () => run.stateOf(first).currentTerm !== currentTerm);
     this.heartbeatWithin(first, []);
+
+    // The third node wins instead.
     this.restart(second);
     this.elect(third, [second, third]);
     this.writeAndReplicate(third, nodes, 1);
     this.restart(third);
   }
 
-  /** Delivers the delayed messages while the leader has new entries outstanding, so that it may take an old reply for a new one. */
+  /**
+   * Delivers the delayed messages while the leader has new entries outstanding, so that it may take
+   * an old reply for a new one.
+   */
   private deliverStaleMessages(leader: NodeId): void {
     const { run, lateIds } = this;
     const staleMessages = [...run.cluster.inFlight];
     this.writeAndReplicate(leader, [], 3);
+
     for (const route of new Set(staleMessages.map(routeOf))) {
-      const all = staleMessages.filter((each) => routeOf(each) === route);
-      for (const { id } of [...all.slice(0, oldestAndNewest), ...all.slice(-oldestAndNewest)]) {
-        lateIds.delete(id);
-      }
+      const onRoute = staleMessages.filter((envelope) => routeOf(envelope) === route);
+      const oldest = onRoute.slice(0, deliveredPerEnd);
+      const newest = onRoute.slice(-deliveredPerEnd);
+      for (const { id } of [...oldest, ...newest]) lateIds.delete(id);
     }
     deliverInOrder(run, run.cluster.nodes, { lateIds });
   }
 
+  /** Starts up to three elections for `node` within a group, and stops as soon as `until` holds. */
   private elect(
     node: NodeId,
     group: readonly NodeId[],
@@ -109,7 +136,8 @@ export class LateMessagesNemesis {
   ): void {
     const { run, lateIds } = this;
     for (let tries = 0; tries < 3 && !until() && !run.violation; tries++) {
-      // Some nodes ignore RequestVote until their own election timer runs out (leader stickiness, thesis §4.2.3).
+      // Some nodes ignore RequestVote until their own election timer runs out (leader stickiness,
+      // thesis §4.2.3).
       const voters = tries === 1 ? group.filter((id) => id !== node) : [];
       for (const id of voters) run.attempt({ type: 'timeout', node: id, timer: 'election' });
       delayAllInFlight(this.run, this.lateIds);
@@ -124,7 +152,10 @@ export class LateMessagesNemesis {
     for (let remaining = 2; remaining > 0; remaining--) this.heartbeatWithin(leader, group);
   }
 
-  /** Fires the leader's heartbeat, and delivers the messages within the group. All others are delayed. */
+  /**
+   * Fires the leader's heartbeat, and delivers the messages within the group. All others are
+   * delayed.
+   */
   private heartbeatWithin(leader: NodeId, group: readonly NodeId[]): void {
     fireHeartbeat(this.run, leader);
     deliverInOrder(this.run, group, { lateIds: this.lateIds, keepsCopyOf: () => this.isCopying });

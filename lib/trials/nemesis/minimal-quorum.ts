@@ -1,5 +1,7 @@
-// Takes away all nodes but a minimal quorum of the current configuration, and expects progress from it. This exposes a node
-// that waits for more than a majority, or that counts by the wrong configuration.
+// Takes away all nodes of a simulated cluster but a minimal quorum, and expects progress from it.
+// A minimal quorum is a smallest set of nodes that has a majority of each group of voters in the
+// current configuration (a joint configuration has two groups, §6). This exposes a node that waits
+// for more than a majority, or that counts by the wrong configuration.
 
 import { isMajority } from '../../checks/quorums.ts';
 import { isUpToDate } from '../../checks/steps.ts';
@@ -13,16 +15,23 @@ import { leads, logAt, catchMissedGoal, nodesExcept, restartAll } from '../trial
 export interface Outage {
   /** What happens to the nodes outside the quorum. */
   readonly rest: 'down' | 'cut off';
-  /** Whether the quorum should include a current leader ('stays') or exclude it ('goes'), if there is a choice. */
+  /**
+   * Whether the quorum should include a current leader ('stays') or exclude it ('goes'), if there
+   * is a choice.
+   */
   readonly leader: 'stays' | 'goes';
 }
 
-/** How often to choose a quorum. A change in progress may call for another: first of the joint configuration, then of the new one. */
+/**
+ * The most times that a quorum is chosen. A change in progress may need several: first a quorum of
+ * the joint configuration, and then one of the new configuration.
+ */
 const maxQuorumChoices = 4;
 
 /**
- * Keeps only a minimal quorum, and runs `check` on it. If the configuration changes meanwhile, so that those nodes are too few
- * or no longer minimal, it chooses again. Afterward, all nodes are up and connected.
+ * Keeps only a minimal quorum, and runs `check` on it. If the configuration changes meanwhile, so
+ * that those nodes are too few or no longer minimal, it chooses again. Afterward, all nodes are up
+ * and connected.
  */
 export function withMinimalQuorum(
   run: Run,
@@ -31,13 +40,18 @@ export function withMinimalQuorum(
 ): void {
   let quorum: readonly NodeId[] = [];
   for (let choices = 0; choices < maxQuorumChoices; choices++) {
-    const isStillQuorum = quorumWitness(run, quorum) !== undefined;
+    const isStillQuorum = findQuorumWitness(run, quorum) !== undefined;
     if (!isStillQuorum) healAndRestartAll(run);
     const smallest = findMinimalQuorum(run, isStillQuorum ? quorum : run.cluster.nodes, outage);
     if (smallest.length === quorum.length && isStillQuorum) break;
+
     const rest = nodesExcept(run, ...smallest);
-    if (outage.rest === 'down') for (const node of rest) run.attempt({ type: 'crash', node });
-    else if (rest.length > 0) run.partition(rest, [...smallest]);
+    if (outage.rest === 'down') {
+      for (const node of rest) run.attempt({ type: 'crash', node });
+    } else if (rest.length > 0) {
+      run.partition(rest, [...smallest]);
+    }
+
     expectAsOneCheck(run, (run) => whileQuorumHolds(run, smallest, () => check(run, smallest)));
     quorum = smallest;
   }
@@ -66,64 +80,85 @@ export function canWinElectionWith(run: Run, id: NodeId, nodes: readonly NodeId[
 }
 
 /**
- * The node in whose configuration these nodes are a quorum; undefined if a correct Raft may stop with only them.
+ * Returns a "witness": a node in whose configuration these nodes are a quorum. Returns undefined if
+ * a correct Raft may stop with only these nodes.
  *
- * Each node goes by the latest configuration in its own log (§6). A leader needs a majority of each of its groups, even if it has no
- * vote itself. A leader without that majority may keep the others from voting (thesis §4.2.3), so this holds for every leader. Without a leader, some
- * voter must be able to win. Nothing is expected of a node without a vote, which may be a learner or know that it was removed.
+ * Each node goes by the latest configuration in its own log (§6). A leader needs a majority of each
+ * of its groups, even if it has no vote itself. A leader without that majority may keep the others
+ * from voting (thesis §4.2.3), so this holds for every leader. Without a leader, some voter must be
+ * able to win. Nothing is expected of a node without a vote, which may be a learner or know that it
+ * was removed.
  */
-function quorumWitness(run: Run, nodes: readonly NodeId[]): NodeId | undefined {
+function findQuorumWitness(run: Run, nodes: readonly NodeId[]): NodeId | undefined {
   const leaders = listRunningLeaders(run, nodes);
   if (leaders.length === 0) return nodes.find((id) => canWinElectionWith(run, id, nodes));
   return leaders.every((id) => hasMajority(run, id, nodes)) ? leaders[0] : undefined;
 }
 
 /**
- * The smallest quorum among these nodes, with or without a leader as requested if possible; all of them if there is none. Ties
- * go to the shortest logs, which need the most repair.
+ * Returns the smallest quorum among these nodes, or all of them if they contain no quorum. Having
+ * or lacking a leader, as requested, counts before size. Ties go to the shortest logs, which need
+ * the most repair.
  */
 export function findMinimalQuorum(
   run: Run,
   nodes: readonly NodeId[],
   { leader }: Pick<Outage, 'leader'>,
 ): readonly NodeId[] {
-  const isUnwanted = (some: readonly NodeId[]) =>
-    Number(listRunningLeaders(run, some).length > 0 !== (leader === 'stays'));
-  const entries = (some: readonly NodeId[]) =>
-    some.reduce((sum, id) => sum + logAt(run, id).lastIndex, 0);
-  const [smallest = nodes] = nodes
-    .reduce<NodeId[][]>((sets, id) => sets.flatMap((set) => [set, [...set, id]]), [[]])
-    .filter((some) => quorumWitness(run, some) !== undefined)
-    .sort(
-      (one, other) =>
-        isUnwanted(one) - isUnwanted(other) ||
-        one.length - other.length ||
-        entries(one) - entries(other),
-    );
-  return smallest;
+  const wantsLeader = leader === 'stays';
+  const leaderPenalty = (quorum: readonly NodeId[]) => {
+    const hasLeader = listRunningLeaders(run, quorum).length > 0;
+    return hasLeader === wantsLeader ? 0 : 1;
+  };
+  const countEntries = (quorum: readonly NodeId[]) =>
+    quorum.reduce((sum, id) => sum + logAt(run, id).lastIndex, 0);
+
+  const quorums = listSubsets(nodes).filter(
+    (subset) => findQuorumWitness(run, subset) !== undefined,
+  );
+  quorums.sort(
+    (one, other) =>
+      leaderPenalty(one) - leaderPenalty(other) ||
+      one.length - other.length ||
+      countEntries(one) - countEntries(other),
+  );
+  return quorums[0] ?? nodes;
+}
+
+/** For [A, B], the subsets are [], [B], [A], and [A, B]. */
+function listSubsets(nodes: readonly NodeId[]): NodeId[][] {
+  let subsets: NodeId[][] = [[]];
+  for (const id of nodes) subsets = subsets.flatMap((subset) => [subset, [...subset, id]]);
+  return subsets;
 }
 
 /** Aborts a liveness check whose nodes are no longer a quorum. */
-class QuorumLost extends Error {}
+class QuorumLostError extends Error {}
 
-/** Runs `check`, but abandons it without a failure if a pending membership change makes these nodes too few for a quorum. */
+/**
+ * Runs `check`, but abandons it without a failure if a pending membership change makes these nodes
+ * too few for a quorum.
+ */
 export function whileQuorumHolds(run: Run, quorum: readonly NodeId[], check: () => void): void {
   if (nodesExcept(run, ...quorum).length === 0) return check();
-  let witness = quorumWitness(run, quorum);
+  let witness = findQuorumWitness(run, quorum);
   if (witness === undefined) return;
+
+  // A listener can't be removed from a run, so this flag switches it off.
   let isWatching = true;
   run.listen(({ node }) => {
     if (!isWatching || node === undefined) return;
-    witness = quorumWitness(run, quorum);
-    if (witness === undefined) throw new QuorumLost();
+    witness = findQuorumWitness(run, quorum);
+    if (witness === undefined) throw new QuorumLostError();
   });
+
   try {
     const missed = catchMissedGoal(check);
     if (!missed) return;
     missed.message = `${missed.message}. ${explainQuorum(run, quorum, witness)}`;
     throw missed;
   } catch (error) {
-    if (!(error instanceof QuorumLost)) throw error;
+    if (!(error instanceof QuorumLostError)) throw error;
   } finally {
     isWatching = false;
   }
@@ -134,17 +169,18 @@ function describeOutage(run: Run, quorum: readonly NodeId[]): string {
   const rest = nodesExcept(run, ...quorum);
   const subject = `${list(quorum)} ${quorum.length > 1 ? 'are' : 'is'}`;
   if (!rest.some((id) => cluster.isUp(id))) return `Only ${subject} up`;
-  if (
-    !rest.some((from) =>
-      quorum.some((to) => cluster.connected(from, to) || cluster.connected(to, from)),
-    )
-  ) {
-    return `${subject} up, and cut off only from ${list(rest)}`;
-  }
-  return `${subject} up${quorum.length > 1 ? ', and can reach each other' : ''}`;
+
+  const isLinkedToQuorum = (outsider: NodeId) =>
+    quorum.some((id) => cluster.connected(outsider, id) || cluster.connected(id, outsider));
+  if (!rest.some(isLinkedToQuorum)) return `${subject} up, and cut off only from ${list(rest)}`;
+
+  return quorum.length > 1 ? `${subject} up, and can reach each other` : `${subject} up`;
 }
 
-/** `Only B and C are up. That is enough for a majority of the voters in B's latest configuration: A B C (§6)`. */
+/**
+ * Explains why these nodes should have made progress. For example: "Only B and C are up. That is
+ * enough for a majority of the voters in B's latest configuration: A B C (§6)".
+ */
 function explainQuorum(run: Run, quorum: readonly NodeId[], witness: NodeId): string {
   const enough = `${describeOutage(run, quorum)}. That is enough for a majority of`;
   const { configuration } = run.stateOf(witness);

@@ -1,5 +1,7 @@
-// Chooses a value for each of several factors, run after run, so that the first few runs have every pair of values (pairwise
-// testing). By chance alone, that would take several times as many runs.
+// Pairwise testing. A test has several factors, such as cluster size and kind of crash, and a
+// "choice" gives each factor a value. There are too many choices to try them all, so this file
+// finds a short list in which every pair of values of two factors occurs. Random choices would
+// need several times as many runs for that.
 
 import { randomFrom } from '../../cluster/random.ts';
 
@@ -7,38 +9,45 @@ import { randomFrom } from '../../cluster/random.ts';
 type Factors<Choice> = { readonly [Name in keyof Choice]: readonly Choice[Name][] };
 
 /**
- * The search is greedy: of this many random choices, it takes the one with the most new pairs. More would hardly save a run,
- * and would slow the start of every command.
+ * The search is greedy: of this many random choices, it takes the one with the most new pairs. More
+ * would hardly save a run, and would slow the start of every command.
  */
 const candidatesPerChoice = 60;
 
 export class PairwiseCombinations<Choice extends object> {
-  /** The covering array: choices for the first seeds, which together have every pair of values of two factors. */
+  /**
+   * The covering array: choices for the first seeds, which together have every pair of values of
+   * two factors.
+   */
   readonly covering: readonly Choice[];
   private readonly factors: readonly (readonly [string, readonly unknown[]])[];
 
   constructor(factors: Factors<Choice>) {
     this.factors = Object.entries<readonly unknown[]>(factors);
-    const sizes = this.factors.map(([, values]) => values.length);
-    const allPairs = sizes.reduce(
-      (sum, size, i) => sum + size * sizes.slice(i + 1).reduce((one, other) => one + other, 0),
-      0,
-    );
-    const covered = new Set<number>();
-    const covering: Choice[] = [];
-    for (let seed = 0; covered.size < allPairs; seed += candidatesPerChoice) {
-      const drawn = Array.from({ length: candidatesPerChoice }, (_, i) => this.draw(seed + i));
-      const gains = drawn.map(
-        (indexes) => pairsIn(indexes).filter((pair) => !covered.has(pair)).length,
-      );
-      const best = drawn[gains.indexOf(Math.max(...gains))] ?? [];
-      for (const pair of pairsIn(best)) covered.add(pair);
-      covering.push(this.choiceOf(best));
-    }
-    this.covering = covering;
+    this.covering = this.findCoveringChoices();
   }
 
-  /** The choice for a seed: a row of the covering array, or a random choice for a seed beyond it. */
+  private findCoveringChoices(): Choice[] {
+    const pairCount = countPairs(this.factors.map(([, values]) => values.length));
+    const coveredPairs = new Set<number>();
+    const countNewPairs = (indexes: readonly number[]) =>
+      encodePairs(indexes).filter((pair) => !coveredPairs.has(pair)).length;
+
+    const choices: Choice[] = [];
+    for (let seed = 0; coveredPairs.size < pairCount; seed += candidatesPerChoice) {
+      const candidates = Array.from({ length: candidatesPerChoice }, (_, i) => this.draw(seed + i));
+      const gains = candidates.map(countNewPairs);
+      const best = candidates[gains.indexOf(Math.max(...gains))] ?? [];
+
+      for (const pair of encodePairs(best)) coveredPairs.add(pair);
+      choices.push(this.choiceOf(best));
+    }
+    return choices;
+  }
+
+  /**
+   * The choice for a seed: a row of the covering array, or a random choice for a seed beyond it.
+   */
   of(seed: number): Choice {
     return this.covering[seed] ?? this.choiceOf(this.draw(seed));
   }
@@ -56,8 +65,22 @@ export class PairwiseCombinations<Choice extends object> {
   }
 }
 
-/** Encodes each pair of values as one number of four bytes: factor, value index, other factor, other value index. */
-function pairsIn(indexes: readonly number[]): number[] {
+/** Factors with 3, 4, and 2 values have 3·4 + 3·2 + 4·2 = 26 pairs of values. */
+function countPairs(valueCounts: readonly number[]): number {
+  let pairs = 0;
+  let earlierValues = 0;
+  for (const count of valueCounts) {
+    pairs += count * earlierValues;
+    earlierValues += count;
+  }
+  return pairs;
+}
+
+/**
+ * Encodes each pair of values in a choice as one number of four bytes: factor, value index, other
+ * factor, and other value index. Value 2 of factor 0 with value 1 of factor 3 is 0x00_02_03_01.
+ */
+function encodePairs(indexes: readonly number[]): number[] {
   const values = indexes.map((index, factor) => (factor << 8) | index);
   const pairs: number[] = [];
   for (const one of values) {

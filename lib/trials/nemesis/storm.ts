@@ -1,7 +1,8 @@
-// A storm: the randomized test that combines all faults, like a Jepsen run. Clients send requests in all three phases:
-// 1. The nemesis injects the faults of a mix (fault-mixes.ts).
-// 2. Only a minimal quorum is left, and must serve the clients.
-// 3. All nodes return, and must catch up, complete membership changes if they support them, and answer every client.
+// A storm is a randomized test of a simulated cluster that combines all faults, like a Jepsen run.
+// Clients send requests in all three of its stages:
+// 1. The faults of a mix (fault-mixes.ts) are injected.
+// 2. Only a minimal quorum (as few nodes as Raft can work with) is left, and must serve clients.
+// 3. All nodes return. They must catch up, finish membership changes, and answer every client.
 
 import type { ClientWorkload } from '../../cluster/clients.ts';
 import { Clients } from '../../cluster/clients.ts';
@@ -32,10 +33,15 @@ import { symptoms } from '../symptoms.ts';
 /** How long the faults last: enough for several elections. */
 const stormDurationMs = 1500;
 
-/** The nemesis may isolate the leader once in each period of this length, which leaves time for an election. */
+/**
+ * The leader may be isolated once in each phase of this length, which leaves time for an election.
+ */
 const phaseMs = 500;
 
-/** The deadline for the last answers. It is long, because a client may try many other nodes before it finds the leader by chance. */
+/**
+ * The deadline for the last answers. It is long, because a client may try many other nodes before
+ * it finds the leader by chance.
+ */
 const answeredWithinMs = 10_000;
 
 const clientNames = ['Ann', 'Ben', 'Cleo', 'Dan', 'Eve', 'Finn', 'Gus', 'Hal'];
@@ -57,26 +63,37 @@ export class Storm {
     const { run, mix, abilities } = this;
     const firstRequest = this.preloadStore();
     this.injectFaults();
-    withMinimalQuorum(
-      run,
-      { rest: mix.minority, leader: this.seed % 2 === 0 ? 'stays' : 'goes' },
-      (run, quorum) => this.underLoad(run, () => expectQuorumProgress(run, quorum, abilities)),
+
+    const leader = this.seed % 2 === 0 ? 'stays' : 'goes';
+    withMinimalQuorum(run, { rest: mix.minority, leader }, (run, quorum) =>
+      this.underLoad(run, () => expectQuorumProgress(run, quorum, abilities)),
     );
+
     this.expectUnderLoad((run) => expectReplicated(run, 'everybody=1'));
-    if (abilities.changes && !mix.hasAdminRequests) this.removeMembers();
-    // This also ends any change that is left over from the storm.
-    if (abilities.changes) this.expectUnderLoad((run) => changeVotersTo(run, run.cluster.nodes));
-    // A stale duplicate of the very first request arrives. With sessions, it must not be executed again.
+    if (abilities.changes) {
+      if (!mix.hasAdminRequests) this.removeMembers();
+      // Making every node a voter also ends any change that is left over from the faults.
+      this.expectUnderLoad((run) => changeVotersTo(run, run.cluster.nodes));
+    }
+
+    // A stale duplicate of the very first request arrives. With sessions, it must not be executed
+    // again.
     if (firstRequest) run.request(findOrWaitForLeader(run).id, firstRequest);
     this.expectUnderLoad(expectAllAnswered);
   }
 
-  /** Before the faults, some clients write once each and then go idle. Returns the first of those writes, if there is one. */
+  /**
+   * Before the faults, some clients write once each and then go idle. Returns the first of those
+   * writes, if there is one.
+   */
   private preloadStore(): ClientCommand | undefined {
-    const requests = Array.from({ length: this.mix.workload.earlyClients }, (_, number) => ({
-      command: `early${number}+=1`,
-      ...(this.abilities.clients && { client: `Early${number}`, sequence: 1 }),
-    }));
+    const requests = Array.from({ length: this.mix.workload.earlyClients }, (_, number) => {
+      const command = `early${number}+=1`;
+      return this.abilities.clients
+        ? { command, client: `Early${number}`, sequence: 1 }
+        : { command };
+    });
+
     for (const request of requests) {
       this.run.request(findOrWaitForLeader(this.run).id, request);
       this.run.runFor(heartbeatInterval / 2);
@@ -87,13 +104,13 @@ export class Storm {
   private injectFaults(): void {
     const { run, mix, abilities } = this;
     const { changes, transfers = false } = abilities;
-    const clients = this.clientsFor(
-      run,
-      mix.isLossy ? { answerLossChance: 0.1, lateDuplicateChance: 0.1 } : {},
-    );
-    const adminRequests = changes && mix.hasAdminRequests && { administerEveryMs: 150, transfers };
+    const clientFaults = mix.isLossy ? { answerLossChance: 0.1, lateDuplicateChance: 0.1 } : {};
+    const clients = this.createClients(run, clientFaults);
+    const hasAdminRequests = changes && mix.hasAdminRequests;
+    const adminRequests = hasAdminRequests ? { administerEveryMs: 150, transfers } : {};
     const deafNode =
       mix.hasDeafNode && mix.size > 2 ? run.random.pick(run.cluster.nodes) : undefined;
+
     for (let timeMs = 0; timeMs < stormDurationMs; timeMs += phaseMs) {
       const leader = run.cluster.nodes.findLast((id) => leads(run, id));
       if (mix.partitions === 'around the leader' && leader !== undefined) isolate(run, leader);
@@ -102,10 +119,14 @@ export class Storm {
       }
       run.runFor(phaseMs, { ...faultsOf(mix), ...adminRequests, clients });
     }
-    if (adminRequests) this.beginChange({ ...faultsOf(mix), clients });
+
+    if (hasAdminRequests) this.beginChange({ ...faultsOf(mix), clients });
   }
 
-  /** Prolongs the faults until a leader is in the middle of a membership change, or `phaseMs` has passed. */
+  /**
+   * Prolongs the faults until a leader is in the middle of a membership change, or `phaseMs` has
+   * passed.
+   */
   private beginChange(conditions: Faults & Load): void {
     const { run } = this;
     for (let waitedMs = 0; waitedMs < phaseMs && !isChangeInProgress(run); waitedMs += 5) {
@@ -114,12 +135,16 @@ export class Storm {
     }
   }
 
-  /** Removes a member, crashes it, and asks to add it back. That stuck change must not block the removal of another member. */
+  /**
+   * Removes a member, crashes it, and asks to add it back. That stuck change must not block the
+   * removal of another member.
+   */
   private removeMembers(): void {
     const { run } = this;
     const { nodes } = run.cluster;
     const rest = nodesExcept(run, run.random.pick(nodes));
     this.expectUnderLoad((run) => changeVotersTo(run, rest));
+
     if (rest.length > 1) {
       this.expectUnderLoad((run) => expectAnswered(run, 'removed=1'));
       crashAllExcept(run, rest);
@@ -134,29 +159,38 @@ export class Storm {
     );
   }
 
-  /** Runs `play` under client load. The clients are rebuilt from the acts, so that the shrinker can replay a failing run. */
+  /**
+   * Runs `play` under client load. The clients are rebuilt from the acts, so that the shrinker can
+   * replay a failing run.
+   */
   private underLoad(run: Run, play: (clients: Clients) => unknown): void {
-    const clients = this.clientsFor(run, slowRedirects).resume(run.acts);
+    const clients = this.createClients(run, slowRedirects).resume(run.acts);
     run.underLoad({ clients }, () => play(clients));
   }
 
-  private clientsFor(run: Run, habits: Partial<ClientWorkload> = {}): Clients {
+  private createClients(run: Run, overrides: Partial<ClientWorkload> = {}): Clients {
     const { clients, pauseMs, keys } = this.mix.workload;
     return new Clients(clientNames.slice(0, clients), randomFrom(this.seed + run.steps), {
       keys: Array.from({ length: keys }, (_, key) => `k${key}`),
       maxPauseMs: pauseMs,
       isAnonymous: !this.abilities.clients,
-      ...habits,
+      ...overrides,
     });
   }
 }
 
-const faultsOf = ({ isLossy, crashes, partitions }: FaultMix): Faults => ({
-  ...(isLossy && { drop: 0.1, duplicate: 0.1 }),
-  ...(partitions === 'at random' && { partitionEveryMs: 300 }),
-  ...(crashes === 'between steps' && { crashEveryMs: 300, restartEveryMs: 200 }),
-  ...(crashes === 'within steps' && { crashWithin: 0.03, restartEveryMs: 200 }),
-});
+const crashFaults: Record<FaultMix['crashes'], Faults> = {
+  none: {},
+  'between steps': { crashEveryMs: 300, restartEveryMs: 200 },
+  'within steps': { crashWithin: 0.03, restartEveryMs: 200 },
+};
+
+/** The faults of a mix that the simulator injects by itself, at random. */
+function faultsOf({ isLossy, crashes, partitions }: FaultMix): Faults {
+  const lossFaults = isLossy ? { drop: 0.1, duplicate: 0.1 } : {};
+  const partitionFaults = partitions === 'at random' ? { partitionEveryMs: 300 } : {};
+  return { ...lossFaults, ...partitionFaults, ...crashFaults[crashes] };
+}
 
 const expectAllAnswered = (run: Run, clients: Clients) =>
   expectGoal(run, symptoms.neverAnswered, (run) => {
