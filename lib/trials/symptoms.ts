@@ -1,6 +1,10 @@
-// Lists the ways in which a cluster can miss a goal.
+// A symptom classifies a liveness failure: a test in which a cluster did not make progress in time.
+// Unlike the failure's message, it has no details of the run, so failures can be compared by it.
 
-/** Two runs fail in the same way if they have the same symptom object, so define each one once, outside of any run. */
+/**
+ * Two runs fail in the same way if they have the same symptom object, so define each one once,
+ * outside of any run.
+ */
 export interface Symptom {
   /** What the symptom means for a cluster, in one sentence without names and numbers. */
   readonly harm: string;

@@ -1,5 +1,6 @@
-// Defines a trial: a seeded test of a cluster, with a goal that the nodes must reach in time. The folders are the test plan:
-// - drivers/ moves a run along: it delivers messages, elects leaders, plays clients and administrators, and waits for results.
+// A trial is a seeded test of a simulated cluster, with a goal that the nodes must reach in time.
+// This file defines trials, how a missed goal is reported, and helpers for the scripts beside it:
+// - drivers/ delivers messages, elects leaders, plays clients and administrators, and waits.
 // - nemesis/ injects faults: partitions, crashes, and lost, duplicated, or delayed messages.
 // - safety/ has scripts that provoke unsafe behavior, which the properties in lib/checks detect.
 // - liveness/ has scripts that also demand progress by a deadline.
@@ -36,41 +37,51 @@ export interface Abilities {
 }
 
 export interface Trial extends Pick<RunOptions, 'timing'> {
-  /** The name in the list of points, such as `steady-leader`. */
+  /** The name under which the trial earns points in a grading report, such as `steady-leader`. */
   readonly name: string;
   readonly title: string;
+  /** The sections of the Raft paper or of Ongaro's thesis that the trial tests. */
   readonly paper: string;
   /** What must hold, in a sentence. */
   readonly says: string;
-  /** The grader plays the seeds from 0 to one less than this. Together, they cover the cases of the trial. */
+  /** The grader plays the seeds 0 to `runs - 1`, which together cover the trial's cases. */
   readonly runs: number;
-  /** Its runs are the same for all abilities, so assignments that share it play them only once. */
+  /** Whether the runs are the same for all abilities, so that assignments can share them. */
   readonly ignoresAbilities?: boolean;
   nodes(seed: number): readonly NodeId[];
-  /** Drives the run. Throws Missed if something does not happen in time. */
+  /** Drives the run. Throws a MissedGoalError if something does not happen in time. */
   play(run: Run, seed: number, abilities: Abilities): void;
 }
 
-/** A script with no goal of its own in the list of points. It brings nodes into situations that expose their mistakes. */
+/** A script that earns no points under its own name, but sets up situations that expose bugs. */
 export interface ShortRun extends Pick<
   Trial,
   'name' | 'runs' | 'ignoresAbilities' | 'nodes' | 'timing' | 'play'
 > {
-  /** A smaller number of runs for a rubric that also has heavy runs, which find many of the same mistakes. */
+  /**
+   * A smaller value of `runs`, for chapters that are also graded with heavy runs (runs with long
+   * logs), because those find many of the same mistakes.
+   */
   readonly runsBesideHeavy?: number;
-  /** Whether its runs vary enough to be worth playing with a fresh seed, against a node that is tuned to the fixed seeds. */
+  /** Whether fresh seeds give new runs, which can catch a node that is tuned to the fixed seeds. */
   readonly isVaried?: true;
   /** Whether its failure messages already name the fault or the load that caused the failure. */
   readonly namesCircumstances?: true;
 }
 
-/** Bounded exhaustive testing: runs that enumerate all cases of a kind, the smallest first. Only unsafe behavior counts. */
+/**
+ * Bounded exhaustive testing: runs that enumerate all cases of a kind, the smallest first. Only
+ * unsafe behavior counts.
+ */
 export interface SmallCases extends ShortRun {
   /** Describes those cases in the grading result. */
   readonly covers: string;
 }
 
-/** A liveness check that a cluster must pass from any state. So the shrinker can remove earlier acts, and run `check` again. */
+/**
+ * A liveness check that a cluster must pass from any state. This lets the shrinker, which cuts a
+ * failing run down to a short example, remove earlier acts and then repeat the check.
+ */
 export interface Expectation {
   readonly symptom: Symptom;
   /** The number of acts in the run when the check began. */
@@ -81,31 +92,36 @@ export interface Expectation {
 /** A liveness failure: something did not happen in time. The message says what. */
 export class MissedGoalError extends Error {
   symptom: Symptom = symptoms.noProgress;
+  /** The check that failed, if it can be repeated on a shortened run. */
   expectation: Expectation | undefined;
 }
 
-/** Throws Missed. Pass a symptom only outside of `expectGoal`, which sets its own. */
-export function missGoal(says: string, symptom?: Symptom): never {
-  throw Object.assign(new MissedGoalError(says), symptom && { symptom });
+/** Fails the trial. Pass a symptom only outside of `expectGoal`, which sets its own. */
+export function missGoal(message: string, symptom?: Symptom): never {
+  const error = new MissedGoalError(message);
+  if (symptom) error.symptom = symptom;
+  throw error;
 }
 
 /**
- * Runs a liveness check, which calls `missGoal` if it times out. `check` must use only the run that it is given, because the
- * shrinker calls it with other runs.
+ * Runs a liveness check, which calls `missGoal` if it times out. `check` must use only the run that
+ * it is given, because the shrinker calls it with other runs.
  */
 export function expectGoal<T>(run: Run, symptom: Symptom, check: (run: Run) => T): T {
   const after = run.steps;
   try {
     return check(run);
   } catch (error) {
+    // When checks are nested, the innermost one describes the failure.
     if (error instanceof MissedGoalError && !error.expectation) {
-      Object.assign(error, { symptom, expectation: { symptom, after, check } });
+      error.symptom = symptom;
+      error.expectation = { symptom, after, check };
     }
     throw error;
   }
 }
 
-/** Calls `play`, and returns the Missed that it throws, if any. */
+/** Calls `play`, and returns the MissedGoalError that it throws, if any. */
 export function catchMissedGoal(play: () => unknown): MissedGoalError | undefined {
   try {
     play();
@@ -126,26 +142,35 @@ export function createTrialRun(
   return new Run(node, { ...trial, nodes: trial.nodes(seed), seed, properties });
 }
 
-/** A run with more steps counts as a message flood. The longest run of our own nodes has about a third as many. */
+/**
+ * A run with more steps counts as a message flood. The longest run of our own nodes has about a
+ * third as many.
+ */
 export const maxTrialSteps = 12_000;
 
-/** More messages in flight also count as a flood. Each step scans them all, so reaching `maxTrialSteps` would take minutes. */
+/**
+ * More messages in flight also count as a flood. Each step scans them all, so reaching
+ * `maxTrialSteps` would take minutes.
+ */
 export const maxInFlight = 3000;
 
-const floodMessage = (when: string) =>
+const describeFlood = (when: string) =>
   `the nodes send more and more messages, so the run is stopped ${when}`;
 
 /** Says which limit on messages or steps a run has exceeded; undefined if it may go on. */
 export function findFloodReason({ steps, cluster }: Run): string | undefined {
   if (steps > maxTrialSteps) return describeTooManySteps();
   if (cluster.inFlight.length <= maxInFlight) return undefined;
-  return floodMessage(`with more than ${maxInFlight.toLocaleString('en-US')} in flight`);
+  return describeFlood(`with more than ${maxInFlight.toLocaleString('en-US')} in flight`);
 }
 
 export const describeTooManySteps = (limit = maxTrialSteps): string =>
-  floodMessage(`after ${limit.toLocaleString('en-US')} steps`);
+  describeFlood(`after ${limit.toLocaleString('en-US')} steps`);
 
-/** Plays one run of a trial, the same for the same seed. `problem` describes a violated property, or else a missed goal. */
+/**
+ * Plays one run of a trial. The same seed gives the same run. `problem` describes a violated
+ * property, or else a missed goal, in which case `harm` says what that means for a cluster.
+ */
 export function playTrial(
   trial: ShortRun,
   node: RaftNode,
@@ -158,9 +183,11 @@ export function playTrial(
     const flood = findFloodReason(run);
     if (flood !== undefined) missGoal(flood, symptoms.flood);
   });
+
   const missed = catchMissedGoal(() => trial.play(run, seed, abilities));
   if (run.violation) return { run, problem: describeViolation(run.violation) };
-  return { run, problem: missed?.message, ...(missed && { harm: missed.symptom.harm }) };
+  if (missed) return { run, problem: missed.message, harm: missed.symptom.harm };
+  return { run, problem: undefined };
 }
 
 /** The first `count` node ids: A, B, C, and so on. */
@@ -170,6 +197,7 @@ export const firstNodeIds = (count: number): readonly NodeId[] =>
 export const nodesExcept = ({ cluster }: Run, ...ids: readonly NodeId[]): NodeId[] =>
   cluster.nodes.filter((id) => !ids.includes(id));
 
+/** Whether each of these nodes has the role of leader, even if it is down or its term is stale. */
 export const leads = (run: Run, ...ids: NodeId[]): boolean =>
   ids.every((id) => run.stateOf(id).role === 'leader');
 
