@@ -59,11 +59,14 @@ export interface ShortRun extends Pick<
   'name' | 'runs' | 'ignoresAbilities' | 'nodes' | 'timing' | 'play'
 > {
   /**
-   * A smaller value of `runs`, for chapters that are also graded with heavy runs (runs with long
-   * logs), because those find many of the same mistakes.
+   * A smaller value of `runs`, for chapters that are also graded with heavy runs (demanding
+   * runs in which only unsafe behavior counts), because those find many of the same mistakes.
    */
   readonly runsBesideHeavy?: number;
-  /** Whether fresh seeds give new runs, which can catch a node that is tuned to the fixed seeds. */
+  /**
+   * Whether its runs vary enough to be worth playing with a fresh seed, too, which can catch a node
+   * that is tuned to the fixed seeds.
+   */
   readonly isVaried?: true;
   /** Whether its failure messages already name the fault or the load that caused the failure. */
   readonly namesCircumstances?: true;

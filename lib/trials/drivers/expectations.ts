@@ -265,9 +265,7 @@ export class TrackedCommand {
     }
   }
 
-  /**
-   * Makes sure that the command has been sent to a node that still leads, and returns that node.
-   */
+  /** Makes sure that the command was sent to a node that still leads, and returns that node. */
   private sendIfLeaderChanged(among?: readonly NodeId[]): ElectedLeader {
     if (this.lastAttempt && stillLeads(this.run, this.lastAttempt)) return this.lastAttempt;
 

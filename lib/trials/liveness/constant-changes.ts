@@ -15,7 +15,8 @@ const minBusyMs = 2000;
 const maxBusyMs = 2600;
 
 /**
- * The requests preferably stop in the middle of a change, which the last phase must then finish.
+ * After `minBusyMs`, the administrators stop as soon as a change is in progress, so that a minimal
+ * quorum has to finish it. At `maxBusyMs`, they stop in any case.
  */
 const isBusyPhaseOver = (run: Run) =>
   run.cluster.now >= (isChangeInProgress(run) ? minBusyMs : maxBusyMs);

@@ -102,7 +102,7 @@ function removeAddAndReplace(run: Run): void {
   // The removed node still runs, and may not know that it was removed.
   expectStableLeader(run, 500);
 
-  // The removed node replaces the leader.
+  // In one change, add the removed node again, and remove the leader.
   changeVotersTo(run, listNonLeaders(run));
   expectAnswered(run, 'x=1');
 

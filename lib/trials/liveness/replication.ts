@@ -59,7 +59,7 @@ export const longerButOlder: Trial = {
   ),
 };
 
-/** Gives the first leader a long, old log and the second a newer log. One of them must then win. */
+/** Gives the first leader a long, old log and the second a newer log. The newer log must win. */
 function electNewerLog(run: Run): void {
   const first = waitForLeader(run).id;
   isolate(run, first);

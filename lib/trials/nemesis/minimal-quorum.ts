@@ -85,9 +85,9 @@ export function canWinElectionWith(run: Run, id: NodeId, nodes: readonly NodeId[
  *
  * Each node goes by the latest configuration in its own log (§6). A leader needs a majority of each
  * of its groups, even if it has no vote itself. A leader without that majority may keep the others
- * from voting (thesis §4.2.3), so this holds for every leader. Without a leader, some voter must be
- * able to win. Nothing is expected of a node without a vote, which may be a learner or know that it
- * was removed.
+ * from voting (thesis §4.2.3), so every running leader must have one. Without a leader, some voter
+ * must be able to win. Nothing is expected of a node without a vote, which may be a learner or know
+ * that it was removed.
  */
 function findQuorumWitness(run: Run, nodes: readonly NodeId[]): NodeId | undefined {
   const leaders = listRunningLeaders(run, nodes);

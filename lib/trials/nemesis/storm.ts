@@ -2,7 +2,8 @@
 // Clients send requests in all three of its stages:
 // 1. The faults of a mix (fault-mixes.ts) are injected.
 // 2. Only a minimal quorum (as few nodes as Raft can work with) is left, and must serve clients.
-// 3. All nodes return. They must catch up, finish membership changes, and answer every client.
+// 3. All nodes return. They must catch up, finish membership changes if they support them, and
+//    answer every client.
 
 import type { ClientWorkload } from '../../cluster/clients.ts';
 import { Clients } from '../../cluster/clients.ts';
