@@ -1,5 +1,7 @@
-// The names that every node of a chapter must use, because properties read them. A node that uses other names, or returns
-// something that is no state or effect, gets one sentence that says what to change.
+// The grader's checks read a node's state and messages by name, so a student's node must use the
+// names and shapes of the chapter's reference node. That is the contract. A node that breaks it
+// would be misread and fail for confusing reasons, so it gets one sentence of advice instead, such
+// as "rename the field voted_for of the state to votedFor".
 
 import { closest, distance } from 'fastest-levenshtein';
 import { normalizeEffects } from '../../meaning/fields.ts';
@@ -14,7 +16,7 @@ import { FirstIndexValidator } from './first-index.ts';
 import { MissingFieldDetector } from './missing-fields.ts';
 import { isStringArray, previewValue, ShapeValidator } from './shapes.ts';
 
-/** The state fields without which a node can't be judged, if the chapter's own node has them. */
+/** A node can't be judged without these state fields, if the reference node has them. */
 const requiredFields: readonly string[] = [
   'role',
   'currentTerm',
@@ -24,7 +26,10 @@ const requiredFields: readonly string[] = [
   'lastApplied',
 ];
 
-/** The fields that the nodes of a chapter have in common, if its own node has them. A node may add others. */
+/**
+ * The state fields whose names are fixed, if the reference node has them. A node may leave out
+ * those that are not required, but may not use a similar name instead. It may add other fields.
+ */
 const contractFields = [
   'currentTerm',
   'role',
@@ -38,10 +43,13 @@ const contractFields = [
   'configuration',
 ] as const satisfies readonly (keyof NodeState)[];
 
-/** Fields that only leaders use. Other roles may keep any values there (Fig. 2, Volatile state on leaders). */
+/**
+ * Fields that only leaders use. Other roles may keep any values there (Fig. 2, Volatile state on
+ * leaders).
+ */
 export const leaderOnlyFields: readonly string[] = ['matchIndex', 'nextIndex'];
 
-/** The fields of messages that properties read. */
+/** The types of the message fields that checks read. */
 const messageFields: Readonly<Record<string, 'number' | 'boolean'>> = {
   term: 'number',
   voteGranted: 'boolean',
@@ -51,89 +59,106 @@ const messageFields: Readonly<Record<string, 'number' | 'boolean'>> = {
 const roles: readonly unknown[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const timers: readonly unknown[] = ['election', 'heartbeat', 'contact'];
 
-/** Wraps a node, validates every state and effect that it returns, and records why it can't be judged. */
+/**
+ * Wraps a node, validates every state and effect that it returns, and records why it can't be
+ * judged.
+ */
 export class ValidatingNode implements RaftNode {
   /** The node's first violation of the contract, as a sentence that says what to change. */
   broken: string | undefined;
-  /** The rule of the first `todo` that the node reached. */
+  /** The name of the first unwritten rule (a `todo` in an exercise) that the node reached. */
   gap: string | undefined;
   /** The latest limit of time, memory, or size that the node exceeded. */
   limit: LimitError | undefined;
   /** The message of every LimitError so far, because a run keeps only an error's message. */
   readonly limitMessages = new Set<string>();
+
   private readonly node: RaftNode;
   private readonly chapter: Chapter;
-  private readonly expected: object;
+  /** An initial state of the reference node, which shows the fields that the chapter uses. */
+  private readonly referenceState: object;
   private readonly shapes: ShapeValidator;
   private readonly missingFields: MissingFieldDetector;
   private readonly firstIndex = new FirstIndexValidator();
   private readonly nodeIds = new Set<NodeId>();
-  /** The types of the messages that the nodes have sent. */
-  private readonly sent = new Set<string>();
+  private readonly sentTypes = new Set<string>();
 
   constructor(node: RaftNode, chapter: Chapter) {
     this.node = node;
     this.chapter = chapter;
-    this.expected = chapter.node.init('A', ['B', 'C']);
-    this.shapes = new ShapeValidator(this.expected);
+    this.referenceState = chapter.node.init('A', ['B', 'C']);
+    this.shapes = new ShapeValidator(this.referenceState);
     this.missingFields = new MissingFieldDetector(chapter.rubric.abilities);
   }
 
   init(...args: Parameters<RaftNode['init']>): NodeState {
     const [id, peers, saved] = args;
     for (const name of [id, ...peers]) this.nodeIds.add(name);
+
     const state = this.recordErrors(() => this.node.init(...args));
     this.checkState(state, id, 'init');
-    const misshapen = this.shapes.checkState(state);
-    const miscounted = saved ? undefined : this.firstIndex.checkInitialState(state);
-    // In chapters without a log, it doesn't matter whether a node counts entries from 0 or 1.
-    if (misshapen || 'log' in this.expected) this.failIfAdvised(miscounted ?? misshapen);
+
+    const shapeAdvice = this.shapes.checkState(state);
+    const indexAdvice = saved ? undefined : this.firstIndex.checkInitialState(state);
+    // In chapters without a log, it doesn't matter whether a node counts entries from 0 or 1. But
+    // if the state is malformed anyway, a dummy entry may be the reason.
+    if (shapeAdvice || 'log' in this.referenceState) this.failIfAdvised(indexAdvice ?? shapeAdvice);
     return state;
   }
 
   step(...[before, event]: Parameters<RaftNode['step']>): ReturnType<RaftNode['step']> {
     const result = this.recordErrors(() => this.node.step(before, event));
     if (!isRecord(result)) this.fail('step must return { state, effects }');
+
     const { state } = result;
     const effects = normalizeEffects(result);
     if (state !== before) {
       this.checkState(state, before.id, 'step');
       this.failIfAdvised(this.shapes.checkState(state, before));
     }
+
     if (!isList(effects)) this.fail('step must return { state, effects }');
     for (const effect of effects) {
       this.checkEffect(effect, before.id);
-      if (effect.type === 'persist' || 'log' in this.expected) {
+      if (effect.type === 'persist' || 'log' in this.referenceState) {
         this.failIfAdvised(this.firstIndex.checkEffect(effect, state));
       }
     }
+
     this.missingFields.recordStep(before, event, { state, effects: result.effects ?? [] });
     return result;
   }
 
   /**
-   * Call after all runs. Sets `broken` if a failed node lacks a field, or if a message type seems misnamed: the node sent
-   * an unknown type, such as `VoteRequest`, and never an expected one. Extra types alone are fine.
+   * Call this after all runs. It sets `broken` if a node that failed lacks a field, or if a message
+   * type seems misnamed: the node sent an unknown type, such as `VoteRequest`, and one of the
+   * expected types was never sent. Extra types alone are fine.
    */
   checkNamesAfterRuns(hasFailed: boolean): void {
     if (hasFailed) this.broken ??= this.missingFields.advice;
+
     const { node, rubric } = this.chapter;
-    const own = [...this.sent].find(
+    const unknownType = [...this.sentTypes].find(
       (type) => !node.rules.some(({ on }) => on === type) && !(type in rubric.messages),
     );
-    const missing = Object.keys(rubric.messages).filter((type) => !this.sent.has(type));
-    if (own === undefined || missing.length === 0) return;
-    this.broken ??= `there is no message ${previewValue(own)}; the nearest name is ${closest(own, missing)}`;
+    const unsentTypes = Object.keys(rubric.messages).filter((type) => !this.sentTypes.has(type));
+    if (unknownType === undefined || unsentTypes.length === 0) return;
+
+    const nearest = closest(unknownType, unsentTypes);
+    this.broken ??= `there is no message ${previewValue(unknownType)}; the nearest name is ${nearest}`;
   }
 
-  /** Whether the runs so far have shown no breach, no `todo`, no exceeded limit, and no field that seems to be lacking. */
+  /**
+   * Whether the node has so far kept the contract and its limits, reached no `todo`, and does not
+   * seem to lack a field.
+   */
   get isFaultless(): boolean {
     return (this.broken ?? this.gap ?? this.limit ?? this.missingFields.advice) === undefined;
   }
 
-  /** Whether the nodes have sent every message whose name is fixed. */
+  /** Whether every message type that the chapter prescribes has been sent. */
   get hasSentAll(): boolean {
-    return Object.keys(this.chapter.rubric.messages).every((type) => this.sent.has(type));
+    return Object.keys(this.chapter.rubric.messages).every((type) => this.sentTypes.has(type));
   }
 
   private recordErrors<T>(call: () => T): T {
@@ -143,7 +168,8 @@ export class ValidatingNode implements RaftNode {
       if (error instanceof ContractError) this.fail(error.message);
       if (error instanceof GapError) this.gap ??= error.gap;
       if (error instanceof LimitError) {
-        // A node rethrows cached errors, which must not replace the limit that stopped it for good.
+        // A node rethrows cached errors, which must not replace a final limit: the limit that
+        // stopped the node for good.
         if (!this.limit?.isFinal) this.limit = error;
         this.limitMessages.add(error.message);
       }
@@ -160,21 +186,14 @@ export class ValidatingNode implements RaftNode {
     if (advice !== undefined) this.fail(advice);
   }
 
-  private checkState(state: NodeState, id: NodeId, from: 'init' | 'step'): void {
+  private checkState(state: NodeState, id: NodeId, returnedBy: 'init' | 'step'): void {
     if (!isRecord(state)) this.fail(`a state must be an object, not ${previewValue(state)}`);
-    for (const field of contractFields) {
-      if (field in state || !(field in this.expected) || leaderOnlyFields.includes(field)) continue;
-      const others = Object.keys(publicPart(state)).filter((name) => !(name in this.expected));
-      const similar = similarTo(field, others);
-      if (similar !== undefined) this.fail(`rename the field ${similar} of the state to ${field}`);
-      // Some JSON libraries, such as Gson, leave out a field that is null.
-      const even = field === 'votedFor' ? ', even if it is null' : '';
-      if (requiredFields.includes(field)) this.fail(`the state needs the field ${field}${even}`);
-    }
+    this.checkFieldNames(state);
+
     const { role, peers } = state;
     if (state.id !== id) {
       this.fail(
-        from === 'init'
+        returnedBy === 'init'
           ? `init(id, peers, saved) must return a state whose id is ${previewValue(id)}, not ${previewValue(state.id)}`
           : `the state of ${id} must keep its id, not change it to ${previewValue(state.id)}`,
       );
@@ -192,10 +211,30 @@ export class ValidatingNode implements RaftNode {
     }
   }
 
+  private checkFieldNames(state: NodeState): void {
+    for (const field of contractFields) {
+      if (field in state) continue;
+      if (!(field in this.referenceState) || leaderOnlyFields.includes(field)) continue;
+
+      const extraFields = Object.keys(publicPart(state)).filter(
+        (name) => !(name in this.referenceState),
+      );
+      const similar = findSimilarName(field, extraFields);
+      if (similar !== undefined) this.fail(`rename the field ${similar} of the state to ${field}`);
+
+      // Some JSON libraries, such as Gson, leave out a field that is null.
+      const nullHint = field === 'votedFor' ? ', even if it is null' : '';
+      if (requiredFields.includes(field)) {
+        this.fail(`the state needs the field ${field}${nullHint}`);
+      }
+    }
+  }
+
   private checkEffect(effect: Effect, id: NodeId): void {
     if (!isRecord(effect as unknown)) {
       this.fail(`an effect must be an object, not ${previewValue(effect)}`);
     }
+
     switch (effect.type) {
       case 'send':
         return this.checkMessage(effect.message, id);
@@ -230,49 +269,78 @@ export class ValidatingNode implements RaftNode {
 
   private checkMessage(message: Message, id: NodeId): void {
     if (!isRecord(message)) this.fail('send needs a message');
+
     const { type, from, to } = message;
     if (typeof type !== 'string') this.fail(`a message needs a type, not ${previewValue(type)}`);
-    this.sent.add(type);
+    this.sentTypes.add(type);
     if (from !== id) this.fail(`a message from ${id} must say so, not ${previewValue(from)}`);
     if (!this.nodeIds.has(to)) {
       this.fail(`there is no node ${previewValue(to)} to send a message to`);
     }
-    // PreVote may also be a flag of RequestVote.
+
     const { messages } = this.chapter.rubric;
-    const fields = Object.hasOwn(messages, type) ? messages[type] : undefined;
-    if (!fields || (isPreVote(message) && 'preVote' in message)) return;
-    for (const [field, kind] of Object.entries(messageFields)) {
-      if (!fields.includes(field)) continue;
+    const expectedFields = Object.hasOwn(messages, type) ? messages[type] : undefined;
+    if (!expectedFields) return;
+    // A design may send a pre-vote as a RequestVote with a flag. Its fields are not prescribed.
+    if (isPreVote(message) && 'preVote' in message) return;
+
+    this.checkMessageFields(message, expectedFields);
+  }
+
+  private checkMessageFields(message: Message, expectedFields: readonly string[]): void {
+    for (const [field, valueType] of Object.entries(messageFields)) {
+      if (!expectedFields.includes(field)) continue;
+
       const value = fieldOf(message, field);
-      if (value !== undefined && typeof value !== kind) {
-        this.fail(`${field} of ${type} must be a ${kind}, not ${previewValue(value)}`);
+      if (value === undefined) {
+        this.failIfAdvised(adviseOnAbsentField(message, field, valueType, expectedFields));
+      } else if (typeof value !== valueType) {
+        this.fail(`${field} of ${message.type} must be a ${valueType}, not ${previewValue(value)}`);
       }
-      if (value !== undefined) continue;
-      const others = Object.keys(message).filter(
-        (name) => !fields.includes(name) && typeof fieldOf(message, name) === kind,
-      );
-      if (others.length === 0) continue;
-      const unknown = others.filter((name) => !/^(last|prev)Log|^leaderCommit$/.test(name));
-      const other = unknown.length === 1 ? unknown[0] : similarTo(field, unknown);
-      if (other === undefined) this.fail(`${type} needs the field ${field}`);
-      this.fail(`rename the field ${other} of ${type} to ${field}`);
     }
   }
 }
 
+/** Matches the other numbers of Figure 2's messages, such as lastLogTerm and prevLogIndex. */
+const logFieldPattern = /^(last|prev)Log|^leaderCommit$/;
+
+/**
+ * A message may omit a field, as Go's `omitempty` does with 0 and false. But if it has an
+ * unexpected field of the same type, the field was probably misnamed or forgotten.
+ */
+function adviseOnAbsentField(
+  message: Message,
+  field: string,
+  valueType: string,
+  expectedFields: readonly string[],
+): string | undefined {
+  const extraFields = Object.keys(message).filter(
+    (name) => !expectedFields.includes(name) && typeof fieldOf(message, name) === valueType,
+  );
+  if (extraFields.length === 0) return undefined;
+
+  const candidates = extraFields.filter((name) => !logFieldPattern.test(name));
+  const misnamed = candidates.length === 1 ? candidates[0] : findSimilarName(field, candidates);
+  if (misnamed === undefined) return `${message.type} needs the field ${field}`;
+  return `rename the field ${misnamed} of ${message.type} to ${field}`;
+}
+
 const fieldOf = (value: object, name: string): unknown => Reflect.get(value, name);
 
-/** The closest of `others`, if it probably means `name`, as `voted_for` means `votedFor`. */
-function similarTo(name: string, others: readonly string[]): string | undefined {
-  if (others.length === 0) return undefined;
+/** Returns the closest candidate, if it probably means `name`, as `voted_for` means `votedFor`. */
+function findSimilarName(name: string, candidates: readonly string[]): string | undefined {
+  if (candidates.length === 0) return undefined;
+
   const normalize = (text: string) => text.toLowerCase().replace(/[^a-z]/g, '');
-  const nearest = closest(name, others);
+  const nearest = closest(name, candidates);
   const wanted = normalize(name);
-  const found = normalize(nearest);
+  const actual = normalize(nearest);
+  if (actual === '') return undefined;
+
   const isSimilar =
-    found !== '' &&
-    (wanted.includes(found) || found.includes(wanted) || distance(wanted, found) <= 3);
+    wanted.includes(actual) || actual.includes(wanted) || distance(wanted, actual) <= 3;
   return isSimilar ? nearest : undefined;
 }
 
+/** Unlike `Array.isArray`, this does not narrow a readonly array to `any[]`. */
 const isList = (value: unknown): boolean => Array.isArray(value);

@@ -1,54 +1,94 @@
-// Notices a node whose log does not begin at index 1. Every check would misread it, and call a correct design unsafe.
+// Figure 2 numbers log entries from 1, and a new log is empty. Many implementations count from 0
+// instead, or begin the log with a dummy entry. Every check would misread such a node, and call a
+// correct design unsafe. This file recognizes both designs, and returns a sentence of advice.
 
 import { isRecord } from '../../node/canonical.ts';
-import type { Effect, NodeState } from '../../node/contract.ts';
+import type { Effect, Message, NodeState, Write } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { readLogEntries } from './shapes.ts';
 
-const dummy =
+const dummyEntryAdvice =
   'leave the dummy entry out of log: a new log is empty, and the entry with index 1 is log[0]';
 
-const countFromOne = (shown: string) =>
-  `count the entries of the log from 1, as Figure 2 does, with 0 for none: ${shown}`;
+const adviseCountingFromOne = (evidence: string) =>
+  `count the entries of the log from 1, as Figure 2 does, with 0 for none: ${evidence}`;
 
 export class FirstIndexValidator {
-  /** Whether a new log has one entry. It may be a dummy, or a real one, such as the first configuration (thesis §4.4). */
+  /**
+   * Whether a new log has one entry. It may be a dummy, or a real one, such as the first
+   * configuration (thesis §4.4).
+   */
   private startsWithEntry = false;
-  /** Whether the node has persisted its only entry at index 1. If so, a write at 0 is another bug, such as backing up too far. */
+  /**
+   * Whether the node has persisted its only entry at index 1. If so, a write at index 0 comes from
+   * another bug, such as backing up too far.
+   */
   private countsFromOne = false;
 
-  /** Advice if a fresh node has a dummy entry or counts from 0. The state may still be malformed. */
+  /**
+   * Returns advice if a fresh node has a dummy entry or counts from 0. The state may still be
+   * malformed.
+   */
   checkInitialState({ log, commitIndex, lastApplied }: NodeState): string | undefined {
     const entries = readLogEntries(log) ?? [];
-    const [first] = entries;
     this.startsWithEntry = entries.length === 1;
-    const isEntry = isRecord(first) && typeof first.term === 'number' && first.term >= 0;
-    if (this.startsWithEntry && !isEntry) return dummy;
-    return commitIndex === -1 && lastApplied === -1
-      ? countFromOne('commitIndex and lastApplied start at -1')
-      : undefined;
+
+    const [first] = entries;
+    const looksLikeEntry = isRecord(first) && typeof first.term === 'number' && first.term >= 0;
+    if (this.startsWithEntry && !looksLikeEntry) return dummyEntryAdvice;
+
+    if (commitIndex === -1 && lastApplied === -1) {
+      return adviseCountingFromOne('commitIndex and lastApplied start at -1');
+    }
+    return undefined;
   }
 
-  /** Advice if an effect shows a dummy entry or an entry at index 0. `state` is the state after the step. */
+  /**
+   * Returns advice if an effect reveals a dummy entry or an entry at index 0. `state` is the state
+   * after the step.
+   */
   checkEffect(effect: Effect, state: NodeState): string | undefined {
-    if (effect.type === 'send') {
-      const claimsEmpty = this.startsWithEntry && Reflect.get(effect.message, 'lastLogIndex') === 0;
-      return claimsEmpty && logOf(state).lastIndex === 1 ? dummy : undefined;
+    if (effect.type === 'send') return this.checkMessage(effect.message, state);
+    if (effect.type === 'persist') return this.checkWrite(effect.fields, state);
+    if (effect.type === 'apply') return this.checkApply(effect, state);
+    return undefined;
+  }
+
+  /**
+   * A node that calls its log empty, although the log has one entry, treats that entry as a dummy.
+   */
+  private checkMessage(message: Message, state: NodeState): string | undefined {
+    const claimsEmptyLog = this.startsWithEntry && Reflect.get(message, 'lastLogIndex') === 0;
+    return claimsEmptyLog && logOf(state).lastIndex === 1 ? dummyEntryAdvice : undefined;
+  }
+
+  private checkWrite(write: Write, state: NodeState): string | undefined {
+    const { from, entries } = write.log ?? {};
+    this.countsFromOne ||= from === 1 && entries?.length === 1 && logOf(state).lastIndex === 1;
+    if (from !== 0 || !entries?.length) return undefined;
+
+    if (this.countsFromOne) {
+      return 'persist writes an entry at index 0, but the first entry has index 1; from must be the index of the first entry that is written';
     }
-    if (effect.type === 'persist') {
-      const { from, entries } = effect.fields.log ?? {};
-      this.countsFromOne ||= from === 1 && entries?.length === 1 && logOf(state).lastIndex === 1;
-      if (from !== 0 || !entries?.length) return undefined;
-      if (this.countsFromOne) {
-        return 'persist writes an entry at index 0, but the first entry has index 1; from must be the index of the first entry that is written';
-      }
-      return this.startsWithEntry ? dummy : countFromOne('persist writes an entry at index 0');
-    }
-    if (effect.type !== 'apply' || effect.index > 1) return undefined;
-    const isAt = (index: number) => logOf(state).entryAt(index)?.command === effect.command;
-    const isOffByOne = !isAt(effect.index) && isAt(effect.index + 1);
+    if (this.startsWithEntry) return dummyEntryAdvice;
+    return adviseCountingFromOne('persist writes an entry at index 0');
+  }
+
+  /**
+   * In both designs, the first real entry is applied with an index that is one less than ours: 1
+   * instead of 2 after a dummy, or 0 instead of 1.
+   */
+  private checkApply(
+    { index, command }: Extract<Effect, { type: 'apply' }>,
+    state: NodeState,
+  ): string | undefined {
+    if (index > 1) return undefined;
+
+    const hasCommandAt = (logIndex: number) => logOf(state).entryAt(logIndex)?.command === command;
+    const isOffByOne = !hasCommandAt(index) && hasCommandAt(index + 1);
     if (!isOffByOne) return undefined;
-    if (this.startsWithEntry) return dummy;
-    return effect.index === 0 ? countFromOne('apply gives the first entry index 0') : undefined;
+
+    if (this.startsWithEntry) return dummyEntryAdvice;
+    return index === 0 ? adviseCountingFromOne('apply gives the first entry index 0') : undefined;
   }
 }

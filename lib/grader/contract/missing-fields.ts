@@ -1,5 +1,6 @@
-// Detects fields that our checks read, but that a node omits or names differently. Not every run needs every field, so a
-// missing one is reported only if the node fails, because the checks may then have misread it.
+// If a student's node omits a field that our checks read, or names it differently, the checks
+// misread the node. This file watches each step for such fields, and prepares a sentence of advice
+// for each. Not every run needs every field, so the advice is shown only if the node fails.
 
 import { clientOf, configurationOf } from '../../meaning/fields.ts';
 import { messageField, isPreVote } from '../../meaning/messages.ts';
@@ -16,19 +17,26 @@ import { isStringArray, previewValue } from './shapes.ts';
 
 type Step = StepResult<NodeState>;
 
-const partsOfLogWrite = ['upTo', 'lastIncludedIndex', 'lastIncludedTerm', 'from', 'entries'];
+const logWriteFields = ['upTo', 'lastIncludedIndex', 'lastIncludedTerm', 'from', 'entries'];
 
 /**
- * A field counts as missing only if no node ever has it, although a node uses the feature: it persists `vote`, but never
- * `votedFor`. A node that really forgets its vote has a bug, and gets a counterexample instead.
+ * A field counts as missing only if no step ever has it, although the node uses the feature. For
+ * example, the node persists `vote`, but never `votedFor`. A node that really forgets its vote has
+ * a bug, and gets a counterexample instead.
  */
 export class MissingFieldDetector {
   private readonly abilities: Abilities;
-  /** Advice for each field that was absent at least once, keyed by a path such as `entry.client`. */
-  private readonly adviceByField = new Map<string, string>();
-  private readonly present = new Set<string>();
-  /** For each command, whether its latest request named a client. Only then must the answer name one. */
-  private readonly hasClient = new Map<string, boolean>();
+  /**
+   * Advice for each field that was absent at least once, keyed by a path such as `entry.client`.
+   */
+  private readonly adviceByPath = new Map<string, string>();
+  /** The paths of the fields that were present at least once. */
+  private readonly presentPaths = new Set<string>();
+  /**
+   * For each command, whether its latest request named a client. Only then must the answer name
+   * one.
+   */
+  private readonly hasClientByCommand = new Map<string, boolean>();
 
   constructor(abilities: Abilities) {
     this.abilities = abilities;
@@ -36,170 +44,253 @@ export class MissingFieldDetector {
 
   /** How to fix the first missing field, in one sentence. Undefined if none is missing. */
   get advice(): string | undefined {
-    return [...this.adviceByField].find(([path]) => !this.present.has(path))?.[1];
+    for (const [path, advice] of this.adviceByPath) {
+      if (!this.presentPaths.has(path)) return advice;
+    }
+    return undefined;
   }
 
-  /** Records which fields a step has and lacks. The step must already have passed the checks in shapes.ts. */
+  /**
+   * Records which fields a step has and lacks. The step must already have passed the checks in
+   * shapes.ts.
+   */
   recordStep(before: NodeState, event: NodeEvent, step: Step): void {
     const { commands, changes } = this.abilities;
-    if (event.type === 'ElectionTimeout') this.seePreVote(before, step);
-    if (commands) this.seeEntries(before, event, step);
-    if (commands) this.seeSnapshot(before, event, step.state);
-    if (changes) this.seeConfiguration(before, event, step);
-    for (const effect of step.effects) this.seeEffect(effect, step);
+    if (event.type === 'ElectionTimeout') this.recordPreVote(before, step);
+    if (commands) {
+      this.recordNewEntry(before, event, step);
+      this.recordSnapshot(before, event, step.state);
+    }
+    if (changes) {
+      this.recordStateConfiguration(before, event, step);
+      this.recordEntryConfiguration(before, step.state);
+    }
+    for (const effect of step.effects) this.recordEffect(effect, step);
   }
 
-  private note(path: string, isPresent: boolean, advice: string): void {
-    if (isPresent) this.present.add(path);
-    else if (!this.adviceByField.has(path)) this.adviceByField.set(path, advice);
+  private recordField(path: string, isPresent: boolean, advice: string): void {
+    if (isPresent) this.presentPaths.add(path);
+    else if (!this.adviceByPath.has(path)) this.adviceByPath.set(path, advice);
   }
 
-  private seePreVote(before: NodeState, { state, effects }: Step): void {
+  /**
+   * A node that times out and sends requests without starting a term may be asking for pre-votes.
+   * We assume so if it is a pre-candidate, or if its RequestVote has a flag of any name.
+   */
+  private recordPreVote(before: NodeState, { state, effects }: Step): void {
     const messages = listSentMessages(effects);
     if (messages.length === 0 || termOf(state) !== termOf(before)) return;
-    const isFlagged = messages.some(
-      (message) => message.type === 'RequestVote' && Object.values(message).some((v) => v === true),
+
+    const hasFlag = messages.some(
+      (message) =>
+        message.type === 'RequestVote' && Object.values(message).some((value) => value === true),
     );
-    if (state.role !== 'pre-candidate' && !isFlagged) return;
+    if (state.role !== 'pre-candidate' && !hasFlag) return;
+
     const advice = 'a request for a pre-vote needs the type PreVote, or the field preVote: true';
-    this.note('message.preVote', messages.some(isPreVote), advice);
+    this.recordField('message.preVote', messages.some(isPreVote), advice);
   }
 
-  private seeEntries(before: NodeState, event: NodeEvent, { state }: Step): void {
+  /**
+   * Checks the entry that a client's request has added. If the entry's JSON contains the command or
+   * the client, then the node stores that value, though maybe under another name.
+   */
+  private recordNewEntry(before: NodeState, event: NodeEvent, { state }: Step): void {
     const request = clientRequestIn(event);
     if (!request) return;
     const { command, client, sequence } = request;
-    this.hasClient.set(command, client !== undefined);
+    this.hasClientByCommand.set(command, client !== undefined);
+
     const entry = logOf(state).entryAt(logOf(before).lastIndex + 1);
     if (!entry) return;
-    const text = JSON.stringify(entry, (_, value: unknown) =>
+
+    const entryJson = JSON.stringify(entry, (_, value: unknown) =>
       typeof value === 'bigint' ? String(value) : value,
     );
-    const needs = (name: string) =>
+    const adviseOn = (name: string) =>
       `the entry for a request needs the field ${name}, as the request has it, but it is ${previewValue(entry)}`;
-    if (entry.command === undefined || text.includes(command)) {
-      this.note('entry.command', entry.command === command, needs('command'));
+    if (entry.command === undefined || entryJson.includes(command)) {
+      this.recordField('entry.command', entry.command === command, adviseOn('command'));
     }
+
     if (!this.abilities.clients || client === undefined || isRead(command)) return;
-    if (!text.includes(client) && !entry.sequence) return;
-    this.note('entry.client', entry.client === client, needs('client'));
-    this.note('entry.sequence', entry.sequence === sequence, needs('sequence'));
+    if (!entryJson.includes(client) && !entry.sequence) return;
+    this.recordField('entry.client', entry.client === client, adviseOn('client'));
+    this.recordField('entry.sequence', entry.sequence === sequence, adviseOn('sequence'));
   }
 
-  private seeSnapshot(before: NodeState, event: NodeEvent, state: NodeState): void {
+  private recordSnapshot(before: NodeState, event: NodeEvent, state: NodeState): void {
     const { snapshot, log } = state;
     const { lastIncludedIndex, lastIndex } = logOf(state);
     if (lastIncludedIndex > 0) {
       const advice = 'a state whose log has discarded entries needs the field snapshot';
-      this.note('state.snapshot', snapshot !== undefined, advice);
+      this.recordField('state.snapshot', snapshot !== undefined, advice);
     }
-    const end = snapshot?.lastIncludedIndex ?? 0;
-    if (!snapshot || end <= (before.snapshot?.lastIncludedIndex ?? 0)) return;
-    const isOwn = event.type !== 'InstallSnapshot';
-    const hasShrunk = Array.isArray(log) && lastIndex < logOf(before).lastIndex;
-    if (lastIncludedIndex > 0 || (isOwn && hasShrunk)) {
+
+    const snapshotIndex = snapshot?.lastIncludedIndex ?? 0;
+    const previousSnapshotIndex = before.snapshot?.lastIncludedIndex ?? 0;
+    if (!snapshot || snapshotIndex <= previousSnapshotIndex) return;
+
+    // If a plain array shrinks when the node takes a snapshot, we would misread all its indexes.
+    const isTakenLocally = event.type !== 'InstallSnapshot';
+    const hasArrayShrunk = Array.isArray(log) && lastIndex < logOf(before).lastIndex;
+    if (lastIncludedIndex > 0 || (isTakenLocally && hasArrayShrunk)) {
       const advice =
         'after a snapshot, log must be { lastIncludedIndex, lastIncludedTerm, entries }';
-      this.note('log.lastIncludedIndex', lastIncludedIndex > 0, advice);
+      this.recordField('log.lastIncludedIndex', lastIncludedIndex > 0, advice);
     }
+
     if (!this.abilities.changes) return;
-    const [name] = Object.entries(snapshot).find(([, value]) => isVoters(value, state)) ?? [];
-    if (name === undefined) return;
-    const advice = `rename the field ${name} of the snapshot to configuration`;
-    this.note('snapshot.configuration', Boolean(configurationOf(snapshot)), advice);
+    const votersField = findKey(snapshot, (value) => looksLikeVoters(value, state));
+    if (votersField === undefined) return;
+    const advice = `rename the field ${votersField} of the snapshot to configuration`;
+    this.recordField('snapshot.configuration', Boolean(configurationOf(snapshot)), advice);
   }
 
-  private seeConfiguration(before: NodeState, event: NodeEvent, { state, effects }: Step): void {
-    const { configuration } = state;
-    const ofState = 'with changes of members, the state needs the field configuration';
-    if (configuration) this.present.add('state.configuration');
-    else if (event.type === 'ChangeConfiguration' && state.role === 'leader') {
-      const isRefused = effects.some(({ type }) => type === 'answer');
-      if (!isRefused && !sameContent(publicPart(before), publicPart(state))) {
-        this.note('state.configuration', false, ofState);
-      }
+  private recordStateConfiguration(
+    before: NodeState,
+    event: NodeEvent,
+    { state, effects }: Step,
+  ): void {
+    if (state.configuration) {
+      this.presentPaths.add('state.configuration');
+      return;
     }
-    if (logOf(state).lastConfigurationIndex > 0) this.present.add('entry.configuration');
-    if (this.present.has('entry.configuration') || state.role !== 'leader') return;
-    if (!configuration || sameContent(configuration, before.configuration ?? configuration)) return;
-    const ofEntry = 'an entry that changes the members needs the field configuration';
-    this.note('entry.configuration', false, ofEntry);
+
+    // The field is missing only if a leader has accepted a change and stored it elsewhere.
+    if (event.type !== 'ChangeConfiguration' || state.role !== 'leader') return;
+    const isRefused = effects.some(({ type }) => type === 'answer');
+    if (isRefused || sameContent(publicPart(before), publicPart(state))) return;
+
+    const advice = 'with changes of members, the state needs the field configuration';
+    this.recordField('state.configuration', false, advice);
   }
 
-  private seeEffect(effect: Effect, { state, effects }: Step): void {
+  /** If a leader's configuration changes, an entry in its log must have the new configuration. */
+  private recordEntryConfiguration(before: NodeState, state: NodeState): void {
+    if (logOf(state).lastConfigurationIndex > 0) this.presentPaths.add('entry.configuration');
+    if (this.presentPaths.has('entry.configuration')) return;
+
+    const { role, configuration } = state;
+    if (role !== 'leader' || !configuration) return;
+    if (sameContent(configuration, before.configuration ?? configuration)) return;
+
+    const advice = 'an entry that changes the members needs the field configuration';
+    this.recordField('entry.configuration', false, advice);
+  }
+
+  private recordEffect(effect: Effect, { state, effects }: Step): void {
     if (effect.type === 'send' && effect.message.type === 'RequestVoteReply') {
-      // Go's `omitempty` drops false, so voteGranted counts as missing only if the vote was granted.
+      // Go's `omitempty` drops false, so voteGranted counts as missing only if the vote was
+      // granted.
       const isPresent = messageField(effect.message, 'voteGranted') !== undefined;
       if (isPresent || state.votedFor === effect.message.to) {
-        this.note('message.voteGranted', isPresent, 'RequestVoteReply needs the field voteGranted');
+        this.recordField(
+          'message.voteGranted',
+          isPresent,
+          'RequestVoteReply needs the field voteGranted',
+        );
       }
     }
-    if (effect.type === 'persist' && this.abilities.restarts) this.seeWrite(effect.fields, state);
-    if (effect.type === 'answer') this.seeAnswer(effect, effects);
+    if (effect.type === 'persist' && this.abilities.restarts) {
+      this.recordWrite(effect.fields, state);
+    }
+    if (effect.type === 'answer') this.recordAnswer(effect, effects);
   }
 
-  private seeAnswer(effect: Extract<Effect, { type: 'answer' }>, effects: Step['effects']): void {
+  private recordAnswer(
+    effect: Extract<Effect, { type: 'answer' }>,
+    effects: Step['effects'],
+  ): void {
     const { command, applied, sequence, result } = effect;
-    // A refusal may omit `applied`, so it counts as missing only beside the `apply` of its command.
+
+    // A refusal may omit `applied`, so the field counts as missing only if the same step applies
+    // the command.
     if (
       applied !== undefined ||
       effects.some((each) => each.type === 'apply' && each.command === command)
     ) {
-      this.note('answer.applied', applied !== undefined, 'an answer needs the field applied');
+      this.recordField(
+        'answer.applied',
+        applied !== undefined,
+        'an answer needs the field applied',
+      );
     }
-    if (!applied || !this.present.has('entry.client')) return;
+
+    // The other fields are needed only in the answer to an applied command of a named client.
+    if (!applied || !this.presentPaths.has('entry.client')) return;
     const client = clientOf(effect);
-    if (client === undefined && !this.hasClient.get(command)) return;
-    const needs = (name: string) => `an answer to a named client needs the field ${name}`;
-    this.note('answer.client', typeof client === 'string', needs('client'));
-    this.note('answer.sequence', typeof sequence === 'number', needs('sequence'));
-    this.note('answer.result', result !== undefined, needs('result'));
+    if (client === undefined && !this.hasClientByCommand.get(command)) return;
+
+    const adviseOn = (name: string) => `an answer to a named client needs the field ${name}`;
+    this.recordField('answer.client', typeof client === 'string', adviseOn('client'));
+    this.recordField('answer.sequence', typeof sequence === 'number', adviseOn('sequence'));
+    this.recordField('answer.result', result !== undefined, adviseOn('result'));
+
+    // This path is never marked as present, so one result of the wrong type is enough.
     if (client !== undefined && typeof (result ?? '') !== 'string') {
       const advice = `the result of an answer must be a string or null, not ${previewValue(result)}`;
-      this.note('answer.result as text', false, advice);
+      this.recordField('answer.result as text', false, advice);
     }
   }
 
-  private seeWrite(fields: Write, state: NodeState): void {
-    const other = Object.keys(fields).find((name) => !(name in state));
-    const kept = {
+  private recordWrite(fields: Write, state: NodeState): void {
+    // A write may leave out any field. That is suspicious only if the node has something to save
+    // there (a truthy value below), and writes a field that its state doesn't have.
+    const unknownField = Object.keys(fields).find((name) => !(name in state));
+    const durableValues = {
       currentTerm: state.currentTerm,
       votedFor: state.votedFor,
       log: logOf(state).lastIndex,
       snapshot: state.snapshot?.lastIncludedIndex,
     };
-    for (const [name, value] of Object.entries(kept)) {
-      if (name in fields) this.present.add(`persist.${name}`);
-      else if (value && other !== undefined) {
-        const advice = `persist must write ${name} under that name; it writes ${other}, which is no field of the state`;
-        this.note(`persist.${name}`, false, advice);
+    for (const [name, value] of Object.entries(durableValues)) {
+      if (name in fields) {
+        this.presentPaths.add(`persist.${name}`);
+      } else if (value && unknownField !== undefined) {
+        const advice = `persist must write ${name} under that name; it writes ${unknownField}, which is no field of the state`;
+        this.recordField(`persist.${name}`, false, advice);
       }
     }
+
+    // A node that persists lastApplied keeps its state machine on disk.
     if (fields.lastApplied && !('machine' in state)) {
-      const [name] = Object.entries(fields).find(([, value]) => isKeyValues(value)) ?? [];
-      const advice = `a state machine that is on disk must be called machine, not ${name}`;
-      if (name !== undefined) this.note('state.machine', false, advice);
+      const machineField = findKey(fields, looksLikeStateMachine);
+      const advice = `a state machine that is on disk must be called machine, not ${machineField}`;
+      if (machineField !== undefined) this.recordField('state.machine', false, advice);
     }
-    const log: unknown = fields.log;
-    if (!log) return;
-    const form = `in persist, log must say what changes, with the fields ${partsOfLogWrite.join(', ')}`;
-    if (!isRecord(log)) return this.note('write.entries', false, `${form}, and not be a list`);
-    const unknown = Object.keys(log).find((name) => !partsOfLogWrite.includes(name));
-    for (const part of partsOfLogWrite) {
-      if (part in log) this.present.add(`write.${part}`);
-      const isNeeded = !part.startsWith('lastIncluded') || kept.snapshot;
-      if (unknown !== undefined && isNeeded) {
-        this.note(`write.${part}`, part in log, `${form}, and not ${unknown}`);
+
+    if (fields.log) this.recordLogWrite(fields.log, Boolean(durableValues.snapshot));
+  }
+
+  private recordLogWrite(log: unknown, hasSnapshot: boolean): void {
+    const advice = `in persist, log must say what changes, with the fields ${logWriteFields.join(', ')}`;
+    if (!isRecord(log)) {
+      this.recordField('write.entries', false, `${advice}, and not be a list`);
+      return;
+    }
+
+    const unknownField = Object.keys(log).find((name) => !logWriteFields.includes(name));
+    for (const field of logWriteFields) {
+      const isNeeded = hasSnapshot || !field.startsWith('lastIncluded');
+      if (field in log) {
+        this.presentPaths.add(`write.${field}`);
+      } else if (isNeeded && unknownField !== undefined) {
+        this.recordField(`write.${field}`, false, `${advice}, and not ${unknownField}`);
       }
     }
   }
 }
 
-const isKeyValues = (value: unknown): boolean =>
+const findKey = (object: object, matches: (value: unknown) => boolean): string | undefined =>
+  Object.entries(object).find(([, value]) => matches(value))?.[0];
+
+/** Whether a value maps keys to strings, as in `{ x: '1' }`. */
+const looksLikeStateMachine = (value: unknown): boolean =>
   isRecord(value) && Object.keys(value).length > 0 && isStringArray(Object.values(value));
 
-/** Whether a value lists nodes, in groups or not. */
-const isVoters = (value: unknown, { id, peers }: NodeState): boolean => {
+/** Whether a value lists nodes, as in `['A', 'B']` or `[['A', 'B']]`. */
+function looksLikeVoters(value: unknown, { id, peers }: NodeState): boolean {
   const names: readonly unknown[] = Array.isArray(value) ? value.flat() : [];
   return isStringArray(names) && [id, ...peers].some((name) => names.includes(name));
-};
+}

@@ -1,5 +1,7 @@
-// The shapes that our checks and trials rely on when they read a state or a write. Whatever they can read is allowed, such as more
-// fields in an entry, or null for a field that a node does not use yet.
+// Our checks and test scripts read a node's state and its disk writes, and would crash on a value
+// of the wrong shape, such as a log that is a number. This file finds such values first, and
+// returns a sentence that says what to change. Anything that the checks can read is allowed, such
+// as more fields in an entry, or null for a field that a node does not use yet.
 
 import { isRecord } from '../../node/canonical.ts';
 import type { NodeState } from '../../node/contract.ts';
@@ -10,6 +12,7 @@ type Unchecked = { readonly [Field in keyof NodeState]?: unknown };
 /** How to fix an invalid value, in one sentence. Undefined if the value is valid. */
 type Advice = string | undefined;
 
+/** Formats any value for an error message, in at most 60 characters of JSON. */
 export function previewValue(value: unknown): string {
   if (typeof value === 'number' || typeof value === 'bigint') return String(value);
   try {
@@ -26,18 +29,27 @@ export const isStringArray = (value: unknown): boolean =>
 
 const isAbsent = (value: unknown): boolean => value === undefined || value === null;
 
-/** The largest valid log index. No run comes near it, and a huge index would stall checks that loop up to it. */
+/**
+ * The largest valid log index. No run comes near it, and a huge index would stall checks that loop
+ * up to it.
+ */
 const maxIndex = 50_000;
 
-const anIndex = `the index of an entry (at most ${maxIndex.toLocaleString('en')}), or 0`;
+const indexDescription = `the index of an entry (at most ${maxIndex.toLocaleString('en')}), or 0`;
 
 const isIndex = (value: unknown): boolean =>
   Number.isSafeInteger(value) && Number(value) >= 0 && Number(value) <= maxIndex;
 
-const must = (holds: boolean, what: string, be: string, found: unknown): Advice =>
-  holds ? undefined : `${what} must be ${be}, not ${previewValue(found)}`;
+const mustBe = (subject: string, expected: string, actual: unknown): string =>
+  `${subject} must be ${expected}, not ${previewValue(actual)}`;
 
-/** The entries of a log in any of its forms. Undefined if it is no log. */
+const checkInteger = (subject: string, value: unknown): Advice =>
+  Number.isSafeInteger(value) ? undefined : mustBe(subject, 'a whole number', value);
+
+/**
+ * Returns the entries of a log, which may be an array, an object with `entries`, or an object whose
+ * `toJSON` returns either. Returns undefined for anything else.
+ */
 export function readLogEntries(log: unknown): readonly unknown[] | undefined {
   const plain = toPlainLog(log);
   if (isList(plain)) return plain;
@@ -48,24 +60,33 @@ const toPlainLog = (log: unknown): unknown =>
   isRecord(log) && typeof log.toJSON === 'function' ? Reflect.apply(log.toJSON, log, []) : log;
 
 export class ShapeValidator {
-  /** The initial state of the chapter's own node. Fields that it lacks are validated more loosely. */
-  private readonly expected: object;
+  /**
+   * An initial state of the chapter's reference node. Fields that it lacks are validated more
+   * loosely.
+   */
+  private readonly referenceState: object;
 
-  constructor(expected: object) {
-    this.expected = expected;
+  constructor(referenceState: object) {
+    this.referenceState = referenceState;
   }
 
-  /** Validates a state. Skips the vote, log, snapshot, and configuration if unchanged since `before`. */
+  /**
+   * Validates a state. Skips the vote, log, snapshot, and configuration if unchanged since
+   * `before`.
+   */
   checkState(state: Unchecked, before: Unchecked = {}): Advice {
     const { lastApplied } = state;
-    const changed = (field: keyof NodeState) =>
+    if (Math.abs(Number(lastApplied)) > maxIndex) {
+      return mustBe('lastApplied', indexDescription, lastApplied);
+    }
+
+    const ifChanged = (field: keyof NodeState) =>
       state[field] === before[field] ? undefined : state[field];
     return (
-      must(!(Math.abs(Number(lastApplied)) > maxIndex), 'lastApplied', anIndex, lastApplied) ??
-      this.checkVote(changed('votedFor')) ??
-      this.checkLog(changed('log')) ??
-      this.checkSnapshot(changed('snapshot')) ??
-      this.checkConfiguration(changed('configuration')) ??
+      this.checkVote(ifChanged('votedFor')) ??
+      this.checkLog(ifChanged('log')) ??
+      this.checkSnapshot(ifChanged('snapshot')) ??
+      this.checkConfiguration(ifChanged('configuration')) ??
       this.checkPeerIndexes('nextIndex', state) ??
       this.checkPeerIndexes('matchIndex', state)
     );
@@ -73,9 +94,8 @@ export class ShapeValidator {
 
   /** Validates the fields of a `persist`, because they become part of a state after a crash. */
   checkWrite({ currentTerm, votedFor, log, snapshot, configuration }: Unchecked): Advice {
-    const isTerm = currentTerm === undefined || Number.isSafeInteger(currentTerm);
     const advice =
-      must(isTerm, 'currentTerm', 'a whole number', currentTerm) ??
+      (currentTerm === undefined ? undefined : checkInteger('currentTerm', currentTerm)) ??
       this.checkVote(votedFor) ??
       this.checkLogWrite(log) ??
       this.checkSnapshot(snapshot) ??
@@ -84,16 +104,20 @@ export class ShapeValidator {
   }
 
   private checkVote(votedFor: unknown): Advice {
-    if (!votedFor || !('votedFor' in this.expected)) return undefined;
-    return must(typeof votedFor === 'string', 'votedFor', 'the name of a node or null', votedFor);
+    if (!votedFor || !('votedFor' in this.referenceState)) return undefined;
+    if (typeof votedFor === 'string') return undefined;
+    return mustBe('votedFor', 'the name of a node or null', votedFor);
   }
 
   private checkLog(log: unknown): Advice {
     if (!log) return undefined;
+
     const plain = toPlainLog(log);
     if (isList(plain)) return this.checkEntries(plain);
+
+    // A compacted log is { lastIncludedIndex, lastIncludedTerm, entries }.
     if (!isRecord(plain) || !(isList(plain.entries) || plain.entries === null)) {
-      return must(false, 'log', 'a list of entries', log);
+      return mustBe('log', 'a list of entries', log);
     }
     return checkLastIncluded('log', plain) ?? this.checkEntries(plain.entries ?? []);
   }
@@ -101,79 +125,104 @@ export class ShapeValidator {
   private checkLogWrite(log: unknown): Advice {
     // Persisting the log as a plain list stores nothing, but that is harmless until nodes restart.
     if (!log || isList(log)) return undefined;
-    if (!isRecord(log)) return must(false, 'log', '{ upTo, from, entries }', log);
+    if (!isRecord(log)) return mustBe('log', '{ upTo, from, entries }', log);
+
     for (const field of ['upTo', 'from', 'lastIncludedIndex', 'lastIncludedTerm']) {
       if (!isAbsent(log[field]) && !Number.isSafeInteger(log[field])) {
-        return must(false, `${field} of the log`, 'a whole number', log[field]);
+        return mustBe(`${field} of the log`, 'a whole number', log[field]);
       }
     }
     if (Number(log.lastIncludedIndex) > maxIndex) return checkLastIncluded('log', log);
+
     const { entries } = log;
     if (isAbsent(entries)) return undefined;
-    return isList(entries) ? this.checkEntries(entries) : must(false, 'entries', 'a list', entries);
+    return isList(entries) ? this.checkEntries(entries) : mustBe('entries', 'a list', entries);
   }
 
   private checkEntries(entries: readonly unknown[]): Advice {
     for (const entry of entries) {
-      const chapterHasLog = 'log' in this.expected;
-      if (isAbsent(entry) || (chapterHasLog && !isRecord(entry))) {
-        return must(false, 'an entry of the log', '{ term, command }', entry);
-      }
-      if (!chapterHasLog || !isRecord(entry)) continue;
-      const { term, command, configuration } = entry;
-      // The first entry of a new leader may have no command.
-      const isCommand = isAbsent(command) || typeof command === 'string';
-      const advice =
-        must(Number.isSafeInteger(term), 'the term of an entry', 'a whole number', term) ??
-        must(isCommand, 'the command of an entry', 'a string', command) ??
-        ('configuration' in this.expected ? this.checkConfiguration(configuration) : undefined);
+      const advice = this.checkEntry(entry);
       if (advice) return advice;
     }
     return undefined;
   }
 
+  private checkEntry(entry: unknown): Advice {
+    // In a chapter without a log, an entry may be anything but null or undefined.
+    if (!isAbsent(entry) && !('log' in this.referenceState)) return undefined;
+    if (!isRecord(entry)) return mustBe('an entry of the log', '{ term, command }', entry);
+
+    const { term, command, configuration } = entry;
+    if (!Number.isSafeInteger(term)) return mustBe('the term of an entry', 'a whole number', term);
+    // The first entry of a new leader may have no command.
+    if (!isAbsent(command) && typeof command !== 'string') {
+      return mustBe('the command of an entry', 'a string', command);
+    }
+    return this.hasMembership ? this.checkConfiguration(configuration) : undefined;
+  }
+
   private checkSnapshot(snapshot: unknown): Advice {
+    if (!snapshot) return undefined;
+
     // Once a node has taken a snapshot, checks read it, even in a chapter without snapshots.
-    const isUsed = isRecord(snapshot) && Boolean(snapshot.lastIncludedIndex);
-    if (!snapshot || !(isUsed || 'snapshot' in this.expected)) return undefined;
-    if (!isRecord(snapshot)) return must(false, 'snapshot', 'an object or null', snapshot);
+    const isTaken = isRecord(snapshot) && Boolean(snapshot.lastIncludedIndex);
+    const chapterHasSnapshots = 'snapshot' in this.referenceState;
+    if (!isTaken && !chapterHasSnapshots) return undefined;
+    if (!isRecord(snapshot)) return mustBe('snapshot', 'an object or null', snapshot);
+
+    const boundaryAdvice = checkLastIncluded('snapshot', snapshot);
+    if (boundaryAdvice) return boundaryAdvice;
+
     const { machine, sessions, configuration } = snapshot;
-    const hasMachine = !isUsed || !isAbsent(machine) || !('snapshot' in this.expected);
-    const areSessions = !Object.values(sessions ?? {}).some(isAbsent);
-    return (
-      checkLastIncluded('snapshot', snapshot) ??
-      must(hasMachine, 'machine of the snapshot', 'the keys and their values', machine) ??
-      must(areSessions, 'each session of a snapshot', '{ sequence, result }', sessions) ??
-      ('configuration' in this.expected ? this.checkConfiguration(configuration) : undefined)
-    );
+    if (isTaken && chapterHasSnapshots && isAbsent(machine)) {
+      return mustBe('machine of the snapshot', 'the keys and their values', machine);
+    }
+    if (Object.values(sessions ?? {}).some(isAbsent)) {
+      return mustBe('each session of a snapshot', '{ sequence, result }', sessions);
+    }
+    return this.hasMembership ? this.checkConfiguration(configuration) : undefined;
   }
 
   private checkConfiguration(configuration: unknown): Advice {
     if (isAbsent(configuration)) return undefined;
+
     const isReadable =
-      isList(configuration) &&
-      (!('configuration' in this.expected) || configuration.every(isStringArray));
-    const be = 'a list of groups of voters, such as [["A","B","C"]]';
-    return must(isReadable, 'configuration', be, configuration);
+      isList(configuration) && (!this.hasMembership || configuration.every(isStringArray));
+    if (isReadable) return undefined;
+    return mustBe(
+      'configuration',
+      'a list of groups of voters, such as [["A","B","C"]]',
+      configuration,
+    );
+  }
+
+  /** Whether the chapter has membership changes. */
+  private get hasMembership(): boolean {
+    return 'configuration' in this.referenceState;
   }
 
   /** Validates nextIndex or matchIndex, which only leaders need. */
   private checkPeerIndexes(field: keyof NodeState, state: Unchecked): Advice {
     const table = state[field];
-    if (state.role !== 'leader' || table === undefined || !(field in this.expected)) {
-      return undefined;
-    }
+    if (state.role !== 'leader' || table === undefined) return undefined;
+    if (!(field in this.referenceState)) return undefined;
+
     const isTable = typeof table === 'object' && table !== null;
-    const holds =
-      isTable && Object.values(table).every((each) => isAbsent(each) || typeof each === 'number');
-    return must(holds, `${field} of a leader`, 'an index for each peer, such as {"B":1}', table);
+    const isValid =
+      isTable &&
+      Object.values(table).every((index) => isAbsent(index) || typeof index === 'number');
+    if (isValid) return undefined;
+    return mustBe(`${field} of a leader`, 'an index for each peer, such as {"B":1}', table);
   }
 }
 
 /** Validates lastIncludedIndex and lastIncludedTerm of a snapshot or a compacted log. */
-const checkLastIncluded = (
-  what: string,
-  { lastIncludedIndex: index, lastIncludedTerm: term }: Readonly<Record<string, unknown>>,
-): Advice =>
-  must(isIndex(index), `lastIncludedIndex of the ${what}`, anIndex, index) ??
-  must(Number.isSafeInteger(term), `lastIncludedTerm of the ${what}`, 'a whole number', term);
+function checkLastIncluded(
+  owner: 'log' | 'snapshot',
+  { lastIncludedIndex, lastIncludedTerm }: Readonly<Record<string, unknown>>,
+): Advice {
+  if (!isIndex(lastIncludedIndex)) {
+    return mustBe(`lastIncludedIndex of the ${owner}`, indexDescription, lastIncludedIndex);
+  }
+  return checkInteger(`lastIncludedTerm of the ${owner}`, lastIncludedTerm);
+}
