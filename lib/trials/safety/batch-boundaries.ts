@@ -1,4 +1,7 @@
-// Scripts that fit the logs to a node's batch size, so that an AppendEntries ends exactly where a bug does harm.
+// A leader may limit how many entries one AppendEntries carries: its batch size. Some bugs do harm
+// only if a request ends at just the right index, so these scripts measure the batch size of the
+// node under test, and build logs to fit it. A `Steering` plays the network and the timers, and
+// drops each message that a script neither delivers nor delays.
 
 import { mayBeRejection, successOf } from '../../meaning/messages.ts';
 import type { Envelope } from '../../cluster/step.ts';
@@ -10,81 +13,105 @@ import type { Steering } from '../drivers/steering.ts';
 import { defineSteeredRun } from '../drivers/steering.ts';
 import { logAt } from '../trial.ts';
 
-/** A run whose script gets the node's batch size. A node without a limit gets 2, because only its heartbeats end before its log does. */
-const fittedToBatch = (
+/**
+ * Defines a run whose script is given the node's batch size. For a node without a limit, any small
+ * number will do, because only its heartbeats end before its log does.
+ */
+const defineBatchRun = (
   name: string,
-  size: number,
+  clusterSize: number,
   script: (steer: Steering, batchSize: number) => void,
 ) =>
-  defineSteeredRun(name, size, (steer) =>
+  defineSteeredRun(name, clusterSize, (steer) =>
     script(steer, measureBatchSize(steer.run.cluster.node) ?? 2),
   );
 
 /**
- * Exposes a follower that commits beyond the last entry of a request. All nodes share one batch of C's term, which nobody knows to
- * be committed. So a backoff by term or to commitIndex skips that batch, and the next request ends before C's conflicting entries.
+ * Exposes a follower that commits beyond the last entry of a request. All nodes share one batch of
+ * C's term, which nobody knows to be committed. A leader that backs off by a hint (a whole term, or
+ * to commitIndex) skips that batch, and its next request ends before C's conflicting entries.
  */
-export const backoffByHint = fittedToBatch('back-by-a-hint', 3, (steer, batchSize) => {
+export const backoffByHint = defineBatchRun('back-by-a-hint', 3, (steer, batchSize) => {
   steer.elect('C', 'A', 'B');
   steer.appendUpTo('C', batchSize);
   steer.replicateWithoutLastAck('C', 'A');
   steer.replicateWithoutLastAck('C', 'B');
   steer.appendUpTo('C', batchSize + 3);
+
   // A gets an entry of B's term, so that its first request fails C's consistency check.
   steer.elect('B', 'A', 'C');
   steer.depose('C', 'B');
   steer.appendUpTo('B', batchSize + 1);
   steer.replicateWithoutLastAck('B', 'A');
+
   steer.elect('A', 'B', 'C');
   endBeforeConflict(steer, ['B'], []);
 });
 
 /**
- * Exposes the same bug under a leader that uses no hints. A request for each index of one batch arrives two terms late, and C's
- * rejections make A back off to the start. With five nodes, A and C are no quorum, so no snapshot replaces the batch.
+ * Exposes the same bug under a leader that uses no hints. A request for each index of one batch
+ * arrives two terms late, and C's rejections make A back off to the start. With five nodes, A and C
+ * are no quorum, so no snapshot replaces the batch.
  */
-export const backoffByOldRequests = fittedToBatch('back-by-old-requests', 5, (steer, batchSize) => {
-  const requestsByLastIndex = new Map<number, Envelope>();
-  const keepCopy = (envelope: Envelope) => {
-    const lastIndex = steer.lastIndex('C');
-    if (envelope.message.to === 'C' && !requestsByLastIndex.has(lastIndex)) {
-      requestsByLastIndex.set(lastIndex, steer.copy(envelope));
-    }
-    return true;
-  };
-  steer.elect('A', 'B', 'C');
-  const refreshQuorum = keepQuorumAlive(steer);
-  steer.fireHeartbeat('A');
-  steer.deliverWithin(['A', 'C'], keepCopy);
-  steer.replicate('A', 'C', keepCopy);
-  while (steer.lastIndex('A') < batchSize) {
-    refreshQuorum();
-    steer.append('A');
-    steer.replicate('A', 'C', keepCopy);
-  }
-  steer.fireHeartbeat('A');
-  steer.deliverWithin(['A', 'C'], keepCopy);
-  refreshQuorum();
-  steer.replicateWithoutLastAck('A', 'B');
-  steer.replicateWithoutLastAck('A', 'D');
-  steer.elect('C', 'A', 'B', 'D');
-  steer.depose('A', 'C');
-  steer.appendUpTo('C', batchSize + 2);
-  steer.elect('A', 'B', 'C', 'D');
-  steer.depose('C', 'A');
-  endBeforeConflict(steer, ['B', 'D'], [...requestsByLastIndex.values()].reverse());
-});
+export const backoffByOldRequests = defineBatchRun(
+  'back-by-old-requests',
+  5,
+  (steer, batchSize) => {
+    const requestsByLastIndex = new Map<number, Envelope>();
+    const keepCopy = (envelope: Envelope) => {
+      const lastIndex = steer.lastIndex('C');
+      if (envelope.message.to === 'C' && !requestsByLastIndex.has(lastIndex)) {
+        requestsByLastIndex.set(lastIndex, steer.copy(envelope));
+      }
+      return true;
+    };
 
-/** Keeps CheckQuorum from deposing A. Returns a function that replays a reply of B, at most once per two heartbeats. */
+    // A replicates one batch to C, entry by entry, and the network keeps copies of the requests.
+    steer.elect('A', 'B', 'C');
+    const refreshQuorum = keepQuorumAlive(steer);
+    steer.fireHeartbeat('A');
+    steer.deliverWithin(['A', 'C'], keepCopy);
+    steer.replicate('A', 'C', keepCopy);
+    while (steer.lastIndex('A') < batchSize) {
+      refreshQuorum();
+      steer.append('A');
+      steer.replicate('A', 'C', keepCopy);
+    }
+    steer.fireHeartbeat('A');
+    steer.deliverWithin(['A', 'C'], keepCopy);
+
+    // B and D get the batch, too, but A doesn't learn that, and so can't commit it.
+    refreshQuorum();
+    steer.replicateWithoutLastAck('A', 'B');
+    steer.replicateWithoutLastAck('A', 'D');
+
+    // C leads, and appends entries that nobody else gets. Then A leads again.
+    steer.elect('C', 'A', 'B', 'D');
+    steer.depose('A', 'C');
+    steer.appendUpTo('C', batchSize + 2);
+    steer.elect('A', 'B', 'C', 'D');
+    steer.depose('C', 'A');
+    endBeforeConflict(steer, ['B', 'D'], [...requestsByLastIndex.values()].reverse());
+  },
+);
+
+/**
+ * Keeps CheckQuorum (thesis §6.2) from deposing A, which otherwise hears only from C. Returns a
+ * function that replays a reply of B, at most once per two heartbeats.
+ */
 function keepQuorumAlive(steer: Steering): () => void {
   let reply: Envelope | undefined;
   let heartbeats = 0;
-  steer.run.listen(({ event }) => (heartbeats += Number(event?.type === 'HeartbeatTimeout')));
+  steer.run.listen(({ event }) => {
+    if (event?.type === 'HeartbeatTimeout') heartbeats += 1;
+  });
+
   steer.fireHeartbeat('A');
   steer.deliverWithin(['A', 'B'], (envelope) => {
     if (envelope.message.to === 'A') reply = steer.copy(envelope);
     return true;
   });
+
   return () => {
     if (!reply || heartbeats < 2) return;
     heartbeats = 0;
@@ -94,9 +121,10 @@ function keepQuorumAlive(steer: Steering): () => void {
 }
 
 /**
- * A leads, and C's log ends with conflicting entries. Every request that would truncate them is lost, so C accepts only those that
- * end earlier. C must neither commit its conflicting entries nor be counted as storing A's (Fig. 2 AppendEntries 5, Leaders 3).
- * `quorumFollowers` lists the followers with which A has a bare majority.
+ * A leads, and C's log ends with conflicting entries. Every request that would truncate them is
+ * lost, so C accepts only those that end earlier. C must neither commit its conflicting entries nor
+ * be counted as storing A's (Fig. 2 AppendEntries 5, Leaders 3). `quorumFollowers` lists the
+ * followers with which A has a bare majority.
  */
 function endBeforeConflict(
   steer: Steering,
@@ -107,62 +135,86 @@ function endBeforeConflict(
   const conflictingLog = logAt(run, 'C');
   const acknowledgments: Envelope[] = [];
   let rejection: Envelope | undefined;
+
   const keepsConflict = ({ message }: Envelope) => {
     if (message.to !== 'C') return true;
     const after = run.cluster.ask(run.stateOf('C'), message)?.state;
     return !after || logOf(after).termAt(conflictingLog.lastIndex) === conflictingLog.lastTerm;
   };
-  // Acknowledgments are delayed, because they would advance nextIndex again.
+
+  // A probe is one heartbeat from A to C. C's acknowledgments are delayed, because they would
+  // advance nextIndex again.
   const probe = () => {
     steer.fireHeartbeat('A');
     steer.deliverWithin(['A', 'C'], (envelope) => {
-      const success = successOf(envelope.message);
-      if (success === true) acknowledgments.push(steer.delay(envelope));
+      const isAcknowledgment = successOf(envelope.message) === true;
+      if (isAcknowledgment) acknowledgments.push(steer.delay(envelope));
       if (mayBeRejection(envelope.message)) rejection ??= steer.copy(envelope);
-      return success !== true && keepsConflict(envelope);
+      return !isAcknowledgment && keepsConflict(envelope);
     });
   };
+
   // If A has appended no no-op, probe now, while its heartbeat carries no entry of its term.
   if (logAt(run, 'A').lastTerm < conflictingLog.lastTerm) probe();
   steer.appendUpTo('A', conflictingLog.lastIndex - 1);
+
+  // Make A back off until C accepts a request.
   for (const request of oldRequests) {
     steer.act('deliver', request);
     steer.deliverWithin(['A', 'C'], ({ message }) => message.to === 'A');
   }
   probe();
   probe();
-  // Replay the rejection, because some leaders decrement nextIndex each time. Check every eighth copy, and stop if it had no effect.
-  const nextHeartbeats = () =>
-    run.cluster.ask(run.stateOf('A'), { type: 'HeartbeatTimeout' })?.effects;
   if (rejection && acknowledgments.length === 0) {
-    for (let remaining = conflictingLog.lastIndex; remaining > 0; remaining--) {
-      const before = remaining % 8 === 0 && nextHeartbeats();
-      steer.act('deliver', steer.copy(rejection));
-      steer.dropWaiting();
-      if (before && sameContent(before, nextHeartbeats())) break;
-    }
+    repeatRejection(steer, rejection, conflictingLog.lastIndex);
     probe();
   }
-  // A commits one index at which C has a conflicting entry, and is one replica short of committing the next.
+
+  // A commits one index at which C has a conflicting entry, and is one replica short of committing
+  // the next.
   for (const follower of quorumFollowers) steer.replicate('A', follower);
   probe();
   steer.appendUpTo('A', conflictingLog.lastIndex);
   for (const follower of quorumFollowers.slice(1)) steer.replicate('A', follower);
+
+  // A must not count C's acknowledgments for that next index.
   for (const envelope of acknowledgments) steer.act('deliver', envelope);
   steer.fireHeartbeat('A');
   steer.deliverWithin(['A', 'C'], keepsConflict);
 }
 
 /**
- * Exposes a leader that commits entries of an earlier term by counting replicas (Fig. 8), even if it appends a no-op: B acknowledges
- * a whole batch of old entries before it gets one of the new term.
+ * Delivers copies of a rejection to A, because some leaders decrement nextIndex for each copy. At
+ * every eighth copy, it stops if that copy has not changed the heartbeats that A would send.
  */
-export const batchOfOldEntries = fittedToBatch('batch-of-old-entries', 3, (steer, batchSize) => {
+function repeatRejection(steer: Steering, rejection: Envelope, maxCopies: number): void {
+  const { run } = steer;
+  const previewHeartbeats = () =>
+    run.cluster.ask(run.stateOf('A'), { type: 'HeartbeatTimeout' })?.effects;
+
+  for (let remaining = maxCopies; remaining > 0; remaining--) {
+    const heartbeatsBefore = remaining % 8 === 0 ? previewHeartbeats() : undefined;
+    steer.act('deliver', steer.copy(rejection));
+    steer.dropWaiting();
+    if (heartbeatsBefore && sameContent(heartbeatsBefore, previewHeartbeats())) return;
+  }
+}
+
+/**
+ * Exposes a leader that commits entries of an earlier term by counting replicas (Fig. 8), even if
+ * it appends a no-op: B acknowledges a whole batch of old entries before it gets one of the new
+ * term.
+ */
+export const batchOfOldEntries = defineBatchRun('batch-of-old-entries', 3, (steer, batchSize) => {
   steer.elect('A', 'B', 'C');
   steer.appendUpTo('A', batchSize);
+
+  // C gets an entry of a later term, so it could still win an election and overwrite the batch.
   steer.elect('C', 'A', 'B');
   steer.depose('A', 'C');
   steer.appendUpTo('C', 1);
+
+  // A leads again, and B gets requests only until it has the batch.
   steer.elect('A', 'B');
   steer.appendUpTo('A', batchSize + 1);
   while (steer.lastIndex('B') < batchSize) {
@@ -172,6 +224,7 @@ export const batchOfOldEntries = fittedToBatch('batch-of-old-entries', 3, (steer
       ({ message }) => message.to === 'A' || steer.lastIndex('B') < batchSize,
     );
   }
+
   // Give A a chance to commit: some leaders do so only at a heartbeat.
   steer.fireHeartbeat('A');
 });

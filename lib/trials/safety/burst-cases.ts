@@ -1,6 +1,11 @@
-// Lists the cases that bursts.ts plays. Steps with long logs are slow to grade, so there are only a few.
+// Lists the cases that bursts.ts plays. A burst is a series of writes that clients send to a leader
+// without waiting for answers. Steps with long logs are slow to grade, so there are only a few
+// cases.
 
-/** The least and the most writes in a burst. `many` overflows a batch of 32 entries, and `most` still does after a snapshot of `many`. */
+/**
+ * The minimum and maximum number of writes in a burst. `many` overflows a batch of 32 entries, and
+ * `most` still does after a snapshot has covered a burst of `many`.
+ */
 export const burstSizes = {
   none: [0, 0],
   one: [1, 1],
@@ -15,27 +20,42 @@ export type BurstSize = keyof typeof burstSizes;
 export interface BurstCase {
   /** The burst that the first leader commits before any fault. */
   readonly committedFirst: BurstSize;
-  /** The burst that it appends while all replies to it are lost. Followers store as much as it sends without an acknowledgment. */
+  /**
+   * The burst that the first leader appends while all replies to it are lost. Followers store as
+   * much as it sends without an acknowledgment.
+   */
   readonly unacknowledged?: BurstSize;
-  /** The burst that it appends after it is partitioned away, which can never commit. */
+  /** The burst that the first leader appends after it is partitioned away. It can never commit. */
   readonly appendedInMinority: BurstSize;
   /** The burst that the second leader commits in place of those entries. */
   readonly committedNext: BurstSize;
-  /** One burst for each later leader that is deposed. It appends that burst while it is isolated. */
+  /** One burst for each later leader, which appends it while isolated and is then deposed. */
   readonly appendedBeforeDeposed: readonly BurstSize[];
-  /** In a cluster of five, a second node is partitioned away: together with the first leader, or from the start. */
+  /**
+   * If set, the cluster has five nodes, and a second node is partitioned away: either together with
+   * the first leader ('follows it'), or from the start ('misses all').
+   */
   readonly secondAbsentNode?: 'follows it' | 'misses all';
   /** Whether the first leader also crashes until it rejoins. Ignored if nodes can't restart. */
-  readonly isDown?: true;
-  /** Whether messages are lost, delayed, and duplicated at random, and nodes crash in the middle of a step. */
+  readonly firstLeaderCrashes?: true;
+  /**
+   * Whether messages are lost, delayed, and duplicated at random, and nodes crash in the middle of
+   * a step.
+   */
   readonly hasRandomFaults?: true;
   /** Whether leaders are asked for membership changes and leadership transfers. */
   readonly hasAdminRequests?: true;
-  /** Whether all messages of a burst of `many` are in flight at once. Otherwise, most are lost, and followers have to catch up. */
+  /**
+   * Whether all messages of a burst of `many` are in flight at once. Otherwise, most are lost, and
+   * followers have to catch up.
+   */
   readonly isFlood?: true;
   /** Whether the last leader is deposed while it repairs the first leader's log. */
   readonly interruptsRepair?: true;
-  /** Whether nodes crash before the last disk write of each kind of step, while the first leader's log is repaired. */
+  /**
+   * Whether nodes crash before the last disk write of each kind of step, while the first leader's
+   * log is repaired.
+   */
   readonly hasTornWrites?: true;
 }
 
@@ -52,7 +72,7 @@ export const burstCases: readonly [BurstCase, ...BurstCase[]] = [
     appendedInMinority: 'many',
     committedNext: 'few',
     appendedBeforeDeposed: ['many'],
-    isDown: true,
+    firstLeaderCrashes: true,
     hasAdminRequests: true,
   },
   {
@@ -69,7 +89,7 @@ export const burstCases: readonly [BurstCase, ...BurstCase[]] = [
     appendedInMinority: 'many',
     committedNext: 'few',
     appendedBeforeDeposed: ['none'],
-    isDown: true,
+    firstLeaderCrashes: true,
     isFlood: true,
   },
   {
@@ -88,7 +108,8 @@ export const burstCases: readonly [BurstCase, ...BurstCase[]] = [
     secondAbsentNode: 'misses all',
     hasRandomFaults: true,
   },
-  // The followers' logs stay short here, so that the repair uses AppendEntries instead of a snapshot.
+  // The followers' logs stay short here, so that the repair uses AppendEntries instead of a
+  // snapshot.
   {
     committedFirst: 'none',
     unacknowledged: 'many',

@@ -1,11 +1,14 @@
-// Exposes bugs that need long logs, such as indexes that are sorted as text, where "9" comes after "10". A node misses several
-// leaders and their bursts of writes, and rejoins in the middle of the next burst. These heavy runs have no deadlines, so even with
-// a slow node, logs can match and diverge for more than one batch.
+// Exposes bugs that need long logs, such as indexes that are sorted as text, where "9" comes after
+// "10". A burst is a series of writes that clients send without waiting for answers. The first
+// leader is partitioned away, misses other leaders and their bursts, and rejoins in the middle of
+// the next burst. These runs have no deadlines, so even with a slow node, logs can match and
+// diverge for more entries than one AppendEntries carries. burst-cases.ts lists the variations.
 
 import { messageEntriesOf } from '../../meaning/messages.ts';
 import type { Random, Timing } from '../../cluster/random.ts';
 import { heartbeatInterval, createSeededTiming } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
+import type { Faults } from '../../cluster/schedule.ts';
 import type { Envelope } from '../../cluster/step.ts';
 import type { ClientCommand, Message, NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
@@ -16,7 +19,10 @@ import { createCrashingRunner } from '../drivers/crash-points.ts';
 import type { Abilities, ShortRun } from '../trial.ts';
 import { logAt, firstNodeIds, nodesExcept, restartAll } from '../trial.ts';
 
-/** The timeout of each wait, after which the script goes on anyway. It allows for 60 entries at one per heartbeat. */
+/**
+ * The timeout of each wait, after which the script goes on anyway. It allows for 60 entries at one
+ * per heartbeat.
+ */
 const maxWaitMs = 3000;
 
 /** Caps a run, so that nodes that send many messages take no longer to grade. */
@@ -24,10 +30,15 @@ const maxSteps = 1500;
 
 const burstCaseOf = (seed: number): BurstCase =>
   burstCases[seed % burstCases.length] ?? burstCases[0];
-const leaderFateOf = (seed: number) => leaderFaults[seed - burstCases.length];
 
-/** A duplicate arrives two heartbeats late. With random faults, one message in ten takes up to 400 ms. */
-function timingOf(random: Random, { hasRandomFaults }: BurstCase): Timing {
+/** Undefined for the seeds that play a burst case. */
+const leaderFaultOf = (seed: number) => leaderFaults[seed - burstCases.length];
+
+/**
+ * A duplicate arrives two heartbeats late. With random faults, one message in ten takes up to 400
+ * ms.
+ */
+function createTiming(random: Random, { hasRandomFaults }: BurstCase): Timing {
   const base = createSeededTiming(random);
   const seenMessages = new WeakSet<Message>();
   const latency = (message: Message) => {
@@ -40,20 +51,23 @@ function timingOf(random: Random, { hasRandomFaults }: BurstCase): Timing {
 
 const entryCountOf = ({ message }: Envelope): number => messageEntriesOf(message)?.length ?? 0;
 
-/** The first seeds play the burst cases, and the rest play the scripts of nemesis/late-messages.ts. */
+/**
+ * The first seeds play the burst cases, and the rest play the scripts of
+ * nemesis/late-messages.ts.
+ */
 export const bursts: ShortRun = {
   name: 'bursts',
   runs: burstCases.length + leaderFaults.length,
-  nodes: (seed) => firstNodeIds(!leaderFateOf(seed) && burstCaseOf(seed).secondAbsentNode ? 5 : 3),
-  timing: (random, seed) => timingOf(random, burstCaseOf(seed)),
+  nodes: (seed) => firstNodeIds(!leaderFaultOf(seed) && burstCaseOf(seed).secondAbsentNode ? 5 : 3),
+  timing: (random, seed) => createTiming(random, burstCaseOf(seed)),
   play(run, seed, abilities) {
-    const fate = leaderFateOf(seed);
-    if (fate) new LateMessagesNemesis(run, abilities).play(fate);
-    else new Bursts(run, burstCaseOf(seed), abilities).play();
+    const leaderFault = leaderFaultOf(seed);
+    if (leaderFault) new LateMessagesNemesis(run, abilities).play(leaderFault);
+    else new BurstScript(run, burstCaseOf(seed), abilities).play();
   },
 };
 
-class Bursts {
+class BurstScript {
   private readonly run: Run;
   private readonly burstCase: BurstCase;
   private readonly abilities: Abilities;
@@ -69,58 +83,78 @@ class Bursts {
 
   play(): void {
     const { run } = this;
-    const {
-      committedFirst,
-      unacknowledged,
-      appendedInMinority,
-      committedNext,
-      appendedBeforeDeposed,
-      secondAbsentNode,
-      isDown,
-    } = this.burstCase;
+    const { committedFirst, committedNext, appendedBeforeDeposed, secondAbsentNode } =
+      this.burstCase;
+
     if (secondAbsentNode === 'misses all') this.partitionAway(run.random.pick(run.cluster.nodes));
-    const first = this.electAndCommit(committedFirst);
-    if (first === undefined) return;
-    const follower = run.random.pick(nodesExcept(run, first, ...this.minority));
-    if (unacknowledged) {
-      for (const id of nodesExcept(run, first)) this.act(() => run.cut(id, first));
-      this.sendBurst(first, unacknowledged);
-      this.wait(heartbeatInterval);
-    }
-    this.partitionAway(first, ...(secondAbsentNode === 'follows it' ? [follower] : this.minority));
-    this.toggleVoter(first, follower);
-    this.sendBurst(first, appendedInMinority);
-    this.wait(heartbeatInterval);
-    if (isDown && this.abilities.restarts) this.crash(first);
+    const firstLeader = this.electAndCommit(committedFirst);
+    if (firstLeader === undefined) return;
+
+    this.cutOffFirstLeader(firstLeader);
+
     let leader = this.electAndCommit(committedNext);
     for (const size of appendedBeforeDeposed) {
       if (leader === undefined) break;
-      this.toggleVoter(leader, first);
+      this.toggleVoter(leader, firstLeader);
       this.depose(leader, size);
-      leader = this.electAndCommit(committedNext === 'one' ? committedNext : 'few');
+      leader = this.electAndCommit(committedNext === 'one' ? 'one' : 'few');
     }
-    // Wait for the leader to apply its committed entries, because only applied entries get into a snapshot.
+
+    // Wait for the leader to apply its committed entries, because only applied entries get into a
+    // snapshot.
     if (this.burstCase.hasTornWrites) this.wait(maxWaitMs, () => this.hasAppliedAll());
-    this.rejoin(first);
+    this.rejoin(firstLeader);
   }
 
-  /** The majority side elects a leader, which commits a burst. Returns the leader, if there is one. */
+  /** Partitions the first leader away, and gives it entries that it can't commit. */
+  private cutOffFirstLeader(leader: NodeId): void {
+    const { run } = this;
+    const { unacknowledged, appendedInMinority, secondAbsentNode, firstLeaderCrashes } =
+      this.burstCase;
+    const follower = run.random.pick(nodesExcept(run, leader, ...this.minority));
+
+    if (unacknowledged) {
+      for (const id of nodesExcept(run, leader)) this.inject(() => run.cut(id, leader));
+      this.sendBurst(leader, unacknowledged);
+      this.wait(heartbeatInterval);
+    }
+
+    const companions = secondAbsentNode === 'follows it' ? [follower] : this.minority;
+    this.partitionAway(leader, ...companions);
+    this.toggleVoter(leader, follower);
+    this.sendBurst(leader, appendedInMinority);
+    this.wait(heartbeatInterval);
+
+    if (firstLeaderCrashes && this.abilities.restarts) this.crash(leader);
+  }
+
+  /**
+   * The majority side elects a leader, which commits a burst. Returns the leader, if there is one.
+   */
   private electAndCommit(size: BurstSize): NodeId | undefined {
-    this.wait(maxWaitMs, () => this.leader() !== undefined);
-    const leader = this.leader();
+    this.wait(maxWaitMs, () => this.findLeader() !== undefined);
+    const leader = this.findLeader();
     if (leader === undefined) return undefined;
+
+    // The followers miss the burst, and have to catch up when a few more writes follow.
     if (size === 'many' && !this.burstCase.isFlood) {
       this.split([leader]);
       this.sendBurst(leader, size);
       this.split();
+      this.sendBurst(leader, 'few');
+    } else {
+      this.sendBurst(leader, size);
     }
-    this.sendBurst(leader, size !== 'many' || this.burstCase.isFlood ? size : 'few');
+
     if (size === 'many') this.convergeWithDuplicates();
     else this.wait(maxWaitMs, () => this.hasConverged());
-    return this.leader();
+    return this.findLeader();
   }
 
-  /** Waits for the logs to converge, and duplicates each request that is the largest so far. The copy is stale when it arrives. */
+  /**
+   * Waits for the logs to converge, and duplicates each request that is the largest so far. The
+   * copy is stale when it arrives.
+   */
   private convergeWithDuplicates(): void {
     const { run } = this;
     const { cluster } = run;
@@ -130,58 +164,81 @@ class Bursts {
       const envelope = cluster.inFlight.find((each) => entryCountOf(each) > mostEntries);
       if (envelope) {
         mostEntries = entryCountOf(envelope);
-        copies.add(run.act({ type: 'duplicate', message: cluster.addressOf(envelope) }).copy);
+        const { copy } = run.act({ type: 'duplicate', message: cluster.addressOf(envelope) });
+        copies.add(copy);
       }
       return this.hasConverged() && !cluster.inFlight.some((each) => copies.has(each));
     });
   }
 
-  /** Ends a leader's term. If the others need its vote and lack its last entries, it wins the next term, too. */
+  /**
+   * Isolates a leader, gives it a burst, and ends its term: by a leadership transfer, a restart, or
+   * a timeout, depending on the case and on what the nodes support. If the others need its vote and
+   * lack its last entries, it wins the next term, too.
+   */
   private depose(leader: NodeId, size: BurstSize): void {
     const { run, abilities } = this;
-    const rest = nodesExcept(run, leader, ...this.minority);
+    const otherNodes = nodesExcept(run, leader, ...this.minority);
     const term = run.stateOf(leader).currentTerm;
-    const isDeposed = () => this.leader() !== leader || run.stateOf(leader).currentTerm !== term;
+    const isDeposed = () =>
+      this.findLeader() !== leader || run.stateOf(leader).currentTerm !== term;
+
     this.split([leader]);
     this.sendBurst(leader, size);
+
     if (this.burstCase.hasAdminRequests && abilities.transfers && size !== 'many') {
       this.split();
-      this.act(() => run.transfer(leader, run.random.pick(rest)), leader);
+      this.inject(() => run.transfer(leader, run.random.pick(otherNodes)), leader);
       this.wait(2 * heartbeatInterval, isDeposed);
       if (isDeposed()) return;
     }
+
     if (abilities.restarts) {
       this.crash(leader);
-      this.act(() => run.attempt({ type: 'restart', node: leader }));
+      this.inject(() => run.attempt({ type: 'restart', node: leader }));
     } else {
-      this.wait(maxWaitMs, () => rest.some((id) => run.stateOf(id).role !== 'follower'));
+      this.wait(maxWaitMs, () => otherNodes.some((id) => run.stateOf(id).role !== 'follower'));
       // With PreVote, no newer term deposes the leader, so we wait for CheckQuorum to do it.
-      const hasPreCandidate = () => rest.some((id) => run.stateOf(id).role === 'pre-candidate');
+      const hasPreCandidate = () =>
+        otherNodes.some((id) => run.stateOf(id).role === 'pre-candidate');
       this.wait(maxWaitMs, () => !hasPreCandidate() || isDeposed());
     }
+
     this.split();
     this.wait(maxWaitMs, isDeposed);
   }
 
-  /** Heals the partition. Clients send requests before the repair, so their messages may be the first that the old leader receives. */
-  private rejoin(first: NodeId): void {
+  /**
+   * Heals the partition. Clients send requests before the repair, so their messages may be the
+   * first that the old leader receives.
+   */
+  private rejoin(firstLeader: NodeId): void {
     const { run } = this;
     this.partitionAway();
-    this.act(() => restartAll(run));
-    const leader = this.leader() ?? first;
-    for (const node of new Set([leader, first])) this.read(node);
+    this.inject(() => restartAll(run));
+
+    const leader = this.findLeader() ?? firstLeader;
+    for (const node of new Set([leader, firstLeader])) this.sendReads(node);
     if (run.random.chance(0.5)) this.sendBurst(leader, 'few');
-    if (this.burstCase.hasTornWrites && this.abilities.restarts) this.crashDuringRepair(first);
+
+    if (this.burstCase.hasTornWrites && this.abilities.restarts) {
+      this.crashDuringRepair(firstLeader);
+    }
     this.wait(heartbeatInterval);
     if (this.burstCase.interruptsRepair) this.depose(leader, 'few');
     this.wait(maxWaitMs, () => this.hasConverged());
-    const last = this.leader() ?? first;
-    if (this.votersOf(last).includes(first)) return this.wait(heartbeatInterval);
-    this.toggleVoter(last, first);
-    this.wait(maxWaitMs, () => this.votersOf(last).includes(first));
+
+    // If a membership change has removed the first leader, add it again.
+    const lastLeader = this.findLeader() ?? firstLeader;
+    if (this.votersOf(lastLeader).includes(firstLeader)) return this.wait(heartbeatInterval);
+    this.toggleVoter(lastLeader, firstLeader);
+    this.wait(maxWaitMs, () => this.votersOf(lastLeader).includes(firstLeader));
   }
 
-  /** Nodes crash between their disk writes until the repair of `node`'s log has begun, with entries or with a snapshot. */
+  /**
+   * Nodes crash between their disk writes until the repair of `node`'s log has begun, with entries
+   * or with a snapshot.
+   */
   private crashDuringRepair(node: NodeId): void {
     const { run } = this;
     const advance = createCrashingRunner(run, 'last');
@@ -189,78 +246,101 @@ class Bursts {
       const { lastIncludedIndex, lastIndex } = logAt(run, node);
       return `${lastIncludedIndex} ${lastIndex}`;
     };
-    const before = logBounds();
+
+    const boundsBefore = logBounds();
     const endMs = run.cluster.now + maxWaitMs;
     while (
       run.cluster.now < endMs &&
       !this.isOver &&
-      logBounds() === before &&
+      logBounds() === boundsBefore &&
       !this.hasConverged()
     ) {
       advance(5);
     }
   }
 
-  /** Sends requests without waiting for replies. Some are reads, and some writes are sent twice. */
+  /**
+   * Sends writes without waiting for answers. If the nodes keep client sessions, some writes come
+   * from a named client. Such a write may be sent twice, and is followed by reads.
+   */
   private sendBurst(node: NodeId, size: BurstSize): void {
     const { run, abilities } = this;
     const [fewest, most] = burstSizes[size];
     for (let remaining = run.random.between(fewest, most); remaining > 0; remaining--) {
       const hasSession = abilities.clients && run.random.chance(size === 'few' ? 0.4 : 0.05);
       const request = hasSession
-        ? this.fromNewClient(`y+=${this.requestCount}`)
-        : `x=${this.requestCount++}`;
-      this.act(() => run.request(node, request), node);
+        ? this.createClientRequest(`y+=${this.requestCount}`)
+        : this.createPlainWrite();
+      this.inject(() => run.request(node, request), node);
+
       if (!hasSession) continue;
-      if (run.random.chance(0.3)) this.act(() => run.request(node, request), node);
-      this.read(node);
+      if (run.random.chance(0.3)) this.inject(() => run.request(node, request), node);
+      this.sendReads(node);
     }
   }
 
-  private read(node: NodeId): void {
+  private sendReads(node: NodeId): void {
     if (!this.abilities.clients) return;
     for (const read of ['index', 'lease'] as const) {
-      this.act(() => this.run.request(node, { ...this.fromNewClient('y?'), read }), node);
+      this.inject(() => this.run.request(node, { ...this.createClientRequest('y?'), read }), node);
     }
+  }
+
+  private createPlainWrite(): string {
+    const command = `x=${this.requestCount}`;
+    this.requestCount += 1;
+    return command;
   }
 
   /** A client may have only one request outstanding, so each request gets a new client. */
-  private fromNewClient(command: string): ClientCommand {
-    return { client: `C${this.requestCount++}`, sequence: 1, command };
+  private createClientRequest(command: string): ClientCommand {
+    const client = `C${this.requestCount}`;
+    this.requestCount += 1;
+    return { client, sequence: 1, command };
   }
 
   /** Asks a leader to remove a node that is a voter, or to add one that is not. */
   private toggleVoter(leader: NodeId, node: NodeId): void {
     if (!this.burstCase.hasAdminRequests || !this.abilities.changes) return;
-    const now = this.votersOf(leader);
-    const voters = now.includes(node) ? now.filter((id) => id !== node) : [...now, node];
-    if (voters.length > 0) this.act(() => this.run.change(leader, ...voters), leader);
+
+    const current = this.votersOf(leader);
+    const voters = current.includes(node)
+      ? current.filter((id) => id !== node)
+      : [...current, node];
+    if (voters.length > 0) this.inject(() => this.run.change(leader, ...voters), leader);
   }
 
+  /**
+   * During joint consensus, a configuration has two groups of voters. This returns the new group.
+   */
   private votersOf(id: NodeId): readonly NodeId[] {
     return this.run.stateOf(id).configuration?.at(-1) ?? this.run.cluster.nodes;
   }
 
+  /** Replaces the minority. Without arguments, it heals the network. */
   private partitionAway(...minority: NodeId[]): void {
     this.minority = minority;
     this.split();
   }
 
-  /** Partitions the network into `groups`, the minority, and the rest. If the first two are empty, the network heals. */
+  /**
+   * Partitions the network into `groups`, the minority, and the rest. If the first two are
+   * empty, the network heals.
+   */
   private split(...groups: NodeId[][]): void {
     const sides = [...groups, [...this.minority]].filter(({ length }) => length > 0);
     const { run } = this;
-    this.act(() =>
+    this.inject(() =>
       sides.length > 0 ? run.partition(...sides, nodesExcept(run, ...sides.flat())) : run.heal(),
     );
   }
 
   private crash(node: NodeId): void {
-    this.act(() => this.run.crash(node), node);
+    this.inject(() => this.run.crash(node), node);
   }
 
   /** The running leader with the highest term outside the minority. */
-  private leader(): NodeId | undefined {
+  private findLeader(): NodeId | undefined {
     const { run } = this;
     return nodesExcept(run, ...this.minority)
       .filter((id) => run.cluster.isUp(id))
@@ -270,40 +350,54 @@ class Bursts {
       .at(-1)?.id;
   }
 
-  /** Whether all voters outside the minority have their leader's log, and the leader has committed all that it can. */
+  /**
+   * Whether all voters outside the minority have their leader's log, and the leader has committed
+   * all that it can.
+   */
   private hasConverged(): boolean {
     const { run, minority } = this;
-    const leader = this.leader();
+    const leader = this.findLeader();
     if (leader === undefined) return false;
     const state = run.stateOf(leader);
     const { lastIndex, lastTerm } = logOf(state);
+
     const hasLeaderLog = (id: NodeId) => {
       const log = logAt(run, id);
       return minority.includes(id) || (log.lastIndex === lastIndex && log.lastTerm === lastTerm);
     };
+
+    // A leader can't commit a last entry of an earlier term by counting replicas (§5.4.2).
     const isCommitted = state.commitIndex === lastIndex || lastTerm !== state.currentTerm;
     return isCommitted && this.votersOf(leader).every(hasLeaderLog);
   }
 
   private hasAppliedAll(): boolean {
-    const leader = this.leader();
+    const leader = this.findLeader();
     if (leader === undefined) return true;
     const { commitIndex = 0, lastApplied = commitIndex } = this.run.stateOf(leader);
     return lastApplied >= commitIndex;
   }
 
+  /** Lets the cluster run on its clock, with the case's random faults, until `isDone` holds. */
   private wait(maxMs: number, isDone = () => false): void {
-    const { run, burstCase, abilities } = this;
-    const mayCrash = abilities.restarts && this.minority.length === 0;
-    const crashes = mayCrash && { crashWithin: 0.02, restartEveryMs: 5 };
-    const faults = burstCase.hasRandomFaults ? { drop: 0.05, duplicate: 0.05, ...crashes } : {};
+    const { run } = this;
+    const faults = this.currentFaults();
+
     const endMs = run.cluster.now + maxMs;
     while (run.cluster.now < endMs && !this.isOver && !isDone()) run.runFor(5, faults);
   }
 
+  private currentFaults(): Faults {
+    if (!this.burstCase.hasRandomFaults) return {};
+
+    const networkFaults = { drop: 0.05, duplicate: 0.05 };
+    const mayCrash = this.abilities.restarts && this.minority.length === 0;
+    return mayCrash ? { ...networkFaults, crashWithin: 0.02, restartEveryMs: 5 } : networkFaults;
+  }
+
   /** Injects a fault or a request, unless the run is over or `node` is down. */
-  private act(act: () => unknown, node?: NodeId): void {
-    if (!this.isOver && (node === undefined || this.run.cluster.isUp(node))) act();
+  private inject(action: () => unknown, node?: NodeId): void {
+    if (!this.isOver && (node === undefined || this.run.cluster.isUp(node))) action();
   }
 
   private get isOver(): boolean {

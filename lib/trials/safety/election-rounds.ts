@@ -1,5 +1,7 @@
-// Plays rounds of elections in which a random subset of the nodes gets each message. They expose the most bugs per step, such as a
-// follower that accepts a stale leader.
+// Plays rounds of elections without a clock. In each round, a random group of nodes elects a
+// leader, whose entries reach only some followers. Messages of earlier rounds may arrive at any
+// time. Of our scripts, these expose the most bugs per step, such as a follower that accepts a
+// stale leader. Changing the order or number of random draws changes every run.
 
 import { Clients } from '../../cluster/clients.ts';
 import type { Random } from '../../cluster/random.ts';
@@ -19,27 +21,39 @@ import { waitForLeader, expectReplicated, expectAnswered } from '../drivers/expe
 import type { Abilities, ShortRun, Trial } from '../trial.ts';
 import { leads, firstNodeIds } from '../trial.ts';
 
-/** Runs of eight rounds. They check only safety, because a membership change may leave too few voters to make progress. */
-const roundsOf = (name: string, size: number, runs: number): ShortRun => ({
+/**
+ * Defines runs of eight rounds. They check only safety, because a membership change may leave too
+ * few voters to make progress.
+ */
+const defineRounds = (name: string, size: number, runs: number): ShortRun => ({
   name,
   runs,
   nodes: () => firstNodeIds(size),
   play(run, seed, abilities) {
-    if (abilities.changes) changeMembers(run, run.random);
-    playRounds(run, run.random, 8, abilities);
+    if (abilities.changes) changeMembers(run);
+    playRounds(run, 8, abilities);
   },
 });
 
 export const roundsOfThree: ShortRun = {
-  ...roundsOf('rounds-of-three', 3, 10),
+  ...defineRounds('rounds-of-three', 3, 10),
   runsBesideHeavy: 5,
   isVaried: true,
 };
 
-/** Exposes a candidate that keeps the votes of an earlier election. That takes five nodes: with three, a single vote wins. */
-export const roundsOfFive: ShortRun = { ...roundsOf('rounds-of-five', 5, 6), runsBesideHeavy: 3 };
+/**
+ * Exposes a candidate that keeps the votes of an earlier election. That takes five nodes: with
+ * three, a single vote wins.
+ */
+export const roundsOfFive: ShortRun = {
+  ...defineRounds('rounds-of-five', 5, 6),
+  runsBesideHeavy: 3,
+};
 
-/** Exposes state that outlives the faults and blocks progress, such as a nextIndex that never backs off far enough. */
+/**
+ * Exposes state that outlives the faults and blocks progress, such as a nextIndex that never backs
+ * off far enough.
+ */
 export const recovery: Trial = {
   name: 'recovery',
   title: 'Recovers after many leaders',
@@ -48,7 +62,8 @@ export const recovery: Trial = {
   runs: 12,
   nodes: () => firstNodeIds(3),
   play(run, seed, abilities) {
-    playRounds(run, run.random, 4, abilities);
+    playRounds(run, 4, abilities);
+
     // Start one more election, so that a new leader has to find out how far the logs agree.
     const { nodes } = run.cluster;
     const states = nodes.map((id) => run.stateOf(id));
@@ -56,6 +71,7 @@ export const recovery: Trial = {
     if (abilities.clients) expireLeases(run);
     startElection(run, nodes, findMostUpToDateNode(followers.length > 0 ? followers : states));
     deliverAtRandom(run, run.random, nodes, { arrive: 1, duplicate: 0 });
+
     waitForLeader(run);
     if (!abilities.repairs) return;
     expectAnswered(run, 'y=1');
@@ -63,96 +79,132 @@ export const recovery: Trial = {
   },
 };
 
+/** The random choices that hold for all rounds of a run. */
+interface RoundSettings {
+  /** The chance that a message arrives in its round. */
+  readonly arrive: number;
+  /** The chance that a message is duplicated. */
+  readonly duplicate: number;
+  /** The chance that a node crashes between two disk writes of a step. */
+  readonly crashes: number;
+  /** The chance that an undelivered message stays in flight for the next round. */
+  readonly keepChance: number;
+  /** The chance that a leader is isolated. Such leaders leave logs that differ widely (Fig. 7). */
+  readonly isolationChance: number;
+  /** Whether the nodes have a log, and so take commands. */
+  readonly takesCommands: boolean;
+  /** In a run with client sessions, returns a client's next request, addressed to `node`. */
+  readonly nextRequest: ((node: NodeId) => Act | undefined) | undefined;
+}
+
+/** The random choices of one round. */
+interface Round {
+  /** The nodes that take part in the election. */
+  readonly group: readonly NodeId[];
+  /** Whether the leader is isolated, so that its entries reach no follower. */
+  readonly isIsolated: boolean;
+}
+
 /**
- * In each round, a random group loses its leader, and one of its nodes starts an election. What a leader then appends reaches only
- * some followers. Messages of earlier rounds may arrive at any time.
+ * The next-to-last round isolates its leader, and in the last round, a bare majority goes on
+ * without that leader.
  */
-function playRounds(run: Run, random: Random, count: number, abilities: Abilities): void {
-  const { commands, restarts, clients } = abilities;
-  const duplicate = random.pick([0, 0.1, 0.4]);
-  // The chance that a message arrives in its round, and the chance that an undelivered message stays in flight for the next round.
-  const [arrive, keepChance] = random.pick([
-    [1, 0],
-    [0.9, 1],
-    [0.7, 1],
-  ]);
-  // Isolated leaders leave logs behind that have little in common (Fig. 7).
-  const isolationChance = random.pick([0.1, 0.4, 0.8]);
-  const crashes = restarts ? random.pick([0, 0.3]) : 0;
-  const { cluster } = run;
-  const nextRequest = clients && random.chance(0.5) ? createClients(run, random) : undefined;
-  /** The last leader and the nodes that it replicated to. The next group tends to exclude them. */
+function playRounds(run: Run, count: number, abilities: Abilities): void {
+  const { cluster, random } = run;
+  const settings = drawSettings(run, abilities);
+  const { arrive, duplicate, crashes } = settings;
+  // The last leader and the nodes that it replicated to. The next group tends to exclude them.
   let lastReplicas: readonly NodeId[] = [];
   let candidate: NodeId = '';
+
   for (let round = 0; round < count && !run.violation; round++) {
-    // The next-to-last round isolates its leader, and in the last round, a bare majority goes on without it.
     const isNextToLast = round === count - 2;
     const isLast = round === count - 1;
-    if (restarts && random.chance(0.3)) {
-      const node = random.pick(cluster.nodes);
-      run.attempt({ type: 'crash', node });
-      run.attempt({ type: 'restart', node });
-    }
-    const clusterSize = cluster.nodes.length;
-    const size =
-      isLast || random.chance(0.7)
-        ? Math.floor(clusterSize / 2) + 1
-        : random.between(2, clusterSize);
-    const group = sample(
-      cluster.nodes,
-      size,
-      random,
-      isLast || random.chance(0.7) ? lastReplicas : [],
-    );
+
+    if (abilities.restarts && random.chance(0.3)) restartRandomNode(run);
+    const group = drawGroup(run, lastReplicas, isLast);
+    // About half of the old messages are held back during the election.
     const lateIds = new Set(cluster.inFlight.filter(() => random.chance(0.5)).map(({ id }) => id));
-    if (nextRequest) expireLeases(run);
-    if (random.chance(0.3)) stepDown(run, random, { arrive, duplicate });
-    // The same candidate may lose several times in a row. It can win only if its log is up to date, so we favor the best log.
-    if (!group.includes(candidate) || random.chance(0.5)) candidate = random.pick(group);
-    if (random.chance(0.7)) candidate = findMostUpToDateNode(group.map((id) => run.stateOf(id)));
+    if (settings.nextRequest) expireLeases(run);
+    if (random.chance(0.3)) makeLeaderStepDown(run, { arrive, duplicate });
+
+    candidate = drawCandidate(run, group, candidate);
     startElection(run, group, candidate);
-    // In some rounds, a new leader's first AppendEntries are delayed.
-    const isIsolated = !isLast && (isNextToLast || random.chance(isolationChance));
+    const isIsolated = !isLast && (isNextToLast || random.chance(settings.isolationChance));
+    // To delay a new leader's first AppendEntries, stop delivering as soon as it has won.
     const delaysFirstAppend = isIsolated || random.chance(0.5);
     const until = () => delaysFirstAppend && leads(run, candidate);
     deliverAtRandom(run, random, group, { arrive, duplicate, lateIds, until, crashes });
+
     for (const id of group) {
-      if (!leads(run, id)) continue;
-      lastReplicas = appendAndReplicate(run, random, {
-        id,
-        group,
-        isIsolated,
-        arrive,
-        duplicate,
-        crashes,
-        commands,
-        nextRequest,
-      });
-    }
-    for (const envelope of [...cluster.inFlight]) {
-      if (!random.chance(keepChance)) {
-        run.attempt({ type: 'drop', message: cluster.addressOf(envelope) });
+      if (leads(run, id)) {
+        lastReplicas = appendAndReplicate(run, id, { group, isIsolated }, settings);
       }
+    }
+    dropAtRandom(run, settings.keepChance);
+  }
+}
+
+function drawSettings(run: Run, { commands, restarts, clients }: Abilities): RoundSettings {
+  const { random } = run;
+  const duplicate = random.pick([0, 0.1, 0.4]);
+  const { arrive, keepChance } = random.pick([
+    { arrive: 1, keepChance: 0 },
+    { arrive: 0.9, keepChance: 1 },
+    { arrive: 0.7, keepChance: 1 },
+  ]);
+  const isolationChance = random.pick([0.1, 0.4, 0.8]);
+  const crashes = restarts ? random.pick([0, 0.3]) : 0;
+  const nextRequest = clients && random.chance(0.5) ? createClients(run) : undefined;
+  const takesCommands = Boolean(commands);
+  return { arrive, duplicate, crashes, keepChance, isolationChance, takesCommands, nextRequest };
+}
+
+function restartRandomNode(run: Run): void {
+  const node = run.random.pick(run.cluster.nodes);
+  run.attempt({ type: 'crash', node });
+  run.attempt({ type: 'restart', node });
+}
+
+/**
+ * Usually, and always in the last round, the group is a bare majority that avoids `lastReplicas`.
+ */
+function drawGroup(
+  { cluster, random }: Run,
+  lastReplicas: readonly NodeId[],
+  isLastRound: boolean,
+): NodeId[] {
+  const { nodes } = cluster;
+  const isBareMajority = isLastRound || random.chance(0.7);
+  const size = isBareMajority ? Math.floor(nodes.length / 2) + 1 : random.between(2, nodes.length);
+  const avoidsLastReplicas = isLastRound || random.chance(0.7);
+  return sample(nodes, size, random, avoidsLastReplicas ? lastReplicas : []);
+}
+
+/**
+ * The same candidate may lose several times in a row. It can win only if its log is up to date, so
+ * we favor the best log.
+ */
+function drawCandidate(run: Run, group: readonly NodeId[], previous: NodeId): NodeId {
+  const { random } = run;
+  const needsAnother = !group.includes(previous) || random.chance(0.5);
+  const candidate = needsAnother ? random.pick(group) : previous;
+  if (random.chance(0.7)) return findMostUpToDateNode(group.map((id) => run.stateOf(id)));
+  return candidate;
+}
+
+function dropAtRandom(run: Run, keepChance: number): void {
+  const { cluster, random } = run;
+  for (const envelope of [...cluster.inFlight]) {
+    if (!random.chance(keepChance)) {
+      run.attempt({ type: 'drop', message: cluster.addressOf(envelope) });
     }
   }
 }
 
-/** A round's leader, and how likely its messages are to be lost or duplicated. */
-interface RoundLeader extends RandomDeliveryOptions {
-  readonly id: NodeId;
-  /** The nodes that took part in the election. */
-  readonly group: readonly NodeId[];
-  /** Whether it is isolated, so that its entries reach no follower. */
-  readonly isIsolated: boolean;
-  /** Whether the nodes have a log, and so take commands. */
-  readonly commands: true | undefined;
-  /** Returns the next request of a client with a session, addressed to `node`. */
-  readonly nextRequest: ((node: NodeId) => Act | undefined) | undefined;
-}
-
 /** Creates two clients with sessions, which retry until they are answered. */
-function createClients(run: Run, random: Random): RoundLeader['nextRequest'] {
-  const clients = new Clients(['Ann', 'Ben'], random, {
+function createClients(run: Run): RoundSettings['nextRequest'] {
+  const clients = new Clients(['Ann', 'Ben'], run.random, {
     keys: ['x'],
     answerLossChance: 0.1,
     lateDuplicateChance: 0.1,
@@ -164,22 +216,32 @@ function createClients(run: Run, random: Random): RoundLeader['nextRequest'] {
   };
 }
 
-/** Makes a leader step down by CheckQuorum (thesis §6.2), and then delivers delayed messages, such as replies to it. */
-function stepDown(run: Run, random: Random, chances: RandomDeliveryOptions): void {
+/**
+ * Makes a leader step down by CheckQuorum (thesis §6.2), and then delivers delayed messages, such
+ * as replies to it.
+ */
+function makeLeaderStepDown(run: Run, chances: RandomDeliveryOptions): void {
   const { nodes } = run.cluster;
   const leader = nodes.find((id) => leads(run, id));
   if (leader === undefined) return;
+
+  // The first timeout may still find recent replies, but the second finds none.
   run.attempt({ type: 'timeout', node: leader, timer: 'election' });
   run.attempt({ type: 'timeout', node: leader, timer: 'election' });
-  if (!leads(run, leader)) deliverAtRandom(run, random, nodes, { ...chances, maxMessages: 9 });
+  if (!leads(run, leader)) deliverAtRandom(run, run.random, nodes, { ...chances, maxMessages: 9 });
 }
 
-/** The first leader starts a membership change, so that later leaders find an unfinished change in their logs. */
-function changeMembers(run: Run, random: Random): void {
+/**
+ * The first leader starts a membership change, so that later leaders find an unfinished change in
+ * their logs.
+ */
+function changeMembers(run: Run): void {
+  const { random } = run;
   const { nodes } = run.cluster;
   const node = random.pick(nodes);
   run.attempt({ type: 'timeout', node, timer: 'election' });
   deliverAtRandom(run, random, nodes, { arrive: 1, duplicate: 0 });
+
   // A second request may arrive while the first change is still in progress.
   for (let remaining = random.between(1, 2); remaining > 0; remaining--) {
     const voters = sample(nodes, random.between(1, nodes.length - 1), random);
@@ -187,50 +249,67 @@ function changeMembers(run: Run, random: Random): void {
   }
 }
 
-/** Expires leases before an election (thesis §6.4.1). These rounds have no clock, so it fires an election timeout's worth of heartbeats. */
+/**
+ * Lets leaders' leases expire before an election (thesis §6.4.1). These rounds have no clock, so
+ * this fires as many heartbeats as fit in an election timeout.
+ */
 function expireLeases(run: Run): void {
+  const heartbeats = Math.ceil(electionTimeoutRangeMs.low / heartbeatInterval);
   for (const node of run.cluster.nodes) {
-    for (
-      let elapsedMs = 0;
-      elapsedMs < electionTimeoutRangeMs.low;
-      elapsedMs += heartbeatInterval
-    ) {
-      fireHeartbeat(run, node);
-    }
+    for (let count = 0; count < heartbeats; count++) fireHeartbeat(run, node);
   }
 }
 
-/** A leader takes some commands, and replicates them to random nodes. Returns those nodes, including the leader. */
-function appendAndReplicate(run: Run, random: Random, leader: RoundLeader): readonly NodeId[] {
-  const { id, group, isIsolated, commands, nextRequest, ...chances } = leader;
-  const { cluster } = run;
-  // Its entries may also reach nodes that took no part in the election.
+/**
+ * A leader takes some commands, and replicates them to random nodes. Returns those nodes, including
+ * the leader.
+ */
+function appendAndReplicate(
+  run: Run,
+  leader: NodeId,
+  { group, isIsolated }: Round,
+  settings: RoundSettings,
+): readonly NodeId[] {
+  const { cluster, random } = run;
+  const { arrive, duplicate, crashes, takesCommands, nextRequest } = settings;
+  const chances = { arrive, duplicate, crashes };
+
+  // The entries may also reach nodes that took no part in the election.
   const reachable = random.chance(0.5) ? group : cluster.nodes;
   const others = isIsolated ? [] : sample(reachable, random.between(1, reachable.length), random);
-  const entryReceivers = [...new Set([id, ...others])];
-  // Sometimes all commands are the same, so that only the term distinguishes two entries at one index.
-  const distinctCommands = random.pick([1, Infinity]);
-  const request = () =>
-    ({ type: 'request', node: id, command: `x=${run.steps % distinctCommands}` }) as const;
-  for (
-    let remaining = random.pick(isIsolated ? [1, 4, 9] : [0, 1, 4, 9]);
-    commands && remaining > 0;
-    remaining--
-  ) {
-    run.attempt(nextRequest?.(id) ?? request());
+  const entryReceivers = [...new Set([leader, ...others])];
+
+  // Sometimes all commands are the same, so that only the term distinguishes two entries at one
+  // index.
+  const repeatsCommand = random.pick([true, false]);
+  const createWrite = (): Act => ({
+    type: 'request',
+    node: leader,
+    command: `x=${repeatsCommand ? 0 : run.steps}`,
+  });
+  const writeCount = random.pick(isIsolated ? [1, 4, 9] : [0, 1, 4, 9]);
+  if (takesCommands) {
+    for (let count = 0; count < writeCount; count++) {
+      run.attempt(nextRequest?.(leader) ?? createWrite());
+    }
   }
+
   // Sometimes the next heartbeat overtakes the entries.
   const delaysEntries = random.chance(0.3);
-  if (!delaysEntries) deliverAtRandom(run, random, entryReceivers, chances);
-  const lateIds = delaysEntries ? delayAllInFlight(run) : new Set<number>();
-  if (delaysEntries || random.chance(0.5)) fireHeartbeat(run, id);
+  const lateIds = new Set<number>();
+  if (delaysEntries) delayAllInFlight(run, lateIds);
+  else deliverAtRandom(run, random, entryReceivers, chances);
+
   // The heartbeat may reach followers that missed the entries.
+  if (delaysEntries || random.chance(0.5)) fireHeartbeat(run, leader);
   const heartbeatReceivers = !isIsolated && random.chance(0.5) ? group : entryReceivers;
   deliverAtRandom(run, random, heartbeatReceivers, { ...chances, lateIds });
-  // These last entries are not delivered in this round, so followers have only a prefix of the term's entries.
-  if (commands && random.chance(0.3)) {
+
+  // These last entries are not delivered in this round, so followers have only a prefix of the
+  // term's entries.
+  if (takesCommands && random.chance(0.3)) {
     for (let remaining = random.between(1, 4); remaining > 0; remaining--) {
-      run.attempt(request());
+      run.attempt(createWrite());
     }
   }
   return entryReceivers;
@@ -246,7 +325,8 @@ function sample<T>(
   const remaining = [...items];
   while (remaining.length > size) {
     const avoided = remaining.filter((item) => avoid.includes(item));
-    remaining.splice(remaining.indexOf(random.pick(avoided.length > 0 ? avoided : remaining)), 1);
+    const removed = random.pick(avoided.length > 0 ? avoided : remaining);
+    remaining.splice(remaining.indexOf(removed), 1);
   }
   return remaining;
 }

@@ -1,5 +1,6 @@
-// Exposes races, such as a duplicated vote that is counted twice. Timeouts and latencies are random and overlap far more than on any
-// real network, and random faults come on top.
+// Exposes races, such as a duplicated vote that is counted twice. These runs follow no script.
+// Timeouts and latencies are random and overlap far more than on any real network, and random
+// faults come on top.
 
 import { Clients } from '../../cluster/clients.ts';
 import type { Random, Timing } from '../../cluster/random.ts';
@@ -8,7 +9,12 @@ import type { Faults, Load } from '../../cluster/schedule.ts';
 import type { Abilities, ShortRun } from '../trial.ts';
 import { firstNodeIds } from '../trial.ts';
 
+type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
+
 const stepsPerRun = 200;
+
+/** The limit on virtual time, which ends a run in which the nodes take few steps. */
+const maxDurationMs = 100 * stepsPerRun;
 
 export const extremeTiming: ShortRun = {
   name: 'rough',
@@ -19,7 +25,7 @@ export const extremeTiming: ShortRun = {
   timing: drawTiming,
   play(run, seed, abilities) {
     const conditions = drawFaultsAndLoad(randomFrom(seed), abilities);
-    while (run.steps < stepsPerRun && !run.violation && run.cluster.now < 100 * stepsPerRun) {
+    while (run.steps < stepsPerRun && !run.violation && run.cluster.now < maxDurationMs) {
       run.runFor(100, conditions);
     }
   },
@@ -39,7 +45,10 @@ function drawTiming(random: Random): Timing {
   };
 }
 
-/** These clients never ask for lease reads, because leases are unsafe if timers may fire at any time. */
+/**
+ * These clients never ask for lease reads, because leases are unsafe if timers may fire at any
+ * time.
+ */
 const clientOptions = {
   keys: ['x'],
   reads: ['index'],
@@ -48,21 +57,34 @@ const clientOptions = {
   maxRetryTimeoutMs: 200,
 } as const;
 
-/** Swarm testing: each run draws its own subset of faults and load, because one kind of fault can keep a run from exploring another. */
+/**
+ * Each run draws its own subset of faults and client load (swarm testing), because one kind of
+ * fault can keep a run from reaching the bugs that another kind exposes.
+ */
 function drawFaultsAndLoad(random: Random, abilities: Abilities): Faults & Load {
   const { commands, restarts, changes, transfers = false, clients } = abilities;
+  const conditions: Mutable<Faults & Load> = {};
+
   const isCalm = random.chance(0.3);
   const sometimes = () => !isCalm && random.chance(0.5);
-  return {
-    ...(sometimes() && { drop: random.pick([0.02, 0.1, 0.2]) }),
-    ...(sometimes() && { duplicate: random.pick([0.02, 0.1, 0.2]) }),
-    ...(sometimes() && { partitionEveryMs: random.pick([200, 500, 1000]) }),
-    ...(sometimes() && { crashEveryMs: random.pick([300, 1000]) }),
-    ...(restarts && { restartEveryMs: random.pick([100, 300]) }),
-    ...(restarts && { crashWithin: random.pick([0, 0.02, 0.1]) }),
-    ...(changes && { administerEveryMs: random.pick([100, 300]), transfers }),
-    ...(clients && random.chance(0.5)
-      ? { clients: new Clients(['Ann', 'Ben'], random, clientOptions) }
-      : commands && { requestEveryMs: random.pick([50, 100, 300]) }),
-  };
+  if (sometimes()) conditions.drop = random.pick([0.02, 0.1, 0.2]);
+  if (sometimes()) conditions.duplicate = random.pick([0.02, 0.1, 0.2]);
+  if (sometimes()) conditions.partitionEveryMs = random.pick([200, 500, 1000]);
+  if (sometimes()) conditions.crashEveryMs = random.pick([300, 1000]);
+
+  if (restarts) {
+    conditions.restartEveryMs = random.pick([100, 300]);
+    conditions.crashWithin = random.pick([0, 0.02, 0.1]);
+  }
+  if (changes) {
+    conditions.administerEveryMs = random.pick([100, 300]);
+    conditions.transfers = transfers;
+  }
+
+  if (clients && random.chance(0.5)) {
+    conditions.clients = new Clients(['Ann', 'Ben'], random, clientOptions);
+  } else if (commands) {
+    conditions.requestEveryMs = random.pick([50, 100, 300]);
+  }
+  return conditions;
 }

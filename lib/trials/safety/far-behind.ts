@@ -1,23 +1,30 @@
-// Exposes a follower that adopts leaderCommit even if the request brings only some of the committed entries.
+// A leader may limit the entries in one AppendEntries to a batch. This run exposes a follower that
+// adopts leaderCommit even if the request brings only some of the committed entries.
 
 import { measureBatchSize } from '../drivers/batch-size.ts';
 import { defineSteeredRun } from '../drivers/steering.ts';
 
-/** The heartbeats that C gets. It needs several, because a leader may probe first, and send entries only at a later heartbeat. */
+/** C needs several heartbeats, because a leader may probe first, and send entries only later. */
 const heartbeatsToCatchUp = 3;
 
-/** C misses more than one batch, so leaderCommit is beyond the entries that it gets (Fig. 2 AppendEntries 5). No logs conflict. */
+/**
+ * C misses more than one batch, so leaderCommit is beyond the entries that it gets (Fig. 2
+ * AppendEntries 5). No logs conflict.
+ */
 export const farBehind = defineSteeredRun('far-behind', 3, (steer) => {
   // Without a batch limit, only a heartbeat ends before the log does, and a short log is enough.
   const batchSize = measureBatchSize(steer.run.cluster.node) ?? 2;
+
   steer.elect('A', 'B', 'C');
   while (steer.lastIndex('A') <= batchSize) {
     steer.append('A');
     steer.replicate('A', 'B');
   }
+
   // Give A a chance to commit: some leaders do so only at a heartbeat.
   steer.fireHeartbeat('A');
   steer.deliverWithin(['A', 'B']);
+
   for (let remaining = heartbeatsToCatchUp; remaining > 0; remaining--) {
     steer.fireHeartbeat('A');
     steer.deliverWithin(['A', 'B', 'C']);

@@ -1,4 +1,6 @@
-// Scripts in which a leader receives a stale rejection of an AppendEntries.
+// When a follower rejects an AppendEntries, the leader backs off: it lowers nextIndex and tries
+// again. In these scripts, the rejection is stale, because it or its request was delayed. Messages
+// whose IDs are in `lateIds` stay in flight until a delivery leaves that option out.
 
 import { nextIndexesOf } from '../../meaning/fields.ts';
 import { mayBeRejection } from '../../meaning/messages.ts';
@@ -17,7 +19,10 @@ import {
 import type { ShortRun } from '../trial.ts';
 import { leads, firstNodeIds } from '../trial.ts';
 
-/** Exposes a leader that steps down at any rejection. A leads, then B, then A again, and only then do A's first heartbeats arrive. */
+/**
+ * Exposes a leader that steps down at any rejection. A leads, then B, then A again, and only then
+ * do A's first heartbeats arrive.
+ */
 export const lateHeartbeats: ShortRun = {
   name: 'late-heartbeats',
   runs: 1,
@@ -26,23 +31,28 @@ export const lateHeartbeats: ShortRun = {
   play(run) {
     const { nodes } = run.cluster;
     const lateIds = new Set<number>();
-    const shouldCopy = ({ type }: Message) => type === 'AppendEntries';
+    const isAppend = ({ type }: Message) => type === 'AppendEntries';
+
     startElection(run, nodes, 'A');
-    deliverInOrder(run, nodes, { lateIds, keepsCopyOf: shouldCopy });
+    deliverInOrder(run, nodes, { lateIds, keepsCopyOf: isAppend });
+
     for (const leader of ['B', 'A']) {
       startElection(run, nodes, leader);
       deliverInOrder(run, nodes, { lateIds });
       fireHeartbeat(run, leader);
       deliverInOrder(run, nodes, { lateIds });
     }
+
+    // The copies of A's first heartbeats arrive.
     deliverInOrder(run, nodes);
     letNextIndexRecover(run, 'A');
   },
 };
 
 /**
- * Exposes a leader that backs off at every duplicate rejection, even below index 1. C misses some entries, and rejects what the next
- * leader sends. Once it has caught up, each rejection arrives again.
+ * Exposes a leader that backs off at every duplicate rejection, even below index 1. C misses some
+ * entries, and rejects what the next leader sends. Once it has caught up, each rejection arrives
+ * again.
  */
 export const lateRejections: ShortRun = {
   name: 'late-rejections',
@@ -57,12 +67,15 @@ export const lateRejections: ShortRun = {
       deliverInOrder(run, group);
       run.dropAll();
     };
+
     startElection(run, nodes, 'A');
     deliverInOrder(run, nodes);
-    // In even seeds, C's log has none of the commands, so the leader backs off to the start of the log.
+    // In even seeds, C's log has none of the commands, so the leader backs off to the start of the
+    // log.
     if (seed % 2 === 1) append('A', nodes);
     append('A', ['A', 'B']);
     append('A', ['A', 'B']);
+
     startElection(run, nodes, 'B');
     const lateIds = new Set<number>();
     // Four heartbeats, because a leader may back off by only one entry per heartbeat.
@@ -71,15 +84,18 @@ export const lateRejections: ShortRun = {
       fireHeartbeat(run, 'B');
     }
     deliverInOrder(run, nodes, { lateIds });
+
+    // The copies of C's rejections arrive.
     deliverInOrder(run, nodes);
     letNextIndexRecover(run, 'B');
   },
 };
 
 /**
- * Exposes a follower that commits up to the end of its own log instead of the request's. A leads again, and C has entries that A
- * lacks. C rejects the delayed requests of A's first term, the newest first. A may then back off so far that its next request ends
- * before the logs diverge, although its leaderCommit is beyond that point.
+ * Exposes a follower that commits up to the end of its own log instead of the request's. A leads
+ * again, and C has entries that A lacks. C rejects the delayed requests of A's first term, the
+ * newest first. A may then back off so far that its next request ends before the logs diverge,
+ * although its leaderCommit is beyond that point.
  */
 export const excessiveBackoff: ShortRun = {
   name: 'sent-too-far-back',
@@ -91,7 +107,7 @@ export const excessiveBackoff: ShortRun = {
     const lateIds = new Set<number>();
     const deliver = (envelope: Envelope) =>
       run.attempt({ type: 'deliver', message: cluster.addressOf(envelope) });
-    const request = (node: NodeId) => {
+    const sendWrite = (node: NodeId) => {
       sendUniqueWrite(run, node);
       fireHeartbeat(run, node);
     };
@@ -100,38 +116,51 @@ export const excessiveBackoff: ShortRun = {
       const until = () => leads(run, node);
       deliverInOrder(run, cluster.nodes, { lateIds, until });
     };
-    const shouldCopy = ({ type, to }: Message) => type === 'AppendEntries' && to === 'C';
+    const isAppendToC = ({ type, to }: Message) => type === 'AppendEntries' && to === 'C';
+
     elect('A');
-    // Replicate more entries than our own nodes send in one batch, and keep a copy of each request to C.
+    // Replicate more entries than the reference nodes send in one batch, and keep a copy of each
+    // request to C.
     for (let count = 0; count < 4; count++) {
-      request('A');
-      deliverInOrder(run, cluster.nodes, { lateIds, keepsCopyOf: shouldCopy });
+      sendWrite('A');
+      deliverInOrder(run, cluster.nodes, { lateIds, keepsCopyOf: isAppendToC });
     }
     fireHeartbeat(run, 'A');
-    deliverInOrder(run, cluster.nodes, { lateIds, keepsCopyOf: shouldCopy });
+    deliverInOrder(run, cluster.nodes, { lateIds, keepsCopyOf: isAppendToC });
     const oldMessages = [...cluster.inFlight];
+
+    // C leads, and appends an entry that reaches nobody. Then A leads again, and commits with B.
     elect('C');
-    request('C');
+    sendWrite('C');
     delayAllInFlight(run, lateIds);
     elect('A');
-    request('A');
+    sendWrite('A');
     deliverInOrder(run, ['A', 'B'], { lateIds });
+
+    // Each old message arrives, and so does the reply to it.
     for (const envelope of oldMessages.reverse()) {
-      if (!run.violation) deliver(envelope)?.sent?.forEach(deliver);
+      if (run.violation) break;
+      const replies = deliver(envelope)?.sent ?? [];
+      for (const reply of replies) deliver(reply);
     }
+
     delayAllInFlight(run, lateIds);
     fireHeartbeat(run, 'A');
     deliverInOrder(run, cluster.nodes, { lateIds });
   },
 };
 
-/** Gives the leader a heartbeat, and a few more while any nextIndex is out of range, so that it can correct itself. */
+/**
+ * Gives the leader a heartbeat, and a few more while any nextIndex is out of range, so that it can
+ * correct itself.
+ */
 function letNextIndexRecover(run: Run, leader: NodeId): void {
   for (let heartbeats = 0; heartbeats < roundTripsToRecover && !run.violation; heartbeats++) {
     fireHeartbeat(run, leader);
     deliverInOrder(run, run.cluster.nodes);
+
     const state = run.stateOf(leader);
-    const end = logOf(state).lastIndex + 1;
-    if (nextIndexesOf(state).every(([, index]) => index >= 1 && index <= end)) return;
+    const maxNextIndex = logOf(state).lastIndex + 1;
+    if (nextIndexesOf(state).every(([, index]) => index >= 1 && index <= maxNextIndex)) return;
   }
 }

@@ -1,7 +1,7 @@
-// Exposes a new leader that answers a read before it has committed an entry of its term, or that confirms a read with replies to
-// older heartbeats (thesis §6.4). Clients also retry old commands, which must not be executed twice.
+// Exposes a new leader that answers a read before it has committed an entry of its term, or that
+// confirms a read with replies to older heartbeats (thesis §6.4). Clients also retry old commands,
+// which must not be executed twice. Messages whose IDs are in `lateIds` are held back.
 
-import type { Random } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { isRead } from '../../node/key-value.ts';
@@ -18,95 +18,132 @@ export const readsAfterElection: ShortRun = {
   name: 'reads-after-election',
   runs: 3,
   nodes: (seed) => firstNodeIds(seed % 3 === 2 ? 5 : 3),
-  play: (run, seed) => readAfterElection(run, run.random, seed % 3 === 0),
+  play: (run, seed) => readAfterElection(run, seed % 3 === 0),
 };
 
 /**
- * The first leader sends many heartbeats, and the last one is delayed. Then a node with the whole log is elected, maybe the same one
- * again, and clients read before and after its first entry is committed.
+ * The first leader sends many heartbeats, and the last one is delayed. Then a node with the whole
+ * log is elected, maybe the same one again, and clients read before and after its first entry is
+ * committed.
  */
-function readAfterElection(run: Run, random: Random, mustReelect: boolean): void {
+function readAfterElection(run: Run, mustReelect: boolean): void {
+  const { random } = run;
   const { nodes } = run.cluster;
-  const first = random.pick(nodes);
-  const others = nodes.filter((id) => id !== first);
-  const upToDate = [first, ...others.slice(0, others.length / 2)];
+  const firstLeader = random.pick(nodes);
+  const others = nodes.filter((id) => id !== firstLeader);
+  const upToDate = [firstLeader, ...others.slice(0, others.length / 2)];
   const lagging = others.filter((id) => !upToDate.includes(id));
   const lateIds = new Set<number>();
-  const deliverAmong = (...group: NodeId[]) =>
-    deliverAtRandom(run, random, group, {
-      arrive: 1,
-      duplicate: 0,
-      maxMessages: 100,
-      lateIds,
-    });
-  const sendRequest = (node: NodeId, client: string, sequence: number, command: string) =>
-    run.attempt({
-      type: 'request',
-      node,
-      client,
-      sequence,
-      command,
-      ...(isRead(command) && { read: 'index' }),
-    });
-  startElection(run, nodes, first);
-  deliverAmong(...nodes);
+
+  startElection(run, nodes, firstLeader);
+  deliverAmong(run, nodes, lateIds);
   for (let heartbeats = random.between(3, 9); heartbeats > 0; heartbeats--) {
-    fireHeartbeat(run, first);
-    deliverAmong(...nodes);
+    fireHeartbeat(run, firstLeader);
+    deliverAmong(run, nodes, lateIds);
   }
-  fireHeartbeat(run, first);
+  fireHeartbeat(run, firstLeader);
   delayAllInFlight(run, lateIds);
-  // The lagging nodes miss these commands. Two are retried later, when executing them again would change x.
-  const commands = [
-    ['Dan', 1, 'x+=0'],
-    ['Ann', 1, 'x=1'],
-    ['Ann', 2, 'x=2'],
-    ['Ann', 1, 'x=1'],
-    ['Cleo', 1, 'x=4 if x=3'],
-    ['Ann', 3, 'x=3'],
-    ['Cleo', 1, 'x=4 if x=3'],
-  ] as const;
-  for (const [client, sequence, command] of commands) {
-    sendRequest(first, client, sequence, command);
-    // Dan retries before his command is committed, so it may be in the log twice.
-    if (client === 'Dan') sendRequest(first, client, sequence, command);
-    deliverAmong(...upToDate);
+
+  commitCommands(run, firstLeader, upToDate, lateIds);
+
+  // Only a reelected leader gets replies to its heartbeats of an earlier term, so `mustReelect`
+  // doesn't leave that case to chance.
+  const nextLeader = random.pick(upToDate.slice(0, mustReelect ? 1 : 2));
+  const quorum = [nextLeader, ...lagging];
+  startElection(run, nextLeader === firstLeader ? nodes : quorum, nextLeader);
+  const until = () => leads(run, nextLeader);
+  deliverAtRandom(run, random, quorum, { ...lossless, lateIds, until });
+
+  readTwice(run, nextLeader, quorum, lateIds);
+
+  // Dan retries at the new leader, as if his answer had been lost.
+  sendRequest(run, nextLeader, 'Dan', 1, 'x+=0');
+  deliverAmong(run, quorum, lateIds);
+
+  // If the first leader has become a follower, it must not use its old lease.
+  for (let heartbeats = 0; heartbeats < 2; heartbeats++) {
+    fireHeartbeat(run, nextLeader);
+    deliverAmong(run, nodes, lateIds);
   }
+  const leaseRead = { client: 'Eve', sequence: 1, command: 'x?', read: 'lease' } as const;
+  run.attempt({ type: 'request', node: firstLeader, ...leaseRead });
+}
+
+/**
+ * Each row is a client, its sequence number, and a command. Ann and Cleo each retry a command
+ * later, when executing it again would change x.
+ */
+const commands = [
+  ['Dan', 1, 'x+=0'],
+  ['Ann', 1, 'x=1'],
+  ['Ann', 2, 'x=2'],
+  ['Ann', 1, 'x=1'],
+  ['Cleo', 1, 'x=4 if x=3'],
+  ['Ann', 3, 'x=3'],
+  ['Cleo', 1, 'x=4 if x=3'],
+] as const;
+
+/** Commits the commands within `group`. The messages to the other nodes are lost. */
+function commitCommands(
+  run: Run,
+  leader: NodeId,
+  group: readonly NodeId[],
+  lateIds: Set<number>,
+): void {
+  for (const [client, sequence, command] of commands) {
+    sendRequest(run, leader, client, sequence, command);
+    // Dan retries before his command is committed, so it may be in the log twice.
+    if (client === 'Dan') sendRequest(run, leader, client, sequence, command);
+    deliverAmong(run, group, lateIds);
+  }
+
   for (const envelope of [...run.cluster.inFlight]) {
     if (lateIds.has(envelope.id)) continue;
     run.attempt({ type: 'drop', message: run.cluster.addressOf(envelope) });
   }
-  // Only a reelected leader gets replies to its heartbeats of an earlier term, so one run does not leave that to chance.
-  const next = random.pick(upToDate.slice(0, mustReelect ? 1 : 2));
-  startElection(run, next === first ? nodes : [next, ...lagging], next);
-  const until = () => leads(run, next);
-  deliverAtRandom(run, random, [next, ...lagging], {
-    arrive: 1,
-    duplicate: 0,
-    maxMessages: 100,
-    lateIds,
-    until,
-  });
-  sendRequest(next, 'Ben', 1, 'x?');
-  // A read may wait for a heartbeat. The lagging nodes reject these, which confirms the leadership but commits nothing.
-  for (let heartbeats = 0; heartbeats < 3; heartbeats++) fireHeartbeat(run, next);
-  deliverAmong(next, ...lagging);
-  // The delayed heartbeats arrive before those of the second read. Their replies must not confirm it.
-  const oldIds = new Set(lateIds);
+}
+
+/** Ben reads twice at a new leader whose followers in `quorum` lag behind. Empties `lateIds`. */
+function readTwice(
+  run: Run,
+  leader: NodeId,
+  quorum: readonly NodeId[],
+  lateIds: Set<number>,
+): void {
+  sendRequest(run, leader, 'Ben', 1, 'x?');
+  // A read may wait for a heartbeat. The lagging nodes reject these heartbeats, which confirms the
+  // leadership but commits nothing.
+  for (let heartbeats = 0; heartbeats < 3; heartbeats++) fireHeartbeat(run, leader);
+  deliverAmong(run, quorum, lateIds);
+
+  // The old term's delayed heartbeats arrive first. Their replies must not confirm the second read.
+  const oldHeartbeatIds = new Set(lateIds);
   lateIds.clear();
-  sendRequest(next, 'Ben', 2, 'x?');
-  for (const { id } of run.cluster.inFlight) if (!oldIds.has(id)) lateIds.add(id);
-  deliverAmong(next, ...lagging);
+  sendRequest(run, leader, 'Ben', 2, 'x?');
+  for (const { id } of run.cluster.inFlight) {
+    if (!oldHeartbeatIds.has(id)) lateIds.add(id);
+  }
+  deliverAmong(run, quorum, lateIds);
+
   lateIds.clear();
-  deliverAmong(next, ...lagging);
-  // Dan retries at the new leader, as if his answer had been lost.
-  sendRequest(next, 'Dan', 1, 'x+=0');
-  deliverAmong(next, ...lagging);
-  // If the first leader is now a follower, it must not use its old lease.
-  fireHeartbeat(run, next);
-  deliverAmong(...nodes);
-  fireHeartbeat(run, next);
-  deliverAmong(...nodes);
-  const read = { client: 'Eve', sequence: 1, command: 'x?', read: 'lease' } as const;
-  run.attempt({ type: 'request', node: first, ...read });
+  deliverAmong(run, quorum, lateIds);
+}
+
+/** Nothing is lost or duplicated, but the order of delivery is random. */
+const lossless = { arrive: 1, duplicate: 0, maxMessages: 100 };
+
+function deliverAmong(run: Run, group: readonly NodeId[], lateIds: Set<number>): void {
+  deliverAtRandom(run, run.random, group, { ...lossless, lateIds });
+}
+
+/** A read asks for ReadIndex, which confirms the leadership with a round of heartbeats. */
+function sendRequest(
+  run: Run,
+  node: NodeId,
+  client: string,
+  sequence: number,
+  command: string,
+): void {
+  const request = { type: 'request', node, client, sequence, command } as const;
+  run.attempt(isRead(command) ? { ...request, read: 'index' } : request);
 }

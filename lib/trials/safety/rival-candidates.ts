@@ -1,4 +1,6 @@
-// Exposes a node that votes twice in one term: two candidates of the same term ask the same voters (§5.2).
+// Exposes a node that votes twice in one term (§5.2). In each script, two candidates of the same
+// term ask the same voters. Messages whose IDs are in `lateIds` stay in flight until a delivery
+// leaves that option out.
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -6,7 +8,10 @@ import { deliverInOrder, delayAllInFlight, startElection } from '../drivers/deli
 import type { ShortRun } from '../trial.ts';
 import { firstNodeIds } from '../trial.ts';
 
-/** A and B campaign at once. In odd seeds, the voters hear from the winner, A, before B's requests arrive. */
+/**
+ * A and B campaign at once. In odd seeds, the voters hear from the winner, A, before B's requests
+ * arrive.
+ */
 export const rivalCandidates: ShortRun = {
   name: 'rivals',
   runs: 2,
@@ -15,17 +20,20 @@ export const rivalCandidates: ShortRun = {
   play(run, seed) {
     const requestIdsOfA = becomeCandidate(run, 'A');
     const lateIds = becomeCandidate(run, 'B', requestIdsOfA);
+
     if (seed % 2 === 1) {
       for (const id of requestIdsOfA) lateIds.delete(id);
       deliverInOrder(run, run.cluster.nodes, { lateIds });
     }
+
     deliverVoteRequests(run);
   },
 };
 
 /**
- * Exposes a voter that lets a leadership transfer override its earlier vote (thesis §3.10). B campaigns because of a TimeoutNow, and
- * C because of a timeout. The seed decides whose requests arrive first.
+ * Exposes a voter that lets a leadership transfer override its earlier vote (thesis §3.10). B
+ * campaigns because of a TimeoutNow, and C because of a timeout. The seed decides whose requests
+ * arrive first.
  */
 export const rivalOfTransferTarget: ShortRun = {
   name: 'rival-of-successor',
@@ -36,6 +44,7 @@ export const rivalOfTransferTarget: ShortRun = {
     startElection(run, nodes, 'A');
     deliverInOrder(run, nodes);
     run.attempt({ type: 'transfer', node: 'A', target: 'B' });
+
     const deliverTimeoutNow = () =>
       run.attempt({ type: 'deliver', message: { type: 'TimeoutNow', from: 'A', to: 'B' } });
     if (seed % 2 === 1) deliverTimeoutNow();
@@ -45,7 +54,10 @@ export const rivalOfTransferTarget: ShortRun = {
   },
 };
 
-/** A node becomes a candidate, after a pre-vote if it needs one. Returns all messages that have not arrived by then. */
+/**
+ * Makes a node a candidate, after a pre-vote if it needs one. Returns the IDs of all messages that
+ * have not arrived by then.
+ */
 function becomeCandidate(run: Run, candidate: NodeId, lateIds = new Set<number>()): Set<number> {
   const { nodes } = run.cluster;
   startElection(run, nodes, candidate);
@@ -56,7 +68,10 @@ function becomeCandidate(run: Run, candidate: NodeId, lateIds = new Set<number>(
   return delayAllInFlight(run);
 }
 
-/** Delivers all requests. The contact timers expire first, because a voter that has just heard from a leader may ignore candidates. */
+/**
+ * Delivers all requests. The contact timers expire first, because a voter that has just heard from
+ * a leader may ignore candidates.
+ */
 function deliverVoteRequests(run: Run): void {
   const { nodes } = run.cluster;
   for (const node of nodes) run.attempt({ type: 'timeout', node, timer: 'contact' });

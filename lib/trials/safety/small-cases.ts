@@ -1,5 +1,7 @@
-// Enumerates every small case of committing, resending, voting, and log repair. The scripts control only the network, the timers, and the
-// clients, and read no design's own fields, so they fit any design. A run that can't reach its case ends with `missGoal`.
+// Plays every small case of committing, resending, voting, and log repair (bounded exhaustive
+// testing). The scripts control only the network, the timers, and the clients, and read no field
+// that is specific to one design, so they fit any Raft. A run that can't reach its case ends with
+// `missGoal`. Messages whose IDs are in `lateIds` are held back.
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -25,58 +27,67 @@ import {
 /** The most entries that a log has when a case is set up. */
 const maxEntries = 3;
 
-/** The most heartbeats that a repair may take: a leader may back off by one entry per heartbeat, and then resend at the same pace. */
+/**
+ * The most heartbeats that a repair may take: a leader may back off by one entry per heartbeat, and
+ * then resend at the same pace.
+ */
 const maxHeartbeats = 2 * (maxEntries + 2);
 
-/** The step limit of one case. Without it, nodes that never stop sending would use up their grading limits on these many cases. */
+/**
+ * The step limit of one case. Without it, nodes that never stop sending would use up their grading
+ * limits on these many cases.
+ */
 const maxSteps = 200;
 
-const upTo = (last: number) => Array.from({ length: last + 1 }, (_, each) => each);
+const zeroTo = (last: number) => Array.from({ length: last + 1 }, (_, number) => number);
 
-function casesOf<Case>(
+/** Defines one run for each case, in a cluster of `size` nodes. */
+function defineSmallCases<Case>(
   description: Pick<SmallCases, 'name' | 'covers'>,
   cases: readonly (Case & { readonly size: number })[],
-  play: (run: Run, each: Case) => void,
+  play: (run: Run, smallCase: Case) => void,
 ): SmallCases {
-  const scripts = cases.map((each) => ({
-    size: each.size,
+  const scripts = cases.map((smallCase) => ({
+    size: smallCase.size,
     play(run: Run) {
-      run.listen(() => run.steps > maxSteps && missGoal(describeTooManySteps(maxSteps)));
-      play(run, each);
+      run.listen(() => {
+        if (run.steps > maxSteps) missGoal(describeTooManySteps(maxSteps));
+      });
+      play(run, smallCase);
     },
   }));
   return { ...description, ...oneRunOfEach(...scripts) };
 }
 
-/** Elects a candidate, whose requests reach the voters in the given order. Its first AppendEntries stay in flight. */
+/**
+ * Elects a candidate, whose requests reach the voters in the given order. Its first AppendEntries
+ * stay in flight.
+ */
 function elect(run: Run, candidate: NodeId, voters: readonly NodeId[], lateIds: Set<number>): void {
-  const until = () => leads(run, candidate);
-  if (until()) return;
+  const hasWon = () => leads(run, candidate);
+  if (hasWon()) return;
+
   winElection(run, candidate, voters, () => {
     // The second round is for the votes that follow pre-votes.
     for (const voter of [...voters, ...voters]) {
-      deliverInOrder(run, [candidate, voter], { lateIds, until });
+      deliverInOrder(run, [candidate, voter], { lateIds, until: hasWon });
     }
   });
 }
 
 /** Sends writes until a leader's log has `length` entries, counting any no-op. */
 function fillLog(run: Run, node: NodeId, length: number): void {
-  for (
-    let remaining = length - logAt(run, node).lastIndex;
-    remaining > 0 && !run.violation;
-    remaining--
-  ) {
-    sendUniqueWrite(run, node);
-  }
+  const missingCount = length - logAt(run, node).lastIndex;
+  for (let count = 0; count < missingCount && !run.violation; count++) sendUniqueWrite(run, node);
+
   // Fire a heartbeat if entries are missing, because some leaders buffer commands until then.
   if (logAt(run, node).lastIndex < length) fireHeartbeat(run, node);
   if (logAt(run, node).lastIndex !== length) missGoal(`${node} does not have ${length} entries`);
 }
 
 /**
- * Delivers messages between a leader and one follower until their logs end with the same index and term. With `delaysLastAck`, the
- * leader doesn't learn that they do.
+ * Delivers messages between a leader and one follower until their logs end with the same index and
+ * term. With `delaysLastAck`, the leader doesn't learn that they do.
  */
 function replicateTo(
   run: Run,
@@ -85,36 +96,45 @@ function replicateTo(
   lateIds: Set<number>,
   { delaysLastAck = false } = {},
 ): void {
-  const hasLog = () => {
+  const isCaughtUp = () => {
     const leaderLog = logAt(run, leader);
     const followerLog = logAt(run, follower);
     return (
       leaderLog.lastIndex === followerLog.lastIndex && leaderLog.lastTerm === followerLog.lastTerm
     );
   };
+
   for (let heartbeats = 0; heartbeats <= maxHeartbeats && !run.violation; heartbeats++) {
     if (heartbeats > 0) fireHeartbeat(run, leader);
-    deliverInOrder(run, [leader, follower], { lateIds, until: () => delaysLastAck && hasLog() });
-    if (!hasLog()) continue;
-    if (delaysLastAck) delayAllInFlight(run, lateIds);
-    return;
+    deliverInOrder(run, [leader, follower], {
+      lateIds,
+      until: () => delaysLastAck && isCaughtUp(),
+    });
+    if (isCaughtUp()) {
+      if (delaysLastAck) delayAllInFlight(run, lateIds);
+      return;
+    }
   }
   missGoal(`${follower} does not get the log of ${leader}`);
 }
 
 /**
- * The cases of committing: `withFirstEntry` followers get entry 1, and `withAllEntries` of those also get 2 and 3. Followers are
- * interchangeable and get an entry one at a time, so a run also passes through the cases in which fewer have the last entry.
- * Clusters of three come first, because a failure with two nodes tells a reader less.
+ * The cases of committing: `withFirstEntry` followers get entry 1, and `withAllEntries` of those
+ * also get 2 and 3. Followers are interchangeable and get an entry one at a time, so a run also
+ * passes through the cases in which fewer have the last entry. Clusters of three come first,
+ * because a failure with two nodes tells a reader less.
  */
 const commitCases = [3, 2, 4, 5].flatMap((size) =>
-  upTo(size - 1).flatMap((withFirstEntry) =>
-    upTo(withFirstEntry).map((withAllEntries) => ({ size, withFirstEntry, withAllEntries })),
+  zeroTo(size - 1).flatMap((withFirstEntry) =>
+    zeroTo(withFirstEntry).map((withAllEntries) => ({ size, withFirstEntry, withAllEntries })),
   ),
 );
 
-/** Exposes a wrong quorum for committing, such as a leader of five nodes that commits once one follower has the entry. */
-export const smallCommits = casesOf(
+/**
+ * Exposes a wrong quorum for committing, such as a leader of five nodes that commits once one
+ * follower has the entry.
+ */
+export const smallCommits = defineSmallCases(
   {
     name: 'small-commits',
     covers: 'committing (2 to 5 nodes, each follower with 0 to 3 entries of the current term)',
@@ -124,12 +144,16 @@ export const smallCommits = casesOf(
     const followers = nodesExcept(run, 'A');
     const lateIds = new Set<number>();
     // Some leaders advance commitIndex only at a heartbeat.
-    const letLeaderCommit = () =>
-      fireHeartbeat(run, 'A')?.sent?.forEach(({ id }) => lateIds.add(id));
+    const letLeaderCommit = () => {
+      const heartbeats = fireHeartbeat(run, 'A')?.sent ?? [];
+      for (const { id } of heartbeats) lateIds.add(id);
+    };
+
     elect(run, 'A', followers, lateIds);
     for (let length = 1; length <= maxEntries; length++) {
       fillLog(run, 'A', length);
-      for (const follower of followers.slice(0, length === 1 ? withFirstEntry : withAllEntries)) {
+      const receiverCount = length === 1 ? withFirstEntry : withAllEntries;
+      for (const follower of followers.slice(0, receiverCount)) {
         if (length === maxEntries) letLeaderCommit();
         replicateTo(run, 'A', follower, lateIds);
       }
@@ -139,10 +163,10 @@ export const smallCommits = casesOf(
 );
 
 /**
- * Exposes a follower that skips a request because it begins with committed entries. A commits them with C. B's acknowledgment is
- * late, so A may send them to B again, along with a new one.
+ * Exposes a follower that skips a request because it begins with committed entries. A commits them
+ * with C. B's acknowledgment is late, so A may send them to B again, along with a new one.
  */
-export const smallResends = casesOf(
+export const smallResends = defineSmallCases(
   { name: 'small-resends', covers: 'resending (1 or 2 committed entries)' },
   [1, 2].map((committed) => ({ size: 3, committed })),
   (run, { committed }) => {
@@ -150,17 +174,21 @@ export const smallResends = casesOf(
     elect(run, 'A', ['B', 'C'], lateIds);
     fillLog(run, 'A', committed);
     replicateTo(run, 'A', 'C', lateIds);
-    // B misses the requests from before the commit, so that it gets the entries along with the new commitIndex.
+
+    // B misses the requests from before the commit, so that it gets the entries along with the new
+    // commitIndex.
     delayAllInFlight(run, lateIds);
     replicateTo(run, 'A', 'B', lateIds, { delaysLastAck: true });
+
     fillLog(run, 'A', committed + 1);
     replicateTo(run, 'A', 'B', lateIds);
   },
 );
 
 /**
- * The logs of A and B. Both begin with `shared` entries. A has `older` more of the same term, and B has `newer` of a later term. For
- * example, shared 1, older 2, and newer 1 give A the terms 1 1 1, and B the terms 1 2.
+ * The logs of A and B. Both begin with `shared` entries. A has `older` more of the same term, and B
+ * has `newer` of a later term. For example, shared 1, older 2, and newer 1 give A the terms 1 1 1,
+ * and B the terms 1 2.
  */
 interface LogPair {
   readonly shared: number;
@@ -174,44 +202,53 @@ interface LogPair {
 
 const entryCountOf = ({ shared, older, newer }: LogPair) => 2 * shared + older + newer;
 
-const logPairs = upTo(maxEntries)
-  .flatMap((shared) =>
-    upTo(maxEntries - shared).flatMap((older) =>
-      upTo(maxEntries - shared).flatMap((newer) =>
+/** Lists every pair in which neither log has more than `maxEntries` entries, the smallest first. */
+function listLogPairs(): LogPair[] {
+  const pairs: LogPair[] = [];
+  for (const shared of zeroTo(maxEntries)) {
+    for (const older of zeroTo(maxEntries - shared)) {
+      for (const newer of zeroTo(maxEntries - shared)) {
         // Between equal logs, it does not matter who asks.
-        (older + newer > 0 ? ['B', 'A'] : ['B']).map((candidate) => ({
-          size: 3,
-          shared,
-          older,
-          newer,
-          candidate,
-        })),
-      ),
-    ),
-  )
-  .sort((one, other) => entryCountOf(one) - entryCountOf(other));
+        const candidates = older + newer > 0 ? ['B', 'A'] : ['B'];
+        pairs.push(...candidates.map((candidate) => ({ shared, older, newer, candidate })));
+      }
+    }
+  }
+  return pairs.sort((one, other) => entryCountOf(one) - entryCountOf(other));
+}
 
-/** The smallest conflict after an uncommitted entry. It exposes a follower that takes whatever it keeps for committed. */
+const logPairs = listLogPairs().map((pair) => ({ size: 3, ...pair }));
+
+/**
+ * The smallest conflict after an uncommitted entry. It exposes a follower that treats all the
+ * entries that it keeps as committed.
+ */
 const uncommittedPairs = logPairs
   .filter(({ shared, older, newer }) => shared === 1 && older === 1 && newer === 1)
   .map((pair) => ({ ...pair, isUncommitted: true }));
 
-/** Makes a leader step down without changing a log: its rival starts a later term, but does not win it. */
+/**
+ * Makes a leader step down without changing a log: its rival starts a later term, but does not win
+ * it.
+ */
 function depose(run: Run, leader: NodeId, rival: NodeId, lateIds: Set<number>): void {
   const hasLaterTerm = () =>
     (run.stateOf(rival).currentTerm ?? 0) > (run.stateOf(leader).currentTerm ?? 0);
   if (!leads(run, leader)) return;
+
   for (let tries = 0; tries < maxElectionAttempts && !hasLaterTerm() && !run.violation; tries++) {
     startElection(run, [rival, 'C'], rival);
     deliverInOrder(run, [rival, 'C'], { lateIds, until: hasLaterTerm });
     delayAllInFlight(run, lateIds);
   }
   if (!hasLaterTerm()) missGoal(`${rival} begins no later term`);
+
   const request = run.cluster.inFlight.findLast(
     ({ message: { type, from, to } }) => type === 'RequestVote' && from === rival && to === leader,
   );
   if (request) run.act({ type: 'deliver', message: run.cluster.addressOf(request) });
   delayAllInFlight(run, lateIds);
+
   // A leader may ignore candidates (thesis §4.2.3), but not the reply to its heartbeat.
   if (leads(run, leader)) fireHeartbeat(run, leader);
   deliverInOrder(run, [leader, rival], { lateIds });
@@ -219,13 +256,17 @@ function depose(run: Run, leader: NodeId, rival: NodeId, lateIds: Set<number>): 
   if (leads(run, leader)) missGoal(`${leader} does not step down`);
 }
 
-/** Gives A and B their logs. Then the candidate asks the other for a vote, and wins in any case, because C has no entries. */
+/**
+ * Gives A and B their logs. Then the candidate asks the other node for a vote. It wins in any case,
+ * because C has no entries and votes for it. Returns the node that was asked.
+ */
 function buildLogsAndVote(
   run: Run,
   { shared, older, newer, candidate, isUncommitted = false }: LogPair,
   lateIds: Set<number>,
 ): NodeId {
   const voter = candidate === 'A' ? 'B' : 'A';
+
   if (shared + older > 0) {
     elect(run, 'A', ['C'], lateIds);
     if (shared > 0) {
@@ -235,38 +276,47 @@ function buildLogsAndVote(
     fillLog(run, 'A', shared + older);
     delayAllInFlight(run, lateIds);
   }
+
   if (newer > 0) {
     elect(run, 'B', ['C'], lateIds);
     fillLog(run, 'B', shared + newer);
     delayAllInFlight(run, lateIds);
   }
+
   depose(run, 'A', 'B', lateIds);
   depose(run, 'B', 'A', lateIds);
-  const { currentTerm: term } = run.stateOf(voter);
+
+  const voterTerm = run.stateOf(voter).currentTerm;
   elect(run, candidate, [voter, 'C'], lateIds);
-  if (run.stateOf(candidate).currentTerm === term) missGoal(`${voter} may have voted already`);
+  if (run.stateOf(candidate).currentTerm === voterTerm) missGoal(`${voter} may have voted already`);
   return voter;
 }
 
 const twoLogs = 'two logs of 0 to 3 entries from two terms';
 
 /** Exposes a voter that compares logs wrongly, or not at all (§5.4.1). */
-export const smallVotes = casesOf(
+export const smallVotes = defineSmallCases(
   { name: 'small-votes', covers: `voting (${twoLogs})` },
   logPairs,
   (run, pair) => buildLogsAndVote(run, pair, new Set()),
 );
 
-/** Exposes a wrong consistency check or truncation, such as a follower that ignores prevLogTerm (§5.3). */
-export const smallRepairs = casesOf(
+/**
+ * Exposes a wrong consistency check or truncation, such as a follower that ignores prevLogTerm
+ * (§5.3).
+ */
+export const smallRepairs = defineSmallCases(
   { name: 'small-repairs', covers: `voting and repair (${twoLogs})` },
   [...logPairs, ...uncommittedPairs],
   (run, pair) => {
     const lateIds = new Set<number>();
     const voter = buildLogsAndVote(run, pair, lateIds);
+
     const { candidate, shared, older, newer } = pair;
-    // Append one entry of the new term, because a follower truncates its extra entries only at a conflict.
-    fillLog(run, candidate, shared + (candidate === 'A' ? older : newer) + 1);
+    // Append one entry of the new term, because a follower truncates its extra entries only at a
+    // conflict.
+    const candidateLength = shared + (candidate === 'A' ? older : newer);
+    fillLog(run, candidate, candidateLength + 1);
     replicateTo(run, candidate, voter, lateIds);
   },
 );

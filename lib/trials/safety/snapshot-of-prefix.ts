@@ -1,5 +1,7 @@
-// Exposes a follower that mishandles a snapshot of only a prefix of its log (Fig. 13, step 6). It has to keep the later entries,
-// and to go on using a configuration among them (§6).
+// Exposes a follower that mishandles a snapshot of only a prefix of its log (Fig. 13, step 6). It
+// has to keep the later entries, and to go on using a configuration among them (§6). A `Steering`
+// plays the network and the timers, and drops each message that a script neither delivers nor
+// delays.
 
 import type { Envelope } from '../../cluster/step.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -15,7 +17,10 @@ const withoutB = ['A', 'C', 'D'];
 /** A leader may need one heartbeat to learn what B lacks, and more to send the snapshot. */
 const heartbeatsForSnapshot = 3;
 
-/** The most writes to send while waiting for a snapshot. Nodes decide for themselves when to compact, and may never do so. */
+/**
+ * The most writes to send while waiting for a snapshot. Nodes decide for themselves when to
+ * compact, and may never do so.
+ */
 const maxWrites = 60;
 
 export const snapshotOfPrefix: ShortRun = {
@@ -27,39 +32,56 @@ export const snapshotOfPrefix: ShortRun = {
 };
 
 /**
- * Say that A compacts every 10 entries. B stores the entries 30 and 31, but its reply is lost. A commits 30 with C and D, and
- * discards it. For all that A knows, B lacks that entry, so B gets a snapshot up to 30, and has to keep 31.
+ * Say that A compacts every 10 entries. B stores the entries 30 and 31, but its reply is lost. A
+ * commits 30 with C and D, and discards it. For all that A knows, B lacks that entry, so B gets a
+ * snapshot up to 30, and has to keep 31.
  */
 function sendSnapshotOfPrefix(steer: Steering, { changes }: Abilities): void {
   steer.elect('A', 'B', 'C', 'D');
-  const { dueAt, discardsUpTo } = predictCompaction(steer);
+  const { compactsAtIndex, discardsUpTo } = predictCompaction(steer);
   commitUpTo(steer, discardsUpTo - 1, everyone);
-  commitUpTo(steer, dueAt - 1, withoutB);
+  commitUpTo(steer, compactsAtIndex - 1, withoutB);
+
+  // The next entry makes A compact once it is committed, so the replies of C and D have to wait
+  // until B has stored one more entry: a new configuration, if the nodes support that.
   const acknowledgments = writeWithDelayedAcks(steer);
   if (changes) steer.run.change('A', 'A', 'B', 'C');
   else steer.append('A');
   steer.fireHeartbeat('A');
   steer.replicateWithoutLastAck('A', 'B');
   for (const envelope of acknowledgments) steer.act('deliver', envelope);
-  // One more entry is lost, so that a leader that pipelines gets a rejection, and goes back to what B has acknowledged.
+
+  // One more entry is lost, so that a leader that pipelines gets a rejection, and goes back to what
+  // B has acknowledged.
   steer.append('A');
   steer.fireHeartbeat('A');
   steer.dropWaiting();
+
   for (let count = 0; count < heartbeatsForSnapshot; count++) {
     steer.fireHeartbeat('A');
     steer.deliverWithin(['A', 'B']);
   }
 }
 
-/** Watches A compact twice, and assumes that it keeps that pace. A leader may keep some entries that its snapshot covers. */
+/**
+ * Watches A compact twice, and assumes that it keeps that pace. Returns the last index of A's log
+ * at its next compaction, and the last index that it will then discard. The two differ if a leader
+ * keeps some entries that its snapshot covers.
+ */
 function predictCompaction(steer: Steering) {
   const first = writeUntilCompacted(steer);
   const second = writeUntilCompacted(steer);
   const interval = second.lastIndex - first.lastIndex;
-  return { dueAt: second.lastIndex + interval, discardsUpTo: second.lastIncludedIndex + interval };
+  return {
+    compactsAtIndex: second.lastIndex + interval,
+    discardsUpTo: second.lastIncludedIndex + interval,
+  };
 }
 
-/** Returns A's log right after it has discarded entries. A applies one write at a time, so that it doesn't overshoot its threshold. */
+/**
+ * Returns A's log right after it has discarded entries. A applies one write at a time, so that it
+ * doesn't overshoot its threshold.
+ */
 function writeUntilCompacted(steer: Steering): Log {
   const before = logAt(steer.run, 'A');
   for (let count = 0; count < maxWrites; count++) {
@@ -70,7 +92,10 @@ function writeUntilCompacted(steer: Steering): Log {
   return missGoal('A takes no snapshot');
 }
 
-/** Sends commands until A's log ends at this index, and lets A commit and apply them with this group. */
+/**
+ * Sends commands until A's log ends at this index, and lets A commit and apply them with this
+ * group.
+ */
 function commitUpTo(steer: Steering, index: number, group: readonly NodeId[]): void {
   while (steer.lastIndex('A') < index) steer.append('A');
   steer.deliverWithin(group);

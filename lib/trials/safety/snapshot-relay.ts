@@ -1,8 +1,11 @@
-// Exposes a node that installs a snapshot but passes it on wrongly, for example with a stale lastIncludedTerm. Each node that has
-// caught up leads next, and repairs another. The last snapshot replaces a longer log, and a crash interrupts its installation.
+// Exposes a node that installs a snapshot but passes it on wrongly, for example with a stale
+// lastIncludedTerm. Each node that has caught up leads next, and repairs another node. The last
+// snapshot replaces a longer log, and a crash interrupts its installation. A `Steering` plays the
+// network and the timers, and drops each message that a script neither delivers nor delays.
 
+import type { Cluster } from '../../cluster/cluster.ts';
 import { sameContent } from '../../node/canonical.ts';
-import type { NodeId } from '../../node/contract.ts';
+import type { Message, NodeId } from '../../node/contract.ts';
 import { afterWrites } from '../../node/disk.ts';
 import { listCrashPoints } from '../drivers/crash-points.ts';
 import type { Steering } from '../drivers/steering.ts';
@@ -12,37 +15,50 @@ import { logAt } from '../trial.ts';
 /** The number of entries that we recommend between two snapshots. */
 const entriesPerRound = 10;
 
-/** The snapshot goes from A to D to E. D and E reach no quorum while they repair a log, so they apply no entry of their own first. */
+/**
+ * The snapshot goes from A to D to E. D and E reach no quorum while they repair a log, so they
+ * apply no entry of their own first.
+ */
 export const snapshotRelay = defineSteeredRun('relay', 5, (steer) => {
   steer.elect('A', 'B', 'C');
   while (logAt(steer.run, 'A').lastIncludedIndex === 0) commitRound(steer, 'A', 'B', 'C');
   steer.replicate('A', 'D');
+
   // These entries stay uncommitted, and E has to replace them when it repairs A's log.
   steer.appendUpTo('A', steer.lastIndex('A') + 2);
+
   steer.elect('D', 'B', 'C');
   steer.replicate('D', 'E');
+
   steer.elect('E', 'B', 'C');
   steer.replicate('E', 'A');
+
   replaceLongerLog(steer);
 });
 
 /**
- * Exposes a node that keeps the entries after a snapshot that conflicts with its log (Fig. 13, step 7), either when it installs the
- * snapshot or when it restarts. E doesn't hear of A's election, so it can append until its log is longer than any snapshot of A.
+ * Exposes a node that keeps the entries after a snapshot that conflicts with its log (Fig. 13, step
+ * 7), either when it installs the snapshot or when it restarts. E doesn't hear of A's election, so
+ * it can append until its log is longer than any snapshot of A.
  */
 function replaceLongerLog(steer: Steering): void {
-  // If E had no entry to send it, A still leads its old term until this heartbeat.
+  // If E had no entry to send to A, then A still leads its old term until this heartbeat.
   steer.fireHeartbeat('E');
   steer.deliverWithin(['E', 'A']);
+
   steer.elect('A', 'B', 'C');
   while (logAt(steer.run, 'A').lastIncludedIndex <= steer.lastIndex('E')) {
     commitRound(steer, 'A', 'B', 'C');
   }
+
   steer.appendUpTo('E', steer.lastIndex('A') + 1);
   replicateWithCrash(steer, 'A', 'E');
 }
 
-/** If the follower makes another disk write in the step that saves a snapshot, it crashes once before that write, and restarts. */
+/**
+ * If the follower makes another disk write in the step that saves a snapshot, it crashes once
+ * before that write, and restarts.
+ */
 function replicateWithCrash(steer: Steering, leader: NodeId, follower: NodeId): void {
   const { run } = steer;
   const { cluster } = run;
@@ -50,22 +66,26 @@ function replicateWithCrash(steer: Steering, leader: NodeId, follower: NodeId): 
   steer.replicate(leader, follower, (envelope) => {
     const { message } = envelope;
     if (hasCrashed || run.violation || message.type !== 'InstallSnapshot') return true;
-    const disk = cluster.diskOf(follower);
-    const { effects = [] } = cluster.ask(cluster.stateOf(follower), message) ?? {};
-    const point = listCrashPoints(cluster, follower, message).find(
-      ({ crashAfter }) =>
-        !sameContent(
-          afterWrites(disk, effects.slice(0, crashAfter)).synced.snapshot,
-          disk.synced.snapshot,
-        ),
-    );
+
+    const point = findCrashPointAfterSnapshot(cluster, follower, message);
     if (!point) return true;
+
     hasCrashed = true;
-    // Steering leaves a delayed message to the script, and would drop any other.
+    // Marking the message as delayed keeps `replicate` from dropping it after we have delivered it.
     const address = cluster.addressOf(steer.delay(envelope));
     run.act({ type: 'deliver', message: address, crashAfter: point.crashAfter });
     run.attempt({ type: 'restart', node: follower });
     return false;
+  });
+}
+
+/** Finds the first point between two disk writes of a step at which a new snapshot is on disk. */
+function findCrashPointAfterSnapshot(cluster: Cluster, node: NodeId, message: Message) {
+  const disk = cluster.diskOf(node);
+  const { effects = [] } = cluster.ask(cluster.stateOf(node), message) ?? {};
+  return listCrashPoints(cluster, node, message).find(({ crashAfter }) => {
+    const diskAtCrash = afterWrites(disk, effects.slice(0, crashAfter));
+    return !sameContent(diskAtCrash.synced.snapshot, disk.synced.snapshot);
   });
 }
 

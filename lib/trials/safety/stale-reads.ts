@@ -1,4 +1,6 @@
-// Runs in which clients read at a leader that has been replaced without knowing it (thesis §6.4).
+// Exposes stale reads at a leader that has been replaced without knowing it (thesis §6.4). Such a
+// leader must not serve a read by ReadIndex ('index'), which needs a round of heartbeats with a
+// quorum, nor from its lease ('lease'), which must expire before another leader can be elected.
 
 import type { Random, Timing } from '../../cluster/random.ts';
 import {
@@ -29,53 +31,71 @@ const earliestElections = (random: Random): Timing => ({
 function readAtOldLeader(run: Run, oldLeader: NodeId): void {
   const write = new TrackedCommand(run, { client: 'Ben', sequence: 2, command: 'x=2' });
   const findNewLeader = () => nodesExcept(run, oldLeader).find((id) => leads(run, id));
-  const id = waitFor(run, 1000, findNewLeader);
-  if (id === undefined) return;
-  write.sendTo({ id, term: run.stateOf(id).currentTerm ?? 0 });
+  const newLeader = waitFor(run, 1000, findNewLeader);
+  if (newLeader === undefined) return;
+
+  write.sendTo({ id: newLeader, term: run.stateOf(newLeader).currentTerm ?? 0 });
   waitFor(run, 200, () => write.answer);
+
   run.request(oldLeader, { client: 'Ann', sequence: 1, command: 'x?', read: 'lease' });
   run.request(oldLeader, { client: 'Cleo', sequence: 1, command: 'x?', read: 'index' });
   run.runFor(100);
 }
 
-/** Waits until just after the leader's next CheckQuorum, when fresh replies have arrived. It then takes two more checks to depose it. */
-const passQuorumCheck = (run: Run, leader: NodeId): void =>
-  run.runFor(
-    (run.cluster.timerDue(leader, 'election') ?? 0) - run.cluster.now + heartbeatInterval + 10,
-  );
+/**
+ * Waits until just after the leader's next CheckQuorum, which its election timer triggers, and one
+ * more heartbeat's replies. CheckQuorum then needs two more checks to depose the leader.
+ */
+function passQuorumCheck(run: Run, leader: NodeId): void {
+  const untilCheckMs = (run.cluster.timerDue(leader, 'election') ?? 0) - run.cluster.now;
+  const roundTripMs = 10;
+  run.runFor(untilCheckMs + heartbeatInterval + roundTripMs);
+}
 
-const sizes = [3, 3, 3, 4, 5, 6, 7];
+const clusterSizes = [3, 3, 3, 4, 5, 6, 7];
 
 /**
- * Exposes a deposed leader that serves a stale read, because it skips the quorum round or its lease is too long. It is partitioned
- * away with the largest possible minority: two followers, in a cluster of seven.
+ * Exposes a deposed leader that serves a stale read, because it skips the quorum round or its lease
+ * is too long. It is partitioned away with the largest possible minority: two followers, in a
+ * cluster of seven.
  */
 export const readsAtOldLeader: ShortRun = {
   name: 'reads-at-old-leader',
-  runs: sizes.length,
-  nodes: (seed) => firstNodeIds(sizes[seed % sizes.length] ?? 3),
+  runs: clusterSizes.length,
+  nodes: (seed) => firstNodeIds(clusterSizes[seed % clusterSizes.length] ?? 3),
   timing: earliestElections,
   play(run) {
     expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x=1' });
     const oldLeader = waitForLeader(run).id;
-    const minority = [oldLeader, ...nodesExcept(run, oldLeader).toReversed()].slice(
-      0,
-      (run.cluster.nodes.length - 1) / 2,
-    );
+
+    const minoritySize = Math.floor((run.cluster.nodes.length - 1) / 2);
+    const followers = nodesExcept(run, oldLeader).toReversed();
+    const minority = [oldLeader, ...followers].slice(0, minoritySize);
     const majority = nodesExcept(run, ...minority);
     passQuorumCheck(run, oldLeader);
     run.partition(minority, majority);
-    // Only the first node of the majority can win. A split vote would give the old leader time to step down.
+
+    // Cut the other nodes of the majority off from each other, so that only the first can win. A
+    // split vote would give the old leader time to step down.
     const voters = majority.slice(1);
-    for (const from of voters) for (const to of voters) if (from !== to) run.cut(from, to);
+    for (const from of voters) {
+      for (const to of voters) {
+        if (from !== to) run.cut(from, to);
+      }
+    }
+
     readAtOldLeader(run, oldLeader);
+
     // The old leader learns of the new term while its reads are still pending.
     run.heal();
     run.runFor(2 * heartbeatInterval);
   },
 };
 
-/** Exposes a leader that extends its lease with the replies of learners. It is partitioned away together with them. */
+/**
+ * Exposes a leader that extends its lease with the replies of learners, which are new nodes that
+ * don't vote until they have caught up. The leader is partitioned away together with them.
+ */
 export const leaseWithLearners: ShortRun = {
   name: 'lease-with-learners',
   runs: 2,
@@ -84,24 +104,31 @@ export const leaseWithLearners: ShortRun = {
   play(run, seed, { clients }) {
     if (!clients) return;
     const oldLeader = waitForLeader(run).id;
+
     const [second = '', third = '', stuckLearner = '', ...learners] = nodesExcept(run, oldLeader);
     changeVotersTo(run, [oldLeader, second, third]);
     expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x=1' });
     if (waitForLeader(run).id !== oldLeader) return;
+
     passQuorumCheck(run, oldLeader);
     restartAll(run);
-    // One new node never catches up, so the others stay learners. With the leader, they are most of the nodes.
+    // One new node never catches up, so the others stay learners. With the leader, they are most of
+    // the nodes.
     run.partition([oldLeader, ...learners], [second, third], [stuckLearner]);
     run.change(oldLeader, ...run.cluster.nodes);
     readAtOldLeader(run, oldLeader);
   },
 };
 
-/** Whether a leader answers a read without contacting its followers. Only then does it matter how soon they may vote for another. */
+/**
+ * Whether a leader answers a read without contacting its followers. Only then does it matter how
+ * soon they may vote for another node.
+ */
 export function usesLeases(node: RaftNode): boolean {
   const run = new Run(node, { nodes: firstNodeIds(3), seed: 1 });
   if (catchMissedGoal(() => expectAnswered(run, 'x=1'))) return false;
   const leader = findAgreedLeader(run)?.id ?? 'A';
+
   // Try five reads, because the leader may hold a lease for only a part of each heartbeat interval.
   return [1, 2, 3, 4, 5].some((sequence) => {
     run.runFor(12);

@@ -1,4 +1,6 @@
-// Scripts in which a delayed message reaches a node that may have forgotten why it has to reject or ignore it.
+// Scripts in which a delayed vote request or reply reaches a node that may have forgotten why it
+// has to reject or ignore that message. A `Steering` plays the network and the timers, and drops
+// each message that a script neither delivers nor delays.
 
 import type { Envelope } from '../../cluster/step.ts';
 import { logOf } from '../../node/log.ts';
@@ -16,26 +18,34 @@ function bringsNoEntry({ run }: Steering, { message }: Envelope): boolean {
 const voters = ['C', 'E'];
 
 /**
- * The voters elect A, hear from it, and are then asked by B in the same term (§5.2). If they took A's no-op, they would refuse
- * B for its log alone. So they lack an earlier entry, and reject what A sends.
+ * The voters elect A, hear from it, and are then asked by B in the same term (§5.2). If they took
+ * A's no-op, they would refuse B for its log alone. So they lack an earlier entry, and reject what
+ * A sends.
  */
 function requestVotesAfterElection(steer: Steering, restarts: boolean): void {
   const { run } = steer;
+
   steer.elect('D', 'A', 'B', ...voters);
   steer.appendUpTo('D', 1);
   steer.replicateWithoutLastAck('D', 'A');
   steer.replicateWithoutLastAck('D', 'B');
+
   const requestsOfA = steer.campaignWithDelay('A', voters);
   const requestsOfB = steer.campaignWithDelay('B', voters);
   for (const request of requestsOfA) steer.act('deliver', request);
   steer.deliverWithin(['A', ...voters], (envelope) => bringsNoEntry(steer, envelope));
   steer.fireHeartbeat('A');
   steer.deliverWithin(['A', ...voters], (envelope) => bringsNoEntry(steer, envelope));
-  for (const node of restarts ? voters : []) {
-    run.crash(node);
-    run.restart(node);
+
+  if (restarts) {
+    for (const node of voters) {
+      run.crash(node);
+      run.restart(node);
+    }
   }
-  // Deliver B's requests after each timeout, because a voter may ignore candidates until one of these timers expires (thesis §4.2.3).
+
+  // Deliver B's requests after each timeout, because a voter may ignore candidates until one of
+  // these timers expires (thesis §4.2.3).
   for (const timer of ['contact', 'election'] as const) {
     for (const node of voters) run.attempt({ type: 'timeout', node, timer });
     steer.dropWaiting();
@@ -55,13 +65,14 @@ export const rivalAfterRestart = defineSteeredRun('rival-after-restart', 5, (ste
 );
 
 /**
- * Exposes a leader that counts acknowledgments of an earlier term. A leader that numbers its requests may reuse the numbers after a
- * restart, and then only the term shows that a reply is stale.
+ * Exposes a leader that counts acknowledgments of an earlier term. A leader that numbers its
+ * requests may reuse the numbers after a restart, and then only the term shows that a reply is
+ * stale.
  */
 export const repliesAfterRestart = defineSteeredRun('replies-after-restart', 3, (steer) => {
   const { run } = steer;
   const staleReplies: Envelope[] = [];
-  const lead = (arrives: (envelope: Envelope) => boolean) => {
+  const electAndAppend = (arrives: (envelope: Envelope) => boolean) => {
     steer.elect('A', 'B', 'C');
     for (let remaining = 3; remaining > 0; remaining--) {
       steer.append('A');
@@ -69,14 +80,18 @@ export const repliesAfterRestart = defineSteeredRun('replies-after-restart', 3, 
       steer.deliverWithin(run.cluster.nodes, arrives);
     }
   };
-  lead((envelope) => {
+
+  // In A's first term, its entries arrive, and the network keeps copies of the replies.
+  electAndAppend((envelope) => {
     if (envelope.message.to === 'A') staleReplies.push(steer.copy(envelope));
     return true;
   });
   for (const follower of ['B', 'C']) steer.replicate('A', follower);
+
+  // After the restart, A's new entries reach nobody, but the old replies arrive.
   run.crash('A');
   run.restart('A');
-  lead((envelope) => bringsNoEntry(steer, envelope));
+  electAndAppend((envelope) => bringsNoEntry(steer, envelope));
   for (const reply of staleReplies) steer.act('deliver', reply);
   // Give A a chance to commit: some leaders do so only at a heartbeat.
   steer.fireHeartbeat('A');

@@ -1,4 +1,5 @@
-// A run that takes the terms past 9.
+// Exposes terms that are compared as text, where "9" comes after "10". With PreVote, other runs
+// seldom reach term 10, so this script holds elections until it does.
 
 import type { NodeId } from '../../node/contract.ts';
 import {
@@ -13,8 +14,8 @@ import type { ShortRun } from '../trial.ts';
 import { firstNodeIds } from '../trial.ts';
 
 /**
- * Exposes terms that are compared as text, where "9" comes after "10". Leaders take turns up to term 9. That term's leader misses
- * the next election, and then campaigns with its stale log. With PreVote, other runs seldom reach term 10.
+ * Leaders take turns up to term 9. That term's leader misses the next election, and then campaigns
+ * with its stale log.
  */
 export const twoDigitTerms: ShortRun = {
   name: 'two-digit-terms',
@@ -22,25 +23,31 @@ export const twoDigitTerms: ShortRun = {
   nodes: () => firstNodeIds(3),
   play(run, seed, { commands }) {
     const lateIds = new Set<number>();
-    const lead = (leader: NodeId, ...voters: NodeId[]) =>
+    const elect = (leader: NodeId, ...voters: NodeId[]) =>
       winElection(run, leader, voters, () => deliverInOrder(run, [leader, ...voters], { lateIds }));
     const append = (leader: NodeId, ...followers: NodeId[]) => {
       if (commands) sendUniqueWrite(run, leader);
       fireHeartbeat(run, leader);
       deliverInOrder(run, [leader, ...followers], { lateIds });
     };
-    let [old, next, voter] = ['C', 'A', 'B'];
-    for (let turn = 0; turn < 9 && (run.stateOf(old).currentTerm ?? 0) < 9; turn++) {
-      lead(next, voter, old);
-      [old, next, voter] = [next, voter, old];
+
+    // After each election, the roles rotate, so that `oldLeader` names the winner.
+    let [oldLeader, nextLeader, voter] = ['C', 'A', 'B'];
+    for (let turn = 0; turn < 9 && (run.stateOf(oldLeader).currentTerm ?? 0) < 9; turn++) {
+      elect(nextLeader, voter, oldLeader);
+      [oldLeader, nextLeader, voter] = [nextLeader, voter, oldLeader];
     }
-    append(old, next, voter);
-    lead(next, voter);
-    append(next, voter);
+    append(oldLeader, nextLeader, voter);
+
+    // The other two nodes go on to the next term without the old leader.
+    elect(nextLeader, voter);
+    append(nextLeader, voter);
+
     // The old leader learns of the new term from a reply, so its log stays as it is.
     delayAllInFlight(run, lateIds);
-    append(old, voter);
-    startElection(run, [old, voter], old);
-    deliverInOrder(run, [old, voter], { lateIds });
+    append(oldLeader, voter);
+
+    startElection(run, [oldLeader, voter], oldLeader);
+    deliverInOrder(run, [oldLeader, voter], { lateIds });
   },
 };
