@@ -28,7 +28,8 @@ const requiredFields: readonly string[] = [
 
 /**
  * The state fields whose names are fixed, if the reference node has them. A node may leave out
- * those that are not required, but may not use a similar name instead. It may add other fields.
+ * those that are not required, but is asked to rename a field with a similar name (except for
+ * `leaderOnlyFields`). It may add other fields.
  */
 const contractFields = [
   'currentTerm',

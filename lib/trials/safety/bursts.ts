@@ -35,8 +35,8 @@ const burstCaseOf = (seed: number): BurstCase =>
 const leaderFaultOf = (seed: number) => leaderFaults[seed - burstCases.length];
 
 /**
- * A duplicate arrives two heartbeats late. With random faults, one message in ten takes up to 400
- * ms.
+ * A duplicate arrives two heartbeats late. With random faults, one message in ten takes up to
+ * 400 ms.
  */
 function createTiming(random: Random, { hasRandomFaults }: BurstCase): Timing {
   const base = createSeededTiming(random);
@@ -378,7 +378,7 @@ class BurstScript {
     return lastApplied >= commitIndex;
   }
 
-  /** Lets the cluster run on its clock, with the case's random faults, until `isDone` holds. */
+  /** Lets the cluster run with the case's random faults, until `isDone` holds or the time is up. */
   private wait(maxMs: number, isDone = () => false): void {
     const { run } = this;
     const faults = this.currentFaults();

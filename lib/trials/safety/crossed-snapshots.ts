@@ -70,7 +70,8 @@ function interleaveChunks(steer: Steering, { keyCount, getsDelayedEntries }: Sna
   // last chunk of the older snapshot.
   writeUntilCompacted(steer, listKeys(keyCount + 2).slice(-3), false);
 
-  // A sends the newer snapshot. The old chunks arrive before each chunk but the first.
+  // A sends the newer snapshot. The old chunks arrive before each new chunk from the second up to
+  // `maxInterleavedChunks`.
   let newChunkCount = 0;
   steer.fireHeartbeat('A');
   steer.deliverWithin(['A', 'C'], (envelope) => {

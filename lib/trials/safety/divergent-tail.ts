@@ -49,7 +49,7 @@ function repairDivergentTail(run: Run): void {
   deliverAmong(run, others);
 
   // In some runs, the first leader campaigns instead of the last leader. Its log is longer than the
-  // others, but less up to date.
+  // other nodes' logs, but less up to date.
   if (random.chance(0.4)) {
     sendWrites(run, secondLeader, random.between(1, 2));
     deliverAmong(run, others);

@@ -1,7 +1,8 @@
 // Plays rounds of elections without a clock. In each round, a random group of nodes elects a
 // leader, whose entries reach only some followers. Messages of earlier rounds may arrive at any
 // time. Of our scripts, these expose the most bugs per step, such as a follower that accepts a
-// stale leader. Changing the order or number of random draws changes every run.
+// stale leader. All choices share one random generator, so adding or reordering a draw changes the
+// rest of a run.
 
 import { Clients } from '../../cluster/clients.ts';
 import type { Random } from '../../cluster/random.ts';
@@ -106,8 +107,8 @@ interface Round {
 }
 
 /**
- * The next-to-last round isolates its leader, and in the last round, a bare majority goes on
- * without that leader.
+ * Plays `count` rounds. The next-to-last round isolates its leader, and in the last round, a bare
+ * majority goes on without that leader.
  */
 function playRounds(run: Run, count: number, abilities: Abilities): void {
   const { cluster, random } = run;
