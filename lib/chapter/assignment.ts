@@ -1,4 +1,6 @@
-// What a submission is graded against: a chapter, or Figure 2 with a choice of features.
+// An assignment is what a submission is graded against. It is either a chapter of the book, or a
+// stand-alone task that has a chapter's shape, such as Figure 2 of the Raft paper with a choice of
+// extra features.
 
 import type { Act } from '../cluster/step.ts';
 import type { NodeId } from '../node/contract.ts';
@@ -6,17 +8,26 @@ import type { RuleInfo } from '../rules/rule.ts';
 import type { Chapter } from './scenario.ts';
 
 export interface Assignment extends Chapter {
-  /** If it is no chapter itself: the one whose stepper shows its runs, and whose exercise has the same imports. */
+  /**
+   * Set if the assignment is not a chapter. Its runs are shown as runs of this chapter, and a
+   * submission may import what this chapter's exercise imports.
+   */
   readonly standsIn?: Chapter;
-  /** The chapters whose recorded runs are replayed, if not its own. */
+  /** The chapters whose scripted runs the grader replays. The default is the assignment itself. */
   readonly scenariosFrom?: readonly Chapter[];
-  /** The rules that a verdict speaks of, if not those of `node`. */
+  /** The rules that the grader quotes when it explains a failure. The default is `node.rules`. */
   readonly quotedRules?: readonly RuleInfo[];
-  /** Assignments whose goals and checks are among its own. Their runs are played, too, so whoever passes this one passes them. */
+  /**
+   * Assignments whose goals and checks are a subset of this one's. Their runs are played, too, so a
+   * node that passes this assignment also passes them.
+   */
   readonly includes?: readonly Assignment[];
-  /** Tells a node that passes `safety` what no run has tried, although its author may expect it. */
+  /**
+   * A note for a student who passes the `safety` test. It names what no run has tried, although the
+   * student may assume so.
+   */
   readonly untested?: string;
-  /** More runs to replay, each from fresh nodes. */
+  /** More runs to replay, each as a list of acts for freshly started nodes. */
   readonly schedules?: readonly {
     readonly nodes: readonly NodeId[];
     readonly acts: readonly Act[];
@@ -25,6 +36,6 @@ export interface Assignment extends Chapter {
 
 export const chapterOf = (assignment: Assignment): Chapter => assignment.standsIn ?? assignment;
 
-/** The rule of that name, in the words that a verdict uses. */
-export const findQuotedRule = ({ quotedRules, node }: Assignment, rule: string | undefined) =>
-  (quotedRules ?? node.rules).find(({ name }) => name === rule);
+export function findQuotedRule({ quotedRules, node }: Assignment, ruleName: string | undefined) {
+  return (quotedRules ?? node.rules).find(({ name }) => name === ruleName);
+}

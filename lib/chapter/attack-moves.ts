@@ -1,4 +1,6 @@
-// The moves and questions that scripts share: the attacks of several chapters, and the runs that show a mistake's harm.
+// Helpers for scripts that drive a simulated cluster (a `Run`) step by step. They are shared by the
+// attacks, which test the rules of a student's exercise, and by the runs that show what harm a
+// mistake can do.
 
 import { isPositiveReply } from '../meaning/messages.ts';
 import { listSentMessages } from '../checks/effects.ts';
@@ -9,6 +11,7 @@ import { logOf } from '../node/log.ts';
 
 export { leads } from '../trials/trial.ts';
 
+/** The node IDs for clusters of three, four, and five nodes. */
 export const three = ['A', 'B', 'C'];
 export const four = [...three, 'D'];
 export const five = [...four, 'E'];
@@ -16,11 +19,14 @@ export const five = [...four, 'E'];
 export const commitIndexOf = (run: Run, id: NodeId): number => run.stateOf(id).commitIndex ?? 0;
 export const lastIndexOf = (run: Run, id: NodeId): number => logOf(run.stateOf(id)).lastIndex;
 
-/** Whether the node grants a vote or accepts entries in this step. Silence counts as a no, because a correct node may refuse that way. */
+/**
+ * Whether the node grants a vote or accepts entries in this step. Silence counts as a no, because a
+ * correct node may refuse that way.
+ */
 export const repliesYes = ({ effects }: Step): boolean =>
   listSentMessages(effects).some(isPositiveReply);
 
-/** A node's log after its snapshot, as in `[x=1, x=2]`. */
+/** Formats the commands that a node's log has after its snapshot, as in `[x=1, x=2]`. */
 export function formatLogCommands(run: Run, id: NodeId): string {
   const log = logOf(run.stateOf(id));
   const commands = log.entriesFrom(log.lastIncludedIndex + 1).map(({ command }) => command);
@@ -32,9 +38,12 @@ export const countInFlight = (run: Run, type: string, from: NodeId, to: NodeId):
     ({ message }) => message.type === type && message.from === from && message.to === to,
   ).length;
 
-/** The newest such message overtakes the others, which stay in flight. */
-export const deliverNewest = (run: Run, type: string, from: NodeId, to: NodeId): Step =>
-  run.deliver(type, from, to, countInFlight(run, type, from, to) || 1);
+/** Delivers the newest message of this type on a link. The older ones stay in flight. */
+export function deliverNewest(run: Run, type: string, from: NodeId, to: NodeId): Step {
+  // Messages are counted from 1, oldest first. If there is none, `deliver` reports that.
+  const position = Math.max(1, countInFlight(run, type, from, to));
+  return run.deliver(type, from, to, position);
+}
 
 /** Delivers the newest request, and then the newest reply. */
 export function exchangeNewest(run: Run, type: string, from: NodeId, to: NodeId): Step {
@@ -42,7 +51,10 @@ export function exchangeNewest(run: Run, type: string, from: NodeId, to: NodeId)
   return deliverNewest(run, `${type}Reply`, to, from);
 }
 
-/** A node times out, and hears from these voters, in a pre-vote too if it holds one. All else stays in flight. */
+/**
+ * Lets a node time out and exchange messages with these voters, in a pre-vote too if it holds one.
+ * All other messages stay in flight.
+ */
 export function campaign(run: Run, candidate: NodeId, ...voters: NodeId[]): void {
   run.timeout(candidate);
   for (const type of ['PreVote', 'RequestVote']) {
@@ -54,7 +66,7 @@ export function campaign(run: Run, candidate: NodeId, ...voters: NodeId[]): void
   }
 }
 
-/** A node's timer runs out, and every message arrives until the cluster is quiet. */
+/** Lets a node's timer run out, and then delivers messages until the cluster is quiet. */
 export function timeOut(run: Run, node: NodeId, timer?: 'heartbeat' | 'contact'): void {
   run.timeout(node, timer);
   run.settle();
@@ -65,21 +77,28 @@ export function reboot(run: Run, id: NodeId): void {
   run.restart(id);
 }
 
-/** As a prologue, A is elected, and its first heartbeat tells the others what is committed. */
+/**
+ * Elects A, whose first heartbeat then tells the others what is committed. The steps are marked as
+ * the prologue, which only leads up to the point of the run.
+ */
 export const electA = (run: Run): void =>
   run.prologue(() => {
     timeOut(run, 'A');
     timeOut(run, 'A', 'heartbeat');
   });
 
-/** The results of the commands that clients are told were applied while this plays. Null stands for an answer without one. */
+/**
+ * Calls `play`, and returns the results of the commands that clients are meanwhile told were
+ * applied. Null stands for an answer without a result.
+ */
 export function collectClientResults(run: Run, play: () => void): (string | null)[] {
   const steps: Step[] = [];
   run.listen((step) => steps.push(step));
   play();
-  return steps
-    .flatMap(({ effects = [] }) => effects)
-    .flatMap((effect) =>
-      effect.type === 'answer' && effect.applied ? [effect.result ?? null] : [],
-    );
+
+  const results: (string | null)[] = [];
+  for (const effect of steps.flatMap((step) => step.effects ?? [])) {
+    if (effect.type === 'answer' && effect.applied) results.push(effect.result ?? null);
+  }
+  return results;
 }

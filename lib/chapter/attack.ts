@@ -1,5 +1,6 @@
-// An attack is a short script in which the network tries to beat one rule of an exercise. It is the student's progress, the
-// explanation of a failure, a tape test, and a share of the points.
+// An attack is a short script in which the network tries to make one rule of a student's exercise
+// misbehave, for example by delivering a vote twice. The same script measures the student's
+// progress, explains a failure, runs as a tape test, and earns a share of the points.
 
 import type { ClusterOptions } from '../cluster/cluster.ts';
 import type { NodeId } from '../node/contract.ts';
@@ -8,38 +9,60 @@ import type { WaitingRun } from '../trials/drivers/waiting-run.ts';
 import type { Hint } from './task.ts';
 
 export interface Attack extends ClusterOptions {
-  /** What the node has to survive, as a noun phrase: `a vote that arrives twice`. A course's test refers to the attack by it. */
+  /**
+   * What the node has to survive, as a noun phrase: `a vote that arrives twice`. A course's tests
+   * refer to the attack by this name.
+   */
   readonly name: string;
+  /** The name of the rule under attack. */
   readonly rule: string;
-  /** The nodes that run the student's version of that rule. All other rules and nodes are ours, so one bug can't mask another. */
+  /**
+   * The nodes that run the student's version of the rule. All other rules and nodes are the
+   * reference implementation, so one bug can't mask another.
+   */
   readonly targets: readonly NodeId[];
-  /** What the drawing has to include, so that the student sees the values that the story speaks of. */
+  /** What the picture has to include, so that the student sees the values that the story names. */
   readonly shows?: Shows;
-  /** Set if the rule sees every event, and its conditions come finished. Only a step in which it fires on this node can then be at fault. */
+  /**
+   * Set this if the rule sees every event and the exercise supplies its conditions. Only a step in
+   * which the rule fires on this node can then be blamed.
+   */
   readonly blamesActionOn?: NodeId;
-  /** Returns if the rule survives. Otherwise, it calls `beaten` or `failsJob`. */
+  /** The script. It returns if the rule survives, and otherwise calls `beaten` or `failsJob`. */
   readonly play: (run: WaitingRun) => void;
-  /** For a rule that is beaten. Without them, the student gets the rule's general hints. */
+  /** The hints to show after `beaten`. The default is the rule's general hints. */
   readonly hints?: Hint;
-  /** For a rule that fails its ordinary job, mostly because it is too strict. The default is the same. */
+  /**
+   * The hints to show after `failsJob`, which mostly means that the rule is too strict. The default
+   * is again the rule's general hints.
+   */
   readonly jobHints?: Hint;
 }
 
-/** How an attack was lost. Each sentence must be true whenever the script gets there, and none may give the repair away. */
+/**
+ * Tells the student how an attack was lost. Each sentence must be true whenever the script gets
+ * there, and none may give away the repair.
+ */
 export interface AttackStory {
-  /** `The network delivers B's vote twice.` */
+  /** What the network did: `The network delivers B's vote twice.` */
   readonly network: string;
-  /** `Your A takes the lead.` */
+  /** What the student's node did: `Your A takes the lead.` */
   readonly node: string;
-  /** Who can be hurt: `C, D, and E can still elect a second leader.` */
+  /** What can go wrong as a result: `C, D, and E can still elect a second leader.` */
   readonly risk: string;
-  /** Plays on until somebody is hurt, and says who, in place of `risk`. False if the run goes another way. */
+  /**
+   * Continues the run until the damage is done, and returns a sentence that replaces `risk`.
+   * Returns false if the run takes another course.
+   */
   readonly harm?: () => string | false;
-  /** Set if the node is only slower or more wasteful than it should be. That costs a safe exercise no points. */
+  /**
+   * Set if the node is only slower or more wasteful than it should be, which costs a safe exercise
+   * no points.
+   */
   readonly isOnlySlower?: true;
-  /** The number of the step at fault, if it is not the latest one in which the rule ran. */
+  /** The number of the step at fault. The default is the latest step in which the rule ran. */
   readonly step?: number;
-  /** In place of the attack's hints, if this is another mistake. */
+  /** Replaces the attack's hints, if this story is about a different mistake. */
   readonly hints?: Hint;
 }
 
@@ -55,12 +78,15 @@ export class AttackLost extends Error {
   }
 }
 
-/** The rule has fallen for the attack. */
+/** Ends the script because the rule has fallen for the attack. */
 export function beaten(story: AttackStory): never {
   throw new AttackLost('beaten', story);
 }
 
-/** The rule has failed at its ordinary job. Every script checks that, or a rule that never fires would survive. */
+/**
+ * Ends the script because the rule has failed at its ordinary job. Every script has to check that
+ * job, or a rule that never fires would survive.
+ */
 export function failsJob(story: AttackStory): never {
   throw new AttackLost('job', story);
 }

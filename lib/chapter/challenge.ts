@@ -1,4 +1,6 @@
-// A challenge: the player is the network, and has to bring the nodes to a goal.
+// A challenge is a puzzle in which the player acts as the network: they deliver and drop messages,
+// fire timers, and crash nodes until the cluster reaches a goal. The nodes often have a flaw, such
+// as a missing rule, so that a win shows why Raft needs that rule.
 
 import type { Property } from '../checks/property.ts';
 import type { ClusterOptions } from '../cluster/cluster.ts';
@@ -9,50 +11,64 @@ import type { World } from '../cluster/world.ts';
 import type { Part } from '../rules/node.ts';
 import type { Need } from './needs.ts';
 
-/** Something to bring about. Goals count in their order, and each stays reached once it is. */
+/** Something for the player to bring about. Goals count in their order, and stay reached. */
 export type Goal = {
+  /** The goal as the player reads it. */
   readonly says: string;
-  /** What it can't be reached without. If one of these is gone before the goal is reached, the challenge is lost. */
+  /** Preconditions. If one becomes impossible before the goal is reached, the player has lost. */
   readonly needs?: readonly Need[];
-} &
-  /** With `where`, not every violation counts. */
-  (
-    | { readonly breaks: Property; readonly where?: (steps: readonly Step[]) => boolean }
-    /** `steps` are those of the player so far, with the latest one last. */
-    | { readonly holds: (world: World, steps: readonly Step[]) => boolean }
-  );
+} & (ViolationGoal | StateGoal);
+
+/** A goal that is reached by violating a property, such as Election Safety. */
+interface ViolationGoal {
+  readonly breaks: Property;
+  /** If present, a violation counts only if this returns true for the player's steps. */
+  readonly where?: (steps: readonly Step[]) => boolean;
+}
+
+interface StateGoal {
+  /** Tests the state of the cluster, and the player's steps so far, oldest first. */
+  readonly holds: (world: World, steps: readonly Step[]) => boolean;
+}
 
 export interface Challenge extends ClusterOptions {
-  /** Its name in links and commands, unique among all chapters: `two-leaders`. */
+  /** The name in links and commands, such as `two-leaders`. It is unique among all chapters. */
   readonly name: string;
-  /** The goal, as an order: `Elect two leaders in the same term`. */
+  /** The goal, as an instruction: `Elect two leaders in the same term`. */
   readonly title: string;
   /** The situation, in two sentences at most. */
   readonly about: string;
-  /** What the nodes lack. Without this and `variant`, they follow the chapter's rules. */
+  /**
+   * The rule or condition that the nodes lack. If neither this nor `variant` is set, they follow
+   * the chapter's rules.
+   */
   readonly without?: Part;
   /** A variant of the chapter's rules, and the rule in which it differs. */
   readonly variant?: { readonly name: string; readonly rule: string };
-  /** What has happened before the player takes over. It must also be possible with the chapter's rules. */
+  /**
+   * Plays what happens before the player takes over. It must also work with the chapter's rules.
+   */
   readonly setup?: (run: Run) => void;
+  /** The kinds of move that the player may make. */
   readonly powers: Powers;
   readonly goals: readonly Goal[];
   /**
-   * From a nudge to nearly the answer. One with `untilMove` is left out once the player has done as much as that many moves of the solution.
-   * A last hint, with the next move, is added for you.
+   * Hints, from a nudge to nearly the answer. A hint with `untilMove` is left out once the player
+   * has achieved as much as that many moves of the solution. The game adds a last hint, which gives
+   * the next move.
    */
   readonly hints: readonly (string | { readonly says: string; readonly untilMove: number })[];
-  /** The names of the moves of the best solution that we know. Its length is the par. */
+  /** The moves of the best known solution, such as `timeout A`. Its length is the par. */
   readonly solution: readonly string[];
-  /** What a win teaches, with the place in the paper. */
+  /** What a win teaches, with a reference to the paper. */
   readonly lesson: string;
 }
 
-/** The rule that the nodes of a challenge lack or get wrong; undefined if they follow the chapter's rules. */
+/** Returns the rule that the nodes lack or get wrong, or undefined if they have no flaw. */
 export const findChallengeFlaw = ({ without, variant }: Challenge): Part | undefined =>
   without ?? (variant && { rule: variant.rule });
 
-/** Which node of its chapter plays a challenge, as `nodeOf` and the header of a trace take it. */
+/** Selects a challenge's node, in the form that `resolveChapterNode` and a trace's header take. */
 export const selectChallengeNode = ({ without, variant }: Challenge) => ({
   ...(without && { without }),
   ...(variant && { variant: variant.name }),

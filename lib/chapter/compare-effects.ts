@@ -1,67 +1,89 @@
-// Compares what two implementations did besides changing state, whatever the order; but what is written before a message
-// leaves must be written before it.
+// Compares the effects of two steps, such as the messages that they send and their writes to disk.
+// Two correct implementations may list the same effects in different orders, so order is ignored,
+// with one exception: a message must not leave before a write that it should wait for.
 
 import type { Effect } from '../node/contract.ts';
 import { canonical, sameContent } from '../node/canonical.ts';
 
+/** The effects that only the left list has, and those that only the right list has. */
+type EffectDifference = [onlyLeft: Effect[], onlyRight: Effect[]];
+
+/** Gives an effect a rank. Two effects match only if their contents and their ranks are equal. */
+type RankEffect = (effects: readonly Effect[], position: number) => number;
+
 /**
- * The effects only on the left, and only on the right. Messages count; a timer's last word does.
- * When all is the same but for their order, a message that leaves before something that the left
- * writes first is one of both.
+ * Duplicate messages count, but of the effects on one timer, only the last counts. If the lists
+ * differ in nothing else, a message that `right` sends too early is reported on both sides:
+ * `[persist, send]` against `[send, persist]` gives `[[send], [send]]`.
  */
 export function compareEffects(
   left: readonly Effect[],
   right: readonly Effect[],
-): [Effect[], Effect[]] {
+): EffectDifference {
   if (sameContent(left, right)) return [[], []];
-  const different = compare(left, right, () => 0);
-  const isSame = different[0].length + different[1].length === 0;
-  return isSame && left.some(isWrite) ? compare(left, right, writesBefore(left)) : different;
+
+  const [onlyLeft, onlyRight] = findUnmatched(left, right, () => 0);
+  if (onlyLeft.length > 0 || onlyRight.length > 0) return [onlyLeft, onlyRight];
+  if (!left.some(isWrite)) return [[], []];
+
+  return findUnmatched(left, right, rankByPrecedingWrites(left));
 }
 
-type Order = (effects: readonly Effect[], place: number) => number;
-
-function compare(
+function findUnmatched(
   left: readonly Effect[],
   right: readonly Effect[],
-  order: Order,
-): [Effect[], Effect[]] {
-  const leftKeys = keysOf(left, order);
-  const rightKeys = keysOf(right, order);
-  const only = (these: Map<string, Effect[]>, those: Map<string, Effect[]>) =>
-    [...these].flatMap(([key, same]) => same.slice(those.get(key)?.length ?? 0));
-  return [only(leftKeys, rightKeys), only(rightKeys, leftKeys)];
+  rank: RankEffect,
+): EffectDifference {
+  const leftGroups = groupMatchingEffects(left, rank);
+  const rightGroups = groupMatchingEffects(right, rank);
+  return [subtractGroups(leftGroups, rightGroups), subtractGroups(rightGroups, leftGroups)];
 }
 
-function keysOf(effects: readonly Effect[], order: Order): Map<string, Effect[]> {
-  const lastOfTimer = new Map<string, Effect>();
+type EffectGroups = Map<string, Effect[]>;
+
+function groupMatchingEffects(effects: readonly Effect[], rank: RankEffect): EffectGroups {
+  const lastEffectByTimer = new Map<string, Effect>();
   for (const effect of effects) {
-    if ('timer' in effect) lastOfTimer.set(effect.timer, effect);
+    if ('timer' in effect) lastEffectByTimer.set(effect.timer, effect);
   }
-  const keys = new Map<string, Effect[]>();
-  effects.forEach((effect, place) => {
-    if ('timer' in effect && lastOfTimer.get(effect.timer) !== effect) return;
-    const key = `${order(effects, place)} ${canonical(effect)}`;
-    keys.set(key, [...(keys.get(key) ?? []), effect]);
-  });
-  return keys;
+
+  const groups: EffectGroups = new Map();
+  for (const [position, effect] of effects.entries()) {
+    const isOverridden = 'timer' in effect && lastEffectByTimer.get(effect.timer) !== effect;
+    if (isOverridden) continue;
+
+    const key = `${rank(effects, position)} ${canonical(effect)}`;
+    groups.set(key, [...(groups.get(key) ?? []), effect]);
+  }
+  return groups;
+}
+
+/** Subtracts multisets: three copies of a message minus one copy leaves two. */
+function subtractGroups(groups: EffectGroups, toRemove: EffectGroups): Effect[] {
+  return [...groups].flatMap(([key, copies]) => copies.slice(toRemove.get(key)?.length ?? 0));
 }
 
 /**
- * How many writes come before a message, and at most as many as in this list: to write sooner is no
- * mistake.
+ * Ranks a message by the number of writes before it. The rank is capped at the message's rank in
+ * `expected`, because writing sooner than expected is no mistake.
  */
-function writesBefore(expected: readonly Effect[]): Order {
-  const writes = (effects: readonly Effect[], place: number) =>
-    effects.slice(0, place).filter(isWrite).length;
-  const wanted = new Map(
-    expected.map((effect, place): [string, number] => [canonical(effect), writes(expected, place)]),
-  );
-  return (effects, place) => {
-    const effect = effects[place];
+function rankByPrecedingWrites(expected: readonly Effect[]): RankEffect {
+  const expectedWrites = new Map<string, number>();
+  for (const [position, effect] of expected.entries()) {
+    expectedWrites.set(canonical(effect), countWritesBefore(expected, position));
+  }
+
+  return (effects, position) => {
+    const effect = effects[position];
     if (effect?.type !== 'send') return 0;
-    return Math.min(writes(effects, place), wanted.get(canonical(effect)) ?? 0);
+
+    const maxRank = expectedWrites.get(canonical(effect)) ?? 0;
+    return Math.min(countWritesBefore(effects, position), maxRank);
   };
+}
+
+function countWritesBefore(effects: readonly Effect[], position: number): number {
+  return effects.slice(0, position).filter(isWrite).length;
 }
 
 const isWrite = ({ type }: Effect) => type === 'persist';

@@ -1,4 +1,6 @@
-// What the challenges of several chapters share: goals, what they ask about a run, and the usual start.
+// Building blocks for challenges, the puzzles in which a player acts as the network: goals that
+// several chapters share, queries for writing other goals, and a common starting position. A
+// `World` is the state of the whole cluster at one time.
 
 import type { Run } from '../cluster/run.ts';
 import type { Step } from '../cluster/step.ts';
@@ -20,30 +22,38 @@ export const storing = ({ states }: World, command: string): NodeState[] =>
   Object.values(states).filter((state) => stores(state, command));
 
 /** The nodes that have applied a command in these steps. */
-export const applying = (steps: readonly Step[], command: string): Set<NodeId> =>
-  new Set(
-    steps.flatMap(({ node, effects = [] }) =>
-      node && effects.some((effect) => effect.type === 'apply' && effect.command === command)
-        ? [node]
-        : [],
-    ),
-  );
+export function applying(steps: readonly Step[], command: string): Set<NodeId> {
+  const nodes = new Set<NodeId>();
+  for (const { node, effects = [] } of steps) {
+    const applies = effects.some((effect) => effect.type === 'apply' && effect.command === command);
+    if (node && applies) nodes.add(node);
+  }
+  return nodes;
+}
 
-/** A goal that holds if the latest step has changed a node in this way. */
-export const justNow =
-  (test: (before: NodeState, after: NodeState) => boolean) =>
-  (_: World, steps: readonly Step[]): boolean => {
+/** Builds a goal's `holds` from a test of a node's states before and after the latest step. */
+export function justNow(test: (before: NodeState, after: NodeState) => boolean) {
+  return (_world: World, steps: readonly Step[]): boolean => {
     const { before, after } = steps.at(-1) ?? {};
     return before !== undefined && after !== undefined && test(before, after);
   };
+}
 
-/** The entries that leaders have committed in their own terms. Only these are safe before chapter 6 (§5.4.2). */
-export const ownCommits = (steps: readonly Step[]): { index: number; term: number }[] =>
-  steps.flatMap(({ after }) => {
-    if (after?.role !== 'leader') return [];
-    const { commitIndex: index = 0, currentTerm: term = 0 } = after;
-    return logOf(after).termAt(index) === term ? [{ index, term }] : [];
-  });
+/**
+ * Lists the entries that leaders have committed in their own terms. Before chapter 6, a leader may
+ * also commit an older entry by counting its replicas, which is not safe (§5.4.2).
+ */
+export function ownCommits(steps: readonly Step[]): { index: number; term: number }[] {
+  const commits = [];
+  for (const { after } of steps) {
+    if (after?.role !== 'leader') continue;
+
+    const index = after.commitIndex ?? 0;
+    const term = after.currentTerm ?? 0;
+    if (logOf(after).termAt(index) === term) commits.push({ index, term });
+  }
+  return commits;
+}
 
 export const commitsOwnEntry: Goal = {
   says: 'A leader commits an entry from its own term',
@@ -51,7 +61,7 @@ export const commitsOwnEntry: Goal = {
   holds: (_, steps) => ownCommits(steps).length > 0,
 };
 
-/** Follows `commitsOwnEntry`. */
+/** The goal that comes after `commitsOwnEntry`. Together, they violate Leader Completeness. */
 export const laterLeaderLacksIt: Goal = {
   says: 'A later leader lacks that entry',
   needs: [aLaterLeader],
@@ -63,7 +73,7 @@ export const laterLeaderLacksIt: Goal = {
     ),
 };
 
-/** A start in which A leads term 1, and no message is in flight. */
+/** The fields of a challenge that starts with A leading term 1, and no message in flight. */
 export const ledByA = (nodes: readonly NodeId[] = ['A', 'B', 'C']) => ({
   nodes,
   setup: (run: Run): void => {

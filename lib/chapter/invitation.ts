@@ -1,20 +1,26 @@
-// What a figure invites its reader to do: to carry out a small experiment, or to switch a rule off. Each has an outcome, as a
-// scenario has, and the figure says its sentence only at a moment that has its facts.
+// A figure is an interactive run in a lesson. This file defines two things that a figure can offer
+// its reader: an invitation to a small experiment, and a switch that turns a rule off.
+//
+// Each has an outcome, which is a sentence plus the values of the nodes' fields that make it true.
+// The figure shows the sentence only at a moment (the state after a step) that has those values.
 
 import { differences } from '../node/canonical.ts';
 import type { Part } from '../rules/node.ts';
 import type { Moment } from '../presentation/moment/moment.ts';
 import type { Outcome } from '../trace/trace.ts';
 
-/** An experiment, from the step at which the figure opens. */
+/** An experiment that starts at the step at which the figure opens. */
 export interface Invitation {
-  /** What to do to which nodes, such as `crash A` (lib/cluster/moves.ts). The figure asks for each in the words of its menu. */
+  /**
+   * The moves that the reader is to make, such as `crash A` (see lib/cluster/moves.ts). The figure
+   * asks for each move in the words of its menu.
+   */
   readonly moves: readonly string[];
   /** The question that the experiment answers. */
   readonly asks: string;
-  /** The answer. Next stops at the first moment after the moves that has its fields. */
+  /** The answer. After the moves, the Next button stops at the first moment that matches it. */
   readonly outcome: Omit<Outcome, 'violates'>;
-  /** What else has to be true of that moment, if the fields have their values too early. */
+  /** An extra condition on that moment, in case the outcome's fields match too early. */
   readonly when?: (moment: Moment) => boolean;
   /** What has to stay true for the answer to stay on the screen, if its fields go on changing. */
   readonly afterward?: (moment: Moment) => boolean;
@@ -24,18 +30,22 @@ export interface Invitation {
 export interface RuleSwitch {
   /** The rule in a few plain words. */
   readonly label: string;
+  /** The rules or conditions that the switch turns off. */
   readonly without: readonly Part[];
-  /** For how many steps the cluster then runs by itself, if the harm takes longer than the recorded acts. */
+  /** How many more steps the cluster takes by itself, if the recorded acts end before the harm. */
   readonly steps?: number;
-  /** What comes of it. The run ends at the first moment that has these fields, and has violated that property. */
+  /**
+   * The result. The run ends at the first moment at which the outcome's fields match, and the
+   * property that it names in `violates` has been violated.
+   */
   readonly outcome: Outcome;
 }
 
-/** By the name of the run. */
+/** Both tables are keyed by the name of the run. */
 export type Invitations = Readonly<Record<string, Invitation>>;
 export type Switches = Readonly<Record<string, RuleSwitch>>;
 
-/** Whether the nodes have the fields of an outcome. */
+/** Whether every field that the outcome lists has the listed value at this moment. */
 export const hasOutcomeFields = ({ nodes }: Outcome, { world }: Moment): boolean =>
   Object.entries(nodes).every(
     ([node, fields]) => differences(fields, world.states[node] ?? {}).length === 0,

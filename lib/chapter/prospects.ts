@@ -1,5 +1,7 @@
-// What can still happen in a challenge: who can win an election, and which entries every future leader will have.
-// Whenever these functions are in doubt, they answer that the player can still change things.
+// Works out what can still happen in a challenge, a puzzle in which the player acts as the network:
+// who can win an election, and which entries every future leader will have. needs.ts uses the
+// answers to tell a player that they have lost. A false alarm would be worse than none, so when in
+// doubt, these functions answer that the player can still change things.
 
 import { isGrantedVote } from '../meaning/messages.ts';
 import type { Powers } from '../cluster/moves.ts';
@@ -10,15 +12,19 @@ import type { Entry } from '../node/log.ts';
 import { logOf } from '../node/log.ts';
 import { leadersIn } from '../presentation/moment/reach.ts';
 
-/** A challenge between two moves. */
+/** The state of a challenge between two moves. */
 export interface ChallengePosition {
+  /** The nodes' states, the messages in flight, and which nodes are down. */
   readonly world: World;
-  /** Those of the player so far. */
+  /** The steps that the player has caused so far. */
   readonly steps: readonly Step[];
+  /** The kinds of move that the player may make. */
   readonly powers: Powers;
 }
 
-/** An entry with its place. By Log Matching, it also stands for all entries before it (§5.3). */
+/**
+ * An entry with its log index. By Log Matching, it also stands for all entries before it (§5.3).
+ */
 export interface IndexedEntry extends Entry {
   readonly index: number;
 }
@@ -38,118 +44,142 @@ export const nodeIdsOf = (states: readonly NodeState[]): NodeId[] => states.map(
 export const majoritySizeOf = (voters: readonly NodeId[]): number =>
   Math.floor(voters.length / 2) + 1;
 
-export const listIndexedEntries = (state: NodeState): IndexedEntry[] =>
-  logOf(state)
-    .entriesFrom(1)
-    .map((entry, place) => ({ ...entry, index: logOf(state).lastIncludedIndex + 1 + place }));
+export function listIndexedEntries(state: NodeState): IndexedEntry[] {
+  const log = logOf(state);
+  const firstIndex = log.lastIncludedIndex + 1;
+  return log.entriesFrom(1).map((entry, offset) => ({ ...entry, index: firstIndex + offset }));
+}
 
 export const listEntriesInMessage = ({ prevLogIndex = 0, entries = [] }: Rpc): IndexedEntry[] =>
-  entries.map((entry, place) => ({ ...entry, index: prevLogIndex + 1 + place }));
+  entries.map((entry, offset) => ({ ...entry, index: prevLogIndex + 1 + offset }));
 
+/** Whether a node stores an entry. An entry that its snapshot covers is assumed to match. */
 export const has = (state: NodeState, { index, term }: IndexedEntry): boolean =>
   logOf(state).mayHold(index, term);
 
 export const holdersOf = ({ world }: ChallengePosition, entry: IndexedEntry): NodeState[] =>
   Object.values(world.states).filter((state) => has(state, entry));
 
-/** The nodes that run, or can be restarted. A partition is ignored, because whoever can cut can also heal. */
+/**
+ * Lists the nodes that are running or can be restarted. Partitions are ignored, because a player
+ * who can cut the network can also heal it.
+ */
 export const listAvailableNodes = ({ world, powers }: ChallengePosition): NodeState[] =>
   Object.values(world.states).filter(({ id }) => powers.restart || !world.down.has(id));
 
 export const listCurrentLeaders = ({ world }: ChallengePosition): NodeState[] => leadersIn(world);
 
-/** The messages in flight that can still count: their receiver lives, and is in no newer term. Their sender may be down. */
-export const listRelevantMessages = (at: ChallengePosition): Rpc[] =>
-  at.world.inFlight
+/**
+ * Lists the messages in flight that can still have an effect, because their receiver is available
+ * and is in no newer term. Their sender may be down.
+ */
+export function listRelevantMessages(position: ChallengePosition): Rpc[] {
+  const available = listAvailableNodes(position);
+  return position.world.inFlight
     .map(({ message }): Rpc => message)
     .filter(({ to, term = Infinity }) =>
-      listAvailableNodes(at).some((state) => state.id === to && termOf(state) <= term),
+      available.some((state) => state.id === to && termOf(state) <= term),
     );
-
-/** The others that have voted for a candidate in its term. Such a vote counts whatever has become of the voter. */
-export function listVotersSoFar(at: ChallengePosition, candidate: NodeState): NodeId[] {
-  if (candidate.role !== 'candidate') return [];
-  const counted: unknown = 'votesGranted' in candidate && candidate.votesGranted;
-  const replies = listRelevantMessages(at).filter(
-    (reply) => isGrantedVote(reply) && reply.to === candidate.id,
-  );
-  return at.world.nodes.filter(
-    (id) =>
-      id !== candidate.id &&
-      ((Array.isArray(counted) && counted.includes(id)) || replies.some(({ from }) => from === id)),
-  );
-}
-
-/** Whether the votes given so far, and those of the willing nodes, are a majority of these voters. */
-export function canWin(
-  at: ChallengePosition,
-  candidate: NodeState,
-  willing: readonly NodeState[],
-  voters = at.world.nodes,
-): boolean {
-  const votes = [candidate.id, ...nodeIdsOf(willing), ...listVotersSoFar(at, candidate)];
-  return voters.filter((id) => votes.includes(id)).length >= majoritySizeOf(voters);
-}
-
-/** The terms of the leaders, and of the messages in flight, that could put something else in the place of an entry. */
-function rivalTerms(at: ChallengePosition, entry: IndexedEntry): number[] {
-  const holders = holdersOf(at, entry);
-  const isRival = (message: Rpc) => {
-    const last = listEntriesInMessage(message).at(-1);
-    if (!last) return message.type === 'InstallSnapshot';
-    return !holders.some((state) => logOf(state).termAt(last.index) === last.term);
-  };
-  return [
-    ...listCurrentLeaders(at)
-      .filter((leader) => !has(leader, entry))
-      .map(termOf),
-    ...listRelevantMessages(at)
-      .filter(isRival)
-      .map(({ term = Infinity }) => term),
-  ];
 }
 
 /**
- * Whether the nodes that store an entry will keep it, and every node that wins an election from now on will have it.
- *
- * This is the argument of §5.4.3. Rivals from terms before the entry's are rejected by the nodes that store it. So if there is no
- * later rival, those nodes keep it until the first node without it wins. Until then, that node's log stays as it is, or ends
- * with something older than the entry. So it gets a new vote from a node that stores the entry only if its log is ahead of
- * the entry now. If its possible votes are no majority, there is no such first node.
- *
- * The nodes must compare logs, count votes, delete entries, and write to disk as Figure 2 says. It does not matter when they
- * commit. `electorates` are all the lists of voters by which a candidate may count.
+ * Lists the other nodes that have voted for a candidate in its term, even if the reply is still in
+ * flight. Such a vote counts whatever has become of the voter.
  */
-export function isSettled(
-  at: ChallengePosition,
-  entry: IndexedEntry,
-  electorates = [at.world.nodes],
-): boolean {
-  if (rivalTerms(at, entry).some((term) => term > entry.term)) return false;
-  const without = listAvailableNodes(at).filter((state) => !has(state, entry));
-  return !without.some((candidate) => {
-    const willing = logOf(candidate).lastTerm > entry.term ? listAvailableNodes(at) : without;
-    return electorates.some((voters) => canWin(at, candidate, willing, voters));
-  });
+export function listVotersSoFar(position: ChallengePosition, candidate: NodeState): NodeId[] {
+  if (candidate.role !== 'candidate') return [];
+
+  const votesGranted: unknown = 'votesGranted' in candidate ? candidate.votesGranted : undefined;
+  const isCounted = (id: NodeId) => Array.isArray(votesGranted) && votesGranted.includes(id);
+  const votersInFlight = listRelevantMessages(position)
+    .filter((reply) => isGrantedVote(reply) && reply.to === candidate.id)
+    .map(({ from }) => from);
+
+  const peers = position.world.nodes.filter((id) => id !== candidate.id);
+  return peers.filter((id) => isCounted(id) || votersInFlight.includes(id));
 }
 
-/** The entries of all logs, each once, by index. */
+/**
+ * Whether a candidate gets a majority of `voters` from its own vote, the votes cast so far, and the
+ * votes of the `willing` nodes.
+ */
+export function canWin(
+  position: ChallengePosition,
+  candidate: NodeState,
+  willing: readonly NodeState[],
+  voters = position.world.nodes,
+): boolean {
+  const votes = [candidate.id, ...nodeIdsOf(willing), ...listVotersSoFar(position, candidate)];
+  return voters.filter((id) => votes.includes(id)).length >= majoritySizeOf(voters);
+}
+
+/** Lists the terms of an entry's rivals: the leaders and messages that could overwrite it. */
+function listRivalTerms(position: ChallengePosition, entry: IndexedEntry): number[] {
+  const holders = holdersOf(position, entry);
+  const isRival = (message: Rpc) => {
+    const lastEntry = listEntriesInMessage(message).at(-1);
+    if (!lastEntry) return message.type === 'InstallSnapshot';
+
+    // If a holder has the message's last entry, the message agrees with that holder's log.
+    return !holders.some((state) => logOf(state).termAt(lastEntry.index) === lastEntry.term);
+  };
+
+  const rivalLeaders = listCurrentLeaders(position).filter((leader) => !has(leader, entry));
+  const rivalMessages = listRelevantMessages(position).filter(isRival);
+  return [...rivalLeaders.map(termOf), ...rivalMessages.map(({ term }) => term ?? Infinity)];
+}
+
+/**
+ * Whether an entry is settled: the nodes that store it (its holders) will keep it, and every node
+ * that wins an election from now on will have it.
+ *
+ * The argument is that of §5.4.3. The holders reject rivals from terms before the entry's. So if
+ * there is no later rival, they keep the entry until the first node without it wins. Until then,
+ * that node's log stays as it is, or ends with something older than the entry. So it gets a new
+ * vote from a holder only if its log is ahead of the entry now. If its possible votes are no
+ * majority, there is no such first node.
+ *
+ * The nodes must compare logs, count votes, delete entries, and write to disk as Figure 2 says. It
+ * does not matter when they commit. `electorates` holds every list of voters among which a
+ * candidate might count its majority.
+ */
+export function isSettled(
+  position: ChallengePosition,
+  entry: IndexedEntry,
+  electorates = [position.world.nodes],
+): boolean {
+  if (listRivalTerms(position, entry).some((term) => term > entry.term)) return false;
+
+  const available = listAvailableNodes(position);
+  const nonHolders = available.filter((state) => !has(state, entry));
+  const mayWin = (candidate: NodeState) => {
+    const isAheadOfEntry = logOf(candidate).lastTerm > entry.term;
+    const willing = isAheadOfEntry ? available : nonHolders;
+    return electorates.some((voters) => canWin(position, candidate, willing, voters));
+  };
+  return !nonHolders.some(mayWin);
+}
+
+/** Lists the entries of all logs, without duplicates, sorted by index. */
 export function listDistinctEntries({ world }: ChallengePosition): IndexedEntry[] {
   const all = Object.values(world.states).flatMap(listIndexedEntries);
   const distinct = new Map(all.map((entry) => [`${entry.index} ${entry.term}`, entry]));
   return [...distinct.values()].sort((one, other) => one.index - other.index);
 }
 
-/** A settled entry that is this one or follows it in a log, and that no leader and no message in flight contradicts. */
-export const findAnchorEntry = (
-  at: ChallengePosition,
+/**
+ * Finds an anchor, which keeps `entry` from ever being overwritten. An anchor is a settled entry
+ * without rivals that either is `entry` or follows it in a log.
+ */
+export function findAnchorEntry(
+  position: ChallengePosition,
   entry: IndexedEntry,
-  electorates = [at.world.nodes],
-): IndexedEntry | undefined =>
-  listDistinctEntries(at).find(
-    (anchor) =>
-      anchor.index >= entry.index &&
-      holdersOf(at, anchor).every((state) => has(state, entry)) &&
-      rivalTerms(at, anchor).length === 0 &&
-      isSettled(at, anchor, electorates),
-  );
+  electorates = [position.world.nodes],
+): IndexedEntry | undefined {
+  return listDistinctEntries(position).find((anchor) => {
+    if (anchor.index < entry.index) return false;
+    if (!holdersOf(position, anchor).every((state) => has(state, entry))) return false;
+    if (listRivalTerms(position, anchor).length > 0) return false;
+    return isSettled(position, anchor, electorates);
+  });
+}

@@ -1,4 +1,7 @@
-// Replays the schedule of a recorded run with another implementation.
+// Replays a trace (a recorded run) on another implementation of Raft. The replay repeats the
+// trace's acts, such as "deliver A's RequestVote to B", but the nodes send their own messages.
+// `replayBehavior` asks only whether the run ends the same way, while `findReplayMismatch` demands
+// that every step is the same.
 
 import type { Property, Violation } from '../checks/property.ts';
 import { Run } from '../cluster/run.ts';
@@ -14,48 +17,52 @@ import { recordRun } from './scenario.ts';
 
 interface Behavior {
   readonly violation: Violation | undefined;
-  /** The fields of the outcome that were not reached, by node. */
+  /** The fields that ended with another value than the trace's outcome lists. */
   readonly unreached: readonly (FieldDifference & { readonly node: string })[];
-  /** Acts of the schedule that this implementation gave no occasion for. */
+  /** The steps whose acts were impossible, for example because the message was never sent. */
   readonly skipped: readonly TraceStep[];
 }
 
-/** The cluster in which a recorded run began. */
-export const clusterOptionsOf = ({
-  nodes,
-  given,
-  initial,
-  clockRates,
-}: Trace['header']): ClusterOptions => ({
-  nodes,
-  ...(given && { start: initial }),
-  ...(clockRates && { clockRates }),
-});
+/** Returns the options that recreate the cluster in which a recorded run began. */
+export function clusterOptionsOf(header: Trace['header']): ClusterOptions {
+  const { nodes, given, initial, clockRates } = header;
+  return {
+    nodes,
+    ...(given && { start: initial }),
+    ...(clockRates && { clockRates }),
+  };
+}
 
-/** A variant may need more messages to reach the same outcome; this many rounds are enough. */
-const settlingRounds = 12;
+/** Another implementation may need extra rounds of messages to reach the same outcome. */
+const maxExtraRounds = 12;
 
-/** Replays the schedule of a trace in a cluster of the implementation, which sends its own messages. */
 export function replayBehavior(
   { header, steps }: Trace,
   implementation: RaftNode,
   properties: readonly Property[],
 ): Behavior {
   const run = new Run(implementation, { ...clusterOptionsOf(header), properties });
-  const skipped = steps.filter(({ act }) => !run.attempt(act));
-  const unreached = () =>
+  const skipped: TraceStep[] = [];
+  for (const step of steps) {
+    const wasPossible = run.attempt(step.act);
+    if (!wasPossible) skipped.push(step);
+  }
+
+  const listUnreached = () =>
     Object.entries(header.outcome.nodes).flatMap(([node, fields]) =>
       differences(fields, run.stateOf(node)).map((difference) => ({ node, ...difference })),
     );
-  for (let round = 0; round < settlingRounds && unreached().length > 0; round++) repeat(run);
-  return { violation: run.violation, unreached: unreached(), skipped };
+  for (let round = 0; round < maxExtraRounds && listUnreached().length > 0; round++) {
+    playHeartbeatRound(run);
+  }
+
+  return { violation: run.violation, unreached: listUnreached(), skipped };
 }
 
-/** One round of what happens by itself: every message arrives that can, and each leader sends heartbeats. */
-function repeat(run: Run): void {
-  const { cluster } = run;
+/** Delivers every message that can arrive, and then lets each leader send heartbeats. */
+function playHeartbeatRound(run: Run): void {
   run.deliverAll();
-  for (const node of cluster.nodes) {
+  for (const node of run.cluster.nodes) {
     if (run.stateOf(node).role === 'leader') {
       run.attempt({ type: 'timeout', node, timer: 'heartbeat' });
     }
@@ -63,42 +70,58 @@ function repeat(run: Run): void {
 }
 
 /**
- * Gives a node the acts of a trace, and finds the first node, message, state, or effect that is not as recorded. Times, notes, and the names of
- * rules are not compared, because they are not what a node does.
+ * Finds the first state, message, or effect that is not as recorded. An exception counts as a
+ * mismatch in the field `error`.
  */
 export function findReplayMismatch(trace: Trace, node: RaftNode): Mismatch | undefined {
   const { header, steps } = trace;
-  const states = computeStatesByStep(trace);
-  // A step that throws is recorded as one that does nothing, so a recorded failure may hide an error.
+  const statesByStep = computeStatesByStep(trace);
+
+  // A step that throws is recorded as a step that does nothing. So if the trace shows a failure, an
+  // exception in the replay may be just what happened in the original run.
   const mayThrow = (header.violation ?? header.findings ?? header.outcome.violates) !== undefined;
-  let step = 0;
+
+  let stepNumber = 0;
   try {
+    // The recording starts empty, and grows with each call of `run.act` below.
     const { trace: replay, run } = recordRun(header, node, clusterOptionsOf(header), () => {});
-    const atStart = findValueMismatch(0, header.initial, replay.header.initial, 'initial');
-    if (atStart) return atStart;
+    const initialMismatch = findValueMismatch(0, header.initial, replay.header.initial, 'initial');
+    if (initialMismatch) return initialMismatch;
+
     for (const recorded of steps) {
-      const before = states[step++]?.[recorded.node ?? ''];
+      const stateBefore = statesByStep[stepNumber]?.[recorded.node ?? ''];
+      stepNumber++;
+
       const { error } = run.act(recorded.act);
-      const did = (taken: Partial<TraceStep> = {}) => ({
-        node: taken.node,
-        event: taken.event,
-        state: { ...before, ...taken.changed },
-        effects: taken.effects,
-        message: taken.message,
-        copy: taken.copy,
-        others: taken.others,
-      });
-      const mismatch = findValueMismatch(step, did(recorded), did(replay.steps.at(-1)));
+      const mismatch = findValueMismatch(
+        stepNumber,
+        pickComparedFields(stateBefore, recorded),
+        pickComparedFields(stateBefore, replay.steps.at(-1)),
+      );
       if (error !== undefined && (mismatch || !mayThrow)) throw new Error(error);
       if (mismatch) return mismatch;
     }
     return undefined;
   } catch (error) {
     const replayed = error instanceof Error ? error.message : String(error);
-    return { step, field: 'error', recorded: undefined, replayed };
+    return { step: stepNumber, field: 'error', recorded: undefined, replayed };
   }
 }
 
-/** The number of that step; 0 if a node already starts differently. */
-export const findMismatchStep = (trace: Trace, node: RaftNode): number | undefined =>
-  findReplayMismatch(trace, node)?.step;
+/** Leaves out times, notes, and the names of rules, because they are not what a node does. */
+function pickComparedFields(stateBefore: object | undefined, step: Partial<TraceStep> = {}) {
+  return {
+    node: step.node,
+    event: step.event,
+    state: { ...stateBefore, ...step.changed },
+    effects: step.effects,
+    message: step.message,
+    copy: step.copy,
+    others: step.others,
+  };
+}
+
+/** Returns the number of the first step that differs, or 0 if the initial states differ. */
+export function findMismatchStep(trace: Trace, node: RaftNode): number | undefined {
+  return findReplayMismatch(trace, node)?.step;
+}

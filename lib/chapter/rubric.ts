@@ -1,4 +1,7 @@
-// How a chapter is graded. A rubric is made of features, so that a node can also be graded by any choice of them.
+// A rubric lists what the grader demands of a node: checks, which are properties that must hold at
+// every step, and goals, which the cluster must reach by a deadline. It also lists the simulated
+// runs that put them to the test. A rubric is assembled from features, so a node can be graded by a
+// chapter's features or by another selection.
 
 import type { Requirement } from '../checks/requirements/requirement.ts';
 import type { Property } from '../checks/property.ts';
@@ -6,56 +9,73 @@ import type { Check } from '../checks/stakes.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
 import type { Abilities, ShortRun, SmallCases, Trial } from '../trials/trial.ts';
 
-/** A part of a protocol, and what follows from it for every node that has it. */
+/** A part of a protocol, and what the grader demands of every node that implements it. */
 export interface Feature {
+  /** What the simulated runs may ask of such a node, such as to survive restarts. */
   readonly abilities?: Abilities;
-  /** The messages that must have these names, each with the fields that properties read. */
+  /** The message types that a node must use, each with the fields that the checks read. */
   readonly messages?: Readonly<Record<string, readonly string[]>>;
   readonly checks?: readonly Check[];
-  /** They only explain a run that has failed, and never cost points. */
+  /** Demands of the paper that serve only to explain a failed run. They never cost points. */
   readonly requirements?: readonly Requirement[];
-  /** Each goal is a test. It is judged only by whether it is reached. */
+  /** Each goal becomes a test, which is judged only by whether the goal is reached. */
   readonly goals?: readonly Trial[];
-  /** Runs that a smoke test leaves out. If they name a goal of an earlier feature, what is missed in them fails that goal. */
+  /**
+   * Runs that the quick smoke test leaves out. If a run names a goal of an earlier feature, then
+   * missing the run's target fails that goal.
+   */
   readonly furtherRuns?: readonly { readonly goal?: Trial; readonly script: ShortRun }[];
+  /** Families of short runs that cover every case up to some size. */
   readonly smallCases?: readonly SmallCases[];
+  /** Scripts that set up a situation in which a check can fail. */
   readonly shortRuns?: readonly ShortRun[];
-  /** They ask more than a node has to carry, so only unsafe behavior counts in them. */
+  /** Runs with more load than a node has to handle, so only unsafe behavior counts in them. */
   readonly heavyRuns?: readonly ShortRun[];
 }
 
 export interface Rubric extends Required<Feature> {
-  /** What a later chapter builds on. */
+  /** The features that a later chapter can build on. */
   readonly features: readonly Feature[];
-  /** The goals that measure the new idea. A node earns the points for safety only if it reaches them. */
+  /**
+   * The goals that measure the chapter's new idea. A node earns the points for safety only if it
+   * reaches them.
+   */
   readonly idea: readonly Trial[];
-  /** A property that the protocol itself still breaks. What goes wrong after that is not the fault of a node. */
+  /**
+   * A property that the chapter's protocol itself still violates. Whatever goes wrong after such a
+   * violation is not the node's fault.
+   */
   readonly tolerates?: Property;
 }
 
-/** The rubric for these features. What `own` adds does not pass to later chapters. */
+/** Merges features into a rubric. Later chapters don't inherit what `chapterOnly` adds. */
 export function rubricOf(
   features: readonly Feature[],
-  own: Feature & Pick<Rubric, 'idea' | 'tolerates'>,
+  chapterOnly: Feature & Pick<Rubric, 'idea' | 'tolerates'>,
 ): Rubric {
-  const { idea, tolerates } = own;
-  const all = [{ goals: idea }, ...features, own] satisfies Feature[];
-  const each = <T>(pick: (feature: Feature) => readonly T[] | undefined): T[] => [
-    ...new Set(all.flatMap((feature) => pick(feature) ?? [])),
-  ];
+  const { idea, tolerates } = chapterOnly;
+  const allFeatures: Feature[] = [{ goals: idea }, ...features, chapterOnly];
+
+  function collectDistinct<T>(pick: (feature: Feature) => readonly T[] | undefined): T[] {
+    const items = allFeatures.flatMap((feature) => pick(feature) ?? []);
+    return [...new Set(items)];
+  }
+
+  const abilityEntries = collectDistinct(({ abilities }) => Object.entries(abilities ?? {}));
+  const messageEntries = collectDistinct(({ messages }) => Object.entries(messages ?? {}));
   return {
     features,
     idea,
     ...(tolerates && { tolerates }),
-    abilities: Object.fromEntries(each(({ abilities = {} }) => Object.entries(abilities))),
-    messages: Object.fromEntries(each(({ messages = {} }) => Object.entries(messages))),
-    checks: each(({ checks }) => checks),
-    requirements: each(({ requirements }) => requirements),
-    goals: each(({ goals }) => goals),
-    furtherRuns: each(({ furtherRuns }) => furtherRuns),
-    smallCases: each(({ smallCases }) => smallCases),
-    shortRuns: each(({ shortRuns }) => shortRuns),
-    heavyRuns: each(({ heavyRuns }) => heavyRuns),
+    abilities: Object.fromEntries(abilityEntries),
+    messages: Object.fromEntries(messageEntries),
+    checks: collectDistinct(({ checks }) => checks),
+    requirements: collectDistinct(({ requirements }) => requirements),
+    goals: collectDistinct(({ goals }) => goals),
+    furtherRuns: collectDistinct(({ furtherRuns }) => furtherRuns),
+    smallCases: collectDistinct(({ smallCases }) => smallCases),
+    shortRuns: collectDistinct(({ shortRuns }) => shortRuns),
+    heavyRuns: collectDistinct(({ heavyRuns }) => heavyRuns),
   };
 }
 
@@ -66,13 +86,16 @@ export const gradedBy = (rubric: Rubric) => ({
   trials: rubric.goals,
 });
 
-/** What every node must keep to be safe. */
+/** Lists the safety properties that apply to every node, whatever its design. */
 export const listSafetyProperties = ({ checks }: Rubric): readonly Property[] =>
   checks
     .filter((check) => isAboutSafety(check) && !check.appliesTo)
     .map(({ property }) => property);
 
-/** What is at stake if a node violates the property of that name. Undefined if the rubric does not check it. */
+/**
+ * Returns the sentence that describes the consequence of violating a property, or undefined if the
+ * rubric does not check that property.
+ */
 export const findPropertyHarm = (
   { checks }: Rubric,
   name: string | undefined,

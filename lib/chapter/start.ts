@@ -1,46 +1,55 @@
-// Prepares the states of the nodes for a scenario that begins in the middle, where it gets interesting.
+// A scripted run often skips the preliminaries, and begins where it gets interesting. This file
+// prepares the `Start` of such a run, which holds the initial fields of each node.
 
 import type { Start } from '../cluster/cluster.ts';
 import { Run } from '../cluster/run.ts';
 import type { NodeId, RaftNode } from '../node/contract.ts';
 import { diskOf } from '../node/disk.ts';
 
-/** The nodes and their states after these steps. Spread it into a scenario, which then starts from there. */
+/**
+ * Returns the nodes and the states that `script` leaves them in. Spread the result into a scenario
+ * to make it start from there.
+ */
 export function startAfter(
   node: RaftNode,
   nodes: readonly NodeId[],
-  steps: (run: Run) => void,
+  script: (run: Run) => void,
   start: Start = {},
 ): { readonly nodes: readonly NodeId[]; readonly start: Start } {
-  let played: Run | undefined;
-  const stateOf = (id: NodeId) => {
-    if (!played) {
+  // Commands load all scenarios but seldom play one, so the script waits until a state is read.
+  let finishedRun: Run | undefined;
+  function getFinalState(id: NodeId) {
+    if (!finishedRun) {
       const run = new Run(node, { nodes, start });
-      steps(run);
-      played = run;
+      script(run);
+      finishedRun = run;
     }
-    return played.stateOf(id);
-  };
-  // Every command loads all scenarios, and few of them play one, so the steps wait until a state is read.
-  const states = {};
-  for (const id of nodes) {
-    Object.defineProperty(states, id, { enumerable: true, get: () => stateOf(id) });
+    return finishedRun.stateOf(id);
   }
-  return { nodes, start: states };
+
+  const lazyStates = {};
+  for (const id of nodes) {
+    Object.defineProperty(lazyStates, id, { enumerable: true, get: () => getFinalState(id) });
+  }
+  return { nodes, start: lazyStates };
 }
 
-/** The node, in clusters that start with these fields on their disks. */
+/** Wraps a node so that it first boots as if it had found the fields of `start` on its disk. */
 export function withStartOnDisk(start: Start | undefined, node: RaftNode): RaftNode {
   if (!start) return node;
+
   return {
-    init: (id, peers, saved) =>
-      node.init(id, peers, saved ?? diskOf({ ...node.init(id, peers), ...start[id] }).synced),
+    init(id, peers, saved) {
+      const onDisk = saved ?? diskOf({ ...node.init(id, peers), ...start[id] }).synced;
+      return node.init(id, peers, onDisk);
+    },
     step: (state, event) => node.step(state, event),
   };
 }
 
-/** Whether any node can start like this, because all of it is on its disk. */
-export const isStartPersistent = (start: Start): boolean =>
-  Object.values(start).every((fields) =>
+/** Whether `start` has only fields that are kept on disk, so that any node can boot from it. */
+export function isStartPersistent(start: Start): boolean {
+  return Object.values(start).every((fields) =>
     Object.keys(fields).every((field) => field in diskOf(fields).synced),
   );
+}

@@ -1,30 +1,44 @@
-// What an exercise leaves for the student to decide: rules that come with only their purpose. The attacks teach the rest.
+// An exercise is a chapter's list of rules with gaps. For some rules, it states only a purpose, and
+// the student has to work out the conditions or actions by failing the attacks (scripted tests of
+// one rule). An `ExerciseTask` describes such a rule.
 
-/** Help with one thing. Each part says more than the one before. */
+/** Three levels of help with one problem. Each level gives away more than the one before. */
 export type Hint = readonly [question: string, rule: string, code: string];
 
-/** A rule that the exercise gives with its purpose. Whatever the task doesn't name comes finished. */
+/** The exercise supplies every part of the rule that the task doesn't name. */
 export interface ExerciseTask {
-  /** Takes the place of the rule's sentence. It says what the rule is for, and gives no decision away. */
+  /** Replaces the rule's description. It says what the rule is for, but gives no decision away. */
   readonly purpose: string;
-  /** By the neutral name of a condition that the student writes, those of our conditions that it replaces. */
+  /**
+   * The conditions that the student writes. Each key is a name that gives nothing away, and its
+   * value lists the conditions of the reference rule that it replaces.
+   */
   readonly when?: Readonly<Record<string, readonly string[]>>;
   /** The actions, such as `then`, and the chapter's functions that the student writes. */
   readonly writes?: readonly string[];
-  /** The chapter's functions that the student may call. The exercise lacks those that only our answer uses. */
+  /**
+   * The chapter's functions that the student may call. The exercise omits the functions that only
+   * the reference solution uses.
+   */
   readonly given?: readonly string[];
-  /** What no run could teach, such as the shape of an answer. */
+  /** Tells the student what no run could teach, such as the shape of an answer. */
   readonly note?: string;
-  /** A function that later chapters rely on. A rule can work with a result that is a little off, so no attack would notice. */
+  /**
+   * A function that later chapters rely on, and that is therefore tested directly. A rule can work
+   * with a result that is a little off, so no attack would notice.
+   */
   readonly exactResults?: ExactResults;
 }
 
-/** What a function of a node's state has to return. A wrong result costs no points, but the exercise is not solved. */
+/**
+ * The results that a function of a node's state has to return. A wrong result costs no points, but
+ * the exercise does not count as solved.
+ */
 export interface ExactResults {
-  /** The name under which the exercise exports it. */
+  /** The name under which the exercise exports the function. */
   readonly function: string;
-  /** What its result is, as a noun phrase: `the size of a quorum`. */
+  /** What the result is, as a noun phrase: `the size of a quorum`. */
   readonly meaning: string;
-  /** Its results in clusters of one node, two nodes, and so on. */
+  /** The expected results in clusters of one node, two nodes, and so on. */
   readonly bySize: readonly number[];
 }

@@ -1,4 +1,8 @@
-// Plays a list of moves in a challenge, and judges it.
+// Plays a player's moves in a challenge, and decides whether they have won or lost. A challenge is
+// a puzzle in which the player acts as the network until the cluster reaches a list of goals.
+//
+// A move has a name, such as `crash A` or `talk A B`, and takes one or more steps of the
+// simulation. A world is the state of the whole cluster between two steps.
 
 import { makeMove, listPossibleMoves } from '../../cluster/moves.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -19,95 +23,131 @@ export interface Attempt {
   readonly worlds: readonly World[];
   /** The number of steps before the player took over. */
   readonly setupStepCount: number;
-  /** Each move that was asked for, up to the win, with the number of steps after it. */
-  readonly moves: readonly {
-    readonly name: string;
-    readonly isPossible: boolean;
-    readonly ends: number;
-  }[];
-  /** For each goal that was reached, the step at which it was. Once the challenge is lost, that is in vain. */
+  /** The moves that were asked for, up to the winning one. */
+  readonly moves: readonly AttemptedMove[];
+  /** The number of the step at which each goal was reached. A lost attempt may have some, too. */
   readonly reachedAt: readonly number[];
-  /** The step that won; undefined if none has. */
+  /** The number of the step that reached the last goal, if any did. */
   readonly wonAt: number | undefined;
-  /** Why no win is possible anymore, and the index in `moves` of the move that did it. Absent if we don't know that. */
-  readonly lost?: { readonly says: string; readonly afterMove: number };
+  /** Set if we know that no win is possible anymore. */
+  readonly lost?: Loss;
   readonly run: Run;
 }
 
-/** Makes these moves, and skips those that are not possible. With `realRules`, the nodes lack nothing. */
+interface AttemptedMove {
+  readonly name: string;
+  readonly isPossible: boolean;
+  /** The number of steps that the run has after this move. */
+  readonly ends: number;
+}
+
+interface Loss {
+  /** The reason, as the player reads it. */
+  readonly says: string;
+  /** The position in `moves` of the move that made a win impossible. */
+  readonly afterMove: number;
+}
+
+/**
+ * Makes the moves, and skips those that are not possible. With `realRules`, the nodes run
+ * `chapter.node`, without the challenge's flaw.
+ */
 export function playAttempt(
   chapter: Chapter,
   challenge: Challenge,
-  names: readonly string[],
+  moveNames: readonly string[],
   realRules = false,
 ): Attempt {
-  const { name: scenario, title, about, goals, powers } = challenge;
-  const flaw = realRules ? {} : selectChallengeNode(challenge);
-  const header = { chapter: chapter.name, scenario, title, about, ...flaw };
-  const outcome = { says: title, nodes: {} };
-  const properties = goals.flatMap((goal) => ('breaks' in goal ? [goal.breaks] : []));
+  const { name, title, about, goals, powers } = challenge;
   const worlds: World[] = [];
-  const steps: Step[] = [];
+  const playerSteps: Step[] = [];
   const reachedAt: number[] = [];
-  const moves: Attempt['moves'][number][] = [];
-  let begins = 0;
-  let lost: Attempt['lost'];
-  const drive = (run: Run) => {
+  const moves: AttemptedMove[] = [];
+  let setupStepCount = 0;
+  let lost: Loss | undefined;
+
+  function playSetup(run: Run): void {
     worlds.push(worldOf(run.cluster));
     run.listen(() => worlds.push(worldOf(run.cluster)));
     run.prologue(() => challenge.setup?.(run));
-    begins = run.steps;
+    setupStepCount = run.steps;
+  }
+
+  function watchGoals(run: Run): void {
     run.listen((step) => {
-      steps.push(step);
+      playerSteps.push(step);
       for (const goal of goals.slice(reachedAt.length)) {
-        const isReached =
-          'breaks' in goal ? isBroken(goal, run, steps) : goal.holds(worldOf(run.cluster), steps);
-        if (!isReached) break;
+        if (!isReached(goal, run, playerSteps)) break;
         reachedAt.push(run.steps);
       }
     });
-    for (const name of names) {
-      if (reachedAt.length === goals.length) break;
-      const isPossible = makeMove(run, powers, name);
-      moves.push({ name, isPossible, ends: run.steps });
-      const says = lost || realRules ? undefined : deadEnd(challenge, run, steps, reachedAt.length);
-      if (says) lost = { says, afterMove: moves.length - 1 };
-    }
-  };
-  const options = { ...challenge, properties };
-  const { trace, run } = recordRun(
-    { ...header, outcome },
-    resolveChapterNode(chapter, flaw),
-    options,
-    drive,
-  );
-  const wonAt = reachedAt[goals.length - 1];
-  const played = { trace, worlds, setupStepCount: begins, moves, reachedAt, wonAt, run };
-  return lost && wonAt === undefined ? { ...played, lost } : played;
-}
-
-const known = new WeakMap<Attempt, readonly Moment[]>();
-
-/** A moment for each of its worlds. A search plays many attempts that nobody looks at, so they are found only on demand. */
-export function listAttemptMoments(played: Attempt): readonly Moment[] {
-  const moments = known.get(played) ?? buildMoments(played.trace.steps, played.worlds);
-  known.set(played, moments);
-  return moments;
-}
-
-const isBroken = (goal: Extract<Goal, { breaks: unknown }>, run: Run, steps: readonly Step[]) =>
-  run.violation?.property === goal.breaks.name && (goal.where?.(steps) ?? true);
-
-/** Why the goals that are left can't be reached anymore; undefined if they may be. */
-function deadEnd({ goals, powers }: Challenge, run: Run, steps: readonly Step[], reached: number) {
-  const at = { world: worldOf(run.cluster), steps, powers };
-  // A property stays broken, so such a goal only waits for its turn.
-  const open = goals
-    .slice(reached)
-    .filter((goal) => !('breaks' in goal && isBroken(goal, run, steps)));
-  for (const need of open.flatMap(({ needs = [] }) => needs)) {
-    const says = need(at);
-    if (says) return says;
   }
-  return listPossibleMoves(at.world, powers).length === 0 ? 'No move is left.' : undefined;
+
+  function playMoves(run: Run): void {
+    for (const moveName of moveNames) {
+      if (reachedAt.length === goals.length) break;
+
+      const isPossible = makeMove(run, powers, moveName);
+      moves.push({ name: moveName, isPossible, ends: run.steps });
+      if (lost || realRules) continue;
+
+      const reason = describeDeadEnd(challenge, run, playerSteps, reachedAt.length);
+      if (reason) lost = { says: reason, afterMove: moves.length - 1 };
+    }
+  }
+
+  const flaw = realRules ? {} : selectChallengeNode(challenge);
+  const outcome = { says: title, nodes: {} };
+  const header = { chapter: chapter.name, scenario: name, title, about, ...flaw, outcome };
+  const node = resolveChapterNode(chapter, flaw);
+  const properties = goals.filter((goal) => 'breaks' in goal).map((goal) => goal.breaks);
+  const { trace, run } = recordRun(header, node, { ...challenge, properties }, (freshRun) => {
+    playSetup(freshRun);
+    watchGoals(freshRun);
+    playMoves(freshRun);
+  });
+
+  const wonAt = reachedAt[goals.length - 1];
+  const attempt = { trace, worlds, setupStepCount, moves, reachedAt, wonAt, run };
+  return lost && wonAt === undefined ? { ...attempt, lost } : attempt;
+}
+
+function isReached(goal: Goal, run: Run, playerSteps: readonly Step[]): boolean {
+  if (!('breaks' in goal)) return goal.holds(worldOf(run.cluster), playerSteps);
+  if (run.violation?.property !== goal.breaks.name) return false;
+  return goal.where?.(playerSteps) ?? true;
+}
+
+/** Says why the remaining goals can't be reached anymore. Returns undefined if they may be. */
+function describeDeadEnd(
+  { goals, powers }: Challenge,
+  run: Run,
+  playerSteps: readonly Step[],
+  reachedCount: number,
+): string | undefined {
+  const position = { world: worldOf(run.cluster), steps: playerSteps, powers };
+
+  for (const goal of goals.slice(reachedCount)) {
+    // A violated property stays violated, so such a goal only waits for the goals before it.
+    if ('breaks' in goal && isReached(goal, run, playerSteps)) continue;
+
+    for (const need of goal.needs ?? []) {
+      const reason = need(position);
+      if (reason) return reason;
+    }
+  }
+
+  return listPossibleMoves(position.world, powers).length === 0 ? 'No move is left.' : undefined;
+}
+
+const momentsCache = new WeakMap<Attempt, readonly Moment[]>();
+
+/**
+ * Returns a moment (what a picture or a caption needs to know) for each of the attempt's worlds.
+ * They are built on demand, because a search plays many attempts that nobody looks at.
+ */
+export function listAttemptMoments(attempt: Attempt): readonly Moment[] {
+  const moments = momentsCache.get(attempt) ?? buildMoments(attempt.trace.steps, attempt.worlds);
+  momentsCache.set(attempt, moments);
+  return moments;
 }

@@ -1,15 +1,20 @@
-// Puts the moves of an attempt into words, for a reader who watches a solution.
+// Puts a player's moves in a challenge into words, for a reader who watches a solution. Most moves
+// are described by their last step. In the move `talk A B`, those nodes exchange messages until
+// they are quiet, so its last step would say too little.
 
 import { list, describeActBriefly } from '../../trace/format-values.ts';
 import type { Attempt } from './attempt.ts';
 
-/** A sentence for each move: `A's election timer runs out.`, `A and B talk.` */
-export const describeAttemptMoves = ({ moves, trace }: Attempt): string[] =>
-  moves.map(({ name, ends }) => {
-    const [verb, ...among] = name.split(' ');
-    const step = trace.steps[ends - 1];
-    if (verb === 'talk' || !step) return `${list(among)} talk.`;
-    const { act } = step;
-    const isNewer = 'message' in act && (act.message.nth ?? 1) > 1;
-    return `${describeActBriefly(step)}${isNewer ? ', while an older one waits' : ''}.`;
+/** Returns a sentence for each move, such as `A's election timer runs out.` or `A and B talk.` */
+export function describeAttemptMoves({ moves, trace }: Attempt): string[] {
+  return moves.map(({ name, ends }) => {
+    const [verb, ...nodes] = name.split(' ');
+    const lastStep = trace.steps[ends - 1];
+    if (verb === 'talk' || !lastStep) return `${list(nodes)} talk.`;
+
+    const { act } = lastStep;
+    const skipsOlderMessage = 'message' in act && (act.message.nth ?? 1) > 1;
+    const remark = skipsOlderMessage ? ', while an older one waits' : '';
+    return `${describeActBriefly(lastStep)}${remark}.`;
   });
+}

@@ -1,4 +1,6 @@
-// Replays winning moves against the real rules, and finds the step at which those rules prevent the win.
+// In many challenges, the player beats nodes that have a flaw, such as a missing rule. Afterward,
+// we replay the winning moves against the real rules, and show why they no longer win. This file
+// finds the step that makes the difference, and describes how the replay ends.
 
 import type { NodeEvent, NodeState } from '../../node/contract.ts';
 import { noOp } from '../../node/key-value.ts';
@@ -16,98 +18,140 @@ import type { ContradictionMark } from '../../presentation/moment/contradictions
 import { diffNodeLogs } from '../../presentation/narrator/changes.ts';
 
 export interface Prevention {
-  /** A step of the run with the real rules. */
+  /** The number of the decisive step, in the run with the real rules. */
   readonly step: number;
   /** What the node does, and what it would have done without the real rule. */
   readonly says: string;
-  /** The rule, and the condition that decides. */
+  /** A sentence that names the rule, and the condition that decides. */
   readonly because: string;
+  /** What the picture highlights. */
   readonly marks: readonly ContradictionMark[];
 }
 
 /**
- * The real rules may differ in many steps, such as in each write to a disk. So this corrects one difference after another in
- * the flawed nodes, until the moves no longer win. Undefined if they win against the real rules, too.
+ * Finds the step at which the real rules prevent the win. Returns undefined if the moves win
+ * against the real rules, too.
+ *
+ * The first difference need not be the decisive one: the two versions may differ in many steps,
+ * such as in each write to disk. So this corrects one kind of difference after another in the
+ * flawed nodes, until the moves no longer win.
  */
 export function findPrevention(
   chapter: Chapter,
   challenge: Challenge,
-  real: Attempt,
+  realAttempt: Attempt,
 ): Prevention | undefined {
   const flaw = findChallengeFlaw(challenge);
-  if (!flaw || real.wonAt !== undefined) return undefined;
-  const flawed = resolveChapterNode(chapter, selectChallengeNode(challenge));
-  const differenceIn = (state: NodeState, event: NodeEvent) =>
+  if (!flaw || realAttempt.wonAt !== undefined) return undefined;
+
+  const realNode = chapter.node;
+  const flawedNode = resolveChapterNode(chapter, selectChallengeNode(challenge));
+  const describeDifference = (state: NodeState, event: NodeEvent) =>
     describeStepDifference(
       state,
       event,
-      chapter.node.step(state, event),
-      flawed.step(state, event),
+      realNode.step(state, event),
+      flawedNode.step(state, event),
     );
+
+  // A kind of difference is identified by the sentence that describes it.
   const corrected = new Set<string | undefined>();
-  const node: RuleNode = {
-    ...flawed,
-    step: (state, event) =>
-      (corrected.has(differenceIn(state, event)) ? chapter.node : flawed).step(state, event),
+  const partlyCorrectedNode: RuleNode = {
+    ...flawedNode,
+    step(state, event) {
+      const isCorrected = corrected.has(describeDifference(state, event));
+      return isCorrected ? realNode.step(state, event) : flawedNode.step(state, event);
+    },
   };
-  const names = real.moves.map(({ name }) => name);
-  for (const { step, node: id = '', event } of real.trace.steps.slice(real.setupStepCount)) {
-    const state = real.worlds[step - 1]?.states[id];
-    const says = state && event && differenceIn(state, event);
-    if (!state || !event || says === undefined || corrected.has(says)) continue;
-    corrected.add(says);
-    if (playAttempt({ ...chapter, node }, challenge, names, true).wonAt !== undefined) continue;
-    const because = sayRule(chapter.node, flaw, state, event);
-    return { step, says, because, marks: [{ node: id }] };
+  const partlyCorrectedChapter = { ...chapter, node: partlyCorrectedNode };
+
+  const moveNames = realAttempt.moves.map(({ name }) => name);
+  const playerSteps = realAttempt.trace.steps.slice(realAttempt.setupStepCount);
+  for (const { step, node: nodeId = '', event } of playerSteps) {
+    const state = realAttempt.worlds[step - 1]?.states[nodeId];
+    if (!state || !event) continue;
+
+    const difference = describeDifference(state, event);
+    if (difference === undefined || corrected.has(difference)) continue;
+
+    corrected.add(difference);
+    const { wonAt } = playAttempt(partlyCorrectedChapter, challenge, moveNames, true);
+    if (wonAt !== undefined) continue;
+
+    const because = describeDecidingRule(realNode, flaw, state, event);
+    return { step, says: difference, because, marks: [{ node: nodeId }] };
   }
   return undefined;
 }
 
-function sayRule(node: RuleNode, flaw: Part, state: NodeState, event: NodeEvent): string {
+function describeDecidingRule(
+  node: RuleNode,
+  flaw: Part,
+  state: NodeState,
+  event: NodeEvent,
+): string {
   const rule = node.rules.find(({ name }) => name === flaw.rule);
-  const { refused } = node.explain(state, event).find((each) => each.rule === rule) ?? {};
-  const name = `The rule ${flaw.rule}`;
-  return refused === undefined
-    ? `${name} says: ${rule?.says}`
-    : `${name} has the condition “${flaw.condition ?? refused}”, and here it is not met.`;
+  const explanation = node.explain(state, event).find((each) => each.rule === rule);
+  const failedCondition = explanation?.refused;
+  if (failedCondition === undefined) return `The rule ${flaw.rule} says: ${rule?.says}`;
+
+  const condition = flaw.condition ?? failedCondition;
+  return `The rule ${flaw.rule} has the condition “${condition}”, and here it is not met.`;
 }
 
-/** How the moves end against the real rules. */
-export function describeOutcomeWithRealRules(real: Attempt): string {
-  if (real.wonAt !== undefined) return 'These moves reach the goal with the real rules, too.';
-  const skipped = real.moves.filter(({ isPossible }) => !isPossible).length;
-  const [lost, ...more] = overwrittenIn(real);
-  return [
-    'The real rules keep the same moves from reaching the goal.',
-    skipped > 0 && `${skipped} of them ${skipped === 1 ? 'is' : 'are'} no longer possible.`,
-    lost !== undefined &&
-      (more.length === 0
-        ? `${lost} is overwritten, and that is fine: it was never committed, so no client was told that it was done.`
-        : `${list([lost, ...more])} are overwritten, and that is fine: they were never committed, so no client was told that they were done.`),
-  ]
-    .filter(Boolean)
-    .join(' ');
-}
+export function describeOutcomeWithRealRules(realAttempt: Attempt): string {
+  if (realAttempt.wonAt !== undefined) {
+    return 'These moves reach the goal with the real rules, too.';
+  }
 
-/** The commands that a node has deleted from its log, and that no node has ever committed. */
-function overwrittenIn({ worlds, setupStepCount: begins, trace }: Attempt): string[] {
-  const states = worlds.flatMap((world) => Object.values(world.states));
-  const mayBeCommitted = (index: number, term: number) =>
-    states.some(
-      (state) => index <= (state.commitIndex ?? 0) && (logOf(state).termAt(index) ?? term) === term,
+  const sentences = ['The real rules keep the same moves from reaching the goal.'];
+
+  const skippedCount = realAttempt.moves.filter(({ isPossible }) => !isPossible).length;
+  if (skippedCount > 0) {
+    const verb = skippedCount === 1 ? 'is' : 'are';
+    sentences.push(`${skippedCount} of them ${verb} no longer possible.`);
+  }
+
+  const overwritten = listOverwrittenCommands(realAttempt);
+  if (overwritten.length === 1) {
+    sentences.push(
+      `${overwritten[0]} is overwritten, and that is fine: it was never committed, so no client was told that it was done.`,
     );
-  const commands = trace.steps.slice(begins).flatMap(({ step, node = '' }) => {
-    const stateAfter = (count: number) => worlds[count]?.states[node] ?? {};
-    const { old, from } = diffNodeLogs(stateAfter(step - 1), stateAfter(step));
-    return old
-      .entriesFrom(from)
-      .filter(({ command, term }, place) => command !== noOp && !mayBeCommitted(from + place, term))
-      .map(({ command }) => command);
-  });
-  // A client may have asked for the same again, with more luck.
+  } else if (overwritten.length > 1) {
+    sentences.push(
+      `${list(overwritten)} are overwritten, and that is fine: they were never committed, so no client was told that they were done.`,
+    );
+  }
+  return sentences.join(' ');
+}
+
+/** Lists the commands that a node has deleted from its log, and that no node has committed. */
+function listOverwrittenCommands({ worlds, setupStepCount, trace }: Attempt): string[] {
+  const allStates = worlds.flatMap((world) => Object.values(world.states));
+  const mayBeCommitted = (index: number, term: number) =>
+    allStates.some((state) => {
+      if (index > (state.commitIndex ?? 0)) return false;
+
+      // If a snapshot has replaced the entry, its term is unknown, and may have been this one.
+      const committedTerm = logOf(state).termAt(index) ?? term;
+      return committedTerm === term;
+    });
+
+  const commands = new Set<string>();
+  for (const { step, node = '' } of trace.steps.slice(setupStepCount)) {
+    const before = worlds[step - 1]?.states[node] ?? {};
+    const after = worlds[step]?.states[node] ?? {};
+    const { old: oldLog, from: firstChangedIndex } = diffNodeLogs(before, after);
+    for (const [offset, { command, term }] of oldLog.entriesFrom(firstChangedIndex).entries()) {
+      if (command === noOp || mayBeCommitted(firstChangedIndex + offset, term)) continue;
+      commands.add(command);
+    }
+  }
+
+  // A client may have sent the same command again, with more luck.
   const isApplied = (command: string) =>
     trace.steps.some(({ effects = [] }) =>
       effects.some((effect) => effect.type === 'apply' && effect.command === command),
     );
-  return [...new Set(commands)].filter((command) => !isApplied(command));
+  return [...commands].filter((command) => !isApplied(command));
 }

@@ -1,5 +1,8 @@
-// Explains the refusals in a move of a challenge. A refusal often changes no state, and a talk
-// shows only its last step, so the player would otherwise not learn why the move achieved nothing.
+// Tells the player of a challenge why a node refused a request, such as a vote. A refusal often
+// changes no state, so the player would otherwise not learn why their move achieved nothing.
+//
+// That matters most in a talk, the move in which some nodes exchange messages until they are quiet,
+// because only its last step is shown. A moment is a step with the cluster's states around it.
 
 import { startedTermOf } from '../../meaning/messages.ts';
 import type { Message, NodeId, RuleOutcome } from '../../node/contract.ts';
@@ -20,27 +23,29 @@ interface Delivery {
 }
 
 /** A caption has room for this many different reasons. */
-const mostReasons = 2;
+const maxReasons = 2;
 
 /** Returns the moments of the talk that ends at this step, or none if no talk ends there. */
-function momentsOfTalk(played: Attempt, step: number): readonly Moment[] {
-  const { moves, setupStepCount: begins, wonAt = Infinity } = played;
+function listMomentsOfTalk(attempt: Attempt, step: number): readonly Moment[] {
+  const { moves, setupStepCount, wonAt = Infinity } = attempt;
+
+  // A talk that wins the challenge counts as ending at the winning step.
   const index = moves.findIndex(({ ends }) => Math.min(ends, wonAt) === step);
   if (!moves[index]?.name.startsWith('talk')) return [];
 
-  const stepsBefore = moves[index - 1]?.ends ?? begins;
-  return listAttemptMoments(played).slice(stepsBefore + 1, step + 1);
+  const stepsBefore = moves[index - 1]?.ends ?? setupStepCount;
+  return listAttemptMoments(attempt).slice(stepsBefore + 1, step + 1);
 }
 
-function deliveryIn({ lastStep: happened, world }: Moment): Delivery | undefined {
-  const request = happened?.event;
+function findDelivery({ lastStep, world }: Moment): Delivery | undefined {
+  const request = lastStep?.event;
   if (!request || !isMessage(request) || isReply(request)) return undefined;
 
   const receiver = world.states[request.to];
-  return receiver && { request, refusal: findStepRefusal(happened, receiver) };
+  return receiver && { request, refusal: findStepRefusal(lastStep, receiver) };
 }
 
-function sayDecider({ rule, refused }: RuleOutcome): string {
+function describeDecidingRule({ rule, refused }: RuleOutcome): string {
   if (refused === undefined) return `That is the rule ${rule}.`;
   return `The condition “${refused}” of ${rule} is not met.`;
 }
@@ -50,8 +55,8 @@ function sayDecider({ rule, refused }: RuleOutcome): string {
  * refuses. Empty if nothing is refused.
  */
 export function describeRefusalCondition(moment: Moment): string {
-  const decider = deliveryIn(moment)?.refusal?.decider;
-  return decider ? sayDecider(decider) : '';
+  const decider = findDelivery(moment)?.refusal?.decider;
+  return decider ? describeDecidingRule(decider) : '';
 }
 
 /**
@@ -65,9 +70,10 @@ function findLastingRefusals(moments: readonly Moment[]): Delivery[] {
     (id) => describeNodeChanges(before[id], after[id]) !== '',
   );
 
+  // Of several refusals of the same kind of request between two nodes, the latest one counts.
   const latest = new Map<string, Delivery>();
   for (const moment of moments) {
-    const delivery = deliveryIn(moment);
+    const delivery = findDelivery(moment);
     if (!delivery?.refusal) continue;
 
     const { request } = delivery;
@@ -93,10 +99,10 @@ function isStillRefused(request: Message, atRefusal: States, atEnd: States): boo
  * Says who refused what in the talk that ends at this step, and why. Empty if no talk ends there,
  * or if it leaves no refusal.
  */
-export function describeRefusalsInTalk(played: Attempt, step: number): string {
+export function describeRefusalsInTalk(attempt: Attempt, step: number): string {
   // Nodes that refuse the same request for the same reason share an explanation.
   const byReason = new Map<string, { refusal: NarratedRefusal; refusers: NodeId[] }>();
-  for (const { request, refusal } of findLastingRefusals(momentsOfTalk(played, step))) {
+  for (const { request, refusal } of findLastingRefusals(listMomentsOfTalk(attempt, step))) {
     if (!refusal) continue;
     const key = JSON.stringify([refusal.phrase, refusal.decider]);
     const group = byReason.get(key) ?? { refusal, refusers: [] };
@@ -104,14 +110,22 @@ export function describeRefusalsInTalk(played: Attempt, step: number): string {
     byReason.set(key, group);
   }
 
-  const sentences = [...byReason.values()].slice(-mostReasons).flatMap(({ refusal, refusers }) => {
-    const { phrase, why, decider } = refusal;
-    const [first, ...others] = refusers;
-    return [
-      `${first} ${formatVerbPhrases([phrase])}${why && `: ${why}`}.`,
-      decider && sayDecider(decider),
-      others.length > 0 && `${list(others)} ${others.length > 1 ? 'refuse' : 'refuses'}, too.`,
-    ];
-  });
-  return sentences.filter(Boolean).join(' ');
+  return [...byReason.values()]
+    .slice(-maxReasons)
+    .map(({ refusal, refusers }) => describeSharedRefusal(refusal, refusers))
+    .join(' ');
+}
+
+function describeSharedRefusal(refusal: NarratedRefusal, refusers: readonly NodeId[]): string {
+  const { phrase, why, decider } = refusal;
+  const [first, ...others] = refusers;
+
+  const reason = why ? `: ${why}` : '';
+  const sentences = [`${first} ${formatVerbPhrases([phrase])}${reason}.`];
+  if (decider) sentences.push(describeDecidingRule(decider));
+  if (others.length > 0) {
+    const verb = others.length > 1 ? 'refuse' : 'refuses';
+    sentences.push(`${list(others)} ${verb}, too.`);
+  }
+  return sentences.join(' ');
 }

@@ -1,4 +1,8 @@
-// Says how two nodes differ in what they do with the same event: `B rejects the message from A. It does not step down.`
+// Describes how a correct node and a flawed node differ in what they do with the same event, from
+// the correct node's side: `B rejects the message from A. It does not step down.`
+//
+// Each result is turned into verb phrases, such as `['reject', 'the message from A']`. The
+// description is made of the phrases that only one of the results has.
 
 import { voteGrantedOf, successOf } from '../../meaning/messages.ts';
 import { fieldOf } from '../../presentation/moment/step-summary.ts';
@@ -6,23 +10,76 @@ import type { VerbPhrase } from '../../presentation/narrator/changes.ts';
 import { listChangePhrases, formatVerbPhrases } from '../../presentation/narrator/changes.ts';
 import { listAnswerPhrases, hasFieldGrown } from '../../presentation/narrator/outcome.ts';
 import { sameContent } from '../../node/canonical.ts';
-import type { Effect, NodeEvent, NodeState, StepResult } from '../../node/contract.ts';
+import type {
+  Effect,
+  Message,
+  NodeEvent,
+  NodeState,
+  StepResult,
+  Write,
+} from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { changedFields } from '../../rules/step.ts';
 import { list } from '../../trace/format-values.ts';
 
 type Result = Required<StepResult<NodeState>>;
 
-/** What the narrator tells, and the bookkeeping that matters only if a node gets it wrong. */
-function allChangesOf(before: NodeState, after: NodeState, event: NodeEvent): VerbPhrase[] {
+/** Returns undefined if both nodes do the same. */
+export function describeStepDifference(
+  before: NodeState,
+  event: NodeEvent,
+  real: Result,
+  flawed: Result,
+): string | undefined {
+  if (sameContent([real.state, real.effects], [flawed.state, flawed.effects])) return undefined;
+
+  const listPhrases = ({ state, effects }: Result) => [
+    ...listStatePhrases(before, state, event),
+    ...effects.flatMap((effect) => listEffectPhrases(effect, before)),
+  ];
+  const realPhrases = listPhrases(real);
+  const flawedPhrases = listPhrases(flawed);
+  const onlyReal = subtractPhrases(realPhrases, flawedPhrases);
+  const onlyFlawed = subtractPhrases(flawedPhrases, realPhrases);
+
+  const { id } = before;
+  const omissions = onlyFlawed.map(([verb, rest]) => `${verb} ${rest}`).join(' or ');
+  if (onlyReal.length > 0) {
+    const sentence = `${id} ${formatVerbPhrases(onlyReal)}.`;
+    return onlyFlawed.length > 0 ? `${sentence} It does not ${omissions}.` : sentence;
+  }
+  if (onlyFlawed.length > 0) return `${id} does not ${omissions}.`;
+
+  // No phrase captures the difference, so name the fields that differ, if any.
+  const fields = Object.keys(changedFields(flawed.state, real.state));
+  if (fields.length > 0) return `${id} ends up with another ${list(fields)}.`;
+  return `${id} acts differently.`;
+}
+
+/** Returns the phrases that `others` lacks. Writes to disk count only if nothing else is left. */
+function subtractPhrases(phrases: readonly VerbPhrase[], others: readonly VerbPhrase[]) {
+  const remaining = phrases.filter((phrase) => !others.some((each) => sameContent(each, phrase)));
+  const withoutWrites = remaining.filter(([verb]) => verb !== 'write');
+  return withoutWrites.length > 0 ? withoutWrites : remaining;
+}
+
+/**
+ * Lists the changes that a caption usually mentions, plus the bookkeeping that matters only if a
+ * node gets it wrong.
+ */
+function listStatePhrases(before: NodeState, after: NodeState, event: NodeEvent): VerbPhrase[] {
   const phrases: VerbPhrase[] = [];
   if (isMessage(event) && hasFieldGrown('votesGranted', before, after)) {
     phrases.push(['count', `this vote from ${event.from}`]);
   }
-  // The reply tells of a vote.
+
+  // A difference in voting is described by the reply, in `listEffectPhrases`.
   phrases.push(...listChangePhrases(before, after, event).filter(([verb]) => verb !== 'vote'));
-  const [known = 0, commitIndex = 0] = [before.commitIndex, after.commitIndex];
-  if (commitIndex < known) phrases.push(['go', `back to the state after entry ${commitIndex}`]);
+
+  const commitIndex = after.commitIndex ?? 0;
+  if (commitIndex < (before.commitIndex ?? 0)) {
+    phrases.push(['go', `back to the state after entry ${commitIndex}`]);
+  }
   if (hasFieldGrown('waitingReads', before, after)) {
     phrases.push(['queue', 'the read for a round of heartbeats']);
   }
@@ -32,53 +89,34 @@ function allChangesOf(before: NodeState, after: NodeState, event: NodeEvent): Ve
   return phrases;
 }
 
-function phrasesIn(effect: Effect, state: NodeState): VerbPhrase[] {
-  if (effect.type === 'answer') {
-    return effect.applied ? listAnswerPhrases([effect], state) : [['refuse', 'the request']];
+function listEffectPhrases(effect: Effect, state: NodeState): VerbPhrase[] {
+  switch (effect.type) {
+    case 'answer':
+      return effect.applied ? listAnswerPhrases([effect], state) : [['refuse', 'the request']];
+    case 'persist':
+      return listWritePhrases(effect.fields);
+    case 'send':
+      return listRefusalPhrases(effect.message);
+    case 'apply':
+    case 'restartTimer':
+    case 'stopTimer':
+      return [];
   }
-  if (effect.type === 'persist') {
-    const { currentTerm, votedFor, log } = effect.fields;
-    const written = [
-      currentTerm !== undefined && `term ${currentTerm}`,
-      votedFor && `its vote for ${votedFor}`,
-      log?.entries && 'the new entries',
-    ];
-    return written.flatMap((what): VerbPhrase[] => (what ? [['write', `${what} to disk`]] : []));
-  }
-  if (effect.type !== 'send') return [];
-  const { message } = effect;
-  const vote = message.type === 'PreVoteReply' ? 'pre-vote' : 'vote';
-  if (voteGrantedOf(message) === false) return [['refuse', `to give ${message.to} its ${vote}`]];
-  return successOf(message) === false ? [['reject', `the message from ${message.to}`]] : [];
 }
 
-/** Undefined if both do the same. */
-export function describeStepDifference(
-  before: NodeState,
-  event: NodeEvent,
-  real: Result,
-  flawed: Result,
-): string | undefined {
-  if (sameContent([real.state, real.effects], [flawed.state, flawed.effects])) return undefined;
-  const phrasesOf = ({ state, effects }: Result) => [
-    ...allChangesOf(before, state, event),
-    ...effects.flatMap((effect) => phrasesIn(effect, before)),
-  ];
-  // A write to the disk is only worth a word if nothing else differs.
-  const only = (one: Result, other: Result) =>
-    phrasesOf(one)
-      .filter((phrase) => !phrasesOf(other).some((each) => sameContent(each, phrase)))
-      .filter(([verb], _, all) => verb !== 'write' || all.every(([each]) => each === 'write'));
-  const does = only(real, flawed);
-  const omits = only(flawed, real).map(([verb, rest]) => `${verb} ${rest}`);
-  const not = `does not ${omits.join(' or ')}`;
-  const { id } = before;
-  if (does.length > 0) {
-    return `${id} ${formatVerbPhrases(does)}.${omits.length > 0 ? ` It ${not}.` : ''}`;
+function listWritePhrases({ currentTerm, votedFor, log }: Write): VerbPhrase[] {
+  const phrases: VerbPhrase[] = [];
+  if (currentTerm !== undefined) phrases.push(['write', `term ${currentTerm} to disk`]);
+  if (votedFor) phrases.push(['write', `its vote for ${votedFor} to disk`]);
+  if (log?.entries) phrases.push(['write', 'the new entries to disk']);
+  return phrases;
+}
+
+function listRefusalPhrases(message: Message): VerbPhrase[] {
+  if (voteGrantedOf(message) === false) {
+    const vote = message.type === 'PreVoteReply' ? 'pre-vote' : 'vote';
+    return [['refuse', `to give ${message.to} its ${vote}`]];
   }
-  if (omits.length > 0) return `${id} ${not}.`;
-  const fields = Object.keys(changedFields(flawed.state, real.state));
-  return fields.length > 0
-    ? `${id} ends up with another ${list(fields)}.`
-    : `${id} acts differently.`;
+  if (successOf(message) === false) return [['reject', `the message from ${message.to}`]];
+  return [];
 }

@@ -1,4 +1,6 @@
-// What a win has shown: the guarantee that it breaks, or else what is surprising about it.
+// When a player wins a challenge, we point at what went wrong in the cluster. This file finds that
+// evidence in the winning step: a broken guarantee of Raft, or else something surprising, such as a
+// deleted entry. A moment is a step with the cluster's states before and after it.
 
 import type { Contradiction } from '../../presentation/moment/contradictions.ts';
 import { formatBothOrAll, formatEntryCommand } from '../../presentation/moment/contradictions.ts';
@@ -9,50 +11,65 @@ import { diffNodeLogs } from '../../presentation/narrator/changes.ts';
 import type { Attempt } from './attempt.ts';
 import { listAttemptMoments } from './attempt.ts';
 
+/** A sentence for the player, and the nodes or entries that the picture highlights. */
 type WinEvidence = Pick<Contradiction, 'says' | 'marks'>;
 
-/** Undefined if the attempt is not won, or if there is nothing to point at. */
-export function findWinEvidence(played: Attempt): WinEvidence | undefined {
-  const moment = listAttemptMoments(played)[played.wonAt ?? -1];
+/** Returns undefined if the attempt is not won, or if there is nothing to point at. */
+export function findWinEvidence(attempt: Attempt): WinEvidence | undefined {
+  if (attempt.wonAt === undefined) return undefined;
+
+  const moment = listAttemptMoments(attempt)[attempt.wonAt];
   if (!moment) return undefined;
+
   return (
-    moment.contradiction ?? undoneEntries(moment) ?? deletedEntry(moment) ?? rivalLeaders(moment)
+    moment.contradiction ??
+    findRollback(moment) ??
+    findDeletedEntry(moment) ??
+    findRivalLeaders(moment)
   );
 }
 
-/** The node of the winning step, before and after it. */
-const changeIn = ({ lastStep: happened, before, world }: Moment) =>
-  [before, world].map(({ states }) => states[happened?.node ?? '']);
+/** Returns the states of the node that took the step. */
+function actingNodeStatesOf({ lastStep, before, world }: Moment) {
+  const node = lastStep?.node ?? '';
+  return { before: before.states[node], after: world.states[node] };
+}
 
-function undoneEntries(moment: Moment): WinEvidence | undefined {
-  const [before, after] = changeIn(moment);
-  const [was = 0, is = 0] = [before?.lastApplied, after?.lastApplied];
-  if (!after || is >= was) return undefined;
+function findRollback(moment: Moment): WinEvidence | undefined {
+  const { before, after } = actingNodeStatesOf(moment);
+  if (!after) return undefined;
+
+  const appliedBefore = before?.lastApplied ?? 0;
+  const appliedNow = after.lastApplied ?? 0;
+  if (appliedNow >= appliedBefore) return undefined;
+
   return {
-    says: `${after.id} had applied entry ${was}, and is now back at the state after entry ${is}.`,
-    marks: [{ node: after.id, index: was }],
+    says: `${after.id} had applied entry ${appliedBefore}, and is now back at the state after entry ${appliedNow}.`,
+    marks: [{ node: after.id, index: appliedBefore }],
   };
 }
 
-function deletedEntry(moment: Moment): WinEvidence | undefined {
-  const [before, after] = changeIn(moment);
+function findDeletedEntry(moment: Moment): WinEvidence | undefined {
+  const { before, after } = actingNodeStatesOf(moment);
   if (!before || !after) return undefined;
-  const { old, from } = diffNodeLogs(before, after);
-  const deleted = old.entriesFrom(from);
-  const place = Math.max(
-    0,
-    deleted.findIndex(({ command }) => command !== noOp),
-  );
-  const entry = deleted[place];
-  return (
-    entry && {
-      says: `${after.id} had ${formatEntryCommand(entry)} at index ${from + place}, and has deleted it.`,
-      marks: [{ node: after.id, index: from + place, entry }],
-    }
-  );
+
+  const { old: oldLog, from: firstChangedIndex } = diffNodeLogs(before, after);
+  const deleted = oldLog.entriesFrom(firstChangedIndex);
+
+  // Prefer a client's command to a no-op.
+  const firstCommandOffset = deleted.findIndex(({ command }) => command !== noOp);
+  const offset = Math.max(0, firstCommandOffset);
+  const entry = deleted[offset];
+  if (!entry) return undefined;
+
+  const index = firstChangedIndex + offset;
+  return {
+    says: `${after.id} had ${formatEntryCommand(entry)} at index ${index}, and has deleted it.`,
+    marks: [{ node: after.id, index, entry }],
+  };
 }
 
-function rivalLeaders({ world }: Moment): WinEvidence | undefined {
+function findRivalLeaders({ world }: Moment): WinEvidence | undefined {
   const nodes = leadersIn(world).map(({ id }) => id);
   if (nodes.length < 2) return undefined;
   return {
