@@ -1,5 +1,9 @@
-// Grades a node: judges and scores it, shrinks and diagnoses its worst failure, and reports both as test results. The command, the
-// API, and the workshop share this pipeline.
+// Grades a node, which is a student's implementation of Raft. The command line, the API, and the
+// editor in the browser share this pipeline, which has two phases.
+//
+// Judging plays the attacks (short scripts that each test one rule) and the assignment's simulated
+// runs, whose failures make up the verdict. Explaining shrinks the worst failure to a short
+// counterexample and finds its cause. Either phase can be reported as a list of test results.
 
 import type { Assignment } from '../chapter/assignment.ts';
 import type { RaftNode } from '../node/contract.ts';
@@ -10,6 +14,7 @@ import type { AttackOutcome } from './judge/attacks.ts';
 import { judgeAttacks } from './judge/attacks.ts';
 import type { JudgeOptions } from './judge/judge.ts';
 import { computeVerdict } from './judge/judge.ts';
+import type { Verdict } from './judge/verdict.ts';
 import { findWorstFailure } from './judge/verdict.ts';
 import type { AttackContext } from './report/attack-results.ts';
 import { addAttackResults } from './report/attack-results.ts';
@@ -21,61 +26,86 @@ import { JsonNode } from './sandbox/json-node.ts';
 
 export interface AssessOptions extends JudgeOptions, AttackContext, Pick<ResultContext, 'waived'> {
   /**
-   * The outcomes of the attacks, if the caller has played them already. Otherwise `assessNode` plays them, unless `plans` selects only
-   * some runs: those can't show that a node is safe.
+   * The outcomes of the attacks, if the caller has played them already. Otherwise `assessNode`
+   * plays them, unless `plans` selects only some runs, which can't show that a node is safe.
    */
   readonly attacks?: readonly AttackOutcome[] | undefined;
 }
 
-interface ExplainOptions extends Pick<ResultContext, 'traced'> {
+interface ExplainOptions {
+  /** A second copy of the node, whose errors say where they were thrown. */
+  readonly traced?: ResultContext['traced'];
   /** Saves the counterexample where the student can open it. */
   readonly show?: (diagnosis: Diagnosis) => ResultContext['shown'];
 }
 
 export interface DiagnosedResults {
+  /** The counterexample and the cause of the worst failure, if there is one. */
   readonly diagnosis: Diagnosis | undefined;
   readonly results: readonly UnscoredResult[];
+}
+
+interface Assessment {
+  readonly verdict: Verdict;
+  /** Returns the test results without looking for a counterexample. */
+  readonly unexplained: () => readonly UnscoredResult[];
+  /**
+   * Returns the test results with a diagnosis. Call this last, because shrinking replays many runs,
+   * which can use up what the sandbox's limits allow the node.
+   */
+  readonly explained: (options?: ExplainOptions) => DiagnosedResults;
 }
 
 const mutationNote =
   'A step changes the state or the event that it is given. The grader gives it copies, but the stepper does not.';
 
-/** Judges a node, which settles its points. Call `explained` last, because shrinking can use up the node's limits. */
+/** Judges a node, which settles its points. The caller then chooses how to report them. */
 export function assessNode(
   assignment: Assignment,
   node: RaftNode,
   seed: number,
   options: AssessOptions = {},
-) {
+): Assessment {
   const { plans, source } = options;
   const attacks = options.attacks ?? (plans ? [] : judgeAttacks(assignment, node, source?.text));
   const verdict = computeVerdict(assignment, node, seed, options);
-  // A node that runs as a process breaches the contract if it answers too slowly.
+
+  // The contract is what every node must do to be simulated at all, such as return a valid state. A
+  // node that runs as a process also breaches it by answering too slowly. (A `JsonNode` wraps a
+  // submission that runs in the sandbox or as a process.)
   const hasTimedOut = node instanceof JsonNode && node.wasTooSlow && verdict.contract !== undefined;
   const causeOfContract = diagnoseContractBreach(assignment, node, verdict);
 
-  /** Scores the verdict, and describes and renders the failure of each test. */
-  function report(context: ResultContext): DiagnosedResults {
+  function buildResults(explanation: ResultContext): readonly UnscoredResult[] {
     const notes = node instanceof JsonNode && node.mutates ? [mutationNote] : [];
-    const all = { ...options, ...context, node, notes, causeOfContract };
-    const built = buildTestResults(assignment, verdict, all);
-    const ofRubric = hasTimedOut
-      ? addFindingsBeforeTimeout(assignment, built, verdict, node.crash)
-      : built;
-    const results = addAttackResults(assignment, node, ofRubric, attacks, options);
-    return { diagnosis: context.diagnosis, results };
+    const context = { ...options, ...explanation, node, notes, causeOfContract };
+
+    const results = buildTestResults(assignment, verdict, context);
+    const rubricResults = hasTimedOut
+      ? addFindingsBeforeTimeout(assignment, results, verdict, node.crash)
+      : results;
+    return addAttackResults(assignment, node, rubricResults, attacks, options);
   }
 
-  /** Shrinks and diagnoses the worst failure, and then reports. */
-  function explain({ traced: given, show }: ExplainOptions = {}) {
-    // Tracing a step that has timed out would take seconds again, so such a node is not traced. A process is the exception: its
-    // crash is remembered, and it is not asked again.
-    const traced = node instanceof JsonNode && node.wasTooSlow && !node.crash ? undefined : given;
+  function explain({ traced: tracedCopy, show }: ExplainOptions = {}): DiagnosedResults {
+    const traced = isTooSlowToTrace(node) ? undefined : tracedCopy;
+
     // A node that loops has often used up its limits by now, but its traced copy has fresh ones.
-    const needsCopy = findWorstFailure(verdict)?.kind === 'limit' && traced instanceof JsonNode;
-    const diagnosis = diagnoseWorstFailure(assignment, needsCopy ? traced : node, verdict);
-    return report({ diagnosis, traced, shown: diagnosis && show?.(diagnosis) });
+    const hasHitLimit = findWorstFailure(verdict)?.kind === 'limit';
+    const nodeToDiagnose = hasHitLimit && traced instanceof JsonNode ? traced : node;
+    const diagnosis = diagnoseWorstFailure(assignment, nodeToDiagnose, verdict);
+
+    const shown = diagnosis && show?.(diagnosis);
+    return { diagnosis, results: buildResults({ diagnosis, traced, shown }) };
   }
 
-  return { verdict, unexplained: () => report({}).results, explained: explain };
+  return { verdict, unexplained: () => buildResults({}), explained: explain };
+}
+
+/**
+ * Repeating a step that has timed out would take seconds again. A node that runs as a process is
+ * the exception: its crash is remembered, and the process is not asked again.
+ */
+function isTooSlowToTrace(node: RaftNode): boolean {
+  return node instanceof JsonNode && node.wasTooSlow && !node.crash;
 }
