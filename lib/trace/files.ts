@@ -1,4 +1,5 @@
-// Reads and writes trace files, and writes any file whole or not at all.
+// Reads and writes trace files, each of which holds a recorded run of a cluster. This file also has
+// `writeAtomically`, which works for any kind of file.
 
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -11,10 +12,11 @@ import { formatTrace, maxTraceBytes, parseTrace } from './format.ts';
 import type { Trace } from './trace.ts';
 import { TraceError } from './trace.ts';
 
-/** Reads a trace file, gzipped or not. Throws TraceError, with the line, when it is no trace. */
+/** Reads a trace file, gzipped or not. Throws TraceError if it is not a valid trace. */
 export function readTrace(file: string): Trace {
   const bytes = readBytes(file);
-  return parseTrace(decodeSavedText(isGzipped(bytes) ? unpack(bytes, file) : bytes), file);
+  const unpacked = isGzipped(bytes) ? unpack(bytes, file) : bytes;
+  return parseTrace(decodeSavedText(unpacked), file);
 }
 
 function readBytes(file: string): Buffer {
@@ -30,45 +32,49 @@ function unpack(bytes: Buffer, file: string): Buffer {
   try {
     return gunzipSync(bytes, { maxOutputLength: maxTraceBytes });
   } catch (error) {
-    if (error instanceof RangeError) {
-      throw new TraceError(
-        file,
-        undefined,
-        `${describeFileTooLarge(maxTraceBytes)} after unpacking it`,
-      );
-    }
-    throw new TraceError(
-      file,
-      undefined,
-      'expected a trace file, found a gzip file that is damaged',
-    );
+    const problem =
+      error instanceof RangeError
+        ? `${describeFileTooLarge(maxTraceBytes)} after unpacking it`
+        : 'expected a trace file, found a gzip file that is damaged';
+    throw new TraceError(file, undefined, problem);
   }
 }
 
-/** Writes a trace file, and makes its folder. Throws TraceError when it is no trace. */
+/** Writes a trace file, and creates its folder. Throws TraceError if the trace is not valid. */
 export function writeTrace(trace: Trace, file: string): void {
   const text = formatTrace(trace, file);
   mkdirSync(dirname(file), { recursive: true });
   writeAtomically(file, text);
 }
 
-/** True for a device or a pipe, and for `/dev/stdout` and the like even if they lead to a file. */
+/** Matches `/dev/stdout`, `/dev/stderr`, `/dev/fd/3`, and `/proc/self/fd/3`, for example. */
+const descriptorPathPattern = /^\/(dev\/(std(out|err)|fd\/\d+)|proc\/\w+\/fd\/\d+)$/;
+
+/** True for a device or a pipe, and for a path like `/dev/stdout` even if it leads to a file. */
 export function isStream(file: string): boolean {
-  if (/^\/(dev\/(std(out|err)|fd\/\d+)|proc\/\w+\/fd\/\d+)$/.test(file)) return true;
-  const found = statSync(file, { throwIfNoEntry: false });
-  return found !== undefined && !found.isFile() && !found.isDirectory();
+  if (descriptorPathPattern.test(file)) return true;
+
+  const stats = statSync(file, { throwIfNoEntry: false });
+  return stats !== undefined && !stats.isFile() && !stats.isDirectory();
 }
 
-/** Replaces a file by this text at one instant, so that nobody ever reads half of it. Throws when it cannot, and then the file is what it was. */
-export function writeAtomically(file: string, text: string | Uint8Array): void {
-  if (isStream(file)) return writeFileSync(file, text, { flag: 'a' });
-  const beside = join(dirname(file), `.${basename(file)}.${randomUUID()}`);
+/**
+ * Replaces a file in one instant, so that nobody ever reads half of it. If this throws, the file is
+ * unchanged. A stream can't be replaced, so the content is appended to it.
+ */
+export function writeAtomically(file: string, content: string | Uint8Array): void {
+  if (isStream(file)) {
+    writeFileSync(file, content, { flag: 'a' });
+    return;
+  }
+
+  const temporaryFile = join(dirname(file), `.${basename(file)}.${randomUUID()}`);
   try {
-    // `wx`: never through a file or a link that someone else put there.
-    writeFileSync(beside, text, { flag: 'wx' });
-    renameSync(beside, file);
+    // `wx` fails if the path exists, so we never write through a link that someone else put there.
+    writeFileSync(temporaryFile, content, { flag: 'wx' });
+    renameSync(temporaryFile, file);
   } catch (error) {
-    rmSync(beside, { force: true });
+    rmSync(temporaryFile, { force: true });
     throw error;
   }
 }

@@ -1,4 +1,6 @@
-// Puts values, messages, acts and effects into plain words. Every page, screen and error message uses these.
+// Puts the contents of a run into plain words, so that pages, terminal screens, and error messages
+// agree. That covers values such as logs and messages, acts (what happens to the cluster, such as a
+// delivery or a crash), and effects (what a node does besides changing its state).
 
 import { clientOf, configurationOf } from '../meaning/fields.ts';
 import { withoutUnusedFields } from '../meaning/messages.ts';
@@ -10,35 +12,45 @@ import type { EffectRecord, TraceHeader, TraceStep } from './trace.ts';
 import { crashesMidStep } from './trace.ts';
 
 /**
- * A value as a person writes it: `none`, `A`, `[A, B]`, `{B 2, C 1}`; a log as `[t1 x=1, y=2, t3 z=3]`. In short, a snapshot only
- * says how far it reaches and who may vote: `up to 4 with voters A B C`; and a read that waits, `x? (Ann #1) in round 3`.
+ * Formats a value as a person would write it: `none`, `A`, `[A, B]`, `{B 2, C 1}`, or for a log
+ * `[t1 x=1, y=2, t3 z=3]`. With `isBrief`, a snapshot is shortened to `up to 4 with voters A B C`,
+ * and a waiting read to `x? (Ann #1) in round 3`.
  */
-export function formatValue(value: unknown, inShort = false): string {
-  if (inShort && isSnapshot(value)) {
-    const { lastIncludedIndex, configuration } = value;
-    const voters = configuration ? ` with voters ${formatValue(configuration)}` : '';
-    return `${lastIncludedIndex === 0 ? 'empty' : `up to ${lastIncludedIndex}`}${voters}`;
+export function formatValue(value: unknown, isBrief = false): string {
+  if (isBrief && isSnapshot(value)) return formatSnapshotBriefly(value);
+  if (isBrief && isWaitingRead(value)) {
+    return `${formatClientCommand(value)} in round ${value.round}`;
   }
-  if (inShort && isWaitingRead(value)) return `${sayCommand(value)} in round ${value.round}`;
+
   if (value === null) return 'none';
   if (value === undefined) return 'missing';
   if (typeof value === 'string') return value || '""';
+
   if (value instanceof Log) return formatValue(value.toJSON());
   if (isCompacted(value)) {
-    return `[${[sayBeginning(value), ...sayEntries(value.entries ?? [])].join(', ')}]`;
+    return formatInBrackets([formatDiscardedRange(value), ...formatEntries(value.entries ?? [])]);
   }
   if (isConfiguration(value)) return formatVoters(value);
   if (Array.isArray(value)) {
-    return `[${(value.every(isEntry) ? sayEntries(value) : value.map((each) => formatValue(each, inShort))).join(', ')}]`;
+    if (value.every(isEntry)) return formatInBrackets(formatEntries(value));
+    return formatInBrackets(value.map((item) => formatValue(item, isBrief)));
   }
-  if (isEntry(value)) return sayEntries([value]).join('');
-  return typeof value === 'object' ? `{${formatFields(value, inShort)}}` : JSON.stringify(value);
+  if (isEntry(value)) return formatEntries([value]).join('');
+
+  return typeof value === 'object' ? `{${formatFields(value, isBrief)}}` : JSON.stringify(value);
+}
+
+const formatInBrackets = (items: readonly string[]): string => `[${items.join(', ')}]`;
+
+function formatSnapshotBriefly({ lastIncludedIndex, configuration }: Snapshot): string {
+  const extent = lastIncludedIndex === 0 ? 'empty' : `up to ${lastIncludedIndex}`;
+  return configuration ? `${extent} with voters ${formatValue(configuration)}` : extent;
 }
 
 export const isEntry = (value: unknown): value is Entry =>
   typeof value === 'object' && value !== null && 'term' in value && 'command' in value;
 
-/** `A B C`, or in joint consensus `(old A B C, new C D E)`. */
+/** Formats voters as `A B C`, or in joint consensus as `(old A B C, new C D E)`. */
 export function formatVoters(configuration: Configuration): string {
   if (configuration.length === 0) return '(none)';
   const groups = configuration.map((group) => group.join(' ') || '(none)');
@@ -60,60 +72,67 @@ export const isSnapshot = (value: unknown): value is Snapshot =>
 const isWaitingRead = (value: unknown): value is Command & { readonly round: number } =>
   typeof value === 'object' && value !== null && 'command' in value && 'round' in value;
 
-/** The entries that a log no longer has: `1–4 discarded`. */
-const sayBeginning = ({ lastIncludedIndex: last }: CompactedLog): string =>
-  `${last > 1 ? `1–${last}` : last} discarded`;
+/** Names the entries that a log has discarded: `1–4 discarded`. */
+function formatDiscardedRange({ lastIncludedIndex }: CompactedLog): string {
+  const range = lastIncludedIndex > 1 ? `1–${lastIncludedIndex}` : lastIncludedIndex;
+  return `${range} discarded`;
+}
 
-/** Entries with their term where it changes, and the client that sent them: `t1 x=1`, `y=2`, `t2 z=3 (Ann #1)`. */
-const sayEntries = (entries: readonly Entry[]): string[] =>
-  entries.map((entry, index) => {
+/** Shows an entry's term only where it changes: `t1 x=1`, `y=2`, `t2 z=3 (Ann #1)`. */
+function formatEntries(entries: readonly Entry[]): string[] {
+  return entries.map((entry, position) => {
     const configuration = configurationOf(entry) ?? [];
-    const says =
-      configuration.length > 1 ? `voters ${formatVoters(configuration)}` : sayCommand(entry);
-    return entries[index - 1]?.term === entry.term ? says : `t${entry.term} ${says}`;
+    const isJoint = configuration.length > 1;
+    const text = isJoint ? `voters ${formatVoters(configuration)}` : formatClientCommand(entry);
+    return entries[position - 1]?.term === entry.term ? text : `t${entry.term} ${text}`;
   });
+}
 
 type Command = Pick<Entry, 'command' | 'client' | 'sequence'>;
 
-function sayCommand(asked: Command): string {
-  const { command, sequence = '?' } = asked;
-  const client = clientOf(asked);
+/** Adds the client and its sequence number, if there is a client: `z=3 (Ann #1)`. */
+function formatClientCommand(request: Command): string {
+  const { command, sequence = '?' } = request;
+  const client = clientOf(request);
   return client === undefined ? formatValue(command) : `${command} (${client} #${sequence})`;
 }
 
-/** The fields of an object: `term 1, voteGranted true`. */
-export const formatFields = (fields: object, inShort = false): string =>
+/** Formats the fields of an object: `term 1, voteGranted true`. */
+export const formatFields = (fields: object, isBrief = false): string =>
   Object.entries(fields)
-    .map(([field, value]) => `${field} ${formatValue(value, inShort)}`)
+    .map(([field, value]) => `${field} ${formatValue(value, isBrief)}`)
     .join(', ');
 
-/** Made on first use, because that takes as long as loading thirty files. */
-let lists: Intl.ListFormat | undefined;
+/** The formatter is created on first use, because that takes as long as loading thirty files. */
+let listFormatter: Intl.ListFormat | undefined;
 
-/** `one`, `one and two`, `one, two, and three`. */
-export const list = (items: readonly string[]): string =>
-  (lists ??= new Intl.ListFormat('en-US')).format(items);
+/** Joins items in English: `A`, `A and B`, or `A, B, and C`. */
+export function list(items: readonly string[]): string {
+  listFormatter ??= new Intl.ListFormat('en-US');
+  return listFormatter.format(items);
+}
 
-/** The same with each item once: `A (twice) and B`. */
-export const formatListWithCounts = (items: readonly string[]): string =>
-  list(
-    [...new Set(items)].map((item) => {
-      const count = items.filter((each) => each === item).length;
-      return count === 1 ? item : `${item} (${count === 2 ? 'twice' : `${count} times`})`;
-    }),
-  );
+/** Like `list`, but counts repeated items: `A (twice) and B`. */
+export function formatListWithCounts(items: readonly string[]): string {
+  const countedItems = [...new Set(items)].map((item) => {
+    const count = items.filter((each) => each === item).length;
+    if (count === 1) return item;
+    return count === 2 ? `${item} (twice)` : `${item} (${count} times)`;
+  });
+  return list(countedItems);
+}
 
-/** `3`, `3 and 4`, `3 to 5`, `3, 5, and 6`. */
+/** Like `list`, but three or more consecutive numbers become a range: `3 to 5`. */
 export function formatNumberList(numbers: readonly number[]): string {
-  const [first = 0] = numbers;
-  const isRange = numbers.length > 2 && numbers.every((each, index) => each === first + index);
+  const first = numbers[0] ?? 0;
+  const isRange = numbers.length > 2 && numbers.every((each, offset) => each === first + offset);
   return isRange ? `${first} to ${numbers.at(-1)}` : list(numbers.map(String));
 }
 
-/** A message's type and content, without its sender and receiver: `RequestVote (term 1)`. */
+/** Formats a message without its sender and receiver: `RequestVote (term 1)`. */
 export function formatMessage(message: { readonly type: string }): string {
-  const says = formatFields(messageContentOf(message));
-  return says === '' ? message.type : `${message.type} (${says})`;
+  const content = formatFields(messageContentOf(message));
+  return content === '' ? message.type : `${message.type} (${content})`;
 }
 
 /** The fields of a message without its type, sender and receiver. */
@@ -124,31 +143,37 @@ export const messageContentOf = (message: { readonly type: string }): object =>
     ),
   );
 
-interface Acted {
+interface DescribableStep {
   readonly act: TraceStep['act'];
   readonly event?: NodeEvent | undefined;
   readonly node?: string | undefined;
 }
 
-/** What happened to the cluster at a step: `B receives RequestVote (term 1) from A`. */
-export function describeAct(step: Acted): string {
-  const { act, event, node } = step;
-  const says = sayWholeAct(act, event);
-  return crashesMidStep(step) ? `${says}; ${node} crashes midway` : says;
+/** Says what happened to the cluster in a step: `B receives RequestVote (term 1) from A`. */
+export function describeAct(step: DescribableStep): string {
+  const sentence = describeUninterruptedAct(step.act, step.event);
+  return crashesMidStep(step) ? `${sentence}; ${step.node} crashes midway` : sentence;
 }
 
-/** A sentence as the second half of another. The names of `nodes` and words such as RequestVote keep their spelling. */
+/**
+ * Lowercases a sentence's first word, so that it can continue another sentence. The names of
+ * `nodes` and words such as RequestVote keep their spelling.
+ */
 export const toMidSentenceCase = (sentence: string, nodes: readonly string[]): string =>
   sentence.replace(/^[A-Z][a-z]*\b/, (word) => (nodes.includes(word) ? word : word.toLowerCase()));
 
-/** When a step happened: `42 ms`, or `line 42` of a log. */
+/** Formats a step's time as `42 ms`, or as `line 42` if the trace was made from a log file. */
 export const formatStepTime = ({ log }: Pick<TraceHeader, 'log'>, time: number): string =>
   log ? `line ${time}` : `${time} ms`;
 
-/** The same without what a message contains: `B receives RequestVote from A`. */
+/** Like `describeAct`, but without a message's content: `B receives RequestVote from A`. */
 export const describeActBriefly = ({ act, node }: TraceStep): string => describeAct({ act, node });
 
-function sayWholeAct(act: Acted['act'], event: Acted['event']): string {
+// oxlint-disable-next-line complexity -- A flat switch has one case for each type of act.
+function describeUninterruptedAct(
+  act: DescribableStep['act'],
+  event: DescribableStep['event'],
+): string {
   switch (act.type) {
     case 'deliver': {
       const { type, from, to } = act.message;
@@ -163,12 +188,16 @@ function sayWholeAct(act: Acted['act'], event: Acted['event']): string {
     case 'request': {
       const { node, command, client, sequence = '?', read } = act;
       if (client === undefined) return `The client asks ${node}: ${command}`;
+
+      // A command such as `x?` reads the key `x`, and `read` names the method of reading.
       return read !== undefined && command.endsWith('?')
         ? `${client} asks ${node} to read ${command.slice(0, -1)} by ${read}`
         : `${client} asks ${node}: ${command} (request ${sequence})`;
     }
-    case 'change':
-      return `An administrator asks ${act.node} to make ${list(act.voters)} the only ${act.voters.length === 1 ? 'voter' : 'voters'}`;
+    case 'change': {
+      const noun = act.voters.length === 1 ? 'voter' : 'voters';
+      return `An administrator asks ${act.node} to make ${list(act.voters)} the only ${noun}`;
+    }
     case 'transfer':
       return `An administrator asks ${act.node} to hand leadership to ${act.target}`;
     case 'partition':
@@ -187,7 +216,7 @@ function sayWholeAct(act: Acted['act'], event: Acted['event']): string {
   }
 }
 
-/** What a node does besides changing its state: `sends RequestVote (term 1) to B`. */
+/** Describes an effect of `node`, without a subject: `sends RequestVote (term 1) to B`. */
 export function describeEffect(effect: Effect | EffectRecord, node?: string): string {
   switch (effect.type) {
     case 'send': {
@@ -205,21 +234,34 @@ export function describeEffect(effect: Effect | EffectRecord, node?: string): st
       return effect.command === ''
         ? `applies entry ${effect.index}, which does not exist`
         : `applies entry ${effect.index}: ${effect.command}`;
-    case 'answer': {
-      const { command, applied, leaderId, result } = effect;
-      const asker = /^(voters|leader) /.test(command) ? 'the administrator' : 'the client';
-      const { client = asker } = effect;
-      if (applied) return `answers ${client}: ${describeCommandResult(command, result)}`;
-      // The leader itself refuses what nobody else could do, either.
-      return `answers ${client}: ${leaderId === node ? 'no' : `ask ${leaderId ?? 'another node'}`}`;
-    }
+    case 'answer':
+      return describeAnswer(effect, node);
   }
 }
 
-/** The result of an append or a compare and set is news. That of a plain write only repeats the command. */
+function describeAnswer(
+  answer: Extract<Effect | EffectRecord, { type: 'answer' }>,
+  node: string | undefined,
+): string {
+  const { command, applied, leaderId, result } = answer;
+
+  // An administrator's commands change the voters or the leader: `voters A B C`, `leader B`.
+  const anonymousClient = /^(voters|leader) /.test(command) ? 'the administrator' : 'the client';
+  const client = answer.client === undefined ? anonymousClient : answer.client;
+  if (applied) return `answers ${client}: ${describeCommandResult(command, result)}`;
+
+  // If the leader itself refuses, there is no point in asking another node.
+  if (leaderId === node) return `answers ${client}: no`;
+  return `answers ${client}: ask ${leaderId ?? 'another node'}`;
+}
+
+/**
+ * True for an append (`x+=a`) or a compare-and-set, which has an `if`. The result of a plain write
+ * only repeats the command.
+ */
 export const hasInformativeResult = (command: string): boolean => /\+=| if /.test(command);
 
-/** The result of a command: `x is 1`, `x+=a gave a`, `x=1 is done`. */
+/** Describes the result of a command: `x is 1`, `x+=a gave a`, or `x=1 is done`. */
 export function describeCommandResult(command: string, result: string | null | undefined): string {
   if (result === undefined) return `${command} is done`;
   if (command.endsWith('?')) {
@@ -231,24 +273,27 @@ export function describeCommandResult(command: string, result: string | null | u
     : `${command} is done`;
 }
 
-/** `currentTerm 1, votedFor A`, `log cut after 2`, `log discarded up to 2`, `log from 3 [t1 x=1]`. */
+/** Formats a write such as `currentTerm 1, votedFor A, log cut after 2, log from 3 [t1 x=1]`. */
 export function formatDiskWrite({ log, ...fields }: Write): string {
   const { upTo, lastIncludedIndex, from, entries } = log ?? {};
-  return [
-    ...(Object.keys(fields).length > 0 ? [formatFields(fields)] : []),
-    ...(typeof upTo !== 'number' ? [] : [`log cut after ${upTo}`]),
-    ...(typeof lastIncludedIndex !== 'number' ? [] : [`log discarded up to ${lastIncludedIndex}`]),
-    ...(typeof from !== 'number' ? [] : [`log from ${from} ${formatValue(entries ?? [])}`]),
-  ].join(', ');
+
+  const parts: string[] = [];
+  if (Object.keys(fields).length > 0) parts.push(formatFields(fields));
+  if (typeof upTo === 'number') parts.push(`log cut after ${upTo}`);
+  if (typeof lastIncludedIndex === 'number') parts.push(`log discarded up to ${lastIncludedIndex}`);
+  if (typeof from === 'number') parts.push(`log from ${from} ${formatValue(entries ?? [])}`);
+  return parts.join(', ');
 }
 
-/** The values that a condition read: `votedFor is B and RequestVote.from is C`. */
+/** Lists the values that a rule's condition read: `votedFor is B, RequestVote.from is C`. */
 export const describeConditionValues = ({ values }: ConditionExplanation): string =>
   values.map(({ field, value }) => `${field} is ${formatValue(value)}`).join(', ');
 
 /** How pages and screens refer to a message: `m3`. */
 export const formatMessageId = (id: number): string => `m${id}`;
 
-/** Groups of lines with an empty line between them. Empty groups are left out. */
-export const joinLineBlocks = (...parts: readonly (readonly string[])[]): string[] =>
-  parts.filter((lines) => lines.length > 0).flatMap((lines, at) => (at ? ['', ...lines] : lines));
+/** Joins blocks of lines with an empty line between them. Empty blocks are left out. */
+export const joinLineBlocks = (...blocks: readonly (readonly string[])[]): string[] =>
+  blocks
+    .filter((lines) => lines.length > 0)
+    .flatMap((lines, position) => (position === 0 ? lines : ['', ...lines]));

@@ -1,5 +1,8 @@
-// A trace has states, messages, and writes as the node gave them. This puts them into the forms that the stepper and the pictures read,
-// and leaves out what is private.
+// A trace (a recorded run) has states, messages, and writes to disk exactly as the node gave them,
+// and a student's node may use odd types or omit fields. This file normalizes them to the forms
+// that the viewers and pictures expect, and removes the node's `$private` data.
+//
+// A value that needs no change keeps its identity, so a normal trace is not copied.
 
 import { withoutUnusedFields } from '../meaning/messages.ts';
 import { isRecord } from '../node/canonical.ts';
@@ -10,139 +13,170 @@ import { memoizePerTrace } from './trace.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Gives a value its usual form. Undefined if it has none, and then it is left out. */
-type Form = (value: unknown) => unknown;
+/** Returns the normal form of a value, or undefined to have its field removed. */
+type Normalizer = (value: unknown) => unknown;
 
-const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
+/** Normalizers by field name. A field without a normalizer is kept as it is. */
+type Schema = Readonly<Record<string, Normalizer>>;
 
-const isNames = (value: unknown): boolean =>
-  isList(value) && value.every((each) => typeof each === 'string');
+// Combinators
 
-const only =
-  (fits: (value: unknown) => boolean): Form =>
-  (value) =>
-    fits(value) ? value : undefined;
-
-/** The same object if all of these fields have their forms. */
-function inForms<T extends object>(given: T, forms: Readonly<Record<string, Form>>): T {
-  const fields = Object.entries(given).map(([name, value]: [string, unknown]) => {
-    const form = Object.hasOwn(forms, name) ? forms[name] : undefined;
-    return [name, form ? form(value) : value] as const;
+function normalizeFields<T extends object>(object: T, schema: Schema): T {
+  const fields = Object.entries(object).map(([name, value]: [string, unknown]) => {
+    const normalize = Object.hasOwn(schema, name) ? schema[name] : undefined;
+    return [name, normalize ? normalize(value) : value] as const;
   });
-  if (fields.every(([name, value]) => value === Reflect.get(given, name))) return given;
+
+  const isUnchanged = fields.every(([name, value]) => value === Reflect.get(object, name));
+  if (isUnchanged) return object;
   return Object.fromEntries(fields.filter(([, value]) => value !== undefined)) as T;
 }
 
-/** The same list if no item changes. */
-function eachIn<T>(items: readonly T[], form: (item: T) => T): readonly T[] {
-  const formed = items.map(form);
-  return formed.every((item, place) => item === items[place]) ? items : formed;
+function normalizeItems<T>(items: readonly T[], normalize: (item: T) => T): readonly T[] {
+  const normalized = items.map(normalize);
+  const isUnchanged = normalized.every((item, position) => item === items[position]);
+  return isUnchanged ? items : normalized;
 }
 
-const tableOf =
-  (form: Form): Form =>
-  (table) =>
-    isRecord(table)
-      ? inForms(table, Object.fromEntries(Object.keys(table).map((key) => [key, form])))
-      : undefined;
+function keepIf(isValid: (value: unknown) => boolean): Normalizer {
+  return (value) => (isValid(value) ? value : undefined);
+}
 
-const whole = only(Number.isSafeInteger);
-const flag = only((value) => typeof value === 'boolean');
+/** Applies a schema to an object, and leaves any other value alone. */
+function objectWith(schema: Schema): Normalizer {
+  return (value) => (isRecord(value) ? normalizeFields(value, schema) : value);
+}
 
-/** Go has no null for a string, so an empty one stands for nobody. */
-const name = only((value) => typeof value === 'string' && value !== '');
-const nameOrNull: Form = (value) => name(value) ?? null;
+/** Applies the same normalizer to every value of an object with arbitrary keys. */
+function dictionaryOf(normalize: Normalizer): Normalizer {
+  return (dictionary) => {
+    if (!isRecord(dictionary)) return undefined;
 
-const configuration = only((value) => isList(value) && value.length > 0 && value.every(isNames));
+    const schema = Object.fromEntries(Object.keys(dictionary).map((key) => [key, normalize]));
+    return normalizeFields(dictionary, schema);
+  };
+}
 
-const entryForms = {
-  client: name,
-  sequence: only((value) => Number.isSafeInteger(value) && value !== 0),
-  configuration,
+// Simple values
+
+const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
+
+const isStringList = (value: unknown): boolean =>
+  isList(value) && value.every((each) => typeof each === 'string');
+
+const keepInteger = keepIf(Number.isSafeInteger);
+const keepBoolean = keepIf((value) => typeof value === 'boolean');
+
+/** Go has no null for a string, so an empty string stands for a missing value. */
+const keepNonEmptyString = keepIf((value) => typeof value === 'string' && value !== '');
+const normalizeNodeId: Normalizer = (value) => keepNonEmptyString(value) ?? null;
+
+/** A configuration has one list of voters, or two during joint consensus. */
+const keepConfiguration = keepIf(
+  (value) => isList(value) && value.length > 0 && value.every(isStringList),
+);
+
+// Logs and snapshots
+
+const entrySchema = {
+  client: keepNonEmptyString,
+  sequence: keepIf((value) => Number.isSafeInteger(value) && value !== 0),
+  configuration: keepConfiguration,
 };
 
-/** The first entry of a new leader may have no command. */
-function entry(value: unknown): unknown {
-  const fields = isRecord(value) ? inForms(value, entryForms) : {};
-  const term = whole(fields.term) ?? 0;
-  const command = name(fields.command) ?? noOp;
-  return term === fields.term && command === fields.command ? fields : { ...fields, term, command };
+function normalizeEntry(value: unknown): unknown {
+  const entry = isRecord(value) ? normalizeFields(value, entrySchema) : {};
+  const term = keepInteger(entry.term) ?? 0;
+  // The first entry of a new leader may have no command.
+  const command = keepNonEmptyString(entry.command) ?? noOp;
+
+  const isUnchanged = term === entry.term && command === entry.command;
+  return isUnchanged ? entry : { ...entry, term, command };
 }
 
-const entries: Form = (value) => (isList(value) ? eachIn(value, entry) : undefined);
+const normalizeEntries: Normalizer = (value) =>
+  isList(value) ? normalizeItems(value, normalizeEntry) : undefined;
 
-const entriesOrNone: Form = (value) => entries(value) ?? [];
+const normalizeEntriesOrEmpty: Normalizer = (value) => normalizeEntries(value) ?? [];
 
-const hasEnd = (value: unknown): value is Fields =>
+const hasSnapshotBoundary = (value: unknown): value is Fields =>
   isRecord(value) && [value.lastIncludedIndex, value.lastIncludedTerm].every(Number.isSafeInteger);
 
-const log: Form = (value) =>
-  hasEnd(value) && 'entries' in value
-    ? inForms(value, { entries: entriesOrNone })
-    : entriesOrNone(value);
+/** A log is a list of entries, or after compaction an object that holds such a list. */
+function normalizeLog(value: unknown): unknown {
+  if (hasSnapshotBoundary(value) && 'entries' in value) {
+    return normalizeFields(value, { entries: normalizeEntriesOrEmpty });
+  }
+  return normalizeEntriesOrEmpty(value);
+}
 
-const logWrite: Form = (value) =>
-  isRecord(value)
-    ? inForms(value, {
-        upTo: whole,
-        lastIncludedIndex: whole,
-        lastIncludedTerm: whole,
-        from: whole,
-        entries,
-      })
-    : undefined;
+const logWriteSchema = {
+  upTo: keepInteger,
+  lastIncludedIndex: keepInteger,
+  lastIncludedTerm: keepInteger,
+  from: keepInteger,
+  entries: normalizeEntries,
+};
 
-const sessions = tableOf(only((value) => isRecord(value) && Number.isSafeInteger(value.sequence)));
+const normalizeLogWrite: Normalizer = (value) =>
+  isRecord(value) ? normalizeFields(value, logWriteSchema) : undefined;
 
-const snapshot: Form = (value) =>
-  hasEnd(value) ? inForms(value, { configuration, sessions, machine: only(isRecord) }) : null;
+const keepSession = keepIf((value) => isRecord(value) && Number.isSafeInteger(value.sequence));
 
-const stateForms = {
-  peers: (value: unknown) => (isNames(value) ? value : []),
-  currentTerm: whole,
-  votedFor: nameOrNull,
-  leaderId: nameOrNull,
-  commitIndex: whole,
-  lastApplied: whole,
-  log,
-  snapshot,
-  configuration,
+const snapshotSchema = {
+  configuration: keepConfiguration,
+  sessions: dictionaryOf(keepSession),
+  machine: keepIf(isRecord),
+};
+
+const normalizeSnapshot: Normalizer = (value) =>
+  hasSnapshotBoundary(value) ? normalizeFields(value, snapshotSchema) : null;
+
+// States, messages, and steps
+
+const stateSchema: Schema = {
+  peers: (value) => (isStringList(value) ? value : []),
+  currentTerm: keepInteger,
+  votedFor: normalizeNodeId,
+  leaderId: normalizeNodeId,
+  commitIndex: keepInteger,
+  lastApplied: keepInteger,
+  log: normalizeLog,
+  snapshot: normalizeSnapshot,
+  configuration: keepConfiguration,
   $private: () => undefined,
 };
 
-const messageForms = {
-  term: whole,
-  voteGranted: flag,
-  success: flag,
-  // Entries in a form of the node's own are shown as they are.
-  entries: (value: unknown) =>
-    isList(value) && value.every((each) => isRecord(each) && 'term' in each)
-      ? entries(value)
-      : value,
+const messageSchema: Schema = {
+  term: keepInteger,
+  voteGranted: keepBoolean,
+  success: keepBoolean,
+  entries(value) {
+    // A node may send entries in a format of its own, which is then shown as it is.
+    const isStandard = isList(value) && value.every((each) => isRecord(each) && 'term' in each);
+    return isStandard ? normalizeEntries(value) : value;
+  },
 };
 
-const within =
-  (forms: Readonly<Record<string, Form>>): Form =>
-  (value) =>
-    isRecord(value) ? inForms(value, forms) : value;
+const normalizeMessage: Normalizer = (value) =>
+  normalizeFields(withoutUnusedFields(value as NodeEvent), messageSchema);
 
-const message: Form = (value) => inForms(withoutUnusedFields(value as NodeEvent), messageForms);
-
-const effectForms = {
-  message,
-  fields: within({ ...stateForms, log: logWrite }),
+const effectSchema: Schema = {
+  message: normalizeMessage,
+  fields: objectWith({ ...stateSchema, log: normalizeLogWrite }),
 };
 
-const stepForms = {
-  event: message,
-  changed: within(stateForms),
-  effects: (effects: unknown) =>
-    eachIn(effects as readonly EffectRecord[], (effect) => inForms(effect, effectForms)),
+const stepSchema: Schema = {
+  event: normalizeMessage,
+  changed: objectWith(stateSchema),
+  effects: (effects) =>
+    normalizeItems(effects as readonly EffectRecord[], (effect) =>
+      normalizeFields(effect, effectSchema),
+    ),
 };
 
-/** The same trace if it has only the usual forms, as ours do. */
 export const normalizeTrace = memoizePerTrace((trace): Trace => {
-  const header = inForms(trace.header, { initial: tableOf(within(stateForms)) });
-  const steps = eachIn<TraceStep>(trace.steps, (step) => inForms(step, stepForms));
+  const header = normalizeFields(trace.header, { initial: dictionaryOf(objectWith(stateSchema)) });
+  const steps = normalizeItems<TraceStep>(trace.steps, (step) => normalizeFields(step, stepSchema));
   return header === trace.header && steps === trace.steps ? trace : { header, steps };
 });

@@ -1,10 +1,15 @@
-// Leaves out of an effect what has no meaning, such as a field that is false or null, or one of the node's own.
+// Prepares a node's effects, such as a write to disk or an answer to a client, for a trace (a
+// recorded run). A student's node may return extra fields, fields that are false or null instead of
+// absent, or values of the wrong type. This file keeps only the fields that have a meaning.
 
 import type { Effect } from '../node/contract.ts';
 
-type Unsent = Exclude<Effect, { type: 'send' }>;
+/** A `send` is recorded elsewhere, because it needs the ID that the network gives its message. */
+type NonSendEffect = Exclude<Effect, { type: 'send' }>;
 
-export function toRecordableEffect(effect: Unsent): Unsent {
+type Answer = Extract<Effect, { type: 'answer' }>;
+
+export function toRecordableEffect(effect: NonSendEffect): NonSendEffect {
   switch (effect.type) {
     case 'persist':
       return { type: effect.type, fields: effect.fields, ...(effect.lazily && { lazily: true }) };
@@ -13,18 +18,21 @@ export function toRecordableEffect(effect: Unsent): Unsent {
       return { type: effect.type, timer: effect.timer };
     case 'apply':
       return { type: effect.type, index: effect.index, command: effect.command };
-    case 'answer': {
-      const { type, command, applied, leaderId, client, sequence, result } = effect;
-      return {
-        ...{ type, command, applied, leaderId: leaderId ? asText(leaderId) : null },
-        ...(client && { client: asText(client) }),
-        ...(sequence && Number.isSafeInteger(sequence) && { sequence }),
-        ...(result !== undefined && { result: result === null ? null : asText(result) }),
-      };
-    }
+    case 'answer':
+      return toRecordableAnswer(effect);
   }
 }
 
-/** A value of the wrong type may be the very mistake that the run shows. */
-const asText = (value: unknown): string =>
+function toRecordableAnswer(effect: Answer): Answer {
+  const { type, command, applied, leaderId, client, sequence, result } = effect;
+
+  let answer: Answer = { type, command, applied, leaderId: leaderId ? toText(leaderId) : null };
+  if (client) answer = { ...answer, client: toText(client) };
+  if (sequence && Number.isSafeInteger(sequence)) answer = { ...answer, sequence };
+  if (result !== undefined) answer = { ...answer, result: result === null ? null : toText(result) };
+  return answer;
+}
+
+/** A value of the wrong type is kept as JSON, because it may be the mistake that the run shows. */
+const toText = (value: unknown): string =>
   typeof value === 'string' ? value : JSON.stringify(value);

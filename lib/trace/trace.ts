@@ -1,4 +1,8 @@
-// A trace in memory, and what is true after each of its steps: states, disks, crashed nodes, messages in flight, cut links.
+// A trace is a recorded run of a cluster. Its header has the nodes' initial states, and each step
+// has an act (such as "deliver this message"), the fields that changed, and the node's effects.
+//
+// The `compute…ByStep` functions add up those changes. Element 0 of their result is the situation
+// before the first step, and element n is the situation after step n.
 
 import type { Effect, NodeId, NodeState } from '../node/contract.ts';
 import type { Disk } from '../node/disk.ts';
@@ -33,91 +37,96 @@ export interface Trace {
 /** The state of every node, by name. */
 export type StatesByNode = Readonly<Record<string, NodeRecord>>;
 
-/** Finds something in a trace only once, because the pages and the stepper ask for it again and again. */
-export function memoizePerTrace<T>(find: (trace: Trace) => T): (trace: Trace) => T {
-  const known = new WeakMap<Trace, { readonly length: number; readonly found: T }>();
+/** Caches a computation for each trace, because the viewers ask for it again and again. */
+export function memoizePerTrace<T>(compute: (trace: Trace) => T): (trace: Trace) => T {
+  const cache = new WeakMap<Trace, { readonly stepCount: number; readonly value: T }>();
   return (trace) => {
-    // A run that goes on adds steps to its trace.
-    const { length } = trace.steps;
-    const before = known.get(trace);
-    if (before?.length === length) return before.found;
-    const found = find(trace);
-    known.set(trace, { length, found });
-    return found;
+    // A run that goes on adds steps to its trace, which makes the cached value stale.
+    const stepCount = trace.steps.length;
+    const cached = cache.get(trace);
+    if (cached?.stepCount === stepCount) return cached.value;
+
+    const value = compute(trace);
+    cache.set(trace, { stepCount, value });
+    return value;
   };
 }
 
-/**
- * The states before the first step, then after each step: `computeStatesByStep(trace)[n]` is after step n.
- * A state that did not change is the same object.
- */
+/** A state that a step did not change remains the same object. */
 export const computeStatesByStep = memoizePerTrace(({ header, steps }): readonly StatesByNode[] => {
   // Without a prototype, a field named `constructor` is a field like any other.
-  let now: StatesByNode = Object.fromEntries(
+  let states: StatesByNode = Object.fromEntries(
     Object.entries(header.initial).map(([node, state]) => [node, { __proto__: null, ...state }]),
   );
-  const all = [now];
-  const change = (node: string, changed: object) => {
-    const before = now[node];
-    if (before && Object.keys(changed).length > 0) {
-      now = { ...now, [node]: { __proto__: null, ...before, ...changed } };
-    }
-  };
+
+  const statesByStep = [states];
   for (const { node, changed, others } of steps) {
-    if (node !== undefined && changed) change(node, changed);
-    for (const [other, theirs] of Object.entries(others ?? {})) change(other, theirs);
-    all.push(now);
+    if (node !== undefined && changed) states = applyChanges(states, node, changed);
+
+    // A step that sums up many events of a server's log can change other nodes, too.
+    for (const [otherNode, otherChanges] of Object.entries(others ?? {})) {
+      states = applyChanges(states, otherNode, otherChanges);
+    }
+    statesByStep.push(states);
   }
-  return all;
+  return statesByStep;
 });
 
-/** How many steps only lead up to the point of a run. After them, it gets interesting. */
-export const countPrologueSteps = ({ steps }: Pick<Trace, 'steps'>): number =>
-  Math.max(
-    0,
-    steps.findIndex(({ prologue }) => !prologue),
-  );
+function applyChanges(states: StatesByNode, node: string, changed: object): StatesByNode {
+  const before = states[node];
+  if (!before || Object.keys(changed).length === 0) return states;
+  return { ...states, [node]: { __proto__: null, ...before, ...changed } };
+}
 
-/** The nodes that are down, before the first step and then after each step. */
+/** Counts the steps that only lead up to the point of a run. It is 0 if no other step follows. */
+export function countPrologueSteps({ steps }: Pick<Trace, 'steps'>): number {
+  const firstMainStep = steps.findIndex(({ prologue }) => !prologue);
+  return Math.max(0, firstMainStep);
+}
+
 export function computeDownNodesByStep({ steps }: Trace): ReadonlySet<string>[] {
-  let now: ReadonlySet<string> = new Set();
-  const all = [now];
+  let down: ReadonlySet<string> = new Set();
+
+  const downByStep = [down];
   for (const step of steps) {
     const { act } = step;
     const node = 'node' in act ? act.node : step.node;
-    if (act.type === 'restart') now = new Set([...now].filter((each) => each !== node));
-    else if (node !== undefined && endsInCrash(step)) now = new Set([...now, node]);
-    all.push(now);
+    if (act.type === 'restart') {
+      down = new Set([...down].filter((each) => each !== node));
+    } else if (node !== undefined && endsInCrash(step)) {
+      down = new Set([...down, node]);
+    }
+    downByStep.push(down);
   }
-  return all;
+  return downByStep;
 }
 
 /** The disk of every node, by name. */
 export type DisksByNode = Readonly<Record<string, Disk>>;
 
-/** What is on the disks before the first step, then after each step. Throws if a step writes what cannot be written. */
+/** Throws if a step writes something that cannot be written. */
 export const computeDisksByStep = memoizePerTrace((trace): DisksByNode[] => {
   const { header, steps } = trace;
-  let now: DisksByNode = Object.fromEntries(
+  let disks: DisksByNode = Object.fromEntries(
     header.nodes.map((node) => [node, diskOf(header.initial[node] ?? {})]),
   );
-  const all = [now];
-  for (const step of steps) {
+
+  const disksByStep = [disks];
+  for (const [position, step] of steps.entries()) {
     const { act, node, effects = [] } = step;
-    const before = node === undefined ? undefined : now[node];
+    const before = node === undefined ? undefined : disks[node];
     if (act.type === 'restart' && act.disk) {
-      now = {
-        ...now,
-        [act.node]: diskOf(computeStatesByStep(trace)[all.length]?.[act.node] ?? {}),
-      };
+      // The node restarts with a replaced disk, whose content we infer from its new state.
+      const restartedState = computeStatesByStep(trace)[position + 1]?.[act.node] ?? {};
+      disks = { ...disks, [act.node]: diskOf(restartedState) };
     } else if (node !== undefined && before) {
       const written = afterWrites(before, effects.map(effectFromRecord));
       const after = endsInCrash(step) ? afterCrash(written) : written;
-      if (after !== before) now = { ...now, [node]: after };
+      if (after !== before) disks = { ...disks, [node]: after };
     }
-    all.push(now);
+    disksByStep.push(disks);
   }
-  return all;
+  return disksByStep;
 });
 
 /** True when some node of the run writes to its disk. */
@@ -127,36 +136,44 @@ export const hasDisks = ({ steps }: Trace): boolean =>
 export interface InFlightRecord {
   readonly id: number;
   readonly message: MessageRecord;
-  /** The step that sent it, or duplicated it. */
+  /** The number of the step that sent or duplicated the message. */
   readonly sentAt: number;
 }
 
-/** The messages in flight before the first step and then after each step, oldest first. */
+/** Each list has the oldest message first. */
 export function computeInFlightByStep({ steps }: Trace): (readonly InFlightRecord[])[] {
-  let now: readonly InFlightRecord[] = [];
-  const all = [now];
-  for (const { step, act, message: id, copy, effects = [] } of steps) {
-    const found = now.find((each) => each.id === id);
-    if (act.type === 'deliver' || act.type === 'drop') now = now.filter((each) => each !== found);
-    if (copy !== undefined && found) {
-      now = [...now, { id: copy, message: found.message, sentAt: step }];
+  let inFlight: readonly InFlightRecord[] = [];
+
+  const inFlightByStep = [inFlight];
+  for (const { step, act, message: messageId, copy: copyId, effects = [] } of steps) {
+    const target = inFlight.find(({ id }) => id === messageId);
+    if (act.type === 'deliver' || act.type === 'drop') {
+      inFlight = inFlight.filter((each) => each !== target);
     }
+    if (copyId !== undefined && target) {
+      inFlight = [...inFlight, { id: copyId, message: target.message, sentAt: step }];
+    }
+
     for (const effect of effects) {
       if (effect.type === 'send' && !effect.lost) {
-        now = [...now, { id: effect.id, message: effect.message, sentAt: step }];
+        inFlight = [...inFlight, { id: effect.id, message: effect.message, sentAt: step }];
       }
     }
-    all.push(now);
+    inFlightByStep.push(inFlight);
   }
-  return all;
+  return inFlightByStep;
 }
 
-/** The steps that cut the links that are still cut after `count` steps. Healing or a new partition undoes earlier cuts. */
-export function listActiveCutSteps({ steps }: Trace, count: number): TraceStep[] {
-  const past = steps.slice(0, count);
-  const last = past.findLastIndex(({ act }) => act.type === 'heal' || act.type === 'partition');
-  return past
-    .slice(Math.max(0, last))
+/** Lists the partitions and cuts of single links that are in force after `stepCount` steps. */
+export function listActiveCutSteps({ steps }: Trace, stepCount: number): TraceStep[] {
+  const history = steps.slice(0, stepCount);
+
+  // Healing the network, or a new partition, undoes all earlier cuts.
+  const lastReset = history.findLastIndex(
+    ({ act }) => act.type === 'heal' || act.type === 'partition',
+  );
+  return history
+    .slice(Math.max(0, lastReset))
     .filter(({ act }) => act.type === 'partition' || act.type === 'cut');
 }
 
@@ -164,29 +181,30 @@ export function listActiveCutSteps({ steps }: Trace, count: number): TraceStep[]
 export const crashesMidStep = ({ act }: Pick<TraceStep, 'act'>): boolean =>
   'crashAfter' in act && act.crashAfter !== undefined;
 
-/** True for a step after which its node is down: it crashed on the way, or that was all it did. */
+/** True if the step is a crash, or if its node crashed in the middle of it. */
 export const endsInCrash = (step: Pick<TraceStep, 'act'>): boolean =>
   step.act.type === 'crash' || crashesMidStep(step);
 
-/** The effect that a record tells of, without what the network made of it. */
+/** Recovers a node's effect, without what the network added to a `send`, such as its ID. */
 export const effectFromRecord = (record: EffectRecord): Effect =>
   record.type === 'send' ? { type: 'send', message: record.message } : record;
 
-/** Says where a file is no trace, and what was expected there. */
+/** Says where a file fails to be a valid trace, and what was expected there. */
 export class TraceError extends Error {
   readonly file: string;
-  /** From 1; undefined when the whole file is meant. */
+  /** The line number, from 1. It is undefined if the error is about the whole file. */
   readonly line: number | undefined;
 
   constructor(file: string, line: number | undefined, expected: string) {
-    super(`${file}${line === undefined ? '' : `:${line}`}: ${expected}`);
+    const location = line === undefined ? file : `${file}:${line}`;
+    super(`${location}: ${expected}`);
     this.name = 'TraceError';
     this.file = file;
     this.line = line;
   }
 }
 
-/** An entry as there is something to draw of it. */
+/** A log entry with what a picture needs to draw it. */
 export interface LogEntry extends Entry {
   readonly index: number;
   /** True if the node knows that the entry is committed. */
@@ -195,7 +213,7 @@ export interface LogEntry extends Entry {
   readonly appended: boolean;
 }
 
-/** The log of a node at one moment, compared with the moment before. */
+/** One node's row in a picture of the logs, with the changes since an earlier moment. */
 export interface LogRow {
   readonly node: NodeId;
   /** A node that is down has no role. */
@@ -206,59 +224,74 @@ export interface LogRow {
   readonly entries: readonly LogEntry[];
   /** The entries that were deleted since the moment before. */
   readonly deleted: readonly LogEntry[];
-  /** What the current leader has noted about this node. */
+  /** The newest leader's `nextIndex` and `matchIndex` for this node. */
   readonly nextIndex: number | undefined;
   readonly matchIndex: number | undefined;
 }
 
 type NodeStates = Readonly<Record<NodeId, NodeState>>;
 
-/** A row for each node that has a log. `before` is the moment with which to compare. */
+/** Builds a row for each node that has a log. `before` has the states to compare with. */
 export function buildLogRows(
   states: NodeStates,
   before: NodeStates = states,
   down: ReadonlySet<NodeId> = new Set(),
 ): LogRow[] {
   const leader = findNewestLeader(states, down);
-  return Object.entries(states).flatMap(([node, state]) => {
-    if (state.log === undefined) return [];
-    const { currentTerm } = state;
+
+  const rows: LogRow[] = [];
+  for (const [node, state] of Object.entries(states)) {
+    if (state.log === undefined) continue;
+
+    const log = Log.of(state.log);
+    const oldLog = Log.of(before[node]?.log ?? state.log);
+    const firstChangedIndex = oldLog.firstDifference(log);
+
     // A node that is down has only its disk left, which doesn't say what is committed.
     const commitIndex = down.has(node) ? 0 : (state.commitIndex ?? 0);
-    const log = Log.of(state.log);
-    const old = Log.of(before[node]?.log ?? state.log);
-    const changedFrom = old.firstDifference(log);
-    const entriesOf = (some: Log, from: number, known: number): LogEntry[] =>
-      some.entriesFrom(from).map((entry, place) => {
-        const index = Math.max(from, some.lastIncludedIndex + 1) + place;
-        const appended = some === log && index >= changedFrom;
-        return { ...entry, index, committed: index <= known, appended };
-      });
-    return [
-      {
-        node,
-        role: down.has(node) ? 'down' : state.role,
-        currentTerm,
-        lastIncludedIndex: log.lastIncludedIndex,
-        entries: entriesOf(log, 1, commitIndex),
-        deleted: entriesOf(old, changedFrom, before[node]?.commitIndex ?? 0),
-        nextIndex: leader?.nextIndex?.[node],
-        matchIndex: leader?.matchIndex?.[node],
-      },
-    ];
+    const oldCommitIndex = before[node]?.commitIndex ?? 0;
+
+    rows.push({
+      node,
+      role: down.has(node) ? 'down' : state.role,
+      currentTerm: state.currentTerm,
+      lastIncludedIndex: log.lastIncludedIndex,
+      entries: listLogEntries(log, 1, commitIndex, firstChangedIndex),
+      deleted: listLogEntries(oldLog, firstChangedIndex, oldCommitIndex),
+      nextIndex: leader?.nextIndex?.[node],
+      matchIndex: leader?.matchIndex?.[node],
+    });
+  }
+  return rows;
+}
+
+function listLogEntries(
+  log: Log,
+  fromIndex: number,
+  commitIndex: number,
+  firstAppendedIndex = Infinity,
+): LogEntry[] {
+  const firstIndex = Math.max(fromIndex, log.lastIncludedIndex + 1);
+  return log.entriesFrom(fromIndex).map((entry, offset) => {
+    const index = firstIndex + offset;
+    return {
+      ...entry,
+      index,
+      committed: index <= commitIndex,
+      appended: index >= firstAppendedIndex,
+    };
   });
 }
 
-/** The leader of the newest term, if there is one. */
+/** Finds the running leader with the highest term. */
 export function findNewestLeader(
   states: NodeStates,
   down: ReadonlySet<NodeId>,
 ): NodeState | undefined {
-  const leaders = Object.values(states).filter(
-    ({ id, role }) => role === 'leader' && !down.has(id),
-  );
-  return leaders.reduce<NodeState | undefined>(
-    (newest, each) => ((each.currentTerm ?? 0) > (newest?.currentTerm ?? -1) ? each : newest),
-    undefined,
-  );
+  let newest: NodeState | undefined;
+  for (const state of Object.values(states)) {
+    if (state.role !== 'leader' || down.has(state.id)) continue;
+    if ((state.currentTerm ?? 0) > (newest?.currentTerm ?? -1)) newest = state;
+  }
+  return newest;
 }
