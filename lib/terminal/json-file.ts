@@ -1,4 +1,5 @@
-// Reads a JSON file that a person edits.
+// Reads a JSON file that a person edits by hand, and that may therefore have comments and trailing
+// commas.
 
 import type * as Jsonc from 'jsonc-parser';
 import { decodeSavedText } from '../saved-text.ts';
@@ -8,7 +9,7 @@ import { UsageError } from './flags.ts';
 /** This leaves room for the stored results of a large class. */
 const maxBytes = 100_000_000;
 
-/** Its value. It may have comments and trailing commas. Throws UsageError with the line of a syntax error. */
+/** Throws a UsageError with the line of a syntax error. Messages call the file `shownAs`. */
 export function readLenientJson(path: string, shownAs = path): unknown {
   const text = readText(path, shownAs);
   try {
@@ -32,7 +33,10 @@ function parseLeniently(text: string, shownAs: string): unknown {
   const value: unknown = parse(text, errors, { allowTrailingComma: true });
   const [first] = errors;
   if (!first) return value;
-  const words = printParseErrorCode(first.error).replace(/\B(?=[A-Z])/g, ' ');
+
+  // A code such as `CommaExpected` becomes `comma expected`.
+  const code = printParseErrorCode(first.error);
+  const problem = code.replace(/\B(?=[A-Z])/g, ' ').toLowerCase();
   const line = text.slice(0, first.offset).split('\n').length;
-  throw new UsageError(`${shownAs}:${line}: this is not valid JSON (${words.toLowerCase()}).`);
+  throw new UsageError(`${shownAs}:${line}: this is not valid JSON (${problem}).`);
 }

@@ -1,4 +1,6 @@
-// Decides whether a command may replace a file, so that a slip in a flag such as `--out` destroys nobody's work.
+// Decides whether a command may replace a file, so that a typo in a flag such as `--out` destroys
+// nobody's work. A command may replace its own earlier output, which we recognize by its content:
+// by a comment that we put at its end (the mark), or by the syntax of its format.
 
 import { readFileSync, statSync } from 'node:fs';
 import { unmarked } from '../../compat/unmarked-files.ts';
@@ -8,73 +10,90 @@ import { formatFileMark } from '../trace/file-mark.ts';
 import { UsageError } from './flags.ts';
 import { quoteForShell } from './format-command.ts';
 
-const marked = (kind: MarkedKind) => new RegExp(`${formatFileMark(kind)}\\s*$`);
+const endsWithMark = (kind: MarkedKind) => new RegExp(`${formatFileMark(kind)}\\s*$`);
 
-/** Each kind of file is known by our mark, or by the syntax of its format. */
-const kinds = {
+/** A file is of a kind if any pattern matches. `unmarked` covers files from older releases. */
+const patternsByKind = {
   result: [
-    // Plain text can't hide a mark, so these two patterns have to follow the wording of a text report.
+    // Plain text can't hide a mark, so these two patterns must follow the wording of a text report,
+    // such as `7.5 of 10 points: 3 passed, 1 failed, 0 never ran.`
     /\n[\d.]+ of [\d.]+ points: \d+ passed, \d+ failed, \d+ never ran\.\s+(Graded with --seed \d+\.\s+)?$/,
     /^.*\n\nIt was not graded:\n/,
-    marked('result'),
+    endsWithMark('result'),
     unmarked.result,
+    // These formats are TAP, JUnit XML, and Classroom 50's JSON.
     /^TAP version \d/,
     /^(<\?xml .*?>\s*)?<testsuites?\b/,
     /^\{\s*"schema": "classroom50\/result\//,
-    // An autograder may first write a result of its own, in case the grading never ends.
+    // An autograder may first write a result of its own, in case the grading never ends. So this
+    // accepts JSON such as `{}`, `{"score": …`, `{"version": 1, "status"…`, and `{"tests": [{…`.
     /^\s*\{\s*(\}\s*$|"(score|output|status)"\s*:|"version"\s*:\s*\d,\s*"status"|"tests"\s*:\s*\[\s*[{\]])/,
   ],
-  // A spreadsheet may have saved it since, without quotes or with another separator.
   gradebook: [
+    // These match a header row. A spreadsheet may have saved the file since, without quotes or with
+    // another separator.
     /^\W*submission\W+points\W+out of\W/,
     /^\W*Student\W+ID\W+Section\W+Raft notebook\b/,
     /^\W*Identifier\W+Full name\W+Grade\W+Maximum Grade\W/,
+    // A zip archive starts with `PK`, which is soon followed by the name of its first file.
     /^PK[^]{0,500}_feedback\.html/,
   ],
   trace: [/^\{"format":"raft-notebook-trace"/],
-  story: [marked('story'), unmarked.story],
-  worksheet: [marked('worksheet')],
+  story: [endsWithMark('story'), unmarked.story],
+  worksheet: [endsWithMark('worksheet')],
   picture: [/^<svg [^>]*aria-labelledby="title desc"/, /^<svg [^>]*class="picture" role="img">/],
-  page: [marked('page'), unmarked.page],
+  page: [endsWithMark('page'), unmarked.page],
 } as const;
 
-/** Throws UsageError unless the file is new, empty, a stream, or an earlier one of its kind. None of the `inputs` is ever replaced. */
+type OutputKind = keyof typeof patternsByKind;
+
+/** A file is read as one string, and no string can be much longer. */
+const maxBytes = 500_000_000;
+
+/**
+ * Throws UsageError unless the file is new, empty, a stream, or earlier output of this kind. It
+ * also throws if the file is one of the command's `inputs`.
+ */
 export function assertReplaceable(
   file: string,
-  kind: keyof typeof kinds,
+  kind: OutputKind,
   inputs: readonly (string | undefined)[] = [],
 ): void {
-  const found = statOf(file);
-  if (!found || isStream(file)) return;
+  const stats = tryStat(file);
+  if (!stats || isStream(file)) return;
+
+  // Comparing inodes also catches an input that is named by a link or by another path.
   const isInput = inputs
-    .map((input) => statOf(input ?? ''))
-    .some((input) => input?.ino === found.ino && input.dev === found.dev);
+    .map((input) => tryStat(input ?? ''))
+    .some((input) => input?.ino === stats.ino && input.dev === stats.dev);
   if (isInput) {
     throw new UsageError(
       `${quoteForShell(file)} is an input of this command. Write somewhere else.`,
     );
   }
-  if (!found.isFile() || isOutputOfKind(file, kind) || textIn(file)?.trim() === '') return;
+
+  if (!stats.isFile()) return;
+  if (isOutputOfKind(file, kind)) return;
+  if (readRegularFile(file)?.trim() === '') return;
+
   throw new UsageError(
     `${quoteForShell(file)} exists, and is not a ${kind} that this command wrote. Write somewhere else, or delete it first.`,
   );
 }
 
-export function isOutputOfKind(file: string, kind: keyof typeof kinds): boolean {
-  const text = textIn(file) ?? '';
-  return kinds[kind].some((pattern) => pattern.test(text));
+export function isOutputOfKind(file: string, kind: OutputKind): boolean {
+  const text = readRegularFile(file) ?? '';
+  return patternsByKind[kind].some((pattern) => pattern.test(text));
 }
 
-function textIn(file: string): string | undefined {
-  const found = statOf(file);
-  return found?.isFile() && found.size <= maxBytes ? readFileSync(file, 'utf8') : undefined;
+/** Returns undefined if the path is not a regular file, or if the file is too large. */
+function readRegularFile(file: string): string | undefined {
+  const stats = tryStat(file);
+  return stats?.isFile() && stats.size <= maxBytes ? readFileSync(file, 'utf8') : undefined;
 }
 
-/** No string can be much longer. */
-const maxBytes = 500_000_000;
-
-/** If a path leads nowhere, the attempt to write there says why. */
-function statOf(path: string) {
+/** Errors are ignored here, because the later attempt to write to the path reports them. */
+function tryStat(path: string) {
   try {
     return statSync(path, { bigint: true });
   } catch {

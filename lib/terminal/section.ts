@@ -1,8 +1,10 @@
-// A part of a summary, as `check-log` and `stress` print it and put it into pages.
+// The commands `check-log` and `stress` end with a summary, which they print in the terminal and
+// also put into HTML pages. These types describe a section of that summary for both uses.
 
 /** Lines under a heading, each with a label before it. */
 export interface SummarySection {
   readonly heading: string;
+  /** Set if the section reports a problem. */
   readonly isBad?: true;
   readonly lines: readonly LabeledLine[];
 }
@@ -11,10 +13,10 @@ export type LabeledLine = readonly [label: string, text: string, onPage?: LinePa
 
 /** How a page treats a line differently from the terminal. */
 export interface LinePageOptions {
-  /** The page has a diagram that says the same. */
+  /** Set if the page has a diagram that says the same as the line. */
   readonly isDrawn?: true;
-  /** The text is an address, and this is what its link says. */
+  /** Makes the line a link with this caption. By default, the line's text is the link's URL. */
   readonly linkText?: string;
-  /** Where the link leads, if the text is a command for the terminal instead. */
+  /** The link's URL, if the line's text is not a URL but a command for the terminal. */
   readonly address?: string;
 }

@@ -1,16 +1,18 @@
-// Styled text for a terminal: colors, widths, wrapping, and cutting.
+// Colors, measures, wraps, and truncates text for a terminal. Widths are counted in columns, which
+// differ from a string's length: escape sequences take no column, and some characters take two.
 
 import { stripVTControlCharacters, styleText } from 'node:util';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 
 /**
- * Medium shades among a terminal's 256 colors, which can be read on light and dark backgrounds. The 16 basic colors depend on
- * the theme: yellow is too pale in Tango Light, and magenta is too dark in Campbell, the default of Windows Terminal.
+ * Medium shades among a terminal's 256 colors, which can be read on light and dark backgrounds. The
+ * 16 basic colors depend on the theme: yellow is too pale in Tango Light, and magenta is too dark
+ * in Campbell, the default of Windows Terminal.
  */
 const colors = { red: 196, green: 29, olive: 100, blue: 32, violet: 99, magenta: 164 };
 
-const inColor = (color: keyof typeof colors, text: string): string =>
+const applyColor = (color: keyof typeof colors, text: string): string =>
   `\u001b[38;5;${colors[color]}m${text}\u001b[39m`;
 
 const styles = {
@@ -24,79 +26,98 @@ const styles = {
 
 export type TerminalStyle = keyof typeof styles;
 
-/** The text with the escape sequences of a style. Words and marks never depend on it, so it can be left out. */
+/** Styles are only decoration. The text must make sense without them, as they may be stripped. */
 export function applyStyle(style: TerminalStyle, text: string): string {
-  const look = styles[style];
-  return look === 'bold' || look === 'dim'
-    ? styleText(look, text, { validateStream: false })
-    : inColor(look, text);
+  const format = styles[style];
+  return format === 'bold' || format === 'dim'
+    ? styleText(format, text, { validateStream: false })
+    : applyColor(format, text);
 }
 
-/** None is red, which is kept for what is wrong. */
+/** Red is left out, because it is reserved for what is wrong. */
 const termColors = ['blue', 'olive', 'magenta', 'green', 'violet'] as const;
 
+/** Cycles through the colors by Raft term, from term 1. Term 0 gets no color. */
 export function colorByTerm(term: number | undefined, text: string): string {
-  const color = termColors[((term ?? 0) - 1) % termColors.length];
-  return color ? inColor(color, text) : text;
+  if (!term) return text;
+
+  const color = termColors[(term - 1) % termColors.length];
+  return color ? applyColor(color, text) : text;
 }
 
-/** What the stepper itself writes takes one column each. Measuring other characters is slow. */
-const narrow = /^[ -~\u00a0·–…─-╿←→↑↓✓✗★▶◀◁●○░⟨⟩“”’§]*$/;
+/**
+ * Matches text made of ASCII and the symbols that our own screens use, which take one column each.
+ * This is a fast path, because measuring other characters is slow.
+ */
+const singleColumnText = /^[ -~\u00a0·–…─-╿←→↑↓✓✗★▶◀◁●○░⟨⟩“”’§]*$/;
 
 export function displayWidthOf(text: string): number {
   const plain = stripVTControlCharacters(text);
-  return narrow.test(plain) ? plain.length : stringWidth(plain);
+  return singleColumnText.test(plain) ? plain.length : stringWidth(plain);
 }
 
-/** The text with spaces up to a width. */
 export const padToWidth = (text: string, width: number): string =>
   text + ' '.repeat(Math.max(0, width - displayWidthOf(text)));
 
-/** A value of a real database can fill thousands of lines, and take seconds to wrap. No path or address is this long. */
-const hugeWord = /(?<![^\s\p{Cc}])([^\s\p{Cc}]{200})[^\s\p{Cc}]{5000,}/gu;
+/**
+ * Matches a word of at least 5,200 characters, and captures the first 200. A value from a real
+ * database can fill thousands of lines, and take seconds to wrap. No path or URL is this long.
+ */
+const hugeWordPattern = /(?<![^\s\p{Cc}])([^\s\p{Cc}]{200})[^\s\p{Cc}]{5000,}/gu;
 
-/** The text in lines no wider than a width; a word that is wider is broken, and a huge one is cut. */
-export const wrapToColumns = (text: string, width: number): string[] =>
-  wrapAnsi(text.replace(hugeWord, '$1…'), Math.max(1, width), { hard: true }).split('\n');
-
-/** The text wrapped in a column of its own, to the right of a label. */
-export function wrapBesideLabel(label: string, text: string, width: number): string[] {
-  const left = displayWidthOf(label);
-  return wrapToColumns(text, width - left).map(
-    (line, index) => (index === 0 ? label : ' '.repeat(left)) + line,
-  );
+/** Wraps text at spaces. A word that is wider than a line is broken, and a huge word is cut. */
+export function wrapToColumns(text: string, width: number): string[] {
+  const shortened = text.replace(hugeWordPattern, '$1…');
+  return wrapAnsi(shortened, Math.max(1, width), { hard: true }).split('\n');
 }
 
-/** Items side by side, with `gap` spaces between them. A line breaks within an item only if that is too wide by itself. */
+/** Wraps text in a column of its own, to the right of a label. */
+export function wrapBesideLabel(label: string, text: string, width: number): string[] {
+  const labelWidth = displayWidthOf(label);
+  const indent = ' '.repeat(labelWidth);
+  const lines = wrapToColumns(text, width - labelWidth);
+  return lines.map((line, index) => (index === 0 ? label : indent) + line);
+}
+
+/**
+ * Puts items side by side, with `gap` spaces between them. A line breaks within an item only if the
+ * item is too wide by itself.
+ */
 export function packIntoLines(items: readonly string[], width: number, gap = 2): string[] {
   const lines: string[] = [];
   for (const item of items.filter(Boolean)) {
-    const joined = `${lines.at(-1)}${' '.repeat(gap)}${item}`;
-    if (lines.length > 0 && displayWidthOf(joined) <= width) lines.splice(-1, 1, joined);
-    else lines.push(...(displayWidthOf(item) <= width ? [item] : wrapToColumns(item, width)));
+    const extendedLine = `${lines.at(-1)}${' '.repeat(gap)}${item}`;
+    if (lines.length > 0 && displayWidthOf(extendedLine) <= width) {
+      lines[lines.length - 1] = extendedLine;
+    } else if (displayWidthOf(item) <= width) {
+      lines.push(item);
+    } else {
+      lines.push(...wrapToColumns(item, width));
+    }
   }
   return lines;
 }
 
-/** A space at which a line does not break; it is shown as a space. */
+/** Keeps two words on one line. `fitToWidth` turns it into an ordinary space. */
 export const nonBreakingSpace = '\u00a0';
 
-/** Everything but colors that a terminal would obey. */
+/** Matches any control character, except an ESC that starts a style: `ESC[1m`, `ESC[38;5;32m`. */
 // eslint-disable-next-line no-control-regex
-const control = /(?!\u001b\[(?:38;5;)?\d+m)\p{Cc}/gu;
+const unsafeControlPattern = /(?!\u001b\[(?:38;5;)?\d+m)\p{Cc}/gu;
 
-/** The line as it is drawn: no wider than the screen, and without control characters that a trace may contain. */
+/**
+ * Prepares a line for drawing. It is cut to the width, and its control characters are replaced,
+ * because text from a recorded run could otherwise send commands to the terminal.
+ */
 export function fitToWidth(line: string, width: number): string {
-  const clean = line.replaceAll(nonBreakingSpace, ' ').replace(control, '\ufffd');
-  if (displayWidthOf(clean) <= width) return clean;
-  const [kept = ''] = wrapAnsi(clean, width - 1, {
-    hard: true,
-    wordWrap: false,
-    trim: false,
-  }).split('\n');
-  return `${kept}…`;
+  const safeLine = line.replaceAll(nonBreakingSpace, ' ').replace(unsafeControlPattern, '\ufffd');
+  if (displayWidthOf(safeLine) <= width) return safeLine;
+
+  // Wrapping and keeping the first line cuts the text without breaking an escape sequence.
+  const wrapped = wrapAnsi(safeLine, width - 1, { hard: true, wordWrap: false, trim: false });
+  const [firstLine = ''] = wrapped.split('\n');
+  return `${firstLine}…`;
 }
 
-/** The line without its styles. */
 export const stripStyles = (line: string): string =>
   stripVTControlCharacters(fitToWidth(line, Infinity)).trimEnd();

@@ -1,29 +1,53 @@
-// Decides from which folder the paths of an npm script are meant. npm runs it in the root, wherever it was typed.
+// npm runs a script in the root of the package, wherever the user typed the command. So a relative
+// path among the arguments may be meant from either folder. This file decides between the two, by
+// looking at where the named files exist.
 
 import { existsSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 
-/** What these name need not exist yet, so it tells nothing. */
+/** The files that these flags name need not exist yet, so they are no evidence. */
 const outputFlags = ['--out', '--runs', '--page'];
 
-/** These take a whole command, in which only a word with a dot or a slash is taken for a path. */
+/** These flags take a whole command, such as `python3 raft.py`. */
 const commandFlags = ['--exec', '--build'];
 
-/** The folder where the script was typed, unless the files that it names exist only from the root. */
+/** Returns the folder where the user typed, unless the named files exist only from the root. */
 export function resolveWorkingFolder(
   args: readonly string[],
-  typedIn: string,
+  userFolder: string,
   root: string,
 ): string {
-  const words = args.flatMap((arg) => /^(--[\w-]+)=(.*)$/s.exec(arg)?.slice(1) ?? arg);
-  const paths = words
-    .flatMap((word, place) => {
-      const flag = words[place - 1] ?? '';
-      if (commandFlags.includes(flag)) return word.split(/\s+/).filter((each) => /[./]/.test(each));
-      // `capstone` is a name, even if there is such a folder.
-      return outputFlags.includes(flag) || word === 'capstone' ? [] : word;
-    })
-    .filter((path) => !isAbsolute(path));
-  const hasAny = (folder: string) => paths.some((path) => existsSync(join(folder, path)));
-  return !hasAny(typedIn) && hasAny(root) ? root : typedIn;
+  const relativePaths = listPossiblePaths(args).filter((path) => !isAbsolute(path));
+  const hasAnyPath = (folder: string) =>
+    relativePaths.some((path) => existsSync(join(folder, path)));
+
+  if (hasAnyPath(userFolder)) return userFolder;
+  return hasAnyPath(root) ? root : userFolder;
+}
+
+function listPossiblePaths(args: readonly string[]): string[] {
+  const tokens = args.flatMap(splitFlagFromValue);
+
+  const paths: string[] = [];
+  for (const [position, token] of tokens.entries()) {
+    const previous = tokens[position - 1] ?? '';
+    if (outputFlags.includes(previous)) continue;
+
+    // `capstone` names an assignment, even if there is such a folder.
+    if (token === 'capstone') continue;
+
+    if (commandFlags.includes(previous)) {
+      // Within a command, only a word with a dot or a slash is taken for a path.
+      paths.push(...token.split(/\s+/).filter((word) => /[./]/.test(word)));
+    } else {
+      paths.push(token);
+    }
+  }
+  return paths;
+}
+
+/** Splits `--out=a.json` into `--out` and `a.json`. Any other argument stays whole. */
+function splitFlagFromValue(arg: string): string[] {
+  const match = /^(--[\w-]+)=(.*)$/s.exec(arg);
+  return match ? match.slice(1) : [arg];
 }
