@@ -1,17 +1,21 @@
-// Splits a file into lines while it is read, in Node and in a browser.
+// Splits a log file into lines while it is being read, so that a huge file need not fit in memory.
+// It accepts UTF-8 and UTF-16 with any line endings, and works in Node.js and in a browser.
 
 import { detectEncoding } from './saved-text.ts';
 
-/** A file or a pipe. It can be read more than once. */
+/** A file or a pipe. Each call of `lines` reads it from the start, in batches of lines. */
 export interface LineSource {
   readonly name: string;
   lines(): AsyncIterable<readonly string[]>;
 }
 
-/** Input that cannot be checked. The message says why, and what to do. */
+/** Thrown for input that cannot be checked. The message says why, and what to do. */
 export class UnusableLog extends Error {}
 
-/** Half of what a string can hold. A lab under `stress` may print many megabytes in one line. */
+/**
+ * This is half of what a string can hold. The limit is generous, because a student's program that
+ * the `stress` command tests may print many megabytes in one line.
+ */
 export const maxLineLength = 256 * 2 ** 20;
 
 export const createLineTooLongError = (name: string, line: number): UnusableLog =>
@@ -19,66 +23,79 @@ export const createLineTooLongError = (name: string, line: number): UnusableLog 
     `Line ${line} of ${name} is longer than ${maxLineLength / 2 ** 20} MB. Expected a log with one event in each line.`,
   );
 
-/** CR CR LF is one ending: Windows makes it of a CR LF that is written as text. */
+/** CR CR LF counts as one ending, because Windows turns CR LF into that in text mode. */
 const lineEnding = /\r{0,2}\n|\r/;
 
 /**
- * The lines of a file, many at a time. If reading fails, it throws only after the last line that could be read. A line that is too
- * long throws UnusableLog.
+ * Yields the lines of a file, a batch for each chunk of bytes. If reading fails, the error is
+ * thrown after the last line that could be read. Throws UnusableLog if a line is too long.
  */
 export async function* readLineBatches(
   bytes: AsyncIterable<Uint8Array>,
   name = 'the log',
 ): AsyncGenerator<readonly string[]> {
-  // The line that has begun is never searched again, and a CR waits for the LF that may follow it.
-  let rest = '';
-  let held = '';
-  let count = 0;
+  // The unfinished line is kept apart from new text, so that it is not searched again and again.
+  let unfinishedLine = '';
+  // Up to two CRs at the end of a chunk wait for the LF that may begin the next chunk.
+  let pendingCrs = '';
+  let lineCount = 0;
+
   try {
-    for await (const decoded of textOf(bytes)) {
-      const text = held + decoded;
-      held = /\r*$/.exec(text.slice(-2))?.[0] ?? '';
-      const lines = text
-        .slice(0, text.length - held.length)
-        .split(text.includes('\r') ? lineEnding : '\n');
-      lines[0] = rest + lines[0];
+    for await (const chunk of decodeChunks(bytes)) {
+      const text = pendingCrs + chunk;
+      pendingCrs = /\r*$/.exec(text.slice(-2))?.[0] ?? '';
+
+      const separator = text.includes('\r') ? lineEnding : '\n';
+      const lines = text.slice(0, text.length - pendingCrs.length).split(separator);
+      lines[0] = unfinishedLine + lines[0];
       if (lines[0].length > maxLineLength) {
-        [rest, held] = ['', ''];
-        throw createLineTooLongError(name, count + 1);
+        // Keep the `finally` block from yielding the overlong line.
+        unfinishedLine = '';
+        pendingCrs = '';
+        throw createLineTooLongError(name, lineCount + 1);
       }
-      rest = lines.pop() ?? '';
-      count += lines.length;
+
+      unfinishedLine = lines.pop() ?? '';
+      lineCount += lines.length;
       yield lines;
     }
   } finally {
-    if (rest !== '' || held !== '') yield [rest];
+    if (unfinishedLine !== '' || pendingCrs !== '') yield [unfinishedLine];
   }
 }
 
-/** The first two bytes tell the encoding. */
-async function* textOf(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+async function* decodeChunks(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
-  let start = new Uint8Array();
+  let firstBytes: Uint8Array = new Uint8Array();
+
   for await (const chunk of bytes) {
     if (decoder) {
       yield decoder.decode(chunk, { stream: true });
       continue;
     }
-    const before = start;
-    start = new Uint8Array(before.length + chunk.length);
-    start.set(before);
-    start.set(chunk, before.length);
-    if (start.length < 2) continue;
-    decoder = new TextDecoder(detectEncoding(start));
-    yield decoder.decode(start, { stream: true });
+
+    // It takes two bytes to detect the encoding, and a chunk may be shorter than that.
+    firstBytes = concatBytes(firstBytes, chunk);
+    if (firstBytes.length < 2) continue;
+
+    decoder = new TextDecoder(detectEncoding(firstBytes));
+    yield decoder.decode(firstBytes, { stream: true });
   }
-  if (!decoder) yield new TextDecoder().decode(start);
+
+  if (!decoder) yield new TextDecoder().decode(firstBytes);
 }
 
-/** True if a file begins like one that gzip has written. */
+function concatBytes(first: Uint8Array, second: Uint8Array): Uint8Array {
+  const joined = new Uint8Array(first.length + second.length);
+  joined.set(first);
+  joined.set(second, first.length);
+  return joined;
+}
+
+/** Whether a file starts with the two magic bytes of gzip. */
 export const isGzipped = (start: Uint8Array): boolean => start[0] === 0x1f && start[1] === 0x8b;
 
-/** What a line of JSON says, or undefined if it is none. */
+/** Returns undefined if the text is not valid JSON. */
 export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);

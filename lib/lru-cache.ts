@@ -1,7 +1,7 @@
 // A cache in memory that keeps only its most recently used values.
 
 export class LruCache<Value> {
-  /** A Map lists its keys in the order in which they were added. */
+  /** A Map keeps its keys in order of insertion, so the least recently used key comes first. */
   private readonly values = new Map<string, Value>();
   private readonly capacity: number;
 
@@ -18,7 +18,9 @@ export class LruCache<Value> {
   set(key: string, value: Value): void {
     this.values.delete(key);
     this.values.set(key, value);
-    const [oldest = key] = this.values.keys();
-    if (this.values.size > this.capacity) this.values.delete(oldest);
+    if (this.values.size <= this.capacity) return;
+
+    const [oldestKey] = this.values.keys();
+    if (oldestKey !== undefined) this.values.delete(oldestKey);
   }
 }

@@ -1,23 +1,40 @@
-// Tells a project's folders of tests and compiled files from a folder that has such a name, but holds the whole work.
+// A student's upload may have side folders, such as `test` or `dist`, whose files are not the
+// solution. But the name alone proves nothing, because a student may put all their work into a
+// folder named `test`. So a folder is a side folder only if its parent has other code, too.
+
+/** A path as its segments, such as `['raft', 'test', 'vote.ts']`. */
+type Path = readonly string[];
+
+/** Matches JavaScript, TypeScript, Python, and Go files, even with an extra `.txt`. */
+const codeFilePattern = /\.([cm]?[jt]sx?|py|go)(\.txt)?$/i;
 
 /**
- * Whether a path leads through a folder with one of these `names` that has code beside it. `all` are the paths of everything that was
- * handed in, each as its folders and then its name.
+ * Takes the paths of all uploaded files and a pattern for the names of side folders. Returns a
+ * function that tells whether a path leads through a side folder.
  */
-export function createSideFolderMatcher(all: readonly (readonly string[])[], names: RegExp) {
-  const codeFiles = new Map<string, number>();
-  for (const path of all) {
-    if (!/\.([cm]?[jt]sx?|py|go)(\.txt)?$/i.test(path.at(-1) ?? '')) continue;
+export function createSideFolderMatcher(allPaths: readonly Path[], sideFolderNames: RegExp) {
+  // A file counts for every folder above it.
+  const codeFileCounts = new Map<string, number>();
+  for (const path of allPaths) {
+    if (!codeFilePattern.test(path.at(-1) ?? '')) continue;
+
     for (const depth of path.keys()) {
-      codeFiles.set(folderAt(path, depth), (codeFiles.get(folderAt(path, depth)) ?? 0) + 1);
+      const folder = ancestorAt(path, depth);
+      codeFileCounts.set(folder, (codeFileCounts.get(folder) ?? 0) + 1);
     }
   }
-  return (path: readonly string[]): boolean => {
-    const countAt = (depth: number) => codeFiles.get(folderAt(path, depth)) ?? 0;
-    return path
-      .slice(0, -1)
-      .some((name, depth) => names.test(name) && countAt(depth) > countAt(depth + 1));
+
+  return (path: Path): boolean => {
+    const folderNames = path.slice(0, -1);
+    return folderNames.some((name, depth) => {
+      if (!sideFolderNames.test(name)) return false;
+
+      const countInParent = codeFileCounts.get(ancestorAt(path, depth)) ?? 0;
+      const countInFolder = codeFileCounts.get(ancestorAt(path, depth + 1)) ?? 0;
+      return countInParent > countInFolder;
+    });
   };
 }
 
-const folderAt = (path: readonly string[], depth: number) => path.slice(0, depth).join('/');
+/** Joins the first `depth` segments of a path. Depth 0 gives the root, which is `''`. */
+const ancestorAt = (path: Path, depth: number) => path.slice(0, depth).join('/');
