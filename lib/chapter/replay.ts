@@ -33,7 +33,7 @@ export function clusterOptionsOf(header: Trace['header']): ClusterOptions {
   };
 }
 
-/** Another implementation may need extra rounds of messages to reach the same outcome. */
+/** Another implementation may need more messages to reach the outcome. These rounds suffice. */
 const maxExtraRounds = 12;
 
 export function replayBehavior(

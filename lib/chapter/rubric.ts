@@ -25,7 +25,7 @@ export interface Feature {
    * missing the run's target fails that goal.
    */
   readonly furtherRuns?: readonly { readonly goal?: Trial; readonly script: ShortRun }[];
-  /** Families of short runs that cover every case up to some size. */
+  /** Runs that enumerate all cases of a kind, smallest first. Only unsafe behavior counts. */
   readonly smallCases?: readonly SmallCases[];
   /** Scripts that set up a situation in which a check can fail. */
   readonly shortRuns?: readonly ShortRun[];

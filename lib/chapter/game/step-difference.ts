@@ -90,18 +90,12 @@ function listStatePhrases(before: NodeState, after: NodeState, event: NodeEvent)
 }
 
 function listEffectPhrases(effect: Effect, state: NodeState): VerbPhrase[] {
-  switch (effect.type) {
-    case 'answer':
-      return effect.applied ? listAnswerPhrases([effect], state) : [['refuse', 'the request']];
-    case 'persist':
-      return listWritePhrases(effect.fields);
-    case 'send':
-      return listRefusalPhrases(effect.message);
-    case 'apply':
-    case 'restartTimer':
-    case 'stopTimer':
-      return [];
+  if (effect.type === 'answer') {
+    return effect.applied ? listAnswerPhrases([effect], state) : [['refuse', 'the request']];
   }
+  if (effect.type === 'persist') return listWritePhrases(effect.fields);
+  if (effect.type === 'send') return listRefusalPhrases(effect.message);
+  return [];
 }
 
 function listWritePhrases({ currentTerm, votedFor, log }: Write): VerbPhrase[] {
